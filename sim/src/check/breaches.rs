@@ -4,12 +4,12 @@ use super::{Claim, Judgement, Verdict};
 use crate::recording::Recording;
 use std::collections::BTreeMap;
 
-/// A violation: the event before which a property held, or was not applicable, and after which it was violated.
+/// The point in a run at which a property became violated: the verdict is a violation after one event, but not before that event.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Breach {
     /// The property.
     pub claim: Claim,
-    /// The position after that event: the end of a request, a change at a replica, or the last position checked.
+    /// The position after the violating event: the end of a request, a change at a replica, or the last position checked.
     pub position: u64,
 }
 
@@ -20,7 +20,7 @@ pub struct Judged {
     pub judgements: Vec<Judgement>,
     /// The known violations of the run, in the order of [`Claim::ALL`].
     pub breaches: Vec<Breach>,
-    /// For each stop of the lesson, whether its task is done at that position. See
+    /// For each stop (pause) of the scenario's lesson, whether the stop's task is done at the position of `judgements`. See
     /// [`lesson::done`](super::lesson::done).
     pub tasks: Vec<Option<bool>>,
 }
@@ -46,7 +46,8 @@ pub struct BreachSearch {
 }
 
 impl BreachSearch {
-    /// Checks one more position, or returns the result.
+    /// Takes one step of the search. Returns the violations up to `position` if they are known; otherwise checks one more position
+    /// and returns `None`.
     pub fn advance(&mut self, recording: &Recording, position: u64) -> Option<Vec<Breach>> {
         let unchecked = match self.result(position) {
             Ok(found) => return Some(found),
@@ -58,15 +59,20 @@ impl BreachSearch {
         None
     }
 
-    /// The violations up to `position`, or the next position that has to be checked.
+    /// The violations up to `position`, or, as the error, the next position that the binary search needs to have checked.
     fn result(&self, position: u64) -> Result<Vec<Breach>, u64> {
         let violated_at = |position| self.violated.get(&position).ok_or(position);
         let first = |claim: &Claim| {
             // Nothing is violated before anything has happened.
-            let (mut sound, mut end) = (0, position);
-            while end - sound > 1 {
-                let middle = u64::midpoint(sound, end);
-                *(if violated_at(middle)?.contains(claim) { &mut end } else { &mut sound }) = middle;
+            let mut not_violated = 0;
+            let mut end = position;
+            while end - not_violated > 1 {
+                let middle = u64::midpoint(not_violated, end);
+                if violated_at(middle)?.contains(claim) {
+                    end = middle;
+                } else {
+                    not_violated = middle;
+                }
             }
             Ok(Breach { claim: *claim, position: end })
         };

@@ -1,13 +1,13 @@
 //! `causal-siblings`: of the writes that reached it, a replica keeps exactly those that no other of them had seen.
 //!
-//! Merged messages show which writes reached a replica (see `reached`), and the simulator's own record shows what each
-//! write had seen. So a faulty clock or merge cannot vouch for itself. If the content of a disk is unknown when a node
-//! starts on it, what the replica keeps now counts as what it had. Once some node has collected a tombstone, any
-//! replica may lose it: the next write of a node that has forgotten the tombstone replaces it.
+//! The messages that a replica merged show which writes reached it (see `reached`), and the simulator's own record shows what each
+//! write had seen. So the check does not trust the version vectors or the merge that it tests. If a node started on a disk of
+//! unknown content, the versions that it keeps count as having reached it. Once some node has collected a tombstone, any replica
+//! may lose that tombstone: the next write by a node that has forgotten the tombstone replaces it.
 
 use super::guarantees::Run;
 use super::history::History;
-use super::reached::{Reached, Record};
+use super::reached::{DiskTracker, Reached};
 use super::repeated::Repeated;
 use super::words::{content, quoted, written};
 use super::{Claim, Evidence, Finding};
@@ -17,15 +17,16 @@ use crate::trace::Op;
 use ringside_core::{Key, NodeId, Siblings, Version};
 use std::sync::Arc;
 
-const NONE: Writes = Writes::new();
+const NO_WRITES: Writes = Writes::new();
 
 pub(super) fn check(history: &History<'_>, evidence: Evidence<'_>) -> Finding {
-    let mut record = Record::of(evidence);
+    let mut tracker = DiskTracker::of(evidence);
     let repeated: Vec<Repeated<'_>> = Repeated::all(evidence).collect();
-    let (mut checked, mut excused) = (0, None);
+    let mut checked = 0;
+    let mut excused = None;
     for node in &evidence.snapshot.nodes {
         let mut keys: Vec<&Key> = node.store.iter().map(|(key, _)| key).collect();
-        let disk = record.disks.remove(&node.id).unwrap_or_default();
+        let disk = tracker.disks.remove(&node.id).unwrap_or_default();
         keys.extend(disk.keys.keys().copied().filter(|key| node.store.get(key).is_none()));
         for key in keys {
             let kept = node.store.get(key).map_or(&[][..], Siblings::versions);
@@ -40,11 +41,11 @@ pub(super) fn check(history: &History<'_>, evidence: Evidence<'_>) -> Finding {
                 history,
                 evidence,
                 (node.id, key),
-                (&reached, record.collected.get(key).unwrap_or(&NONE)),
+                (&reached, tracker.collected.get(key).unwrap_or(&NO_WRITES)),
                 kept,
             ) {
-                // A collected tombstone excuses violations of its own key only.
-                let forgotten = record.collected.contains_key(key);
+                // An unsafely collected tombstone can explain a violation only on the tombstone's own key.
+                let forgotten = tracker.collected.contains_key(key);
                 if !forgotten || Run::new(history, evidence).excuse(Claim::NoResurrection, None).is_none() {
                     return broken;
                 }
@@ -72,7 +73,7 @@ pub(super) fn check(history: &History<'_>, evidence: Evidence<'_>) -> Finding {
         return excused;
     }
     if checked == 0 {
-        return Finding::nothing(Claim::CausalSiblings, "No replica keeps a write, and none should.");
+        return Finding::not_applicable(Claim::CausalSiblings, "No replica keeps a write, and none should.");
     }
     let why = format!(
         "Checked {}: each keeps exactly the writes that no other write there supersedes.",
@@ -81,7 +82,8 @@ pub(super) fn check(history: &History<'_>, evidence: Evidence<'_>) -> Finding {
     Finding::holds(Claim::CausalSiblings, why)
 }
 
-/// What is wrong with a replica, if anything.
+/// Compares the versions that a replica keeps (`kept`) with those that it should keep, given the writes that reached it. Returns
+/// the violation if they differ. A tombstone in `collected` may be missing.
 fn differs(
     history: &History<'_>,
     evidence: Evidence<'_>,
@@ -93,7 +95,7 @@ fn differs(
     for version in kept {
         match evidence.trace.write_of(version) {
             Some(write) => keeps.insert(write),
-            None => return Some(strange(history, node, key)),
+            None => return Some(unknown_version(history, node, key)),
         }
     }
     let should = reached.writes.minus(&reached.seen);
@@ -112,25 +114,29 @@ fn differs(
             );
             (vec![lost], why)
         }
-        (None, Some(zombie)) => {
+        (None, Some(surplus)) => {
             let by = history.writes().find(|op| {
                 let here = history.write(op).is_some_and(|write| reached.writes.contains(write));
-                op.key == *key && here && zombie.write.is_some_and(|seen| op.saw.contains(seen))
+                op.key == *key && here && surplus.write.is_some_and(|seen| op.saw.contains(seen))
             });
             let because = by.map_or_else(
                 || "which it never received".to_owned(),
                 |by| format!("though it also received {}, which supersedes it", by.id),
             );
-            let why = format!("For {}, {at} keeps {}, {because}.", quoted(key.as_str()), written(zombie));
-            (std::iter::once(zombie).chain(by).collect(), why)
+            let why = format!("For {}, {at} keeps {}, {because}.", quoted(key.as_str()), written(surplus));
+            (std::iter::once(surplus).chain(by).collect(), why)
         }
-        (None, None) if missing.is_some() || extra.is_some() => return Some(strange(history, node, key)),
+        (None, None) if missing.is_some() || extra.is_some() => {
+            return Some(unknown_version(history, node, key));
+        }
         (None, None) => return None,
     };
     ops.dedup_by_key(|op| op.request);
     Some(Finding::broken(Claim::CausalSiblings, &ops, vec![node], why))
 }
 
+/// The violation that a replica keeps a second version of one request, although it received a write that had seen another version
+/// of that request.
 fn superseded_repeat(evidence: Evidence<'_>, node: NodeId, again: &Repeated<'_>) -> Finding {
     let why = format!(
         "For {}, at {} {} keeps a second version of {}, though it also received a write that supersedes it.",
@@ -142,8 +148,9 @@ fn superseded_repeat(evidence: Evidence<'_>, node: NodeId, again: &Repeated<'_>)
     Finding::broken(Claim::CausalSiblings, &[again.op], vec![node], why).excused(again.excuse(evidence))
 }
 
-fn strange(history: &History<'_>, node: NodeId, key: &Key) -> Finding {
-    let (name, key) = (history.setup.name(node), quoted(key.as_str()));
+fn unknown_version(history: &History<'_>, node: NodeId, key: &Key) -> Finding {
+    let name = history.setup.name(node);
+    let key = quoted(key.as_str());
     let why = format!("{name} keeps a version of {key} that no put or delete wrote.");
     Finding::broken(Claim::CausalSiblings, &[], vec![node], why)
 }

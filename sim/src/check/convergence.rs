@@ -21,17 +21,21 @@ use std::sync::Arc;
 
 pub(super) fn check(history: &History<'_>, snapshot: &Snapshot) -> Finding {
     if !snapshot.over {
-        return Finding::nothing(Claim::Convergence, "The run is not over, so replicas may still differ.");
+        return Finding::not_applicable(
+            Claim::Convergence,
+            "The run is not over, so replicas may still differ.",
+        );
     }
     let mut keys = BTreeSet::new();
     keys.extend(snapshot.nodes.iter().flat_map(|node| node.store.iter().map(|(key, _)| key)));
-    let mut undelivered = waiting(history, snapshot);
+    let mut undelivered = undelivered_hint(history, snapshot);
     if let Some(finding) = undelivered.take_if(|finding| finding.excuse.is_none()) {
         return finding;
     }
     let purged = purged(history, snapshot);
     let last_held = |node, key| held(snapshot, node, key).or_else(|| purged.get(&(node, key)).copied());
-    let (mut compared, mut checked) = (0_usize, 0_usize);
+    let mut compared = 0_usize;
+    let mut checked = 0_usize;
     for key in keys {
         let owners = snapshot.plan.owners(key, snapshot.config.n);
         let before = compared;
@@ -51,15 +55,19 @@ pub(super) fn check(history: &History<'_>, snapshot: &Snapshot) -> Finding {
         return excused;
     }
     if compared == 0 {
-        return Finding::nothing(Claim::Convergence, "No key has two replicas that are up and connected.");
+        return Finding::not_applicable(
+            Claim::Convergence,
+            "No key has two replicas that are up and connected.",
+        );
     }
     let why =
         format!("At {}, the live, connected replicas of {} are equal.", snapshot.at, count(checked, "key"));
     Finding::holds(Claim::Convergence, why)
 }
 
-/// Finds a hint whose holder and owner are both up and in reach of each other. It should have been delivered by now.
-fn waiting(history: &History<'_>, snapshot: &Snapshot) -> Option<Finding> {
+/// Reports a violation if a hint is left whose holder and owner are both up and can reach each other. Such a hint should have been
+/// delivered by the end of the run.
+fn undelivered_hint(history: &History<'_>, snapshot: &Snapshot) -> Option<Finding> {
     let hints = snapshot.nodes.iter().flat_map(|node| node.hints.iter().map(move |hint| (node.id, hint)));
     let mut hints = hints.filter(|(holder, (owner, ..))| snapshot.reachable(*holder, *owner));
     let (holder, (owner, key, hint)) = hints.next()?;
@@ -77,7 +85,8 @@ fn waiting(history: &History<'_>, snapshot: &Snapshot) -> Option<Finding> {
     Some(Finding::broken(Claim::Convergence, &ops, vec![holder, owner], why).excused(excuse))
 }
 
-/// The tombstone that each node last purged of each key. Grace periods end at different times on different nodes.
+/// For each node and key, the tombstone that the node last purged after a grace period. Grace periods end at different times on
+/// different nodes, so a purged tombstone still counts when replicas are compared.
 fn purged<'a>(history: &History<'a>, snapshot: &Snapshot) -> BTreeMap<(NodeId, &'a Key), &'a Siblings> {
     let mut purged = BTreeMap::new();
     if matches!(snapshot.config.tombstones, Tombstones::Grace(_)) {
@@ -107,17 +116,17 @@ fn broken(history: &History<'_>, snapshot: &Snapshot, key: &Key, differ: [NodeId
     let setup = history.setup;
     let [one, other] = differ.map(|node| held(snapshot, node, key).map_or(&[][..], Siblings::versions));
     let lacks = |in_it: &[Arc<Version>], dot: Dot| !in_it.iter().any(|version| version.dot == dot);
-    let mut apart: Vec<&Arc<Version>> = one.iter().filter(|version| lacks(other, version.dot)).collect();
-    apart.extend(other.iter().filter(|version| lacks(one, version.dot)));
-    let ops: Vec<&Op> = apart.iter().filter_map(|version| history.writer(version)).collect();
-    let told = |versions: &[Arc<Version>]| {
+    let mut differing: Vec<&Arc<Version>> = one.iter().filter(|version| lacks(other, version.dot)).collect();
+    differing.extend(other.iter().filter(|version| lacks(one, version.dot)));
+    let ops: Vec<&Op> = differing.iter().filter_map(|version| history.writer(version)).collect();
+    let describe = |versions: &[Arc<Version>]| {
         let name = |version: &Arc<Version>| {
             history.writer(version).map_or("a version that no operation wrote".to_owned(), written)
         };
         list(&versions.iter().map(name).collect::<Vec<_>>())
     };
     let names = differ.map(|node| setup.name(node));
-    let why = if apart.is_empty() {
+    let why = if differing.is_empty() {
         format!(
             "At {}, {} and {} hold the same versions of {}, but one of them knows of writes that the other has never seen.",
             snapshot.at,
@@ -130,10 +139,10 @@ fn broken(history: &History<'_>, snapshot: &Snapshot, key: &Key, differ: [NodeId
             "At {}, {} holds {} for {}, and {} holds {}. Both are up and connected.",
             snapshot.at,
             names[0],
-            told(one),
+            describe(one),
             quoted(key.as_str()),
             names[1],
-            told(other)
+            describe(other)
         )
     };
     Finding::broken(Claim::Convergence, &ops, differ.to_vec(), why)

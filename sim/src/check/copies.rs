@@ -1,4 +1,5 @@
-//! The faults that may have destroyed copies of a lost write. Only these excuse its loss.
+//! Finds the faults that may have destroyed copies of a lost write. Only such a fault excuses the loss, that is, shows that it is
+//! not a bug.
 //!
 //! Messages show where a write may have been. That is an overestimate: any message that carried the write may have put
 //! it on the receiver's disk. Merges show where the write must still be (see `reached`). A loss is excused if
@@ -8,18 +9,19 @@
 //! * a hint that may have held the write expired, or
 //! * a node that had lost such a disk took the write, not knowing that it was no longer an owner.
 //!
-//! A write that superseded it and was not acknowledged counts as a copy of it. No fault excuses the loss of a write that
-//! another disk must still hold, and no fault excuses an earlier loss.
+//! An unacknowledged write that supersedes the lost write counts as a copy of the lost write. No fault excuses the loss of a
+//! write that another disk must still hold, or a loss that happened before the fault.
+
+mod former_members;
 
 use super::Evidence;
 use super::history::{History, grouped};
-use super::no_lost_writes::{Lost, is_abandoned, serves};
-use super::reached::{Record, carried};
+use super::no_lost_writes::Lost;
+use super::reached::{DiskTracker, carried};
 use super::settings::configs;
 use super::words::{self, list, quoted};
 use crate::act::Act;
-use crate::snapshot::NodeState;
-use crate::trace::{Event, HintFact, Op, OpOutcome, What};
+use crate::trace::{Event, HintFact, Op, What};
 use ringside_core::order::inserted;
 use ringside_core::{Change, Key, Message, NodeId, Note, RequestId, Siblings, Span, Time};
 use std::collections::{BTreeMap, BTreeSet};
@@ -27,33 +29,33 @@ use std::collections::{BTreeMap, BTreeSet};
 /// Lost writes, with the faults that may have destroyed copies of them.
 pub(super) struct Copies<'a> {
     evidence: Evidence<'a>,
-    /// The position after the event that is being followed.
+    /// The position after the event that is being processed; 0 once all events have been processed.
     position: u64,
     /// The lost writes, with their keys and the positions at which they were found missing.
     lost: BTreeMap<RequestId, (&'a Key, u64)>,
-    /// For a write, the lost writes that it counts as a copy of.
-    stands_for: BTreeMap<RequestId, Vec<RequestId>>,
-    /// When each lost write last came to each node. It counts as present there until a wipe. A preloaded one has no time: it is
-    /// synced, and on the disk that the node started on.
-    came: BTreeMap<NodeId, BTreeMap<RequestId, Option<Time>>>,
-    /// For each lost write, clauses that say where it had been and what happened there.
-    taken: BTreeMap<RequestId, Vec<Excuse>>,
-    /// Nodes that lost data and so may follow an outdated membership plan, each with a clause that says how.
+    /// Maps a write to the lost writes that it counts as a copy of: itself, or those that it superseded while unacknowledged.
+    copy_of: BTreeMap<RequestId, Vec<RequestId>>,
+    /// For each node, the time at which each lost write last arrived there. The write counts as present until the disk is wiped. A
+    /// preloaded write has no time: it is already synced, on the disk that the node started with.
+    arrivals: BTreeMap<NodeId, BTreeMap<RequestId, Option<Time>>>,
+    /// For each lost write, the faults that may have destroyed a copy of it.
+    excuses: BTreeMap<RequestId, Vec<Excuse>>,
+    /// Nodes that lost data from their disks and so may have an outdated view of the ring, each with a description of the fault.
     forgetful: BTreeMap<NodeId, String>,
-    /// Keys that these nodes have dropped since.
+    /// The keys that a node in `forgetful` dropped after it had lost data, because it no longer owned them.
     dropped: BTreeSet<(NodeId, &'a Key)>,
     /// Dead nodes that were replaced or removed, each with a clause that says when that began.
     replaced: BTreeMap<NodeId, String>,
-    /// Nodes that have left, each with the epoch that this led to, and its time.
+    /// Nodes that have left the ring, each with the membership epoch that its departure began and the time of the departure.
     departed: BTreeMap<NodeId, (u32, Time)>,
 }
 
 /// A fault that may have destroyed a copy.
 #[derive(Clone, PartialEq, Eq)]
 struct Excuse {
-    /// A clause that says where the copy was, and what happened there.
+    /// Names the node that had the copy and the fault: `A, which lost its disk at 4 ms`.
     fault: String,
-    /// How that can lose a write, as the end of the clause; `None` where the fault says enough.
+    /// Text to append to `fault` that says how the fault can lose a write; `None` if that is obvious.
     consequence: Option<&'static str>,
 }
 
@@ -62,7 +64,7 @@ impl Excuse {
         Self { fault, consequence: None }
     }
 
-    /// Whether it says all that `other` does.
+    /// Whether this excuse makes `other` redundant: the fault is the same, and `other` adds no consequence of its own.
     fn covers(&self, other: &Self) -> bool {
         self.fault == other.fault && (other.consequence.is_none() || self.consequence == other.consequence)
     }
@@ -73,15 +75,15 @@ impl Excuse {
 }
 
 impl<'a> Copies<'a> {
-    /// `lost` is in the order of its positions.
+    /// Goes through the trace and collects the faults that affected the `lost` writes, which must be sorted by position.
     pub(super) fn of(history: &History<'a>, evidence: Evidence<'a>, lost: &[Lost<'a>]) -> Self {
         let mut copies = Self {
             evidence,
             position: 0,
             lost: inserted(lost.iter().map(|lost| (lost.op.request, (&lost.op.key, lost.position)))),
-            stands_for: stands_for(history, lost),
-            came: BTreeMap::new(),
-            taken: BTreeMap::new(),
+            copy_of: copy_of(history, lost),
+            arrivals: BTreeMap::new(),
+            excuses: BTreeMap::new(),
             forgetful: BTreeMap::new(),
             dropped: BTreeSet::new(),
             replaced: BTreeMap::new(),
@@ -90,7 +92,7 @@ impl<'a> Copies<'a> {
         for (op, node) in
             evidence.trace.preloaded_copies().filter(|(op, _)| copies.lost.contains_key(&op.request))
         {
-            copies.came.entry(node).or_default().insert(op.request, None);
+            copies.arrivals.entry(node).or_default().insert(op.request, None);
         }
         let happened = usize::try_from(evidence.position).unwrap_or(usize::MAX);
         let mut hints = evidence.trace.hints.iter().peekable();
@@ -102,38 +104,41 @@ impl<'a> Copies<'a> {
             copies.follow(position, event);
             while let Some(record) = hints.next_if(|record| record.position <= position) {
                 if record.fact == HintFact::Expired {
-                    copies.expires(record.holder, record.owner, &record.key);
+                    copies.excuse_expired_hint(record.holder, record.owner, &record.key);
                 }
             }
         }
-        // What follows is about the whole run.
+        // The remaining excuses do not belong to one event. Position 0 lets `record_fault` apply them to every lost write.
         copies.position = 0;
-        copies.abandoned_earlier(lost);
-        copies.stays_on_departed();
-        // A replacement streams from enough other nodes to find every write that two of them had.
+        copies.excuse_earlier_abandoned_disks(lost);
+        copies.excuse_departed_nodes();
+        // A replacement node streams from enough nodes to find every write that two replicas had. So only with W = 1 can replacing
+        // one node lose a write.
         if configs(evidence.setup, evidence.trace, evidence.position).iter().any(|config| config.w < 2) {
-            copies.replaces();
+            copies.excuse_replaced_nodes();
         } else {
-            copies.abandons();
+            copies.excuse_abandoned_disks();
         }
-        copies.misplaces();
+        copies.excuse_forgotten_membership();
         copies.drop_unfounded_excuses(lost);
         copies
     }
 
-    /// The fault that excuses the loss of a write: a clause without its full stop. `None` if no fault does.
+    /// The faults that may have destroyed the copies of a lost write, as a clause for the report. `None` if there was no such
+    /// fault.
     pub(super) fn excuse(&self, op: &Op) -> Option<String> {
-        let taken = self.taken.get(&op.request)?;
-        // A removed node may have been noted both when the write was found missing and at the end.
-        let distinct =
-            (0..taken.len()).filter(|at| !taken[at + 1..].iter().any(|later| later.covers(&taken[*at])));
+        let excuses = self.excuses.get(&op.request)?;
+        // Skip duplicates: a removed node may have been recorded both when the write was found missing and at the end of the run.
+        let distinct = (0..excuses.len())
+            .filter(|at| !excuses[at + 1..].iter().any(|later| later.covers(&excuses[*at])));
         Some(format!(
             "{} had reached {}",
             words::name(op),
-            list(&distinct.map(|at| taken[at].clause()).collect::<Vec<_>>())
+            list(&distinct.map(|at| excuses[at].clause()).collect::<Vec<_>>())
         ))
     }
 
+    /// Records an action that makes a disk lose data, as an excuse for each lost write that the disk may have lost.
     fn act(&mut self, act: &Act, at: Time) {
         let (node, what) = if let Act::Wipe(node) = act {
             (*node, "lost its disk at")
@@ -150,20 +155,21 @@ impl<'a> Copies<'a> {
         let wiped = matches!(act, Act::Wipe(_));
         self.record_fault(
             node,
-            |_, came| came.map_or(wiped, |came| !(crashed && synced(every, came, at))),
+            |_, arrival| arrival.map_or(wiped, |arrival| !(crashed && synced(every, arrival, at))),
             &Excuse::of(what.clone()),
         );
         if wiped {
-            self.came.remove(&node);
+            self.arrivals.remove(&node);
         }
         self.forgetful.insert(node, what);
     }
 
+    /// Records which lost writes an event brought to a node, and the membership changes in the event.
     fn follow(&mut self, position: u64, event: &'a Event) {
         let node = match &event.what {
             What::Delivered(id) => {
                 let envelope = &self.evidence.trace.message(*id).envelope;
-                self.brings(envelope.to, &envelope.message, event.at);
+                self.record_message(envelope.to, &envelope.message, event.at);
                 envelope.to
             }
             What::Asked(operation, _) => operation.via,
@@ -177,7 +183,7 @@ impl<'a> Copies<'a> {
         for (index, note) in event.notes.iter().enumerate() {
             let node = acted.and_then(|nodes| nodes.get(index)).copied().unwrap_or(node);
             if let Note::Minted { request, dot, .. } = note {
-                self.comes(dot.actor.node, *request, event.at);
+                self.record_arrival(dot.actor.node, *request, event.at);
             } else if let Note::Stored { key, .. }
             | Note::HintStored { key, .. }
             | Note::HintMerged { key, .. } = note
@@ -188,7 +194,7 @@ impl<'a> Copies<'a> {
             {
                 self.dropped.extend(keys.iter().map(|key| (node, key)));
             } else if let Note::Switched { epoch, change: Change::Leave(gone) } = note {
-                // Every node notes a departure. The first to do so gives its time.
+                // Every node reports the same departure. The first report gives the time of the departure.
                 if self.departed.get(gone).is_none_or(|(earlier, _)| earlier < epoch) {
                     self.departed.insert(*gone, (*epoch, event.at));
                 }
@@ -202,39 +208,42 @@ impl<'a> Copies<'a> {
         }
     }
 
-    /// Records what a message brings. It may go to the disk as data or as a hint, at once or with the answers to a get.
-    fn brings(&mut self, node: NodeId, message: &Message, at: Time) {
+    /// Records that the versions in a message have arrived at `node`. The node may store them as data or as a hint, at once or
+    /// later by read repair.
+    fn record_message(&mut self, node: NodeId, message: &Message, at: Time) {
         let brought = carried(message).into_iter().map(|(_, versions)| versions);
-        brought.for_each(|versions| self.all_come(node, versions, at));
+        brought.for_each(|versions| self.record_arrivals(node, versions, at));
         if let Message::ReadReply { versions, .. } = message {
-            self.all_come(node, versions, at);
+            self.record_arrivals(node, versions, at);
         } else if let Message::Hint { hints, .. } = message {
-            hints.iter().for_each(|(_, versions)| self.all_come(node, versions, at));
+            hints.iter().for_each(|(_, versions)| self.record_arrivals(node, versions, at));
         }
     }
 
-    fn all_come(&mut self, node: NodeId, versions: &Siblings, at: Time) {
-        versions.versions().iter().for_each(|version| self.comes(node, version.request, at));
+    fn record_arrivals(&mut self, node: NodeId, versions: &Siblings, at: Time) {
+        versions.versions().iter().for_each(|version| self.record_arrival(node, version.request, at));
     }
 
-    fn comes(&mut self, node: NodeId, request: RequestId, at: Time) {
-        for lost in self.stands_for.get(&request).into_iter().flatten() {
+    fn record_arrival(&mut self, node: NodeId, request: RequestId, at: Time) {
+        for lost in self.copy_of.get(&request).into_iter().flatten() {
             if self.lost[lost].1 >= self.position {
-                self.came.entry(node).or_default().insert(*lost, Some(at));
+                self.arrivals.entry(node).or_default().insert(*lost, Some(at));
             }
         }
     }
 
-    /// Renews the time at which the lost writes of a key came to a node: they may only now be on their way to the disk.
+    /// Resets the arrival time of the lost writes of `key` at a node that has just stored that key. They may have been written to
+    /// the disk only by this store, and so be unsynced.
     fn renew_arrivals(&mut self, node: NodeId, key: &Key, at: Time) {
-        for (request, came) in self.came.get_mut(&node).into_iter().flatten() {
+        for (request, arrival) in self.arrivals.get_mut(&node).into_iter().flatten() {
             if self.lost[request].0 == key {
-                *came = Some(at);
+                *arrival = Some(at);
             }
         }
     }
 
-    fn expires(&mut self, holder: NodeId, owner: NodeId, key: &Key) {
+    /// Records an expired hint as an excuse for the lost writes of `key` that had reached the hint's holder.
+    fn excuse_expired_hint(&mut self, holder: NodeId, owner: NodeId, key: &Key) {
         let name = |node| self.evidence.setup.name(node);
         let what = format!(
             "{}, where the hint for {} that it kept for {} has expired",
@@ -245,96 +254,15 @@ impl<'a> Copies<'a> {
         self.record_fault(holder, |of, _| of == key, &Excuse::of(what));
     }
 
-    /// A node that is replaced or removed takes with it the writes that only its disk held.
-    fn replaces(&mut self) {
-        for (dead, began) in std::mem::take(&mut self.replaced) {
-            let name = self.evidence.setup.name(dead);
-            let excuse = Excuse {
-                fault: format!("{name}, {began}"),
-                consequence: Some(" and which may have had the only copy"),
-            };
-            self.record_fault(dead, |_, _| true, &excuse);
-        }
-    }
-
-    /// Whatever W is, a write is lost once all nodes that hold it are removed. It is then still on their disks.
-    fn abandons(&mut self) {
-        let snapshot = self.evidence.snapshot;
-        for node in snapshot.nodes.iter().filter(|node| is_abandoned(snapshot, node)) {
-            let Some(began) = self.replaced.get(&node.id) else { continue };
-            let hinted = node.hints.iter().map(|(_, _, hint)| &hint.versions);
-            let held = hinted.chain(node.store.iter().map(|(_, kept)| kept)).flat_map(Siblings::versions);
-            let lost = held.filter_map(|version| self.stands_for.get(&version.request)).flatten();
-            for request in inserted::<_, BTreeSet<_>>(lost.copied()) {
-                self.taken.entry(request).or_default().push(Excuse::of(format!("{}, {began}", node.name)));
-            }
-        }
-    }
-
-    /// The same for a write that was found missing during the run, whatever became of these nodes afterwards.
-    fn abandoned_earlier(&mut self, lost: &[Lost<'_>]) {
-        for lost in lost.iter().filter_map(|lost| lost.earlier) {
-            for node in &lost.abandoned {
-                let name = self.evidence.setup.name(*node);
-                let replaced = self.replaced.get(node).map(|began| Excuse::of(format!("{name}, {began}")));
-                let excuse = replaced.or_else(|| self.departure(*node));
-                self.taken.entry(lost.request).or_default().extend(excuse);
-            }
-        }
-        self.taken.retain(|_, excuses| !excuses.is_empty());
-    }
-
-    /// A node that leaves keeps its hints, and hands over keys that reach it late. Both are lost once it is down.
-    fn stays_on_departed(&mut self) {
-        let snapshot = self.evidence.snapshot;
-        for node in snapshot.nodes.iter().filter(|node| is_abandoned(snapshot, node)) {
-            let Some(excuse) = self.departure(node.id) else { continue };
-            let hinted = node.hints.iter().map(|(_, _, hint)| &hint.versions);
-            let owed = node.store.iter().filter(|(key, _)| serves(node, key)).map(|(_, kept)| kept);
-            let held = hinted.chain(owed).flat_map(Siblings::versions);
-            let lost = held.filter_map(|version| self.stands_for.get(&version.request)).flatten();
-            for request in inserted::<_, BTreeSet<_>>(lost.copied()) {
-                self.taken.entry(request).or_default().push(excuse.clone());
-            }
-        }
-    }
-
-    fn departure(&self, node: NodeId) -> Option<Excuse> {
-        let (name, (_, at)) = (self.evidence.setup.name(node), self.departed.get(&node)?);
-        Some(Excuse {
-            fault: format!(
-                "{name}, which left the ring at {at} and went down before it had passed the write on"
-            ),
-            consequence: Some(": that is a lost disk"),
-        })
-    }
-
-    /// A node that forgot that it is no longer an owner may take a write and then drop the key. It relies on the owners
-    /// having all that it holds, which was true only before that write.
-    fn misplaces(&mut self) {
-        for (node, fault) in std::mem::take(&mut self.forgetful) {
-            let dropped = std::mem::take(&mut self.dropped);
-            let gone = self.left(node);
-            let excuse = Excuse { fault, consequence: Some(", and so may have lost its membership state") };
-            self.record_fault(node, |key, _| gone || dropped.contains(&(node, key)), &excuse);
-            self.dropped = dropped;
-        }
-    }
-
-    fn left(&self, node: NodeId) -> bool {
-        let snapshot = self.evidence.snapshot.nodes.get(node.index());
-        snapshot
-            .is_none_or(|node| node.state == NodeState::Left || is_abandoned(self.evidence.snapshot, node))
-    }
-
-    /// Notes what happened at a node for each lost write that had come there and matches `which`.
+    /// Adds `excuse` to each lost write that had arrived at `node`, was not yet lost, and whose key and arrival time satisfy
+    /// `which`.
     fn record_fault(&mut self, node: NodeId, which: impl Fn(&Key, Option<Time>) -> bool, excuse: &Excuse) {
-        for (request, came) in self.came.get(&node).into_iter().flatten() {
+        for (request, arrival) in self.arrivals.get(&node).into_iter().flatten() {
             let (key, found_missing) = self.lost[request];
-            if self.position <= found_missing && which(key, *came) {
-                let taken = self.taken.entry(*request).or_default();
-                if taken.last() != Some(excuse) {
-                    taken.push(excuse.clone());
+            if self.position <= found_missing && which(key, *arrival) {
+                let excuses = self.excuses.entry(*request).or_default();
+                if excuses.last() != Some(excuse) {
+                    excuses.push(excuse.clone());
                 }
             }
         }
@@ -342,30 +270,31 @@ impl<'a> Copies<'a> {
 
     /// Removes the excuses for writes that some disk must still hold.
     fn drop_unfounded_excuses(&mut self, lost: &[Lost<'_>]) {
-        let mut record = Record::new(self.evidence);
+        let mut tracker = DiskTracker::new(self.evidence);
         for Lost { op, position, earlier, .. } in lost {
-            let Some(write) = op.write.filter(|_| self.taken.contains_key(&op.request)) else { continue };
-            record.follow_until(*position);
+            let Some(write) = op.write.filter(|_| self.excuses.contains_key(&op.request)) else { continue };
+            tracker.follow_until(*position);
             let is_gone = |node: &NodeId| {
-                self.left(*node)
+                self.has_left(*node)
                     || earlier
                         .is_some_and(|lost| lost.abandoned.contains(node) || lost.outsiders.contains(node))
             };
-            let disks = record.disks.iter().filter(|(node, disk)| !disk.unsure && !is_gone(node));
+            let disks = tracker.disks.iter().filter(|(node, disk)| !disk.unsure && !is_gone(node));
             let mut copies = disks.filter_map(|(_, disk)| disk.keys.get(&op.key));
             if copies.any(|reached| !reached.unsure && reached.writes.contains(write)) {
-                self.taken.remove(&op.request);
+                self.excuses.remove(&op.request);
             }
         }
     }
 }
 
-/// Each lost write stands for itself, and so does each write that superseded it while that was not acknowledged.
-fn stands_for(history: &History<'_>, lost: &[Lost<'_>]) -> BTreeMap<RequestId, Vec<RequestId>> {
+/// Maps each write to the lost writes that it counts as a copy of. A lost write is a copy of itself. A write that supersedes a
+/// lost write is a copy too, if it had begun but was not acknowledged when the loss was found.
+fn copy_of(history: &History<'_>, lost: &[Lost<'_>]) -> BTreeMap<RequestId, Vec<RequestId>> {
     let mut all: BTreeMap<_, _> = inserted(lost.iter().map(|lost| (lost.op.request, vec![lost.op.request])));
     let by_key = grouped(lost.iter(), |lost| &lost.op.key);
     for (op, lost) in history.writes().filter_map(|op| Some((op, by_key.get(&op.key)?))) {
-        let acknowledged = history.end(op).filter(|end| end.outcome == OpOutcome::Ok).map(|end| end.position);
+        let acknowledged = history.successful_end(op).map(|end| end.position);
         let later = &lost[lost.partition_point(|lost| lost.position < op.start_at)..];
         let superseded = history.superseded_by(std::iter::once(op));
         for lost in later.iter().take_while(|lost| acknowledged.is_none_or(|at| lost.position < at)) {
@@ -377,10 +306,10 @@ fn stands_for(history: &History<'_>, lost: &[Lost<'_>]) -> BTreeMap<RequestId, V
     all
 }
 
-/// Whether a disk that syncs at this interval had, by `at`, synced a write that came at `came`.
-pub(super) const fn synced(every: Span, came: Time, at: Time) -> bool {
+/// Whether a disk that is synced at the interval `every` had, by the time `at`, synced a write that arrived at `arrival`.
+pub(super) const fn synced(every: Span, arrival: Time, at: Time) -> bool {
     let every = if every.as_micros() == 0 { 1 } else { every.as_micros() };
-    came.as_micros() / every < at.as_micros() / every
+    arrival.as_micros() / every < at.as_micros() / every
 }
 
 #[cfg(test)]

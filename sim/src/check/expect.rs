@@ -17,14 +17,14 @@ use ringside_core::{Key, NodeId};
 pub struct ExpectationResult {
     /// What was expected, in one sentence without its full stop.
     pub what: String,
-    /// Whether it was met.
+    /// Whether the expectation was met.
     pub holds: bool,
     /// What was found, in sentences.
     pub why: String,
 }
 
-/// Every expectation of the scenario, in file order, checked as far as the recording has been run: at its own time, or at the
-/// end.
+/// Checks every expectation of the scenario, in file order, on as much of the recording as has been run. An expectation is checked
+/// at the time that it names, or else at the end.
 #[must_use]
 pub fn expect(recording: &Recording) -> Vec<ExpectationResult> {
     let mut cache = VerdictCache { recording, at: None };
@@ -32,7 +32,7 @@ pub fn expect(recording: &Recording) -> Vec<ExpectationResult> {
         .scenario()
         .expectations
         .iter()
-        .map(|expectation| one(recording, &mut cache, expectation))
+        .map(|expectation| check_expectation(recording, &mut cache, expectation))
         .collect()
 }
 
@@ -50,9 +50,13 @@ impl VerdictCache<'_> {
     }
 }
 
-fn one(recording: &Recording, cache: &mut VerdictCache<'_>, expectation: &Expectation) -> ExpectationResult {
+fn check_expectation(
+    recording: &Recording,
+    cache: &mut VerdictCache<'_>,
+    expectation: &Expectation,
+) -> ExpectationResult {
     let position = expectation.at.map_or(recording.len(), |at| recording.position_at(at));
-    let mut result = subject(recording, cache, &expectation.what, position);
+    let mut result = check_at(recording, cache, &expectation.what, position);
     if let Some(at) = expectation.at {
         result.what = format!("at {at}, {}", result.what);
     }
@@ -62,10 +66,10 @@ fn one(recording: &Recording, cache: &mut VerdictCache<'_>, expectation: &Expect
 /// Checks whether an expectation is met at a position.
 #[must_use]
 pub fn at(recording: &Recording, what: &Expected, position: u64) -> ExpectationResult {
-    subject(recording, &mut VerdictCache { recording, at: None }, what, position)
+    check_at(recording, &mut VerdictCache { recording, at: None }, what, position)
 }
 
-fn subject(
+fn check_at(
     recording: &Recording,
     cache: &mut VerdictCache<'_>,
     what: &Expected,
@@ -104,7 +108,7 @@ fn operation(recording: &Recording, position: u64, id: &str, of: Wanted<'_>) -> 
     let setup = recording.setup();
     let mut wanted = Vec::new();
     wanted.extend(outcome.map(|outcome| format!("ends {}", outcome.name())));
-    wanted.extend(expected.map(|values| format!("returns {}", shown(values))));
+    wanted.extend(expected.map(|values| format!("returns {}", quoted_list(values))));
     wanted.extend(replies.map(|replies| format!("counts the answers of {}", nodes(setup, &sorted(replies)))));
     wanted.extend(hinted.map(|hinted| format!("leaves {}", hints_of(setup, hinted))));
     let what = format!("{id} {}", list(&wanted));
@@ -118,7 +122,7 @@ fn operation(recording: &Recording, position: u64, id: &str, of: Wanted<'_>) -> 
     };
     let returned = end.returned.as_ref().filter(|_| !op.kind.is_write()).map(values).unwrap_or_default();
     let mut did = vec![format!("ended {}", end.outcome.name())];
-    did.extend(expected.map(|_| format!("returned {}", shown(&returned))));
+    did.extend(expected.map(|_| format!("returned {}", quoted_list(&returned))));
     did.extend(replies.map(|_| format!("counted the answers of {}", nodes(setup, &sorted(&end.replies)))));
     let left = left(op, position);
     did.extend(hinted.map(|_| format!("left {}", hints_of(setup, &left))));
@@ -162,8 +166,8 @@ fn stored(
     let kept = snapshot.nodes.get(node.index()).and_then(|node| node.store.get(key));
     let found = kept.map(values).unwrap_or_default();
     let key = quoted(key.as_str());
-    let what = format!("{name} stores {} for {key}", shown(expected));
-    let why = format!("{name} stores {} for {key}.", shown(&found));
+    let what = format!("{name} stores {} for {key}", quoted_list(expected));
+    let why = format!("{name} stores {} for {key}.", quoted_list(&found));
     ExpectationResult { what, holds: in_order(expected) == found, why }
 }
 
@@ -180,7 +184,7 @@ fn hints(snapshot: &Snapshot, expected: u64) -> ExpectationResult {
     }
 }
 
-/// The hints that an operation has left behind so far, sorted, each once.
+/// The hints that were stored for an operation up to `position`, sorted and without duplicates.
 #[must_use]
 pub fn left(op: &Op, position: u64) -> Vec<Hinted> {
     let stored = op.hinted.iter().filter(|(_, since)| *since <= position);
@@ -190,7 +194,7 @@ pub fn left(op: &Op, position: u64) -> Vec<Hinted> {
     left
 }
 
-/// `a hint on D for B`, `no hint`.
+/// Describes a list of hints: `a hint on D for B`, or `no hint`.
 fn hints_of(setup: &Setup, hints: &[Hinted]) -> String {
     let each = hints
         .iter()
@@ -199,7 +203,7 @@ fn hints_of(setup: &Setup, hints: &[Hinted]) -> String {
     if each.is_empty() { "no hint".to_owned() } else { list(&each) }
 }
 
-fn shown(values: &[String]) -> String {
+fn quoted_list(values: &[String]) -> String {
     let quoted: Vec<String> = values.iter().map(|value| quoted(value)).collect();
     list(&quoted)
 }

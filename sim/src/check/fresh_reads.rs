@@ -6,7 +6,7 @@ use super::words::{content, preloaded, quoted, returned_instead, who};
 use super::{Claim, Finding, reason};
 use crate::plural::count;
 
-/// How many gets were checked, and the first that violates the property.
+/// Returns how many gets were checked, and the earliest-ending get that violates `fresh-reads`, with the write that it missed.
 pub(super) fn violation<'a>(history: &History<'a>) -> (usize, Option<Missed<'a>>) {
     let gets = grouped(history.gets(), |get| &get.op.key);
     let checked = gets.values().map(Vec::len).sum();
@@ -25,7 +25,7 @@ pub(super) fn check(history: &History<'_>) -> Finding {
     match first {
         Some(missed) => broken(history, &missed),
         None if checked == 0 => {
-            Finding::nothing(Claim::FreshReads, "No get has succeeded, so there is nothing to check.")
+            Finding::not_applicable(Claim::FreshReads, "No get has succeeded, so there is nothing to check.")
         }
         None => {
             let why = format!(
@@ -56,7 +56,7 @@ fn broken(history: &History<'_>, missed: &Missed<'_>) -> Finding {
         returned_instead(history, get, due.write),
     );
     Finding::broken(Claim::FreshReads, &[due.write, get.op], get.end.replies.clone(), why)
-        .shown(get.end.position, reason::missed(history, missed))
+        .occurred_at(get.end.position, reason::missed(history, missed))
 }
 
 #[cfg(test)]

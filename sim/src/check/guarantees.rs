@@ -1,13 +1,14 @@
 //! Which of a property's risks have occurred in a run. [`Settings::guarantee`] lists them.
 //!
-//! That answers two questions. A reader asks whether an exception has occurred at all. The checkers ask whether a violation
-//! in this run would be a bug ([`Judgement::owed`](super::Judgement::owed)), and excuse less: a fault counts only if it can
-//! have affected these requests.
+//! The module answers two questions. [`Recording::guarantee`] tells a user whether an exception to a guarantee has occurred at
+//! all. The checkers ask whether a violation in this run would be a bug ([`Judgement::owed`](super::Judgement::owed)), and are
+//! stricter: a fault counts only if it can have affected the requests in question.
 
 use super::history::{History, grouped};
 use super::no_lost_writes::{is_abandoned, serves};
+use super::noted::notes_until;
 use super::repeated::repeated_write;
-use super::settings::{configs, loses_disk, quiet};
+use super::settings::{before_first_request, configs, loses_disk};
 use super::{Claim, Evidence, convergence, levels, no_resurrection, timestamps};
 use crate::act::Act;
 use crate::guarantee::{Guarantee, Risk, Settings, Threat};
@@ -19,13 +20,15 @@ use ringside_core::{Change, Config, Key, NodeId, Note, PendingAcks, StreamFrom};
 use std::collections::BTreeSet;
 
 impl Recording {
-    /// All settings that have been in force up to a snapshot of this run, with the levels that its requests chose.
+    /// All settings that have been in force up to a snapshot of this run, with the consistency levels that the run's requests
+    /// chose.
     #[must_use]
     pub fn settings<'a>(&'a self, snapshot: &'a Snapshot) -> Settings<'a> {
         settings(Evidence { setup: self.setup(), trace: self.trace(), position: snapshot.position, snapshot })
     }
 
-    /// What [those settings](Recording::settings) guarantee of a property, and which exceptions have occurred by then.
+    /// What the [settings of this run](Recording::settings) guarantee of a property, and which exceptions to the guarantee have
+    /// occurred by the time of the snapshot.
     #[must_use]
     pub fn guarantee(&self, property: Claim, snapshot: &Snapshot) -> Guarantee {
         let evidence =
@@ -46,7 +49,7 @@ fn settings(evidence: Evidence<'_>) -> Settings<'_> {
     Settings::of_run(setup, snapshot, configs(setup, trace, position), requests)
 }
 
-/// A run up to the position of its evidence.
+/// A run up to `evidence.position`, with the settings that were in force until then.
 pub(super) struct Run<'a> {
     history: &'a History<'a>,
     evidence: Evidence<'a>,
@@ -58,15 +61,18 @@ impl<'a> Run<'a> {
         Self { history, evidence, settings: settings(evidence) }
     }
 
-    /// What may explain a violation in this run, as a clause. `None` if nothing does, except for the faults that the property's
-    /// own checker traces to the data that they affected. For a violation at one `key`, only the writes of that key count.
+    /// A setting or fault of this run that may explain a violation of `property`, as a clause for the report; `None` if there is
+    /// none. Faults that the property's own checker traces to the affected data are not considered. If `key` is given, only the
+    /// writes of that key count.
     pub(super) fn excuse(&self, property: Claim, key: Option<&Key>) -> Option<String> {
         self.settings.guarantee(property).risks.iter().find_map(|risk| self.excuse_for(property, risk, key))
     }
 
+    /// A clause that describes how `risk` applies to this run; `None` if the risk cannot explain a violation of `property`.
     fn excuse_for(&self, property: Claim, risk: &Risk, key: Option<&Key>) -> Option<String> {
-        let (evidence, settings) = (self.evidence, &self.settings);
-        let suspects = timestamps::Suspects { key, position: evidence.position };
+        let evidence = self.evidence;
+        let settings = &self.settings;
+        let filter = timestamps::WriteFilter { key, position: evidence.position };
         let when = |applies: bool, clause: &str| applies.then(|| clause.to_owned());
         match risk.threat {
             Threat::Fallback
@@ -89,42 +95,49 @@ impl<'a> Run<'a> {
                 when(settings.counts_alone_decide() || !levels::gets_overlap(evidence, settings), risk.reason)
             }
             Threat::HintAck => when(levels::read_a_write_at_any(evidence, settings), risk.reason),
-            Threat::PurgedCounter => when(property != Claim::Convergence || collected(evidence), risk.reason),
+            Threat::PurgedCounter => {
+                when(property != Claim::Convergence || any_tombstone_collected(evidence), risk.reason)
+            }
             Threat::ConcurrentWrites => when(!in_sequence(self.history), risk.reason),
             Threat::TimedOutPut => when(self.has_timed_out_write(), "a write timed out"),
             Threat::UnseenPut => when(
                 !self.has_one_writer_per_key(),
                 "the writes of a key did not come from one client, each acknowledged before the next",
             ),
-            Threat::LateWrite => timestamps::late_write(self.history, suspects),
-            // With vector clocks it displaces nothing, and the checkers excuse only the version that it made.
-            Threat::RepeatedWrite => repeated_write(evidence, key).filter(|_| self.history.latest_wins()),
-            Threat::WrongClock => timestamps::wrong_clock(self.history, suspects),
-            Threat::EqualTimestamps => timestamps::tie(self.history, suspects),
+            Threat::LateWrite => timestamps::late_write(self.history, filter),
+            // With version vectors, a repeated write displaces no other write. The checkers then excuse only the extra version.
+            Threat::RepeatedWrite => {
+                repeated_write(evidence, key).filter(|_| self.history.is_last_write_wins())
+            }
+            Threat::WrongClock => timestamps::wrong_clock(self.history, filter),
+            Threat::EqualTimestamps => timestamps::tie(self.history, filter),
             Threat::LostDisks(_) | Threat::UnsyncedCrashes(_) => {
                 lost_data(evidence).filter(|_| property.is_about_reads())
             }
             Threat::CollectedTombstone if property == Claim::NoResurrection => {
                 no_resurrection::unsafe_collection(evidence, &settings.configs)
             }
-            Threat::CollectedTombstone => {
-                when(property.is_about_reads() && collected(evidence), "a tombstone was collected")
-            }
+            Threat::CollectedTombstone => when(
+                property.is_about_reads() && any_tombstone_collected(evidence),
+                "a tombstone was collected",
+            ),
             Threat::RingChange => self.ring_change(property),
             Threat::LastingFault if property == Claim::Convergence => {
                 convergence::hindered_anti_entropy(evidence, settings.config())
             }
             Threat::LastingFault => convergence::hindered_gossip(evidence, settings.config()),
-            // `LastingFault` counts the exchanges that this run has time for.
+            // The case `LastingFault` covers rare exchanges too: it counts the exchanges that this run has time for.
             Threat::RareExchanges => None,
             Threat::ExpiredHint | Threat::ForgottenRing | Threat::StuckHint => None,
         }
     }
 
+    /// How a membership change in this run may explain a violation of `property`, as a clause for the report.
     fn ring_change(&self, property: Claim) -> Option<String> {
-        let (evidence, configs) = (self.evidence, &self.settings.configs);
+        let evidence = self.evidence;
+        let configs = &self.settings.configs;
         if property.is_about_reads() {
-            moved(evidence, configs).then(|| "ranges moved to other replicas".to_owned())
+            ranges_moved(evidence, configs).then(|| "ranges moved to other replicas".to_owned())
         } else if property == Claim::Convergence {
             let clause = "without gossip, nodes with different membership views never agree";
             (!evidence.snapshot.members_become_known()).then(|| clause.to_owned())
@@ -133,7 +146,7 @@ impl<'a> Run<'a> {
         }
     }
 
-    /// Whether an exception has occurred, whatever it affected.
+    /// Whether the event that `risk` describes has occurred in this run, even if it affected no request.
     #[expect(
         clippy::wildcard_enum_match_arm,
         reason = "the other threats excuse a violation whenever they occur"
@@ -141,7 +154,7 @@ impl<'a> Run<'a> {
     fn has_occurred(&self, recording: &Recording, property: Claim, risk: &Risk) -> bool {
         let Evidence { trace, position, snapshot, .. } = self.evidence;
         let ring_has_changed =
-            || notes(self.evidence).any(|(_, note)| matches!(note, Note::ChangeBegun { .. }));
+            || notes_until(trace, position).any(|(_, note)| matches!(note, Note::ChangeBegun { .. }));
         match risk.threat {
             Threat::LostDisks(disks) => self.lost_disks().len() >= disks as usize,
             Threat::UnsyncedCrashes(nodes) => {
@@ -151,7 +164,7 @@ impl<'a> Run<'a> {
             Threat::ForgottenRing => lost_data(self.evidence).is_some() && ring_has_changed(),
             Threat::RingChange => ring_has_changed(),
             Threat::RepeatedWrite => repeated_write(self.evidence, None).is_some(),
-            Threat::CollectedTombstone => collected(self.evidence),
+            Threat::CollectedTombstone => any_tombstone_collected(self.evidence),
             Threat::ExpiredHint => {
                 trace.hints.iter().any(|hint| hint.position <= position && hint.fact == HintFact::Expired)
             }
@@ -160,8 +173,8 @@ impl<'a> Run<'a> {
         }
     }
 
-    /// The nodes whose disks were wiped, restored from a snapshot, or given up with the node. So is the disk of a node that has
-    /// left, if it is down with writes that it has not passed on.
+    /// The nodes whose disks count as lost: wiped, restored from an old snapshot, or on a node that was removed or replaced. The
+    /// disk of a node that has left also counts, if the node is down with writes that it has not handed over.
     fn lost_disks(&self) -> BTreeSet<NodeId> {
         let snapshot = self.evidence.snapshot;
         let strands_writes = |node: &&NodeSnapshot| {
@@ -178,7 +191,7 @@ impl<'a> Run<'a> {
                 nodes.insert(*node);
             }
         }
-        for (_, note) in notes(self.evidence) {
+        for (_, note) in notes_until(self.evidence.trace, self.evidence.position) {
             if let Note::ChangeBegun { change, .. } = note {
                 nodes.extend(change.dead());
             }
@@ -204,12 +217,13 @@ impl<'a> Run<'a> {
         self.stored_writes().any(|write| self.outcome(write) == Some(OpOutcome::Unknown))
     }
 
-    /// Whether each key has a single writer, which waits for each write and has seen it before the next.
+    /// Whether each key is written by a single client, which begins a write only after its previous write has ended, and has seen
+    /// that previous write.
     fn has_one_writer_per_key(&self) -> bool {
         let in_turn = |earlier: &Op, later: &Op| {
             let has_ended = earlier.end_by(later.start_at.saturating_sub(1)).is_some();
             let is_seen = earlier.write.is_some_and(|write| later.saw.contains(write));
-            // That the write after a timeout has not seen it is a threat of its own.
+            // A write need not have seen an earlier one that timed out: `Threat::TimedOutPut` covers that case.
             let has_timed_out = self.outcome(earlier) == Some(OpOutcome::Unknown);
             earlier.client == later.client && has_ended && (is_seen || has_timed_out)
         };
@@ -228,11 +242,12 @@ impl<'a> Run<'a> {
     }
 }
 
-/// A clause, if ranges have begun to move under settings that can leave their writes behind.
+/// If key ranges have begun to move under settings that can leave their writes behind, a clause for the report that says so.
 pub(super) fn unsafe_move(evidence: Evidence<'_>, configs: &[Config]) -> Option<String> {
     let is_unsafe =
         |config: &Config| config.pending_acks == PendingAcks::Count || config.stream_from == StreamFrom::Any;
-    let (position, _) = notes(evidence).find(|(_, note)| matches!(note, Note::ChangeBegun { .. }))?;
+    let (position, _) = notes_until(evidence.trace, evidence.position)
+        .find(|(_, note)| matches!(note, Note::ChangeBegun { .. }))?;
     let at = evidence.trace.time_of(position);
     configs
         .iter()
@@ -240,44 +255,37 @@ pub(super) fn unsafe_move(evidence: Evidence<'_>, configs: &[Config]) -> Option<
         .then(|| format!("at {at} ranges began to move, perhaps without all their writes"))
 }
 
-/// A clause, if any disk may have lost data.
+/// If an action may have made any disk lose data, a clause for the report that says so.
 pub(super) fn lost_data(evidence: Evidence<'_>) -> Option<String> {
     let has_lost = actions(evidence).any(|(_, act)| loses_disk(evidence.setup, act).is_some());
     has_lost.then(|| "a node lost data from its disk".to_owned())
 }
 
-/// Whether a tombstone has been collected. A node without it answers a get as if the key had never been written.
-fn collected(evidence: Evidence<'_>) -> bool {
-    notes(evidence).any(|(_, note)| matches!(note, Note::Collected { .. }))
+/// Whether any tombstone has been collected. A node that has collected one answers a get as if the key had never been written.
+fn any_tombstone_collected(evidence: Evidence<'_>) -> bool {
+    notes_until(evidence.trace, evidence.position).any(|(_, note)| matches!(note, Note::Collected { .. }))
 }
 
-/// Whether a range has moved. Nodes learn of a change one by one. Until then they ask the previous owners. A raise of N moves
-/// nothing if all nodes had applied it before the first request.
-fn moved(evidence: Evidence<'_>, configs: &[Config]) -> bool {
+/// Whether a key range has moved to other replicas. Nodes learn of a move one by one, and ask the previous owners until they do. A
+/// change of N does not count if all nodes had applied it before the first request.
+fn ranges_moved(evidence: Evidence<'_>, configs: &[Config]) -> bool {
     let counts = configs.iter().any(|config| config.pending_acks == PendingAcks::Count);
-    let quiet = quiet(evidence.setup, evidence.trace);
-    notes(evidence).any(|(position, note)| {
+    let before_first_request = before_first_request(evidence.setup, evidence.trace);
+    notes_until(evidence.trace, evidence.position).any(|(position, note)| {
         let (Note::Switched { change, .. } | Note::ChangeBegun { change, .. }) = note else { return false };
-        let early = position <= quiet && matches!(change, Change::Replicas(_));
+        let early = position <= before_first_request && matches!(change, Change::Replicas(_));
         // With `PendingAcks::Count`, puts count the new owners while the range is still moving.
         !early && (counts || matches!(note, Note::Switched { .. }))
     })
 }
 
-/// Whether each write began after the client of the one before it on its key had its answer, or had given up.
+/// Whether no two writes of a key overlap in time: each began after the previous one had been answered or had timed out.
 fn in_sequence(history: &History<'_>) -> bool {
     let in_turn = |pair: &[&Op]| pair[0].end_by(pair[1].start_at.saturating_sub(1)).is_some();
     grouped(history.writes(), |op| &op.key).values().all(|writes| writes.windows(2).all(in_turn))
 }
 
-/// All notes up to the position of the evidence, each with its position.
-fn notes(evidence: Evidence<'_>) -> impl Iterator<Item = (u64, &Note)> {
-    let happened = usize::try_from(evidence.position).unwrap_or(usize::MAX);
-    let events = (1..).zip(evidence.trace.events.iter().take(happened));
-    events.flat_map(|(position, event)| event.notes.iter().map(move |note| (position, note)))
-}
-
-/// The same of all actions.
+/// All actions up to `evidence.position`, each with its position.
 fn actions(evidence: Evidence<'_>) -> impl Iterator<Item = (u64, &Act)> {
     let events = evidence.trace.acts().take_while(move |(position, _)| *position <= evidence.position);
     events.filter_map(

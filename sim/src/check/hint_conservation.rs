@@ -10,7 +10,7 @@ use crate::trace::{HintFact, HintRecord};
 use ringside_core::{Key, NodeId};
 use std::collections::BTreeMap;
 
-/// A hint: its holder, its owner and its key.
+/// Identifies a hint by the node that holds it, the owner that it is for, and its key.
 type HintId<'a> = (NodeId, NodeId, &'a Key);
 
 /// A held hint, and whether its owner has merged it since it was last stored.
@@ -23,7 +23,7 @@ pub(super) fn check(evidence: Evidence<'_>) -> Finding {
     let Evidence { setup, trace, position, snapshot } = evidence;
     let mut held: BTreeMap<HintId<'_>, Held> = BTreeMap::new();
     for record in trace.hints.iter().take_while(|record| record.position <= position) {
-        if let Some(wrong) = wrong(&mut held, record) {
+        if let Some(wrong) = apply_record(&mut held, record) {
             return broken(
                 setup,
                 (record.holder, record.owner, &record.key),
@@ -44,7 +44,7 @@ pub(super) fn check(evidence: Evidence<'_>) -> Finding {
     }
     let tally = HintTally::of(trace, snapshot);
     if tally.stored == 0 {
-        return Finding::nothing(Claim::HintConservation, "No hint was stored.");
+        return Finding::not_applicable(Claim::HintConservation, "No hint was stored.");
     }
     let HintTally { stored, delivered, superseded, expired, lost, held } = tally;
     let stored = usize::try_from(stored).unwrap_or(usize::MAX);
@@ -56,8 +56,9 @@ pub(super) fn check(evidence: Evidence<'_>) -> Finding {
     Finding::holds(Claim::HintConservation, why)
 }
 
-/// Applies one record to the hints held. Says what is wrong if the record is impossible.
-fn wrong<'a>(held: &mut BTreeMap<HintId<'a>, Held>, record: &'a HintRecord) -> Option<&'static str> {
+/// Updates the set of held hints with one record from the trace. Returns a description of the error if the record contradicts that
+/// set.
+fn apply_record<'a>(held: &mut BTreeMap<HintId<'a>, Held>, record: &'a HintRecord) -> Option<&'static str> {
     let hint = (record.holder, record.owner, &record.key);
     match record.fact {
         HintFact::Stored { superseding } => {
@@ -93,7 +94,8 @@ fn wrong<'a>(held: &mut BTreeMap<HintId<'a>, Held>, record: &'a HintRecord) -> O
 }
 
 fn broken(setup: &Setup, (holder, owner, key): HintId<'_>, what: &str, at: ringside_core::Time) -> Finding {
-    let (on, of) = (setup.name(holder), setup.name(owner));
+    let on = setup.name(holder);
+    let of = setup.name(owner);
     let why =
         format!("At {at}, the hint for {} that {on} keeps for {of} is wrong: {what}.", quoted(key.as_str()));
     Finding::broken(Claim::HintConservation, &[], vec![holder, owner], why)

@@ -1,10 +1,11 @@
 //! An index that the checkers share: the operations up to a position, what each of them saw, and what each get returned and
 //! superseded.
 //!
-//! Causality comes from the simulator's own record, never from what nodes say. Writes are identified by their
-//! `WriteId`, since dots repeat under unsafe rules.
+//! Causality comes from the simulator's own record, never from what nodes say. An operation *saw* a write if the context that it
+//! carried covers that write. Writes are identified by their `WriteId`, since dots can repeat under unsafe versioning rules.
 
 use super::Evidence;
+use super::noted::notes_until;
 use super::timestamps::Clocks;
 use crate::causality::{WriteId, Writes};
 use crate::setup::Setup;
@@ -14,59 +15,61 @@ use ringside_core::{Key, Note, RequestId, Siblings, Version, Versions};
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-/// An index over the operations that had begun at the position of the evidence.
+/// An index over the operations that had begun by `position`.
 #[derive(Debug)]
 pub(super) struct History<'a> {
     pub(super) setup: &'a Setup,
     pub(super) position: u64,
-    /// In the order of invocation.
+    /// The operations that had begun, in the order of invocation.
     pub(super) ops: Vec<&'a Op>,
     pub(super) trace: &'a Trace,
-    /// Empty unless the last write wins.
+    /// The nodes' wall clocks, which give writes their timestamps. Empty unless versioning is last-write-wins.
     pub(super) clocks: Clocks,
-    /// Whether a get asks only the replicas that it needs. Only [`History::new`] knows; it affects reasons, not verdicts.
+    /// Whether a get asks only as many replicas as it needs, rather than all. Only [`History::new`] sets this field; it affects
+    /// the explanation of a violation, not the verdict.
     pub(super) reads_only_needed: bool,
-    /// The deletes whose tombstones were collected, each with the position at which the first node forgot it.
+    /// By key, the deletes whose tombstones were collected, each with the position at which the first node collected the
+    /// tombstone.
     collected: BTreeMap<&'a Key, BTreeMap<RequestId, (u64, &'a Op)>>,
 }
 
-/// The writes of a key that some operations supersede. B supersedes A if B saw A or, under last-write-wins, if B began
-/// after A had been acknowledged.
+/// The writes of one key that a set of operations supersedes. Operation B supersedes write A if B saw A or, under last-write-wins,
+/// if B began after A had been acknowledged.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Superseded {
+    /// The writes that any of the operations saw.
     seen: Writes,
-    /// Under last-write-wins, the position at which the last of the operations began. Writes that ended before are
-    /// superseded.
+    /// Under last-write-wins, the position at which the last of the operations began; otherwise 0. Writes that were acknowledged
+    /// before this position are superseded.
     began: u64,
 }
 
-/// The writes that are due, indexed so that a missed one is found without checking each.
+/// The writes that a get must not miss, indexed so that a missed one is found without checking each.
 #[derive(Debug, Default)]
 struct Dues<'a> {
     by_write: BTreeMap<WriteId, Due<'a>>,
-    /// Used instead under last-write-wins, keyed by the position at which the write ended.
+    /// Replaces `by_write` under last-write-wins. Keyed by the position at which the write was acknowledged.
     by_end: BTreeMap<(u64, WriteId), Due<'a>>,
 }
 
-/// A get that has its answer.
+/// A get that has ended, with its result.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Get<'a> {
     pub(super) op: &'a Op,
     pub(super) end: &'a OpEnd,
 }
 
-/// A write that a later get must return, unless it returns one that superseded it.
+/// A write that is *due*: a later get must return either this write or one that supersedes it.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Due<'a> {
-    /// The write.
     pub(super) write: &'a Op,
-    /// The operation that made it due: the write itself, or the get that returned it.
+    /// The operation because of which later gets must return `write`: the write itself, or an earlier get that returned the write.
     pub(super) by: &'a Op,
     /// The position at which `by` ended; gets that begin later must not miss the write.
     pub(super) since: u64,
 }
 
-/// A get that missed a write which was due.
+/// A get that missed a write, although it had to return that write or a superseding one.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Missed<'a> {
     pub(super) get: Get<'a>,
@@ -84,7 +87,8 @@ impl<'a> History<'a> {
         Self::of_some(setup, trace, position, trace.ops.iter().filter(begun).collect())
     }
 
-    /// For some of the operations that had begun, with all deletes of their keys.
+    /// A history of only the given `ops`, all of which had begun by `position`. If `ops` has no delete, the trace is not searched
+    /// for collected tombstones, so `ops` must include all deletes of the keys that the caller asks about.
     pub(super) fn of_some(setup: &'a Setup, trace: &'a Trace, position: u64, ops: Vec<&'a Op>) -> Self {
         let mut collected: BTreeMap<&Key, BTreeMap<RequestId, (u64, &Op)>> = BTreeMap::new();
         let searched = if ops.iter().any(|op| op.kind == OpKind::Delete) { position } else { 0 };
@@ -102,12 +106,17 @@ impl<'a> History<'a> {
         Self { setup, position, ops, trace, clocks, reads_only_needed: false, collected }
     }
 
-    /// The end of an operation, if it had ended.
+    /// The end of an operation, if it had ended by this history's position.
     pub(super) fn end(&self, op: &'a Op) -> Option<&'a OpEnd> {
         op.end_by(self.position)
     }
 
-    /// The identity of the write that a put or delete made, once it has made one.
+    /// The end of an operation, if it had ended `ok` by this history's position.
+    pub(super) fn successful_end<'b>(&self, op: &'b Op) -> Option<&'b OpEnd> {
+        op.end_by(self.position).filter(|end| end.outcome == OpOutcome::Ok)
+    }
+
+    /// The id of the write that a put or delete made; `None` until its coordinator has given it a dot.
     pub(super) fn write(&self, op: &Op) -> Option<WriteId> {
         op.dot.filter(|dot| dot.1 <= self.position).and(op.write)
     }
@@ -117,7 +126,7 @@ impl<'a> History<'a> {
         self.trace.op(version.request).filter(|op| self.write(op).is_some())
     }
 
-    /// Every put and delete that has made a write, in the order of invocation.
+    /// Every put and delete that has been given a dot, in the order of invocation.
     pub(super) fn writes(&self) -> impl Iterator<Item = &'a Op> {
         self.ops.iter().copied().filter(|op| self.write(op).is_some())
     }
@@ -125,7 +134,7 @@ impl<'a> History<'a> {
     /// Every acknowledged put and delete.
     pub(super) fn acknowledged(&self) -> impl Iterator<Item = (&'a Op, &'a OpEnd)> {
         self.writes().filter_map(|op| {
-            let end = self.end(op).filter(|end| end.outcome == OpOutcome::Ok)?;
+            let end = self.successful_end(op)?;
             Some((op, end))
         })
     }
@@ -133,26 +142,42 @@ impl<'a> History<'a> {
     /// Every get that ended `ok`, in the order of invocation.
     pub(super) fn gets(&self) -> impl Iterator<Item = Get<'a>> {
         self.ops.iter().filter(|op| !op.kind.is_write()).filter_map(|op| {
-            let end = self.end(op).filter(|end| end.outcome == OpOutcome::Ok)?;
+            let end = self.successful_end(op)?;
             Some(Get { op, end })
         })
     }
 
-    /// The writes that any of `ops` supersedes. All must be of one key.
+    /// The writes that any of `ops` supersedes. All `ops` must be on one key.
     pub(super) fn superseded_by<'b>(&self, ops: impl Iterator<Item = &'b Op>) -> Superseded {
         let mut superseded = Superseded::default();
         for op in ops {
             superseded.seen.join(&op.saw);
-            if self.latest_wins() {
+            if self.is_last_write_wins() {
                 superseded.began = superseded.began.max(op.start_at);
             }
         }
         superseded
     }
 
-    /// Whether a write is superseded. `by` must be of the same key.
+    /// Whether `write` is in the set of superseded writes `by`, which must have been computed for the same key.
     pub(super) fn is_superseded(&self, write: &Op, by: &Superseded) -> bool {
-        self.write(write).is_some_and(|id| by.seen.contains(id)) || self.ended(write) < by.began
+        self.write(write).is_some_and(|id| by.seen.contains(id)) || self.acknowledged_at(write) < by.began
+    }
+
+    /// Whether `later` saw `earlier` or, under last-write-wins, began after `earlier` was acknowledged. Both must be on one key.
+    pub(super) fn supersedes(&self, later: &Op, earlier: &Op) -> bool {
+        self.is_superseded(earlier, &self.superseded_by(std::iter::once(later)))
+    }
+
+    /// Whether the context that `op` carried covers `write`.
+    pub(super) fn saw(&self, op: &Op, write: &Op) -> bool {
+        self.write(write).is_some_and(|id| op.saw.contains(id))
+    }
+
+    /// Whether a get returned a value that `delete` supersedes.
+    pub(super) fn returns_deleted_value(&self, get: Get<'a>, delete: &Op) -> bool {
+        let deleted = self.superseded_by(std::iter::once(delete));
+        self.returned(get).any(|write| write.kind != OpKind::Delete && self.is_superseded(write, &deleted))
     }
 
     /// The writes that a get returned, tombstones included, in the order of their dots.
@@ -160,14 +185,14 @@ impl<'a> History<'a> {
         get.versions().iter().filter_map(|version| self.writer(version))
     }
 
-    /// Whether the tombstone of this delete was collected, so that it is gone on purpose.
+    /// Whether some node has garbage-collected the tombstone of this delete. If so, the tombstone's absence is not data loss.
     pub(super) fn is_collected(&self, delete: &Op) -> bool {
         self.collected.get(&delete.key).is_some_and(|deletes| deletes.contains_key(&delete.request))
     }
 
-    /// The deletes that an answer reflects without a tombstone. Nobody can return a collected tombstone, so an answer
-    /// without anything that the delete had seen counts as returning the delete.
-    pub(super) fn left_out(&self, get: Get<'a>) -> impl Iterator<Item = &'a Op> {
+    /// The deletes that a get counts as having returned, although their tombstones had been collected. No node can return a
+    /// collected tombstone, so it is enough that the get returned nothing that the delete supersedes.
+    pub(super) fn implied_deletes(&self, get: Get<'a>) -> impl Iterator<Item = &'a Op> {
         let deletes = self.collected.get(&get.op.key).into_iter().flat_map(BTreeMap::values);
         let before = deletes.filter(move |(collected, _)| *collected < get.end.position);
         before.map(|(_, delete)| *delete).filter(move |delete| {
@@ -176,25 +201,24 @@ impl<'a> History<'a> {
         })
     }
 
-    /// Whether, under last-write-wins, a write wins over another one that does not supersede it.
+    /// Whether, under last-write-wins, `write` outranks `over` by timestamp and is not superseded by `over`.
     fn wins(&self, write: &Op, over: &Op) -> bool {
         self.clocks.rank(self.trace, write) > self.clocks.rank(self.trace, over)
-            && !self.is_superseded(write, &self.superseded_by(std::iter::once(over)))
+            && !self.supersedes(over, write)
     }
 
-    pub(super) fn latest_wins(&self) -> bool {
+    pub(super) fn is_last_write_wins(&self) -> bool {
         self.setup.config.versions == Versions::LastWriteWins
     }
 
-    /// The position at which a write was acknowledged, or `u64::MAX`. One that timed out has not ended: it may take effect at
-    /// any later time.
-    fn ended(&self, write: &'_ Op) -> u64 {
-        let end = write.end_by(self.position).filter(|end| end.outcome == OpOutcome::Ok);
-        end.map_or(u64::MAX, |end| end.position)
+    /// The position at which a write was acknowledged, or `u64::MAX` if it was not. A write that timed out counts as not having
+    /// ended, since it may take effect at any later time.
+    fn acknowledged_at(&self, write: &'_ Op) -> u64 {
+        self.successful_end(write).map_or(u64::MAX, |end| end.position)
     }
 
-    /// The first get to end of those that missed a write which was due when they began. All dues and gets are of one key (and,
-    /// for session guarantees, of one client).
+    /// Finds the gets that missed a write which they had to return (one of `dues`, due before the get began), and returns the get
+    /// that ended first. All `dues` and `gets` must be of one key and, for session guarantees, of one client.
     pub(super) fn first_missed(&self, mut dues: Vec<Due<'a>>, mut gets: Vec<Get<'a>>) -> Option<Missed<'a>> {
         by_number(&mut dues, |due| due.since);
         by_number(&mut gets, |get| get.op.start_at);
@@ -217,21 +241,21 @@ impl<'a> History<'a> {
 
     fn add_due(&self, dues: &mut Dues<'a>, due: Due<'a>) {
         let Some(write) = self.write(due.write) else { return };
-        if self.latest_wins() {
-            dues.by_end.entry((self.ended(due.write), write)).or_insert(due);
+        if self.is_last_write_wins() {
+            dues.by_end.entry((self.acknowledged_at(due.write), write)).or_insert(due);
         } else {
             dues.by_write.entry(write).or_insert(due);
         }
     }
 
-    /// A due write that `get` neither returned nor superseded, preferably one that was due early. Under last-write-wins, a
-    /// concurrent write that has won over it is as good.
+    /// A write among `dues` that `get` missed: the get returned neither that write nor one that supersedes it. Writes that became
+    /// due early are preferred. Under last-write-wins, returning a concurrent write with a higher timestamp is not a miss.
     fn missing(&self, dues: &Dues<'a>, get: Get<'a>) -> Option<Due<'a>> {
-        let left_out: Vec<&Op> = self.left_out(get).collect();
+        let implied_deletes: Vec<&Op> = self.implied_deletes(get).collect();
         let mut returned = BTreeSet::new();
         returned.extend(get.versions().iter().map(|version| version.request));
-        returned.extend(left_out.iter().map(|delete| delete.request));
-        let answer = || self.returned(get).chain(left_out.iter().copied());
+        returned.extend(implied_deletes.iter().map(|delete| delete.request));
+        let answer = || self.returned(get).chain(implied_deletes.iter().copied());
         let superseded = self.superseded_by(answer());
         let missed = |due: &&Due<'a>| !returned.contains::<RequestId>(&due.write.request);
         let unseen = superseded.seen.outside(&dues.by_write).filter_map(|mut dues| dues.find(missed));
@@ -244,28 +268,25 @@ impl<'a> History<'a> {
 }
 
 impl<'a> Get<'a> {
-    /// The versions that it returned, tombstones included.
+    /// The versions that the get returned, tombstones included.
     pub(super) fn versions(self) -> &'a [Arc<Version>] {
         self.end.returned.as_ref().map_or(&[], Siblings::versions)
     }
 }
 
-/// Every collection of a tombstone by the position of the evidence: its position, the key and the tombstone.
+/// Every garbage collection of a tombstone up to `evidence.position`, as its position, the key and the collected versions.
 pub(super) fn collections(evidence: Evidence<'_>) -> impl Iterator<Item = (u64, &Key, &Siblings)> {
     collections_in(evidence.trace, evidence.position)
 }
 
 fn collections_in(trace: &Trace, position: u64) -> impl Iterator<Item = (u64, &Key, &Siblings)> {
-    let happened = usize::try_from(position).unwrap_or(usize::MAX);
-    let events = (1..).zip(trace.events.iter().take(happened));
-    let notes = events.flat_map(|(position, event)| event.notes.iter().map(move |note| (position, note)));
-    notes.filter_map(|(position, note)| {
+    notes_until(trace, position).filter_map(|(position, note)| {
         let Note::Collected { key, versions } = note else { return None };
         Some((position, key, versions))
     })
 }
 
-/// Splits operations into groups, in the order of the groups' keys.
+/// Groups items by `key`. Each group keeps its items in their original order.
 pub(super) fn grouped<K: Ord, T>(
     items: impl Iterator<Item = T>,
     key: impl Fn(&T) -> K,

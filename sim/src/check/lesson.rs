@@ -1,4 +1,5 @@
-//! Checks whether the tasks of a lesson are done, and completes a lesson automatically.
+//! Checks whether the tasks of a lesson are done, and completes a lesson automatically. A lesson pauses the run at *stops*, and
+//! each stop may give the user a task.
 
 use super::expect::{self, ExpectationResult};
 use crate::act::Act;
@@ -9,14 +10,14 @@ use crate::tuning::Tuner;
 use ringside_core::Time;
 use std::cmp::Ordering;
 
-/// The result of a stop, after [`walk_file`] has completed its lesson.
+/// The result of one stop (pause) of a lesson, after [`walk_file`] has completed the lesson.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Walked {
-    /// Its name.
+    /// The name of the stop.
     pub name: String,
-    /// When the walk paused there; `None` if it did not.
+    /// The simulated time at which the run paused at this stop; `None` if the run never reached the stop.
     pub at: Option<Time>,
-    /// Whether its task was done; `None` if it has no task.
+    /// Whether the stop's task was done; `None` if the stop has no task.
     pub done: Option<bool>,
     /// The explanation, in sentences.
     pub why: String,
@@ -25,9 +26,10 @@ pub struct Walked {
 /// Whether the task of each stop is done after `position` events. `None` for a stop without a task, or if its task is only to
 /// select something, which is not recorded.
 ///
-/// A manual action belongs to the last stop before it. A task is done once its actions are. If the task names a result, that
-/// must also hold right after the last such action, or at `position` or the next stop, whichever comes first. In that case the
-/// actions may precede the stop, since a setting that already has the right value cannot be set again.
+/// A manual action belongs to the last stop before it. A task is done once its actions have been performed. If the task also
+/// expects a result, the result must hold either right after the stop's last manual action, or at the earlier of `position` and
+/// the next stop. The actions of such a task may precede its stop, since a setting that already has the right value cannot be set
+/// again.
 #[must_use]
 pub fn done(recording: &Recording, position: u64) -> Vec<Option<bool>> {
     let Some(lesson) = &recording.scenario().lesson else { return Vec::new() };
@@ -37,14 +39,15 @@ pub fn done(recording: &Recording, position: u64) -> Vec<Option<bool>> {
         if matches!((&task.way, &task.done), (Way::Select(_), None)) {
             return None;
         }
-        let passed = of_stop(recording, lesson, &spots, number, position);
+        let passed = check_task(recording, lesson, &spots, number, position);
         Some(passed.is_some_and(|found| found.holds))
     };
     lesson.stops.iter().enumerate().map(found).collect()
 }
 
-/// The result of a stop's task at `position`; `None` without a task, or if the run has not come to the stop.
-fn of_stop(
+/// Checks the task of the lesson's stop with index `number`, after `position` events. `spots` says where in the run each stop is.
+/// `None` if the stop has no task, or if the run has not reached the stop.
+fn check_task(
     recording: &Recording,
     lesson: &Lesson,
     spots: &[Option<Spot>],
@@ -57,17 +60,17 @@ fn of_stop(
     let task = lesson.stops[number].task.as_ref()?;
     let acts = recording.acts();
     let manual: Vec<&Placed> = acts.iter().filter(|placed| (from..until).contains(&placed.after)).collect();
-    let Some(what) = &task.done else { return Some(of_acts(recording, lesson, number, &manual)) };
+    let Some(what) = &task.done else { return Some(check_actions(recording, lesson, number, &manual)) };
     let before: Vec<&Placed> = acts.iter().filter(|placed| placed.after < until).collect();
-    let acted = of_acts(recording, lesson, number, &before);
+    let acted = check_actions(recording, lesson, number, &before);
     let mut checked = vec![until];
     checked.extend(manual.last().map(|placed| placed.after + 1));
     let mut found = None;
     for at in checked {
-        for what in readings(lesson, what, &manual) {
+        for what in alternatives(lesson, what, &manual) {
             let result = expect::at(recording, &what, at);
             if result.holds {
-                // The task's explanation would be wrong for a result that came without its actions.
+                // A result that came about without the task's actions does not complete the task, whose text would then be wrong.
                 return Some(if acted.holds { result } else { acted });
             }
             found.get_or_insert(result);
@@ -76,8 +79,13 @@ fn of_stop(
     found
 }
 
-/// Whether the actions of a stop's task were done, whatever their result.
-fn of_acts(recording: &Recording, lesson: &Lesson, number: usize, manual: &[&Placed]) -> ExpectationResult {
+/// Checks whether the actions that the task of stop `number` asks for are among the `manual` actions, whatever their result.
+fn check_actions(
+    recording: &Recording,
+    lesson: &Lesson,
+    number: usize,
+    manual: &[&Placed],
+) -> ExpectationResult {
     let stop = &lesson.stops[number];
     let (holds, why) = match stop.task.as_ref().map(|task| &task.way) {
         Some(Way::Vnodes(vnodes)) => {
@@ -94,8 +102,9 @@ fn of_acts(recording: &Recording, lesson: &Lesson, number: usize, manual: &[&Pla
     ExpectationResult { what: "it is done".to_owned(), holds, why }
 }
 
-/// Whether `has` virtual nodes complete a task that asks for `wanted`. The direction comes from the task's text, as in
-/// "32 or more", because a restarted run does not record the number that the lesson began with.
+/// Whether a run with `has` virtual nodes per node completes a task that asks for `wanted`. Whether more or fewer are accepted
+/// comes from the task's text `ask`, as in "32 or more", because a restarted run does not record the number that the lesson began
+/// with.
 fn accepts_vnodes(ask: &str, wanted: u32, has: u32) -> bool {
     match has.cmp(&wanted) {
         Ordering::Equal => true,
@@ -112,27 +121,28 @@ fn describe(recording: &Recording, act: &Act) -> String {
     }
 }
 
-/// The expectation, and a copy of it for each manual operation that may stand in for the task's own.
-fn readings(lesson: &Lesson, what: &Expected, manual: &[&Placed]) -> Vec<Expected> {
-    let mut readings = vec![what.clone()];
+/// The expectations of which any one completes a task: `what` itself, and a copy of `what` for each manual operation that is
+/// equivalent to the operation that `what` names.
+fn alternatives(lesson: &Lesson, what: &Expected, manual: &[&Placed]) -> Vec<Expected> {
+    let mut alternatives = vec![what.clone()];
     if let Expected::Operation { id: named, .. } = what {
         for placed in manual {
             if let Act::Operation(operation) = &placed.act
                 && operation.id != *named
                 && lesson.stands_for(operation, named)
             {
-                let mut reading = what.clone();
-                if let Expected::Operation { id, .. } = &mut reading {
+                let mut alternative = what.clone();
+                if let Expected::Operation { id, .. } = &mut alternative {
                     id.clone_from(&operation.id);
                 }
-                readings.push(reading);
+                alternatives.push(alternative);
             }
         }
     }
-    readings
+    alternatives
 }
 
-/// As [`walk_file`].
+/// Completes the lesson of a scenario automatically; see [`walk_file`].
 #[must_use]
 pub fn walk(scenario: &Scenario) -> (Vec<Walked>, Recording) {
     walk_file(&scenario.clone().into())
@@ -149,7 +159,8 @@ pub fn walk_file(file: &ScenarioFile) -> (Vec<Walked>, Recording) {
     let mut here = Spot { position: 0, at: Time::ZERO };
     for (number, stop) in lesson.stops.iter().enumerate() {
         let spot = lesson.spots(&recording)[number];
-        // A stop is skipped if the run has gone past it, ends before it, or never has the event that it waits for.
+        // A stop is skipped if the run is already past the stop, ends before the stop, or never has the event that the stop waits
+        // for.
         let before = times.iter().rev().copied().flatten().next();
         let over = matches!(stop.when, When::At(at) if at > recording.ended());
         let comes = |spot: &Spot| {
@@ -180,7 +191,7 @@ pub fn walk_file(file: &ScenarioFile) -> (Vec<Walked>, Recording) {
     }
     let spots = lesson.spots(&recording);
     let walked = lesson.stops.iter().zip(times).enumerate().map(|(number, (stop, at))| {
-        let found = of_stop(&recording, lesson, &spots, number, recording.len());
+        let found = check_task(&recording, lesson, &spots, number, recording.len());
         let reached = at.is_some();
         Walked {
             name: stop.name.clone(),
@@ -203,7 +214,8 @@ pub fn walk_file(file: &ScenarioFile) -> (Vec<Walked>, Recording) {
     (walked, recording)
 }
 
-/// Performs one action of a task, and runs to the end. A refused action changes nothing.
+/// Performs one action of a task, `deed.plus` after `here`, and runs to the end. Returns the new run and the point in it just
+/// after the action. A refused action leaves the run unchanged.
 fn perform(recording: &Recording, here: Spot, deed: &Deed) -> (Recording, Spot) {
     let mut here = here;
     if deed.plus > ringside_core::Span::ZERO {

@@ -1,23 +1,24 @@
-//! The checkers' definitions for the writes of one key, so that pictures and sentences can use the same ones.
+//! Exposes how the checkers relate the writes of one key (superseded, missed, lost), so that views and reports agree with the
+//! verdicts.
 
 use super::history::{Due, Get, History};
 use super::no_lost_writes;
-use crate::{Op, OpOutcome, Recording, Snapshot};
+use crate::{Op, Recording, Snapshot};
 use ringside_core::{Dot, Key, Time};
 
-/// The writes of one key up to a position, as the checkers relate them.
+/// The writes of one key up to a position, with the checkers' rules for which of them a get missed and which are lost.
 #[derive(Debug)]
 pub struct Lineage<'a> {
     key: &'a Key,
     history: History<'a>,
 }
 
-/// How the checkers order the writes of a key. Unlike a [`Lineage`], it takes no search of the run.
+/// How the checkers order the writes of a key. It is cheaper to create than a [`Lineage`], which searches the run's events.
 #[derive(Debug)]
 pub struct WriteOrder<'a>(History<'a>);
 
 impl Recording {
-    /// The order of its writes.
+    /// How the checkers order the writes of this run.
     #[must_use]
     pub fn write_order(&self) -> WriteOrder<'_> {
         WriteOrder(History::of_some(self.setup(), self.trace(), self.len(), Vec::new()))
@@ -31,7 +32,7 @@ impl Recording {
         Lineage { key, history: History::of_some(self.setup(), self.trace(), position, writes) }
     }
 
-    /// A write that was acknowledged before this get began, and that its answer misses. `None` unless it is a stale read.
+    /// A write that was acknowledged before `get` began, and that `get` missed. `None` unless the get is a stale read.
     #[must_use]
     pub fn missed_write<'a>(&'a self, get: &'a Op) -> Option<&'a Op> {
         let end = get.end.as_ref().filter(|_| !get.kind.is_write())?;
@@ -41,26 +42,26 @@ impl Recording {
 }
 
 impl WriteOrder<'_> {
-    /// Whether `later` saw `earlier` or, under last-write-wins, began after it had been acknowledged.
+    /// Whether `later` saw `earlier` or, under last-write-wins, began after `earlier` had been acknowledged.
     #[must_use]
     pub fn supersedes(&self, later: &Op, earlier: &Op) -> bool {
-        self.0.is_superseded(earlier, &self.0.superseded_by(std::iter::once(later)))
+        self.0.supersedes(later, earlier)
     }
 
-    /// The timestamp of a write; `None` unless the last write wins.
+    /// The timestamp of a write; `None` unless versioning is last-write-wins.
     #[must_use]
     pub fn timestamp(&self, write: &Op) -> Option<Time> {
         self.rank(write).map(|(stamp, _)| stamp)
     }
 
-    /// Whether the last write wins, and a replica that gets both writes keeps `one`.
+    /// Whether versioning is last-write-wins and a replica that receives both writes keeps `one`.
     #[must_use]
     pub fn outranks(&self, one: &Op, other: &Op) -> bool {
         self.rank(one) > self.rank(other)
     }
 
     fn rank(&self, write: &Op) -> Option<(Time, Dot)> {
-        self.0.latest_wins().then(|| self.0.clocks.rank(self.0.trace, write))?
+        self.0.is_last_write_wins().then(|| self.0.clocks.rank(self.0.trace, write))?
     }
 }
 
@@ -82,7 +83,7 @@ impl<'a> Lineage<'a> {
         self.first_missed(get, std::iter::once(write)).is_some()
     }
 
-    /// The writes that violate `no-lost-writes`. `snapshot` must be that of its position.
+    /// The lost writes of the key, which violate `no-lost-writes`. `snapshot` must be taken at the position of this lineage.
     #[must_use]
     pub fn lost(&self, snapshot: &'a Snapshot) -> Vec<&'a Op> {
         let lost = no_lost_writes::lost_of(&self.history, snapshot, Some(self.key));
@@ -90,7 +91,7 @@ impl<'a> Lineage<'a> {
     }
 
     fn first_missed(&self, get: &'a Op, writes: impl Iterator<Item = &'a Op>) -> Option<&'a Op> {
-        let succeeded = |op| self.history.end(op).filter(|end| end.outcome == OpOutcome::Ok);
+        let succeeded = |op| self.history.successful_end(op);
         let end = succeeded(get)?;
         let dues = writes.filter_map(|op| Some(Due { write: op, by: op, since: succeeded(op)?.position }));
         Some(self.history.first_missed(dues.collect(), vec![Get { op: get, end }])?.due.write)

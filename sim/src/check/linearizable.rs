@@ -1,11 +1,12 @@
-//! `linearizable`: every key behaves like one register that is written and read at single moments.
+//! `linearizable`: every key behaves like a single register, on which each operation takes effect atomically between its start and
+//! its end.
 //!
 //! Values are identified by the write that made them, not by their content. A put or delete that `failed` never happened; one
 //! that is `unknown` or still pending takes effect at some time or never. A delete writes "absent".
 
 use super::history::{Due, Get, History, Missed, grouped};
 use super::reason::{self, Reason};
-use super::register::{self, Call, Conflict, Did};
+use super::register::{self, Access, Call, Conflict};
 use super::words::{content, found, list, quoted, returned, who, written};
 use super::{Claim, Finding};
 use crate::plural::count;
@@ -15,9 +16,10 @@ use ringside_core::{Content, NodeId, RequestId, Version};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-/// One violation, and when it was certain.
-struct Breach<'a> {
-    shows_at: u64,
+/// One violation of linearizability.
+struct Violation<'a> {
+    /// The position from which the violation is certain.
+    position: u64,
     ops: Vec<&'a Op>,
     nodes: Vec<NodeId>,
     why: String,
@@ -31,10 +33,10 @@ struct Register<'a> {
     calls: Vec<Call>,
 }
 
-/// An answer that no register could give.
+/// A get whose answer no register could give: several values at once, or a value that no successful write wrote.
 struct ImpossibleRead<'a> {
     get: Get<'a>,
-    explain: fn(&'a History<'a>, Get<'a>) -> Breach<'a>,
+    explain: fn(&'a History<'a>, Get<'a>) -> Violation<'a>,
 }
 
 pub(super) fn is_violated(history: &History<'_>) -> bool {
@@ -48,30 +50,33 @@ pub(super) fn check(history: &History<'_>) -> Finding {
     let keys = grouped(history.ops.iter().copied(), |op| &op.key);
     let checked = history.gets().count();
     if checked == 0 {
-        return Finding::nothing(
+        return Finding::not_applicable(
             Claim::Linearizable,
             "No get has succeeded, so there is no order of writes to check.",
         );
     }
-    let mut first: Option<Breach<'_>> = None;
+    let mut first: Option<Violation<'_>> = None;
     for ops in keys.values() {
-        let earlier = |shows_at| first.as_ref().is_none_or(|first| shows_at < first.shows_at);
+        let earlier = |position| first.as_ref().is_none_or(|first| position < first.position);
         let found = match Register::of(history, ops) {
             Ok(register) => register::conflict(&register.calls)
-                .filter(|(at, _)| earlier(at / 2 - 1))
-                .map(|(at, conflict)| register.breach(at / 2 - 1, conflict)),
+                .filter(|(at, _)| earlier(position_of(*at)))
+                .map(|(at, conflict)| register.violation(position_of(at), conflict)),
             Err(ImpossibleRead { get, explain }) => {
-                Some(explain(history, get)).filter(|breach| earlier(breach.shows_at))
+                Some(explain(history, get)).filter(|violation| earlier(violation.position))
             }
         };
         first = found.or(first);
     }
     match first {
-        Some(breach) => Finding::broken(Claim::Linearizable, &breach.ops, breach.nodes, breach.why)
-            .shown(breach.shows_at, breach.reason),
+        Some(violation) => {
+            Finding::broken(Claim::Linearizable, &violation.ops, violation.nodes, violation.why)
+                .occurred_at(violation.position, violation.reason)
+        }
         None => {
             let keys = grouped(history.gets(), |get| &get.op.key).len();
-            let (gets, keys) = (count(checked, "get"), count(keys, "key"));
+            let gets = count(checked, "get");
+            let keys = count(keys, "key");
             let why = format!(
                 "Checked {gets} of {keys}: each key's operations fit one order that respects real time, in \
                  which every get returns the latest write."
@@ -82,63 +87,67 @@ pub(super) fn check(history: &History<'_>) -> Finding {
 }
 
 impl<'a> Register<'a> {
-    /// The calls, or the first answer that no register could give.
+    /// Converts the operations on one key (`all`) to calls on a register. Fails with the first get whose answer no register could
+    /// give, unless the calls before that get already conflict.
     fn of(history: &'a History<'a>, all: &[&'a Op]) -> Result<Self, ImpossibleRead<'a>> {
         let mut register = Self { history, ops: Vec::new(), calls: Vec::new() };
-        let mut places: BTreeMap<RequestId, usize> = BTreeMap::new();
+        let mut call_of_write: BTreeMap<RequestId, usize> = BTreeMap::new();
         for &op in all.iter().filter(|op| op.kind.is_write()) {
             let end = history.end(op);
             if end.is_some_and(|end| end.outcome == OpOutcome::Failed) {
                 continue;
             }
             if history.write(op).is_some() {
-                places.insert(op.request, register.ops.len());
+                call_of_write.insert(op.request, register.ops.len());
             }
             let ended = end.filter(|end| end.outcome == OpOutcome::Ok).map(|end| end.position);
-            register.push(op, ended, Did::Write);
+            register.push(op, ended, Access::Write);
         }
         let mut gets: Vec<Get<'a>> = all
             .iter()
             .filter(|op| !op.kind.is_write())
-            .filter_map(|op| Some(Get { op, end: history.end(op)? }))
-            .filter(|get| get.end.outcome == OpOutcome::Ok)
+            .filter_map(|op| Some(Get { op, end: history.successful_end(op)? }))
             .collect();
         by_number(&mut gets, |get| get.end.position);
-        let mut odd = None;
+        let mut impossible = None;
         for get in gets {
             let read = match seen_as_one(history, get) {
                 Ok(None) => None,
-                Ok(Some(write)) if places.contains_key(&write) => Some(places[&write]),
+                Ok(Some(write)) if call_of_write.contains_key(&write) => Some(call_of_write[&write]),
                 Ok(Some(_)) => {
-                    odd = Some(ImpossibleRead { get, explain: from_nowhere });
+                    impossible = Some(ImpossibleRead { get, explain: from_nowhere });
                     break;
                 }
                 Err(()) => {
-                    odd = Some(ImpossibleRead { get, explain: many_at_once });
+                    impossible = Some(ImpossibleRead { get, explain: many_at_once });
                     break;
                 }
             };
-            register.push(get.op, Some(get.end.position), Did::Read(read));
+            register.push(get.op, Some(get.end.position), Access::Read(read));
         }
-        match odd {
+        match impossible {
             // A conflict among the calls before the impossible read is the earlier violation.
-            Some(odd) if register::conflict(&register.calls).is_none() => Err(odd),
+            Some(impossible) if register::conflict(&register.calls).is_none() => Err(impossible),
             Some(_) | None => Ok(register),
         }
     }
 
-    fn push(&mut self, op: &'a Op, ended: Option<u64>, did: Did) {
+    fn push(&mut self, op: &'a Op, ended: Option<u64>, access: Access) {
         self.ops.push(op);
-        // Starts are even and ends odd, so that a call overlaps another that ends in the event in which it starts.
-        // Moment 0 is that of the initial value, which comes before preloaded data.
-        self.calls.push(Call { start: (op.start_at + 1) * 2, end: ended.map(|end| (end + 1) * 2 + 1), did });
+        // Starts are even and ends odd, so that a call that starts in an event overlaps a call that ends in the same event.
+        // Positions are shifted by 1 because time 0 belongs to the initial value, which comes before preloaded data.
+        self.calls.push(Call {
+            start: (op.start_at + 1) * 2,
+            end: ended.map(|end| (end + 1) * 2 + 1),
+            access,
+        });
     }
 
-    fn breach(&self, shows_at: u64, conflict: Conflict) -> Breach<'a> {
+    fn violation(&self, position: u64, conflict: Conflict) -> Violation<'a> {
         let reason = self.reason(&conflict);
         let (ops, why) = match conflict {
             Conflict::FromTheFuture { read } => self.before_its_write(read),
-            Conflict::Circle { x, y, x_first, y_first: (c, d) } => match (x, x_first) {
+            Conflict::Cycle { x, y, x_first, y_first: (c, d) } => match (x, x_first) {
                 (None, _) | (_, None) => self.went_back(None, y, c, d),
                 (Some(x), Some(pair)) if pair == (x, y) => self.went_back(Some(x), y, c, d),
                 (Some(x), Some((a, b))) if (c, d) == (y, x) => self.went_back(Some(y), x, a, b),
@@ -147,45 +156,48 @@ impl<'a> Register<'a> {
         };
         let last = ops.iter().filter(|op| !op.kind.is_write()).max_by_key(|op| op.start_at);
         let nodes = last.and_then(|op| self.history.end(op)).map_or_else(Vec::new, |end| end.replies.clone());
-        Breach { shows_at, ops, nodes, why, reason }
+        Violation { position, ops, nodes, why, reason }
     }
 
-    /// The cause: a get that missed a write, or two writes that had not seen each other.
+    /// The cause of a conflict: a get that missed a write, or two concurrent writes.
     fn reason(&self, conflict: &Conflict) -> Option<Reason> {
-        let Conflict::Circle { x, y, x_first, y_first } = *conflict else { return None };
+        let Conflict::Cycle { x, y, x_first, y_first } = *conflict else { return None };
         let (Some(x), Some(x_first)) = (x, x_first) else { return self.missed(None, y, y_first) };
-        let (one, other) = (self.ops[x], self.ops[y]);
-        let saw =
-            |one: &Op, other: &Op| self.history.write(other).is_some_and(|write| one.saw.contains(write));
+        let one = self.ops[x];
+        let other = self.ops[y];
         // The newer write is the one that has seen the other, or that began after the other had ended.
-        if saw(other, one) || x_first == (x, y) {
+        if self.history.saw(other, one) || x_first == (x, y) {
             self.missed(Some(x), y, y_first)
-        } else if saw(one, other) || y_first == (y, x) {
+        } else if self.history.saw(one, other) || y_first == (y, x) {
             self.missed(Some(y), x, x_first)
         } else {
-            reason::apart(self.history, one, other)
+            reason::concurrent(self.history, one, other)
         }
     }
 
-    /// Why `get` read the older write although `by`, which wrote or returned the newer one, had ended before `get`
-    /// began.
+    /// Why the call `get` read the write `older` (`None`: the initial value), although the call `by`, which wrote or returned
+    /// `newer`, had ended before `get` began. All are indices into `ops`.
     fn missed(&self, older: Option<usize>, newer: usize, (by, get): (usize, usize)) -> Option<Reason> {
-        let (write, by, op) = (self.ops[newer], self.ops[by], self.ops[get]);
+        let write = self.ops[newer];
+        let by = self.ops[by];
+        let op = self.ops[get];
         let since = self.history.end(by)?.position;
         let get = Get { op, end: self.history.end(op).filter(|_| !op.kind.is_write())? };
         if get.versions().iter().any(|version| version.request == write.request) {
-            // It returned both: a tombstone does not hide a value beside it.
-            let forgotten = || reason::side_by_side(self.history, get);
-            return reason::apart(self.history, self.ops[older?], write).or_else(forgotten);
+            // The get returned the newer write too, but only as a tombstone beside the older value, and a client sees just the
+            // value.
+            let forgotten = || reason::superseded_sibling(self.history, get);
+            return reason::concurrent(self.history, self.ops[older?], write).or_else(forgotten);
         }
         reason::missed(self.history, &Missed { get, due: Due { write, by, since } })
     }
 
+    /// The operations and the explanation for a read that ended before the write that it read began.
     fn before_its_write(&self, read: usize) -> (Vec<&'a Op>, String) {
         let get = self.ops[read];
-        let write = match self.calls[read].did {
-            Did::Read(Some(write)) => self.ops[write],
-            Did::Read(None) | Did::Write => get,
+        let write = match self.calls[read].access {
+            Access::Read(Some(write)) => self.ops[write],
+            Access::Read(None) | Access::Write => get,
         };
         let why = format!(
             "{} returned {} at {}, but {} began only at {}.",
@@ -198,11 +210,19 @@ impl<'a> Register<'a> {
         (vec![get, write], why)
     }
 
-    /// `c` wrote or returned the newer write and ended before `d` began, yet `d` returned the older one (`None`: the
-    /// initial value).
-    fn went_back(&self, older: Option<usize>, newer: usize, c: usize, d: usize) -> (Vec<&'a Op>, String) {
+    /// The operations and the explanation for a read that went back in time. The call `witness` wrote or returned the write
+    /// `newer` and ended before `stale_read` began, yet `stale_read` returned `older` (`None`: the initial value).
+    fn went_back(
+        &self,
+        older: Option<usize>,
+        newer: usize,
+        witness: usize,
+        stale_read: usize,
+    ) -> (Vec<&'a Op>, String) {
         let setup = self.history.setup;
-        let (write, saw, missed) = (self.ops[newer], self.ops[c], self.ops[d]);
+        let write = self.ops[newer];
+        let saw = self.ops[witness];
+        let missed = self.ops[stale_read];
         let began = format!(
             "{} began to write {} to {} at {}.",
             who(setup, write),
@@ -210,22 +230,22 @@ impl<'a> Register<'a> {
             self.key(),
             write.start
         );
-        let seen = if c == newer {
-            format!("It had ended at {}.", self.ended(c))
+        let seen = if witness == newer {
+            format!("It had ended at {}.", self.ended(witness))
         } else {
-            format!("{} returned {} at {}.", who(setup, saw), self.found(c, write), self.ended(c))
+            format!("{} returned {} at {}.", who(setup, saw), self.found(witness, write), self.ended(witness))
         };
         let gave = match older {
             None => "nothing, as if the key had never been written".to_owned(),
             Some(older) if self.ops[older].is_preloaded() => {
-                format!("{}, which is older", self.found(d, self.ops[older]))
+                format!("{}, which is older", self.found(stale_read, self.ops[older]))
             }
             Some(older) => {
                 let old = self.ops[older];
                 let ended = self.ended(older);
                 format!(
                     "{}, which is older: {} had ended at {ended}, before {} began",
-                    self.found(d, old),
+                    self.found(stale_read, old),
                     old.id,
                     write.id
                 )
@@ -237,20 +257,23 @@ impl<'a> Register<'a> {
             missed.start,
             saw.id
         );
-        let ops = if c == newer { vec![write, missed] } else { vec![write, saw, missed] };
+        let ops = if witness == newer { vec![write, missed] } else { vec![write, saw, missed] };
         (ops, format!("{began} {seen} {then} A register never goes back."))
     }
 
-    /// Two writes that overlap in time, and operations that put each of them before the other.
+    /// The operations and the explanation for two writes of which each must come before the other. `x_first` and `y_first` are the
+    /// pairs of calls that force the two orders.
     fn both_first(
         &self,
         writes: (usize, usize),
         x_first: (usize, usize),
         y_first: (usize, usize),
     ) -> (Vec<&'a Op>, String) {
-        let (x, y) = (&self.ops[writes.0].id, &self.ops[writes.1].id);
+        let x = &self.ops[writes.0].id;
+        let y = &self.ops[writes.1].id;
         let because = |(ended, began): (usize, usize)| {
-            let (end, start) = (self.ended(ended), self.ops[began].start);
+            let end = self.ended(ended);
+            let start = self.ops[began].start;
             format!(
                 "{} ended at {end}, before {} began at {start}",
                 self.describe(ended),
@@ -266,19 +289,19 @@ impl<'a> Register<'a> {
         (all.iter().map(|at| self.ops[*at]).collect(), why)
     }
 
-    /// `r1 (bob, through B), which returned w1's "milk",`
+    /// Describes a call as the subject of a sentence: `r1 (bob, through B), which returned w1's "milk",`
     fn describe(&self, call: usize) -> String {
         let name = who(self.history.setup, self.ops[call]);
-        match self.calls[call].did {
-            Did::Write => format!("{name}, which wrote {},", content(self.ops[call])),
-            Did::Read(None) => format!("{name}, which returned nothing,"),
-            Did::Read(Some(write)) => {
+        match self.calls[call].access {
+            Access::Write => format!("{name}, which wrote {},", content(self.ops[call])),
+            Access::Read(None) => format!("{name}, which returned nothing,"),
+            Access::Read(Some(write)) => {
                 format!("{name}, which returned {},", self.found(call, self.ops[write]))
             }
         }
     }
 
-    /// What a get returned of a write.
+    /// Describes how `write` appeared in the answer of the call `get`, such as `w1's "milk"`.
     fn found(&self, get: usize, write: &Op) -> String {
         let op = self.ops[get];
         self.history.end(op).map_or_else(String::new, |end| found(Get { op, end }, write))
@@ -293,9 +316,14 @@ impl<'a> Register<'a> {
     }
 }
 
-/// The write that a get read, as its client sees it; `None` if the key had never been written. A tombstone beside a value
-/// is ignored. Among tombstones alone, collected or not, the last one requested counts. Two values are an error, since
-/// a register holds one.
+/// Converts a logical time of a [`Call`] back to a position in the trace; the inverse of the mapping in `Register::push`.
+const fn position_of(call_time: u64) -> u64 {
+    call_time / 2 - 1
+}
+
+/// The single write that a get read, as its client sees the answer; `None` if the key had never been written. A tombstone beside a
+/// value is ignored. If there are only tombstones, collected or not, the delete that was requested last counts. Two values are an
+/// error, since a register holds one.
 fn seen_as_one<'a>(history: &History<'a>, get: Get<'a>) -> Result<Option<RequestId>, ()> {
     let is_value = |version: &&Arc<Version>| matches!(version.content, Content::Value(_));
     let mut values = get.versions().iter().filter(is_value);
@@ -303,13 +331,14 @@ fn seen_as_one<'a>(history: &History<'a>, get: Get<'a>) -> Result<Option<Request
         (Some(_), Some(_)) => Err(()),
         (Some(value), None) => Ok(Some(value.request)),
         (None, _) if get.versions().is_empty() => {
-            Ok(history.left_out(get).map(|delete| delete.request).max())
+            Ok(history.implied_deletes(get).map(|delete| delete.request).max())
         }
         (None, _) => Ok(get.versions().iter().map(|tombstone| tombstone.request).max()),
     }
 }
 
-fn many_at_once<'a>(history: &'a History<'a>, get: Get<'a>) -> Breach<'a> {
+/// The violation that a get returned several values as siblings.
+fn many_at_once<'a>(history: &'a History<'a>, get: Get<'a>) -> Violation<'a> {
     let mut ops: Vec<&Op> = history.returned(get).collect();
     ops.push(get.op);
     let why = format!(
@@ -320,15 +349,15 @@ fn many_at_once<'a>(history: &'a History<'a>, get: Get<'a>) -> Breach<'a> {
     );
     let values = get.versions().iter().filter(|version| matches!(version.content, Content::Value(_)));
     let writes: Vec<&Op> = values.filter_map(|version| history.writer(version)).collect();
-    let mut pairs = writes
-        .iter()
-        .enumerate()
-        .flat_map(|(at, one)| writes[at + 1..].iter().filter_map(|other| reason::apart(history, one, other)));
-    let reason = pairs.next().or_else(|| reason::side_by_side(history, get));
-    Breach { shows_at: get.end.position, ops, nodes: get.end.replies.clone(), why, reason }
+    let mut pairs = writes.iter().enumerate().flat_map(|(at, one)| {
+        writes[at + 1..].iter().filter_map(|other| reason::concurrent(history, one, other))
+    });
+    let reason = pairs.next().or_else(|| reason::superseded_sibling(history, get));
+    Violation { position: get.end.position, ops, nodes: get.end.replies.clone(), why, reason }
 }
 
-fn from_nowhere<'a>(history: &'a History<'a>, get: Get<'a>) -> Breach<'a> {
+/// The violation that a get returned a value whose write had failed, or that no operation wrote.
+fn from_nowhere<'a>(history: &'a History<'a>, get: Get<'a>) -> Violation<'a> {
     let writes: Vec<&Op> = history.returned(get).collect();
     let failed: Vec<String> = writes.iter().map(|write| format!("{} had failed", write.id)).collect();
     let but = if failed.is_empty() { "no operation wrote that".to_owned() } else { list(&failed) };
@@ -339,7 +368,7 @@ fn from_nowhere<'a>(history: &'a History<'a>, get: Get<'a>) -> Breach<'a> {
         get.end.at
     );
     let ops = writes.into_iter().chain([get.op]).collect();
-    Breach { shows_at: get.end.position, ops, nodes: get.end.replies.clone(), why, reason: None }
+    Violation { position: get.end.position, ops, nodes: get.end.replies.clone(), why, reason: None }
 }
 
 #[cfg(test)]

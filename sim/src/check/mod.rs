@@ -1,5 +1,8 @@
-//! The checkers, one file per property. A checker reads the history ([`Trace`]) and the stored data ([`Snapshot`]), never a
-//! node's internal state.
+//! The checkers, one file per property. A checker reads the history ([`Trace`]) and the stored data ([`Snapshot`]), never a node's
+//! internal state.
+//!
+//! A *position* is a point in a run, given as the number of events so far. An *excuse* is a setting or fault that explains a
+//! violation, so that the violation is not a bug. A *clause* is part of a sentence of the report, without a full stop.
 
 mod breaches;
 mod causal_siblings;
@@ -63,12 +66,12 @@ pub struct Judgement {
     pub claim: Claim,
     /// The outcome.
     pub verdict: Verdict,
-    /// Whether a violation in this run would be a bug: neither its settings nor its faults could explain one. Other runs with
-    /// these settings may violate the property; [`Recording::guarantee`] says what the settings guarantee.
+    /// Whether a violation in this run would be a bug, because neither the run's settings nor its faults could explain one. Other
+    /// runs with the same settings may violate the property; [`Recording::guarantee`] says what the settings guarantee.
     pub owed: bool,
-    /// The names of the operations that show the verdict, in the order of invocation.
+    /// The names of the operations that are evidence for the verdict, in the order of invocation.
     pub ops: Vec<String>,
-    /// The nodes that show the verdict.
+    /// The nodes that are involved in the violation, if there is one.
     pub nodes: Vec<NodeId>,
     /// The explanation, in full sentences.
     pub why: String,
@@ -81,9 +84,9 @@ pub struct Evidence<'a> {
     pub setup: &'a Setup,
     /// The whole trace, also beyond `position`.
     pub trace: &'a Trace,
-    /// The position to check at. Later events count as not having happened.
+    /// The position (number of events) at which the run is checked. Later events count as not having happened.
     pub position: u64,
-    /// The state of the cluster at that position.
+    /// The state of the cluster at `position`.
     pub snapshot: &'a Snapshot,
 }
 
@@ -95,12 +98,12 @@ struct Finding {
     ops: Vec<String>,
     nodes: Vec<NodeId>,
     why: String,
-    /// The key of the violation, if all its operations have the same.
+    /// The key that the violation concerns; `None` unless all of its operations are on one key.
     key: Option<Key>,
-    /// The cause of the violation, if it voids a guarantee that otherwise applies: a clause without its full stop.
+    /// The fault that explains the violation although the settings guarantee the property, as a clause without a full stop.
     excuse: Option<String>,
     /// The position of the violation, if known, and the fact that made it possible.
-    shown: Option<(u64, Option<Reason>)>,
+    occurrence: Option<(u64, Option<Reason>)>,
 }
 
 /// Checks every property, in the order of [`Claim::ALL`].
@@ -109,25 +112,26 @@ pub fn judge(evidence: Evidence<'_>) -> Vec<Judgement> {
     let history = History::new(evidence);
     let run = Run::new(&history, evidence);
     let check = |claim| {
-        let Finding { claim, verdict, ops, nodes, mut why, key, excuse, shown } =
+        let Finding { claim, verdict, ops, nodes, mut why, key, excuse, occurrence } =
             finding(claim, &history, evidence);
-        let excuse = match shown {
-            // Settings and faults after the violation had no part in it.
+        let excuse = match occurrence {
+            // Only the settings and faults up to the violation's position can have caused the violation.
             Some((position, reason)) => Run::new(&history, Evidence { position, ..evidence })
                 .excuse(claim, key.as_ref())
                 .map(|general| reason.and_then(|reason| reason.clause(&history)).unwrap_or(general)),
             None => excuse.or_else(|| run.excuse(claim, key.as_ref())),
         };
         if verdict == Verdict::Broken {
-            why = format!("{why} {}", standing(&run.settings.guarantee(claim), excuse.as_deref()));
+            why = format!("{why} {}", describe_guarantee(&run.settings.guarantee(claim), excuse.as_deref()));
         }
         Judgement { claim, verdict, owed: excuse.is_none(), ops, nodes, why }
     };
     Claim::ALL.into_iter().map(check).collect()
 }
 
-/// What the settings guarantee of a violated property, and what explains the violation, as sentences.
-fn standing(guarantee: &Guarantee, excuse: Option<&str>) -> String {
+/// The closing sentences of a violation's explanation: whether the settings guarantee the property, and which setting or fault
+/// (`excuse`) explains the violation.
+fn describe_guarantee(guarantee: &Guarantee, excuse: Option<&str>) -> String {
     match excuse {
         Some(excuse) if guarantee.is_given() => format!("It is {guarantee}. Here, {excuse}."),
         Some(excuse) => format!("It is not guaranteed here: {excuse}."),
@@ -135,6 +139,7 @@ fn standing(guarantee: &Guarantee, excuse: Option<&str>) -> String {
     }
 }
 
+/// Runs the checker of one property.
 fn finding<'a>(claim: Claim, history: &History<'a>, evidence: Evidence<'a>) -> Finding {
     match claim {
         Claim::FreshReads => fresh_reads::check(history),
@@ -156,13 +161,14 @@ impl Recording {
     #[must_use]
     pub fn judge(&self, position: u64) -> Vec<Judgement> {
         let snapshot = self.snapshot(position);
-        let (setup, trace) = (self.setup(), self.trace());
+        let setup = self.setup();
+        let trace = self.trace();
         judge(Evidence { setup, trace, position: snapshot.position, snapshot: &snapshot })
     }
 }
 
 impl Finding {
-    fn nothing(claim: Claim, why: &str) -> Self {
+    fn not_applicable(claim: Claim, why: &str) -> Self {
         Self {
             claim,
             verdict: Verdict::NotApplicable,
@@ -171,22 +177,23 @@ impl Finding {
             why: why.to_owned(),
             key: None,
             excuse: None,
-            shown: None,
+            occurrence: None,
         }
     }
 
     fn holds(claim: Claim, why: String) -> Self {
-        Self { verdict: Verdict::Holds, why, ..Self::nothing(claim, "") }
+        Self { verdict: Verdict::Holds, why, ..Self::not_applicable(claim, "") }
     }
 
-    /// Takes `ops` in any order. The finding names each once, in the order of invocation.
+    /// A violation that involves `ops`, which may be in any order and repeat. The finding names each once, in the order of
+    /// invocation.
     fn broken(claim: Claim, ops: &[&Op], nodes: Vec<NodeId>, why: String) -> Self {
         let mut ops: Vec<&Op> = ops.to_vec();
         by_number(&mut ops, |op| op.request.0);
         ops.dedup_by_key(|op| op.request);
         let key = ops.first().map(|op| op.key.clone()).filter(|key| ops.iter().all(|op| op.key == *key));
         let ops = ops.into_iter().map(|op| op.id.clone()).collect();
-        Self { claim, verdict: Verdict::Broken, ops, nodes, why, key, excuse: None, shown: None }
+        Self { claim, verdict: Verdict::Broken, ops, nodes, why, key, excuse: None, occurrence: None }
     }
 
     /// Adds the cause that excuses the violation, if there is one.
@@ -195,7 +202,7 @@ impl Finding {
     }
 
     /// Adds the position of the violation and the fact that made it possible.
-    fn shown(self, position: u64, reason: Option<Reason>) -> Self {
-        Self { shown: Some((position, reason)), ..self }
+    fn occurred_at(self, position: u64, reason: Option<Reason>) -> Self {
+        Self { occurrence: Some((position, reason)), ..self }
     }
 }

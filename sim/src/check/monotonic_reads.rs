@@ -6,9 +6,10 @@ use super::words::{found, returned_instead, who};
 use super::{Claim, Finding, reason};
 use crate::plural::count;
 
-/// How many gets were checked, and the first that violates the property.
+/// Returns how many gets were checked, and the earliest-ending get that violates `monotonic-reads`, with the write that it missed.
 pub(super) fn violation<'a>(history: &History<'a>) -> (usize, Option<Missed<'a>>) {
-    let (mut checked, mut first) = (0, None::<Missed<'_>>);
+    let mut checked = 0;
+    let mut first: Option<Missed<'_>> = None;
     for gets in grouped(history.gets(), |get| (&get.op.key, &get.op.client)).into_values() {
         let answered = gets.iter().map(|get| get.end.position).min().unwrap_or(u64::MAX);
         checked += gets.iter().filter(|get| answered < get.op.start_at).count();
@@ -17,7 +18,7 @@ pub(super) fn violation<'a>(history: &History<'a>) -> (usize, Option<Missed<'a>>
             let due = |write| Due { write, by: get.op, since: get.end.position };
             dues.extend(history.returned(get).map(due));
             if get.versions().is_empty() {
-                dues.extend(history.left_out(get).map(due));
+                dues.extend(history.implied_deletes(get).map(due));
             }
         }
         let missed = history.first_missed(dues, gets);
@@ -30,9 +31,10 @@ pub(super) fn check(history: &History<'_>) -> Finding {
     let (checked, first) = violation(history);
     match first {
         Some(missed) => broken(history, &missed),
-        None if checked == 0 => {
-            Finding::nothing(Claim::MonotonicReads, "No client read a key again after a successful read.")
-        }
+        None if checked == 0 => Finding::not_applicable(
+            Claim::MonotonicReads,
+            "No client read a key again after a successful read.",
+        ),
         None => {
             let why =
                 format!("Checked {}: no client saw older data than before.", count(checked, "repeated read"));
@@ -55,7 +57,7 @@ fn broken(history: &History<'_>, missed: &Missed<'_>) -> Finding {
         returned_instead(history, get, due.write),
     );
     Finding::broken(Claim::MonotonicReads, &[due.write, due.by, get.op], get.end.replies.clone(), why)
-        .shown(get.end.position, reason::missed(history, missed))
+        .occurred_at(get.end.position, reason::missed(history, missed))
 }
 
 #[cfg(test)]

@@ -8,7 +8,7 @@ use super::words::{content, dot, nodes, preloaded, quoted, were, who};
 use super::{Claim, Evidence, Finding, timestamps};
 use crate::plural::count;
 use crate::snapshot::{NodeSnapshot, NodeState, Snapshot, is_former_member};
-use crate::trace::{Op, OpEnd, OpOutcome};
+use crate::trace::{Op, OpEnd};
 use crate::world::LostWrite;
 use ringside_core::order::by_number;
 use ringside_core::version::Rules;
@@ -19,14 +19,14 @@ use std::collections::BTreeSet;
 pub(super) struct Lost<'a> {
     pub(super) op: &'a Op,
     pub(super) end: &'a OpEnd,
-    /// A position at which no disk held it.
+    /// A position at which no disk held the write.
     pub(super) position: u64,
-    /// The record of that, if it was before the snapshot.
+    /// The simulator's record of the loss, if the loss was found during the run rather than in the final snapshot.
     pub(super) earlier: Option<&'a LostWrite>,
 }
 
 impl Lost<'_> {
-    /// What all disks held of its key when it was found missing, merged.
+    /// The versions of the write's key that were left on all disks when the write was found missing, merged.
     pub(super) fn remains(&self, snapshot: &Snapshot) -> Siblings {
         self.earlier.map(|lost| lost.remains.clone()).unwrap_or_else(|| {
             let mut merged = Siblings::new();
@@ -39,7 +39,8 @@ impl Lost<'_> {
 }
 
 impl Snapshot {
-    /// The copies of a key that count for `no-lost-writes`: each with its node and, if it is a hint, the owner that it is for.
+    /// The copies of a key that count for `no-lost-writes`. Each is given as its node, the intended owner if the copy is a hint,
+    /// and its versions.
     pub fn copies<'a>(
         &'a self,
         key: &'a Key,
@@ -55,7 +56,7 @@ impl Snapshot {
 pub(super) fn check<'a>(history: &History<'a>, evidence: Evidence<'a>) -> Finding {
     let acknowledged = history.acknowledged().count();
     if acknowledged == 0 {
-        return Finding::nothing(
+        return Finding::not_applicable(
             Claim::NoLostWrites,
             "No put or delete has been acknowledged, so none can be lost.",
         );
@@ -63,13 +64,13 @@ pub(super) fn check<'a>(history: &History<'a>, evidence: Evidence<'a>) -> Findin
     let lost = lost(history, evidence.snapshot);
     if let Some(first) = lost.first() {
         let copies = Copies::of(history, evidence, &lost);
-        // Report a loss that no fault excuses, if there is one.
+        // Prefer to report a loss that no fault explains, since that loss would be a bug.
         let lost = lost.iter().find(|lost| copies.excuse(lost.op).is_none()).unwrap_or(first);
         let outranked = || timestamps::lost_to(history, lost.op, &lost.remains(evidence.snapshot));
         return broken(history, evidence.snapshot, lost).excused(copies.excuse(lost.op).or_else(outranked));
     }
     let (collected, kept): (Vec<_>, Vec<_>) =
-        standing(history).into_iter().partition(|op| history.is_collected(op));
+        current_writes(history).into_iter().partition(|op| history.is_collected(op));
     let acknowledged = format!("{} {} acknowledged.", count(acknowledged, "write"), were(acknowledged));
     let kept = match (kept.len(), collected.len()) {
         (0, 0) => " All have been superseded, so none is still needed.".to_owned(),
@@ -88,11 +89,11 @@ pub(super) fn check<'a>(history: &History<'a>, evidence: Evidence<'a>) -> Findin
 }
 
 /// The acknowledged writes that no other write supersedes.
-fn standing<'a>(history: &History<'a>) -> Vec<&'a Op> {
+fn current_writes<'a>(history: &History<'a>) -> Vec<&'a Op> {
     not_superseded(history, |_| true)
 }
 
-/// The acknowledged writes that are not superseded by any write that `counts`.
+/// The acknowledged writes that no write supersedes, considering only the superseding writes that satisfy `counts`.
 fn not_superseded<'a>(history: &History<'a>, counts: impl Fn(&Op) -> bool) -> Vec<&'a Op> {
     let of_key = |writes: Vec<&'a Op>| {
         let by = history.superseded_by(writes.iter().copied().filter(|op| counts(op)));
@@ -102,7 +103,7 @@ fn not_superseded<'a>(history: &History<'a>, counts: impl Fn(&Op) -> bool) -> Ve
 }
 
 fn is_acknowledged(history: &History<'_>, op: &Op) -> bool {
-    op.end_by(history.position).is_some_and(|end| end.outcome == OpOutcome::Ok)
+    history.successful_end(op).is_some()
 }
 
 /// The lost writes, in the order in which they were found missing.
@@ -110,7 +111,8 @@ pub(super) fn lost<'a>(history: &History<'a>, snapshot: &'a Snapshot) -> Vec<Los
     lost_of(history, snapshot, None)
 }
 
-/// The same, optionally of a history that has only the writes of one key.
+/// The lost writes, in the order in which they were found missing. If `only` names a key, `history` must contain only the writes
+/// of that key.
 pub(super) fn lost_of<'a>(
     history: &History<'a>,
     snapshot: &'a Snapshot,
@@ -118,7 +120,7 @@ pub(super) fn lost_of<'a>(
 ) -> Vec<Lost<'a>> {
     let stored = stored(snapshot, only);
     let is_kept = |op: &Op| stored.contains(&op.request) || history.is_collected(op);
-    // A write that timed out excuses the absence of an earlier one only while it survives itself.
+    // An unacknowledged write may replace an earlier write only as long as the unacknowledged write is itself on some disk.
     let required = not_superseded(history, |op| is_kept(op) || is_acknowledged(history, op));
     let at_the_end = required.into_iter().filter(|op| !is_kept(op)).map(|op| (op, history.position, None));
     let earlier = snapshot
@@ -126,7 +128,8 @@ pub(super) fn lost_of<'a>(
         .latest()
         .filter_map(|lost| Some((history.trace.op(lost.request)?, lost.position, Some(lost))))
         .filter(|(op, ..)| only.is_none_or(|key| op.key == *key));
-    let (mut known, mut all) = (BTreeSet::new(), Vec::new());
+    let mut known = BTreeSet::new();
+    let mut all = Vec::new();
     for (op, position, earlier) in earlier.chain(at_the_end).filter(|(op, ..)| known.insert(op.request)) {
         all.extend(history.end(op).map(|end| Lost { op, end, position, earlier }));
     }
@@ -140,12 +143,13 @@ pub(super) fn is_abandoned(snapshot: &Snapshot, node: &NodeSnapshot) -> bool {
     node.mind.is_none() && is_former_member(&snapshot.plan, node.id)
 }
 
-/// The data of a node that has left counts only while the node still has to hand it over.
+/// Whether a node's stored copy of `key` counts as a surviving copy. The copy of a node that has left the ring counts only while
+/// the node still has to hand it over.
 pub(super) fn serves(node: &NodeSnapshot, key: &Key) -> bool {
     node.state != NodeState::Left || node.owed.has(key)
 }
 
-/// The requests whose writes are on a disk, as data or as a hint: of all keys, or `only` of one.
+/// The requests whose writes are on some disk, as data or as a hint. If `only` names a key, other keys are ignored.
 fn stored(snapshot: &Snapshot, only: Option<&Key>) -> BTreeSet<RequestId> {
     let mut stored = BTreeSet::new();
     let mut add = |kept: &Siblings| stored.extend(kept.versions().iter().map(|version| version.request));

@@ -1,19 +1,20 @@
-//! `no-resurrection`: once some owner has collected the tombstone of an acknowledged delete, no owner gains a put that
-//! the delete supersedes. Nor does such a put outlive the last copy of the tombstone, and reach a client or a replica. Nor is it
-//! written a second time, as a version that the tombstone does not cover.
+//! `no-resurrection`: deleted data does not come back. A put that an acknowledged delete supersedes violates the property in three
+//! cases: an owner gains the put after some owner has collected the tombstone; the put outlives the last copy of the tombstone,
+//! and reaches a client or a replica; or the put is written a second time, as a version that the tombstone does not cover.
 //!
-//! The tombstone itself may come back, from a node that wrote it and missed the end of its collection. That brings no
-//! deleted data back.
+//! The tombstone itself may come back, from a node that wrote it and missed the end of its collection. That is not a violation,
+//! since no deleted data comes back.
 //!
-//! A replica gains a write by merging it, if the write is new there or forgotten, and no write there had seen it. A node also
-//! gains such a write if it has it on its disk when it becomes a member. A replica that never received the delete and still has
+//! A replica *gains* a write when it merges a write that it did not have (or had forgotten), and that none of its writes had seen.
+//! A node also gains a write that is on its disk when it becomes a member. A replica that never received the delete and still has
 //! the old value gains nothing.
 
 use super::copies::Copies;
 use super::guarantees::{lost_data, unsafe_move};
 use super::history::{History, collections, grouped};
 use super::no_lost_writes;
-use super::reached::{Gain, Record};
+use super::noted::notes_until;
+use super::reached::{DiskTracker, Gain};
 use super::reason::Reason;
 use super::repeated::{Repeated, repeated_write};
 use super::settings::{configs, loses_disk};
@@ -23,16 +24,29 @@ use super::{Claim, Evidence, Finding};
 use crate::act::Act;
 use crate::plural::count;
 use crate::trace::{Event, MessageId, MessageRecord, Op, OpKind, OpOutcome, What};
-use ringside_core::{Change, Config, Key, Message, NodeId, Note, Tombstones};
+use ringside_core::{Change, Config, Key, Message, NodeId, Note, RequestId, Tombstones};
 use std::collections::BTreeMap;
 
-/// The collections of each key: the position, and the delete whose tombstone was collected.
+/// By key, each garbage collection of a tombstone: its position, and the delete that wrote the tombstone.
 type Collected<'a> = BTreeMap<&'a Key, Vec<(u64, &'a Op)>>;
+
+/// An occasion on which a write showed up: a replica gained it, or a get returned it.
+#[derive(Clone, Copy)]
+struct Appearance<'a> {
+    write: RequestId,
+    /// The position at which the get began or the replica gained the write. Only a delete acknowledged earlier is violated.
+    began: u64,
+    /// The position at which the get ended or the replica gained the write.
+    position: u64,
+    /// The replica, or the node that the get was sent to.
+    node: NodeId,
+    get: Option<&'a Op>,
+}
 
 pub(super) fn check<'a>(history: &History<'a>, evidence: Evidence<'a>) -> Finding {
     let deleted = history.acknowledged().filter(|(op, _)| op.kind == OpKind::Delete).count();
     if deleted == 0 {
-        return Finding::nothing(
+        return Finding::not_applicable(
             Claim::NoResurrection,
             "No delete has been acknowledged, so nothing can come back.",
         );
@@ -40,12 +54,13 @@ pub(super) fn check<'a>(history: &History<'a>, evidence: Evidence<'a>) -> Findin
     let collected = collected(evidence);
     let collections: usize = collected.values().map(Vec::len).sum();
     if collections > 0 {
-        let record = Record::of(evidence);
-        let mut puts = record.gains.iter().filter(|gain| gain.op.kind != OpKind::Delete);
-        let back = puts.find_map(|gain| Some((gain, back(history, &collected, gain)?)));
-        if let Some((gain, (at, delete))) = back {
+        let tracker = DiskTracker::of(evidence);
+        let mut puts = tracker.gains.iter().filter(|gain| gain.op.kind != OpKind::Delete);
+        let resurrection =
+            puts.find_map(|gain| Some((gain, collected_delete_of(history, &collected, gain)?)));
+        if let Some((gain, (at, delete))) = resurrection {
             let reason = reason(evidence, gain, at);
-            return broken(history, evidence, gain, delete).shown(gain.position, reason);
+            return broken(history, evidence, gain, delete).occurred_at(gain.position, reason);
         }
     }
     if let Some(finding) = after_a_lost_delete(history, evidence).or_else(|| written_again(history, evidence))
@@ -64,7 +79,7 @@ pub(super) fn check<'a>(history: &History<'a>, evidence: Evidence<'a>) -> Findin
     let has_timed_out = |op: &Op| {
         op.kind != OpKind::Delete && history.end(op).is_some_and(|end| end.outcome == OpOutcome::Unknown)
     };
-    if collections > 0 && history.latest_wins() && history.writes().any(has_timed_out) {
+    if collections > 0 && history.is_last_write_wins() && history.writes().any(has_timed_out) {
         let limit =
             "A put that timed out is concurrent with a delete that had not seen it, and may have come back.";
         return Finding::holds(Claim::NoResurrection, format!("{why} {limit}"));
@@ -72,29 +87,22 @@ pub(super) fn check<'a>(history: &History<'a>, evidence: Evidence<'a>) -> Findin
     Finding::holds(Claim::NoResurrection, why)
 }
 
-/// A deleted value that outlived the last copy of its tombstone, and that a get returned or a replica gained after the delete.
+/// Reports a violation if a deleted value outlived the last copy of its tombstone, and a get returned the value or a replica
+/// gained it after the delete.
 fn after_a_lost_delete<'a>(history: &History<'a>, evidence: Evidence<'a>) -> Option<Finding> {
     let mut lost = no_lost_writes::lost(history, evidence.snapshot);
     lost.retain(|lost| lost.op.kind == OpKind::Delete);
     if lost.is_empty() {
         return None;
     }
-    // Each appearance of a write: the position from which it had to be gone, the position of the appearance, the node, and the
-    // get if one returned it.
-    let returned = history.gets().flat_map(|get| {
-        history
-            .returned(get)
-            .map(move |op| (op.request, get.op.start_at, get.end.position, get.op.via, Some(get.op)))
-    });
-    let gains = Record::of(evidence).gains.into_iter();
-    let gained = gains.map(|gain| (gain.op.request, gain.position, gain.position, gain.node, None));
-    let seen = grouped(gained.chain(returned), |(write, ..)| *write);
-    let (delete, put, (_, _, position, node, get)) = lost.iter().find_map(|delete| {
-        let (remains, deleted) =
-            (delete.remains(evidence.snapshot), history.superseded_by([delete.op].into_iter()));
+    let appearances = appearances(history, evidence);
+    let (delete, put, Appearance { position, node, get, .. }) = lost.iter().find_map(|delete| {
+        let remains = delete.remains(evidence.snapshot);
+        let deleted = history.superseded_by(std::iter::once(delete.op));
         let puts = remains.versions().iter().filter_map(|version| history.writer(version));
         puts.filter(|op| op.kind != OpKind::Delete && history.is_superseded(op, &deleted)).find_map(|put| {
-            let last = seen.get(&put.request)?.iter().rfind(|(_, since, ..)| delete.end.position < *since)?;
+            let of_put = appearances.get(&put.request)?;
+            let last = of_put.iter().rfind(|appearance| delete.end.position < appearance.began)?;
             Some((delete.op, put, *last))
         })
     })?;
@@ -110,18 +118,43 @@ fn after_a_lost_delete<'a>(history: &History<'a>, evidence: Evidence<'a>) -> Opt
     let configs = configs(evidence.setup, evidence.trace, evidence.position);
     let rule = || super::reason::rule(history, &delete.key, evidence.position)?.clause(history);
     let excuse = Copies::of(history, evidence, &lost).excuse(delete);
-    let excuse =
-        excuse.or_else(|| repeated_write(evidence, Some(&delete.key)).filter(|_| history.latest_wins()));
+    let excuse = excuse
+        .or_else(|| repeated_write(evidence, Some(&delete.key)).filter(|_| history.is_last_write_wins()));
     let excuse = excuse.or_else(|| Some(Misorder::of(history, delete, put)?.clause(history, delete, put)));
     let excuse = excuse.or_else(rule).or_else(|| unsafe_move(evidence, &configs));
     let ops: Vec<&Op> = [put, delete].into_iter().chain(get).collect();
     Some(Finding::broken(Claim::NoResurrection, &ops, vec![node], why).excused(excuse))
 }
 
-/// A deleted value that a repeated forward brought back. Under last-write-wins it displaces the tombstone, which is then lost.
+/// Every appearance of each write: first the replicas that gained the write, then the gets that returned it.
+fn appearances<'a>(
+    history: &History<'a>,
+    evidence: Evidence<'a>,
+) -> BTreeMap<RequestId, Vec<Appearance<'a>>> {
+    let gained = DiskTracker::of(evidence).gains.into_iter().map(|gain| Appearance {
+        write: gain.op.request,
+        began: gain.position,
+        position: gain.position,
+        node: gain.node,
+        get: None,
+    });
+    let returned = history.gets().flat_map(|get| {
+        history.returned(get).map(move |op| Appearance {
+            write: op.request,
+            began: get.op.start_at,
+            position: get.end.position,
+            node: get.op.via,
+            get: Some(get.op),
+        })
+    });
+    grouped(gained.chain(returned), |appearance| appearance.write)
+}
+
+/// Reports a violation if a deleted value was written a second time, because its forwarded request arrived again. Last-write-wins
+/// is skipped: there the second version displaces the tombstone, which makes it a case for `after_a_lost_delete`.
 fn written_again<'a>(history: &History<'a>, evidence: Evidence<'a>) -> Option<Finding> {
     let mut puts =
-        Repeated::all(evidence).filter(|put| put.op.kind != OpKind::Delete && !history.latest_wins());
+        Repeated::all(evidence).filter(|put| put.op.kind != OpKind::Delete && !history.is_last_write_wins());
     puts.find_map(|put| {
         let (delete, _) = history.acknowledged().find(|(op, _)| {
             op.kind == OpKind::Delete && op.key == put.op.key && put.escapes(evidence.trace, &op.saw)
@@ -150,8 +183,13 @@ fn collected(evidence: Evidence<'_>) -> Collected<'_> {
     collected
 }
 
-/// The delete that supersedes a gained write, and the position at which its tombstone was collected.
-fn back<'a>(history: &History<'_>, collected: &Collected<'a>, gain: &Gain<'_>) -> Option<(u64, &'a Op)> {
+/// If the write that a replica gained had been deleted, and the tombstone collected before the gain: the position of that
+/// collection, and the delete.
+fn collected_delete_of<'a>(
+    history: &History<'_>,
+    collected: &Collected<'a>,
+    gain: &Gain<'_>,
+) -> Option<(u64, &'a Op)> {
     let acknowledged = |op: &Op| {
         let end = op.end_by(gain.position);
         op.kind == OpKind::Delete && end.is_some_and(|end| end.outcome == OpOutcome::Ok)
@@ -159,24 +197,22 @@ fn back<'a>(history: &History<'_>, collected: &Collected<'a>, gain: &Gain<'_>) -
     let deletes = collected.get(gain.key)?.iter();
     let mut before = deletes.filter(|(position, _)| *position < gain.position);
     let supersedes = |delete: &Op| {
-        // A repeated write is another version than the one that the delete superseded; `written_again` covers it.
+        // A repeated write is not the version that the delete superseded; `written_again` checks repeated writes.
         let is_original = gain.op.write == Some(gain.write);
-        // A replica that still has the tombstone, or a later write, discards it.
+        // Under last-write-wins, a replica that still has the tombstone or a later write discards the gained write.
         let takes_effect = is_original && !gain.is_outdated;
-        delete.saw.contains(gain.write)
-            || (takes_effect
-                && history.is_superseded(gain.op, &history.superseded_by(std::iter::once(delete))))
+        delete.saw.contains(gain.write) || (takes_effect && history.supersedes(delete, gain.op))
     };
     before.find(|(_, op)| acknowledged(op) && supersedes(op)).copied()
 }
 
-/// The reason why a replica could gain a write whose tombstone had been collected at a position.
+/// Why a replica could gain a deleted write after the delete's tombstone had been collected at the position `collected`.
 fn reason(evidence: Evidence<'_>, gain: &Gain<'_>, collected: u64) -> Option<Reason> {
     let Evidence { setup, trace, .. } = evidence;
     if matches!(configs(setup, trace, collected).last()?.tombstones, Tombstones::Grace(_)) {
         return super::remembered::source_of(evidence, gain).or(Some(Reason::Grace { position: collected }));
     }
-    let event = trace.events.get(usize::try_from(gain.position.checked_sub(1)?).ok()?)?;
+    let event = trace.event(gain.position)?;
     let mut from = gain.node;
     if let What::Delivered(id) = event.what {
         let message = trace.message(id);
@@ -184,7 +220,7 @@ fn reason(evidence: Evidence<'_>, gain: &Gain<'_>, collected: u64) -> Option<Rea
             return Some(Reason::OldMessage { message: id });
         }
         from = message.envelope.from;
-        if !member(evidence, &changes(evidence), from, message.sent_at) {
+        if !was_member(evidence, &changes(evidence), from, message.sent_at) {
             return Some(Reason::Outsider { node: from, position: gain.position });
         }
     }
@@ -197,8 +233,8 @@ fn reason(evidence: Evidence<'_>, gain: &Gain<'_>, collected: u64) -> Option<Rea
     lost.last().or_else(|| relayed(evidence, gain, collected))
 }
 
-/// A message with the write that was in flight during the collection. Its receiver may have passed the write on, as a
-/// fallback does with a hint.
+/// Finds a message with the gained write that was in flight when the tombstone was collected, at the position `collected`. Its
+/// receiver may have passed the write on, as a fallback does with a hint.
 fn relayed(evidence: Evidence<'_>, gain: &Gain<'_>, collected: u64) -> Option<Reason> {
     let crosses = |id: &&MessageId| {
         let message = evidence.trace.message(**id);
@@ -238,7 +274,8 @@ pub(super) fn unsafe_collection(evidence: Evidence<'_>, configs: &[Config]) -> O
         .or_else(|| when(outsiders(evidence, first), "a node that was not a member brought back its data"))
 }
 
-/// Whether a message that was sent before a collection brought versions of that key after it. Every replay counts.
+/// Whether a message that was sent before a tombstone was collected delivered versions of the tombstone's key afterwards. Any
+/// replay of a message after `first`, the position of the first collection, counts too.
 fn older_messages(evidence: Evidence<'_>, first: u64) -> bool {
     let mut acts = evidence.trace.acts().take_while(|(position, _)| *position <= evidence.position);
     let replays = |event: &Event| matches!(event.what, What::Act { act: Act::Replay { .. }, .. });
@@ -256,17 +293,18 @@ fn older_messages(evidence: Evidence<'_>, first: u64) -> bool {
     })
 }
 
-/// Whether a node that was no member brought versions after a collection. Only members and joining nodes are asked
-/// whether a tombstone may go, since a node that has left may never answer.
+/// Whether a message from a non-member delivered versions after `first`, the position of the first tombstone collection. Such a
+/// node may still have deleted data: only members and joining nodes must agree to a collection, since a node that has left may
+/// never answer.
 fn outsiders(evidence: Evidence<'_>, first: u64) -> bool {
     let changes = changes(evidence);
     arrived(evidence).any(|(message, fate)| {
-        let outside = || !member(evidence, &changes, message.envelope.from, message.sent_at);
+        let outside = || !was_member(evidence, &changes, message.envelope.from, message.sent_at);
         first < fate && outside() && !brings(evidence, &message.envelope.message).is_empty()
     })
 }
 
-/// The messages that have arrived, each with the position at which it did.
+/// The messages that have been delivered, each with the position of its delivery.
 fn arrived(evidence: Evidence<'_>) -> impl Iterator<Item = (&MessageRecord, u64)> {
     evidence.trace.messages.iter().filter_map(move |message| {
         let fate = message.fate.filter(|fate| fate.lost.is_none() && fate.position <= evidence.position)?;
@@ -274,12 +312,9 @@ fn arrived(evidence: Evidence<'_>) -> impl Iterator<Item = (&MessageRecord, u64)
     })
 }
 
-/// The membership changes that have taken effect, and the positions at which they did.
+/// The membership changes that have taken effect, once for each node that applied them, with the position at which it did.
 fn changes(evidence: Evidence<'_>) -> Vec<(u64, &Change)> {
-    let happened = usize::try_from(evidence.position).unwrap_or(usize::MAX);
-    let events = (1..).zip(evidence.trace.events.iter().take(happened));
-    let notes = events.flat_map(|(position, event)| event.notes.iter().map(move |note| (position, note)));
-    let taken = notes.filter_map(|(position, note)| {
+    let taken = notes_until(evidence.trace, evidence.position).filter_map(|(position, note)| {
         let Note::Switched { change, .. } = note else { return None };
         Some((position, change))
     });
@@ -287,7 +322,7 @@ fn changes(evidence: Evidence<'_>) -> Vec<(u64, &Change)> {
 }
 
 /// Whether a node was a member at a position.
-fn member(evidence: Evidence<'_>, changes: &[(u64, &Change)], node: NodeId, at: u64) -> bool {
+fn was_member(evidence: Evidence<'_>, changes: &[(u64, &Change)], node: NodeId, at: u64) -> bool {
     let became = |change: &Change| match change {
         Change::Join(new) => (new.node == node).then_some(true),
         Change::Leave(gone) => (*gone == node).then_some(false),
@@ -297,16 +332,16 @@ fn member(evidence: Evidence<'_>, changes: &[(u64, &Change)], node: NodeId, at: 
         Change::Replicas(_) => None,
     };
     let by_then = changes.iter().rev().skip_while(|(position, _)| *position > at);
-    by_then.filter_map(|(_, change)| became(change)).next().unwrap_or_else(|| {
-        let joiners = usize::try_from(evidence.setup.joiners).unwrap_or(usize::MAX);
-        node.index() < evidence.setup.names.len().saturating_sub(joiners)
-    })
+    by_then
+        .filter_map(|(_, change)| became(change))
+        .next()
+        .unwrap_or_else(|| evidence.setup.founding().any(|founder| founder == node))
 }
 
-/// The keys of which a message brings versions.
+/// The keys for which a message carries versions that its receiver may store.
 fn brings<'m>(evidence: Evidence<'m>, message: &'m Message) -> Vec<&'m Key> {
     if let Message::ReadReply { request, .. } = message {
-        // The reply to a probe is not merged.
+        // Only the replies to a get are merged. A read reply for a put or delete answers a probe, and is not stored.
         return evidence
             .trace
             .op(*request)

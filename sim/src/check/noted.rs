@@ -1,4 +1,4 @@
-//! Iterates over the notes of a run, with the node that made each.
+//! Iterates over the notes of a run. A [`Note`] is a node's report of something that it did while handling an event.
 
 use crate::trace::{Event, Trace, What};
 use ringside_core::{NodeId, Note};
@@ -18,7 +18,14 @@ pub(crate) fn noted(trace: &Trace, since: u64, until: u64) -> impl Iterator<Item
     })
 }
 
-/// The node at which an event happened. An action may reach several nodes; [`Trace::acted`] then names them.
+/// The notes in the first `until` events, each with the position after its event. Unlike [`noted`], this does not look up nodes.
+pub(super) fn notes_until(trace: &Trace, until: u64) -> impl Iterator<Item = (u64, &Note)> {
+    let happened = usize::try_from(until).unwrap_or(usize::MAX);
+    let events = (1..).zip(trace.events.iter().take(happened));
+    events.flat_map(|(position, event)| event.notes.iter().map(move |note| (position, note)))
+}
+
+/// The node at which an event happened. An action may affect several nodes; [`Trace::acted`] then has the node of each note.
 fn node(trace: &Trace, event: &Event) -> NodeId {
     match &event.what {
         What::Delivered(id) | What::Waits(id) | What::Lost(id, _) => trace.message(*id).envelope.to,

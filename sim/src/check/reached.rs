@@ -1,6 +1,6 @@
-//! The writes that have reached each replica, taken from the messages that it merged. All checkers that inspect stores use this
-//! record. What a write saw comes from the simulator's own record. A node that collects a tombstone forgets the key and
-//! everything that had reached it.
+//! Reconstructs which writes have reached each replica, from the messages that the replica merged. All checkers that inspect
+//! stores compare them with this reconstruction. What a write saw comes from the simulator's own record of causality. A node that
+//! collects a tombstone forgets the key, and with it all writes of the key that had reached the node.
 
 use super::Evidence;
 use crate::act::Act;
@@ -14,11 +14,11 @@ use std::collections::{BTreeMap, BTreeSet};
 #[derive(Clone, Debug, Default)]
 pub(super) struct Reached {
     pub(super) writes: Writes,
-    /// The writes that these had seen.
+    /// The writes that any of `writes` had seen, and so supersedes.
     pub(super) seen: Writes,
     /// The position at which the last of `writes` began.
     began: u64,
-    /// Whether the node may have merged a hint of its own into its data, so that `writes` may be incomplete.
+    /// Whether `writes` may be incomplete, because the node may have merged a hint that it held itself into its data.
     pub(super) unsure: bool,
 }
 
@@ -30,53 +30,55 @@ pub(super) struct Disk<'a> {
     pub(super) unsure: bool,
 }
 
-/// A write that a replica gained.
+/// A write that a replica gained: the replica had received neither this write nor one that had seen it.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Gain<'a> {
-    /// The position after the event in which it did.
+    /// The position after the event in which the replica gained the write.
     pub(super) position: u64,
     pub(super) node: NodeId,
     pub(super) key: &'a Key,
     pub(super) write: WriteId,
-    /// The put or delete that made it.
+    /// The put or delete that made the write.
     pub(super) op: &'a Op,
-    /// Whether a write that had reached the replica began after this one was acknowledged. Under last-write-wins, that supersedes it.
+    /// Whether the replica had already received a write that began after this one was acknowledged. Under last-write-wins, such a
+    /// write supersedes this one.
     pub(super) is_outdated: bool,
 }
 
-/// The disks of all nodes, followed from event to event.
-pub(super) struct Record<'a> {
+/// Tracks, event by event, which writes have reached the disk of each node.
+pub(super) struct DiskTracker<'a> {
     evidence: Evidence<'a>,
-    /// The position after the event that is being followed.
+    /// The position after the event that is being processed.
     position: u64,
-    /// Writes that were new to a replica and that no write there had seen, and writes that a node already held when it
-    /// became an owner.
+    /// Each time that a replica gained a write: either it merged a write that it had not received and that none of its writes had
+    /// seen, or it already held the write when it joined the ring.
     pub(super) gains: Vec<Gain<'a>>,
     pub(super) disks: BTreeMap<NodeId, Disk<'a>>,
-    /// The tombstones that some node has collected, as writes.
+    /// By key, the deletes whose tombstones some node has collected.
     pub(super) collected: BTreeMap<&'a Key, Writes>,
-    /// The disk that each node last started on.
+    /// The content of each node's disk when the node last started. `Act::RestartOld` restores this content.
     started_on: BTreeMap<NodeId, Disk<'a>>,
     down: Vec<NodeId>,
-    /// The replies to unfinished gets, whether they counted or not, by the coordinator of the get.
+    /// The replies to pending gets, by coordinator and request, whether or not they counted towards the quorum.
     replies: BTreeMap<(NodeId, RequestId), Vec<&'a Siblings>>,
-    /// Nodes that have ever kept a hint, each with its key.
+    /// Each node and key for which the node has ever held a hint that may contain writes missing from its own store.
     hinted: BTreeSet<(NodeId, &'a Key)>,
-    /// Coordinators with a hint of what they store as a replica. It adds nothing to their data until they drop the key.
+    /// Each coordinator and key for which the coordinator holds a hint of a write that it also stores as a replica. Such a hint
+    /// adds nothing to the node's data, unless the node drops the key.
     mirrored: BTreeSet<(NodeId, &'a Key)>,
 }
 
-impl<'a> Record<'a> {
-    /// Up to the position of the evidence.
+impl<'a> DiskTracker<'a> {
+    /// A tracker that has processed all events up to `evidence.position`.
     pub(super) fn of(evidence: Evidence<'a>) -> Self {
-        let mut record = Self::new(evidence);
-        record.follow_until(evidence.position);
-        record
+        let mut tracker = Self::new(evidence);
+        tracker.follow_until(evidence.position);
+        tracker
     }
 
-    /// Before the first event.
+    /// A tracker at the start of the run, when the disks hold only preloaded data.
     pub(super) fn new(evidence: Evidence<'a>) -> Self {
-        let mut record = Self {
+        let mut tracker = Self {
             evidence,
             position: 0,
             gains: Vec::new(),
@@ -89,15 +91,16 @@ impl<'a> Record<'a> {
             mirrored: BTreeSet::new(),
         };
         for (op, node) in evidence.trace.preloaded_copies() {
-            op.write.into_iter().for_each(|write| record.reached(node, &op.key).take(write, op));
+            op.write.into_iter().for_each(|write| tracker.reached(node, &op.key).take(write, op));
         }
-        record.started_on = record.disks.clone();
-        record
+        tracker.started_on = tracker.disks.clone();
+        tracker
     }
 
-    /// Goes on to a later position.
+    /// Processes the events from the current position up to `position`.
     pub(super) fn follow_until(&mut self, position: u64) {
-        let [from, to] = [self.position, position].map(|at| usize::try_from(at).unwrap_or(usize::MAX));
+        let from = usize::try_from(self.position).unwrap_or(usize::MAX);
+        let to = usize::try_from(position).unwrap_or(usize::MAX);
         for event in self.evidence.trace.events.iter().take(to).skip(from) {
             self.position += 1;
             self.follow(event);
@@ -109,20 +112,20 @@ impl<'a> Record<'a> {
             What::Act { act, request, .. } => {
                 self.act(act);
                 let via = request.and_then(|request| self.evidence.trace.op(request)).map(|op| op.via);
-                // Only an operation can make a node store anything.
-                self.node(via.unwrap_or_default(), event, None);
+                // An action makes a node store something only if it is a client's operation, which has a `via` node.
+                self.apply_notes(via.unwrap_or_default(), event, None);
             }
             What::Delivered(id) => {
                 let message = self.evidence.trace.message(*id);
-                self.node(message.envelope.to, event, Some(message));
+                self.apply_notes(message.envelope.to, event, Some(message));
             }
-            What::Asked(operation, _) => self.node(operation.via, event, None),
-            What::Woke(node, _) | What::Took(node, _) => self.node(*node, event, None),
+            What::Asked(operation, _) => self.apply_notes(operation.via, event, None),
+            What::Woke(node, _) | What::Took(node, _) => self.apply_notes(*node, event, None),
             What::Waits(_) | What::Lost(..) | What::GaveUp(_) => {}
         }
     }
 
-    /// Follows what an action does to disks.
+    /// Applies the effect of an action (crash, restart, wipe, join) on the tracked disks.
     fn act(&mut self, act: &Act) {
         if let Act::Crash(node) = act {
             if !self.down.contains(node) {
@@ -135,8 +138,8 @@ impl<'a> Record<'a> {
             if self.down.contains(node) {
                 self.starts(*node, self.disks.get(node).cloned().unwrap_or_default());
             } else if self.disks.contains_key(node) && !matches!(act, Act::Restart(_)) {
-                // A node that had left starts again; any other node does not. So the disk it last started on is
-                // unknown.
+                // A join restarts a node that had left the ring, but no other running node. This tracker cannot tell the cases
+                // apart, so the disk that the node last started on is unknown.
                 self.started_on.insert(*node, Disk { keys: BTreeMap::new(), unsure: true });
             }
         } else if let Act::Wipe(node) = act {
@@ -152,15 +155,15 @@ impl<'a> Record<'a> {
         self.disks.insert(node, disk);
     }
 
-    /// Follows what a node did in an event. `message` is the one that the event delivered, if any. In an action, other nodes
-    /// may have done something, too.
-    fn node(&mut self, node: NodeId, event: &'a Event, message: Option<&'a MessageRecord>) {
+    /// Applies the notes of an event to the tracked disks. `node` is where the event happened, and `message` is the message that
+    /// the event delivered, if any. The notes of an action may come from other nodes too.
+    fn apply_notes(&mut self, node: NodeId, event: &'a Event, message: Option<&'a MessageRecord>) {
         let message = message.map(|message| &message.envelope.message);
         let acted = self.evidence.trace.acted.get(&self.position);
         for (index, note) in event.notes.iter().enumerate() {
             let node = acted.and_then(|nodes| nodes.get(index)).copied().unwrap_or(node);
             if let Note::Minted { request, key, dot } = note {
-                // The next note says where the coordinator put its own copy, if it has one.
+                // The coordinator has stored the new write as a replica only if the next note is `Stored`.
                 if matches!(event.notes.get(index + 1), Some(Note::Stored { .. })) {
                     self.mints(key, *request, *dot);
                 }
@@ -187,7 +190,7 @@ impl<'a> Record<'a> {
                 match message.and_then(|message| of_key(message, key)).or_else(|| self.sent_earlier(*request))
                 {
                     Some(versions) => self.merges(node, key, versions),
-                    // A coordinator whose own copy is stale merges the replies that have come.
+                    // Read repair of the coordinator's own copy: it merges the replies that it has received.
                     None => {
                         let replies = self.replies.get(&(node, *request)).cloned().unwrap_or_default();
                         replies.into_iter().for_each(|versions| self.merges(node, key, versions));
@@ -206,7 +209,8 @@ impl<'a> Record<'a> {
         }
     }
 
-    /// The versions that a put has sent before this event. Its coordinator stores them if it has become an owner meanwhile.
+    /// The versions that the coordinator of a put or delete last sent to a replica, before the current event. The coordinator
+    /// stores these versions itself if it has become an owner since. `None` if the current event makes a new write.
     fn sent_earlier(&self, request: RequestId) -> Option<&'a Siblings> {
         let trace = self.evidence.trace;
         let op = trace.op(request).filter(|op| op.kind.is_write())?;
@@ -218,13 +222,18 @@ impl<'a> Record<'a> {
         earlier.filter_map(|sent| of_key(&sent.envelope.message, &op.key)).next_back()
     }
 
+    /// Records that a node holds a hint for `key`, and whether the hint only duplicates a write in the node's own store.
     fn stores_hint(&mut self, node: NodeId, key: &'a Key, request: Option<RequestId>) {
         let op = request.and_then(|request| self.evidence.trace.op(request));
         let own =
             op.filter(|op| op.dot.is_some_and(|(dot, _)| dot.actor.node == node)).and_then(|op| op.write);
         let reached = self.disks.get(&node).and_then(|disk| disk.keys.get(key));
         let stored = reached.zip(own).is_some_and(|(reached, write)| reached.writes.contains(write));
-        if stored { &mut self.mirrored } else { &mut self.hinted }.insert((node, key));
+        if stored {
+            self.mirrored.insert((node, key));
+        } else {
+            self.hinted.insert((node, key));
+        }
     }
 
     fn drops(&mut self, node: NodeId, key: &'a Key) {
@@ -232,7 +241,8 @@ impl<'a> Record<'a> {
         self.hinted.extend(self.mirrored.take(&(node, key)));
     }
 
-    /// A new member becomes an owner, and so gains what it already holds of keys whose tombstones were collected.
+    /// If `change` makes `node` a member, records the writes already on its disk as gains. Only keys with a collected tombstone
+    /// matter, since their old values could come back.
     fn joins(&mut self, node: NodeId, change: &Change) {
         let (Change::Join(new) | Change::Replace { new, .. }) = change else { return };
         let Some(disk) = self.disks.get(&node).filter(|disk| new.node == node && !disk.unsure) else {
@@ -240,7 +250,8 @@ impl<'a> Record<'a> {
         };
         let position = self.position;
         let held = self.evidence.trace.ops.iter().filter_map(|op| {
-            let (write, key) = (op.write?, &op.key);
+            let write = op.write?;
+            let key = &op.key;
             let reached = disk.keys.get(key).filter(|reached| !reached.unsure)?;
             let holds = reached.writes.contains(write) && !reached.seen.contains(write);
             let gain = Gain {
@@ -256,17 +267,17 @@ impl<'a> Record<'a> {
         self.gains.extend(held.collect::<Vec<_>>());
     }
 
-    /// A node has received keys that were handed over to it.
+    /// Merges the keys that a handover message brought to `node`.
     fn takes_over(&mut self, node: NodeId, message: Option<&'a Message>) {
         for (key, versions) in message.into_iter().flat_map(carried) {
             self.merges(node, key, versions);
         }
     }
 
-    /// A hint was merged into what a node stores as a replica.
+    /// Records that `node` merged a hint, held by `from`, into the data that it stores as a replica.
     fn hint_merged(&mut self, node: NodeId, from: NodeId, key: &'a Key, message: Option<&'a Message>) {
         match message {
-            // The node kept the hint itself, and owns the key now.
+            // The node held the hint itself and has become an owner of the key. No message shows what the hint contained.
             _ if from == node => self.reached(node, key).unsure = true,
             Some(Message::Hint { hints, .. }) => {
                 let of_key = hints.iter().filter(|(of, _)| of == key);
@@ -276,6 +287,7 @@ impl<'a> Record<'a> {
         }
     }
 
+    /// Records that a coordinator stored a write to which it has just given `dot`.
     fn mints(&mut self, key: &'a Key, request: RequestId, dot: Dot) {
         let Some(op) = self.evidence.trace.op(request) else { return };
         let first = op.dot.is_some_and(|(of, _)| of == dot);
@@ -288,8 +300,10 @@ impl<'a> Record<'a> {
         }
     }
 
+    /// Records that a node merged `versions` into its copy of `key`, and which of them it gained.
     fn merges(&mut self, node: NodeId, key: &'a Key, versions: &Siblings) {
-        let (evidence, position) = (self.evidence, self.position);
+        let evidence = self.evidence;
+        let position = self.position;
         let unsure = self.disks.get(&node).is_some_and(|disk| disk.unsure);
         let reached = self.reached(node, key);
         let news = versions.versions().iter().filter_map(|version| reached.add(evidence, version));
@@ -315,7 +329,8 @@ impl<'a> Record<'a> {
 }
 
 impl Reached {
-    /// Adds the write that made a version. Returns it if it is new here and no write here had seen it.
+    /// Records that the write which made `version` has reached this replica. Returns that write if the replica gained it: the
+    /// replica had received neither the write nor one that had seen it.
     pub(super) fn add<'e>(&mut self, evidence: Evidence<'e>, version: &Version) -> Option<(WriteId, &'e Op)> {
         let op = evidence.trace.op(version.request)?;
         let write = evidence.trace.write_of(version)?;

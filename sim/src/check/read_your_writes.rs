@@ -6,11 +6,13 @@ use super::words::{content, quoted, returned_instead, who};
 use super::{Claim, Finding, reason};
 use crate::plural::count;
 
-/// How many gets were checked, and the first that violates the property.
+/// Returns how many gets were checked, and the earliest-ending get that violates `read-your-writes`, with the write that it
+/// missed.
 pub(super) fn violation<'a>(history: &History<'a>) -> (usize, Option<Missed<'a>>) {
     let dues = history.acknowledged().map(|(op, end)| Due { write: op, by: op, since: end.position });
     let mut dues = grouped(dues, |due| (&due.write.key, &due.write.client));
-    let (mut checked, mut first) = (0, None::<Missed<'_>>);
+    let mut checked = 0;
+    let mut first: Option<Missed<'_>> = None;
     for (of, gets) in grouped(history.gets(), |get| (&get.op.key, &get.op.client)) {
         let Some(dues) = dues.remove(&of) else { continue };
         let written = dues.iter().map(|due| due.since).min().unwrap_or(u64::MAX);
@@ -25,7 +27,7 @@ pub(super) fn check(history: &History<'_>) -> Finding {
     let (checked, first) = violation(history);
     match first {
         Some(missed) => broken(history, &missed),
-        None if checked == 0 => Finding::nothing(
+        None if checked == 0 => Finding::not_applicable(
             Claim::ReadYourWrites,
             "No client read a key after its own write to it was acknowledged.",
         ),
@@ -54,7 +56,7 @@ fn broken(history: &History<'_>, missed: &Missed<'_>) -> Finding {
         returned_instead(history, get, due.write),
     );
     Finding::broken(Claim::ReadYourWrites, &[due.write, get.op], get.end.replies.clone(), why)
-        .shown(get.end.position, reason::missed(history, missed))
+        .occurred_at(get.end.position, reason::missed(history, missed))
 }
 
 #[cfg(test)]

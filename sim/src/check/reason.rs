@@ -5,7 +5,7 @@
 
 mod find;
 
-pub(super) use find::{apart, missed, rule, side_by_side};
+pub(super) use find::{concurrent, missed, rule, superseded_sibling};
 
 use super::history::History;
 use super::staleness::{Staleness, disk_clause, only_datacenter};
@@ -13,39 +13,42 @@ use super::words;
 use crate::trace::{MessageId, Op};
 use ringside_core::{NodeId, RequestId};
 
-/// A fact that voids a guarantee. Each position is the one after the event in question.
+/// A fact of the run that explains why a property was not guaranteed. Each `position` is the one after the event that the variant
+/// describes.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) enum Reason {
     /// A get missed a write.
     Stale { write: RequestId, get: RequestId, cause: Staleness },
-    /// Deleted data was on a node whose disk then lost the tombstone.
+    /// Deleted data came back through a node whose disk lost data, and so possibly the tombstone.
     Disk { write: RequestId, node: NodeId, position: u64 },
-    /// A node had the write and dropped it by an unsafe rule: a clause that names the rule.
+    /// An unsafe versioning rule made a node drop or keep the wrong write. The string is a clause that names the rule.
     Rule(String),
-    /// An earlier get returned the write before enough replicas had it.
+    /// Without blocking read repair, the earlier `get` returned a write before enough replicas had that write.
     NotRepaired { get: RequestId },
-    /// The get waited for fewer replicas than an earlier one, which had left the write on just enough for its own R.
+    /// R was lowered between two gets. The earlier get's read repair had put the write on only enough replicas for the earlier,
+    /// higher R.
     LowerR { from: u32, to: u32 },
-    /// An earlier get at a local level waited for read repair in its own datacenter only.
+    /// An earlier get at a local consistency level waited for read repair only in its own datacenter.
     LocalRepair { earlier: RequestId, get: RequestId },
-    /// An earlier get repaired only the replicas that it read, and the get read none of them.
+    /// An earlier get repaired only the replicas that it read, and the later get read none of those replicas.
     DisjointReads { earlier: RequestId, get: RequestId },
     /// Neither of two writes had seen the other.
-    Apart { earlier: RequestId, later: RequestId },
+    Concurrent { earlier: RequestId, later: RequestId },
     /// A tombstone was collected when its grace period was over.
     Grace { position: u64 },
     /// A message sent before the tombstone was collected brought deleted data back.
     OldMessage { message: MessageId },
-    /// A node that was no member brought deleted data back.
+    /// A node that was not a member of the ring brought deleted data back.
     Outsider { node: NodeId, position: u64 },
     /// A node that had lost data made a second version for a forwarded write.
     Repeated { node: NodeId, write: RequestId },
-    /// A node had a deleted write only in memory, and sent it along with a later one.
+    /// A node had the deleted `write` only in memory, and sent it along with the later write `with`.
     Remembered { node: NodeId, write: RequestId, with: RequestId },
 }
 
 impl Reason {
-    /// A clause without its full stop. `None` if the settings say it better.
+    /// This reason as a clause for the report. `None` if there is nothing specific to say; the caller then names the setting that
+    /// allows the violation.
     pub(super) fn clause(&self, history: &History<'_>) -> Option<String> {
         let name = |node: &NodeId| history.setup.name(*node);
         let op = |request: &RequestId| history.trace.op(*request);
@@ -53,7 +56,8 @@ impl Reason {
         let time = |position: &u64| history.trace.time_of(*position);
         Some(match self {
             Self::Stale { write, get, cause } => {
-                let (write, get) = (op(write)?, op(get)?);
+                let write = op(write)?;
+                let get = op(get)?;
                 let by_rule = || rule(history, &get.key, get.end.as_ref()?.position)?.clause(history);
                 cause.clause(history, write, get).or_else(by_rule)?
             }
@@ -72,8 +76,8 @@ impl Reason {
                 id(get)
             ),
             Self::DisjointReads { earlier, get } => disjoint_reads(id(earlier), id(get)),
-            Self::Apart { earlier, later } => match op(earlier).zip(op(later)) {
-                Some((one, other)) => written_apart(history, one, other),
+            Self::Concurrent { earlier, later } => match op(earlier).zip(op(later)) {
+                Some((one, other)) => concurrent_writes(history, one, other),
                 None => "two writes were concurrent".to_owned(),
             },
             Self::Grace { position } => format!(
@@ -105,7 +109,7 @@ fn remembered(node: &str, write: &str, with: &str) -> String {
     )
 }
 
-fn written_apart(history: &History<'_>, one: &Op, other: &Op) -> String {
+fn concurrent_writes(history: &History<'_>, one: &Op, other: &Op) -> String {
     let after = history.end(one).is_some_and(|end| end.position < other.start_at);
     if after {
         return format!("{} was written without having seen {}", other.id, words::name(one));

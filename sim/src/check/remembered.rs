@@ -1,18 +1,18 @@
-//! Copies that are on no disk. A node that has coordinated a write as a fallback, or whose key has moved since, keeps the
-//! versions in memory: its next dot for the key covers its earlier ones, so that write must carry them. A delete does not
-//! reach such a copy, and a grace period does not end it.
+//! Copies of a write that exist only in memory. A node keeps the versions of a key in memory if it coordinated a write of the key
+//! as a fallback, or if the key has moved away since. The node's next dot for the key covers its earlier dots, so its next write
+//! must carry those versions. Neither a delete nor the end of a grace period removes such a copy.
 
 use super::Evidence;
-use super::reached::{Gain, Record};
+use super::reached::{DiskTracker, Gain};
 use super::reason::Reason;
 use crate::trace::{HintFact, Trace, What};
 use ringside_core::{Key, Message, NodeId};
 use std::collections::BTreeSet;
 
-/// The copy in memory from which a replica gained a write, if it did so from one.
+/// If a replica gained a write from a copy that the sender had only in memory, the reason that says so.
 pub(super) fn source_of(evidence: Evidence<'_>, gain: &Gain<'_>) -> Option<Reason> {
     let trace = evidence.trace;
-    let event = trace.events.get(usize::try_from(gain.position.checked_sub(1)?).ok()?)?;
+    let event = trace.event(gain.position)?;
     let What::Delivered(id) = event.what else { return None };
     let envelope = &trace.message(id).envelope;
     let node = envelope.from;
@@ -25,7 +25,7 @@ pub(super) fn source_of(evidence: Evidence<'_>, gain: &Gain<'_>) -> Option<Reaso
         return None;
     };
     let (_, minted) = carrier.dot.filter(|_| carrier.request != gain.op.request)?;
-    let mut before = Record::new(evidence);
+    let mut before = DiskTracker::new(evidence);
     before.follow_until(minted.checked_sub(1)?);
     let may_be_stored = before.disks.get(&node).is_some_and(|disk| {
         disk.unsure

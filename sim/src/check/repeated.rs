@@ -1,5 +1,6 @@
-//! Writes that were made twice. A node that has lost its record of a forwarded write makes a new version when the forward
-//! arrives again. No context covers its dot, but to clients it is the same write: what had seen one version supersedes both.
+//! Writes that were made twice. A node that has lost its record of a forwarded write makes a new version when the forwarded
+//! request arrives again. No context covers the new version's dot, but to clients both versions are one write: a write that had
+//! seen either version should supersede both.
 
 use super::Evidence;
 use super::noted::noted;
@@ -8,18 +9,18 @@ use crate::causality::{WriteId, Writes};
 use crate::trace::{Op, Trace, What};
 use ringside_core::{Key, NodeId, Note};
 
-/// A further version for one request.
+/// A second or later version that a coordinator made for a single put or delete.
 #[derive(Clone, Copy)]
 pub(super) struct Repeated<'a> {
     pub(super) op: &'a Op,
     pub(super) write: WriteId,
     pub(super) node: NodeId,
-    /// The position after the event in which it was made.
+    /// The position after the event in which this version was made.
     pub(super) position: u64,
 }
 
 impl<'a> Repeated<'a> {
-    /// All up to the position of the evidence, in order.
+    /// All repeated writes up to `evidence.position`, in the order in which they were made.
     pub(super) fn all(evidence: Evidence<'a>) -> impl Iterator<Item = Self> {
         let trace = evidence.trace;
         let searched = if trace.again.is_empty() { 0 } else { evidence.position };
@@ -41,7 +42,8 @@ impl<'a> Repeated<'a> {
         !seen.contains(self.write) && versions.any(|write| seen.contains(write))
     }
 
-    /// The fault that explains it, as a clause. `None` if its node had lost no data, which would be a bug.
+    /// The loss of data that explains why the node repeated the write, as a clause for the report. `None` if the node had lost no
+    /// data, in which case the repetition is a bug.
     pub(super) fn excuse(&self, evidence: Evidence<'_>) -> Option<String> {
         let Evidence { setup, trace, .. } = evidence;
         let mut earlier = trace.acts().take_while(|(position, _)| *position < self.position);
@@ -52,7 +54,8 @@ impl<'a> Repeated<'a> {
     }
 }
 
-/// A clause, if a node has lost data and then made a second version for one request: of this key, or of any.
+/// If a node has lost data and then made a second version for one request, a clause for the report that says so. If `key` is
+/// given, only requests on that key count.
 pub(super) fn repeated_write(evidence: Evidence<'_>, key: Option<&Key>) -> Option<String> {
     let mut of_key = Repeated::all(evidence).filter(|repeated| key.is_none_or(|key| repeated.op.key == *key));
     of_key.find_map(|repeated| repeated.excuse(evidence))

@@ -10,7 +10,7 @@ use std::sync::Arc;
 pub(super) fn check(evidence: Evidence<'_>) -> Finding {
     let claim = Claim::RingAgreement;
     if !evidence.snapshot.over {
-        return Finding::nothing(
+        return Finding::not_applicable(
             claim,
             "The run has not settled yet: membership updates may still be in flight.",
         );
@@ -19,7 +19,7 @@ pub(super) fn check(evidence: Evidence<'_>) -> Finding {
     let rings = |node: &'_ NodeSnapshot| node.ring.clone().map(|ring| (node.id, ring));
     let rings: Vec<_> = members.filter_map(rings).collect();
     let Some(((_, first), others)) = rings.split_first() else {
-        return Finding::nothing(claim, "No node is up.");
+        return Finding::not_applicable(claim, "No node is up.");
     };
     if others.iter().all(|(_, ring)| same(first, ring)) {
         let number = rings.len();
@@ -28,14 +28,15 @@ pub(super) fn check(evidence: Evidence<'_>) -> Finding {
         return Finding::holds(claim, why);
     }
     let differs = rings.iter().enumerate().find_map(|(at, (one, ring))| {
-        let apart =
+        let disagrees =
             |(other, theirs): &&(_, _)| evidence.snapshot.reachable(*one, *other) && !same(ring, theirs);
-        rings[at + 1..].iter().find(apart).map(|(other, _)| (*one, *other))
+        rings[at + 1..].iter().find(disagrees).map(|(other, _)| (*one, *other))
     });
     match differs {
         None => Finding::holds(claim, "Nodes that can reach each other have the same ring.".to_owned()),
         Some((one, other)) => {
-            let (first, second) = (evidence.setup.name(one), evidence.setup.name(other));
+            let first = evidence.setup.name(one);
+            let second = evidence.setup.name(other);
             let why = format!("{first} and {second} can reach each other and have different rings.");
             Finding::broken(claim, &[], vec![one, other], why)
         }

@@ -1,4 +1,4 @@
-//! The settings that requests may have run under, in order, and the actions that lose data on a disk.
+//! The configurations that a run's requests may have run under, and the actions that make a disk lose data.
 
 use super::noted::noted;
 use crate::act::Act;
@@ -8,14 +8,15 @@ use crate::trace::{Trace, What};
 use ringside_core::{Change, Config, NodeId, Note};
 use std::collections::BTreeSet;
 
-/// All settings in force up to a position, in order. Those replaced before the first request are left out.
+/// Every configuration that was in force up to a position, in order. A configuration that was replaced before the first request is
+/// left out.
 pub(super) fn configs(setup: &Setup, trace: &Trace, position: u64) -> Vec<Config> {
-    let quiet = quiet(setup, trace).min(position);
+    let before_first_request = before_first_request(setup, trace).min(position);
     let mut configs = vec![setup.config.clone()];
     for (at, event) in trace.acts().take_while(|(at, _)| *at <= position) {
         if let (What::Act { act: Act::Set(change), .. }, Some(config)) = (&event.what, configs.last()) {
             let changed = change.apply(config);
-            if at <= quiet {
+            if at <= before_first_request {
                 configs.clear();
             }
             configs.push(changed);
@@ -24,9 +25,9 @@ pub(super) fn configs(setup: &Setup, trace: &Trace, position: u64) -> Vec<Config
     configs
 }
 
-/// The position before the first request, up to which nothing can have been stored or missed. 0 if N was raised by then
-/// and some node had not applied it yet, since that node would ask the old replicas.
-pub(super) fn quiet(setup: &Setup, trace: &Trace) -> u64 {
+/// The position just before the first request. A change of settings up to this position cannot have affected any request. Returns
+/// 0 if N was raised by then and some node had not yet applied the new N, since that node would ask the old replicas.
+pub(super) fn before_first_request(setup: &Setup, trace: &Trace) -> u64 {
     let Some(first) = trace.ops.first() else { return u64::MAX };
     let before = first.start_at.saturating_sub(1);
     let mut n = setup.config.n;
@@ -35,15 +36,15 @@ pub(super) fn quiet(setup: &Setup, trace: &Trace) -> u64 {
             n = change.n.unwrap_or(n);
         }
     }
-    let enough =
+    let applies_n =
         |note: &Note| matches!(note, Note::Switched { change: Change::Replicas(to), .. } if *to >= n);
-    let follows = noted(trace, 0, before).filter(|(_, _, note)| enough(note));
-    let follow: BTreeSet<NodeId> = follows.map(|(_, node, _)| node).collect();
-    let members = setup.names.len().saturating_sub(usize::try_from(setup.joiners).unwrap_or(usize::MAX));
-    if n <= setup.config.n || follow.len() >= members { before } else { 0 }
+    let applications = noted(trace, 0, before).filter(|(_, _, note)| applies_n(note));
+    let up_to_date: BTreeSet<NodeId> = applications.map(|(_, node, _)| node).collect();
+    let members = setup.founding().count();
+    if n <= setup.config.n || up_to_date.len() >= members { before } else { 0 }
 }
 
-/// The positions of a run's actions through which a disk may lose data, each with its node.
+/// The actions of a run that may make a disk lose data, each as its position and the affected node.
 pub fn lost_disks(run: &Recording) -> impl Iterator<Item = (u64, NodeId)> {
     run.trace().acts().filter_map(|(position, event)| {
         let What::Act { act, .. } = &event.what else { return None };
@@ -51,7 +52,8 @@ pub fn lost_disks(run: &Recording) -> impl Iterator<Item = (u64, NodeId)> {
     })
 }
 
-/// The node whose disk loses data through this action. A crash loses what was not synced.
+/// The node whose disk may lose data through this action. A crash counts only if disks are synced periodically, since it loses
+/// only unsynced writes.
 pub(crate) fn loses_disk(setup: &Setup, act: &Act) -> Option<NodeId> {
     let (Act::Wipe(node) | Act::RestartOld(node) | Act::Crash(node)) = act else { return None };
     (setup.sync.is_some() || !matches!(act, Act::Crash(_))).then_some(*node)

@@ -1,13 +1,13 @@
-//! The one diagnosis of a stale read. Reports and pictures only put it into words, so they cannot disagree.
+//! Diagnoses why a read was stale. Reports and views both describe this one diagnosis, so they cannot disagree.
 
 mod diagnose;
-mod part;
+mod request;
 #[cfg(test)]
 mod tests;
 mod words;
 
 pub(super) use diagnose::{discarded, lost_at, moved, of_acknowledged};
-pub(super) use part::Part;
+pub(super) use request::EndedRequest;
 pub(super) use words::{disk_clause, only_datacenter};
 
 use super::history::History;
@@ -18,7 +18,7 @@ use ringside_core::{NodeId, RequestId};
 use std::collections::BTreeMap;
 use std::sync::{Mutex, PoisonError};
 
-/// Why a get missed a write. Each position is the one after the event in question.
+/// Why a get missed a write. Each `position` is the number of events up to and including the event that it refers to.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Staleness {
@@ -27,7 +27,7 @@ pub enum Staleness {
     Outranked {
         /// The write that won.
         winner: RequestId,
-        /// Why that one ranks higher.
+        /// Why the winner ranks higher than the missed write.
         why: Misorder,
     },
     /// A reply had the write, and merging the replies dropped it.
@@ -37,18 +37,18 @@ pub enum Staleness {
     Resurrected {
         /// The node that replied.
         node: NodeId,
-        /// When it collected the tombstone.
+        /// The position at which the node collected the tombstone.
         position: u64,
     },
-    /// A replica acked the write, and replied without it.
+    /// A replica acknowledged the write, but its reply to the get did not contain the write.
     #[non_exhaustive]
     NotKept {
-        /// The replica.
+        /// The replica that acknowledged the write.
         node: NodeId,
-        /// What took the write from it; `None` if an unsafe versioning rule did.
+        /// How the replica lost the write; `None` if an unsafe versioning rule discarded the write.
         loss: Option<Removal>,
     },
-    /// At the level `any`, nothing but a hint acknowledged the write.
+    /// The write used the consistency level `any`, and was acknowledged because a hint was stored, not because a replica had it.
     #[non_exhaustive]
     HintAck {
         /// The node that stored the hint.
@@ -56,17 +56,18 @@ pub enum Staleness {
         /// The replica that the hint is for.
         owner: NodeId,
     },
-    /// No replica counted for both requests, and a fallback counted for one of them.
+    /// The quorums of the write and the get had no replica in common, because one of them was a sloppy quorum that counted a
+    /// fallback node.
     #[non_exhaustive]
     Fallback {
-        /// The write or the get.
+        /// The request whose quorum counted the fallback: the write or the get.
         request: RequestId,
-        /// The fallback.
+        /// The fallback node.
         fallback: NodeId,
-        /// The replica that it stood in for.
+        /// The replica that the fallback stood in for.
         owner: NodeId,
     },
-    /// The requests waited for so few replicas that they had none in common.
+    /// R + W ≤ N, and the quorums of the write and the get had no replica in common.
     #[non_exhaustive]
     NoOverlap {
         /// The number of replicas.
@@ -76,62 +77,63 @@ pub enum Staleness {
         /// How many acks the write waited for.
         w: u32,
     },
-    /// The write counted the ack of a node that was still receiving its range.
+    /// The write's quorum counted the ack of a pending owner: a node that was still receiving the key's range.
     #[non_exhaustive]
     PendingOwner {
-        /// That node.
+        /// The pending owner.
         node: NodeId,
     },
     /// N was changed between the write and the get.
     #[non_exhaustive]
     ChangedN {
-        /// The number of replicas of the write.
+        /// The value of N when the write was made.
         from: u32,
         /// The new N.
         to: u32,
-        /// When it was set.
+        /// The position at which N was changed.
         position: u64,
     },
-    /// The members changed, and the get asked other replicas than the write.
+    /// The membership changed, so the get asked other replicas than the write had gone to.
     #[non_exhaustive]
     ChangedMembers {
-        /// The change, as the epoch that it led to.
+        /// The membership epoch that the change began.
         epoch: u32,
-        /// When the first node applied it.
+        /// The position at which the first node applied the change.
         position: u64,
     },
 }
 
-/// What took a write from a replica that had acked it.
+/// How a replica lost a write that it had acknowledged.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Removal {
-    /// Its disk was wiped, at this position.
+    /// The replica's disk was wiped at this position.
     Wiped(u64),
-    /// It restarted from an old snapshot, or crashed before it had synced, at this position.
+    /// The replica restarted from an old snapshot, or crashed before it had synced, at this position.
     Reverted(u64),
-    /// It collected a tombstone of the key, at this position.
+    /// The replica collected a tombstone of the key at this position.
     Collected(u64),
-    /// It dropped the key, which it no longer owned, at this position.
+    /// The replica dropped the key at this position, because it no longer owned the key.
     Dropped(u64),
 }
 
-/// The latest diagnoses of a run. One may search all events between its two requests, which is too much for every frame.
+/// A cache of a run's recent stale-read diagnoses, keyed by the write and the get. A diagnosis may search all events between its
+/// two requests, which is too slow to repeat for every frame.
 #[derive(Debug, Default)]
 pub(crate) struct Diagnoses(Box<Mutex<BTreeMap<[RequestId; 2], Option<Staleness>>>>);
 
 impl Diagnoses {
-    /// More than a picture shows at once.
-    const KEPT: usize = 64;
+    /// The capacity of the cache: more diagnoses than a view shows at once. A full cache is emptied.
+    const CAPACITY: usize = 64;
 
     fn get(
         &self,
         requests: [RequestId; 2],
         diagnose: impl FnOnce() -> Option<Staleness>,
     ) -> Option<Staleness> {
-        // A panic cannot leave the map inconsistent.
+        // A panic cannot leave the map inconsistent, so a poisoned lock is safe to use.
         let mut known = self.0.lock().unwrap_or_else(PoisonError::into_inner);
-        if known.len() >= Self::KEPT && !known.contains_key(&requests) {
+        if known.len() >= Self::CAPACITY && !known.contains_key(&requests) {
             known.clear();
         }
         *known.entry(requests).or_insert_with(diagnose)
@@ -139,7 +141,7 @@ impl Diagnoses {
 }
 
 impl Clone for Diagnoses {
-    /// A copy of a run may go on differently, so it starts without diagnoses.
+    /// Returns an empty cache, since the cloned run may continue differently.
     fn clone(&self) -> Self {
         Self::default()
     }
@@ -153,7 +155,7 @@ impl Recording {
         let end = get.end.as_ref()?;
         self.diagnoses().get([write.request, get.request], || {
             let history = History::of_some(self.setup(), self.trace(), end.position, Vec::new());
-            let get = Part::of(&history, self.trace().op(get.request)?)?;
+            let get = EndedRequest::of(&history, self.trace().op(get.request)?)?;
             let write = self.trace().op(write.request)?;
             discarded(&history, write, &get).or_else(|| of_acknowledged(&history, write, &get))
         })

@@ -1,4 +1,4 @@
-//! The timestamps that decide under last-write-wins, and whether they follow the real order of the writes.
+//! The timestamps that order writes under last-write-wins, and the ways in which they can contradict the real order of the writes.
 
 use super::history::{History, grouped};
 use super::words::name;
@@ -9,7 +9,8 @@ use ringside_core::order::by_number;
 use ringside_core::{Dot, Key, NodeId, RequestId, Siblings, Time};
 use std::collections::BTreeMap;
 
-/// The wall clocks that were ever wrong, each with its state from a position on.
+/// The wall clocks of the nodes that were given a skew or drift. Each node has a list of clock states, each with the position from
+/// which it applies.
 #[derive(Debug, Default)]
 pub(crate) struct Clocks(BTreeMap<NodeId, Vec<(u64, Clock)>>);
 
@@ -33,24 +34,25 @@ impl Clocks {
         clocks
     }
 
-    /// What the clock of a node showed in the event that leads to a position.
+    /// The time that a node's wall clock showed during the last event before `position`.
     pub(crate) fn shows(&self, trace: &Trace, node: NodeId, position: u64) -> Time {
         let states = self.0.get(&node).map_or(&[][..], Vec::as_slice);
         let before = &states[..states.partition_point(|(since, _)| *since < position)];
         before.last().map(|(_, clock)| *clock).unwrap_or_default().shows(trace.time_of(position))
     }
 
-    /// Of two writes, the one with the higher rank wins, as in `core/src/version/last_write_wins.rs`.
+    /// The timestamp and dot of a write, or `None` if it has no dot. Of two writes, the one with the higher pair wins, as in
+    /// `core/src/version/last_write_wins.rs`.
     pub(crate) fn rank(&self, trace: &Trace, write: &Op) -> Option<(Time, Dot)> {
         write.dot.map(|(dot, position)| (self.shows(trace, dot.actor.node, position), dot))
     }
 }
 
-/// Why a write has won over one that it does not follow.
+/// Why, under last-write-wins, a write won over another write that it does not supersede.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Misorder {
-    /// This write, one of the two, got its timestamp from a wrong clock.
+    /// The given write, which is either the winner or the loser, got its timestamp from a wrong clock.
     WrongClock(RequestId),
     /// The winner got its timestamp after it had timed out.
     LateWrite,
@@ -61,15 +63,15 @@ pub enum Misorder {
 }
 
 impl Misorder {
-    /// `None` unless the last write wins, and `winner` outranks `loser` without superseding it.
+    /// Why `winner` won over `loser`. `None` unless versioning is last-write-wins, and `winner` outranks `loser` without
+    /// superseding it.
     pub(super) fn of(history: &History<'_>, loser: &Op, winner: &Op) -> Option<Self> {
-        let rank = |write| history.clocks.rank(history.trace, write).filter(|_| history.latest_wins());
-        if rank(winner)? <= rank(loser)?
-            || history.is_superseded(loser, &history.superseded_by([winner].into_iter()))
-        {
+        let rank = |write| history.clocks.rank(history.trace, write).filter(|_| history.is_last_write_wins());
+        if rank(winner)? <= rank(loser)? || history.supersedes(winner, loser) {
             return None;
         }
-        let (lost, won) = (Stamped::of(history, loser)?, Stamped::of(history, winner)?);
+        let lost = Stamped::of(history, loser)?;
+        let won = Stamped::of(history, winner)?;
         let with_right_clocks = |write: &Stamped<'_>| (write.time, write.dot);
         let is_tie = won.timestamp == lost.timestamp;
         if with_right_clocks(&won) < with_right_clocks(&lost) || (won.time == lost.time && !is_tie) {
@@ -101,7 +103,7 @@ impl Misorder {
     }
 }
 
-/// Why one of these writes has won over `loser`, as a clause.
+/// Why one of the versions in `kept` won over `loser` under last-write-wins, as a clause for the report.
 pub(super) fn lost_to<'a>(history: &History<'a>, loser: &Op, kept: &Siblings) -> Option<String> {
     let mut winners = kept.versions().iter().filter_map(|version| history.writer(version));
     winners.find_map(|winner| Some(Misorder::of(history, loser, winner)?.clause(history, loser, winner)))
@@ -112,7 +114,7 @@ struct Stamped<'a> {
     op: &'a Op,
     dot: Dot,
     position: u64,
-    /// The true time then.
+    /// The true simulated time at which the write got its timestamp.
     time: Time,
     timestamp: Time,
 }
@@ -123,43 +125,43 @@ impl<'a> Stamped<'a> {
         Some(Self { op, dot, position, time: history.trace.time_of(position), timestamp })
     }
 
-    /// How far its clock was ahead, in µs.
+    /// How far the coordinator's clock was ahead of the true time when it stamped the write, in µs.
     fn clock_error(&self) -> i128 {
         i128::from(self.timestamp.as_micros()) - i128::from(self.time.as_micros())
     }
 
+    /// Whether the write got its timestamp only after its request had ended, that is, timed out.
     fn is_late(&self) -> bool {
         !self.op.is_preloaded() && self.op.end_by(self.position - 1).is_some()
     }
 }
 
-/// The writes up to a position that may explain a violation: those of its key, or all if it has none.
+/// Selects the writes that may explain a violation: those stamped up to `position`, on `key` or, if that is `None`, on any key.
 #[derive(Clone, Copy)]
-pub(super) struct Suspects<'a> {
+pub(super) struct WriteFilter<'a> {
     pub(super) key: Option<&'a Key>,
     pub(super) position: u64,
 }
 
-/// The first thing up to a position that can make a write of a key lose to one that it follows, as a clause.
+/// A cause, up to `position`, that can make a later write of `key` lose to an earlier one: a wrong clock, a write stamped after
+/// its timeout, or equal timestamps. The result is a clause for the report.
 pub(super) fn disorder(history: &History<'_>, key: &Key, position: u64) -> Option<String> {
-    let suspects = Suspects { key: Some(key), position };
-    wrong_clock(history, suspects)
-        .or_else(|| late_write(history, suspects))
-        .or_else(|| tie(history, suspects))
+    let filter = WriteFilter { key: Some(key), position };
+    wrong_clock(history, filter).or_else(|| late_write(history, filter)).or_else(|| tie(history, filter))
 }
 
-pub(super) fn wrong_clock(history: &History<'_>, suspects: Suspects<'_>) -> Option<String> {
-    let write = stamped(history, suspects).into_iter().find(|write| write.clock_error() != 0)?;
+pub(super) fn wrong_clock(history: &History<'_>, filter: WriteFilter<'_>) -> Option<String> {
+    let write = stamped(history, filter).into_iter().find(|write| write.clock_error() != 0)?;
     Some(from_wrong_clock(history, write.op))
 }
 
-pub(super) fn late_write(history: &History<'_>, suspects: Suspects<'_>) -> Option<String> {
-    Some(after_timeout(history, stamped(history, suspects).into_iter().find(Stamped::is_late)?.op))
+pub(super) fn late_write(history: &History<'_>, filter: WriteFilter<'_>) -> Option<String> {
+    Some(after_timeout(history, stamped(history, filter).into_iter().find(Stamped::is_late)?.op))
 }
 
-pub(super) fn tie(history: &History<'_>, suspects: Suspects<'_>) -> Option<String> {
-    let by_key = grouped(stamped(history, suspects).into_iter(), |write| &write.op.key);
-    // One node orders its own writes by its counter.
+pub(super) fn tie(history: &History<'_>, filter: WriteFilter<'_>) -> Option<String> {
+    let by_key = grouped(stamped(history, filter).into_iter(), |write| &write.op.key);
+    // Equal timestamps matter only between different nodes, since one node orders its own writes by its counter.
     let mut pairs = by_key.values().flat_map(|writes| writes.windows(2));
     let tie = pairs
         .find(|pair| pair[0].time == pair[1].time && pair[0].dot.actor.node != pair[1].dot.actor.node)?;
@@ -181,11 +183,11 @@ fn same_timestamp(one: &Op, other: &Op) -> String {
     format!("the last write wins, and {} and {} have the same timestamp", name(first), name(second))
 }
 
-/// The suspects that have a timestamp, in the order in which they got it.
-fn stamped<'a>(history: &History<'a>, suspects: Suspects<'_>) -> Vec<Stamped<'a>> {
-    let writes = history.writes().filter(|op| suspects.key.is_none_or(|key| op.key == *key));
+/// The writes that `filter` selects and that have a timestamp, in the order in which they got it.
+fn stamped<'a>(history: &History<'a>, filter: WriteFilter<'_>) -> Vec<Stamped<'a>> {
+    let writes = history.writes().filter(|op| filter.key.is_none_or(|key| op.key == *key));
     let mut stamped: Vec<Stamped<'a>> = writes.filter_map(|op| Stamped::of(history, op)).collect();
-    stamped.retain(|write| write.position <= suspects.position);
+    stamped.retain(|write| write.position <= filter.position);
     by_number(&mut stamped, |write| write.position);
     stamped
 }

@@ -1,6 +1,7 @@
 //! `unique-dots`: no dot is minted twice. Two writes with the same dot would be indistinguishable, and one would vanish.
 
 use super::history::History;
+use super::noted::notes_until;
 use super::words::{dot, were, who};
 use super::{Claim, Finding};
 use crate::plural::count;
@@ -9,23 +10,20 @@ use ringside_core::{Counters, Dot, Key, Note, RequestId};
 use std::collections::BTreeMap;
 
 pub(super) fn check(history: &History<'_>, trace: &Trace) -> Finding {
-    // A counter of one key names the writes of that key only.
+    // With per-key counters, a dot has to be unique only among the writes of its key.
     let per_key = history.setup.config.counters == Counters::PerKey;
     let mut minted: BTreeMap<(Option<&Key>, Dot), RequestId> = BTreeMap::new();
     for op in trace.ops.iter().take_while(|op| op.is_preloaded()) {
         minted.extend(op.dot.map(|(dot, _)| ((per_key.then_some(&op.key), dot), op.request)));
     }
-    let happened = usize::try_from(history.position).unwrap_or(usize::MAX);
-    for event in trace.events.iter().take(happened) {
-        for note in &event.notes {
-            let Note::Minted { request, key, dot } = note else { continue };
-            if let Some(first) = minted.insert((per_key.then_some(key), *dot), *request) {
-                return broken(history, trace, *dot, [first, *request]);
-            }
+    for (_, note) in notes_until(trace, history.position) {
+        let Note::Minted { request, key, dot } = note else { continue };
+        if let Some(first) = minted.insert((per_key.then_some(key), *dot), *request) {
+            return broken(history, trace, *dot, [first, *request]);
         }
     }
     if minted.is_empty() {
-        return Finding::nothing(Claim::UniqueDots, "No write has been given a dot yet.");
+        return Finding::not_applicable(Claim::UniqueDots, "No write has been given a dot yet.");
     }
     let number = minted.len();
     let why = format!("{} {} issued, all distinct.", count(number, "dot"), were(number));

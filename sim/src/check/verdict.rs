@@ -1,4 +1,4 @@
-//! One property at a time, for searches that check thousands of runs.
+//! Checks a single property without explaining the verdict, for searches that check thousands of runs.
 
 use super::history::{History, Missed};
 use super::reason::Reason;
@@ -9,11 +9,11 @@ use super::{
 };
 use crate::setup::Setup;
 use crate::snapshot::Snapshot;
-use crate::trace::{Op, OpKind, Trace};
+use crate::trace::{OpKind, Trace};
 use ringside_core::RequestId;
 use std::mem::{Discriminant, discriminant};
 
-/// The kind of reason for a violation, without its nodes and times.
+/// The kind of cause of a violation, without its nodes and times, so that violations in different runs can be compared.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct Cause {
     reason: Option<Discriminant<Reason>>,
@@ -23,13 +23,14 @@ pub(crate) struct Cause {
 }
 
 impl Cause {
-    /// Whether an earlier get returned the write before enough replicas had it.
+    /// Whether the cause is a missing read repair: an earlier get returned a write before enough replicas had that write.
     pub(crate) fn is_missing_repair(self) -> bool {
         self.reason == Some(discriminant(&Reason::NotRepaired { get: RequestId(0) }))
     }
 }
 
-/// Whether [`is_violated`] reads more of a trace than its requests and its collections of tombstones.
+/// Whether [`is_violated`] needs a trace with messages to check this property. For the other properties, the requests and the
+/// tombstone collections are enough.
 pub(crate) const fn needs_messages(claim: Claim) -> bool {
     !matches!(
         claim,
@@ -68,8 +69,9 @@ pub(crate) fn is_violated(
     }
 }
 
-/// Whether the values of the last request show that it violates one of the three properties about stale reads. They do not if
-/// it has only missed a tombstone: a client cannot distinguish that from a key that was never written.
+/// Whether the last request is a get whose returned values visibly violate `claim` (`fresh-reads`, `read-your-writes` or
+/// `monotonic-reads`). A get that missed a tombstone but returned no deleted value does not count: to a client, its answer looks
+/// correct.
 pub(crate) fn last_get_shows(claim: Claim, setup: &Setup, trace: &Trace) -> bool {
     let history = History::of(setup, trace, trace.events.len() as u64);
     let (_, missed) = if claim == Claim::MonotonicReads {
@@ -80,16 +82,15 @@ pub(crate) fn last_get_shows(claim: Claim, setup: &Setup, trace: &Trace) -> bool
         fresh_reads::violation(&history)
     };
     missed.is_some_and(|Missed { get, due }| {
-        let deleted = history.superseded_by(std::iter::once(due.write));
-        let is_deleted = |write: &Op| write.kind != OpKind::Delete && history.is_superseded(write, &deleted);
         trace.ops.last().is_some_and(|last| last.request == get.op.request)
-            && (due.write.kind != OpKind::Delete || history.returned(get).any(is_deleted))
+            && (due.write.kind != OpKind::Delete || history.returns_deleted_value(get, due.write))
     })
 }
 
+/// Checks a property, and classifies the cause of its violation.
 pub(crate) fn cause(claim: Claim, evidence: Evidence<'_>) -> Cause {
     let found = finding(claim, &History::new(evidence), evidence);
-    let reason = found.shown.and_then(|(_, reason)| reason);
+    let reason = found.occurrence.and_then(|(_, reason)| reason);
     let staleness = if let Some(Reason::Stale { cause, .. }) = &reason { Some(cause) } else { None };
     let removal = if let Some(Staleness::NotKept { loss, .. }) = staleness { loss.as_ref() } else { None };
     Cause {

@@ -6,7 +6,7 @@ use crate::trace::{Op, OpKind};
 use ringside_core::{Actor, Dot, NodeId, Siblings, Unwilling, VersionVector};
 use std::sync::Arc;
 
-/// The longest piece of a key or value in a sentence, in characters.
+/// The most characters of a key or value that a sentence quotes.
 const LONGEST: usize = 60;
 
 /// The name of an actor: `B`, after one restart `B′`, then `B″`, `B‴`, `B′4` and so on. The page and the reports use no
@@ -16,7 +16,7 @@ pub fn actor(setup: &Setup, actor: Actor) -> String {
     format!("{}{}", setup.name(actor.node), primes(actor))
 }
 
-/// What follows the node's name in the name of an [`actor`].
+/// The suffix of an [`actor`]'s name that counts the node's restarts: nothing, `′`, `″`, `‴`, `′4` and so on.
 #[must_use]
 pub fn primes(actor: Actor) -> String {
     match actor.boot {
@@ -28,7 +28,7 @@ pub fn primes(actor: Actor) -> String {
     }
 }
 
-/// A dot by name: `B:4`, after a restart `B′:1`.
+/// The name of a dot: `B:4`, or `B′:1` after B has restarted.
 #[must_use]
 pub fn dot(setup: &Setup, dot: Dot) -> String {
     let mut name = actor(setup, dot.actor);
@@ -37,7 +37,7 @@ pub fn dot(setup: &Setup, dot: Dot) -> String {
     name
 }
 
-/// Everything a vector covers, as pairs of an actor's name and its highest counter, in the order of actors.
+/// The entries of a version vector, as pairs of an actor's name and its highest counter, in the order of actors.
 #[must_use]
 pub fn context(setup: &Setup, vector: &VersionVector) -> Vec<(String, u64)> {
     vector.iter().map(|dot| (actor(setup, dot.actor), dot.counter)).collect()
@@ -58,7 +58,7 @@ pub const fn unwilling(why: Unwilling) -> &'static str {
     }
 }
 
-/// `A`, `A and B`, `A, B and C`.
+/// Joins items as in a sentence: `A`, `A and B`, `A, B and C`.
 #[must_use]
 pub fn list<T: AsRef<str>>(items: &[T]) -> String {
     match items {
@@ -86,12 +86,12 @@ pub fn values(returned: &Siblings) -> Vec<String> {
     values.into_iter().map(str::to_owned).collect()
 }
 
-/// The verb that agrees with a number.
+/// `was` or `were`, whichever agrees with `number`.
 pub(super) const fn were(number: usize) -> &'static str {
     if number == 1 { "was" } else { "were" }
 }
 
-/// `w1`. A preloaded write has no name that its author chose.
+/// The name of an operation, such as `w1`. A preloaded write is described instead, since its id is generated.
 pub(super) fn name(op: &Op) -> &str {
     if op.is_preloaded() { "the preloaded write" } else { &op.id }
 }
@@ -103,7 +103,7 @@ pub(super) fn preloaded(write: &Op) -> Option<String> {
         .then(|| format!("{} was preloaded with {}", quoted(write.key.as_str()), content(write)))
 }
 
-/// `w1 (alice, through B)`.
+/// An operation with its client and the node that the client contacted: `w1 (alice, through B)`.
 pub(super) fn who(setup: &Setup, op: &Op) -> String {
     if op.is_preloaded() {
         return name(op).to_owned();
@@ -129,7 +129,7 @@ pub(super) fn written(write: &Op) -> String {
     }
 }
 
-/// What a get returned of a write: `w1's "milk"`, or `d1's "not found"` for a delete whose tombstone is gone.
+/// How `write` appeared in the answer of a get: `w1's "milk"`, or `d1's "not found"` for a delete whose tombstone is gone.
 pub(super) fn found(get: Get<'_>, write: &Op) -> String {
     if get.versions().is_empty() { format!("{}'s \"not found\"", write.id) } else { written(write) }
 }
@@ -142,7 +142,7 @@ pub(super) fn content(write: &Op) -> String {
     }
 }
 
-/// The answer of a get that should have returned `missed` or a write that superseded it.
+/// Describes what a get returned, when it should have returned `missed` or a write that supersedes `missed`.
 pub(super) fn returned_instead<'a>(history: &History<'a>, get: Get<'a>, missed: &Op) -> String {
     if get.versions().is_empty() {
         return "returned nothing".to_owned();

@@ -12,7 +12,7 @@ use crate::trace::{Loss, What};
 use ringside_core::{Config, Kind, NodeId, Note, Span, Time};
 use std::collections::BTreeMap;
 
-/// The faults that last until the end.
+/// The faults that are still in effect at the end of a run, and the times of its last disturbances.
 struct LastingFaults {
     network: Network,
     links: BTreeMap<(NodeId, NodeId), (Option<Ratio>, Option<Delay>)>,
@@ -22,18 +22,22 @@ struct LastingFaults {
     last: Time,
     /// The time at which an action last dropped or corrupted a message.
     dropped: Time,
-    /// The time at which the last membership change took effect on its first node. Its retries may have taken most of the hour.
+    /// The time at which the last membership change first took effect on a node. Retries may have delayed the change until late in
+    /// the run's final hour.
     changed: Time,
 }
 
-/// Why two replicas may not compare their keys before the run ends, although anti-entropy is on.
+/// Why anti-entropy, although enabled, may fail to synchronize two replicas before the run ends. `None` if it has enough time, or
+/// is off.
 pub(in crate::check) fn hindered_anti_entropy(evidence: Evidence<'_>, config: &Config) -> Option<String> {
-    let (every, rest) = (config.anti_entropy?, LastingFaults::of(evidence));
-    if rest.holds_back(&[Kind::Merkle, Kind::Hint, Kind::HintAck, Kind::Gossip]) {
+    let every = config.anti_entropy?;
+    let faults = LastingFaults::of(evidence);
+    if faults.holds_back(&[Kind::Merkle, Kind::Hint, Kind::HintAck, Kind::Gossip]) {
         return Some("messages that synchronize replicas are held back and were never released".to_owned());
     }
-    let (left, ring) = (rest.time_left(), evidence.snapshot.plan.ring());
-    (!rest.links(evidence.setup).compare_replicas(left, every, ring, evidence.snapshot.config.n)).then(|| {
+    let left = faults.time_left();
+    let ring = evidence.snapshot.plan.ring();
+    (!faults.links(evidence.setup).compare_replicas(left, every, ring, evidence.snapshot.config.n)).then(|| {
         format!(
             "with an exchange every {every} over these links, two replicas may by chance not meet in the {left} after the last \
              fault or membership change"
@@ -41,14 +45,15 @@ pub(in crate::check) fn hindered_anti_entropy(evidence: Evidence<'_>, config: &C
     })
 }
 
-/// Why two members may not gossip before the run ends, although gossip is on.
+/// Why gossip, although enabled, may fail to connect two members before the run ends. `None` if it has enough time, or is off.
 pub(in crate::check) fn hindered_gossip(evidence: Evidence<'_>, config: &Config) -> Option<String> {
-    let (every, rest) = (config.gossip?, LastingFaults::of(evidence));
-    if rest.holds_back(&[Kind::Gossip]) {
+    let every = config.gossip?;
+    let faults = LastingFaults::of(evidence);
+    if faults.holds_back(&[Kind::Gossip]) {
         return Some("gossip is held back and was never released".to_owned());
     }
-    let left = rest.time_left();
-    (!rest.links(evidence.setup).spread_gossip(left, every, evidence.snapshot.plan.ring())).then(|| {
+    let left = faults.time_left();
+    (!faults.links(evidence.setup).spread_gossip(left, every, evidence.snapshot.plan.ring())).then(|| {
         format!(
             "with gossip every {every} over these links, two nodes may by chance not meet in the {left} after the last fault or \
              membership change"
@@ -56,7 +61,8 @@ pub(in crate::check) fn hindered_gossip(evidence: Evidence<'_>, config: &Config)
     })
 }
 
-/// Why a hint may outlast the run although its owner is in reach.
+/// An explanation for a hint that is undelivered at the end of the run although its owner is reachable: the timeout is so long
+/// that retries are too rare. `None` if the timeout is short enough.
 pub(super) fn slow_retries(history: &History<'_>) -> Option<String> {
     let configs = configs(history.setup, history.trace, history.position);
     let timeout = configs.iter().map(|config| config.timeout).max()?;
@@ -65,7 +71,7 @@ pub(super) fn slow_retries(history: &History<'_>) -> Option<String> {
     })
 }
 
-/// Why a hint may never have been sent: its holder suspects the owner.
+/// An explanation for a hint that was never sent: gossip is so rare that the holder still suspects the owner of being down.
 pub(super) fn lasting_suspicion(snapshot: &Snapshot, holder: NodeId, owner: NodeId) -> Option<String> {
     let every =
         snapshot.config.gossip.filter(|every| suspicions_last(*every, snapshot.plan.members().len()))?;
@@ -76,7 +82,7 @@ pub(super) fn lasting_suspicion(snapshot: &Snapshot, holder: NodeId, owner: Node
 
 impl LastingFaults {
     fn of(evidence: Evidence<'_>) -> Self {
-        let mut rest = Self {
+        let mut faults = Self {
             network: evidence.setup.network.clone(),
             links: BTreeMap::new(),
             slow: BTreeMap::new(),
@@ -86,31 +92,32 @@ impl LastingFaults {
             changed: Time::ZERO,
         };
         let happened = usize::try_from(evidence.position).unwrap_or(usize::MAX);
-        let mut latest = 0;
+        let mut latest_epoch = 0;
         for event in evidence.trace.events.iter().take(happened) {
             for note in &event.notes {
                 if let Note::Switched { epoch, .. } = note
-                    && *epoch > latest
+                    && *epoch > latest_epoch
                 {
-                    (latest, rest.changed) = (*epoch, event.at);
+                    latest_epoch = *epoch;
+                    faults.changed = event.at;
                 }
             }
             match &event.what {
                 What::Act { act, .. } => {
-                    rest.last = event.at;
-                    rest.act(act);
+                    faults.last = event.at;
+                    faults.act(act);
                 }
-                What::Asked(..) => rest.last = event.at,
+                What::Asked(..) => faults.last = event.at,
                 What::Delivered(_) | What::Waits(_) | What::Took(..) => {}
                 What::Lost(..) | What::Woke(..) | What::GaveUp(_) => {}
             }
         }
-        let tricks = |loss| matches!(loss, Loss::Dropped | Loss::Corrupted);
+        let is_injected = |loss| matches!(loss, Loss::Dropped | Loss::Corrupted);
         let fates = evidence.trace.lost.iter().filter_map(|id| evidence.trace.message(*id).fate);
         let dropped =
-            fates.filter(|fate| fate.position <= evidence.position && fate.lost.is_some_and(tricks));
-        rest.dropped = dropped.map(|fate| fate.at).max().unwrap_or(Time::ZERO);
-        rest
+            fates.filter(|fate| fate.position <= evidence.position && fate.lost.is_some_and(is_injected));
+        faults.dropped = dropped.map(|fate| fate.at).max().unwrap_or(Time::ZERO);
+        faults
     }
 
     fn act(&mut self, act: &Act) {
@@ -130,7 +137,8 @@ impl LastingFaults {
         }
     }
 
-    /// What remains of the final hour after the last fault or membership change.
+    /// The time that nodes have to converge. A run ends at most `FINAL_HOUR` after its last action or request; this is the part of
+    /// that hour after the last dropped message or membership change.
     fn time_left(&self) -> Span {
         (self.last + FINAL_HOUR).since(self.dropped.max(self.changed).max(self.last))
     }
@@ -144,7 +152,7 @@ impl LastingFaults {
         Links { slowest: self.slow.values().copied().max().unwrap_or(1), ..links }
     }
 
-    /// Whether messages of these kinds may be held back.
+    /// Whether a `hold` action that was never released may apply to messages of these kinds.
     fn holds_back(&self, kinds: &[Kind]) -> bool {
         self.holds.iter().any(|hold| hold.kind.is_none_or(|kind| kinds.contains(&kind)))
     }

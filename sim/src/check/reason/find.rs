@@ -2,35 +2,38 @@
 
 use super::super::history::{Get, History, Missed};
 use super::super::settings::configs;
-use super::super::staleness::{self, Part, Staleness, only_datacenter};
+use super::super::staleness::{self, EndedRequest, Staleness, only_datacenter};
 use super::super::timestamps;
 use super::Reason;
 use crate::guarantee::Threat;
 use crate::trace::Op;
 use ringside_core::{Config, Counters, Key, ReadRepair, Versions};
 
-/// Why a get could miss a write that was due.
+/// The fact that explains why a get missed a write that it had to return, if the run shows one.
 pub(in crate::check) fn missed<'a>(history: &History<'a>, missed: &Missed<'a>) -> Option<Reason> {
-    let (write, get) = (missed.due.write, Part::of(history, missed.get.op)?);
+    let write = missed.due.write;
+    let get = EndedRequest::of(history, missed.get.op)?;
     let cause = staleness::discarded(history, write, &get)
         .or_else(|| staleness::of_acknowledged(history, write, &get));
-    let earlier = || Part::of(history, missed.due.by).filter(|by| !by.op.kind.is_write());
+    let earlier = || EndedRequest::of(history, missed.due.by).filter(|by| !by.op.kind.is_write());
     cause.map(|cause| stale(write, &get, cause)).or_else(|| went_back(history, write, &earlier()?, &get))
 }
 
-const fn stale(write: &Op, get: &Part<'_>, cause: Staleness) -> Reason {
+const fn stale(write: &Op, get: &EndedRequest<'_>, cause: Staleness) -> Reason {
     Reason::Stale { write: write.request, get: get.op.request, cause }
 }
 
-/// Why two writes could become siblings.
-pub(in crate::check) fn apart(history: &History<'_>, one: &Op, other: &Op) -> Option<Reason> {
-    let saw = |one: &Op, other: &Op| history.write(other).is_some_and(|write| one.saw.contains(write));
-    let (earlier, later) = (one.request.min(other.request), one.request.max(other.request));
-    (earlier != later && !saw(one, other) && !saw(other, one)).then_some(Reason::Apart { earlier, later })
+/// If neither of two writes had seen the other, the reason that says so. Such writes become siblings.
+pub(in crate::check) fn concurrent(history: &History<'_>, one: &Op, other: &Op) -> Option<Reason> {
+    let earlier = one.request.min(other.request);
+    let later = one.request.max(other.request);
+    (earlier != later && !history.saw(one, other) && !history.saw(other, one))
+        .then_some(Reason::Concurrent { earlier, later })
 }
 
-/// Why a get returned a write beside one that had seen it.
-pub(in crate::check) fn side_by_side(history: &History<'_>, get: Get<'_>) -> Option<Reason> {
+/// Why a get returned a write as a sibling of a write that supersedes it: the write was repeated, or the versioning rule is
+/// unsafe.
+pub(in crate::check) fn superseded_sibling(history: &History<'_>, get: Get<'_>) -> Option<Reason> {
     let repeated = get
         .versions()
         .iter()
@@ -40,7 +43,7 @@ pub(in crate::check) fn side_by_side(history: &History<'_>, get: Get<'_>) -> Opt
     repeated.or_else(|| rule(history, &get.op.key, get.end.position))
 }
 
-/// The unsafe versioning rule in force for a key by then, if there was one.
+/// The unsafe versioning rule that has applied to `key` up to `position`, if any.
 pub(in crate::check) fn rule(history: &History<'_>, key: &Key, position: u64) -> Option<Reason> {
     let configs = configs(history.setup, history.trace, position);
     let ever = |test: fn(&Config) -> bool| configs.iter().any(test);
@@ -58,7 +61,12 @@ pub(in crate::check) fn rule(history: &History<'_>, key: &Key, position: u64) ->
 }
 
 /// Why a get missed a write that an earlier get had returned.
-fn went_back(history: &History<'_>, write: &Op, earlier: &Part<'_>, get: &Part<'_>) -> Option<Reason> {
+fn went_back(
+    history: &History<'_>,
+    write: &Op,
+    earlier: &EndedRequest<'_>,
+    get: &EndedRequest<'_>,
+) -> Option<Reason> {
     let stale = |cause| stale(write, get, cause);
     let fallback = || earlier.fallback(|_| true).or_else(|| get.fallback(|_| true));
     let mut shared = earlier.holders(history, write.request);

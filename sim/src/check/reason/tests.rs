@@ -38,8 +38,8 @@ fn holds_reasons_to_facts(name: &str, recording: &Recording) -> usize {
     let checkers = [fresh_reads::check, read_your_writes::check, monotonic_reads::check, linearizable::check];
     let findings = checkers.map(|check| check(&history)).into_iter();
     let broken = findings.chain([no_resurrection::check(&history, evidence)]).filter_map(|finding| {
-        let Finding { claim, shown, why, .. } = finding;
-        shown.map(|shown| (claim, shown, why))
+        let Finding { claim, occurrence, why, .. } = finding;
+        occurrence.map(|shown| (claim, shown, why))
     });
     let broken = broken.map(|(claim, (shown, reason), why)| {
         let claim = claim.name();
@@ -84,7 +84,7 @@ impl Facts<'_> {
                         .any(|node| setup.centre(*node) != setup.centre(earlier.via))
             }
             Reason::DisjointReads { earlier, get } => self.may_read_disjoint_replicas([*earlier, *get]),
-            Reason::Apart { earlier, later } => {
+            Reason::Concurrent { earlier, later } => {
                 let (one, other) = (self.op(*earlier), self.op(*later));
                 let saw = |one: &Op, other: &Op| one.saw.contains(other.write.unwrap());
                 earlier < later && !saw(one, other) && !saw(other, one) && other.start_at < self.shown

@@ -11,11 +11,11 @@ fn some_order(calls: &[Call], left: &mut Vec<usize>, holds: Option<usize>) -> bo
     let first_end = left.iter().map(|at| calls[*at].ended()).min().unwrap_or(u64::MAX);
     for place in 0..left.len() {
         let at = left[place];
-        let holds_then = match calls[at].did {
+        let holds_then = match calls[at].access {
             _ if calls[at].start > first_end => continue,
-            Did::Read(of) if of != holds => continue,
-            Did::Read(_) => holds,
-            Did::Write => Some(at),
+            Access::Read(of) if of != holds => continue,
+            Access::Read(_) => holds,
+            Access::Write => Some(at),
         };
         left.remove(place);
         let found = some_order(calls, left, holds_then);
@@ -55,9 +55,9 @@ fn history(dice: &mut Dice) -> Vec<Call> {
         let end = Some(start + 1 + 2 * dice.below(longest));
         let read = usize::try_from(dice.below(writes.len() as u64 + 1)).unwrap();
         match is_write {
-            true if dice.below(4) == 0 => Call { start, end: None, did: Did::Write },
-            true => Call { start, end, did: Did::Write },
-            false => Call { start, end, did: Did::Read(writes.get(read).copied()) },
+            true if dice.below(4) == 0 => Call { start, end: None, access: Access::Write },
+            true => Call { start, end, access: Access::Write },
+            false => Call { start, end, access: Access::Read(writes.get(read).copied()) },
         }
     };
     kinds.iter().map(call).collect()
@@ -65,14 +65,14 @@ fn history(dice: &mut Dice) -> Vec<Call> {
 
 /// Whether a conflict states what is so.
 fn is_true(calls: &[Call], conflict: Conflict) -> bool {
-    let of = |at: usize| match calls[at].did {
-        Did::Write => Some(at),
-        Did::Read(of) => of,
+    let of = |at: usize| match calls[at].access {
+        Access::Write => Some(at),
+        Access::Read(of) => of,
     };
     let precedes = |a: usize, b: usize| calls[a].end.is_some_and(|end| end < calls[b].start);
     match conflict {
         Conflict::FromTheFuture { read } => of(read).is_some_and(|write| precedes(read, write)),
-        Conflict::Circle { x, y, x_first, y_first: (c, d) } => {
+        Conflict::Cycle { x, y, x_first, y_first: (c, d) } => {
             x != Some(y)
                 && x.is_none() == x_first.is_none()
                 && x_first.is_none_or(|(a, b)| (of(a), of(b)) == (x, Some(y)) && precedes(a, b))
@@ -110,19 +110,19 @@ fn it_agrees_with_trying_every_order() {
 
 #[test]
 fn a_write_that_never_ended_may_take_effect_late_but_only_once() {
-    let write = Call { start: 2, end: None, did: Did::Write };
-    let read = |start, of| Call { start, end: Some(start + 1), did: Did::Read(of) };
+    let write = Call { start: 2, end: None, access: Access::Write };
+    let read = |start, of| Call { start, end: Some(start + 1), access: Access::Read(of) };
     assert_eq!(conflict(&[write, read(4, None), read(6, Some(0))]), None);
     let back = [write, read(4, None), read(6, Some(0)), read(8, None)];
-    let circle = Conflict::Circle { x: None, y: 0, x_first: None, y_first: (2, 3) };
-    assert_eq!(conflict(&back), Some((9, circle)));
+    let cycle = Conflict::Cycle { x: None, y: 0, x_first: None, y_first: (2, 3) };
+    assert_eq!(conflict(&back), Some((9, cycle)));
 }
 
 #[test]
 fn the_conflict_that_shows_first_is_named() {
-    let write = |start| Call { start, end: Some(start + 1), did: Did::Write };
-    let read = |start, of| Call { start, end: Some(start + 1), did: Did::Read(of) };
+    let write = |start| Call { start, end: Some(start + 1), access: Access::Write };
+    let read = |start, of| Call { start, end: Some(start + 1), access: Access::Read(of) };
     let calls = [write(2), write(4), read(6, Some(0)), read(8, Some(0)), read(10, None)];
-    let circle = Conflict::Circle { x: Some(0), y: 1, x_first: Some((0, 1)), y_first: (1, 2) };
-    assert_eq!(conflict(&calls), Some((7, circle)));
+    let cycle = Conflict::Cycle { x: Some(0), y: 1, x_first: Some((0, 1)), y_first: (1, 2) };
+    assert_eq!(conflict(&calls), Some((7, cycle)));
 }

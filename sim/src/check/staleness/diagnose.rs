@@ -1,7 +1,8 @@
-//! Finds why a get missed a write. The causes are tried in one order: a write that would have been discarded anyway, then a
-//! replica that both requests share, and only then the reasons why they share none.
+//! Finds why a get missed a write. The causes are tried in a fixed order: first, that the write would have been discarded wherever
+//! it was stored; then, that a replica in both quorums lost the write; and last, the reasons why the quorums have no replica in
+//! common.
 
-use super::{Part, Removal, Staleness, only_datacenter};
+use super::{EndedRequest, Removal, Staleness, only_datacenter};
 use crate::act::Act;
 use crate::check::copies::synced;
 use crate::check::history::{Get, History};
@@ -11,11 +12,12 @@ use crate::check::timestamps::Misorder;
 use crate::trace::{Op, OpKind, OpOutcome, What};
 use ringside_core::{Change, Level, Message, NodeId, Note, Siblings};
 
-/// The causes that do not depend on which nodes the write has reached.
+/// Why a get missed a write regardless of which replicas the write had reached: another write outranked it, merging the replies
+/// dropped it, or it is a delete whose tombstone was collected.
 pub(in crate::check) fn discarded<'a>(
     history: &History<'a>,
     write: &'a Op,
-    get: &Part<'a>,
+    get: &EndedRequest<'a>,
 ) -> Option<Staleness> {
     let is_in_a_reply =
         || get.replied_with(history, write.request).iter().any(|(node, _)| get.end.replies.contains(node));
@@ -24,13 +26,13 @@ pub(in crate::check) fn discarded<'a>(
         .or_else(|| resurrected(history, write, get))
 }
 
-/// Why the quorum of a get did not have a write; `None` unless that was acknowledged before the get began.
+/// Why no replica in the quorum of a get had `write`. `None` unless the write was acknowledged before the get began.
 pub(in crate::check) fn of_acknowledged<'a>(
     history: &History<'a>,
     write: &'a Op,
-    get: &Part<'a>,
+    get: &EndedRequest<'a>,
 ) -> Option<Staleness> {
-    let write = Part::of(history, write)?;
+    let write = EndedRequest::of(history, write)?;
     if write.end.outcome != OpOutcome::Ok || write.end.position >= get.op.start_at {
         return None;
     }
@@ -42,8 +44,9 @@ pub(in crate::check) fn of_acknowledged<'a>(
         .or_else(|| moved(history, &write, get))
 }
 
-/// A write that won over this one: among those that the get returned, or at the coordinator of the write.
-fn outranked<'a>(history: &History<'a>, write: &'a Op, get: &Part<'a>) -> Option<Staleness> {
+/// Finds a write that won over `write` under last-write-wins, among the writes that the get returned and those that the
+/// coordinator of `write` kept.
+fn outranked<'a>(history: &History<'a>, write: &'a Op, get: &EndedRequest<'a>) -> Option<Staleness> {
     let mut sent = write.sent.iter().filter_map(|id| {
         let Message::Write { versions, .. } = &history.trace.message(*id).envelope.message else {
             return None;
@@ -57,10 +60,11 @@ fn outranked<'a>(history: &History<'a>, write: &'a Op, get: &Part<'a>) -> Option
     })
 }
 
-fn resurrected<'a>(history: &History<'a>, delete: &'a Op, get: &Part<'a>) -> Option<Staleness> {
-    let deleted = history.superseded_by(std::iter::once(delete));
-    let is_deleted = |found: &Op| found.kind != OpKind::Delete && history.is_superseded(found, &deleted);
-    if delete.kind != OpKind::Delete || !history.returned(Get { op: get.op, end: get.end }).any(is_deleted) {
+/// Diagnoses a get that returned a deleted value after one of the nodes that replied had collected the tombstone.
+fn resurrected<'a>(history: &History<'a>, delete: &'a Op, get: &EndedRequest<'a>) -> Option<Staleness> {
+    if delete.kind != OpKind::Delete
+        || !history.returns_deleted_value(Get { op: get.op, end: get.end }, delete)
+    {
         return None;
     }
     noted(history.trace, delete.start_at, get.end.position).find_map(|(position, node, note)| {
@@ -71,8 +75,9 @@ fn resurrected<'a>(history: &History<'a>, delete: &'a Op, get: &Part<'a>) -> Opt
     })
 }
 
-/// An owner that acked the write and counted for the get. One whose loss the run shows comes first.
-fn not_kept(history: &History<'_>, write: &Part<'_>, get: &Part<'_>) -> Option<Staleness> {
+/// Finds a replica that acknowledged the write and was in the get's quorum, and so should have returned the write. Prefers a
+/// replica for which the trace shows how it lost the write.
+fn not_kept(history: &History<'_>, write: &EndedRequest<'_>, get: &EndedRequest<'_>) -> Option<Staleness> {
     let acked = write.owners_acked_before(history, get.op.start_at);
     let shared: Vec<NodeId> = get.end.replies.iter().copied().filter(|node| acked.contains(node)).collect();
     let has_lost = |node: &NodeId| lost_at(history, write.op, (*node, write.reached(history, *node)), get);
@@ -82,19 +87,21 @@ fn not_kept(history: &History<'_>, write: &Part<'_>, get: &Part<'_>) -> Option<S
         .or_else(|| Some(Staleness::NotKept { node: *shared.first()?, loss: None }))
 }
 
-/// What took a write from a node between `since`, when the node had it, and the end of the get.
+/// Finds how `node` lost a write between the position `since`, at which it had the write, and the end of the get.
 pub(in crate::check) fn lost_at(
     history: &History<'_>,
     write: &Op,
     (node, since): (NodeId, u64),
-    get: &Part<'_>,
+    get: &EndedRequest<'_>,
 ) -> Option<Staleness> {
-    let (setup, trace, until) = (history.setup, history.trace, get.end.position);
+    let setup = history.setup;
+    let trace = history.trace;
+    let until = get.end.position;
     let came = trace.time_of(since);
     let mut acts = trace.acts().filter(|(position, _)| since < *position && *position <= until);
     let of_disk = acts.find_map(|(position, event)| {
         let What::Act { act, .. } = &event.what else { return None };
-        // Preloaded data is on the disk that a node starts on.
+        // Preloaded data is already on the disk when a node first starts, so only a wipe removes it.
         let is_kept = if write.is_preloaded() {
             !matches!(act, Act::Wipe(_))
         } else {
@@ -117,46 +124,56 @@ pub(in crate::check) fn lost_at(
     Some(Staleness::NotKept { node, loss: Some(loss) })
 }
 
-fn hint_ack(history: &History<'_>, write: &Part<'_>) -> Option<Staleness> {
+fn hint_ack(history: &History<'_>, write: &EndedRequest<'_>) -> Option<Staleness> {
     let (holder, owner) = write.counted_fallbacks().next()?;
     (history.trace.level(history.setup, write.op) == Level::Any)
         .then_some(Staleness::HintAck { holder, owner })
 }
 
-/// A fallback that filled a slot which counted for both requests. The owner in its place would have had the write.
-fn fallback_in_shared_slot(write: &Part<'_>, get: &Part<'_>) -> Option<Staleness> {
-    let counts_for =
-        |part: &Part<'_>, owner| part.end.replies.iter().any(|node| part.slot_of(*node) == Some(owner));
+/// Finds a fallback that answered one request in place of a replica which, itself or through a fallback, also counted for the
+/// other request. Had that replica answered both, the get would have found the write.
+fn fallback_in_shared_slot(write: &EndedRequest<'_>, get: &EndedRequest<'_>) -> Option<Staleness> {
+    let counts_for = |request: &EndedRequest<'_>, owner| {
+        request.end.replies.iter().any(|node| request.slot_of(*node) == Some(owner))
+    };
     write.fallback(|owner| counts_for(get, owner)).or_else(|| get.fallback(|owner| counts_for(write, owner)))
 }
 
-fn no_overlap(history: &History<'_>, write: &Part<'_>, get: &Part<'_>) -> Option<Staleness> {
+/// Diagnoses a stale read whose quorums did not have to overlap, because R + W ≤ N.
+fn no_overlap(history: &History<'_>, write: &EndedRequest<'_>, get: &EndedRequest<'_>) -> Option<Staleness> {
     // If both requests waited for the same datacenter, only its replicas matter for their overlap.
     let here =
         only_datacenter(history, write.op).filter(|here| only_datacenter(history, get.op) == Some(here));
     let there = here.and_then(|here| history.setup.centres.iter().find(|centre| centre.name == here));
-    let are_few = |of: &Part<'_>| write.need + get.need <= there.map_or(of.n(), |centre| centre.copies);
+    let are_few =
+        |of: &EndedRequest<'_>| write.need + get.need <= there.map_or(of.n(), |centre| centre.copies);
     if !are_few(write) || !are_few(get) {
         return None;
     }
-    // A node can count for both in different roles, and have handed its hint on meanwhile.
+    // A node can be in both quorums and still lack the write: it was a fallback for one of the requests, and may have handed its
+    // hint off in between.
     let is_shared = |node: NodeId| write.end.replies.contains(&node) && get.end.replies.contains(&node);
-    let shared = [write, get].into_iter().find_map(|part| {
-        let (fallback, owner) = part.counted_fallbacks().find(|(fallback, _)| is_shared(*fallback))?;
-        Some(Staleness::Fallback { request: part.op.request, fallback, owner })
+    let shared = [write, get].into_iter().find_map(|request| {
+        let (fallback, owner) = request.counted_fallbacks().find(|(fallback, _)| is_shared(*fallback))?;
+        Some(Staleness::Fallback { request: request.op.request, fallback, owner })
     });
     let is_disjoint = !write.end.replies.iter().any(|node| is_shared(*node));
     shared.or(is_disjoint.then_some(Staleness::NoOverlap { n: get.n(), r: get.need, w: write.need }))
 }
 
-fn pending_owner(write: &Part<'_>) -> Option<Staleness> {
+fn pending_owner(write: &EndedRequest<'_>) -> Option<Staleness> {
     let node = write.end.replies.iter().find(|node| write.slot_of(**node).is_none())?;
     Some(Staleness::PendingOwner { node: *node })
 }
 
-/// Why a get had other replicas than the request before it.
-pub(in crate::check) fn moved(history: &History<'_>, before: &Part<'_>, get: &Part<'_>) -> Option<Staleness> {
-    let only_in = |one: &Part<'_>, other: &Part<'_>| -> Vec<NodeId> {
+/// Why the preference list of a get differs from that of the earlier request `before`: N or the membership changed. `None` if the
+/// lists have the same nodes.
+pub(in crate::check) fn moved(
+    history: &History<'_>,
+    before: &EndedRequest<'_>,
+    get: &EndedRequest<'_>,
+) -> Option<Staleness> {
+    let only_in = |one: &EndedRequest<'_>, other: &EndedRequest<'_>| -> Vec<NodeId> {
         one.preference.iter().copied().filter(|node| !other.preference.contains(node)).collect()
     };
     let differing = [only_in(before, get), only_in(get, before)].concat();
@@ -166,22 +183,23 @@ pub(in crate::check) fn moved(history: &History<'_>, before: &Part<'_>, get: &Pa
     changed_n(history, before, get).or_else(|| changed_members(history, &differing, get.end.position))
 }
 
-fn changed_n(history: &History<'_>, before: &Part<'_>, get: &Part<'_>) -> Option<Staleness> {
+fn changed_n(history: &History<'_>, before: &EndedRequest<'_>, get: &EndedRequest<'_>) -> Option<Staleness> {
     let acts = history.trace.acts().take_while(|(position, _)| *position <= get.end.position);
     let sets = acts.filter_map(|(position, event)| {
         let What::Act { act: Act::Set(change), .. } = &event.what else { return None };
         change.n.map(|n| (n, position))
     });
-    // With fewer than N nodes, a get has fewer than N replicas.
+    // The configured N may exceed the get's number of replicas, since the cluster may have fewer than N nodes.
     let fits = |(n, _): &(u32, u64)| get.n() != before.n() && *n >= get.n();
     let (to, position) = sets.filter(fits).min_by_key(|(n, position)| (*n, std::cmp::Reverse(*position)))?;
     Some(Staleness::ChangedN { from: before.n(), to, position })
 }
 
-/// The last change of members that concerns one of these nodes. Fixed partitions and racks also move keys between other nodes, so
-/// if there is none, it is the last change of all.
+/// The last membership change up to `until` that involves one of `nodes`, or else the last membership change of all. Fixed
+/// partitions and racks can move keys between nodes that a change does not involve.
 fn changed_members(history: &History<'_>, nodes: &[NodeId], until: u64) -> Option<Staleness> {
-    let (mut last, mut last_of_these) = (None, None);
+    let mut last = None;
+    let mut last_of_these = None;
     let mut latest_epoch = 0;
     for (position, _, note) in noted(history.trace, 0, until) {
         let Note::Switched { epoch, change } = note else { continue };

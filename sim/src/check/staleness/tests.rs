@@ -32,7 +32,7 @@ fn on_generated_runs_pictures_get_the_cause_of_the_report_and_no_cause_names_ano
         let evidence =
             Evidence { setup: recording.setup(), trace, position: recording.len(), snapshot: &snapshot };
         if let Some((_, Some(Reason::Stale { write, get, cause }))) =
-            fresh_reads::check(&History::new(evidence)).shown
+            fresh_reads::check(&History::new(evidence)).occurrence
         {
             let [write, get] = [write, get].map(|request| trace.op(request).unwrap());
             assert_eq!(recording.staleness(write, get), Some(cause), "seed {seed}");

@@ -1,4 +1,4 @@
-//! A diagnosis in the words of a report.
+//! Puts the diagnosis of a stale read into words for a report.
 
 use super::{Removal, Staleness};
 use crate::act::Act;
@@ -8,7 +8,8 @@ use crate::trace::{Op, What};
 use ringside_core::{Change, NodeId, Note};
 
 impl Staleness {
-    /// A clause without its full stop. `None` if only a versioning rule explains it, which the settings know.
+    /// This diagnosis as a clause for the report. `None` if only an unsafe versioning rule explains the stale read; the caller
+    /// then finds that rule in the settings.
     pub(in crate::check) fn clause(self, history: &History<'_>, write: &Op, get: &Op) -> Option<String> {
         let node_name = |node| history.setup.name(node);
         Some(match self {
@@ -20,8 +21,8 @@ impl Staleness {
             Self::NotKept { node, loss: Some(loss) } => removal(history, write, node, loss),
             Self::HintAck { holder, owner } => {
                 let coordinates = write.coordinator.is_some_and(|(coordinator, _)| coordinator == holder);
-                let (whose, holder) =
-                    (if coordinates { "the coordinator's" } else { "a fallback's" }, node_name(holder));
+                let whose = if coordinates { "the coordinator's" } else { "a fallback's" };
+                let holder = node_name(holder);
                 format!(
                     "at W = any, {whose} hint acknowledged {}: {holder} kept it for {}",
                     write.id,
@@ -61,7 +62,8 @@ impl Staleness {
 }
 
 fn removal(history: &History<'_>, write: &Op, node: NodeId, loss: Removal) -> String {
-    let (node_name, key) = (history.setup.name(node), quoted(write.key.as_str()));
+    let node_name = history.setup.name(node);
+    let key = quoted(write.key.as_str());
     let time = |position| history.trace.time_of(position);
     match loss {
         Removal::Wiped(position) | Removal::Reverted(position) => disk_clause(history, write, node, position),
@@ -74,7 +76,7 @@ fn removal(history: &History<'_>, write: &Op, node: NodeId, loss: Removal) -> St
     }
 }
 
-/// `w1 had reached A, which lost its disk at 50 ms`
+/// Describes how the action at `position` took a write from a node's disk: `w1 had reached A, which lost its disk at 50 ms`.
 pub(in crate::check) fn disk_clause(
     history: &History<'_>,
     write: &Op,
@@ -86,7 +88,8 @@ pub(in crate::check) fn disk_clause(
         Some(What::Act { act: Act::RestartOld(_), .. }) => "restarted from an old snapshot",
         _ => "crashed before it was synced",
     };
-    let (node, at) = (history.setup.name(node), history.trace.time_of(position));
+    let node = history.setup.name(node);
+    let at = history.trace.time_of(position);
     format!("{} had reached {node}, which {what} at {at}", name(write))
 }
 
@@ -110,7 +113,7 @@ fn changed_members(history: &History<'_>, of_epoch: u32, position: u64) -> Optio
     Some(format!("at {} {what}, which changed the replicas of some keys", event.at))
 }
 
-/// The datacenter for which a request waited, if its level is about that one alone.
+/// The name of the datacenter whose replicas a request waited for, if its consistency level is local to one datacenter.
 pub(in crate::check) fn only_datacenter<'a>(history: &History<'a>, op: &Op) -> Option<&'a str> {
     let level = history.trace.level(history.setup, op);
     history.setup.centre(op.via).filter(|_| level.is_local())
