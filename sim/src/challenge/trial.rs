@@ -12,7 +12,8 @@ use crate::spelling::text::quoted;
 const MAX_CHOICES: usize = 1_000;
 const MAX_EFFORT: u64 = 5_000_000;
 
-/// A challenge, with the run under its file's own settings.
+/// A challenge that is ready to be attempted: it repeats the scenario's steps under the settings that a user chooses, and checks
+/// whether the run meets the challenge's requirements. It keeps the run under the file's own settings as the original to repeat.
 #[derive(Clone, Debug)]
 pub struct Trial {
     challenge: Challenge,

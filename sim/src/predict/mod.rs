@@ -12,7 +12,7 @@
 
 mod grid;
 mod latency;
-mod trial;
+mod sample;
 
 pub use grid::Grid;
 pub use latency::Latency;
@@ -105,10 +105,10 @@ impl Trials {
     /// Runs `count` more, but never more than [`Trials::MAX`] in all.
     pub fn run(&mut self, count: u32) {
         for _ in 0..count.min(Self::MAX - self.count()) {
-            let trial = self.model.trial(&mut self.rng);
-            self.waits.push(trial.wait);
-            self.reads.push(trial.read);
-            self.writes.push(trial.commit);
+            let sample = self.model.sample(&mut self.rng);
+            self.waits.push(sample.wait);
+            self.reads.push(sample.read);
+            self.writes.push(sample.commit);
         }
     }
 

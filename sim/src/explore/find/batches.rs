@@ -2,7 +2,7 @@
 //! the shortest sequence of batches that suffices. So threads change how soon it comes, and nothing else.
 
 use super::draw::Draw;
-use super::lab::{Lab, Trial};
+use super::lab::{Lab, PlanRun};
 use super::plan::{Move, Waits};
 use super::polish::{Hit, polish};
 use super::{Goal, MOST_STEPS, Search};
@@ -99,30 +99,29 @@ impl Search {
         let class = goal.faults.last().map_or("", |fault| fault.name());
         let mut draw = Draw { lab, goal, rng: Rng::named(self.seed, &format!("find {class} {number}")) };
         let (mut runs, mut work, mut depth) = (0, 0, 0);
-        let mut base: Option<(Vec<Move>, Trial)> = None;
+        let mut base: Option<(Vec<Move>, PlanRun)> = None;
         while runs < RUNS.min(self.tries - number * RUNS) && work < WORK {
-            base.take_if(|(plan, trial)| depth >= DEPTH * trial.nearness().max(1) || plan.len() > MOST_STEPS);
+            base.take_if(|(plan, run)| depth >= DEPTH * run.nearness().max(1) || plan.len() > MOST_STEPS);
             let plan;
             (plan, depth) = match &base {
-                Some((plan, trial)) => (draw.vary(plan, trial), depth + 1),
+                Some((plan, run)) => (draw.vary(plan, run), depth + 1),
                 None => (draw.requests(), 0),
             };
-            let trial = lab.run(&goal, &plan, goal.detail(), 0);
-            (runs, work) = (runs + 1, work + trial.events * lab.setup.names.len() as u64);
-            if trial.counts && lab.violates(&trial, goal.property) {
+            let run = lab.run(&goal, &plan, goal.detail(), 0);
+            (runs, work) = (runs + 1, work + run.events * lab.setup.names.len() as u64);
+            if run.counts && lab.violates(&run, goal.property) {
                 return Batch { number, runs, hit: polish(&mut draw, plan) };
             }
             // Some violations take several faults before anything shows, so a variation that gains nothing is sometimes kept.
-            let gain = base
-                .as_ref()
-                .map_or(Ordering::Greater, |(_, before)| trial.nearness().cmp(&before.nearness()));
+            let gain =
+                base.as_ref().map_or(Ordering::Greater, |(_, before)| run.nearness().cmp(&before.nearness()));
             let odds = match gain {
                 Ordering::Greater => 1,
                 Ordering::Equal => 3,
                 Ordering::Less => 8,
             };
-            if base.is_none() || trial.counts && draw.one_in(odds) {
-                base = Some((plan, trial));
+            if base.is_none() || run.counts && draw.one_in(odds) {
+                base = Some((plan, run));
             }
         }
         Batch { number, runs, hit: None }

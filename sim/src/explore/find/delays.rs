@@ -39,8 +39,8 @@ impl Draw<'_> {
         reroute(plan.last_mut()?, *starved.get(self.below(starved.len().max(1)))?);
         let delay = Span::from_micros(self.lab.waits.timeout.as_micros() / 5 * 4);
         insert(&mut plan, at, starved.iter().map(|to| slow_link(coordinator, *to, delay)).collect(), true);
-        let trial = self.lab.run(&self.goal, &plan, Detail::Requests, 0);
-        let hints = trial.trace.ops.get(at)?.hinted.iter().map(|(hint, _)| hint);
+        let run = self.lab.run(&self.goal, &plan, Detail::Requests, 0);
+        let hints = run.trace.ops.get(at)?.hinted.iter().map(|(hint, _)| hint);
         let hints = hints.filter(|hint| starved.contains(&hint.owner) && hint.holder != coordinator);
         insert(&mut plan, at, hints.map(|hint| slow_link(hint.holder, hint.owner, delay)).collect(), true);
         Some(plan)

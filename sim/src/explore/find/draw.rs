@@ -1,7 +1,7 @@
 //! Draws requests, and then faults aimed at what a run of them relied on: the nodes whose answers a request counted, and
 //! the replicas that had or lacked the last write. This follows the idea of lineage-driven fault injection.
 
-use super::lab::{Lab, Trial};
+use super::lab::{Lab, PlanRun};
 use super::plan::{KEY, Move, Wait};
 use super::{Fault, Goal};
 use crate::act::{Act, Carried, LinkChange, Matcher, Operation, OperationKind};
@@ -87,23 +87,23 @@ impl Draw<'_> {
         plan
     }
 
-    /// The plan with one more fault, or with another coordinator or wait. `trial` is a run of the plan.
-    pub(super) fn vary(&mut self, plan: &[Move], trial: &Trial) -> Vec<Move> {
+    /// The plan with one more fault, or with another coordinator or wait. `run` is the result of running `plan`.
+    pub(super) fn vary(&mut self, plan: &[Move], run: &PlanRun) -> Vec<Move> {
         let mut plan = plan.to_vec();
         let requests: Vec<usize> = (0..plan.len()).filter(|at| plan[*at].request().is_some()).collect();
-        let (ops, last) = (&trial.trace.ops, requests.len() - 1);
+        let (ops, last) = (&run.trace.ops, requests.len() - 1);
         // First the last write is kept from some replicas, then the last read from the others.
         let number = match self.below(4) {
             0 => self.below(requests.len()),
-            1 | 2 if !trial.stale.is_empty() => last,
+            1 | 2 if !run.stale.is_empty() => last,
             _ => ops.iter().rposition(|op| op.kind.is_write()).unwrap_or(0),
         };
         if let Act::Operation(read) = &mut plan[requests[last]].act
-            && !trial.stale.is_empty()
-            && !trial.stale.contains(&read.via)
+            && !run.stale.is_empty()
+            && !run.stale.contains(&read.via)
             && self.one_in(2)
         {
-            read.via = self.pick(&trial.stale);
+            read.via = self.pick(&run.stale);
             return plan;
         }
         let at = requests[number];
@@ -121,7 +121,7 @@ impl Draw<'_> {
         // The milder classes have been searched by themselves.
         let newest = self.goal.faults.last().copied().filter(|_| self.one_in(2));
         let fault = newest.unwrap_or_else(|| self.pick(self.goal.faults));
-        let (begin, end) = self.fault(fault, op, &trial.stale);
+        let (begin, end) = self.fault(fault, op, &run.stale);
         if matches!(fault, Fault::Crash | Fault::Partition)
             && self.one_in(8)
             && self.lab.waits.span(Wait::Detection).is_some()

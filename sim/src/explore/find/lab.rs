@@ -28,8 +28,8 @@ pub(super) struct Lab {
     start: World,
 }
 
-/// A plan that has been run.
-pub(super) struct Trial {
+/// The result of running a plan: the final state of the cluster, and the trace.
+pub(super) struct PlanRun {
     pub(super) world: World,
     pub(super) trace: Trace,
     pub(super) events: u64,
@@ -39,7 +39,7 @@ pub(super) struct Trial {
     pub(super) stale: Vec<NodeId>,
 }
 
-impl Trial {
+impl PlanRun {
     /// How near it came to a violation: how many replicas lacked a write that a client knew of by the last request.
     pub(super) fn nearness(&self) -> usize {
         let Some((last, earlier)) = self.trace.ops.split_last() else { return 0 };
@@ -79,7 +79,7 @@ impl Lab {
     }
 
     /// Runs a plan until its verdict stands. `luck` above 0 gives the network other random delays.
-    pub(super) fn run(&self, goal: &Goal<'_>, plan: &[Move], detail: Detail, luck: u64) -> Trial {
+    pub(super) fn run(&self, goal: &Goal<'_>, plan: &[Move], detail: Detail, luck: u64) -> PlanRun {
         let mut world = self.start.fork(self.scenario(plan), detail, luck);
         let is_over = match goal.property {
             Claim::FreshReads | Claim::ReadYourWrites | Claim::MonotonicReads | Claim::Linearizable => {
@@ -111,7 +111,7 @@ impl Lab {
             && wipes <= goal.most_wipes
             && (goal.loses_messages(&self.setup) || !is_slowed || trace.ops.iter().all(succeeded))
             && (goal.faults.contains(&Fault::Partition) || !cut_off);
-        Trial { world, trace, events, counts, stale: stale.unwrap_or_default() }
+        PlanRun { world, trace, events, counts, stale: stale.unwrap_or_default() }
     }
 
     fn stale(&self, world: &World, trace: &Trace) -> Vec<NodeId> {
@@ -123,16 +123,16 @@ impl Lab {
         self.replicas.iter().copied().filter(lacks).collect()
     }
 
-    pub(super) fn violates(&self, trial: &Trial, property: Claim) -> bool {
-        check::is_violated(property, &self.setup, &trial.trace, || trial.world.snapshot())
+    pub(super) fn violates(&self, run: &PlanRun, property: Claim) -> bool {
+        check::is_violated(property, &self.setup, &run.trace, || run.world.snapshot())
     }
 
-    /// Looks at a trial that was run with [`Detail::Data`].
-    pub(super) fn examine<T>(&self, trial: &Trial, look: impl FnOnce(Evidence<'_>) -> T) -> T {
-        let snapshot = trial.world.snapshot();
+    /// Calls `look` with the checkers' input for a run, which must have been made with [`Detail::Data`].
+    pub(super) fn examine<T>(&self, run: &PlanRun, look: impl FnOnce(Evidence<'_>) -> T) -> T {
+        let snapshot = run.world.snapshot();
         look(Evidence {
             setup: &self.setup,
-            trace: &trial.trace,
+            trace: &run.trace,
             position: snapshot.position,
             snapshot: &snapshot,
         })

@@ -1,7 +1,7 @@
 //! Shrinks a violating plan until it is short, does not depend on random delays, and ends on the read that shows the violation.
 
 use super::draw::{CLIENTS, Draw, insert, request, slow_link};
-use super::lab::{Trial, last_answer, succeeded};
+use super::lab::{PlanRun, last_answer, succeeded};
 use super::plan::{Move, Wait};
 use super::{Fault, MOST_STEPS};
 use crate::act::{Act, OperationKind};
@@ -167,9 +167,9 @@ fn simpler(plan: &[Move], at: usize, draw: &Draw<'_>) -> Vec<Vec<Move>> {
 /// The flaws of a plan, if it violates the property for the same reason as `known` and is no worse.
 fn flaws(draw: &Draw<'_>, plan: &[Move], known: &Hit) -> Option<Flaws> {
     let (lab, goal) = (draw.lab, &draw.goal);
-    let trial = lab.run(goal, plan, Detail::Data, 0);
-    cause(draw, &trial).filter(|cause| *cause == known.cause)?;
-    let mut flaws = Flaws { unseen: !shows(draw, plan, &trial), lucky: 0 };
+    let run = lab.run(goal, plan, Detail::Data, 0);
+    cause(draw, &run).filter(|cause| *cause == known.cause)?;
+    let mut flaws = Flaws { unseen: !shows(draw, plan, &run), lucky: 0 };
     for luck in (1..=DRAWS).take_while(|_| is_random(&lab.setup)) {
         if flaws > known.flaws {
             break;
@@ -179,18 +179,18 @@ fn flaws(draw: &Draw<'_>, plan: &[Move], known: &Hit) -> Option<Flaws> {
     (flaws <= known.flaws).then_some(flaws)
 }
 
-fn cause(draw: &Draw<'_>, trial: &Trial) -> Option<Cause> {
+fn cause(draw: &Draw<'_>, run: &PlanRun) -> Option<Cause> {
     let property = draw.goal.property;
-    (trial.counts && draw.lab.violates(trial, property))
-        .then(|| draw.lab.examine(trial, |evidence| check::cause(property, evidence)))
+    (run.counts && draw.lab.violates(run, property))
+        .then(|| draw.lab.examine(run, |evidence| check::cause(property, evidence)))
 }
 
 /// Whether the last step is a get that shows the damage, or the property is about something that no get shows.
-fn shows(draw: &Draw<'_>, plan: &[Move], trial: &Trial) -> bool {
+fn shows(draw: &Draw<'_>, plan: &[Move], run: &PlanRun) -> bool {
     let reads = plan.last().and_then(Move::request).is_some_and(|request| !request.kind.is_write())
-        && trial.trace.ops.last().is_some_and(succeeded);
-    let shows = |property| reads && check::last_get_shows(property, &draw.lab.setup, &trial.trace);
-    let values = last_answer(&trial.trace.ops).map_or(0, |values| values.len());
+        && run.trace.ops.last().is_some_and(succeeded);
+    let shows = |property| reads && check::last_get_shows(property, &draw.lab.setup, &run.trace);
+    let values = last_answer(&run.trace.ops).map_or(0, |values| values.len());
     match draw.goal.property {
         property @ (Claim::FreshReads | Claim::ReadYourWrites | Claim::MonotonicReads) => shows(property),
         Claim::Linearizable => {
@@ -199,8 +199,8 @@ fn shows(draw: &Draw<'_>, plan: &[Move], trial: &Trial) -> bool {
         // A write that is made only after the read can cause a loss that the read does not show.
         Claim::NoLostWrites => {
             let may_be_displaced = reads && draw.lab.setup.config.versions == Versions::LastWriteWins;
-            (shows(Claim::FreshReads) || may_be_displaced && lacks_the_last_acknowledged(&trial.trace.ops))
-                && made_before_the_last(&trial.trace.ops)
+            (shows(Claim::FreshReads) || may_be_displaced && lacks_the_last_acknowledged(&run.trace.ops))
+                && made_before_the_last(&run.trace.ops)
         }
         Claim::NoResurrection => shows(Claim::FreshReads) && values > 0,
         Claim::CausalSiblings => reads,

@@ -19,15 +19,15 @@ fn both_paths_give_the_same_verdicts_on_random_clusters_and_plans() {
         let mut draw = Draw { lab: &lab, goal, rng: Rng::named(seed, "test") };
         let mut plan = draw.requests();
         for _ in 0..4 {
-            let trial = lab.run(&goal, &plan, goal.detail(), 0);
+            let run = lab.run(&goal, &plan, goal.detail(), 0);
             let mut full = Recording::new(lab.scenario(&plan));
-            full.run_on(trial.events);
-            assert_eq!(full.ended(), trial.world.now(), "seed {seed}");
+            full.run_on(run.events);
+            assert_eq!(full.ended(), run.world.now(), "seed {seed}");
             let checkable = |claim| goal.detail() == Detail::Data || !check::needs_messages(claim);
             for found in
-                full.judge(full.len()).into_iter().filter(|found| trial.counts && checkable(found.claim))
+                full.judge(full.len()).into_iter().filter(|found| run.counts && checkable(found.claim))
             {
-                let fast = lab.violates(&trial, found.claim);
+                let fast = lab.violates(&run, found.claim);
                 assert_eq!(
                     fast,
                     found.verdict == Verdict::Broken,
@@ -37,7 +37,7 @@ fn both_paths_give_the_same_verdicts_on_random_clusters_and_plans() {
                 );
                 violated.extend(fast.then_some(found.claim));
             }
-            plan = draw.vary(&plan, &trial);
+            plan = draw.vary(&plan, &run);
         }
     }
     assert!(violated.len() >= 8, "only these were ever violated: {violated:?}");

@@ -13,7 +13,9 @@ use ringside_core::NodeId;
 const MAX_EVENTS: u64 = 20_000;
 const MAX_WORK: u64 = 1_000_000;
 
-/// A run of a story to its end: the original, or one under a reader's choices.
+/// One complete run of a scenario whose settings or faults a user can change: either the original run, or a rerun under the user's
+/// choices. It also records where each action of the original falls in this run, so that a moment in one run can be found in
+/// another.
 #[derive(Clone, Debug)]
 pub struct Telling {
     run: Recording,

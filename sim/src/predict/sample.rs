@@ -1,12 +1,12 @@
-//! One trial: a write, and a read some time after it.
+//! Draws the random delays of one trial (a write, and a read some time after it), and computes the trial's timings.
 
 use super::{Coordinator, Model, NEVER};
 use crate::delay::Delay;
 use crate::rng::Rng;
 
-/// The result of a trial, in µs.
+/// The timings that one trial contributes to a prediction, in µs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) struct Trial {
+pub(super) struct Sample {
     /// How long after the write was acknowledged a read must begin to be fresh.
     pub(super) wait: u64,
     /// How long the read took.
@@ -39,11 +39,11 @@ pub(super) struct Drawn {
 }
 
 impl Model {
-    /// Draws one trial, and looks at it with the model's R and W.
-    pub(super) fn trial(&self, rng: &mut Rng) -> Trial {
+    /// Draws the delays of one trial, and computes its timings for the model's R and W.
+    pub(super) fn sample(&self, rng: &mut Rng) -> Sample {
         let drawn = self.draw(rng);
         let commit = drawn.commit(self.w);
-        Trial { wait: drawn.wait(self.r, commit), read: drawn.read(self.r), commit }
+        Sample { wait: drawn.wait(self.r, commit), read: drawn.read(self.r), commit }
     }
 
     /// Draws one trial. All coordinators and presets take the same number of random draws, so that models with the same seed
