@@ -9,14 +9,14 @@ use ringside_core::{NodeId, Ring};
 use ringside_sim::Setup;
 use std::f64::consts::TAU;
 
-/// A piece of the band: who owns it, where it begins and how far it goes, in radians.
+/// An arc of the ownership band that belongs to one node. Angles are in radians.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Piece {
     /// The primary owner.
     pub node: NodeId,
-    /// Where it begins.
+    /// The angle at which the arc begins.
     pub start: f64,
-    /// How far it goes, clockwise.
+    /// The angle that the arc covers, clockwise.
     pub sweep: f64,
 }
 
@@ -41,19 +41,19 @@ pub fn pieces(ring: &Ring, pixels: u32) -> Vec<Piece> {
     } else {
         let step = u64::MAX / u64::from(pixels);
         for pixel in 0..pixels {
-            // A pixel shows the owner of its middle.
+            // Each pixel shows the owner of the ring position at the pixel's centre.
             if let Some(node) = ring.owner(u64::from(pixel) * step + step / 2) {
                 let width = TAU / f64::from(pixels);
                 add(Piece { node, start: f64::from(pixel) * width, sweep: width });
             }
         }
     }
-    close(&mut pieces);
+    merge_last_into_first(&mut pieces);
     pieces
 }
 
 /// Merges the last piece into the first if both belong to the same node.
-fn close(pieces: &mut Vec<Piece>) {
+fn merge_last_into_first(pieces: &mut Vec<Piece>) {
     if let [first, .., last] = pieces.as_mut_slice()
         && first.node == last.node
     {
@@ -63,33 +63,36 @@ fn close(pieces: &mut Vec<Piece>) {
     }
 }
 
-/// The band as marks. They need redrawing only when the ring, the size or the palette changes.
+/// The marks that draw the ownership band. They need redrawing only when the ring, the size or the palette changes.
 #[must_use]
 pub fn marks(plan: &Plan, _setup: &Setup, layout: &Layout) -> Vec<Mark> {
-    let (ring, moves) = (plan.ring(), plan.moves());
+    let ring = plan.ring();
+    let moves = plan.moves();
     let pixels = (layout.band_outer * TAU) as u32;
     let pieces = pieces(ring, pixels);
     let middle = f64::midpoint(layout.band_inner, layout.band_outer);
     let mut marks = Vec::with_capacity(pieces.len());
-    let lone = pieces.len() == 1;
+    let is_only_piece = pieces.len() == 1;
     for piece in &pieces {
-        // Slivers keep most of their width: a gap must never hide an owner.
+        // The gap is narrower beside a very short arc, so that it never hides the arc's owner.
         let length = piece.sweep * middle;
-        let gap = if lone { 0.0 } else { GAP.min(length * 0.3) / middle };
-        let (start, sweep) = (piece.start + gap / 2.0, piece.sweep - gap);
-        let (inner, outer) = (layout.band_inner, layout.band_outer);
+        let gap = if is_only_piece { 0.0 } else { GAP.min(length * 0.3) / middle };
+        let start = piece.start + gap / 2.0;
+        let sweep = piece.sweep - gap;
+        let inner = layout.band_inner;
+        let outer = layout.band_outer;
         let arc = Shape::Arc { centre: layout.centre, inner, outer, start, sweep };
         marks.push(Mark::new(arc).fill(Ink::Node(piece.node)));
-        textured(&mut marks, layout, piece);
+        draw_pattern(&mut marks, layout, piece);
     }
-    divisions(ring, layout, &mut marks);
-    moving(moves, layout, &mut marks);
+    draw_divisions(ring, layout, &mut marks);
+    draw_moved_ranges(moves, layout, &mut marks);
     marks
 }
 
-/// A thin line between adjacent ranges of one node, as long as tokens are distinguishable.
-fn divisions(ring: &Ring, layout: &Layout, marks: &mut Vec<Mark>) {
-    /// The least room per token, in pixels.
+/// Draws a thin line between adjacent ranges of the same node, unless the tokens are too dense to tell apart.
+fn draw_divisions(ring: &Ring, layout: &Layout, marks: &mut Vec<Mark>) {
+    /// The least circumference per token, in pixels, at which the lines are drawn.
     const APART: f64 = 12.0;
     if ring.tokens().len() as f64 * APART > layout.band_outer * TAU {
         return;
@@ -104,15 +107,16 @@ fn divisions(ring: &Ring, layout: &Layout, marks: &mut Vec<Mark>) {
     }
 }
 
-/// The ranges that a membership change moves, hatched outside the band in the colour of their new owner.
-fn moving(moves: &[Move], layout: &Layout, marks: &mut Vec<Mark>) {
-    let (inner, outer) = (layout.band_outer + 1.5, layout.band_outer + 7.5);
+/// Draws the ranges that a membership change moves, as hatching outside the band in the colour of their new owner.
+fn draw_moved_ranges(moves: &[Move], layout: &Layout, marks: &mut Vec<Mark>) {
+    let inner = layout.band_outer + 1.5;
+    let outer = layout.band_outer + 7.5;
     let mut pieces: Vec<Piece> = Vec::new();
     for moved in moves {
         let start = direction(moved.start);
         let sweep = clockwise(start, direction(moved.end));
         match pieces.last_mut() {
-            // A range less than a pixel away joins its neighbour.
+            // Ranges that move to the same node are merged if they are less than a pixel apart.
             Some(piece)
                 if piece.node == moved.to && clockwise(piece.start + piece.sweep, start) * outer < 1.0 =>
             {
@@ -134,9 +138,10 @@ fn moving(moves: &[Move], layout: &Layout, marks: &mut Vec<Mark>) {
     }
 }
 
-/// The pattern over a piece: strokes across the band, dots along its middle, or both kinds of strokes.
-fn textured(marks: &mut Vec<Mark>, layout: &Layout, piece: &Piece) {
-    let (inner, outer) = (layout.band_inner, layout.band_outer);
+/// Draws the owner's pattern over an arc of the band: stripes, dots or a grid. Patterns distinguish nodes of the same hue.
+fn draw_pattern(marks: &mut Vec<Mark>, layout: &Layout, piece: &Piece) {
+    let inner = layout.band_inner;
+    let outer = layout.band_outer;
     let middle = f64::midpoint(inner, outer);
     let kind = pattern(piece.node);
     let ink = Ink::OnNode(piece.node);

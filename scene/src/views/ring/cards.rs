@@ -1,8 +1,9 @@
-//! A client outside the ring: a figure with its name, a card with its request and its answer, and an arrow to or from its node.
+//! A client outside the ring: a person icon with the client's name (the *figure*), a box with its request and the answer (the
+//! *card*), and an arrow to or from the node that it contacts.
 
-mod stands;
+mod fixed_place;
 
-pub(super) use stands::Stand;
+pub(super) use fixed_place::FixedPlace;
 
 use super::dial::Dial;
 use crate::Size;
@@ -15,34 +16,43 @@ use std::f64::consts::PI;
 
 /// The space between a card's text and its outline: at the sides, and above and below.
 const PADDING: Size = Size::new(7.0, 4.0);
-/// The space between a figure and its card.
+/// The space between a client's icon and its card.
 const GAP: f64 = 5.0;
-/// The lengths of the arrows that are tried first, and then.
+/// The lengths, in pixels, that are tried first for the arrow between a client and its node.
 const NEAR: [f64; 3] = [34.0, 22.0, 52.0];
+/// The arrow lengths that are tried if a client does not fit near its node.
 const FAR: [f64; 4] = [72.0, 96.0, 130.0, 180.0];
-/// How many of the [`Placer`]'s directions are tried: those that do not lead into the ring.
+/// How many of the [`Placer`]'s directions around a node are tried for a client. The remaining directions point into the ring.
 const DIRECTIONS: usize = 19;
+/// The least length of a client's arrow, in pixels. A shorter one would be little more than its head.
+const SHORTEST_ARROW: f64 = 14.0;
+/// A picture of less height than this, in pixels, cannot spare the usual margin around its clients.
+const LOW_PICTURE: f64 = 300.0;
 
+/// The empty card of a client that has space only for its icon.
 static NO_CARD: Form = Form { now: Vec::new(), last: Vec::new() };
 
 pub(crate) struct Client {
-    /// Its name in the scenario, for callouts.
+    /// The client's name in the scenario, by which callouts refer to it.
     pub(crate) name: String,
     pub(crate) label: String,
-    /// `None` for a request that the run does not have.
+    /// The client's request; `None` for a hypothetical request that is not part of the run.
     pub(crate) request: Option<RequestId>,
+    /// The node that the client contacts.
     pub(crate) via: NodeId,
-    /// The nodes across a partition from `via`. If there is room, the client is nearer to `via` than to any of these.
+    /// The nodes that a partition separates from `via`. If there is space, the client is drawn nearer to `via` than to any of them.
     pub(crate) cut_off: Vec<NodeId>,
-    /// Its card in several forms, the fullest first.
+    /// The alternative texts of the client's card, from the most detailed to the shortest.
     pub(crate) forms: Vec<Form>,
     pub(crate) is_answered: bool,
+    /// Whether the request failed or got a wrong answer.
     pub(crate) is_alarm: bool,
-    /// Whether its request is an earlier one that the picture is not about. Unless it is an alarm, it is drawn pale.
+    /// Whether the client's request is an earlier one that the picture is not about. Such a client is drawn pale, except that a
+    /// failure or wrong answer keeps the alarm colour.
     pub(crate) is_aside: bool,
 }
 
-/// One form of a card: as it is now, and once it has its answer.
+/// The lines of a client's card at one level of detail: as they are now, and as they will be once the request has ended.
 #[derive(Clone, PartialEq)]
 pub(crate) struct Form {
     pub(crate) now: Vec<Line>,
@@ -56,7 +66,7 @@ pub(crate) enum Line {
     Remark(String),
 }
 
-/// Where a card is, seen from its figure.
+/// The side of the client's icon on which its card lies.
 #[derive(Clone, Copy)]
 enum Side {
     Right,
@@ -65,31 +75,32 @@ enum Side {
     Above,
 }
 
+/// The position of a client's icon, card and arrow, with the card's text that fits there.
 struct Place<'a> {
     form: &'a Form,
     figure: Rect,
-    /// The room for the card with its answer.
+    /// The space for the card, large enough for the answer that is still to come.
     card: Rect,
     side: Side,
-    /// From the figure to the node.
+    /// The arrow from the client's icon to its node.
     arrow: Segment,
 }
 
-/// How hard a place is sought.
+/// How many compromises are accepted when a client is placed.
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum Effort {
-    /// The client covers nothing, and its arrow passes everything.
+enum Compromise {
+    /// The client covers nothing, and its arrow crosses no disc or text.
     Clean,
-    /// Its arrow may pass behind what is in the way.
+    /// The client's arrow may pass behind discs and texts.
     Passing,
-    /// It may also cover lines.
+    /// The client may also cover lines.
     Covering,
-    /// It may stand inside the ring, where it covers nothing.
+    /// The client may be inside the ring, provided that it covers nothing.
     Inside,
 }
 
-impl Effort {
-    /// The least first.
+impl Compromise {
+    /// All variants, from the strictest to the most permissive.
     const ALL: [Self; 4] = [Self::Clean, Self::Passing, Self::Covering, Self::Inside];
 }
 
@@ -110,13 +121,13 @@ impl Line {
 }
 
 impl Form {
-    /// The room that it needs, before and after the answer. `small` is the size of small text.
+    /// The size that the card needs both before and after the answer arrives. `small` is the font size of small text.
     pub(crate) fn size(&self, small: f64) -> Size {
         let [now, last] = [&self.now, &self.last].map(|lines| card_size(small, lines));
         Size::new(now.width.max(last.width), now.height.max(last.height))
     }
 
-    /// The same form without this line.
+    /// A copy of the card's text without `line`.
     pub(crate) fn without(&self, line: Option<&Line>) -> Self {
         let others = |lines: &[Line]| lines.iter().filter(|own| Some(*own) != line).cloned().collect();
         Self { now: others(&self.now), last: others(&self.last) }
@@ -132,7 +143,8 @@ pub(crate) fn card_size(small: f64, lines: &[Line]) -> Size {
     Size::new(widest + PADDING.width * 2.0, line_height(small) * lines.len() as f64 + PADDING.height * 2.0)
 }
 
-/// Draws a card, unless it has no lines. Its outline and its answer have this ink.
+/// Draws a client's card, unless it has no lines. The card is drawn in `ink`, except that the alarm colour applies only to the
+/// outline and the answer.
 pub(crate) fn draw_card(small: f64, card: Rect, lines: &[Line], ink: Ink, canvas: &mut Canvas) {
     if !lines.is_empty() {
         canvas.draw(card.plaque().fill(Ink::Ground).line_of(ink, 1.2));
@@ -148,17 +160,18 @@ pub(crate) fn draw_card(small: f64, card: Rect, lines: &[Line], ink: Ink, canvas
     }
 }
 
-/// The part of a picture that clients keep within. A frame may run along its edge, but a low picture has no room to spare.
-fn inner(picture: Size) -> Rect {
-    Rect::new(picture.centre(), picture).grown(if picture.height < 300.0 { -3.0 } else { -6.0 })
+/// The area that clients must stay within. Its margin leaves space for a frame around the picture, and is narrower in a picture of
+/// little height.
+fn usable_area(picture: Size) -> Rect {
+    Rect::new(picture.centre(), picture).grown(if picture.height < LOW_PICTURE { -3.0 } else { -6.0 })
 }
 
-/// The height of the sign for a person.
+/// The height of a client's person icon.
 fn person_height(dial: &Dial) -> f64 {
     (dial.disc * 1.2).clamp(15.0, 34.0)
 }
 
-/// A head above shoulders, in a square.
+/// The person icon, a head above shoulders, fitted into a square.
 pub(crate) fn person(square: Rect, ink: Ink) -> [Mark; 2] {
     let side = square.size.height;
     let feet = Point::new(square.centre.x, square.bottom());
@@ -177,80 +190,97 @@ impl Client {
         Size::new(width, person_height(dial) + if self.label.is_empty() { 0.0 } else { dial.small + 3.0 })
     }
 
-    /// The place of the fullest card that has room near the node. A long arrow is better than the tersest card.
-    fn place(&self, dial: &Dial, placer: &Placer, effort: Effort) -> Option<Place<'_>> {
+    /// Finds a position for the client with the most detailed card that fits near its node. A position far from the node is preferred
+    /// to the shortest card.
+    fn place(&self, dial: &Dial, placer: &Placer, compromise: Compromise) -> Option<Place<'_>> {
         let (fuller, tersest) = self.forms.split_at(self.forms.len().saturating_sub(1));
         let tries = [(fuller, &NEAR[..]), (fuller, &FAR), (tersest, &NEAR), (tersest, &FAR)];
         tries.into_iter().find_map(|(forms, lengths)| {
             forms.iter().find_map(|form| {
-                lengths.iter().find_map(|length| self.place_at(dial, placer, form, *length, effort))
+                lengths.iter().find_map(|length| self.place_at(dial, placer, form, *length, compromise))
             })
         })
     }
 
-    /// The last resort: a place for its figure alone.
+    /// The position that needs the fewest compromises.
+    fn best_place(&self, dial: &Dial, placer: &Placer) -> Option<Place<'_>> {
+        Compromise::ALL.into_iter().find_map(|compromise| self.place(dial, placer, compromise))
+    }
+
+    /// The last resort: a position for the client's icon without a card.
     fn place_without_card(&self, dial: &Dial, placer: &Placer) -> Option<Place<'_>> {
-        let at = |length: &f64| self.place_at(dial, placer, &NO_CARD, *length, Effort::Passing);
+        let at = |length: &f64| self.place_at(dial, placer, &NO_CARD, *length, Compromise::Passing);
         NEAR.iter().chain(&FAR).find_map(at)
     }
 
-    /// A clean place for more than its tersest card.
+    /// A position at which the client covers nothing and has more than its shortest card.
     fn roomy_place(&self, dial: &Dial, placer: &Placer) -> Option<Place<'_>> {
-        self.place(dial, placer, Effort::Clean).filter(|place| self.forms.last() != Some(place.form))
+        self.place(dial, placer, Compromise::Clean).filter(|place| self.forms.last() != Some(place.form))
     }
 
-    /// A place with an arrow of about this length.
+    /// Finds a position for the client with the card `form`, about `length` pixels from its node.
     fn place_at<'a>(
         &self,
         dial: &Dial,
         placer: &Placer,
         form: &'a Form,
         length: f64,
-        effort: Effort,
+        compromise: Compromise,
     ) -> Option<Place<'a>> {
         let node = Circle::new(dial.node(self.via), dial.disc + 5.0);
         let size = form.size(dial.small);
-        let limit = if effort == Effort::Covering { ANY_LINES } else { 0 };
+        let limit = if compromise == Compromise::Covering { ANY_LINES } else { 0 };
         let has_room = |rect: Rect| {
-            (effort == Effort::Inside || rect.distance(dial.centre) > dial.band_outer)
+            (compromise == Compromise::Inside || rect.distance(dial.centre) > dial.band_outer)
                 && placer.allows(rect, limit)
-        };
-        let is_home = |at: Point| {
-            self.cut_off.iter().all(|other| at.distance(node.centre) < at.distance(dial.node(*other)))
         };
         let to_band = (dial.band_outer - dial.orbit - node.radius).max(0.0);
         let figures =
             placer.around(node.grown(to_band + length), dial.direction(self.via), self.figure_size(dial));
-        let directions = if effort == Effort::Inside { usize::MAX } else { DIRECTIONS };
-        let picture = inner(placer.size());
+        let directions = if compromise == Compromise::Inside { usize::MAX } else { DIRECTIONS };
+        let picture = usable_area(placer.size());
         let figures = figures.take(directions).filter(|figure| placer.allows(*figure, ANY_LINES));
-        figures.map(|figure| figure.kept_within(picture)).filter(|figure| has_room(*figure)).find_map(
-            |figure| {
-                let start = figure.grown(3.0).nearest(node.centre);
-                let arrow = Segment::new(start, Segment::new(node.centre, start).along(node.radius));
-                let is_clean = || {
-                    is_home(figure.centre)
-                        && placer.is_open(Segment::new(arrow.from, arrow.reversed().along(2.0)))
-                };
-                // An arrow across the ring would read as a message between nodes.
-                let crosses_the_ring =
-                    arrow.at(0.5).distance(dial.centre) < dial.orbit && effort != Effort::Inside;
-                if arrow.length() < 14.0 || crosses_the_ring || effort == Effort::Clean && !is_clean() {
-                    return None;
+        for figure in figures.map(|figure| figure.kept_within(picture)).filter(|figure| has_room(*figure)) {
+            let Some(arrow) = self.arrow(dial, placer, figure, node, compromise) else { continue };
+            for side in Side::in_order_of_preference(figure.centre, dial.centre) {
+                let card = side.card(figure, size, placer.size());
+                if has_room(card) && !card.overlaps(figure) && !arrow.crosses(card.grown(3.0)) {
+                    return Some(Place { form, figure, card, side, arrow });
                 }
-                let outwards = if figure.centre.x < dial.centre.x {
-                    [Side::Left, Side::Right]
-                } else {
-                    [Side::Right, Side::Left]
-                };
-                let sides = [outwards[0], Side::Below, Side::Above, outwards[1]];
-                let mut cards = sides.into_iter().map(|side| (side, side.card(figure, size, placer.size())));
-                let (side, card) = cards.find(|(_, card)| {
-                    has_room(*card) && !card.overlaps(figure) && !arrow.crosses(card.grown(3.0))
-                })?;
-                Some(Place { form, figure, card, side, arrow })
-            },
-        )
+            }
+        }
+        None
+    }
+
+    /// The arrow from the client's icon at `figure` to the circle around its node; `None` if that arrow is too short, or needs
+    /// more than `compromise` allows.
+    fn arrow(
+        &self,
+        dial: &Dial,
+        placer: &Placer,
+        figure: Rect,
+        node: Circle,
+        compromise: Compromise,
+    ) -> Option<Segment> {
+        let start = figure.grown(3.0).nearest(node.centre);
+        let arrow = Segment::new(start, Segment::new(node.centre, start).along(node.radius));
+        let is_on_own_side = |at: Point| {
+            self.cut_off.iter().all(|other| at.distance(node.centre) < at.distance(dial.node(*other)))
+        };
+        let is_clean = || {
+            is_on_own_side(figure.centre)
+                && placer.is_open(Segment::new(arrow.from, arrow.reversed().along(2.0)))
+        };
+        // An arrow across the ring would look like a message between nodes.
+        let crosses_the_ring =
+            arrow.at(0.5).distance(dial.centre) < dial.orbit && compromise != Compromise::Inside;
+        if arrow.length() < SHORTEST_ARROW
+            || crosses_the_ring
+            || compromise == Compromise::Clean && !is_clean()
+        {
+            return None;
+        }
+        Some(arrow)
     }
 
     fn draw(&self, dial: &Dial, place: &Place<'_>, canvas: &mut Canvas) {
@@ -281,7 +311,7 @@ impl Client {
 }
 
 impl Place<'_> {
-    /// Takes its space, also that of the answer to come.
+    /// Reserves the space of the client's icon, arrow and card, including the space for the answer that is still to come.
     fn take(&self, placer: &mut Placer) {
         placer.take(self.figure);
         placer.take(self.card);
@@ -293,7 +323,16 @@ impl Place<'_> {
 }
 
 impl Side {
-    /// The room for a card on this side of a figure. It slides along the figure to stay within the picture.
+    /// The sides to try for the card of a client whose icon is at `figure`. The side away from the ring comes first.
+    fn in_order_of_preference(figure: Point, ring_centre: Point) -> [Self; 4] {
+        if figure.x < ring_centre.x {
+            [Self::Left, Self::Below, Self::Above, Self::Right]
+        } else {
+            [Self::Right, Self::Below, Self::Above, Self::Left]
+        }
+    }
+
+    /// The rectangle for a card on this side of a client's icon, shifted if necessary to stay within the picture.
     fn card(self, figure: Rect, size: Size, picture: Size) -> Rect {
         let beside = (figure.size.width + size.width) / 2.0 + GAP;
         let over = (figure.size.height + size.height) / 2.0 + GAP;
@@ -304,10 +343,10 @@ impl Side {
             Self::Below => figure.centre.moved(0.0, over),
             Self::Above => figure.centre.moved(0.0, -over),
         };
-        Rect::new(centre, size).kept_within(inner(picture))
+        Rect::new(centre, size).kept_within(usable_area(picture))
     }
 
-    /// A card of this size in its room, against the figure.
+    /// Aligns a card of this size within the larger `room` reserved for it, against the edge that faces the client's icon.
     fn anchored(self, room: Rect, size: Size) -> Rect {
         let spare = Size::new(room.size.width - size.width, room.size.height - size.height);
         let corner = match self {
@@ -320,8 +359,9 @@ impl Side {
     }
 }
 
-/// Places and draws a client. The `earlier` client of a write keeps the place that it had, but is left out if either would get
-/// its tersest card. `kept_free` are the places of the nodes' values. Returns the names of those that are drawn.
+/// Places and draws `client`, and returns the names of the clients that were drawn. The `earlier` client, whose write came before, is
+/// placed first so that it keeps its position; it is omitted if either client would get only its shortest card. If possible, both
+/// avoid `kept_free`, the space for the nodes' values.
 pub(crate) fn draw(
     dial: &Dial,
     client: &Client,
@@ -339,11 +379,11 @@ pub(crate) fn draw(
         });
         both.or_else(|| Some(vec![(client, client.roomy_place(dial, placer)?)]))
     });
-    let anyhow = || {
-        let place = Effort::ALL.into_iter().find_map(|effort| client.place(dial, placer, effort));
+    let fallback = || {
+        let place = client.best_place(dial, placer);
         place.or_else(|| client.place_without_card(dial, placer)).map(|place| vec![(client, place)])
     };
-    let placed = tidy.or_else(anyhow).unwrap_or_default();
+    let placed = tidy.or_else(fallback).unwrap_or_default();
     for (client, place) in &placed {
         place.take(canvas.placer());
         client.draw(dial, place, canvas);
@@ -351,11 +391,13 @@ pub(crate) fn draw(
     placed.iter().map(|(client, _)| client.name.clone()).collect()
 }
 
-/// Places and draws a client in the room that the rest of the picture has left. A failure takes any room that it can get.
+/// Places and draws a secondary client in the space that is still free, or omits it. A client with a failure or a wrong answer may
+/// also cover lines or be inside the ring.
 pub(crate) fn draw_aside(dial: &Dial, client: &Client, canvas: &mut Canvas) {
-    let efforts = if client.is_alarm { &Effort::ALL[..] } else { &[Effort::Clean, Effort::Passing] };
+    let compromises =
+        if client.is_alarm { &Compromise::ALL[..] } else { &[Compromise::Clean, Compromise::Passing] };
     let placer = canvas.placer();
-    if let Some(place) = efforts.iter().find_map(|effort| client.place(dial, placer, *effort)) {
+    if let Some(place) = compromises.iter().find_map(|compromise| client.place(dial, placer, *compromise)) {
         place.take(placer);
         client.draw(dial, &place, canvas);
     }

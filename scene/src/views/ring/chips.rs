@@ -1,4 +1,5 @@
-//! Versions as chips: a current one filled, a superseded one hollow and dashed, a hint hatched, and a tombstone with a cross.
+//! Versions drawn as chips, which are small boxes with the value inside. A current version is filled, a superseded one is hollow and
+//! dashed, a hint is hatched, and a tombstone has a cross.
 
 use super::labels::Row;
 use crate::draw::advances::MONO;
@@ -8,7 +9,7 @@ use crate::narration::{shorten, text};
 use crate::{Size, View};
 use ringside_core::{Content, Siblings};
 
-/// The space in a chip beside its letters, on both sides together.
+/// The horizontal padding of a chip: left and right together.
 const PADDING: f64 = 7.0;
 /// The space between the chips of siblings.
 const GAP: f64 = 3.0;
@@ -18,7 +19,7 @@ const GAP: f64 = 3.0;
 pub(crate) struct Chips {
     pub(crate) versions: Vec<Version>,
     pub(crate) is_hint: bool,
-    /// Whether its one chip says that there is no version.
+    /// Whether there is no version, so that the only chip is the placeholder `nothing`.
     pub(crate) is_nothing: bool,
 }
 
@@ -26,7 +27,7 @@ pub(crate) struct Chips {
 pub(crate) struct Version {
     pub(crate) words: String,
     pub(crate) is_tombstone: bool,
-    /// Whether no stored write supersedes or displaces it.
+    /// Whether the version is among the key's newest, so that it would survive a merge of all replicas.
     pub(crate) is_current: bool,
 }
 
@@ -41,7 +42,8 @@ pub(crate) fn content_text(view: &View<'_>, content: &Content) -> String {
 }
 
 impl Chips {
-    /// `newest` are the versions that the key's replicas would agree on. Without versions, there is one chip: `nothing`.
+    /// A chip for each version in `held`, or the single chip `nothing` if there is none. A version is current if it is in `newest`,
+    /// the versions that the key's replicas would converge on.
     pub(crate) fn of(view: &View<'_>, held: &Siblings, newest: &Siblings) -> Self {
         if held.versions().is_empty() {
             return Self { is_nothing: true, ..Self::of_value(view.word("nothing"), false) };
@@ -62,7 +64,8 @@ impl Chips {
         }
     }
 
-    /// The least width to which they may be cut, as a multiple of the font size. A cut `nothing` would read as a value.
+    /// The least width to which the chips may be truncated, as a multiple of the font size. A truncated `nothing` would look like a
+    /// stored value.
     pub(crate) const fn least_width(&self) -> f64 {
         if self.is_nothing { 5.8 } else { 0.0 }
     }
@@ -112,27 +115,30 @@ impl Chips {
         }
     }
 
-    /// A chip for each version if they fit, else a single one with their number.
+    /// The versions to draw within `widest` pixels, truncated if necessary. Siblings that are too many or too narrow are replaced by
+    /// one chip with their count.
     fn fitting(&self, view: &View<'_>, size: f64, widest: f64) -> Vec<Version> {
         /// The most siblings that get a chip each.
         const MOST: usize = 2;
+        /// Siblings that are truncated to fewer characters than this could not be recognised.
+        const FEWEST_LETTERS: usize = 4;
         let count = self.versions.len();
         let letter = size * MONO;
         let each = if count > 1 { widest / count as f64 - GAP } else { widest };
         let letters = ((each - PADDING) / letter).max(1.0) as usize;
-        if count > 1 && (count > MOST || letters < 4) {
+        if count > 1 && (count > MOST || letters < FEWEST_LETTERS) {
             let words = view.say_number("{n} siblings", count);
             let fits = text::cells(&words) as f64 * letter + PADDING <= widest;
             return Self::of_value(if fits { words } else { format!("{count}×") }, self.has_current())
                 .versions;
         }
-        // A short sibling leaves its room to a longer one.
+        // Truncate nothing if all chips fit together, even if one sibling is wider than its equal share.
         let whole: f64 = self.versions.iter().map(|version| version.chip(size, 0.0).size.width + GAP).sum();
         if whole - GAP <= widest {
             return self.versions.clone();
         }
         let cut = |version: &Version| {
-            // The cross of a tombstone needs no word.
+            // A tombstone drops its word instead of truncating it, since its cross already means "deleted".
             let words = if version.is_tombstone {
                 String::new()
             } else {
@@ -146,7 +152,7 @@ impl Chips {
 
 impl Version {
     fn chip(&self, size: f64, height: f64) -> Chip<'_> {
-        // A tombstone's word is not a value, so it is not set like one.
+        // Values are set in a monospace font. The word "deleted" is not a value, so it uses the plain font.
         let lettering = Lettering { mono: !self.is_tombstone, ..Lettering::plain(size) };
         let cross = if self.is_tombstone { Chip::cross_width(size) } else { 0.0 };
         Chip {

@@ -1,4 +1,4 @@
-//! What the clients of the current request ask and get, in words.
+//! The text on a client's card, the box beside the client that shows its request and the answer, at several levels of detail.
 
 use super::cards::{Client, Form, Line};
 use super::verdict;
@@ -12,6 +12,10 @@ use ringside_sim::{Op, OpOutcome};
 
 /// The default number of characters of a value or key shown beside a client; more are shown where there is room.
 pub(crate) const LETTERS: usize = 14;
+/// The number of characters of a value or key on the smallest cards.
+const FEWEST_LETTERS: usize = 8;
+/// The most characters of a client's name below its icon.
+const NAME_LETTERS: usize = 22;
 
 /// The answer to a request, as a picture shows it.
 pub(crate) struct Answered {
@@ -24,7 +28,8 @@ pub(crate) struct Answered {
 impl Answered {
     /// The answer to `op`, with values cut to `most` characters; `None` while the request is pending.
     pub(crate) fn of(view: &View<'_>, op: &Op, most: usize) -> Option<Self> {
-        let (reply, flaw) = (op.end_by(view.position).and(Reply::of(op))?, verdict::flaw(view, op));
+        let reply = op.end_by(view.position).and(Reply::of(op))?;
+        let flaw = verdict::flaw(view, op);
         let words = match reply {
             Reply::Failed | Reply::TimedOut if flaw.is_some() => String::new(),
             Reply::Failed => view.word(Flaw::Failed.word()),
@@ -51,9 +56,9 @@ impl Answered {
     }
 }
 
-/// How much a card says.
+/// The level of detail of a client's card, the box that shows its request and the answer.
 #[derive(Clone, Copy)]
-struct Detail {
+struct Verbosity {
     /// The most characters of a value or key.
     letters: usize,
     shape: Shape,
@@ -61,36 +66,39 @@ struct Detail {
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Shape {
-    /// A put names its key, and an answer has one line.
+    /// A put names its key as well as its value, and a wrong answer shares one line with the reason.
     Wide,
+    /// A put names only its value, and the reason why an answer is wrong has its own line.
     Narrow,
-    /// Like `Narrow`, but the answer takes the place of the request.
+    /// Like `Narrow`, but the answer replaces the request, which saves a line.
     Low,
-    /// One word or value: the kind of request, and then the verdict or the answer.
+    /// A single word or value: the kind of request while it is pending, and afterwards the answer or what is wrong with it.
     Least,
 }
 
-const DETAILS: [Detail; 8] = [
-    Detail { letters: text::LONGEST, shape: Shape::Wide },
-    Detail { letters: text::LONGEST, shape: Shape::Narrow },
-    Detail { letters: 22, shape: Shape::Narrow },
-    Detail { letters: LETTERS, shape: Shape::Wide },
-    Detail { letters: LETTERS, shape: Shape::Narrow },
-    Detail { letters: LETTERS, shape: Shape::Low },
-    Detail { letters: 8, shape: Shape::Narrow },
-    Detail { letters: 8, shape: Shape::Low },
+/// The levels of detail that are tried for a card, in order of preference. `TERSEST` is the last resort.
+const VERBOSITIES: [Verbosity; 8] = [
+    Verbosity { letters: text::LONGEST, shape: Shape::Wide },
+    Verbosity { letters: text::LONGEST, shape: Shape::Narrow },
+    Verbosity { letters: 22, shape: Shape::Narrow },
+    Verbosity { letters: LETTERS, shape: Shape::Wide },
+    Verbosity { letters: LETTERS, shape: Shape::Narrow },
+    Verbosity { letters: LETTERS, shape: Shape::Low },
+    Verbosity { letters: FEWEST_LETTERS, shape: Shape::Narrow },
+    Verbosity { letters: FEWEST_LETTERS, shape: Shape::Low },
 ];
-const TERSEST: Detail = Detail { letters: 8, shape: Shape::Least };
+const TERSEST: Verbosity = Verbosity { letters: FEWEST_LETTERS, shape: Shape::Least };
 
-/// The client of a request, which need not have begun.
+/// The client that sends `op`, with its card at each level of detail. The request need not have begun yet.
 pub(crate) fn client(view: &View<'_>, op: &Op) -> Client {
-    // The card has room for a verdict that an open question hides, so that it stays where it is.
+    // A quiz question hides whether the answer is wrong. Size the card as if it did not, so that the card stays in place when the
+    // question is answered.
     let selection = Selection { quiz: false, ..view.selection.clone() };
     let position = op.end.as_ref().map_or(view.position, |end| end.position.max(view.position));
     let later = View { position, selection: &selection, ..*view };
-    let form = |detail| Form { now: card(view, op, detail), last: card(&later, op, detail) };
+    let form = |verbosity| Form { now: card(view, op, verbosity), last: card(&later, op, verbosity) };
     let mut forms: Vec<Form> = Vec::new();
-    for form in DETAILS.map(form) {
+    for form in VERBOSITIES.map(form) {
         forms.extend(Some(form).filter(|form| !forms.contains(form)));
     }
     forms.push(form(TERSEST));
@@ -98,7 +106,7 @@ pub(crate) fn client(view: &View<'_>, op: &Op) -> Client {
     let is_cut_off = |node: &_| view.snapshot.side(*node) != view.snapshot.side(op.via);
     Client {
         name: op.client.clone(),
-        label: text::clipped(&label::client(view, &op.client), 22),
+        label: text::clipped(&label::client(view, &op.client), NAME_LETTERS),
         request: Some(op.request),
         via: op.via,
         cut_off: view.setup().nodes().filter(is_cut_off).collect(),
@@ -109,46 +117,53 @@ pub(crate) fn client(view: &View<'_>, op: &Op) -> Client {
     }
 }
 
-/// The client of a request, with cards that are large enough for the answers that other settings or faults could give it.
+/// The client that sends `op`, with cards that are large enough for the answers that it could get under other settings or faults.
 pub(super) fn with_any_answer(view: &View<'_>, op: &Op) -> Client {
-    let form = |letters: usize, shape: Shape| {
-        let puts = view.trace().ops.iter().filter(|other| other.key == op.key && other.request != op.request);
-        let values = puts.filter(|put| !put.is_of_workload()).filter_map(|put| {
-            let OpKind::Put(value) = &put.kind else { return None };
-            Some(text::visible(&shorten::value(view.trace(), value.as_str(), letters)))
-        });
-        let longest = values.max_by_key(|value| text::cells(value));
-        let mut answers =
-            [Flaw::Failed, Flaw::TimedOut].map(|flaw| Line::Answer(label::marked(view, flaw))).to_vec();
-        let mut remark = None;
-        if op.kind.is_write() {
-            let returned = longest.filter(|_| shape == Shape::Wide);
-            answers.extend(returned.map(|value| Line::Answer(view.say("ok, returns {value}", &[&value]))));
-        } else if shape != Shape::Least {
-            let found = [view.word("not found"), view.say_number("{n} siblings", 2)]
-                .into_iter()
-                .chain(longest.clone());
-            answers.extend(found.map(|words| Line::Answer(format!("✕ {words}"))));
-            remark = Some(Line::Remark(view.say("misses {value}", &[&longest.unwrap_or_default()])));
-        }
-        // A card is as wide as its widest line, and the answers take one.
-        let answer = answers.into_iter().max_by_key(|line| text::cells(line.words()));
-        let pending = View { position: 0, ..*view };
-        let now = card(&pending, op, Detail { letters, shape });
-        let kept = now.iter().filter(|_| !matches!(shape, Shape::Low | Shape::Least)).cloned();
-        Form { last: kept.chain(answer).chain(remark).collect(), now }
-    };
-    let details = [
+    let verbosities = [
         (text::LONGEST, Shape::Wide),
         (LETTERS, Shape::Narrow),
-        (8, Shape::Narrow),
-        (8, Shape::Low),
-        (8, Shape::Least),
+        (FEWEST_LETTERS, Shape::Narrow),
+        (FEWEST_LETTERS, Shape::Low),
+        (FEWEST_LETTERS, Shape::Least),
     ];
-    Client { forms: details.map(|(letters, shape)| form(letters, shape)).into(), ..client(view, op) }
+    Client {
+        forms: verbosities
+            .map(|(letters, shape)| largest_form(view, op, Verbosity { letters, shape }))
+            .into(),
+        ..client(view, op)
+    }
 }
 
-fn card(view: &View<'_>, op: &Op, Detail { letters, shape }: Detail) -> Vec<Line> {
+/// The card of `op` while it is pending, and with the widest answer that it could get: a failure, or a value that another put wrote.
+fn largest_form(view: &View<'_>, op: &Op, Verbosity { letters, shape }: Verbosity) -> Form {
+    let puts = view.trace().ops.iter().filter(|other| other.key == op.key && other.request != op.request);
+    let values = puts.filter(|put| !put.is_of_workload()).filter_map(|put| {
+        let OpKind::Put(value) = &put.kind else { return None };
+        Some(text::visible(&shorten::value(view.trace(), value.as_str(), letters)))
+    });
+    let longest = values.max_by_key(|value| text::cells(value));
+    let mut answers =
+        [Flaw::Failed, Flaw::TimedOut].map(|flaw| Line::Answer(label::marked(view, flaw))).to_vec();
+    let mut remark = None;
+    if op.kind.is_write() {
+        let returned = longest.filter(|_| shape == Shape::Wide);
+        answers.extend(returned.map(|value| Line::Answer(view.say("ok, returns {value}", &[&value]))));
+    } else if shape != Shape::Least {
+        let found =
+            [view.word("not found"), view.say_number("{n} siblings", 2)].into_iter().chain(longest.clone());
+        answers.extend(found.map(|words| Line::Answer(format!("✕ {words}"))));
+        remark = Some(Line::Remark(view.say("misses {value}", &[&longest.unwrap_or_default()])));
+    }
+    // A card shows one answer and is as wide as its widest line, so only the longest possible answer matters.
+    let answer = answers.into_iter().max_by_key(|line| text::cells(line.words()));
+    let pending = View { position: 0, ..*view };
+    let now = card(&pending, op, Verbosity { letters, shape });
+    let kept = now.iter().filter(|_| !matches!(shape, Shape::Low | Shape::Least)).cloned();
+    Form { last: kept.chain(answer).chain(remark).collect(), now }
+}
+
+/// The lines of the card of `op`: its request, its own consistency level if it has one, and its answer once that has arrived.
+fn card(view: &View<'_>, op: &Op, Verbosity { letters, shape }: Verbosity) -> Vec<Line> {
     let answer = Answered::of(view, op, letters);
     let mut lines = Vec::new();
     match (&op.kind, shape) {
@@ -167,14 +182,19 @@ fn card(view: &View<'_>, op: &Op, Detail { letters, shape }: Detail) -> Vec<Line
         label::own_level(view, op).filter(|_| matches!(shape, Shape::Wide | Shape::Narrow)).map(Line::Remark),
     );
     lines.extend(
-        answer.into_iter().flat_map(|answer| answer_lines(view, op, answer, Detail { letters, shape })),
+        answer.into_iter().flat_map(|answer| answer_lines(view, op, answer, Verbosity { letters, shape })),
     );
     lines.retain(|line| !line.words().is_empty());
     lines
 }
 
-fn answer_lines(view: &View<'_>, op: &Op, Answered { words, flaw }: Answered, detail: Detail) -> Vec<Line> {
-    let is_least = detail.shape == Shape::Least;
+fn answer_lines(
+    view: &View<'_>,
+    op: &Op,
+    Answered { words, flaw }: Answered,
+    verbosity: Verbosity,
+) -> Vec<Line> {
+    let is_least = verbosity.shape == Shape::Least;
     let has_succeeded = op.end.as_ref().is_some_and(|end| end.outcome == OpOutcome::Ok);
     match flaw {
         None if is_least && op.kind.is_write() && has_succeeded => vec![Line::Answer(view.word("ok"))],
@@ -185,10 +205,10 @@ fn answer_lines(view: &View<'_>, op: &Op, Answered { words, flaw }: Answered, de
         }
         Some(flaw) if is_least || flaw.is_failure() => vec![Line::Answer(label::marked(view, flaw))],
         Some(flaw) => {
-            let why = missed(view, op, detail.letters).filter(|_| flaw == Flaw::Stale);
+            let why = missed(view, op, verbosity.letters).filter(|_| flaw == Flaw::Stale);
             let why = why.unwrap_or_else(|| view.word(flaw.word()));
             let answer = format!("✕ {words}");
-            if detail.shape == Shape::Wide {
+            if verbosity.shape == Shape::Wide {
                 vec![Line::Answer(label::joined([answer, why], ", "))]
             } else {
                 vec![Line::Answer(answer), Line::Remark(why)]
@@ -197,7 +217,7 @@ fn answer_lines(view: &View<'_>, op: &Op, Answered { words, flaw }: Answered, de
     }
 }
 
-/// The write that a stale get misses: `misses jam`.
+/// A phrase that names the write that a stale get has missed, such as `misses jam`.
 pub(super) fn missed(view: &View<'_>, get: &Op, letters: usize) -> Option<String> {
     let write = *answer::missed(view.recording, get).first()?;
     let OpKind::Put(value) = &write.kind else {

@@ -1,4 +1,6 @@
-//! The layout of the ring for one scene: its geometry, and the places of its nodes.
+//! The layout of the ring for one scene, called a *dial*: the ring's geometry and the positions of its nodes.
+//!
+//! A *seat* is a token at which a node's disc is drawn. A dial without seats spaces its nodes evenly, whatever their tokens.
 
 use super::{node, places};
 use crate::draw::geometry::{Circle, Rect};
@@ -16,34 +18,36 @@ use ringside_core::{Key, NodeId, Ring, hash};
 use std::f64::consts::{FRAC_PI_2, TAU};
 use std::ops::Deref;
 
-/// The most nodes that sit on the ring. More leave no room for their labels.
+/// The most nodes that are drawn at their tokens. More would leave no space for their labels.
 const MOST_SEATED: usize = 12;
 /// The most tokens that are drawn for a node that is not a member.
-const MOST_WAITING: usize = 8;
+const MOST_NON_MEMBER_TOKENS: usize = 8;
 
-/// A [`Layout`] whose nodes may sit on the ring, at their tokens.
+/// A [`Layout`] that can draw each node on the ring at its token, instead of spacing the nodes evenly.
 #[derive(Clone, Debug)]
 pub(crate) struct Dial {
     layout: Layout,
     /// The tokens that have discs, in ring order. Empty if the nodes are spaced evenly.
     seats: Vec<Seat>,
-    /// Whether all tokens have discs of one size.
-    are_alike: bool,
-    /// Whether a name lies across its disc however long it is, since the view has no words beside its nodes.
+    /// Whether all tokens have discs of the same size, rather than one large disc for each node and small discs for its other tokens.
+    has_equal_discs: bool,
+    /// Whether even a long node name is drawn on a tag across the node's disc. This is for views that write no labels beside their
+    /// nodes.
     pub(crate) has_long_tags: bool,
     /// Whether the central text and the nodes' roles are omitted, which frees their space for labels and lines.
     pub(crate) bare: bool,
     pub(crate) hidden: Hidden,
 }
 
+/// A token at which a node's disc is drawn.
 #[derive(Clone, Copy, Debug)]
 struct Seat {
     node: NodeId,
     token: u64,
     /// The angle of the token, adjusted just enough to keep discs apart.
     angle: f64,
-    /// Whether this seat has the node's large disc, with its labels and messages. That is the token at which the key's walk
-    /// meets the node, or else the node's first token. Other tokens have small discs.
+    /// Whether the node's large disc, with its labels and messages, is at this token. The main token is the one that makes the node a
+    /// replica of the selected key, or else the node's first token. Its other tokens have small discs.
     is_main: bool,
 }
 
@@ -56,26 +60,26 @@ pub(crate) struct TokenDisc {
 }
 
 impl Dial {
-    /// Nodes spaced evenly, whatever their tokens.
+    /// A layout whose nodes are spaced evenly around the circle, whatever their tokens.
     pub(crate) const fn even(layout: Layout) -> Self {
         Self {
             layout,
             seats: Vec::new(),
-            are_alike: false,
+            has_equal_discs: false,
             has_long_tags: false,
             bare: false,
             hidden: Hidden::NONE,
         }
     }
 
-    /// The circle on which the Ring view seats its nodes.
+    /// The circle on which the Ring view draws its nodes, in a picture of this size.
     pub(crate) fn circle(view: &View<'_>, size: Size) -> Circle {
-        // The labels of placed keys stand outside.
-        let tall = if places::placed(view).next().is_some() { 0.36 } else { 0.385 };
-        Circle::new(size.centre(), (size.height * tall).min(size.width * 0.335))
+        // Keys with explicit positions are labelled outside the ring, so the ring is smaller if there are any.
+        let share_of_height = if places::placed(view).next().is_some() { 0.36 } else { 0.385 };
+        Circle::new(size.centre(), (size.height * share_of_height).min(size.width * 0.335))
     }
 
-    /// The dial of the Ring view.
+    /// The layout of the Ring view: nodes at their tokens if possible, and otherwise spaced evenly inside the ownership band.
     pub(crate) fn of(scene: &Scene<'_>, size: Size) -> Self {
         let Circle { centre, radius } = Self::circle(&scene.view, size);
         let seated = Self::around(&scene.view, size, centre, radius);
@@ -83,8 +87,8 @@ impl Dial {
         Self { bare: scene.presentation.bare, hidden: scene.presentation.hidden, ..dial }
     }
 
-    /// Nodes spaced evenly on a circle of about this radius, just inside the band. That leaves the middle to the tally and the
-    /// lines, and the corners to the clients.
+    /// Spaces the nodes evenly on a circle of about this radius, just inside the ownership band. That keeps the ring's middle free
+    /// for the table of responses and the message lines, and the picture's corners for the clients.
     fn within_band(view: &View<'_>, size: Size, radius: f64) -> Self {
         let side = size.width.min(size.height).min((radius + 24.0) * 2.0 / 0.9);
         let layout = layers::layout(view, Size::new(side, side));
@@ -92,7 +96,8 @@ impl Dial {
         Self::even(Layout { size, centre: size.centre(), orbit, ..layout })
     }
 
-    /// Puts nodes on a circle: at their tokens if each has one token or the scenario places a few, else evenly spaced.
+    /// Puts the nodes on a circle. They are at their tokens if each node has one token, or if the scenario gives explicit positions
+    /// to a few tokens. Otherwise they are spaced evenly.
     pub(crate) fn around(view: &View<'_>, size: Size, centre: Point, radius: f64) -> Self {
         let nodes = view.setup().names.len() as u32;
         let half = (radius * 0.026).max(3.0);
@@ -127,11 +132,12 @@ impl Dial {
         Self { seats: spaced(seats, (half_seat * 2.0 + 3.0) / radius), ..Self::even(layout) }
     }
 
-    /// Gives every token of a hashed ring a disc with its node's name, if they fit without moving far. A node that has left keeps
-    /// the places of its tokens.
+    /// On a ring with hashed tokens, gives every token a disc with its node's name, provided that the discs fit without moving far
+    /// from their true positions. A node that has left is still drawn at its former tokens.
     pub(crate) fn with_every_token(mut self, view: &View<'_>) -> Self {
-        /// The part of the circle that the discs may take. With more, they would make the ranges look even.
+        /// The largest share of the circumference that the discs may cover. More would push them apart until all ranges looked equal.
         const FILLED: f64 = 0.7;
+        /// The largest radius of a token's disc, in pixels.
         const LARGEST: f64 = 17.0;
         let plan = &view.snapshot.plan;
         let rings = [plan.ring(), plan.next_ring().unwrap_or(plan.ring()), view.recording.ring()];
@@ -161,10 +167,10 @@ impl Dial {
         self.with_discs_of(radius)
     }
 
-    /// Gives all tokens discs of this radius, however close they are.
+    /// Gives all tokens discs of this radius, and moves discs apart where they would overlap.
     pub(crate) fn with_discs_of(mut self, radius: f64) -> Self {
         self.layout.disc = radius;
-        self.are_alike = true;
+        self.has_equal_discs = true;
         self.seats.iter_mut().for_each(|seat| seat.angle = direction(seat.token));
         self.seats = spaced(self.seats, (radius * 2.0 + 1.0) / self.layout.orbit);
         self
@@ -187,6 +193,12 @@ impl Dial {
         self
     }
 
+    /// The rectangle of the whole picture.
+    pub(super) const fn picture(&self) -> Rect {
+        Rect::new(self.layout.size.centre(), self.layout.size)
+    }
+
+    /// Whether the nodes are drawn at their tokens, rather than spaced evenly.
     pub(crate) const fn is_seated(&self) -> bool {
         !self.seats.is_empty()
     }
@@ -198,7 +210,8 @@ impl Dial {
             .map_or_else(|| self.layout.direction(node), |seat| seat.angle)
     }
 
-    /// The direction in which a node has its label: to the side, where a line of text has room, unless it is at the top or bottom.
+    /// The direction from a node to its label: left or right, where a line of text has space, or straight outwards for a node near
+    /// the top or bottom of the ring.
     pub(crate) fn label_direction(&self, node: NodeId) -> f64 {
         let outwards = self.direction(node);
         let across = libm::sin(outwards);
@@ -209,13 +222,13 @@ impl Dial {
         self.centre.polar(self.orbit, self.direction(node))
     }
 
-    /// The discs of all seats.
+    /// The disc at each token, in ring order. There are none if the nodes are spaced evenly.
     pub(crate) fn tokens(&self) -> impl Iterator<Item = TokenDisc> {
         self.seats.iter().map(|seat| TokenDisc {
             node: seat.node,
             position: seat.token,
             at: self.centre.polar(self.orbit, seat.angle),
-            radius: if seat.is_main || self.are_alike {
+            radius: if seat.is_main || self.has_equal_discs {
                 self.disc
             } else {
                 (self.disc * 0.62).max(9.0).min(self.disc)
@@ -235,11 +248,11 @@ impl Dial {
 
     /// The point for a key's dot: on the band, or just outside a token's disc if the dot would hide the node's name.
     pub(crate) fn key_dot(&self, view: &View<'_>, key: &Key) -> Point {
-        /// The distance of a dot's centre from a disc.
+        /// The least distance from the centre of the key's dot to the edge of a node's disc.
         const CLEAR: f64 = 4.0;
         let position = view.position_of(key);
         let at = self.on_band(position);
-        // A tag reaches farther than its disc, but only sideways.
+        // A name tag sticks out beyond its disc, but only to the left and right.
         let angle = self.angle(position);
         let overhang = |disc: &TokenDisc| self.overhang(view, disc.node, disc.radius);
         let is_near = |disc: &TokenDisc| (disc.at.y - at.y).abs() < disc.radius + node::TAG_HEIGHT;
@@ -276,19 +289,21 @@ impl Dial {
         (0..self.nodes).map(NodeId).map(|node| (node, self.node(node), self.disc)).collect()
     }
 
-    /// The direction of a position on the ring. Ranges stretch with the seats, so a key stays between the right nodes.
+    /// The direction of a ring position from the centre. Discs may have been moved off their tokens, so the angle is interpolated
+    /// between the two adjacent discs: a key then stays between the right nodes.
     pub(crate) fn angle(&self, position: u64) -> f64 {
         let count = self.seats.len();
         if count < 2 {
             return direction(position);
         }
         let next = self.seats.partition_point(|seat| seat.token < position);
-        let (from, to) = (self.seats[(next + count - 1) % count], self.seats[next % count]);
+        let from = self.seats[(next + count - 1) % count];
+        let to = self.seats[next % count];
         let part = position.wrapping_sub(from.token) as f64 / to.token.wrapping_sub(from.token).max(1) as f64;
         from.angle + clockwise(from.angle, to.angle) * part
     }
 
-    /// The range after `start` up to `end`, as a band between two radii.
+    /// The token range (`start`, `end`] as an arc between two radii.
     pub(crate) fn range(&self, (start, end): (u64, u64), inner: f64, outer: f64) -> Mark {
         let sweep = if start == end { TAU } else { clockwise(self.angle(start), self.angle(end)) };
         Mark::new(Shape::Arc { centre: self.centre, inner, outer, start: self.angle(start), sweep })
@@ -308,7 +323,7 @@ impl Dial {
             .collect()
     }
 
-    /// Keeps labels off the band, and off the nodes at their full size.
+    /// Reserves the ownership band and the nodes' full-size discs in `placer`, so that no label covers them.
     pub(crate) fn reserve(&self, placer: &mut Placer) {
         placer.take_band(Circle::new(self.centre, self.band_outer), self.band_inner + 1.0);
         if self.nodes > layers::CROWD {
@@ -328,9 +343,11 @@ impl Deref for Dial {
     }
 }
 
-/// The seats of all tokens, in ring order; empty unless each member has one token, or there are few tokens and the scenario places some.
+/// The tokens at which discs are drawn, in ring order. The list is empty if there are too many nodes, or if members have several
+/// tokens, unless the tokens are few and the scenario gives some of them explicit positions.
 fn seats(view: &View<'_>) -> Vec<Seat> {
-    let (plan, options) = (&view.snapshot.plan, view.recording.file().ring_options());
+    let plan = &view.snapshot.plan;
+    let options = view.recording.file().ring_options();
     let tokens = plan.ring().tokens().len();
     let is_placed = options.tokens().next().is_some() && tokens <= places::MOST;
     if view.setup().names.len() > MOST_SEATED || tokens != plan.ring().members().len() && !is_placed {
@@ -340,21 +357,9 @@ fn seats(view: &View<'_>) -> Vec<Seat> {
         view.key().filter(|_| !view.selection.asked).map(|key| deciding(view, key)).unwrap_or_default();
     let mut seats: Vec<Seat> = Vec::new();
     for node in view.setup().nodes() {
-        let held = |ring: &Ring| ring.tokens_of(node).map(|token| token.position).collect::<Vec<_>>();
-        // A node that is not a member is drawn where it would join.
-        let placed =
-            options.tokens().filter(|(name, _)| *name == view.name(node)).map(|(_, at)| options.to_ring(at));
-        let candidates = [
-            held(plan.ring()),
-            plan.next_ring().map(|ring| held(ring)).unwrap_or_default(),
-            placed.collect(),
-        ];
-        let mut own = candidates
-            .into_iter()
-            .find(|own| !own.is_empty())
-            .unwrap_or_else(|| vec![hash::token(view.name(node), 0, 0)]);
+        let mut own = token_positions(view, node);
         if !plan.ring().members().contains(&node) {
-            own.truncate(if is_placed { MOST_WAITING } else { 1 });
+            own.truncate(if is_placed { MOST_NON_MEMBER_TOKENS } else { 1 });
         }
         let main = deciding.iter().find(|token| token.node == node).map_or(own[0], |token| token.position);
         for token in own {
@@ -365,7 +370,23 @@ fn seats(view: &View<'_>) -> Vec<Seat> {
     seats
 }
 
-/// Moves seats until they are at least `apart` radians from each other.
+/// The positions of a node's tokens; never empty. A node that is not a member gets the positions at which it would join.
+fn token_positions(view: &View<'_>, node: NodeId) -> Vec<u64> {
+    let plan = &view.snapshot.plan;
+    let options = view.recording.file().ring_options();
+    let held = |ring: &Ring| ring.tokens_of(node).map(|token| token.position).collect::<Vec<_>>();
+    let placed =
+        options.tokens().filter(|(name, _)| *name == view.name(node)).map(|(_, at)| options.to_ring(at));
+    let candidates =
+        [held(plan.ring()), plan.next_ring().map(|ring| held(ring)).unwrap_or_default(), placed.collect()];
+    candidates
+        .into_iter()
+        .find(|own| !own.is_empty())
+        .unwrap_or_else(|| vec![hash::token(view.name(node), 0, 0)])
+}
+
+/// Pushes adjacent discs away from each other until they are about `apart` radians apart, or evenly spaced if the circle is too small
+/// for that.
 fn spaced(mut seats: Vec<Seat>, apart: f64) -> Vec<Seat> {
     let count = seats.len();
     let apart = apart.min(TAU / count as f64);

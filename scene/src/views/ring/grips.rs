@@ -1,7 +1,9 @@
-//! The places at which a ring can be touched, and the trace that a drag leaves in it.
+//! Pointer interaction with a ring: the keys and nodes that can be dragged (*grips*), the line that a user draws to partition the
+//! nodes, and the marks that show where a drag began.
+//!
+//! A *whole position* is an integer position on a ring whose size the scenario sets, as opposed to a position on the 64-bit ring.
 
 use super::dial::Dial;
-use super::layers;
 use super::layout::{clockwise, direction};
 use super::partition::Partition;
 use super::places;
@@ -16,23 +18,28 @@ use ringside_core::ring::Placement;
 use ringside_core::{Key, NodeId};
 use std::f64::consts::{PI, TAU};
 
-/// A line counts as drawn across the ring once both its ends are this far from the centre, as a share of the radius.
+/// A line that the user draws counts as crossing the ring if both its ends are at least this far from the centre, as a share of the
+/// radius.
 const ACROSS: f64 = 0.85;
+/// The number of steps in which [`Grips::stepped`] moves a key or node around a large ring.
+const STEPS_PER_TURN: u64 = 100;
 
-/// What can be dragged and cut in a view, in the pixels of its drawing.
+/// The keys and nodes that can be dragged in a view, and the geometry for partitioning its nodes by drawing a line. Coordinates are
+/// pixels of the drawing.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Grips {
     track: Track,
-    /// The number of whole positions, and how many of them count as 1; `None` on a ring without positions.
+    /// The number of integer positions on the ring, and how many of them make up one displayed unit; `None` on a ring without
+    /// numbered positions.
     scale: Option<(u64, u64)>,
-    /// The whole positions of the placed tokens.
+    /// The tokens that the scenario places explicitly, each with its node and its integer position.
     taken: Vec<(NodeId, u64)>,
     grips: Vec<Grip>,
     nodes: Vec<(NodeId, Point)>,
     walls: Vec<[Point; 2]>,
 }
 
-/// What grips move along.
+/// The path along which keys and nodes are dragged.
 #[derive(Clone, Copy, Debug, PartialEq)]
 enum Track {
     Round(Circle),
@@ -43,15 +50,15 @@ enum Track {
 #[derive(Clone, Debug, PartialEq)]
 #[non_exhaustive]
 pub struct Grip {
-    /// What it is.
+    /// The key or node that is dragged.
     pub of: Movable,
     /// The name of the key or the node.
     pub name: String,
-    /// Its whole position.
+    /// The integer position of the key or the node's token, on a ring with numbered positions.
     pub position: u64,
-    /// Where it is drawn.
+    /// The centre of the key's dot or the node's disc.
     pub at: Point,
-    /// The radius that it is drawn with.
+    /// The radius of that dot or disc.
     pub radius: f64,
 }
 
@@ -66,22 +73,22 @@ pub enum Movable {
 }
 
 impl Grips {
-    /// The grips of the Ring view at this size.
+    /// What can be dragged or partitioned in the Ring view at this size.
     #[must_use]
     pub fn of(scene: &Scene<'_>, size: Size) -> Self {
         let view = &scene.view;
         let dial = Dial::of(scene, StageView::RING.inner(scene, size));
-        let walls = Partition::of(view, &dial).walls(layers::room(&dial));
+        let walls = Partition::of(view, &dial).walls(dial.picture());
         Self {
             grips: if is_movable(view) { grips(view, &dial, view.key().into_iter()) } else { Vec::new() },
             nodes: dial.discs().into_iter().map(|(node, at, _)| (node, at)).collect(),
             walls: walls.into_iter().map(|wall| [wall.from, wall.to]).collect(),
-            ..Self::none(view, Track::of(&dial))
+            ..Self::empty(view, Track::of(&dial))
         }
     }
 
-    /// The grips of a figure at this size: the keys and nodes that it draws, among those that its reader may move. It cannot be cut.
-    /// `None` if the view shows no positions.
+    /// What can be dragged in a figure of this size: the keys and nodes that it draws and that `movable` lists. A figure cannot be
+    /// partitioned by drawing a line. `None` if the view shows no ring positions.
     #[must_use]
     pub fn among(scene: &Scene<'_>, shown: StageView, size: Size, movable: &[Movable]) -> Option<Self> {
         let mut all = shown.grips(scene, size)?;
@@ -89,25 +96,25 @@ impl Grips {
         Some(all)
     }
 
-    /// The nodes of a dial, the placed keys, and a `further` key.
+    /// What can be dragged on a round ring: its nodes, the keys with explicit positions, and the key `further`.
     pub(crate) fn on_dial(view: &View<'_>, dial: &Dial, further: Option<&Key>) -> Self {
         let mut keys: Vec<&Key> = places::placed(view).take(places::MOST).collect();
         keys.extend(further.filter(|key| !keys.contains(key)));
         keys.sort();
-        Self { grips: grips(view, dial, keys.into_iter()), ..Self::none(view, Track::of(dial)) }
+        Self { grips: grips(view, dial, keys.into_iter()), ..Self::empty(view, Track::of(dial)) }
     }
 
-    /// These keys on a straight track, each with its dot.
+    /// The keys that can be dragged along a ring that is drawn as a straight line. `dots` has each key with the dot that shows it.
     pub(crate) fn on_rail<'k>(
         view: &View<'_>,
         rail: Rail,
         dots: impl Iterator<Item = (&'k Key, Circle)>,
     ) -> Self {
         let grips = dots.map(|(key, dot)| Grip::of_key(view, key, dot)).collect();
-        Self { grips, ..Self::none(view, Track::Straight(rail)) }
+        Self { grips, ..Self::empty(view, Track::Straight(rail)) }
     }
 
-    fn none(view: &View<'_>, track: Track) -> Self {
+    fn empty(view: &View<'_>, track: Track) -> Self {
         let options = view.snapshot.plan.ring().options();
         Self {
             track,
@@ -119,19 +126,20 @@ impl Grips {
         }
     }
 
-    /// The keys, then the nodes.
+    /// Everything that can be dragged: first the keys, then the nodes.
     #[must_use]
     pub fn all(&self) -> &[Grip] {
         &self.grips
     }
 
-    /// The straight pieces of a partition's walls.
+    /// The line segments that are drawn between the sides of a network partition.
     #[must_use]
     pub fn walls(&self) -> &[[Point; 2]] {
         &self.walls
     }
 
-    /// The grip whose rim is nearest to a point, if the point is on it or within `reach` of its middle.
+    /// The draggable key or node whose edge is nearest to a point, among those that contain the point or have their centre within
+    /// `reach` of it.
     #[must_use]
     pub fn near(&self, at: Point, reach: f64) -> Option<&Grip> {
         let beyond = |grip: &Grip| grip.at.distance(at) - grip.radius;
@@ -148,13 +156,14 @@ impl Grips {
         }
     }
 
-    /// The last whole position.
+    /// The highest integer position on the ring; 0 on a ring without numbered positions.
     #[must_use]
     pub fn last(&self) -> u64 {
         self.scale.map_or(0, |(size, _)| size - 1)
     }
 
-    /// The whole position in the direction of a point or, on a straight track, level with it.
+    /// The integer ring position that a pointer at `at` selects: by its direction from the ring's centre, or by the nearest point of
+    /// a straight track.
     #[must_use]
     pub fn position_towards(&self, at: Point) -> u64 {
         let Some((size, unit)) = self.scale else { return 0 };
@@ -168,12 +177,12 @@ impl Grips {
         }
     }
 
-    /// The position that lies `steps` hundredths of a turn from a grip, or that many positions on a smaller ring. A node passes over
-    /// the other nodes.
+    /// The position that a key or node reaches after `steps` steps. A step is a hundredth of the ring, but at least one displayed
+    /// unit. A node skips positions that other nodes occupy.
     #[must_use]
     pub fn stepped(&self, grip: &Grip, steps: i64) -> u64 {
         let Some((size, unit)) = self.scale else { return 0 };
-        let stride = (size / unit / 100).max(1) * unit;
+        let stride = (size / unit / STEPS_PER_TURN).max(1) * unit;
         let after =
             |steps: i64| (grip.position as i64 + steps * stride as i64).rem_euclid(size as i64) as u64;
         let further = (0..=(self.grips.len() + self.taken.len()) as i64)
@@ -181,7 +190,7 @@ impl Grips {
         further.into_iter().find(|at| self.is_free(&grip.of, *at)).unwrap_or(grip.position)
     }
 
-    /// Whether a key or a node can go to a whole position. No two nodes share one.
+    /// Whether a key or a node can move to an integer position. A key always can, but two nodes cannot share a position.
     #[must_use]
     pub fn is_free(&self, what: &Movable, position: u64) -> bool {
         let is_other_node = |grip: &&Grip| matches!(grip.of, Movable::Node(_)) && grip.of != *what;
@@ -196,7 +205,7 @@ impl Grips {
     pub fn side_of(&self, [from, to]: [Point; 2]) -> Option<Vec<NodeId>> {
         let Track::Round(Circle { centre, radius }) = self.track else { return None };
         let is_outside = |end: Point| end.distance(centre) >= radius * ACROSS;
-        // The centre lies between the ends if neither of them points away from it.
+        // The ring's centre lies between the line's ends if, seen from each end, it is less than 90° away from the other end.
         let faces = |end: Point, other: Point| {
             (other.x - end.x) * (centre.x - end.x) + (other.y - end.y) * (centre.y - end.y) > 0.0
         };
@@ -228,7 +237,8 @@ impl Grip {
     }
 }
 
-/// Whether the ring has positions, and is the one that a cluster of all its nodes would begin with.
+/// Whether keys and nodes may be dragged: the ring must have numbered positions, and every node must be a member, as in a new
+/// cluster.
 fn is_movable(view: &View<'_>) -> bool {
     let ring = view.snapshot.plan.ring();
     ring.options().size().is_some() && ring.members().len() == view.setup().names.len()
@@ -242,7 +252,7 @@ fn grips<'k>(view: &View<'_>, dial: &Dial, keys: impl Iterator<Item = &'k Key>) 
         ring.placement() == Placement::Random && dial.tokens().filter(|token| token.node == node).count() == 1
     };
     let mut nodes: Vec<_> = dial.tokens().filter(|token| has_one_token(token.node)).collect();
-    // The order of their controls must not change when one node passes another.
+    // Sort by node, not by token, so that the page's drag controls keep their order when one node passes another.
     ringside_core::order::by_number(&mut nodes, |token| token.node.0.into());
     let nodes = nodes.into_iter().map(|token| Grip {
         of: Movable::Node(token.node),
@@ -254,7 +264,8 @@ fn grips<'k>(view: &View<'_>, dial: &Dial, keys: impl Iterator<Item = &'k Key>) 
     keys.chain(nodes).collect()
 }
 
-/// Draws where a dragged key or node was. For a node, it also marks the range between there and its token, which changes its owner.
+/// Marks where a dragged key or node started. For a node, it also tints the range between the old and the new token, since that range
+/// changes its owner.
 pub(super) fn draw_trace(view: &View<'_>, dial: &Dial, gesture: Gesture, canvas: &mut Canvas) {
     let (from, radius) = match gesture {
         Gesture::Key(from) => (from, dial.small * 0.5),

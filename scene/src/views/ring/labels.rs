@@ -1,4 +1,5 @@
-//! The labels of nodes: what each holds, and notes beside that. Each has several forms, and gets the fullest that has room.
+//! The labels beside nodes: each node's stored value, and notes beside the value. A label has several alternative *forms*, and gets
+//! the most detailed form that fits.
 
 use super::dial::Dial;
 use crate::Size;
@@ -10,7 +11,7 @@ use crate::draw::parts::transform;
 use crate::draw::placer::{ANY_LINES, Placer};
 use ringside_core::NodeId;
 
-/// The space between a node's value and its notes: beside it, and above or below it.
+/// The gap between a node's value and its notes: `width` if they are side by side, `height` if one is above the other.
 const NOTES_GAP: Size = Size::new(6.0, 2.1);
 
 /// One row of a label, drawn around the origin.
@@ -21,25 +22,26 @@ pub(crate) struct Row {
     pub(crate) height: f64,
 }
 
-/// One form of a label.
+/// One alternative for a label: a stack of rows, and their total size.
 #[derive(Clone, PartialEq)]
 pub(super) struct Form {
     pub(super) rows: Vec<Row>,
     pub(super) size: Size,
 }
 
-/// The label at a node. Its forms go from terse to full.
+/// The label beside a node. Both lists of alternatives go from the shortest to the most detailed.
 pub(crate) struct NodeLabel {
     pub(super) node: NodeId,
     /// The distance from the middle of the node to its label.
     pub(super) radius: f64,
-    /// Its chips, and its name if that does not fit into its disc. The first form has a dot in place of the chips.
+    /// The alternatives for the node's value chips, with the node's name if that does not fit into its disc. The first has a dot in
+    /// place of the chips.
     pub(super) values: Vec<Form>,
-    /// The last form adds the node's role in the request.
+    /// The alternatives for the notes beside the value. The last one adds the node's role in the request.
     pub(super) notes: Vec<Form>,
 }
 
-/// A form at its place.
+/// The alternative that was chosen for a label, and its position.
 #[derive(Clone, Copy)]
 struct Placed<'a> {
     form: &'a Form,
@@ -49,11 +51,12 @@ struct Placed<'a> {
 impl Row {
     pub(crate) fn text(words: impl Into<String>, lettering: Lettering, ink: Ink) -> Self {
         let words = words.into();
-        let (width, height) = (lettering.width(&words), lettering.size + 2.5);
+        let width = lettering.width(&words);
+        let height = lettering.size + 2.5;
         Self { marks: vec![Mark::text(Point::default(), words, lettering, ink)], width, height }
     }
 
-    /// A word in an outlined chip, as a message without a value has it.
+    /// A word in an outlined box, as drawn for a message that carries no value.
     pub(super) fn word(word: &str, size: f64) -> Self {
         let lettering = Lettering::plain(size).bold();
         let chip = Chip { text: word, lettering, size: Size::new(lettering.width(word) + 12.0, size + 6.0) };
@@ -76,7 +79,7 @@ impl Row {
         self.width
     }
 
-    /// Its marks around a point.
+    /// The row's marks, centred on `at`.
     pub(crate) fn at(mut self, at: Point) -> Vec<Mark> {
         transform(&mut self.marks, 1.0, at);
         self.marks
@@ -89,12 +92,12 @@ impl Form {
         Self { size: Size::new(width, rows.iter().map(|row| row.height).sum()), rows }
     }
 
-    /// Draws the rows in the box around `at`.
+    /// Draws the label's rows within a box centred on `at`.
     pub(super) fn draw(&self, at: Point, Alignment { side, down }: Alignment, canvas: &mut Canvas) {
         let mut y = at.y - down * self.size.height / 2.0;
         for mut row in self.rows.iter().cloned() {
             let mut x = at.x + side * (self.size.width - row.width) / 2.0;
-            // Only an anchor aligns texts, since their widths depend on the font.
+            // Align a text by its anchor rather than by its estimated width, since the real width depends on the font.
             if let [Mark { shape: Shape::Text { lettering, .. }, .. }] = &mut row.marks[..]
                 && side != 0.0
             {
@@ -108,7 +111,7 @@ impl Form {
     }
 }
 
-/// How the rows of a form lie in its box.
+/// How the rows of a label are aligned and stacked within its box.
 #[derive(Clone, Copy)]
 pub(super) struct Alignment {
     /// Against the left side (-1), the right side (1), or centred (0).
@@ -120,7 +123,7 @@ pub(super) struct Alignment {
 impl Alignment {
     pub(super) const CENTRED: Self = Self { side: 0.0, down: 1.0 };
 
-    /// Against the side of a box that faces its node, and away from the node.
+    /// The alignment for a label in `rect`: its rows are flush with the side that faces the node, and stack away from the node.
     fn facing(node: Point, rect: Rect) -> Self {
         let apart = node.x - rect.centre.x;
         Self {
@@ -131,14 +134,16 @@ impl Alignment {
 }
 
 impl NodeLabel {
-    /// Whether a box would be read as this node's. A note does not name its node, so it needs a `margin`.
-    fn is_its_own(&self, dial: &Dial, rect: Rect, margin: f64) -> bool {
+    /// Whether a label in `rect` would be read as belonging to this node: every other node must be at least `margin` farther away.
+    /// Notes use a larger margin than values, since they do not name their node.
+    fn belongs_to_node(&self, dial: &Dial, rect: Rect, margin: f64) -> bool {
         let own = rect.distance(dial.node(self.node)) + margin;
         let others = (0..dial.nodes).map(NodeId).filter(|node| dial.around && *node != self.node);
         others.into_iter().all(|node| own <= rect.distance(dial.node(node)))
     }
 
-    /// The places around the node at these distances. Those outside the ring come first, since its middle is for messages.
+    /// The candidate positions for a label at each of these distances from the node. Those outside the ring come first, since
+    /// messages need the inside.
     fn places(&self, dial: &Dial, placer: &Placer, size: Size, gaps: &[f64]) -> Vec<Rect> {
         let hub = Circle::new(dial.node(self.node), self.radius);
         let around = |gap: &f64| placer.around(hub.grown(*gap), dial.label_direction(self.node), size);
@@ -149,19 +154,24 @@ impl NodeLabel {
         [outside, inside].concat()
     }
 
-    /// `round` is the index of the form. The first two with a value have priority over lines, and may lie beyond the band.
-    fn value_place(&self, dial: &Dial, placer: &Placer, size: Size, round: usize) -> Option<Rect> {
+    /// Finds a position for the node's value. `form_index` counts its alternatives: first a dot, then chips of growing width. The
+    /// dot and the narrowest chips may cover lines, and those chips may also lie outside the ownership band.
+    fn value_place(&self, dial: &Dial, placer: &Placer, size: Size, form_index: usize) -> Option<Rect> {
+        /// The number of chip widths that count as narrow. Without them a value could not be read, while wider chips only add to it.
+        const NARROW_CHIPS: usize = 2;
+        /// How many directions, from straight outwards, are tried outside the band. Only these are still close to the node.
+        const OUTSIDE_DIRECTIONS: usize = 3;
         let mut places =
             self.places(dial, placer, size, if dial.is_seated() { &[0.0, 8.0, 15.0] } else { &[0.0, 8.0] });
-        if (1..=2).contains(&round) && !dial.is_seated() {
+        if (1..=NARROW_CHIPS).contains(&form_index) && !dial.is_seated() {
             let band = Circle::new(dial.node(self.node), dial.band_outer + 5.0 - dial.orbit);
-            places.extend(placer.around(band, dial.direction(self.node), size).take(3));
+            places.extend(placer.around(band, dial.direction(self.node), size).take(OUTSIDE_DIRECTIONS));
         }
-        places.retain(|rect| self.is_its_own(dial, *rect, -4.0));
-        placer.cheapest(places, None, if round <= 2 { ANY_LINES } else { 0 })
+        places.retain(|rect| self.belongs_to_node(dial, *rect, -4.0));
+        placer.cheapest(places, None, if form_index <= NARROW_CHIPS { ANY_LINES } else { 0 })
     }
 
-    /// A place next to the node's `value`, or else next to the node.
+    /// Finds a position for the node's notes: next to its `value` if possible, or else next to its disc.
     fn notes_place(&self, dial: &Dial, placer: &Placer, size: Size, value: Option<Rect>) -> Option<Rect> {
         let joined = value.into_iter().flat_map(|value| {
             let Alignment { side, down } = Alignment::facing(dial.node(self.node), value);
@@ -180,17 +190,18 @@ impl NodeLabel {
             ];
             offsets.map(|(x, y)| Rect::new(value.centre.moved(x, y), size))
         });
-        let joined = joined.filter(|rect| self.is_its_own(dial, *rect, 0.0));
+        let joined = joined.filter(|rect| self.belongs_to_node(dial, *rect, 0.0));
         let is_with_its_node = |rect: &Rect| {
             let is_across_the_band = !dial.is_seated() && rect.centre.distance(dial.centre) > dial.band_outer;
-            !is_across_the_band && self.is_its_own(dial, *rect, 10.0)
+            !is_across_the_band && self.belongs_to_node(dial, *rect, 10.0)
         };
         let apart = self.places(dial, placer, size, &[0.0, 8.0, 17.0]).into_iter().filter(is_with_its_node);
         placer.first_free(joined.chain(apart))
     }
 }
 
-/// The room that the values of these nodes usually take, for what is placed before them.
+/// The rectangles that the values of these nodes will probably occupy. Parts of the picture that are placed earlier try to avoid
+/// them.
 pub(crate) fn usual_places(dial: &Dial, placer: &Placer, nodes: &[NodeId], width: f64) -> Vec<Rect> {
     let size = Size::new(width, dial.small * 1.8);
     let place = |node: &NodeId| {
@@ -200,11 +211,11 @@ pub(crate) fn usual_places(dial: &Dial, placer: &Placer, nodes: &[NodeId], width
     nodes.iter().filter_map(place).collect()
 }
 
-/// Places and draws the labels: all values first, so that no note moves a chip.
+/// Places and draws the nodes' labels. All values are placed before any note, so that a note never displaces a value.
 pub(crate) fn draw(dial: &Dial, labels: &[NodeLabel], canvas: &mut Canvas) {
     let forms: Vec<&[Form]> = labels.iter().map(|label| &label.values[..]).collect();
-    let values = arrange(canvas.placer(), &forms, |index, round, size, placer| {
-        labels[index].value_place(dial, placer, size, round)
+    let values = arrange(canvas.placer(), &forms, |index, form_index, size, placer| {
+        labels[index].value_place(dial, placer, size, form_index)
     });
     for (label, Placed { form, rect }) in
         labels.iter().zip(&values).filter_map(|(label, it)| Some((label, (*it)?)))
@@ -226,8 +237,8 @@ pub(crate) fn draw(dial: &Dial, labels: &[NodeLabel], canvas: &mut Canvas) {
     }
 }
 
-/// Places the notes. A role that several nodes share is named at all of them or at none: a fallback without `does not count`,
-/// beside one with it, would seem to count.
+/// Places the nodes' notes. A role that several nodes share is shown at all of them or at none: a fallback without `does not count`,
+/// beside one with that note, would seem to count.
 fn arrange_notes<'a>(
     placer: &mut Placer,
     labels: &'a [NodeLabel],
@@ -253,26 +264,26 @@ fn arrange_notes<'a>(
     }
 }
 
-/// Places one of the `forms` of each label. All get their terse form before any gets a fuller one. `find` gets the index of a
-/// label, that of its form, and the form's size.
+/// Chooses and places one of the alternative `forms` of each label. All labels get their shortest form before any gets a more
+/// detailed one. `find` looks for a position, given the label's index, the form's index and the form's size.
 fn arrange<'a>(
     placer: &mut Placer,
     forms: &[&'a [Form]],
     find: impl Fn(usize, usize, Size, &Placer) -> Option<Rect>,
 ) -> Vec<Option<Placed<'a>>> {
     let mut placed: Vec<Option<Placed<'a>>> = vec![None; forms.len()];
-    for round in 0..forms.iter().map(|forms| forms.len()).max().unwrap_or(0) {
+    for form_index in 0..forms.iter().map(|forms| forms.len()).max().unwrap_or(0) {
         for (index, forms) in forms.iter().enumerate() {
             let is_new =
                 |form: &&Form| !form.rows.is_empty() && placed[index].is_none_or(|old| old.form != *form);
-            let Some(form) = forms.get(round).filter(is_new) else { continue };
+            let Some(form) = forms.get(form_index).filter(is_new) else { continue };
             let found = placer.trying(|placer| {
                 let others = placed.iter().enumerate().filter(|(other, _)| *other != index);
                 // Labels side by side need more room than one above the other.
                 others
                     .filter_map(|(_, other)| *other)
                     .for_each(|other| placer.take(other.rect.padded(3.0, 0.0)));
-                find(index, round, form.size, placer)
+                find(index, form_index, form.size, placer)
             });
             placed[index] = found.map(|rect| Placed { form, rect }).or(placed[index]);
         }

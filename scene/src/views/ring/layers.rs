@@ -1,7 +1,7 @@
 //! The ring's picture, in layers by how often they change. From the bottom up: [`band`] (ring, size, palette), [`crowd`]
 //! (condition of the nodes), [`still`] (position, selection) and [`moving`] (every frame).
 
-use super::cards::Stand;
+use super::cards::FixedPlace;
 use super::dial::Dial;
 use super::layout::Layout;
 use super::lines::Lines;
@@ -16,6 +16,7 @@ use crate::draw::advances::MONO;
 use crate::draw::canvas::{Canvas, Pinned};
 use crate::draw::geometry::{Circle, Rect};
 use crate::draw::mark::{Ink, Lettering, Mark, Thing};
+use crate::draw::placer::Placer;
 use crate::facts::progress;
 use crate::narration::text;
 use crate::views::callouts;
@@ -27,8 +28,11 @@ use std::collections::BTreeMap;
 
 pub use crate::draw::canvas::Layer;
 
-/// The width of a usual chip with its padding, in letters.
+/// The width of a typical value's chip including its padding, in characters.
 const USUAL_LETTERS: f64 = 6.5;
+/// The most cut, slow or lossy links that the text in the ring's middle makes way for. Each link is routed again for every position
+/// that is tried for the text.
+const MOST_AVOIDED_FAULTS: usize = 4;
 
 /// The geometry for a view and a size.
 #[must_use]
@@ -36,7 +40,7 @@ pub fn layout(view: &View<'_>, size: Size) -> Layout {
     Layout::new(size, view.setup().names.len() as u32)
 }
 
-/// The ownership band: changes only with the ring and the size.
+/// The layer with the ownership band. It changes only with the ring and the size.
 #[must_use]
 pub fn band(view: &View<'_>, layout: &Layout) -> Layer {
     let plan = &view.snapshot.plan;
@@ -46,7 +50,8 @@ pub fn band(view: &View<'_>, layout: &Layout) -> Layer {
 /// With more nodes than this, nodes are drawn as dots, and only the currently relevant ones get discs.
 pub const CROWD: u32 = 200;
 
-/// The nodes as dots if there are too many for discs, otherwise nothing. Changes with the condition of the nodes.
+/// The layer with a dot for each node if there are too many nodes for discs; otherwise it is empty. It changes with the nodes'
+/// states.
 #[must_use]
 pub fn crowd(view: &View<'_>, layout: &Layout) -> Layer {
     let mut layer = Layer::default();
@@ -65,36 +70,37 @@ pub fn crowd(view: &View<'_>, layout: &Layout) -> Layer {
     layer
 }
 
-/// A number that changes when [`band`] or [`crowd`] change for a reason other than run, size and palette.
+/// A cache key for the layers [`band`] and [`crowd`]. It changes whenever they do, provided that the run, the size and the palette
+/// stay the same.
 #[must_use]
 pub fn shape(view: &View<'_>) -> u64 {
     let plan = &view.snapshot.plan;
     let moves = plan.moves().len() as u64;
     let begin = u64::from(plan.epoch()).wrapping_mul(1 << 32).wrapping_add(moves);
-    // The callouts that are due decide how much room the ring has.
+    // The callouts that are currently shown take space from the ring, so they are part of the key.
     let begin = callouts::due(view)
         .iter()
         .fold(begin, |sum, (index, _)| sum.wrapping_mul(67).wrapping_add(*index as u64 + 1));
     view.snapshot.nodes.iter().fold(begin, |sum, node| {
-        // The FNV prime, which scatters the numbers.
+        // Multiplying by the FNV prime mixes the nodes' states into the hash.
         sum.wrapping_mul(0x0100_0000_01b3)
             .wrapping_add(node.state as u64 + 1 + (u64::from(view.snapshot.side(node.id)) << 8))
     })
 }
 
-/// Whether a node in a crowd gets its own disc and name: it is selected, hovered, involved in the request, or one of a few
-/// nodes that are not up.
-fn apart(view: &View<'_>, node: NodeId, parties: &[NodeId], downs: usize) -> bool {
+/// Whether a node gets a disc and a name although most nodes are only dots. It does if it is selected, hovered, one of the request's
+/// `parties`, or one of a few nodes that are not up. `not_up` counts the nodes that are not up.
+fn gets_disc_in_crowd(view: &View<'_>, node: NodeId, parties: &[NodeId], not_up: usize) -> bool {
     /// If more nodes than this are not up, they stay dots without a fill.
     const MOST: usize = 40;
     view.selection.node == Some(node)
         || view.selection.hover == Some(Thing::Node(node))
         || parties.contains(&node)
-        || (downs <= MOST && view.state(node) != NodeState::Up)
+        || (not_up <= MOST && view.state(node) != NodeState::Up)
 }
 
-/// Nodes with what they hold, the key's walk, who took part, the clients and the words in the middle: changes with position
-/// and selection.
+/// The layer with the nodes and their values, the key's walk, the nodes' roles in the request, the clients, and the text in the
+/// ring's middle. It changes with the position in the trace and with the selection.
 #[must_use]
 pub fn still(view: &View<'_>, layout: &Layout) -> Layer {
     Canvas::layer_of(layout.size, |canvas| {
@@ -102,28 +108,28 @@ pub fn still(view: &View<'_>, layout: &Layout) -> Layer {
     })
 }
 
-/// The part of the picture that a partition divides.
-pub(super) fn room(dial: &Dial) -> Rect {
-    Rect::new(dial.size.centre(), dial.size)
-}
-
-/// Draws what stays in its place during a request first, so that nothing that changes can move it.
+/// Draws the still layer. Each part avoids the parts placed before it, so the parts that must not move during a request come first.
 pub(super) fn draw_still<'a>(view: &View<'a>, dial: &Dial, staging: &Staging<'a>, canvas: &mut Canvas) {
     reserve(view, dial, canvas);
-    // With one copy of each key, a picture without a request is about the ranges.
+    // Fade the ranges outside the key's walk, except with N = 1 and no request: such a picture is about the ranges themselves.
     if staging.follows_key && (staging.request.is_some() || !view.has_single_copies()) {
         walk::pale_rest(view, dial, canvas);
     }
     let partition = Partition::of(view, dial);
-    let stands = (!staging.tune.is_empty()).then(|| stands(view, dial, staging, &partition, canvas));
-    let walls = partition.walls(room(dial));
+    let fixed_places =
+        (!staging.tune.is_empty()).then(|| reserve_fixed_places(view, dial, staging, &partition, canvas));
+    let walls = partition.walls(dial.picture());
     let lines = Lines::of(view, staging);
-    let changed = reach::changed(view);
-    let parties = columns(view, staging);
-    let chip = value_width(view, dial, staging);
+    let faulty = reach::faulty_links(view);
+    let replicas = replicas_and_fallbacks(view, staging);
+    let chip_width = value_width(view, dial, staging);
     if !dial.bare {
-        let values = labels::usual_places(dial, canvas.placer(), &parties, chip);
-        let others = lines.earlier.iter().copied().chain(changed.iter().map(reach::Changed::link).take(4));
+        let values = labels::usual_places(dial, canvas.placer(), &replicas, chip_width);
+        let others = lines
+            .earlier
+            .iter()
+            .copied()
+            .chain(faulty.iter().map(reach::FaultyLink::link).take(MOST_AVOIDED_FAULTS));
         let links =
             lines.links.iter().copied().chain(others.filter(|link| !lines.links.contains(link))).collect();
         let around = Surroundings { links, values, walls: walls.clone() };
@@ -131,46 +137,42 @@ pub(super) fn draw_still<'a>(view: &View<'a>, dial: &Dial, staging: &Staging<'a>
     }
     let middle = canvas.kept_clear();
     let routes = Routes::new(dial, &middle, &walls);
-    partition.draw_walls(room(dial), canvas);
+    partition.draw_walls(dial.picture(), canvas);
     lines.reserve(routes, canvas);
-    let course = |changed: &reach::Changed<'_>| routes.course(changed.from, changed.to, Lane::First);
-    // A link has one line, and that of a message takes precedence.
-    for changed in changed.iter().filter(|changed| !lines.is_drawn(changed.link())) {
-        changed.draw_line(course(changed), canvas);
+    let course = |faulty: &reach::FaultyLink<'_>| routes.course(faulty.from, faulty.to, Lane::First);
+    // Each link gets only one line, and a message's line takes precedence over the line that shows a link fault.
+    for faulty in faulty.iter().filter(|faulty| !lines.is_drawn(faulty.link())) {
+        faulty.draw_line(course(faulty), canvas);
     }
 
-    let named = nodes(view, dial, canvas);
+    let named = draw_discs(view, dial, canvas);
     places::further_tokens(view, dial, canvas);
     let further = places::further_dots(view, dial, staging.keys, canvas);
-    keys_and_walk(view, dial, &further, canvas);
-    let mut kept_free = labels::usual_places(dial, canvas.placer(), &parties, chip);
-    // A coordinator without a value has only its word, which would otherwise end up beside the client, and seem to name that.
-    if let Some((node, _)) =
-        staging.request.and_then(|op| op.coordinator).filter(|(node, _)| !parties.contains(node))
-    {
-        let width = Lettering::plain(dial.small).width(&view.word("coordinator"));
-        kept_free.extend(labels::usual_places(dial, canvas.placer(), &[node], width));
-    }
-    let drawn = match stands {
-        Some(stands) => {
-            stands.iter().for_each(|(op, stand)| stand.draw(dial, &staged_client(view, staging, op), canvas));
-            stands.iter().map(|(op, _)| op.client.clone()).collect()
+    key_and_walk_except(view, dial, &further, canvas);
+    let kept_free = space_for_labels(view, dial, staging, &replicas, chip_width, canvas.placer());
+    let drawn = match fixed_places {
+        Some(fixed_places) => {
+            fixed_places
+                .iter()
+                .for_each(|(op, place)| place.draw(dial, &staged_client(view, staging, op), canvas));
+            fixed_places.iter().map(|(op, _)| op.client.clone()).collect()
         }
         None => draw_clients(view, dial, staging, &kept_free, canvas),
     };
     let left_out = staging.other_clients(view).into_iter().filter(|op| !drawn.contains(&op.client));
     let (failed, others): (Vec<_>, Vec<_>) =
         left_out.map(|op| staged_client(view, staging, op)).partition(|client| client.is_alarm);
-    // A failure has the first claim to the room, and any other earlier answer the last.
+    // Other clients with a failed or wrong answer are placed before the labels. The remaining clients get the space that is left at
+    // the end.
     failed.iter().for_each(|client| cards::draw_aside(dial, client, canvas));
     draw_labels(view, dial, staging, &named, canvas);
     places::numbers(view, dial, canvas);
-    partition.name(view, dial, room(dial), canvas);
-    changed.iter().for_each(|changed| changed.draw_label(view, dial, course(changed), canvas));
+    partition.name(view, dial, dial.picture(), canvas);
+    faulty.iter().for_each(|faulty| faulty.draw_label(view, dial, course(faulty), canvas));
     places::further_names(view, dial, &further, canvas);
     others.iter().for_each(|client| cards::draw_aside(dial, client, canvas));
 
-    // These come last, so that no label moves when a node is selected.
+    // Selection marks and lines are drawn after all labels, so that no label moves when a node is selected.
     for (node, radius) in named {
         canvas.underlay(node::halo(view, dial, node, radius));
     }
@@ -178,29 +180,52 @@ pub(super) fn draw_still<'a>(view: &View<'a>, dial: &Dial, staging: &Staging<'a>
     walk::spokes(view, dial, canvas);
 }
 
-/// Takes the room of the band, the discs and their badges, which are drawn after the middle.
+/// The rectangles that the clients should leave free: for the values of the `replicas`, and for the coordinator's label.
+fn space_for_labels(
+    view: &View<'_>,
+    dial: &Dial,
+    staging: &Staging<'_>,
+    replicas: &[NodeId],
+    chip_width: f64,
+    placer: &Placer,
+) -> Vec<Rect> {
+    let mut kept_free = labels::usual_places(dial, placer, replicas, chip_width);
+    // A coordinator that is not a replica has only the label "coordinator". Without space of its own, that label could end up
+    // beside the client and seem to name the client.
+    if let Some((node, _)) =
+        staging.request.and_then(|op| op.coordinator).filter(|(node, _)| !replicas.contains(node))
+    {
+        let width = Lettering::plain(dial.small).width(&view.word("coordinator"));
+        kept_free.extend(labels::usual_places(dial, placer, &[node], width));
+    }
+    kept_free
+}
+
+/// Reserves the space of the ownership band, the nodes' discs and the replicas' numbers, since they are drawn only after the text in
+/// the ring's middle is placed.
 pub(crate) fn reserve(view: &View<'_>, dial: &Dial, canvas: &mut Canvas) {
     dial.reserve(canvas.placer());
     node::badges(view, dial).iter().for_each(|mark| canvas.placer().take_mark(mark));
 }
 
-/// Draws the keys, and the way of the current one to its replicas.
+/// Draws the keys on the ring, and the clockwise walk from the selected key to its replicas.
 pub(crate) fn key_and_walk(view: &View<'_>, dial: &Dial, canvas: &mut Canvas) {
-    keys_and_walk(view, dial, &[], canvas);
+    key_and_walk_except(view, dial, &[], canvas);
 }
 
-/// As [`key_and_walk`], without the keys that are `drawn` already.
-fn keys_and_walk(view: &View<'_>, dial: &Dial, drawn: &[&Key], canvas: &mut Canvas) {
+/// Like [`key_and_walk`], but skips the keys in `drawn`, which already have their dots.
+fn key_and_walk_except(view: &View<'_>, dial: &Dial, drawn: &[&Key], canvas: &mut Canvas) {
     canvas.draw_all(node::badges(view, dial));
     walk::draw(view, dial, canvas);
-    let mut named = named_keys(view, dial);
+    let mut named = keys_to_label(view, dial);
     named.retain(|named| !drawn.contains(&named.key));
     places::keys(view, dial, &named, canvas);
     walk::skipped(view, dial, canvas);
 }
 
-/// The replicas and fallbacks that the staged request has sooner or later.
-fn columns<'a>(view: &View<'a>, staging: &Staging<'a>) -> Vec<NodeId> {
+/// The replicas and fallbacks that the scene's request uses at any time. Without a tally of responses, these are the replicas of the
+/// selected key.
+fn replicas_and_fallbacks<'a>(view: &View<'a>, staging: &Staging<'a>) -> Vec<NodeId> {
     let last = View { position: staging.last_position(view), ..*view };
     let owners = || {
         view.key().filter(|_| staging.follows_key).map(|key| view.snapshot.owners(key)).unwrap_or_default()
@@ -208,27 +233,32 @@ fn columns<'a>(view: &View<'a>, staging: &Staging<'a>) -> Vec<NodeId> {
     Table::of(&last, staging).map_or_else(owners, |table| table.columns)
 }
 
-/// The width of the chip of the staged put.
+/// The width to reserve beside a replica for the value of the put that the scene shows.
 fn value_width<'a>(view: &View<'a>, dial: &Dial, staging: &Staging<'a>) -> f64 {
+    /// Short values get the space of this many characters, so that most values have the same layout.
+    const FEWEST_LETTERS: usize = 4;
+    /// A longer value can be truncated, so it gets no more space than this many characters.
+    const MOST_LETTERS: usize = 9;
     let letters = |op: &Op| if let OpKind::Put(value) = &op.kind { text::cells(value.as_str()) } else { 0 };
-    let letters = staging.requests(view).map(letters).max().unwrap_or(0).clamp(4, 9);
+    let letters = staging.requests(view).map(letters).max().unwrap_or(0).clamp(FEWEST_LETTERS, MOST_LETTERS);
     (letters as f64 + 1.5) * dial.small * MONO
 }
 
-/// Takes the places of the clients, by only those parts of the picture that no choice changes.
-fn stands<'a>(
+/// Finds and reserves a fixed position for each client in a figure with controls. Only the parts of the picture that no control
+/// changes count as obstacles, so the clients stay in place when the reader changes a setting.
+fn reserve_fixed_places<'a>(
     view: &View<'a>,
     dial: &Dial,
     staging: &Staging<'a>,
     partition: &Partition,
     canvas: &mut Canvas,
-) -> Vec<(&'a Op, Stand)> {
+) -> Vec<(&'a Op, FixedPlace)> {
     let Some(request) = staging.request.filter(|op| !op.is_preloaded()) else { return Vec::new() };
     let mut plan = canvas.part(canvas.size());
     dial.reserve(plan.placer());
-    partition.draw_walls(room(dial), &mut plan);
+    partition.draw_walls(dial.picture(), &mut plan);
     let nodes: Vec<NodeId> = if staging.tune.moves_replicas() {
-        // The key's walk may pass anywhere.
+        // The reader can change the replicas, so the key's walk may run anywhere along the outside of the band.
         plan.placer().take_band(Circle::new(dial.centre, dial.band_outer + dial.small), dial.band_outer);
         view.setup().nodes().filter(|_| dial.nodes <= CROWD).collect()
     } else {
@@ -238,21 +268,28 @@ fn stands<'a>(
     let kept_free = labels::usual_places(dial, plan.placer(), &nodes, dial.small * MONO * USUAL_LETTERS);
     let find = |op: &'a Op| {
         let is_needed = op.request == request.request;
-        let stand =
-            Stand::find(dial, &clients::with_any_answer(view, op), &kept_free, is_needed, plan.placer())?;
-        stand.take(dial, &clients::client(view, op), canvas.placer());
-        Some((op, stand))
+        let place = FixedPlace::find(
+            dial,
+            &clients::with_any_answer(view, op),
+            &kept_free,
+            is_needed,
+            plan.placer(),
+        )?;
+        place.take(dial, &clients::client(view, op), canvas.placer());
+        Some((op, place))
     };
     [request].into_iter().chain(staging.other_clients(view)).filter_map(find).collect()
 }
 
-/// The client of a request, which stands aside unless the staging is about that request or shows it as the write before.
+/// The client of `op`. It is marked as secondary, unless `op` is the scene's request or the other client's write that is shown with
+/// it.
 fn staged_client<'a>(view: &View<'a>, staging: &Staging<'a>, op: &Op) -> cards::Client {
     let mut central = staging.request.into_iter().chain(staging.other_writer(view));
     cards::Client { is_aside: central.all(|own| own.request != op.request), ..clients::client(view, op) }
 }
 
-/// Draws the client of the staged request, and that of the write before it if there is room. Returns their names.
+/// Draws the client of the scene's request and, if there is space, the client of the write that is shown with it. Returns the names
+/// of the clients that were drawn.
 fn draw_clients<'a>(
     view: &View<'a>,
     dial: &Dial,
@@ -281,8 +318,9 @@ fn draw_labels<'a>(
     labels::draw(dial, &named.iter().map(label).collect::<Vec<_>>(), canvas);
 }
 
-/// The keys to label: the current key (on a ring with a size) and the placed keys. Holders are listed only without a current key.
-fn named_keys<'a>(view: &View<'a>, dial: &Dial) -> Vec<places::Named<'a>> {
+/// The keys to label: the selected key if the ring has numbered positions, and the keys with explicit positions. A label lists the
+/// nodes that store its key only if there is no such selected key.
+fn keys_to_label<'a>(view: &View<'a>, dial: &Dial) -> Vec<places::Named<'a>> {
     let shown = view.key().filter(|_| view.snapshot.plan.ring().options().size().is_some());
     let notes = |key| if shown.is_none() { places::holders(view, dial, key) } else { Vec::new() };
     let keys = shown.into_iter().chain(places::placed(view).filter(|key| Some(*key) != shown));
@@ -291,17 +329,17 @@ fn named_keys<'a>(view: &View<'a>, dial: &Dial) -> Vec<places::Named<'a>> {
 }
 
 /// Draws the discs. Returns the nodes that got a disc rather than a dot, with their radii.
-fn nodes(view: &View<'_>, dial: &Dial, canvas: &mut Canvas) -> Vec<(NodeId, f64)> {
+fn draw_discs(view: &View<'_>, dial: &Dial, canvas: &mut Canvas) -> Vec<(NodeId, f64)> {
     let crowded = dial.nodes > CROWD;
     let parties = if crowded { parties(view) } else { Vec::new() };
-    let downs = view.snapshot.nodes.iter().filter(|node| node.state != NodeState::Up).count();
+    let not_up = view.snapshot.nodes.iter().filter(|node| node.state != NodeState::Up).count();
     let mut drawn = Vec::new();
     for node in view.setup().nodes() {
         let at = dial.node(node);
-        // In a crowd, hit areas are small so that the pointer selects the nearest node.
+        // Among very many nodes, hit areas are small so that the pointer selects the nearest node.
         let reach = dial.disc.max(if crowded { 3.0 } else { 12.0 });
         canvas.spot(Thing::Node(node), at, reach);
-        if !crowded || apart(view, node, &parties, downs) {
+        if !crowded || gets_disc_in_crowd(view, node, &parties, not_up) {
             let radius = if crowded { 7.0 } else { node::radius(view, dial, node) };
             node::disc(view, node, Circle::new(at, radius), canvas);
             drawn.push((node, radius));
@@ -312,8 +350,7 @@ fn nodes(view: &View<'_>, dial: &Dial, canvas: &mut Canvas) -> Vec<(NodeId, f64)
     drawn
 }
 
-/// The nodes with a part in the selected request: the one that was asked, its coordinator, the replicas and their
-/// fallbacks.
+/// The nodes involved in the selected request: the node that the client contacted, the coordinator, the replicas and their fallbacks.
 fn parties(view: &View<'_>) -> Vec<NodeId> {
     let Some(op) = view.op() else { return Vec::new() };
     let progress = progress::Progress::outline(view, op);
@@ -323,7 +360,7 @@ fn parties(view: &View<'_>) -> Vec<NodeId> {
     slots.chain(coordinator).chain([op.via]).collect()
 }
 
-/// The messages in flight. This layer changes with every moment.
+/// The layer with the messages in flight. It changes in every frame.
 #[must_use]
 pub fn moving(view: &View<'_>, layout: &Layout) -> Layer {
     let dial = Dial::even(*layout);

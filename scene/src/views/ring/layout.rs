@@ -20,15 +20,15 @@ pub struct Layout {
     pub band_outer: f64,
     /// Inner radius of the ownership band.
     pub band_inner: f64,
-    /// Radius of the circle on which the nodes stand.
+    /// Radius of the circle through the centres of the nodes.
     pub orbit: f64,
     /// Radius of a node's disc.
     pub disc: f64,
-    /// Whether there is room at each node for its number, and for what it holds.
+    /// Whether each node has space beside its disc for its number in the preference list and for its stored value.
     pub around: bool,
     /// How many nodes there are, at least 1.
     pub nodes: u32,
-    /// Size of small text.
+    /// The font size of labels and other small text.
     pub small: f64,
 }
 
@@ -36,10 +36,11 @@ pub struct Layout {
 pub(crate) const LETTERED: f64 = 9.0;
 
 impl Layout {
-    /// The most nodes with room beside each for the value it holds.
+    /// The largest number of nodes for which a stored value fits beside each node.
     pub const WITH_VALUES: u32 = 24;
 
-    /// The smallest outer radius of the band, in pixels, with room for a word beyond a chip and for a value on a line.
+    /// The smallest outer radius of the band, in pixels, that leaves space for a note beside a node's value and for a value on a
+    /// message's line.
     pub const ROOMY: f64 = 200.0;
 
     /// The geometry for this size and number of nodes (0 counts as 1). It needs at least 180 × 180 pixels.
@@ -52,12 +53,12 @@ impl Layout {
         let band_inner = band_outer - (band_outer * 0.045).clamp(6.0, 14.0);
         let small = (band_outer * 0.02 + 9.8).clamp(11.0, 14.0);
         let wanted = (band_outer * 0.105).clamp(LETTERED, 34.0);
-        // A disc needs room outside it for a chip with what the node holds. Where the nodes would stand too close for
-        // that, they have no chips and stand on a wider circle.
+        // A node needs space between its disc and the band for a chip, the box that shows its stored value. If that would push the
+        // nodes too close together, they get no chips and lie on a wider circle.
         let word = if band_outer >= Self::ROOMY { small } else { 0.0 };
         let with = band_inner - edge(wanted) - chip(small) - word - 4.0;
         let without = band_inner - wanted.min(16.0) - 14.0;
-        // The margins of neighbours do not touch.
+        // Shrink the discs so that the margins around adjacent discs do not touch.
         let disc = wanted.min((chord(with, nodes) - 5.0) * 0.36);
         let around = disc >= LETTERED && edge(disc) * 2.0 + 4.0 <= chord(with, nodes);
         let (orbit, disc) =
@@ -72,7 +73,7 @@ impl Layout {
         TAU * f64::from(node.0) / f64::from(self.nodes)
     }
 
-    /// Where a node stands.
+    /// The centre of a node's disc.
     #[must_use]
     pub fn node(&self, node: NodeId) -> Point {
         self.centre.polar(self.orbit, self.direction(node))
@@ -84,25 +85,25 @@ impl Layout {
         self.disc >= LETTERED
     }
 
-    /// The distance from a node's middle to the edge of its drawing.
+    /// The radius of a node's disc, plus its margin if the layout has space around the nodes.
     #[must_use]
     pub fn edge(&self) -> f64 {
         if self.around { edge(self.disc) } else { self.disc }
     }
 
-    /// The distance from a node's middle at which messages begin and end, whichever node coordinates.
+    /// The distance from a node's centre at which message lines begin and end. It is the same for every node and coordinator.
     #[must_use]
     pub fn rim(&self, _node: NodeId, _coordinator: Option<NodeId>) -> f64 {
         self.edge() + 2.0
     }
 
-    /// The vertical direction away from the middle of the ring, where words stand: -1 is up, 1 is down.
+    /// The vertical direction from a node away from the ring's centre, for placing text: -1 is up, 1 is down.
     #[must_use]
     pub fn away(&self, node: NodeId) -> f64 {
         if self.node(node).y < self.centre.y - 1.0 { -1.0 } else { 1.0 }
     }
 
-    /// Height of a chip.
+    /// The height of a chip, the small box that shows a value.
     #[must_use]
     pub fn chip(&self) -> f64 {
         chip(self.small)
@@ -116,12 +117,13 @@ impl Layout {
 
     /// Whether a box around `at`, with this half width and half height, would cover the disc centred on `disc`.
     pub(crate) fn covers_disc(&self, disc: Point, at: Point, (half, tall): (f64, f64)) -> bool {
-        let (x, y) = ((disc.x - at.x).abs() - half, (disc.y - at.y).abs() - tall);
+        let x = (disc.x - at.x).abs() - half;
+        let y = (disc.y - at.y).abs() - tall;
         libm::hypot(x.max(0.0), y.max(0.0)) < self.disc + 2.0
     }
 }
 
-/// The radius of a disc with its margin, in which lines end.
+/// The radius of a node's disc plus the margin around it. Message lines end at that margin.
 pub(crate) fn edge(disc: f64) -> f64 {
     disc + (disc * 0.32).clamp(4.0, 10.0)
 }

@@ -9,9 +9,9 @@ use crate::views::ring::{messages, node, tally};
 use ringside_core::{Kind, NodeId};
 use std::f64::consts::FRAC_PI_2;
 
-/// The size of each sign.
+/// The size of each symbol in the legend.
 pub const SIGN: Size = Size { width: 44.0, height: 26.0 };
-/// The meaning of a version's name.
+/// The legend's explanation of a version label such as `D:1`.
 pub const VERSION: &str =
     "A version: D:1 is the first write that node D coordinated, counting all keys. D′ is D after a restart.";
 
@@ -19,7 +19,7 @@ const MIDDLE: Point = Point::new(SIGN.width / 2.0, SIGN.height / 2.0);
 /// The node used in the legend's examples.
 const NODE: NodeId = NodeId(0);
 
-/// A sign and its meaning.
+/// One entry of the legend: the marks of a symbol, and its meaning.
 pub type Entry = (Vec<Mark>, &'static str);
 
 /// All entries, under their headings.

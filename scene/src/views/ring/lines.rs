@@ -1,4 +1,5 @@
-//! The lines of a scene's subject: one for each link that it uses, which points the way that its latest message goes.
+//! The lines for the request, handoff or repair that a scene is about. Each link that it uses gets one line, which points in the
+//! direction of the latest message on that link.
 
 use super::dial::Dial;
 use super::labels::Row;
@@ -19,17 +20,17 @@ use std::collections::BTreeMap;
 
 /// The width of a bold line.
 pub(super) const BOLD: f64 = 2.4;
-/// The width of the line of a probe.
-const QUIET: f64 = 1.0;
+/// The width of the line of a probe, a read that only looks for a live replica.
+const PROBE_WIDTH: f64 = 1.0;
 /// The length of a bold line's arrowhead.
 pub(super) const HEAD: f64 = 11.0;
-/// How far along its line a message is lost at least and at most, so that its cross stays off the nodes.
-const LOSS: std::ops::Range<f64> = 0.3..0.85;
+/// The section of a line in which the cross of a lost message is drawn, so that the cross stays off the nodes.
+const LOSS_SECTION: std::ops::Range<f64> = 0.3..0.85;
 
 pub(super) struct Lines<'a> {
-    /// The links that the subject uses, sooner or later.
+    /// The links that the scene's messages use at any time, including the future.
     pub(super) links: Vec<Link>,
-    /// The links on which the write that is shown with a get was still in flight when the get began.
+    /// If the scene shows a get: the links on which the preceding write was still in flight when the get began.
     pub(super) earlier: Vec<Link>,
     /// The latest message on each link so far.
     latest: BTreeMap<Link, (MessageId, &'a MessageRecord)>,
@@ -49,7 +50,7 @@ impl<'a> Lines<'a> {
         });
         let mut lines =
             Self { links: Vec::new(), earlier: in_flight.map(link).collect(), latest: BTreeMap::new() };
-        // The ack of a repair would turn its line round, and hide which node was repaired.
+        // Ignore the ack of a repair: it would reverse the arrow, and so hide which node was repaired.
         let turns_a_line = |message: &MessageRecord| {
             message.envelope.from != message.envelope.to && message.envelope.message.kind() != Kind::RepairAck
         };
@@ -67,7 +68,7 @@ impl<'a> Lines<'a> {
         self.latest.get(&link(message)).is_some_and(|(latest, _)| *latest == id)
     }
 
-    /// The lane of a message that is not the subject's.
+    /// The line for a message that the scene is not about: a second line if the scene's own messages use the same link.
     pub(super) fn other_lane(&self, link: Link) -> Lane {
         if self.links.contains(&link) { Lane::Second } else { Lane::First }
     }
@@ -76,7 +77,7 @@ impl<'a> Lines<'a> {
         self.latest.contains_key(&link)
     }
 
-    /// Keeps labels off the lines, and off the way of the chips on them.
+    /// Reserves the lines and the space that messages need along them, so that labels avoid both.
     pub(super) fn reserve(&self, routes: Routes<'_>, canvas: &mut Canvas) {
         let own = self.links.iter().map(|link| routes.of_link(*link, Lane::First));
         for course in own.chain(self.earlier.iter().map(|link| routes.of_link(*link, self.other_lane(*link))))
@@ -89,34 +90,39 @@ impl<'a> Lines<'a> {
         }
     }
 
-    /// Draws the lines whose messages have arrived or are lost, and those of probes. The moving layer has the others.
+    /// Draws the lines of delivered messages, lost messages and probes. The lines of other messages in flight belong to the moving
+    /// layer.
     pub(super) fn draw(&self, view: &View<'_>, dial: &Dial, routes: Routes<'_>, canvas: &mut Canvas) {
         let partition = Partition::of(view, dial);
         for (_, message) in self.latest.values() {
             let fate = message.fate.filter(|fate| fate.position <= view.position);
             let course = course(view, routes, &partition, message, Lane::First);
             let is_probe = probe::is_probe(view.trace(), message);
-            let (ink, width) = if is_probe { (Ink::Muted, QUIET) } else { (Ink::Text, BOLD) };
+            let (ink, width) = if is_probe { (Ink::Muted, PROBE_WIDTH) } else { (Ink::Text, BOLD) };
             let Some(fate) = fate.filter(|fate| fate.lost.is_some()) else {
                 if is_probe {
                     canvas.underlay([course.mark().line_of(ink, width)]);
                 } else if fate.is_some() {
                     canvas.underlay(arrow(course));
                     if message.envelope.message.kind() == Kind::Repair && !view.selection.quiz && !dial.bare {
-                        name_repair(view, dial, course, canvas);
+                        label_repair(view, dial, course, canvas);
                     }
                 }
                 continue;
             };
             let flown = message.travel.map_or(0.0, |travel| part(travel.from, travel.due, fate.at));
-            let end = if is_blocked(view, message) { 1.0 } else { flown.clamp(LOSS.start, LOSS.end) };
+            let end = if is_blocked(view, message) {
+                1.0
+            } else {
+                flown.clamp(LOSS_SECTION.start, LOSS_SECTION.end)
+            };
             canvas.underlay([course.until(end).mark().line_of(ink, width)]);
             canvas.underlay(cross(course.at(end), 6.0, ink, 1.0));
         }
     }
 }
 
-/// Draws a chip near the middle of a line, unless it would cover something there.
+/// Draws a chip near the midpoint of a line, unless it would cover a text, a disc or another chip.
 fn draw_on_line(chip: Row, course: Course, canvas: &mut Canvas) {
     let is_free = |at: &Point| {
         canvas.placer().heaviest(Rect::new(*at, Size::new(chip.width, chip.height)).grown(2.0))
@@ -128,7 +134,7 @@ fn draw_on_line(chip: Row, course: Course, canvas: &mut Canvas) {
 }
 
 /// Writes "repair" beside or on the line of a read repair, which would otherwise look like that of a write.
-fn name_repair(view: &View<'_>, dial: &Dial, course: Course, canvas: &mut Canvas) {
+fn label_repair(view: &View<'_>, dial: &Dial, course: Course, canvas: &mut Canvas) {
     let word = view.word("repair");
     let size = dial.small - 0.5;
     let label = Label::new(word.clone(), Lettering::plain(size).bold(), Ink::Text);
@@ -142,13 +148,14 @@ fn name_repair(view: &View<'_>, dial: &Dial, course: Course, canvas: &mut Canvas
     }
 }
 
-/// Whether the partition stops a message. It is taken to last where the run is not simulated that far.
+/// Whether a network partition stops a message. If the run has not been simulated as far as the message's arrival, the partition is
+/// assumed to last until then.
 pub(crate) fn is_blocked(view: &View<'_>, message: &MessageRecord) -> bool {
     view.snapshot.side(message.envelope.from) != view.snapshot.side(message.envelope.to)
         && message.fate.is_none_or(|fate| fate.lost == Some(Loss::Cut))
 }
 
-/// The course of a message. One that the partition stops ends at the wall.
+/// The curve of a message. If a partition stops the message, the curve ends at the line between the partition's sides.
 pub(super) fn course(
     view: &View<'_>,
     routes: Routes<'_>,
@@ -160,7 +167,7 @@ pub(super) fn course(
     if is_blocked(view, message) { partition.until_wall(whole) } else { whole }
 }
 
-/// The share of a course that lies before its arrowhead.
+/// The fraction of a curve that is drawn as the arrow's shaft, before the arrowhead begins.
 pub(super) fn shaft(course: Course) -> f64 {
     1.0 - HEAD * 0.7 / course.from.distance(course.to).max(HEAD)
 }

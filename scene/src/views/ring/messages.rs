@@ -1,5 +1,6 @@
-//! Messages in flight. Each is at (now − sent) / (due − sent) of its way, so that scrubbing and playing give the same picture. Those
-//! of the scene's subject are chips on bold lines. The others are small dots, whose shape shows their kind.
+//! Messages in flight. A message has covered (now − sent) / (due − sent) of its path, so that scrubbing and playing give the same
+//! picture. The messages that the scene is about are labelled boxes (chips) on bold lines. The others are small dots, whose shape
+//! shows their kind.
 
 mod bundle;
 mod form;
@@ -30,14 +31,14 @@ pub use crate::facts::transit::{Stand, part, under_way};
 /// With more messages in flight than this, they are bundled by link.
 pub const MOST: usize = 200;
 
-/// A message's curve.
+/// The path of a message: a quadratic Bézier curve.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Course {
-    /// Where it begins, at the sender's rim.
+    /// The start of the curve, at the edge of the sender's disc.
     pub from: Point,
-    /// The point it bends towards.
+    /// The control point, towards which the curve bends.
     pub control: Point,
-    /// Where it ends, at the receiver's rim.
+    /// The end of the curve, at the edge of the receiver's disc.
     pub to: Point,
 }
 
@@ -48,53 +49,56 @@ impl Course {
         Self::on(&Dial::even(*layout), from, to, coordinator)
     }
 
-    /// Like `new`, for a dial whose nodes may sit at their tokens.
-    pub(crate) fn on(layout: &Dial, from: NodeId, to: NodeId, coordinator: Option<NodeId>) -> Self {
-        let (start, end) = (layout.node(from), layout.node(to));
+    /// Like [`new`](Self::new), for a layout whose nodes may be drawn at their tokens.
+    pub(crate) fn on(dial: &Dial, from: NodeId, to: NodeId, coordinator: Option<NodeId>) -> Self {
+        let start = dial.node(from);
+        let end = dial.node(to);
         let length = start.distance(end).max(1.0);
-        let (along_x, along_y) = ((end.x - start.x) / length, (end.y - start.y) / length);
+        let along_x = (end.x - start.x) / length;
+        let along_y = (end.y - start.y) / length;
         // The signed distance of the straight line from the middle of the ring.
-        let off = (start.x - layout.centre.x) * along_y - (start.y - layout.centre.y) * along_x;
+        let off_centre = (start.x - dial.centre.x) * along_y - (start.y - dial.centre.y) * along_x;
         // On a line straight through the middle, each direction keeps to its own side.
-        let outwards = if off.abs() < 1.0 { 1.0 } else { off.signum() };
-        let clear = layout.orbit * 0.36;
+        let outwards = if off_centre.abs() < 1.0 { 1.0 } else { off_centre.signum() };
+        let clear_radius = dial.orbit * 0.36;
         // The two directions bend by different amounts, so that their curves do not coincide.
-        let small = layout.orbit * 0.12;
-        let back = if from < to { 0.0 } else { (length * 0.07).max(small.min(12.0)) };
-        let forth = (length * 0.10).max(small.min(16.0));
-        let least = forth + back;
-        // A line that passes the words in the middle bends outwards, round them. So does a line between neighbours that
-        // stand above each other. Any other bends inwards, away from the discs between its ends.
+        let small = dial.orbit * 0.12;
+        let return_bend = if from < to { 0.0 } else { (length * 0.07).max(small.min(12.0)) };
+        let base_bend = (length * 0.10).max(small.min(16.0));
+        let least_bend = base_bend + return_bend;
+        // A line that would cross the text in the ring's middle bends outwards around it. So does a mostly vertical line between
+        // evenly spaced neighbours. Any other line bends inwards, away from the discs between its ends.
         let apart = from.0.abs_diff(to.0);
-        let neighbours = layout.nodes > 3 && (apart == 1 || apart + 1 == layout.nodes);
+        let neighbours = dial.nodes > 3 && (apart == 1 || apart + 1 == dial.nodes);
         let upright = neighbours && (end.y - start.y).abs() > (end.x - start.x).abs();
-        let bend = match off.abs() - if layout.is_seated() { 0.0 } else { least } < clear {
-            true if layout.is_seated() => (clear - off.abs()).max(layout.orbit * 0.04) + back,
-            true => forth.max(clear - off.abs()) + back,
-            // Only lines near the band bow much, so that those of one fan-out do not cross.
-            false if layout.is_seated() => {
-                let bow = (off.abs() - layout.orbit * 0.73).clamp(layout.orbit * 0.04, layout.orbit * 0.15);
-                -bow.min(off.abs() - clear) - back * 0.5
+        let bend = match off_centre.abs() - if dial.is_seated() { 0.0 } else { least_bend } < clear_radius {
+            true if dial.is_seated() => {
+                (clear_radius - off_centre.abs()).max(dial.orbit * 0.04) + return_bend
             }
-            false if upright => least * 0.6,
-            false => -least,
+            true => base_bend.max(clear_radius - off_centre.abs()) + return_bend,
+            // Only lines near the ownership band bend much, so that the lines from one coordinator do not cross each other.
+            false if dial.is_seated() => {
+                let bow = (off_centre.abs() - dial.orbit * 0.73).clamp(dial.orbit * 0.04, dial.orbit * 0.15);
+                -bow.min(off_centre.abs() - clear_radius) - return_bend * 0.5
+            }
+            false if upright => least_bend * 0.6,
+            false => -least_bend,
         };
         let middle = start.towards(end, 0.5);
-        // The middle of a curve lies half as far out as its control point.
+        // A quadratic curve bulges half as far as its control point, hence the factor 2.
         let control = middle.moved(along_y * outwards * bend * 2.0, -along_x * outwards * bend * 2.0);
-        let trim = |node: NodeId, at: Point| {
-            at.towards(control, layout.rim(node, coordinator) / at.distance(control))
-        };
+        let trim =
+            |node: NodeId, at: Point| at.towards(control, dial.rim(node, coordinator) / at.distance(control));
         Self { from: trim(from, start), control, to: trim(to, end) }
     }
 
-    /// The point at this part of the way, 0 to 1.
+    /// The point at this fraction of the curve, from 0 to 1.
     #[must_use]
     pub fn at(&self, part: f64) -> Point {
         self.from.towards(self.control, part).towards(self.control.towards(self.to, part), part)
     }
 
-    /// The piece from its beginning to this part of the way.
+    /// The section of the curve from its start to the fraction `part`.
     #[must_use]
     pub fn until(&self, part: f64) -> Self {
         Self { from: self.from, control: self.from.towards(self.control, part), to: self.at(part) }
@@ -105,14 +109,14 @@ impl Course {
         Self { from: self.to, control: self.control, to: self.from }
     }
 
-    /// Straight pieces that follow it.
+    /// Line segments that approximate the curve.
     pub(super) fn pieces(&self) -> Vec<Segment> {
         const PIECES: u32 = 8;
         let at = |piece: u32| self.at(f64::from(piece) / f64::from(PIECES));
         (0..PIECES).map(|piece| Segment::new(at(piece), at(piece + 1))).collect()
     }
 
-    /// The direction of travel at this part of the way, in radians clockwise from twelve o'clock.
+    /// The direction of travel at this fraction of the curve, in radians clockwise from twelve o'clock.
     fn heading(&self, part: f64) -> f64 {
         let before = self.at((part - 0.02).max(0.0));
         let after = self.at((part + 0.02).min(1.0));
@@ -140,7 +144,7 @@ pub(super) fn draw<'a>(view: &View<'a>, dial: &Dial, staging: &Staging<'a>, canv
     let lines = Lines::of(view, staging);
     let partition = Partition::of(view, dial);
     let middle = canvas.kept_clear();
-    let walls = partition.walls(super::layers::room(dial));
+    let walls = partition.walls(dial.picture());
     let routes = Routes::new(dial, &middle, &walls);
     let mut flights = Vec::new();
     let mut dots = Vec::new();
@@ -150,17 +154,18 @@ pub(super) fn draw<'a>(view: &View<'a>, dial: &Dial, staging: &Staging<'a>, canv
         if has_line && matches!(stand, Stand::Lost(..)) || !has_line && is_confusing(view, id, stand) {
             continue;
         }
-        if probe::is_probe(view.trace(), message) && !marked(view, id) {
+        if probe::is_probe(view.trace(), message) && !is_selected_or_hovered(view, id) {
             if has_line {
                 dots.push((id, stand, lines::course(view, routes, &partition, message, Lane::First)));
             }
             continue;
         }
-        // Retries to a node that is out of reach would only distract.
+        // A message that will be lost is not highlighted just for carrying the key: retries to an unreachable node would only
+        // distract.
         let arrives = message.fate.is_none_or(|fate| fate.lost.is_none());
         if has_line
-            || marked(view, id)
-            || staging.follows_key && !is_crowded && arrives && brings(view, message)
+            || is_selected_or_hovered(view, id)
+            || staging.follows_key && !is_crowded && arrives && carries_key(view, message)
         {
             let lane = if has_line { Lane::First } else { lines.other_lane(lines::link(message)) };
             let course = lines::course(view, routes, &partition, message, lane);
@@ -185,11 +190,12 @@ pub(super) fn draw<'a>(view: &View<'a>, dial: &Dial, staging: &Staging<'a>, canv
         let newest = view.key().map(|key| writes::newest(view.snapshot, key)).unwrap_or_default();
         strong::draw(view, dial, &flights, &courses, &newest, canvas);
     }
-    // The dots come last, so that they take no room from the chips.
+    // The dots are added last, so that the chips of the highlighted messages need not avoid them.
     canvas.underlay(dots);
 }
 
-/// The marks of a probe, or of a message that is not part of the scene's subject. It is also made selectable.
+/// The small symbol for a probe, or for a message that the scene is not about. This also registers the message's hit area on the
+/// canvas.
 fn dot(view: &View<'_>, id: MessageId, stand: Stand, course: Course, canvas: &mut Canvas) -> Vec<Mark> {
     const SIZE: f64 = 4.0;
     let message = view.trace().message(id);
@@ -208,22 +214,22 @@ fn dot(view: &View<'_>, id: MessageId, stand: Stand, course: Course, canvas: &mu
         }
     };
     marks.extend((stand == Stand::Held).then(|| bars(at.moved(SIZE + 6.0, 0.0))).into_iter().flatten());
-    // A dot passes behind what is written, where it would read as a sign.
+    // A dot is hidden while it passes a text, a chip or a disc, where it would look like a part of the label.
     let is_hidden = canvas.placer().heaviest(Rect::square(at, SIZE * 2.0)) >= Some(Weight::Solid);
     if is_hidden { Vec::new() } else { marks }
 }
 
-/// The messages [`under_way`], without the [confusing](is_confusing) ones.
+/// The messages [in flight](under_way), except those that would [seem to have decided the request](is_confusing).
 pub(crate) fn visible(view: &View<'_>) -> Vec<(MessageId, Stand)> {
     let mut all = under_way(view);
     all.retain(|(id, stand)| !is_confusing(view, *id, *stand));
     all
 }
 
-/// Whether a response or a futile retry arrives in the very moment in which the view's request has ended. A figure shows that
-/// moment, and the message would seem to have decided the request.
+/// Whether a message is a response, or a lost message of another request, that reaches the end of its path at the very moment when
+/// the selected request ends. A figure stops at that moment, so the message would seem to have decided the request.
 fn is_confusing(view: &View<'_>, id: MessageId, stand: Stand) -> bool {
-    if stand != Stand::Moving(1.0) || marked(view, id) {
+    if stand != Stand::Moving(1.0) || is_selected_or_hovered(view, id) {
         return false;
     }
     let ends_now = |op: &&ringside_sim::Op| op.end_by(view.position).is_some_and(|end| end.at == view.now);
@@ -235,13 +241,13 @@ fn is_confusing(view: &View<'_>, id: MessageId, stand: Stand) -> bool {
     })
 }
 
-fn marked(view: &View<'_>, id: MessageId) -> bool {
+fn is_selected_or_hovered(view: &View<'_>, id: MessageId) -> bool {
     view.selection.message == Some(id) || view.selection.hover == Some(Thing::Message(id))
 }
 
 /// Whether the message carries versions of the current key for any reason, such as a hinted handoff or the transfer of a
 /// range to a joining node.
-fn brings(view: &View<'_>, message: &MessageRecord) -> bool {
+fn carries_key(view: &View<'_>, message: &MessageRecord) -> bool {
     view.key().is_some_and(|key| delivery::carried(&message.envelope.message, key).is_some())
 }
 

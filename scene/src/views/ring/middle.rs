@@ -1,5 +1,6 @@
-//! The middle of the ring: a heading, the tally, and a line that gives the cause. They are laid out for the end of their request,
-//! and where its lines can pass them, so that nothing moves while it plays.
+//! The text in the middle of the ring: a heading, the tally (the table of responses), and a line that gives the cause of the outcome.
+//! They are sized for the end of the request, so that nothing moves during playback, and placed where the message lines can pass
+//! them.
 
 use super::dial::Dial;
 use super::routes::{Link, Routes};
@@ -22,12 +23,14 @@ const SMALLEST_HEADING: f64 = 12.0;
 const LINE: f64 = 1.3;
 /// The space above and below the tally.
 const GAP: f64 = 3.0;
-/// The costs of lying a whole radius off the centre, of lying on a wall or where a value belongs, and of leaving out the cause of a
-/// failure. They compare with those of [`Routes::cost`].
-const OFF_CENTRE: f64 = 110.0;
-const IN_THE_WAY: f64 = 120.0;
-const WITHOUT_ALARMS_CAUSE: f64 = 150.0;
+/// The cost of placing the text one ring radius off the centre. This and the following costs are on the scale of [`Routes::cost`].
+const OFF_CENTRE_COST: f64 = 110.0;
+/// The cost of covering a partition's wall, or the usual position of a node's value.
+const COVERING_COST: f64 = 120.0;
+/// The cost of omitting the cause of a failure or a wrong answer.
+const OMITTED_CAUSE_COST: f64 = 150.0;
 
+/// The content of the ring's middle: a heading, a table of responses, and the cause of the outcome.
 #[derive(Clone)]
 pub(crate) struct Middle {
     /// The wordings of the heading, the longest first.
@@ -37,7 +40,7 @@ pub(crate) struct Middle {
     pub(crate) cause: String,
 }
 
-/// What the middle must leave room for.
+/// The lines and labels for which the text in the ring's middle should leave space.
 #[derive(Default)]
 pub(crate) struct Surroundings {
     pub(super) links: Vec<Link>,
@@ -46,18 +49,21 @@ pub(crate) struct Surroundings {
     pub(super) values: Vec<Rect>,
 }
 
-/// One way to set the middle.
+/// One way to lay out the text in the ring's middle: its size, and the parts that it includes.
 #[derive(Clone, Copy)]
 struct Style {
-    /// How much worse it is than the first style.
+    /// The penalty for using this style instead of the fullest one, `ROOMY`.
     cost: f64,
-    /// The width of its texts, as a share of the ring's radius.
+    /// The width of the heading and the cause, as a share of the ring's radius.
     width: f64,
-    /// The size of its heading and of the tally's cells, as a share of the largest.
+    /// The size of the heading and of the table's cells, as a share of their largest size.
     scale: f64,
+    /// The wording of the table's row labels; `None` omits the table.
     tally: Option<Wording>,
+    /// Whether the table shows only the number of responses of each kind, instead of a column for each node.
     counts: bool,
-    /// Whether the tally's columns widen for long names. If not, such a replica has the number of its badge.
+    /// Whether the table's columns widen for long node names. If not, a replica with a long name shows its number in the preference
+    /// list instead.
     has_names: bool,
     has_cause: bool,
 }
@@ -86,7 +92,7 @@ const STYLES: [Style; 11] = [
     Style { cost: 1_100.0, tally: None, has_cause: false, ..NARROW },
 ];
 
-/// The boxes of the middle's parts, around the origin.
+/// The bounding boxes of the heading, the table and the cause in one style. They are centred on the origin until the block is moved.
 struct Block {
     style: Style,
     metrics: Metrics,
@@ -96,23 +102,24 @@ struct Block {
 }
 
 impl Middle {
-    /// The staging's headline, or else the verdict on its request.
+    /// The content of the ring's middle: the scene's headline if it has one, and otherwise the progress or outcome of its request.
     fn of<'a>(view: &View<'a>, staging: &Staging<'a>) -> Option<Self> {
         let table =
             Table::of(view, staging).filter(|_| !view.selection.asked && !staging.hidden.has(Detail::Tally));
         if let Some([heading, below]) = staging.headline.clone() {
-            // The columns of a tally already name the preference list.
+            // Omit the line below the headline if there is a table, whose columns already name the replicas. A violation keeps its
+            // explanation.
             let cause = if table.is_some() && !staging.is_violation { String::new() } else { below };
             return Some(Self { headings: vec![heading], is_alarm: staging.is_violation, table, cause });
         }
         let is_alarm = verdict::flaw(view, view.op()?).is_some_and(Flaw::is_alarm);
-        let signed = |words: String| if is_alarm { format!("✕ {words}") } else { words };
-        let headings = Verdict::of(view)?.heading.into_iter().map(signed).collect();
+        let marked = |words: String| if is_alarm { format!("✕ {words}") } else { words };
+        let headings = Verdict::of(view)?.heading.into_iter().map(marked).collect();
         Some(Self { headings, is_alarm, table, cause: verdict::cause(view) })
     }
 
-    /// What it becomes once nothing more happens to the staged request.
-    fn at_last<'a>(view: &View<'a>, staging: &Staging<'a>) -> Option<Self> {
+    /// The content of the ring's middle as it will be once the scene's request has ended and all its messages are delivered or lost.
+    fn final_state<'a>(view: &View<'a>, staging: &Staging<'a>) -> Option<Self> {
         let request = staging.request.filter(|_| !staging.is_violation)?;
         let selection = Selection { request: Some(request.request), asked: false, ..view.selection.clone() };
         let later = View { position: staging.last_position(view), selection: &selection, ..*view };
@@ -121,15 +128,18 @@ impl Middle {
         Self::of(&later, &last)
     }
 
+    const fn heading_ink(&self) -> Ink {
+        if self.is_alarm { Ink::Alarm } else { Ink::Text }
+    }
+
     fn heading(&self, dial: &Dial, style: Style) -> Label {
         let largest = (dial.band_outer * 0.06 + 8.5).clamp(SMALLEST_HEADING, 28.0);
         let size = (largest * style.scale).max(SMALLEST_HEADING);
-        let ink = if self.is_alarm { Ink::Alarm } else { Ink::Text };
-        Label::of_forms(&self.headings, Lettering::plain(size).bold(), ink)
+        Label::of_forms(&self.headings, Lettering::plain(size).bold(), self.heading_ink())
             .down_to((size * 0.68).max(SMALLEST_HEADING))
     }
 
-    /// The heading in one line of this width, or else its shortest form in several.
+    /// The heading as one line of at most this width, or else its shortest wording wrapped over several lines.
     fn heading_lines(&self, dial: &Dial, style: Style, width: f64) -> Vec<(String, Lettering)> {
         if let Some(text) = self.heading(dial, style).whole_within(width) {
             return vec![(text.words, text.lettering)];
@@ -161,19 +171,19 @@ impl Middle {
             wording: style.tally.unwrap_or(Wording::Kind),
             pitch,
             column: pitch,
-            letters: dial.small - if style.scale < 0.9 { 1.0 } else { 0.5 },
+            font_size: dial.small - if style.scale < 0.9 { 1.0 } else { 0.5 },
             counts: style.counts || self.table.as_ref().is_some_and(|table| table.must_count(view)),
         };
         let metrics = self
             .table
             .as_ref()
             .filter(|_| style.has_names)
-            .map_or(metrics, |table| metrics.naming(view, table));
+            .map_or(metrics, |table| metrics.widened_for_names(view, table));
         let table = self.table.as_ref().filter(|_| style.tally.is_some()).map(|table| table.size(metrics));
         let table_width = table.map_or(0.0, |size| size.width);
-        let width = (dial.orbit * style.width).max(table_width);
+        let width = style.text_width(dial, table_width);
         let mut heading = extent(&self.heading_lines(dial, style, width));
-        // The headings before the last one need room too.
+        // The block is sized for the request's final heading, but earlier ones, such as "1 of 2 acks", must fit too.
         if self.table.is_some() {
             heading.width = heading.width.max(table_width.max(dial.small * 6.8).min(dial.small * 10.0));
         }
@@ -197,12 +207,12 @@ impl Middle {
         }
     }
 
-    /// The style and place that cost least.
+    /// Finds the style and position for the ring's central text that have the lowest total cost; `None` if no style fits anywhere.
     fn arrange(&self, view: &View<'_>, dial: &Dial, around: &Surroundings, placer: &Placer) -> Option<Block> {
         let mut best: Option<(f64, Block)> = None;
         for style in STYLES {
             let lacks_cause = self.is_alarm && !style.has_cause && !self.cause.is_empty();
-            let base = style.cost + if lacks_cause { WITHOUT_ALARMS_CAUSE } else { 0.0 };
+            let base = style.cost + if lacks_cause { OMITTED_CAUSE_COST } else { 0.0 };
             let limit = |best: &Option<(f64, Block)>| best.as_ref().map_or(f64::INFINITY, |(cost, _)| *cost);
             if base >= limit(&best) {
                 continue;
@@ -210,7 +220,8 @@ impl Middle {
             let block = self.block(view, dial, style);
             for offset in offsets(dial) {
                 let moved = block.moved(dial.centre.moved(offset.x, offset.y));
-                let base = base + Segment::new(Point::default(), offset).length() / dial.orbit * OFF_CENTRE;
+                let base =
+                    base + Segment::new(Point::default(), offset).length() / dial.orbit * OFF_CENTRE_COST;
                 if let Some(cost) = moved.cost(dial, around, placer, limit(&best) - base) {
                     best = Some((base + cost, moved));
                 }
@@ -219,15 +230,16 @@ impl Middle {
         best.map(|(_, block)| block)
     }
 
-    /// For a ring without room in its middle: the heading alone, in a corner of the picture.
+    /// The fallback if nothing fits inside the ring: only the heading, in a corner of the picture.
     fn in_a_corner(&self, view: &View<'_>, dial: &Dial, placer: &Placer) -> Option<Block> {
         let block = self.block(view, dial, STYLES[STYLES.len() - 1]);
-        let room = Rect::new(dial.size.centre(), dial.size).grown(-3.0);
+        let room = dial.picture().grown(-3.0);
         let corners = room.corners().map(|at| Rect::new(at, block.heading.size).kept_within(room));
         corners.into_iter().find(|rect| placer.allows(*rect, ANY_LINES)).map(|rect| block.moved(rect.centre))
     }
 
-    /// Draws it in the room that `last` needs, and tells the canvas which boxes lines must pass.
+    /// Draws the heading, the table and the cause in the space that `last`, their final state, needs. Registers their boxes with the
+    /// canvas, so that message lines bend around them.
     pub(crate) fn draw(
         &self,
         view: &View<'_>,
@@ -243,16 +255,15 @@ impl Middle {
             return;
         };
         canvas.keep_clear(block.rects());
-        // A number right beside the words would read as one of them.
+        // Reserve a margin to the left and right, where a token's position number would look like a part of the text.
         block.rects().iter().for_each(|rect| canvas.placer().take_line(rect.padded(8.0, 0.0).midline(), 1));
         let whole = Rect::around(&block.rects().iter().flat_map(|rect| rect.corners()).collect::<Vec<_>>());
         let heading = self.heading_lines(dial, block.style, block.heading.size.width + 1.0);
-        let ink = if self.is_alarm { Ink::Alarm } else { Ink::Text };
         let mut cause = Vec::new();
         if block.style.has_cause {
             cause = self.cause_lines(
                 dial,
-                (dial.orbit * block.style.width).max(block.table.map_or(0.0, |it| it.size.width)),
+                block.style.text_width(dial, block.table.map_or(0.0, |table| table.size.width)),
             );
         }
         let mut below = block.heading.bottom();
@@ -263,10 +274,17 @@ impl Middle {
         write(
             &heading,
             Point::new(whole.centre.x, block.heading.bottom() - extent(&heading).height),
-            ink,
+            self.heading_ink(),
             canvas,
         );
         write(&cause, Point::new(whole.centre.x, below + GAP), Ink::Muted, canvas);
+    }
+}
+
+impl Style {
+    /// The width at which the heading and the cause wrap. They may always be as wide as the table.
+    fn text_width(self, dial: &Dial, table_width: f64) -> f64 {
+        (dial.orbit * self.width).max(table_width)
     }
 }
 
@@ -285,7 +303,8 @@ impl Block {
         }
     }
 
-    /// What the lines around it cost; `None` if it has no room here, or costs `limit` or more.
+    /// The cost of the block's position: the walls and node values that it covers, plus the bends that it forces on message lines.
+    /// `None` if the block does not fit, or if the cost reaches `limit`.
     fn cost(&self, dial: &Dial, around: &Surroundings, placer: &Placer, limit: f64) -> Option<f64> {
         let rects = self.rects();
         if limit <= 0.0 || !rects.iter().all(|rect| placer.allows(rect.padded(3.0, 0.0), ANY_LINES)) {
@@ -295,12 +314,12 @@ impl Block {
             around.walls.iter().any(|wall| rects.iter().any(|rect| wall.crosses(rect.grown(4.0))));
         let covered =
             around.values.iter().filter(|value| rects.iter().any(|rect| rect.overlaps(**value))).count();
-        let own = (covered + usize::from(is_on_a_wall)) as f64 * IN_THE_WAY;
+        let own = (covered + usize::from(is_on_a_wall)) as f64 * COVERING_COST;
         Some(own + Routes::new(dial, &rects, &around.walls).cost(&around.links, limit - own)?)
     }
 }
 
-/// Draws the middle of a scene.
+/// Draws a scene's heading, table of responses and cause in the middle of the ring.
 pub(super) fn draw<'a>(
     view: &View<'a>,
     dial: &Dial,
@@ -309,11 +328,17 @@ pub(super) fn draw<'a>(
     canvas: &mut Canvas,
 ) {
     if let Some(middle) = Middle::of(view, staging) {
-        middle.draw(view, dial, Middle::at_last(view, staging).as_ref().unwrap_or(&middle), around, canvas);
+        middle.draw(
+            view,
+            dial,
+            Middle::final_state(view, staging).as_ref().unwrap_or(&middle),
+            around,
+            canvas,
+        );
     }
 }
 
-/// The centre of the ring, then places farther and farther from it.
+/// The offsets from the ring's centre at which the central text is tried, the nearest first.
 fn offsets(dial: &Dial) -> impl Iterator<Item = Point> {
     const DIRECTIONS: u32 = 10;
     let around = move |share: f64| {

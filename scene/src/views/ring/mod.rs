@@ -1,4 +1,31 @@
-//! The Ring view: where a key lives, and the fan-out of a request.
+//! The Ring view: which nodes store a key, and how a request fans out to them.
+//!
+//! # What it shows
+//!
+//! - The *band*: the hash ring, with each token range in the colour of its owner.
+//! - A *disc* for each node. Beside a disc, *chips* (small boxes) show the node's versions of the selected key.
+//! - The key's *walk*: the clockwise path from the key's position to its replicas.
+//! - The *middle*: a heading, the *tally* (a table of the replicas' responses), and the cause of the request's outcome.
+//! - The clients, outside the ring. Each has a *card* with its request and the answer.
+//! - A line for each link that the request uses, the messages in flight, and the *walls* between the sides of a partition.
+//!
+//! # Layout
+//!
+//! [`Dial`] holds the geometry. Up to 12 nodes with one token each, or with a few tokens that the scenario places, are drawn on the
+//! band at their tokens. Otherwise the nodes are spaced evenly inside the band. [`Staging`] selects the request and the messages to
+//! show.
+//!
+//! [`layers::draw_still`] then places the parts one after another, each in space that the canvas's placer still has free: the middle,
+//! the lines, the keys, the clients, and the nodes' labels. The middle and the cards are sized for the end of the request, so that
+//! they do not move during playback.
+//!
+//! # When space is short
+//!
+//! Most texts have several *forms*, from full to terse, and get the fullest form that fits. The parts that are placed last are
+//! dropped first: other clients' earlier answers, the names of extra keys, link labels, and token positions. A node's label loses its
+//! role, then its other notes; its chips are truncated, and finally become a dot. The middle shortens the tally's labels, then drops
+//! the cause, and then the tally. With more than 200 nodes, discs become dots, and more than 200 messages in flight are bundled by
+//! link.
 
 pub mod band;
 pub(crate) mod cards;
@@ -31,6 +58,7 @@ pub mod walk;
 
 use super::{Boards, Row};
 use crate::draw::board::Board;
+use crate::draw::canvas::Canvas;
 use crate::facts::answer::Flaw;
 use crate::narration::narrate::Sentence;
 use crate::narration::{label, text};
@@ -48,22 +76,12 @@ pub(super) const ROW: Row = Row {
     has_low_layout: true,
     size: Size { width: 640.0, height: 480.0 },
     boards: Some(Boards { class: "figure", for_room: Board::for_room, further: &[] }),
-    // Labels take a margin around the ring, and boxes do not fill the corners.
+    // The area left for callouts: the picture minus the ring's square and a margin for labels. Only a third of that counts, since
+    // callout boxes cannot fill the corners.
     spare: |size| (size.width * size.height - libm::pow(size.width.min(size.height), 2.0) * 1.15) / 3.0,
-    base: |scene, canvas| {
-        let dial = Dial::of(scene, canvas.size());
-        Partition::of(&scene.view, &dial).tint(layers::room(&dial), canvas);
-        canvas.draw_all(dial.band(&scene.view));
-        canvas.draw_all(layers::crowd(&scene.view, &dial).marks);
-    },
-    still: |scene, canvas| {
-        let dial = Dial::of(scene, canvas.size());
-        layers::draw_still(&scene.view, &dial, &Staging::of(scene), canvas);
-        scene.gesture.into_iter().for_each(|gesture| grips::draw_trace(&scene.view, &dial, gesture, canvas));
-    },
-    moving: Some(|scene, canvas| {
-        messages::draw(&scene.view, &Dial::of(scene, canvas.size()), &Staging::of(scene), canvas);
-    }),
+    base: draw_base,
+    still: draw_still,
+    moving: Some(draw_moving),
     discs: |scene, size| Dial::of(scene, size).discs(),
     grips: |scene, size| Some(grips::Grips::on_dial(&scene.view, &Dial::of(scene, size), scene.view.key())),
     caption,
@@ -71,12 +89,35 @@ pub(super) const ROW: Row = Row {
     ..Row::BLANK
 };
 
-/// The caption of the request that the picture shows, where that is not the story's subject.
+/// Draws the bottom layer: the tints of a partition, the ownership band, and the nodes if they are only dots.
+fn draw_base(scene: &Scene<'_>, canvas: &mut Canvas) {
+    let dial = Dial::of(scene, canvas.size());
+    Partition::of(&scene.view, &dial).tint(dial.picture(), canvas);
+    canvas.draw_all(dial.band(&scene.view));
+    canvas.draw_all(layers::crowd(&scene.view, &dial).marks);
+}
+
+/// Draws what changes only from one event to the next, and marks where a drag began.
+fn draw_still(scene: &Scene<'_>, canvas: &mut Canvas) {
+    let dial = Dial::of(scene, canvas.size());
+    layers::draw_still(&scene.view, &dial, &Staging::of(scene), canvas);
+    if let Some(gesture) = scene.gesture {
+        grips::draw_trace(&scene.view, &dial, gesture, canvas);
+    }
+}
+
+/// Draws the messages in flight.
+fn draw_moving(scene: &Scene<'_>, canvas: &mut Canvas) {
+    messages::draw(&scene.view, &Dial::of(scene, canvas.size()), &Staging::of(scene), canvas);
+}
+
+/// The caption for a figure that keeps showing its latest request after the story has moved on; `None` for any other scene.
 pub(super) fn caption(scene: &Scene<'_>) -> Option<Sentence> {
     scene.back_at_request().map(|scene| scene.caption())
 }
 
-/// The headline, the clients' answers, the part of each node in the request, and what it holds of the key.
+/// The text alternative of the view: the headline, the clients' answers, each node's role in the request, and each node's versions of
+/// the key.
 pub(super) fn describe(scene: &Scene<'_>) -> Vec<String> {
     let scene = &scene.back_at_request().unwrap_or(*scene);
     let view = &scene.view;
@@ -92,17 +133,10 @@ pub(super) fn describe(scene: &Scene<'_>) -> Vec<String> {
         }
     }
     let staging = Staging::of(scene);
-    lines.extend(
-        staging
-            .request
-            .into_iter()
-            .chain(staging.counterpart(view))
-            .chain(
-                staging.other_clients(view).into_iter().filter(|op| Some(*op) != staging.counterpart(view)),
-            )
-            .filter(|op| !op.is_of_workload())
-            .map(|op| told(view, op)),
-    );
+    let counterpart = staging.counterpart(view);
+    let others = staging.other_clients(view).into_iter().filter(|op| Some(*op) != counterpart);
+    let requests = staging.request.into_iter().chain(counterpart).chain(others);
+    lines.extend(requests.filter(|op| !op.is_of_workload()).map(|op| told(view, op)));
     let table = Table::of(view, &staging).filter(|_| !view.selection.asked);
     lines.extend(table.iter().flat_map(|table| table.describe(view)));
     for (node, role) in part::roles(view, &staging) {

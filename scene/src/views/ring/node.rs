@@ -1,4 +1,6 @@
-//! A node on the ring: its disc, its versions of the current key, and a short label.
+//! A node on the ring: its disc, its versions of the selected key, and a short label.
+//!
+//! A node's name is written inside its disc if it fits. Otherwise it may be on a *tag*, a small box that lies across the disc.
 
 use super::chips::Chips;
 use super::labels::{Form, NodeLabel, Row};
@@ -18,18 +20,18 @@ use crate::{Size, View};
 use ringside_core::{Key, NodeId};
 use ringside_sim::{NodeSnapshot, NodeState};
 
-/// The most nodes with room for words beside them.
-const FEW: u32 = 24;
-/// The most nodes with room for tags across their discs.
+/// The largest cluster in which every node gets notes beside its disc.
+const MOST_WITH_NOTES: u32 = 24;
+/// The largest cluster in which long names are drawn on tags across the discs.
 const MOST_TAGS: usize = 12;
 /// The smallest font size of a shortened name.
 const SMALLEST_LABEL: f64 = 10.0;
-/// The width to which a whole name shrinks inside a disc, as a multiple of the radius.
+/// The width that an unabbreviated name is scaled down to inside a disc, as a multiple of the disc's radius.
 const NAME_IN_A_DISC: f64 = 1.74;
-/// The letters of a name that lies across its disc.
+/// The font of a name tag, the box that lies across a disc that is too small for the name.
 pub(crate) const TAG: Lettering = Lettering::plain(SMALLEST_LABEL).bold();
 pub(crate) const TAG_HEIGHT: f64 = TAG.size + 5.0;
-/// The longest names that stand beside their nodes in full.
+/// The most characters of a name that is written in full beside its node.
 const FULL_NAME: usize = 10;
 
 /// How a node's disc is painted.
@@ -39,13 +41,13 @@ enum Condition {
     Up,
     /// Hollow, with a slash.
     Down,
-    /// Dashed: the node is no member.
+    /// Dashed: the node is not a member of the ring.
     Absent,
 }
 
 impl Condition {
     fn of(view: &View<'_>, node: NodeId) -> Self {
-        // A leaving node learns last that the ring has switched.
+        // A leaving node is the last to learn that the ring no longer contains it, so its own state is not enough to tell.
         let has_left = view.state(node) == NodeState::Leaving && !view.snapshot.plan.has(node);
         if has_left || view.state(node) == NodeState::Left {
             Self::Absent
@@ -62,41 +64,45 @@ pub(crate) fn disc(view: &View<'_>, node: NodeId, circle: Circle, canvas: &mut C
     disc_as(view, node, circle, Condition::of(view, node), Naming::of(view, node, circle.radius), canvas);
 }
 
-/// Draws the disc of a node whose name stands elsewhere.
+/// Draws a node's disc without its name, for a caller that writes the name itself.
 pub(crate) fn unnamed_disc(view: &View<'_>, node: NodeId, circle: Circle, canvas: &mut Canvas) {
     disc_as(view, node, circle, Condition::of(view, node), Naming::Elsewhere, canvas);
 }
 
-/// Draws a node as if it were up. A label that does not fit inside lies across it, if `width` allows that.
+/// Draws a node's disc as if the node were up. A name that does not fit inside goes on a tag across the disc, if the tag is at most
+/// `width` wide.
 pub(crate) fn running_disc(view: &View<'_>, node: NodeId, circle: Circle, width: f64, canvas: &mut Canvas) {
     disc_as(view, node, circle, Condition::Up, Naming::within(view, node, circle.radius, width), canvas);
 }
 
-/// Draws a disc for a view without words beside its nodes. A label that does not fit inside lies across it, if `width` allows that.
+/// Draws a node's disc for a view that writes no labels beside its nodes. In a small cluster, a name that does not fit inside goes on
+/// a tag across the disc, if the tag is at most `width` wide.
 pub(crate) fn labelled_disc(view: &View<'_>, node: NodeId, circle: Circle, width: f64, canvas: &mut Canvas) {
     let width = if view.setup().names.len() <= MOST_TAGS { width } else { 0.0 };
     let naming = Naming::within(view, node, circle.radius, width);
     disc_as(view, node, circle, Condition::of(view, node), naming, canvas);
 }
 
-/// The width of the tag that [`labelled_disc`] draws for a node on a dial; 0 without one.
+/// The width of the name tag that [`labelled_disc`] draws for a node in this layout; 0 if it draws no tag.
 pub(crate) fn labelled_width(view: &View<'_>, dial: &Dial, node: NodeId) -> f64 {
     let is_tagged = view.setup().names.len() <= MOST_TAGS
         && matches!(Naming::within(view, node, dial.disc, room_for_tag(dial, node)), Naming::Across);
     if is_tagged { tag_width(view, node) } else { 0.0 }
 }
 
-/// The widest tag that keeps clear of the neighbours of a node on a dial, and of their tags.
+/// The greatest width that a node's name tag can have without touching the discs or tags of the nodes to its left and right.
 pub(crate) fn room_for_tag(dial: &Dial, node: NodeId) -> f64 {
     let at = dial.node(node);
-    let others =
-        (0..dial.nodes.min(FEW)).map(NodeId).filter(|other| *other != node).map(|other| dial.node(other));
+    let others = (0..dial.nodes.min(MOST_WITH_NOTES))
+        .map(NodeId)
+        .filter(|other| *other != node)
+        .map(|other| dial.node(other));
     let beside = others.filter(|other| (other.y - at.y).abs() < dial.disc + TAG_HEIGHT / 2.0);
     beside.map(|other| (other.x - at.x).abs() - 1.0).fold(f64::INFINITY, f64::min)
 }
 
-/// Draws what stands for a node in a table: as if it were up, and without a pin. That is a disc with its name, or else a tag if
-/// `width` allows it. Otherwise a replica has its number.
+/// Draws a node as the heading of a table column: always as if it were up, and not as a target for callouts. The name goes inside the
+/// disc, or else on a tag at most `width` wide. If neither fits, a replica shows its number in the preference list.
 pub(crate) fn small_disc(view: &View<'_>, node: NodeId, circle: Circle, width: f64, canvas: &mut Canvas) {
     let inside = name_inside(view, node, circle.radius);
     if inside.is_none() && tag_width(view, node) <= width {
@@ -112,24 +118,25 @@ pub(crate) fn small_disc(view: &View<'_>, node: NodeId, circle: Circle, width: f
     }
 }
 
-/// The width of a table's column in which these nodes have their names, if their discs have this radius.
+/// The column width that the name tags of these nodes need; 0 if every name fits inside a disc of this radius.
 pub(crate) fn column_width(view: &View<'_>, nodes: impl Iterator<Item = NodeId>, radius: f64) -> f64 {
     let tagged = nodes.filter(|node| name_inside(view, *node, radius).is_none());
     tagged.map(|node| tag_width(view, node) + 2.0).fold(0.0, f64::max)
 }
 
-/// Where a disc has its node's name. A node has one name in a picture, so a name is never shortened further to make it fit.
+/// Where a node's name is written. A node has the same name throughout a picture, so a name is never shortened further to fit a disc.
 #[derive(Clone, Copy)]
 enum Naming {
     Inside(Lettering),
-    /// On a tag that lies across the disc, and is wider than it.
+    /// On a tag, a small box that lies across the disc and is wider than the disc.
     Across,
+    /// Not on the disc.
     Elsewhere,
 }
 
 impl Naming {
     fn of(view: &View<'_>, node: NodeId, radius: f64) -> Self {
-        /// How far a tag may reach beyond its disc. Lines end about that far from it.
+        /// How far a name tag may stick out beyond its disc. Message lines end about that far from the disc.
         const OVERHANG: f64 = 6.5;
         let fits = || {
             view.setup().names.len() <= MOST_TAGS
@@ -139,7 +146,7 @@ impl Naming {
         if matches!(naming, Self::Across) && !fits() { Self::Elsewhere } else { naming }
     }
 
-    /// `width` is the room for a tag.
+    /// Puts the name inside the disc if it fits, or else on a tag if that is at most `width` wide.
     fn within(view: &View<'_>, node: NodeId, radius: f64, width: f64) -> Self {
         match name_inside(view, node, radius) {
             Some(lettering) => Self::Inside(lettering),
@@ -163,7 +170,7 @@ pub(crate) fn is_named(view: &View<'_>, node: NodeId, radius: f64) -> bool {
     !matches!(Naming::of(view, node, radius), Naming::Elsewhere)
 }
 
-/// How far the drawing of [`disc`] reaches to either side.
+/// Half the width of what [`disc`] draws: the disc's radius, or half the width of its name tag if that is greater.
 pub(crate) fn half_width(view: &View<'_>, node: NodeId, radius: f64) -> f64 {
     let is_tagged = matches!(Naming::of(view, node, radius), Naming::Across);
     if is_tagged { radius.max(tag_width(view, node) / 2.0) } else { radius }
@@ -209,12 +216,12 @@ fn disc_as(
 ) {
     canvas.pin(Pinned::Node(node), circle.bounds());
     let label = view.label(node);
-    let free = if let Naming::Inside(inside) = naming { inside.width(label) / 2.0 } else { 0.0 };
+    let name_half_width = if let Naming::Inside(inside) = naming { inside.width(label) / 2.0 } else { 0.0 };
     match condition {
         Condition::Absent => {
             canvas.draw(circle.mark().fill(Ink::Ground).stroke(Stroke::dashed(Ink::Muted, 1.4)));
         }
-        Condition::Down => canvas.draw_all(hollow(node, circle, free)),
+        Condition::Down => canvas.draw_all(hollow(node, circle, name_half_width)),
         Condition::Up => {
             canvas.draw(circle.mark().fill(Ink::Node(node)).line_of(Ink::Rim, 1.3));
             match naming {
@@ -222,13 +229,14 @@ fn disc_as(
                 Naming::Inside(_) if label != view.name(node) => {}
                 Naming::Inside(inside) => {
                     let letters = libm::hypot(inside.width(label), inside.size) / 2.0;
-                    canvas.draw_all(texture(node, circle, Some(letters)));
+                    canvas.draw_all(pattern_marks(node, circle, Some(letters)));
                 }
-                Naming::Across | Naming::Elsewhere => canvas.draw_all(texture(node, circle, None)),
+                Naming::Across | Naming::Elsewhere => canvas.draw_all(pattern_marks(node, circle, None)),
             }
         }
     }
-    let slash = (condition == Condition::Down && circle.radius >= LETTERED).then(|| slash(circle, free));
+    let slash =
+        (condition == Condition::Down && circle.radius >= LETTERED).then(|| slash(circle, name_half_width));
     match naming {
         Naming::Inside(inside) => {
             let ink = if condition == Condition::Up { Ink::OnNode(node) } else { Ink::Muted };
@@ -245,13 +253,14 @@ pub(crate) fn name_inside(view: &View<'_>, node: NodeId, radius: f64) -> Option<
     let mut inside = Lettering::plain((radius * 0.78).clamp(11.0, 20.0)).bold();
     let label = view.label(node);
     if label != view.name(node) {
-        // Shortened names shrink to one size, so that they are either all inside or all outside.
+        // All abbreviated names get the same font size, chosen for the longest, so that they are either all inside their discs or all
+        // outside.
         inside.size = inside.size.min(radius * 2.7 / view.recording.labels().longest_label() as f64);
         let fits = inside.size >= SMALLEST_LABEL && inside.width(label) <= radius * 1.9;
         return (radius >= LETTERED && fits).then_some(inside);
     }
-    if view.setup().names.len() <= FEW as usize && view.recording.labels().longest_label() > 1 {
-        // Whole names shrink to one size too, if all of them fit then.
+    if view.setup().names.len() <= MOST_WITH_NOTES as usize && view.recording.labels().longest_label() > 1 {
+        // Unabbreviated names also shrink to a common font size, provided that the widest one is still legible at that size.
         let widest = view.setup().nodes().map(|node| inside.width(view.label(node))).fold(0.0, f64::max);
         let size = inside.size * radius * NAME_IN_A_DISC / widest;
         inside.size = if size >= SMALLEST_LABEL { size.min(inside.size) } else { inside.size };
@@ -259,19 +268,21 @@ pub(crate) fn name_inside(view: &View<'_>, node: NodeId, radius: f64) -> Option<
     (radius >= LETTERED && inside.width(label) <= radius * 1.75).then_some(inside)
 }
 
-/// The disc of a node that is down. Its name reaches `free` pixels from the centre.
-pub(crate) fn hollow(node: NodeId, circle: Circle, free: f64) -> [Mark; 2] {
-    // The hue stays, as a ring between two thin lines: a pale hue alone would not show on a light page.
-    let wide = (circle.radius * 0.18).min((circle.radius - free - 1.0).max(1.8)).clamp(0.8, 4.5);
+/// The hollow disc of a node that is down. The name inside extends `name_half_width` pixels from the centre, and the coloured rim leaves space
+/// for it.
+pub(crate) fn hollow(node: NodeId, circle: Circle, name_half_width: f64) -> [Mark; 2] {
+    // The node's colour remains as a rim with a thin dark outline, since a pale colour alone would not show on a light page.
+    let wide = (circle.radius * 0.18).min((circle.radius - name_half_width - 1.0).max(1.8)).clamp(0.8, 4.5);
     [
         circle.mark().fill(Ink::Ground).line_of(Ink::Text, 1.0),
         circle.grown(-wide / 2.0 - 0.5).mark().line_of(Ink::Node(node), wide),
     ]
 }
 
-/// A slash at the rim, which keeps off a name that reaches `free` pixels from the centre.
-pub(crate) fn slash(Circle { centre, radius }: Circle, free: f64) -> [Mark; 2] {
-    let (inner, outer) = if free > radius * 0.62 { (0.8, 1.3) } else { (0.62, 1.14) };
+/// The slash through the disc of a node that is down. Only its two ends are drawn, to spare the name, which extends `name_half_width` pixels
+/// from the centre.
+pub(crate) fn slash(Circle { centre, radius }: Circle, name_half_width: f64) -> [Mark; 2] {
+    let (inner, outer) = if name_half_width > radius * 0.62 { (0.8, 1.3) } else { (0.62, 1.14) };
     [0.125, 0.625].map(|turn| {
         let angle = std::f64::consts::TAU * turn;
         Mark::line(centre.polar(radius * inner, angle), centre.polar(radius * outer, angle))
@@ -280,10 +291,10 @@ pub(crate) fn slash(Circle { centre, radius }: Circle, free: f64) -> [Mark; 2] {
 }
 
 /// The radius of a node's disc: smaller if the node is not a replica of the current key, holds none of it, and did not get the request.
-pub(super) fn radius(view: &View<'_>, layout: &Dial, node: NodeId) -> f64 {
+pub(super) fn radius(view: &View<'_>, dial: &Dial, node: NodeId) -> f64 {
     let was_asked = |key: &Key| view.op().is_some_and(|op| op.key == *key && op.via == node);
     let concerned = |key| view.snapshot.owners(key).contains(&node) || was_asked(key);
-    let small = layout.around && !view.selection.asked && view.key().is_some_and(|key| !concerned(key));
+    let small = dial.around && !view.selection.asked && view.key().is_some_and(|key| !concerned(key));
     let holds = || {
         let node = view.snapshot.nodes.get(node.index());
         let of = |node: &NodeSnapshot, key| {
@@ -291,10 +302,11 @@ pub(super) fn radius(view: &View<'_>, layout: &Dial, node: NodeId) -> f64 {
         };
         node.zip(view.key()).is_some_and(|(node, key)| of(node, key))
     };
-    if small && !holds() { small_radius(view, layout, node) } else { layout.disc }
+    if small && !holds() { small_radius(view, dial, node) } else { dial.disc }
 }
 
-/// The radius of a node that takes no part. A disc keeps the size that its name needs.
+/// The reduced radius for a node that is not involved in the request. The disc keeps its full size if its name would not fit
+/// otherwise.
 pub(crate) fn small_radius(view: &View<'_>, dial: &Dial, node: NodeId) -> f64 {
     let reduced = (dial.disc * 0.66).max(LETTERED).min(dial.disc);
     let is_inside = |radius| name_inside(view, node, radius).is_some();
@@ -304,13 +316,15 @@ pub(crate) fn small_radius(view: &View<'_>, dial: &Dial, node: NodeId) -> f64 {
 }
 
 /// The mark around a node that is selected, cut off from the selected node, or joining or leaving.
-pub(super) fn halo(view: &View<'_>, layout: &Dial, node: NodeId, radius: f64) -> Vec<Mark> {
+pub(super) fn halo(view: &View<'_>, dial: &Dial, node: NodeId, radius: f64) -> Vec<Mark> {
     let mut marks = Vec::new();
-    let at = layout.node(node);
+    let at = dial.node(node);
     let ring = Mark::circle(at, radius + 4.0);
     if view.selection.node == Some(node) || view.selection.picked.contains(&node) {
-        // Four corners, since a ring would mean that the node is cut off or moving.
-        let (out, long) = (layout.edge().max(radius + 3.0) + 2.0, (radius * 0.5).max(4.0));
+        // The selection is marked with four corner brackets, since a circle already means that the node is cut off, joining or
+        // leaving.
+        let out = dial.edge().max(radius + 3.0) + 2.0;
+        let long = (radius * 0.5).max(4.0);
         for (x, y) in [(-1.0, -1.0), (1.0, -1.0), (1.0, 1.0), (-1.0, 1.0)] {
             let corner = at.moved(x * out, y * out);
             let ends = [corner.moved(-x * long, 0.0), corner, corner.moved(0.0, -y * long)];
@@ -324,7 +338,8 @@ pub(super) fn halo(view: &View<'_>, layout: &Dial, node: NodeId, radius: f64) ->
     marks
 }
 
-/// Numbers the replicas of the key in the order of its preference list.
+/// The badges that number the selected key's replicas in the order of its preference list. A badge is a small circle at the edge of a
+/// node's disc.
 pub(crate) fn badges(view: &View<'_>, dial: &Dial) -> Vec<Mark> {
     let key = view.key().filter(|_| dial.around && dial.lettered() && !view.selection.asked);
     let radius = (dial.disc * 0.4).clamp(7.0, 10.0);
@@ -336,25 +351,30 @@ pub(crate) fn badges(view: &View<'_>, dial: &Dial) -> Vec<Mark> {
     let tags = tagged.flat_map(|node| tag_ends(view, node, dial.node(node), dial.disc));
     let mut taken: Vec<Circle> =
         dial.tokens().map(|token| Circle::new(token.at, token.radius)).chain(dots).chain(tags).collect();
-    // Badges go on the outer side of a disc, since messages arrive and leave on the inner side.
-    let mut at = |node| {
-        let (hub, outwards) = (dial.node(node), dial.direction(node));
-        // Of its two sides, a badge prefers the one that the node's value leaves free.
-        let turn = if libm::sin(dial.label_direction(node) - outwards) > 0.0 { -1.15 } else { 1.15 };
-        let aside = |turn: f64| hub.polar((dial.disc + radius * 0.45).max(least), outwards + turn);
-        let beyond = hub.polar((dial.disc + radius * 0.7).max(least), outwards);
-        let is_free = |place: &Point| {
-            taken
-                .iter()
-                .all(|other| other.centre == hub || other.centre.distance(*place) > other.radius + radius)
-        };
-        let places = [aside(turn), aside(turn / 2.0), beyond, aside(-turn / 2.0), aside(-turn)];
-        let place = places.into_iter().find(is_free).unwrap_or(beyond);
-        taken.push(Circle::new(place, radius));
-        place
-    };
     let replicas = key.into_iter().flat_map(|key| view.snapshot.owners(key));
-    replicas.zip(1..).flat_map(|(node, number)| badge(at(node), radius, number)).collect()
+    let mut marks = Vec::new();
+    for (node, number) in replicas.zip(1..) {
+        let centre = badge_centre(dial, node, radius, least, &taken);
+        taken.push(Circle::new(centre, radius));
+        marks.extend(badge(centre, radius, number));
+    }
+    marks
+}
+
+/// The centre of a badge of this radius at the edge of a node's disc: at least `least` pixels from the disc's centre and, if
+/// possible, clear of the circles in `taken`. Badges go on the outer side of the ring, since messages use the inner side.
+fn badge_centre(dial: &Dial, node: NodeId, radius: f64, least: f64, taken: &[Circle]) -> Point {
+    let hub = dial.node(node);
+    let outwards = dial.direction(node);
+    // A badge prefers the side of the disc that is away from the node's label.
+    let turn = if libm::sin(dial.label_direction(node) - outwards) > 0.0 { -1.15 } else { 1.15 };
+    let aside = |turn: f64| hub.polar((dial.disc + radius * 0.45).max(least), outwards + turn);
+    let beyond = hub.polar((dial.disc + radius * 0.7).max(least), outwards);
+    let is_free = |place: &Point| {
+        taken.iter().all(|other| other.centre == hub || other.centre.distance(*place) > other.radius + radius)
+    };
+    let places = [aside(turn), aside(turn / 2.0), beyond, aside(-turn / 2.0), aside(-turn)];
+    places.into_iter().find(is_free).unwrap_or(beyond)
 }
 
 pub(crate) fn badge(at: Point, radius: f64, number: u32) -> [Mark; 2] {
@@ -362,7 +382,7 @@ pub(crate) fn badge(at: Point, radius: f64, number: u32) -> [Mark; 2] {
     [Mark::circle(at, radius).fill(Ink::Ground).line_of(Ink::Text, 1.1), number]
 }
 
-/// The label of a node with these chips and this name, without notes.
+/// A node's label with its value chips and its name, in several widths, and without notes.
 pub(crate) fn label(
     view: &View<'_>,
     dial: &Dial,
@@ -371,7 +391,7 @@ pub(crate) fn label(
     chips: Option<&Chips>,
     name: Option<String>,
 ) -> NodeLabel {
-    /// The widths to which chips are cut, as multiples of their font size.
+    /// The maximum widths that are tried for the chips, as multiples of their font size.
     const WIDTHS: [f64; 6] = [3.8, 5.8, 8.5, 12.0, 17.0, 26.0];
     let small = Lettering::plain(dial.small - 0.5);
     let name = name.map(|name| Row::text(name, small, Ink::Muted));
@@ -385,7 +405,7 @@ pub(crate) fn label(
     NodeLabel { node, radius: radius + (radius * 0.2).clamp(2.5, 5.0), values, notes: Vec::new() }
 }
 
-/// What a node holds of the key, its condition, and its role in the request.
+/// A node's complete label: its versions of the selected key, its state, and its role in the request.
 pub(super) fn whole_label(
     view: &View<'_>,
     dial: &Dial,
@@ -395,9 +415,9 @@ pub(super) fn whole_label(
     role: Role,
 ) -> NodeLabel {
     let is_named = is_named(view, node, radius);
-    let mut state = words(view, dial, node, is_named);
+    let mut state = note_lines(view, dial, node, is_named);
     let name = (!is_named && !state.is_empty()).then(|| state.remove(0));
-    let rumour = view.selection.rumour.filter(|_| dial.nodes <= FEW);
+    let rumour = view.selection.rumour.filter(|_| dial.nodes <= MOST_WITH_NOTES);
     let heard = rumour.into_iter().flat_map(|rumour| rumour.beside(view));
     state.extend(heard.filter(|(of, _)| *of == node).map(|(_, heard)| heard));
 
@@ -429,16 +449,18 @@ pub(super) fn whole_label(
     NodeLabel { notes, ..label(view, dial, node, radius, chips.as_ref(), name) }
 }
 
-/// The words for a node: its name where that does not fit inside, its zone, its condition.
-fn words(view: &View<'_>, layout: &Dial, node: NodeId, named: bool) -> Vec<String> {
+/// The lines of text beside a node: its name unless the disc shows it (`named`), its zone, its state, its hints, and faults such as
+/// clock skew.
+fn note_lines(view: &View<'_>, dial: &Dial, node: NodeId, named: bool) -> Vec<String> {
     let pointed = view.selection.hover == Some(Thing::Node(node)) || view.selection.node == Some(node);
     let mut words = Vec::new();
-    if layout.nodes > FEW && !pointed {
-        // Among many nodes only the replicas of the key in question have names, and the node that is asked.
+    if dial.nodes > MOST_WITH_NOTES && !pointed {
+        // In a large cluster, only the selected key's replicas and the node that the client contacted are named. If most nodes are
+        // mere dots, every node that has a disc is named.
         let concerned = !view.selection.asked
             && (view.key().is_some_and(|key| view.snapshot.owners(key).contains(&node))
                 || view.op().is_some_and(|op| op.via == node));
-        if concerned || layout.nodes > CROWD {
+        if concerned || dial.nodes > CROWD {
             words.push(view.name_within(node, FULL_NAME).to_owned());
         }
         return words;
@@ -479,7 +501,8 @@ fn hints(view: &View<'_>, node: NodeId) -> Option<String> {
 pub(crate) fn clock(view: &View<'_>, node: NodeId) -> Option<String> {
     /// Clocks always differ slightly. A skew below this, in µs, is not shown as a fault.
     const MIN_SKEW: u64 = 10_000;
-    let (wall, at) = (view.snapshot.nodes.get(node.index())?.wall(view.snapshot.at), view.snapshot.at);
+    let wall = view.snapshot.nodes.get(node.index())?.wall(view.snapshot.at);
+    let at = view.snapshot.at;
     let (off, sign) = if wall > at { (wall.since(at), '+') } else { (at.since(wall), '−') };
     (off.as_micros() >= MIN_SKEW)
         .then(|| view.say("clock {offset}", &[&format!("{sign}{}", text::rounded(off))]))
@@ -487,7 +510,7 @@ pub(crate) fn clock(view: &View<'_>, node: NodeId) -> Option<String> {
 
 /// The pattern that distinguishes nodes of the same hue. The pattern has the label's colour, so it is faint and stays
 /// clear of the label, whose corners lie `letters` pixels from the centre.
-fn texture(node: NodeId, Circle { centre: at, radius }: Circle, letters: Option<f64>) -> Vec<Mark> {
+fn pattern_marks(node: NodeId, Circle { centre: at, radius }: Circle, letters: Option<f64>) -> Vec<Mark> {
     let kind = pattern(node);
     let ink = Ink::OnNode(node);
     let plain = letters.map(|letters| (letters + 1.0).max(radius * 0.68));

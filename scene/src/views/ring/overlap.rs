@@ -1,5 +1,6 @@
-//! The overlap strip. Two rows of replicas show which of them acknowledged the last put and which answered this get;
-//! bars join those that did both. This comes from the run, not from arithmetic.
+//! The strip that shows the overlap of two quorums. One row marks the replicas that acknowledged the last put, and another the
+//! replicas that answered the get. A bar joins the two marks of a replica that did both. The strip shows what happened in the run,
+//! not what R + W > N predicts.
 
 use crate::draw::mark::{Anchor, Ink, Lettering, Mark, Point};
 use crate::facts::answer::counterpart;
@@ -12,9 +13,10 @@ use ringside_sim::Op;
 /// A put and a get of the same key, and the nodes that took part.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Overlap<'a> {
-    /// The write to compare with: a put or delete that had succeeded when the get began and that the get missed; else the
-    /// unacknowledged write whose value the get returned; else the last write that had succeeded. A write that failed just
-    /// before takes its place if there is no such write, or the get failed or went back.
+    /// The write that the get is compared with. In order of preference, this is a put or delete that had succeeded when the get began
+    /// and that the get missed, the unacknowledged write whose value the get returned, or the last write that had succeeded. A write
+    /// that failed just before the get is used instead if there is no such write, if the get failed, or if the get returned older
+    /// data than an earlier get.
     pub put: &'a Op,
     /// The get.
     pub get: &'a Op,
@@ -27,15 +29,15 @@ pub struct Overlap<'a> {
 pub struct Cell {
     /// The replica.
     pub node: NodeId,
-    /// It had acknowledged the put when the get began.
+    /// Whether the replica had acknowledged the put when the get began.
     pub acked: bool,
-    /// Its answer counted for the get.
+    /// Whether the replica's answer counted towards the get's quorum.
     pub answered: bool,
 }
 
 impl<'a> Overlap<'a> {
-    /// The overlap for the selected request, where that is a get, or for the latest get of its key; `None` where no
-    /// get has begun, or no put had completed before it.
+    /// The overlap for the selected request if that is a get, and otherwise for the latest get of the selected key. `None` if no get
+    /// has begun, or if there is no earlier write to compare it with.
     #[must_use]
     pub fn of(view: &View<'a>) -> Option<Self> {
         let key = view.key()?;
@@ -43,7 +45,8 @@ impl<'a> Overlap<'a> {
         let get = selected
             .or_else(|| view.begun().iter().rev().find(|op| !op.kind.is_write() && op.key == *key))?;
         let put = counterpart(view, get)?;
-        let (progress, acks) = (Progress::outline(view, get)?, acked_before(view, put, get));
+        let progress = Progress::outline(view, get)?;
+        let acks = acked_before(view, put, get);
         let answers = progress.counted();
         let mut nodes: Vec<NodeId> = progress.slots.iter().map(|slot| slot.node).collect();
         // Add fallbacks, and nodes that acked the put but are no longer replicas.
@@ -86,10 +89,12 @@ impl<'a> Overlap<'a> {
 pub fn marks(view: &View<'_>, size: Size) -> Vec<Mark> {
     let Some(overlap) = Overlap::of(view) else { return Vec::new() };
     let mut marks = Vec::new();
-    let (left, cell) = (104.0, 26.0);
+    let left = 104.0;
+    let cell = 26.0;
     let room = (size.width - left - 4.0) / overlap.cells.len().max(1) as f64;
     let step = room.min(46.0);
-    let (top, bottom) = (size.height * 0.27, size.height * 0.73);
+    let top = size.height * 0.27;
+    let bottom = size.height * 0.73;
     let names = [(&overlap.put.id, " acked", top), (&overlap.get.id, " answered", bottom)];
     for (id, word, y) in names {
         let words = format!("{}{word}", crate::narration::text::clipped_before(id, 6).as_str());

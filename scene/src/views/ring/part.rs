@@ -24,8 +24,8 @@ pub struct Part<'a> {
     pub answered: Vec<NodeId>,
     /// The nodes whose acks came too late to be in `acked`, and those whose answers came too late to be in `answered`.
     pub late: (Vec<NodeId>, Vec<NodeId>),
-    /// The replicas of the view's request, without those that a get holds in reserve. A fallback takes the place of the replica
-    /// that it replaces.
+    /// The replicas that the view's request is sent to, without those that a get has not needed to ask. A fallback is listed instead
+    /// of the replica that it replaces.
     pub asked: Vec<NodeId>,
 }
 
@@ -39,7 +39,7 @@ impl<'a> Part<'a> {
         let slots = progress.iter().flat_map(|progress| &progress.slots);
         let asked = slots.filter(|slot| !slot.is_in_reserve()).map(Slot::answerer).collect();
         let counted = progress.as_ref().map(Progress::counted).unwrap_or_default();
-        let late = came_but(progress.as_ref(), &counted);
+        let late = responders_except(progress.as_ref(), &counted);
         if op.kind.is_write() {
             return Some(Self {
                 put: Some(op),
@@ -52,33 +52,34 @@ impl<'a> Part<'a> {
         let put = counterpart(view, op);
         let mut acked = put.map(|put| acked_before(view, put, op)).unwrap_or_default();
         let later = put.and_then(|put| Progress::outline(view, put));
-        // A put that was still in flight had not yet collected its quorum.
+        // A put that was still in flight when the get began had no quorum yet, so list the acks that have counted for it by now.
         if put.is_some_and(|put| put.end_by(op.start_at).is_none()) {
             acked = later.as_ref().map(Progress::counted).unwrap_or_default();
         }
-        let late = (came_but(later.as_ref(), &acked), late);
+        let late = (responders_except(later.as_ref(), &acked), late);
         Some(Self { put, get: Some(op), acked, answered: counted, late, asked })
     }
 }
 
 /// The nodes whose answers have come, except those in `known`.
-fn came_but(progress: Option<&Progress>, known: &[NodeId]) -> Vec<NodeId> {
+fn responders_except(progress: Option<&Progress>, known: &[NodeId]) -> Vec<NodeId> {
     let slots = progress.into_iter().flat_map(|progress| &progress.slots);
     let came = slots.filter(|slot| matches!(slot.answer, Answered::Counted(..) | Answered::Late(_)));
     came.map(Slot::answerer).filter(|node| !known.contains(node)).collect()
 }
 
-/// The part of one node in a request that its tally does not show.
+/// A node's roles in a request that the table of responses does not show: coordinator, fallback, or target of a read repair.
 #[derive(Clone, Copy, Default)]
 pub(crate) struct Role {
     coordinates: bool,
-    /// The label for a read repair of the request that has reached it.
+    /// The label to show if a read repair of the request has reached the node.
     repair: Option<&'static str>,
     fallback: Option<Fallback>,
 }
 
 impl Role {
-    /// A phrase for each role. A node with a hint names its owner there, so it does not get `fallback for C` too.
+    /// A phrase for each of the node's roles. `fallback for C` is omitted if the node `has_hint`, since the hint's note already names
+    /// the owner.
     pub(crate) fn words(self, view: &View<'_>, has_hint: bool) -> Vec<String> {
         let mut words = Vec::new();
         if let Some(fallback) = self.fallback {
@@ -91,7 +92,7 @@ impl Role {
     }
 }
 
-/// The nodes with a role in the staged requests.
+/// The roles of the nodes in the scene's request and, for a get, in the write that it is compared with.
 pub(crate) fn roles<'a>(view: &View<'a>, staging: &Staging<'a>) -> BTreeMap<NodeId, Role> {
     let mut roles = BTreeMap::<NodeId, Role>::new();
     let Some(request) = staging.request else { return roles };
@@ -106,7 +107,8 @@ pub(crate) fn roles<'a>(view: &View<'a>, staging: &Staging<'a>) -> BTreeMap<Node
             }
         }
     }
-    // The node that a client asks is known to coordinate from the first step on.
+    // If the node that the client contacts is the coordinator, it is labelled from the start. Any other coordinator is labelled once
+    // it has taken over the request.
     let is_known = |(node, since): &(NodeId, u64)| *node == request.via || *since <= view.position;
     if let Some((node, _)) = request
         .coordinator

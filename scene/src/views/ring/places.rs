@@ -1,4 +1,4 @@
-//! Tokens and keys that an author has placed on the ring: a number at each token, and a label for each key.
+//! The tokens and keys to which a scenario gives explicit ring positions: a position number at each token, and a label for each key.
 
 use super::dial::Dial;
 use super::labels::{Alignment, Form, Row};
@@ -19,7 +19,7 @@ use std::f64::consts::PI;
 /// The most tokens or keys that get labels. No picture has room for more.
 pub(crate) const MOST: usize = 32;
 
-/// The least distance of a key's label from the left and right edge, which on a phone are those of the screen.
+/// The least distance of a key's label from the picture's left and right edges, which on a phone are the edges of the screen.
 const EDGE: f64 = 8.0;
 
 /// The extra space beside a key's label. Two labels with less between them would read as one.
@@ -27,6 +27,12 @@ const APART: f64 = 5.0;
 
 /// The distance from a key's dot within which a pointer selects it.
 const DOT_REACH: f64 = 10.0;
+
+/// The number of characters to which a key's name is truncated if it does not fit in full.
+const SHORT_NAME: usize = 12;
+
+/// A key's label that is farther than this from the key's dot, in pixels, is joined to the dot by a line.
+const FARTHEST_WITHOUT_LEADER: f64 = 17.0;
 
 /// A key to label, with alternative notes for the line below its name, the longest first.
 pub(crate) struct Named<'a> {
@@ -36,12 +42,12 @@ pub(crate) struct Named<'a> {
     pub(crate) matters: bool,
 }
 
-/// The keys that the file places.
+/// The keys to which the scenario file gives explicit ring positions.
 pub(crate) fn placed<'a>(view: &View<'a>) -> impl Iterator<Item = &'a Key> + use<'a> {
     view.recording.file().ring_options().keys().map(|(key, _)| key)
 }
 
-/// The room that the dots of the placed keys and of the view's key take.
+/// The circles covered by the dots of the selected key and of the keys with explicit positions.
 pub(super) fn dots(view: &View<'_>, dial: &Dial) -> impl Iterator<Item = Circle> {
     placed(view)
         .take(MOST)
@@ -61,7 +67,8 @@ pub(crate) fn holders(view: &View<'_>, dial: &Dial, key: &Key) -> Vec<Row> {
     forms.map(|words| Row::text(words, Lettering::plain(dial.small - 1.0), Ink::Muted)).into()
 }
 
-/// `on A and B`, `a hint at D`, `maps to A`, `deleted` or `lost`.
+/// Where a key is stored, as a phrase: `on A and B`, `a hint at D`, `maps to A`, `deleted` or `lost`. `names` formats the list of
+/// nodes.
 fn whereabouts(view: &View<'_>, key: &Key, names: fn(&View<'_>, &[NodeId]) -> String) -> String {
     match Whereabouts::of(view, key) {
         Whereabouts::On(nodes) => view.say("on {nodes}", &[&names(view, &nodes)]),
@@ -72,7 +79,8 @@ fn whereabouts(view: &View<'_>, key: &Key, names: fn(&View<'_>, &[NodeId]) -> St
     }
 }
 
-/// The positions in sentences, for a text alternative.
+/// Sentences for the text alternative that give the positions of the tokens and the placed keys; empty on a ring without numbered
+/// positions.
 pub(crate) fn describe(view: &View<'_>) -> Vec<String> {
     let ring = view.snapshot.plan.ring();
     let Some(size) = ring.options().size().map(|size| ring.options().number(size)) else { return Vec::new() };
@@ -95,21 +103,21 @@ pub(crate) fn describe(view: &View<'_>) -> Vec<String> {
         .collect()
 }
 
-/// Draws the small discs of further tokens.
+/// Draws a small disc at each token other than a node's main token.
 pub(crate) fn further_tokens(view: &View<'_>, dial: &Dial, canvas: &mut Canvas) {
     for token in dial.further() {
         node::disc(view, token.node, Circle::new(token.at, token.radius), canvas);
     }
 }
 
-/// Draws position 0, and the number of each token that has room for it.
+/// On a ring with numbered positions, marks position 0 and writes the position of each token where the number fits.
 pub(crate) fn numbers(view: &View<'_>, dial: &Dial, canvas: &mut Canvas) {
     let ring = view.snapshot.plan.ring();
     let options = ring.options();
     if options.size().is_none() {
         return;
     }
-    // The dots of keys are drawn later.
+    // Reserve the keys' dots, since a caller may draw them after the numbers.
     for dot in dots(view, dial) {
         canvas.placer().take_disc(dot);
     }
@@ -144,14 +152,14 @@ pub(crate) fn numbers(view: &View<'_>, dial: &Dial, canvas: &mut Canvas) {
         if !is_numbered {
             continue;
         }
-        let is_its_own = |Rect { centre, .. }: &Rect| {
+        let is_nearest_to_its_token = |Rect { centre, .. }: &Rect| {
             dial.tokens().all(|other| centre.distance(disc.centre) <= centre.distance(other.at) + 1.0)
         };
         let label = Label::new(text::position(ring, token).unwrap_or_default(), lettering, Ink::Muted);
         canvas.place(&label, |placer, size| {
             // Numbers go inside the ring, since keys and the nodes' values are outside.
             let around = |gap: f64| placer.around(disc.grown(gap), dial.angle(token) + PI, size);
-            placer.first_free([3.0, 9.0].into_iter().flat_map(around).filter(is_its_own))
+            placer.first_free([3.0, 9.0].into_iter().flat_map(around).filter(is_nearest_to_its_token))
         });
     }
 }
@@ -167,19 +175,9 @@ pub(crate) fn keys(view: &View<'_>, dial: &Dial, keys: &[Named<'_>], canvas: &mu
     }
     let (first, others): (Vec<_>, Vec<_>) = keys.iter().partition(|named| named.matters);
     let keys: Vec<&Named<'_>> = first.into_iter().chain(others).take(MOST).collect();
-    // The name of every key matters more than the note of any, so the notes get terser until all names have room.
-    let all_have_room = |notes: &Notes| {
-        canvas.placer().trying(|placer| {
-            keys.iter().all(|named| {
-                let forms = named.forms(view, dial, *notes);
-                // A note that only some keys have, or only in part, would seem to set them apart.
-                let wanted =
-                    if *notes == Notes::All && !named.notes.is_empty() { &forms[..1] } else { &forms };
-                let found = place_of(view, dial, placer, named.key, wanted);
-                found.inspect(|(rect, _)| placer.take(rect.padded(APART, 0.0))).is_some()
-            })
-        })
-    };
+    // Labelling every key matters more than the notes below the names, so the notes are shortened until all names fit.
+    let all_have_room =
+        |notes: &Notes| canvas.placer().trying(|placer| reserve_labels(view, dial, &keys, *notes, placer));
     let notes = if keys.len() > 1 { Notes::ALL.into_iter().find(all_have_room) } else { Some(Notes::All) };
     let mut unlabelled = Vec::new();
     for named in keys {
@@ -188,31 +186,48 @@ pub(crate) fn keys(view: &View<'_>, dial: &Dial, keys: &[Named<'_>], canvas: &mu
             unlabelled.push(text::clipped(named.key.as_str(), text::LONGEST));
         }
     }
-    admit_unlabelled(dial, unlabelled, canvas);
+    list_unlabelled(dial, unlabelled, canvas);
+}
+
+/// Reserves space for the label of each key, with these notes. Returns `false` as soon as a label does not fit.
+fn reserve_labels(
+    view: &View<'_>,
+    dial: &Dial,
+    keys: &[&Named<'_>],
+    notes: Notes,
+    placer: &mut Placer,
+) -> bool {
+    for named in keys {
+        let forms = named.forms(view, dial, notes);
+        // With `Notes::All`, only the most detailed label counts as fitting: a note that only some keys have, or have in full,
+        // would seem to single those keys out.
+        let wanted = if notes == Notes::All && !named.notes.is_empty() { &forms[..1] } else { &forms };
+        let Some((rect, _)) = place_of(view, dial, placer, named.key, wanted) else { return false };
+        placer.take(rect.padded(APART, 0.0));
+    }
+    true
 }
 
 /// Which keys have a note below their names.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Notes {
     All,
-    /// Those that the picture is about.
+    /// Only the keys that the picture is about.
     Important,
-    /// The same keys, with their shortest notes and without positions.
+    /// Only the keys that the picture is about, with their shortest notes. No key shows its position.
     Short,
     None,
 }
 
 impl Notes {
-    /// The fullest first.
+    /// All variants, from the most detailed to the least.
     const ALL: [Self; 4] = [Self::All, Self::Important, Self::Short, Self::None];
 }
 
 impl Named<'_> {
-    /// The forms of its label, the fullest first.
+    /// The alternative labels for the key, from the most detailed to the shortest.
     fn forms(&self, view: &View<'_>, dial: &Dial, notes: Notes) -> Vec<Form> {
-        /// The most letters of a name that has no room in full.
-        const SHORT: usize = 12;
-        let [name, short] = [text::LONGEST, SHORT].map(|most| text::clipped(self.key.as_str(), most));
+        let [name, short] = [text::LONGEST, SHORT_NAME].map(|most| text::clipped(self.key.as_str(), most));
         let lettering = Lettering::plain(dial.small - if notes == Notes::All { 0.0 } else { 1.0 }).mono();
         let (lettering, ink) =
             if self.matters { (lettering.bold(), Ink::Text) } else { (lettering, Ink::Muted) };
@@ -234,20 +249,20 @@ impl Named<'_> {
     }
 }
 
-/// Says in a corner which keys have only a dot.
-fn admit_unlabelled(dial: &Dial, keys: Vec<String>, canvas: &mut Canvas) {
+/// Lists, in a corner of the picture, the keys whose labels did not fit.
+fn list_unlabelled(dial: &Dial, keys: Vec<String>, canvas: &mut Canvas) {
     if keys.is_empty() || canvas.is_bare() {
         return;
     }
     let wordings = [text::counted(keys.len(), "key"), text::list(keys)];
     let wordings = wordings.iter().rev().map(|which| format!("Not labelled: {which}"));
-    let room = Rect::new(dial.size.centre(), dial.size).grown(-4.0);
+    let room = dial.picture().grown(-4.0);
     canvas.place(&Label::of_forms(wordings, Lettering::plain(SMALLEST_TEXT), Ink::Muted), |placer, size| {
         placer.first_free(room.corners().map(|corner| Rect::new(corner, size).kept_within(room)))
     });
 }
 
-/// Draws a small dot for each of these keys but the view's own, and returns those.
+/// Draws a small dot for each of `keys` except the selected key, and returns the keys that got a dot.
 pub(super) fn further_dots<'k>(
     view: &View<'_>,
     dial: &Dial,
@@ -263,21 +278,21 @@ pub(super) fn further_dots<'k>(
     further
 }
 
-/// Names the keys of [`further_dots`], in the room that the story leaves.
+/// Labels the keys that [`further_dots`] has drawn, in the space that the rest of the picture leaves free.
 pub(super) fn further_names(view: &View<'_>, dial: &Dial, keys: &[&Key], canvas: &mut Canvas) {
     let lettering = Lettering::plain(dial.small - 1.0).mono();
     for key in keys.iter().take(MOST) {
         let form = |most| Form::of(vec![Row::text(text::clipped(key.as_str(), most), lettering, Ink::Muted)]);
-        draw_label(view, dial, key, &[text::LONGEST, 12].map(form), canvas);
+        draw_label(view, dial, key, &[text::LONGEST, SHORT_NAME].map(form), canvas);
     }
 }
 
-/// Draws the fullest form of a key's label that has room. Returns whether one has.
+/// Draws the first of a key's alternative labels that fits near its dot. Returns whether any did.
 fn draw_label(view: &View<'_>, dial: &Dial, key: &Key, forms: &[Form], canvas: &mut Canvas) -> bool {
     let dot = dial.key_dot(view, key);
     let Some((rect, form)) = place_of(view, dial, canvas.placer(), key, forms) else { return false };
     let leader = Segment::new(dot, rect.nearest(dot));
-    if leader.length() > 17.0 {
+    if leader.length() > FARTHEST_WITHOUT_LEADER {
         canvas.draw(Mark::line(leader.along(dial.small * 0.4 + 2.0), leader.to).line_of(Ink::Muted, 0.9));
     }
     canvas.placer().take(rect.padded(APART, 0.0));
@@ -286,7 +301,7 @@ fn draw_label(view: &View<'_>, dial: &Dial, key: &Key, forms: &[Form], canvas: &
     true
 }
 
-/// The fullest form that has a free place near its dot, outside the ring if possible.
+/// The first of a key's alternative labels that fits near its dot, with its position. Positions outside the ring are preferred.
 fn place_of<'f>(
     view: &View<'_>,
     dial: &Dial,
@@ -307,6 +322,6 @@ fn place_of<'f>(
         };
         Some(([11.0, 20.0, 32.0, 48.0].into_iter().flat_map(around).find(fits)?, form))
     };
-    // The middle is kept for the headline.
+    // A label inside the ring stays in the outer half of the radius, since the headline needs the middle.
     forms.iter().find_map(|form| find(form, dial.band_outer).or_else(|| find(form, dial.orbit * 0.5)))
 }

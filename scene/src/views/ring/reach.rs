@@ -16,9 +16,11 @@ use ringside_sim::{LinkState, NodeSnapshot, NodeState};
 
 /// The maximum number of links that are drawn. More would be unreadable, so they are only described in text.
 const MOST: usize = 48;
+/// The highest total cost of the lines that a link's label may cover. A label over more lines could not be read, and is omitted.
+const MOST_COVERED: u32 = 8;
 
-/// A link with a changed property.
-pub(super) struct Changed<'a> {
+/// A link with an injected fault: it is cut, slow or lossy.
+pub(super) struct FaultyLink<'a> {
     pub(super) from: NodeId,
     pub(super) to: NodeId,
     state: &'a LinkState,
@@ -26,37 +28,38 @@ pub(super) struct Changed<'a> {
     is_mutual: bool,
 }
 
-/// Draws the walls of a partition, for a view that has other things beside its ring.
+/// Draws the lines between the sides of a partition, clipped to a square around the ring. This is for views that draw other things
+/// beside the ring.
 pub(crate) fn draw_walls(view: &View<'_>, dial: &Dial, canvas: &mut Canvas) {
     Partition::of(view, dial).draw_walls(Circle::new(dial.centre, dial.band_outer + 16.0).bounds(), canvas);
 }
 
-/// Draws the changed links with their labels.
+/// Draws the links that are cut, slow or lossy, with their labels.
 pub(crate) fn draw_links(view: &View<'_>, dial: &Dial, canvas: &mut Canvas) {
-    for changed in changed(view) {
-        let course = Course::on(dial, changed.from, changed.to, None);
-        changed.draw_line(course, canvas);
-        changed.draw_label(view, dial, course, canvas);
+    for faulty in faulty_links(view) {
+        let course = Course::on(dial, faulty.from, faulty.to, None);
+        faulty.draw_line(course, canvas);
+        faulty.draw_label(view, dial, course, canvas);
     }
 }
 
-/// The changed links that are drawn.
-pub(super) fn changed<'a>(view: &View<'a>) -> Vec<Changed<'a>> {
-    // The label of a link to a node that is down would read as the reason for its silence.
+/// The cut, slow or lossy links to draw; none if there are too many. A fault that is the same in both directions is listed once.
+pub(super) fn faulty_links<'a>(view: &View<'a>) -> Vec<FaultyLink<'a>> {
+    // Skip the links of a node that is down: their labels would seem to be the reason why the node does not respond.
     let is_down = |node: NodeId| view.state(node) == NodeState::Down;
     let in_use = view.snapshot.changed_links().filter(|((from, to), _)| !is_down(*from) && !is_down(*to));
     let all: Vec<_> = in_use.take(MOST + 1).collect();
     if all.is_empty() || all.len() > MOST || view.is_racing() {
         return Vec::new();
     }
-    let changed = all.iter().map(|((from, to), state)| {
+    let faulty = all.iter().map(|((from, to), state)| {
         let is_mutual = all.iter().any(|(ends, other)| *ends == (*to, *from) && other == state);
-        Changed { from: *from, to: *to, state, is_mutual }
+        FaultyLink { from: *from, to: *to, state, is_mutual }
     });
-    changed.filter(|changed| !changed.is_mutual || changed.from < changed.to).collect()
+    faulty.filter(|faulty| !faulty.is_mutual || faulty.from < faulty.to).collect()
 }
 
-impl Changed<'_> {
+impl FaultyLink<'_> {
     pub(super) fn link(&self) -> Link {
         Link::new(self.from, self.to)
     }
@@ -70,7 +73,7 @@ impl Changed<'_> {
         );
     }
 
-    /// Writes the change beside its line, where the chips on it do not cover the words.
+    /// Writes the link's fault, such as "slow", beside its line, where passing messages do not cover the text.
     pub(super) fn draw_label(&self, view: &View<'_>, dial: &Dial, course: Course, canvas: &mut Canvas) {
         if self.state.cut {
             return;
@@ -84,12 +87,12 @@ impl Changed<'_> {
             let around = |part: f64| placer.around(Circle::new(course.at(part), 4.0), 0.0, size).step_by(3);
             let beside = [0.5, 0.35, 0.65, 0.2, 0.8].into_iter().flat_map(around);
             let inside = beside.filter(|rect: &Rect| rect.centre.distance(dial.centre) < dial.band_inner);
-            placer.cheapest(inside, None, 8)
+            placer.cheapest(inside, None, MOST_COVERED)
         });
     }
 }
 
-/// The changes of a link, in a few words: `cut`, `1/2 lost`, `slow`.
+/// The faults of a link, in a few words: `cut`, `1/2 lost`, `slow`.
 #[must_use]
 pub fn state_words(state: &LinkState) -> String {
     state_label(&Words::default(), state)

@@ -1,4 +1,5 @@
-//! The lines between nodes. Each bends as little as it can to pass the middle of the ring and the other nodes.
+//! Routing of the lines between nodes. Each line bends as little as it must to avoid the text in the ring's middle and the other
+//! nodes.
 
 use super::dial::Dial;
 use super::messages::Course;
@@ -7,40 +8,44 @@ use crate::draw::geometry::{Rect, Segment};
 use crate::draw::mark::Point;
 use ringside_core::NodeId;
 
-/// The step between the bends that are tried, and the largest one, as shares of the ring's radius.
+/// The difference between successive bends that are tried for a line, as a share of the ring's radius.
 const STEP: f64 = 0.045;
+/// The number of bends that are tried to each side of the straight line.
 const STEPS: i32 = 16;
-/// The points of a curve that are checked.
+/// The number of segments into which a curve is divided to check it for obstacles.
 const SAMPLES: u32 = 16;
-/// The least distance between the middles of two lines of one link.
+/// The least distance between the midpoints of two lines that join the same two nodes.
 const LANES_APART: f64 = 26.0;
-/// With more nodes than this, they are too small to be in a line's way.
+/// With more nodes than this, the discs are so small that lines need not avoid them.
 const MOST_DISCS: u32 = 24;
-/// The costs of a line that bends by the ring's radius, of one that leaves no room for a chip, of one that cannot pass at all, and
-/// of two that cross.
-const BENT: f64 = 220.0;
-const TIGHT: f64 = 45.0;
-const BLOCKED: f64 = 400.0;
-const CROSSING: f64 = 70.0;
+/// The cost of a line that bends by the ring's radius. Smaller bends cost proportionally less.
+const BEND_COST: f64 = 220.0;
+/// The extra cost of a line that passes an obstacle too closely for a message's chip.
+const TIGHT_COST: f64 = 45.0;
+/// The cost of a line that no bend can keep clear of the obstacles.
+const BLOCKED_COST: f64 = 400.0;
+/// The cost of two lines that cross.
+const CROSSING_COST: f64 = 70.0;
 
-/// Two nodes, whichever of them sends.
+/// An unordered pair of nodes: the link between them, in both directions.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) struct Link([NodeId; 2]);
 
-/// The lines of one link.
+/// Which of two side-by-side lines between the same nodes a message uses.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Lane {
     First,
-    /// For a message that is in flight beside that of the scene's subject.
+    /// The line for an unrelated message on a link that the scene's own messages also use.
     Second,
 }
 
+/// Finds curves between nodes that avoid the obstacles inside the ring.
 #[derive(Clone, Copy)]
 pub(super) struct Routes<'a> {
     dial: &'a Dial,
-    /// The boxes of what is written in the middle.
+    /// The bounding boxes of the text and the table in the ring's middle.
     middle: &'a [Rect],
-    /// The walls of a partition.
+    /// The lines between the sides of a network partition.
     walls: &'a [Segment],
 }
 
@@ -61,12 +66,12 @@ impl<'a> Routes<'a> {
         Self { dial, middle, walls }
     }
 
-    /// The room that a chip with a short value takes.
+    /// The size of a message's chip with a short value, for which lines try to leave space.
     pub(super) fn chip(self) -> Size {
         Size::new(self.dial.small * 3.4, self.dial.chip())
     }
 
-    /// The line of a link, in the direction from its first node.
+    /// The curve of a link, directed from the node with the lower id to the other.
     pub(super) fn of_link(self, Link([from, to]): Link, lane: Lane) -> Course {
         self.course(from, to, lane)
     }
@@ -84,7 +89,7 @@ impl<'a> Routes<'a> {
         Course { from: rim(from), control, to: rim(to) }
     }
 
-    /// How bad the lines of these links look; `None` if that reaches `limit`.
+    /// The total cost of these links' bends and crossings; `None` if it reaches `limit`.
     pub(super) fn cost(self, links: &[Link], limit: f64) -> Option<f64> {
         let mut cost = 0.0;
         let mut earlier: Vec<Vec<Segment>> = Vec::new();
@@ -93,7 +98,7 @@ impl<'a> Routes<'a> {
             let pieces = self.bent(link.0[0], link.0[1], bend.pixels).pieces();
             let crosses =
                 |other: &&Vec<Segment>| pieces.iter().any(|piece| other.iter().any(|it| it.meets(*piece)));
-            cost += bend.cost + earlier.iter().filter(crosses).count() as f64 * CROSSING;
+            cost += bend.cost + earlier.iter().filter(crosses).count() as f64 * CROSSING_COST;
             if cost >= limit {
                 return None;
             }
@@ -102,6 +107,8 @@ impl<'a> Routes<'a> {
         (cost < limit).then_some(cost)
     }
 
+    /// The cheapest bend for a link's line. `taken` is the bend of a line that the link already has, from which this one keeps its
+    /// distance.
     fn bend(self, link: Link, taken: Option<f64>) -> Bend {
         let steps = (0..=STEPS * 2).map(|nth| if nth % 2 == 0 { -nth / 2 } else { (nth + 1) / 2 });
         let bends = steps
@@ -109,16 +116,17 @@ impl<'a> Routes<'a> {
             .filter(|pixels| taken.is_none_or(|taken| (pixels - taken).abs() >= LANES_APART));
         let within = |margin: Size, extra: f64| {
             let pixels = bends.clone().find(|pixels| self.is_clear(link, *pixels, margin))?;
-            Some(Bend { pixels, cost: pixels.abs() / self.dial.orbit * BENT + extra })
+            Some(Bend { pixels, cost: pixels.abs() / self.dial.orbit * BEND_COST + extra })
         };
         let chip = self.chip();
         let roomy = within(Size::new(chip.width / 2.0 + 2.0, chip.height / 2.0 + 2.0), 0.0);
-        let is_best = roomy.as_ref().is_some_and(|bend| bend.cost <= TIGHT);
-        let tight = if is_best { None } else { within(Size::new(5.0, 5.0), TIGHT) };
+        let is_best = roomy.as_ref().is_some_and(|bend| bend.cost <= TIGHT_COST);
+        let tight = if is_best { None } else { within(Size::new(5.0, 5.0), TIGHT_COST) };
         let best = roomy.into_iter().chain(tight).min_by(|one, other| one.cost.total_cmp(&other.cost));
-        best.unwrap_or_else(|| Bend { pixels: bends.clone().next().unwrap_or(0.0), cost: BLOCKED })
+        best.unwrap_or_else(|| Bend { pixels: bends.clone().next().unwrap_or(0.0), cost: BLOCKED_COST })
     }
 
+    /// The control point of a link's curve whose midpoint lies `pixels` outwards of the straight line.
     fn control(self, Link(ends): Link, pixels: f64) -> Point {
         let [start, end] = ends.map(|node| self.dial.node(node));
         let length = Segment::new(start, end).length().max(1.0);
@@ -126,12 +134,13 @@ impl<'a> Routes<'a> {
         let middle = start.towards(end, 0.5);
         let outwards =
             (middle.x - self.dial.centre.x) * normal.x + (middle.y - self.dial.centre.y) * normal.y;
-        // The middle of a curve lies half as far out as its control point.
+        // A quadratic curve bulges half as far as its control point, hence the factor 2.
         let reach = pixels * 2.0 * if outwards < -1e-6 { -1.0 } else { 1.0 };
         middle.moved(normal.x * reach, normal.y * reach)
     }
 
-    /// Whether a curve keeps this margin from the middle, and stays off the band, the other nodes and the other side of a partition.
+    /// Whether a link's curve with this bend keeps `margin` away from the text in the ring's middle, the ownership band and the other
+    /// nodes, and does not stray into another side of a partition.
     fn is_clear(self, link: Link, pixels: f64, margin: Size) -> bool {
         let dial = self.dial;
         let [from, to] = link.0.map(|node| dial.node(node));

@@ -1,4 +1,4 @@
-//! What a scene puts on the ring besides its nodes: a request, a message between two nodes, or only a headline.
+//! What the ring shows for a scene besides its nodes: a request, the messages of a hinted handoff or a repair, or only a headline.
 
 use crate::View;
 use crate::facts::answer::counterpart;
@@ -14,26 +14,29 @@ use ringside_core::{Key, Kind};
 use ringside_sim::tuning::Tune;
 use ringside_sim::{MessageId, MessageRecord, Op};
 
+/// The request, the messages and the headline that the ring shows for one scene, with the author's display options.
 #[derive(Clone)]
 pub(crate) struct Staging<'a> {
-    /// The request that the scene is about. In the first steps of its path it has not begun.
+    /// The request that the scene is about. It may not have begun yet, since the first steps that explain a request come before it is
+    /// sent.
     pub(crate) request: Option<&'a Op>,
-    /// The words that take the place of a request's verdict.
+    /// A heading and the line below it, which are shown instead of the request's outcome.
     pub(crate) headline: Option<[String; 2]>,
-    /// Whether that headline names a violation.
+    /// Whether `headline` reports a violated property.
     pub(crate) is_violation: bool,
-    /// The message of a handoff, or those of a repair that have carried the key.
+    /// The messages to show without a request: that of a hinted handoff, or those of an anti-entropy repair that carry the key.
     background: Vec<MessageId>,
     pub(crate) hidden: Hidden,
-    /// Whether the scene is about one key, so that its walk and its messages stand out.
+    /// Whether the scene is about one key. If so, the key's walk to its replicas and the messages that carry the key are highlighted.
     pub(crate) follows_key: bool,
-    /// What a reader may change. None of it moves the clients.
+    /// The settings that the reader of a figure may change. The clients keep their positions under all of them.
     pub(crate) tune: Tune,
-    /// Further keys to show.
+    /// The keys to show in addition to the selected key.
     pub(crate) keys: &'a [Key],
-    /// The subject whose acks and repairs in flight are the only ones shown; `None` if all are.
+    /// If set, acks and repair messages in flight are hidden unless they matter to this subject of the story. `None` shows all of
+    /// them.
     only_of: Option<Subject>,
-    /// See [`Scene::has_specks`].
+    /// Whether background messages, such as gossip and fading lost messages, are drawn. See [`Scene::has_specks`].
     pub(crate) has_specks: bool,
 }
 
@@ -48,7 +51,7 @@ impl<'a> Staging<'a> {
             is_violation: scene.headline_violation().is_some(),
             background: Vec::new(),
             hidden: scene.presentation.hidden,
-            // A dragged node is about the ranges.
+            // While a node is being dragged, the picture is about token ranges, not about the key.
             follows_key: view.key().is_some() && !matches!(scene.gesture, Some(Gesture::Node { .. })),
             tune: scene.presentation.tune,
             keys: scene.keys,
@@ -66,7 +69,7 @@ impl<'a> Staging<'a> {
         staging
     }
 
-    /// Without a story, a picture is about the view's request.
+    /// The staging for a view that has no story: it shows the view's current request, if that is for the selected key.
     pub(crate) fn of_view(view: &View<'a>) -> Self {
         let request = view.op().filter(|op| view.key() == Some(&op.key));
         Self {
@@ -83,12 +86,12 @@ impl<'a> Staging<'a> {
         }
     }
 
-    /// The same staging with only this request in it.
+    /// A copy that shows `request` instead, without a headline or background messages.
     pub(crate) fn about(&self, request: &'a Op) -> Self {
         Self { request: Some(request), headline: None, background: Vec::new(), ..*self }
     }
 
-    /// Whether a message is an ack or a repair that the story does not mention. Its sign would only raise a question.
+    /// Whether a message is an ack or a repair message that the story does not mention. Drawing it would only puzzle the reader.
     pub(crate) fn is_stray(&self, view: &View<'a>, id: MessageId) -> bool {
         let message = &view.trace().message(id).envelope.message;
         let is_awaited = || {
@@ -104,14 +107,14 @@ impl<'a> Staging<'a> {
         })
     }
 
-    /// The write that is shown with a get.
+    /// If the scene's request is a get, the earlier write that its result is compared with. Preloaded data does not count as a write.
     pub(crate) fn counterpart(&self, view: &View<'a>) -> Option<&'a Op> {
         let get = self.request.filter(|op| !op.kind.is_write())?;
         counterpart(view, get).filter(|write| !write.is_preloaded())
     }
 
-    /// The write of another client that stands beside the request: for a get, the latest write of its counterpart's client; for a
-    /// write, the previous one if the two are concurrent.
+    /// Another client's write to show beside the scene's request. For a get, this is the latest write by the client of its
+    /// [`counterpart`](Self::counterpart). For a write, it is the previous write of the key, if the two are concurrent.
     pub(crate) fn other_writer(&self, view: &View<'a>) -> Option<&'a Op> {
         let request = self.request?;
         let mut writes = before(view.trace(), &request.key, request.start_at).filter(|op| op.kind.is_write());
@@ -122,7 +125,7 @@ impl<'a> Staging<'a> {
             let counterpart = self.counterpart(view)?;
             writes.find(|write| write.client == counterpart.client).unwrap_or(counterpart)
         };
-        // The write must not hide that its client's latest request has failed.
+        // A client shows only one request. If its latest request has failed, showing this write instead would hide the failure.
         let latest = client::of_others(view, request).into_iter().find(|op| op.client == write.client);
         let hides_failure =
             latest.is_some_and(|op| op.request != write.request && client::has_failed(view, op));
@@ -130,10 +133,10 @@ impl<'a> Staging<'a> {
             .filter(|write| write.client != request.client && !write.is_of_workload() && !hides_failure)
     }
 
-    /// A request for each other client: the [`other_writer`](Self::other_writer), and the latest one of the rest. A client whose
-    /// latest request has failed shows that one.
+    /// One request to show for each of the other clients: the write from [`other_writer`](Self::other_writer), and the latest request
+    /// of every remaining client. Failed requests come first.
     pub(crate) fn other_clients(&self, view: &View<'a>) -> Vec<&'a Op> {
-        /// More clients around a ring would hide the request that it is about.
+        /// More clients around the ring would distract from the scene's own request.
         const MOST: usize = 3;
         let Some(own) = self.request.filter(|op| !op.is_preloaded() && !op.is_of_workload()) else {
             return Vec::new();
@@ -148,19 +151,20 @@ impl<'a> Staging<'a> {
         latest
     }
 
-    /// The requests that are shown, the earlier one first.
+    /// The scene's request, preceded by the write that it is compared with if it is a get.
     pub(crate) fn requests(&self, view: &View<'a>) -> impl Iterator<Item = &'a Op> + use<'a> {
         self.counterpart(view).into_iter().chain(self.request)
     }
 
-    /// The subject's messages in the order of sending, also those that are still to come.
+    /// The messages of the scene's request, handoff or repair in the order of sending, including those that are not sent yet.
     pub(crate) fn messages(&self, view: &View<'a>) -> impl Iterator<Item = (MessageId, &'a MessageRecord)> {
         let trace = view.trace();
         let ids = self.request.into_iter().flat_map(|op| &op.sent).chain(&self.background);
         ids.map(|id| (*id, trace.message(*id))).filter(|(_, message)| !self.hidden.hides(trace, message))
     }
 
-    /// The position from which nothing more happens to the request. A layout for that position suits all earlier ones.
+    /// The position in the trace at which the request has ended and all its messages are delivered or lost, or the current position
+    /// if that is later. A layout computed for that position has space for all earlier ones.
     pub(crate) fn last_position(&self, view: &View<'a>) -> u64 {
         let end = self.request.map(|op| op.end.as_ref().map_or(op.start_at, |end| end.position));
         let fates = self.messages(view).filter_map(|(_, message)| Some(message.fate?.position));
@@ -168,8 +172,8 @@ impl<'a> Staging<'a> {
     }
 }
 
-/// The first message of an exchange, and then those that carry the view's key in any exchange that began together with it. A repair
-/// compares with several replicas at once.
+/// The message `root`, which begins a Merkle tree exchange, followed by the messages that carry the selected key in any exchange
+/// begun by the same event. One repair compares with several replicas at once.
 fn repair_messages(view: &View<'_>, root: MessageId) -> Vec<MessageId> {
     let trace = view.trace();
     let together = event(trace, trace.message(root).sent_at).into_iter();

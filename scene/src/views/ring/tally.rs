@@ -1,4 +1,5 @@
-//! The tally in the middle of the ring: a column for each replica and each fallback, and a row for the put and for the get.
+//! The tally: a table in the middle of the ring that shows which nodes have responded. It has a column for each replica and each
+//! fallback, and a row each for the put and the get.
 
 use super::staging::Staging;
 use super::{clients, node};
@@ -13,14 +14,16 @@ use crate::{Size, View};
 use ringside_core::NodeId;
 use ringside_sim::Op;
 
-/// The most columns. With more, the table counts the responses instead.
+/// The most node columns. With more nodes, the table shows only the number of responses of each kind.
 const MOST_COLUMNS: usize = 7;
+/// The most characters of a request in a row's label: `put `, and a value of the default length. A longer request shows only its kind.
+const LONGEST_REQUEST: usize = clients::LETTERS + 4;
 /// The space between a row's label and its first cell.
 const GAP: f64 = 6.0;
 /// The least space between the words in two cells.
 const WORD_SPACE: f64 = 3.5;
-/// The width of a sign with its number, in pitches.
-const COUNT: f64 = 1.9;
+/// The width of a response's symbol together with its count, as a multiple of the row height.
+const COUNT_WIDTH: f64 = 1.9;
 /// The responses in the order in which they are counted and described.
 const RESPONSES: [Response; 5] =
     [Response::Counted, Response::Late, Response::Hint, Response::Missing, Response::Awaited];
@@ -36,11 +39,11 @@ pub(crate) struct Table {
 
 #[derive(Clone)]
 pub(crate) struct Row {
-    /// Its label for each [`Wording`].
+    /// The row's label in each [`Wording`], from the longest to the shortest.
     pub(crate) labels: [String; 3],
     /// A response for each column; `None` for a node that has no part in the request.
     pub(crate) cells: Vec<Option<Response>>,
-    /// What callouts may point at here.
+    /// The request and the client that the row stands for, so that callouts about them can point at its label.
     pub(crate) pins: Vec<Pinned>,
 }
 
@@ -59,16 +62,19 @@ pub(super) enum Wording {
 #[derive(Clone, Copy)]
 pub(super) struct Metrics {
     pub(super) wording: Wording,
-    /// The distance between rows, and that between columns, which is larger if their headings are long names.
+    /// The distance between rows.
     pub(super) pitch: f64,
+    /// The distance between columns. It exceeds `pitch` if the column headings are long node names.
     pub(super) column: f64,
-    pub(super) letters: f64,
-    /// Whether it counts the responses, and has no columns.
+    /// The font size.
+    pub(super) font_size: f64,
+    /// Whether the table shows the number of responses of each kind, instead of a column for each node.
     pub(super) counts: bool,
 }
 
 impl Row {
-    /// The labels of a row: `request` is its long wording, `kind` its short one, and `level` such as `W = 2`.
+    /// The three labels of a row, longest first: `request` with `level`, `kind` with `level`, and `kind` alone. Examples of the
+    /// arguments are `put milk`, `put` and `W = 2`.
     pub(crate) fn labels(request: String, kind: String, level: &str) -> [String; 3] {
         let with_level = |words: String| label::joined([words, level.to_owned()], ", ");
         [with_level(request), with_level(kind.clone()), kind]
@@ -83,20 +89,22 @@ impl Row {
         self.cells.windows(2).any(|pair| pair.iter().all(is_word))
     }
 
-    /// The most kinds of response that it has had at once: until the last one came, some were awaited.
+    /// The most kinds of response that the row may have shown at once, for sizing the table. That includes "awaited", which was shown
+    /// until the last response arrived.
     fn most_counts(&self) -> usize {
         let settled = self.counts().filter(|(response, _)| *response != Response::Awaited).count();
         (settled + 1).min(self.cells.iter().flatten().count())
     }
 
-    /// The responses that it has, each with its number.
+    /// Each kind of response that occurs in the row, with its count.
     fn counts(&self) -> impl Iterator<Item = (Response, usize)> {
         RESPONSES.into_iter().map(|response| (response, self.count(response))).filter(|(_, count)| *count > 0)
     }
 }
 
 impl Table {
-    /// The table of the staged requests. `None` if there is no quorum to show.
+    /// The table of responses to the scene's request and, for a get, to the write that it is compared with. `None` if there is no
+    /// quorum to show.
     pub(super) fn of<'a>(view: &View<'a>, staging: &Staging<'a>) -> Option<Self> {
         let own = Tally::of(view, staging.request?).filter(|_| !view.has_single_copies())?;
         let earlier = staging.counterpart(view).and_then(|write| Some((write, Tally::of(view, write)?)));
@@ -113,9 +121,10 @@ impl Table {
             let kind = view.word(op.kind.name());
             let request =
                 if op.kind.is_write() { clients::request(view, op, text::LONGEST) } else { kind.clone() };
-            let is_long = text::cells(&request) > clients::LETTERS + 4;
+            let is_long = text::cells(&request) > LONGEST_REQUEST;
             let request = if is_long { kind.clone() } else { request };
-            // Beside the cards of two writers, the kind alone would not say whose row it is.
+            // If two clients are writing, the label "put" alone would not say whose write the row shows, so the short label keeps the
+            // value.
             let short = if is_one_of_two { request.clone() } else { kind };
             Row {
                 labels: Row::labels(request, short, &level(view, op)),
@@ -127,7 +136,7 @@ impl Table {
         Some(Self { columns, rows, shows_overlap: !view.selection.quiz })
     }
 
-    /// Whether it must count the responses, however much room it has.
+    /// Whether the table shows counts instead of node columns even if there is space: with too many nodes, or with datacenters.
     pub(super) fn must_count(&self, view: &View<'_>) -> bool {
         self.columns.len() > MOST_COLUMNS || !view.setup().centres.is_empty()
     }
@@ -143,7 +152,7 @@ impl Table {
                 let columns =
                     self.columns.iter().zip(&row.cells).filter(|(_, cell)| **cell == Some(response));
                 let nodes: Vec<NodeId> = columns.map(|(node, _)| *node).collect();
-                format!("{}: {}", spoken(response), text::nodes(view, &nodes))
+                format!("{}: {}", description(response), text::nodes(view, &nodes))
             };
             let clauses: Vec<String> = row.counts().map(clause).collect();
             format!("Tally of {}; {}.", row.labels[Wording::Full as usize], clauses.join("; "))
@@ -160,7 +169,7 @@ impl Table {
     pub(super) fn size(&self, metrics: Metrics) -> Size {
         let most_counts = self.rows.iter().map(Row::most_counts).fold(2, usize::max);
         let across = if metrics.counts {
-            most_counts as f64 * COUNT * metrics.pitch
+            most_counts as f64 * COUNT_WIDTH * metrics.pitch
         } else {
             self.columns.len() as f64 * metrics.column
         };
@@ -168,7 +177,7 @@ impl Table {
         Size::new(self.labels_width(metrics) + across, down as f64 * metrics.pitch)
     }
 
-    /// Draws it in the room that was measured for `last`, the table that it will become.
+    /// Draws the table in `room`, which was sized for `last`, the table as it will be when the request is over.
     pub(super) fn draw(
         &self,
         view: &View<'_>,
@@ -216,7 +225,7 @@ impl Table {
         }
     }
 
-    /// Shades each run of columns that counted for both requests.
+    /// Shades the columns of the nodes that counted towards both quorums. Adjacent columns share one shaded box.
     fn shade_overlap(&self, cell: impl Fn(usize, usize) -> Rect, canvas: &mut Canvas) {
         let shared: Vec<usize> =
             (0..self.columns.len()).filter(|column| self.shows_overlap && self.is_in_both(*column)).collect();
@@ -228,14 +237,14 @@ impl Table {
     }
 }
 
-/// A request's level, such as `W = 2`; empty if the author hides its word.
+/// A request's consistency level, such as `W = 2`; empty if the figure's author has hidden the label of that level.
 pub(crate) fn level(view: &View<'_>, op: &Op) -> String {
     let level = label::level(view, view.trace().level(view.setup(), op));
     let letter = if op.kind.is_write() { "W" } else { "R" };
     if level.is_empty() { level } else { format!("{letter} = {level}") }
 }
 
-const fn spoken(response: Response) -> &'static str {
+const fn description(response: Response) -> &'static str {
     match response {
         Response::Counted => "counted",
         Response::Late => "late",
@@ -245,15 +254,15 @@ const fn spoken(response: Response) -> &'static str {
     }
 }
 
-/// Draws each kind of response with its number.
+/// Draws a symbol and a count for each kind of response in a row, starting at `first`.
 fn draw_counts(view: &View<'_>, row: &Row, first: Point, metrics: Metrics, canvas: &mut Canvas) {
     for (index, (response, count)) in (0..).zip(row.counts()) {
-        let at = first.moved(f64::from(index) * COUNT * metrics.pitch, 0.0);
+        let at = first.moved(f64::from(index) * COUNT_WIDTH * metrics.pitch, 0.0);
         canvas.draw_all(metrics.sign(view, response, at, metrics.pitch - 1.0));
         canvas.text(
             at.moved(metrics.pitch * 0.58, 0.0),
             count.to_string(),
-            left(metrics.letters).bold(),
+            left(metrics.font_size).bold(),
             Ink::Text,
         );
     }
@@ -261,20 +270,21 @@ fn draw_counts(view: &View<'_>, row: &Row, first: Point, metrics: Metrics, canva
 
 impl Metrics {
     /// The same metrics, with columns that are wide enough for the names of a table's nodes.
-    pub(super) fn naming(self, view: &View<'_>, table: &Table) -> Self {
+    pub(super) fn widened_for_names(self, view: &View<'_>, table: &Table) -> Self {
         let names = node::column_width(view, table.columns.iter().copied(), self.radius());
         Self { column: self.pitch.max(names), ..self }
     }
 
     const fn lettering(self) -> Lettering {
-        right(self.letters).bold()
+        right(self.font_size).bold()
     }
 
     const fn radius(self) -> f64 {
         (self.pitch * 0.41).max(super::layout::LETTERED)
     }
 
-    /// The sign of a response, or its word if it has one that is at most `room` wide.
+    /// The marks in a table cell: the word "late" or "hint" if it applies and is at most `room` wide, and otherwise the response's
+    /// symbol.
     fn sign(self, view: &View<'_>, response: Response, at: Point, room: f64) -> Vec<Mark> {
         let word = match response {
             Response::Late => Some(view.word("late")),
@@ -282,7 +292,7 @@ impl Metrics {
             Response::Counted | Response::Missing | Response::Awaited => None,
         };
         let label = word.filter(|word| !word.is_empty()).and_then(|word| {
-            Label::new(word, Lettering::plain(self.letters - 1.0), Ink::Muted)
+            Label::new(word, Lettering::plain(self.font_size - 1.0), Ink::Muted)
                 .down_to(10.0)
                 .whole_within(room)
         });
@@ -290,6 +300,8 @@ impl Metrics {
     }
 }
 
+/// The symbol for a response: a tick in a disc if it counted, a pale tick if it did not, a cross if none came, and a dashed circle
+/// while it is awaited.
 pub(crate) fn sign(response: Response, circle: Circle) -> Vec<Mark> {
     let Circle { centre, radius } = circle;
     let tick = Mark::path(

@@ -7,9 +7,9 @@ use crate::facts::delivery::carried;
 use crate::facts::writes::{Defeat, newest};
 use crate::narration::{label, text, wording};
 use ringside_core::{Key, Kind, NodeId, Siblings};
-use ringside_sim::Op;
+use ringside_sim::{NodeSnapshot, Op};
 
-/// The key in question, and its newest versions: those that its replicas would agree on.
+/// The selected key and its newest versions, which are the versions that its replicas would converge on.
 #[derive(Clone, Debug)]
 pub struct Values {
     key: Key,
@@ -20,16 +20,17 @@ pub struct Values {
 /// The versions of the key on one node.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Holding {
-    /// Its versions in words, and whether each is among the newest.
+    /// The text of each version on the node, and whether that version is among the newest.
     pub versions: Vec<(String, bool)>,
     /// The owners for which the node keeps these versions as a hint; empty if they are its own copy.
     pub hint_for: Vec<NodeId>,
-    /// Whether it lacks a version that another node holds.
+    /// Whether the node lacks one of the key's newest versions.
     pub behind: bool,
 }
 
 impl Values {
-    /// The values of the view's key; `None` where no node holds anything of it, or where the reader is asked where a preloaded key is.
+    /// The values of the selected key. `None` if no node stores the key, or if the reader is being asked where the key lives and no
+    /// request is shown.
     #[must_use]
     pub fn of_key(view: &View<'_>) -> Option<Self> {
         let gives_away = view.selection.asked && view.op().is_none();
@@ -38,12 +39,11 @@ impl Values {
         (!newest.is_empty()).then(|| Self { owners: view.snapshot.owners(&key), key, newest })
     }
 
-    /// The versions at a node; `None` where it holds nothing and lacks nothing.
+    /// The versions that a node stores or keeps as a hint. `None` if it has none, unless it is shown as a replica that lacks the key.
     #[must_use]
     pub fn at(&self, view: &View<'_>, node: NodeId) -> Option<Holding> {
         let node = view.snapshot.nodes.get(node.index())?;
-        let own = node.store.get(&self.key).filter(|kept| !kept.versions().is_empty());
-        let (kept, hint_for) = match (own, self.best_hint(view, node.id)) {
+        let (kept, hint_for) = match (self.own_copy(node), self.best_hint(view, node.id)) {
             (Some(own), _) => (own, Vec::new()),
             (None, Some(hint)) => hint,
             (None, None) => return self.lacking(view, node.id),
@@ -53,36 +53,41 @@ impl Values {
         let versions: Vec<(String, bool)> = versions
             .map(|version| (content_text(view, &version.content), is_newest(version.request)))
             .collect();
-        let has = |request| kept.versions().iter().any(|version| version.request == request);
-        let behind = self.newest.versions().iter().any(|version| !has(version.request));
-        Some(Holding { versions, hint_for, behind })
+        Some(Holding { versions, hint_for, behind: self.count_missing(kept) > 0 })
     }
 
-    /// Of a node's hints, the one with most of the newest versions, and the owners for which it keeps exactly those versions.
+    /// The versions of the key in a node's store, as opposed to its hints; `None` if there are none.
+    fn own_copy<'n>(&self, node: &'n NodeSnapshot) -> Option<&'n Siblings> {
+        node.store.get(&self.key).filter(|kept| !kept.versions().is_empty())
+    }
+
+    /// How many of the key's newest versions are missing from `kept`.
+    fn count_missing(&self, kept: &Siblings) -> usize {
+        let has = |request| kept.versions().iter().any(|version| version.request == request);
+        self.newest.versions().iter().filter(|version| !has(version.request)).count()
+    }
+
+    /// The versions in the node's most up-to-date hint for the key, and the owners for which it keeps exactly those versions.
     fn best_hint<'a>(&self, view: &View<'a>, node: NodeId) -> Option<(&'a Siblings, Vec<NodeId>)> {
         let hints: Vec<_> = view.snapshot.nodes.get(node.index())?.hints.of_key(&self.key).collect();
-        let lacks = |kept: &Siblings| {
-            let has = |request| kept.versions().iter().any(|version| version.request == request);
-            self.newest.versions().iter().filter(|version| !has(version.request)).count()
-        };
-        let best = hints.iter().map(|(_, hint)| &hint.versions).min_by_key(|kept| lacks(kept))?;
+        let best =
+            hints.iter().map(|(_, hint)| &hint.versions).min_by_key(|kept| self.count_missing(kept))?;
         Some((
             best,
             hints.iter().filter(|(_, hint)| hint.versions == *best).map(|(owner, _)| *owner).collect(),
         ))
     }
 
-    /// The chips of a node; `None` where [`at`](Self::at) is.
+    /// The chips that show a node's versions; `None` whenever [`at`](Self::at) returns `None`.
     pub(crate) fn chips(&self, view: &View<'_>, node: NodeId) -> Option<Chips> {
         let holding = self.at(view, node)?;
         let node = view.snapshot.nodes.get(node.index())?;
-        let own = node.store.get(&self.key).filter(|kept| !kept.versions().is_empty());
-        let held = own.or_else(|| Some(self.best_hint(view, node.id)?.0));
+        let held = self.own_copy(node).or_else(|| Some(self.best_hint(view, node.id)?.0));
         let chips = Chips::of(view, held.unwrap_or(&Siblings::new()), &self.newest);
         Some(Chips { is_hint: !holding.hint_for.is_empty(), ..chips })
     }
 
-    /// The write whose version a node shows, if it shows one.
+    /// The write that created the first version in a node's own copy, or else in its hint; `None` if it has neither.
     fn write_at<'a>(&self, view: &View<'a>, node: NodeId) -> Option<&'a Op> {
         let node = view.snapshot.nodes.get(node.index())?;
         let hints = self.best_hint(view, node.id).map(|(versions, _)| versions);
@@ -96,8 +101,8 @@ impl Values {
         Some(format!("@ {}", text::timestamp(view.recording, self.write_at(view, node)?)?))
     }
 
-    /// A node's version vector, such as `[A:2]`, during a get that repairs a replica with siblings. Only the vectors explain why
-    /// none of those versions wins. A single version needs none, since the middle of the ring says what it supersedes.
+    /// A node's version vector, such as `[A:2]`. It is shown only during a get whose read repair sends siblings, since only the
+    /// vectors explain why no sibling wins. For a single version, the text in the ring's middle says what it supersedes.
     pub(super) fn vector(&self, view: &View<'_>, node: NodeId) -> Option<String> {
         /// The most entries that fit beside a node.
         const MOST: usize = 3;
@@ -109,8 +114,8 @@ impl Values {
         (clock.iter().count() <= MOST).then(|| wording::vector(view, clock))
     }
 
-    /// The note at a node's chip: the owner of a hint, or why the replicas will drop the node's version. That reason is hidden during a
-    /// quiz question, whose answer it would give away.
+    /// The note beside a node's value: the owner of its hint, or why its version will be discarded, such as `stale`. That reason is
+    /// hidden during a quiz question, whose answer it would give away.
     pub(crate) fn word(&self, view: &View<'_>, node: NodeId) -> Option<String> {
         let holding = self.at(view, node)?;
         // One of several concurrent versions is not stale.
@@ -118,7 +123,7 @@ impl Values {
         if !holding.hint_for.is_empty() || view.selection.quiz || is_current {
             return self.hint_note(view, node);
         }
-        // Beside the chip "nothing", the word would read as "nothing stale".
+        // A node without a version gets no note: beside the chip "nothing", the note would read as "nothing stale".
         self.write_at(view, node)?;
         Some(view.word(self.defeat(view, node).map_or("stale", Defeat::words)))
     }
@@ -129,7 +134,7 @@ impl Values {
         node.flat_map(|node| node.hints.of_key(&self.key)).map(|(owner, _)| owner).collect()
     }
 
-    /// Such as `hint for C`; `None` if the node keeps no hint of the key.
+    /// The note on a node that keeps a hint of the key, such as `hint for C`; `None` if it keeps none.
     pub(crate) fn hint_note(&self, view: &View<'_>, node: NodeId) -> Option<String> {
         let (_, owners) = self.best_hint(view, node)?;
         Some(view.say("hint for {node}", &[&label::nodes(view, &owners)]))
@@ -141,15 +146,17 @@ impl Values {
         Defeat::undeserved(&view.recording.write_order(), self.write_at(view, node)?, winner)
     }
 
-    /// What a node holds as a clause, with its timestamp.
+    /// A clause for the text alternative that says what a node stores, with the timestamp if there is one, and why the value is
+    /// outdated if it is.
     pub(super) fn describe(&self, view: &View<'_>, node: NodeId) -> Option<String> {
-        let (holding, stamp) = (self.at(view, node)?, self.timestamp(view, node));
-        let lag = self
+        let holding = self.at(view, node)?;
+        let stamp = self.timestamp(view, node);
+        let staleness = self
             .defeat(view, node)
             .map(Defeat::words)
-            .or(holding.lag())
+            .or(holding.staleness())
             .filter(|_| holding.hint_for.is_empty());
-        let notes = stamp.into_iter().chain(lag.map(str::to_owned));
+        let notes = stamp.into_iter().chain(staleness.map(str::to_owned));
         Some(
             notes.fold(Holding { behind: false, ..holding }.words(view), |words, note| {
                 format!("{words}, {note}")
@@ -157,10 +164,10 @@ impl Values {
         )
     }
 
-    /// The `nothing` chip of a replica that lacks the key. It is hidden during a question, whose answer it could give away.
+    /// The placeholder `nothing` for a replica that lacks the key. It is hidden during a question, whose answer it could give away.
     fn lacking(&self, view: &View<'_>, node: NodeId) -> Option<Holding> {
-        let open = view.selection.quiz || view.selection.asked;
-        let lacks = !open && self.newest.values().next().is_some() && self.owners.contains(&node);
+        let is_question_open = view.selection.quiz || view.selection.asked;
+        let lacks = !is_question_open && self.newest.values().next().is_some() && self.owners.contains(&node);
         lacks.then(|| Holding {
             versions: vec![(view.word("nothing"), false)],
             hint_for: Vec::new(),
@@ -170,24 +177,25 @@ impl Values {
 }
 
 impl Holding {
-    /// In words, for screen readers: `holds milk`, `holds milk, stale`, `keeps milk for C`.
+    /// A description for screen readers: `holds milk`, `holds milk, stale`, `keeps milk for C`.
     #[must_use]
     pub fn words(&self, view: &View<'_>) -> String {
         let values = text::list(self.versions.iter().map(|(wording, _)| text::typed(wording)).collect());
         if !self.hint_for.is_empty() {
             return format!("keeps {values} for {}", text::nodes(view, &self.hint_for));
         }
-        self.lag().iter().fold(format!("holds {values}"), |words, lag| format!("{words}, {lag}"))
+        self.staleness()
+            .iter()
+            .fold(format!("holds {values}"), |words, staleness| format!("{words}, {staleness}"))
     }
 
-    fn lag(&self) -> Option<&'static str> {
+    fn staleness(&self) -> Option<&'static str> {
         let is_current = self.versions.iter().any(|(_, newest)| *newest);
         self.behind.then_some(if is_current { "without a sibling" } else { "stale" })
     }
-}
 
-impl Holding {
-    /// How the chip of one of its versions is painted.
+    /// The style of the chip for one of the node's versions: hatched for a hint, and otherwise according to whether the version is
+    /// among the newest.
     pub(crate) const fn finish(&self, is_newest: bool) -> Finish {
         if self.hint_for.is_empty() { Finish::current(is_newest) } else { Finish::Hatched }
     }

@@ -16,35 +16,39 @@ use ringside_sim::check::Staleness;
 use ringside_sim::vocabulary::level_name;
 use ringside_sim::{Op, OpEnd};
 
-/// The words in the middle.
+/// The text in the middle of the ring: the progress or the outcome of a request.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Verdict {
-    /// The heading, and shorter ones for where it does not fit.
+    /// The heading, followed by shorter alternatives for narrow spaces.
     pub heading: Vec<String>,
     /// Whether the request failed or timed out.
     pub failed: bool,
     /// The nodes that acked the put, as a sentence; empty where no put is shown.
     pub acked: String,
-    /// The nodes that answered the get; empty where no get is shown.
+    /// The nodes that answered the get, as a sentence; empty if no get is shown.
     pub answered: String,
 }
 
 impl Verdict {
-    /// The verdict on the view's request; `None` where nothing was asked.
+    /// The progress or outcome of the view's request; `None` if there is no request for the selected key.
     #[must_use]
     pub fn of(view: &View<'_>) -> Option<Self> {
-        let (op, part) = (view.op()?, Part::of(view)?);
+        /// The most nodes that a sentence names. More are only counted.
+        const MOST_NAMED: usize = 4;
+        let op = view.op()?;
+        let part = Part::of(view)?;
         let names = |nodes: &[NodeId]| match nodes.len() {
             0 => "nobody".to_owned(),
-            1..=4 => text::labels(view, nodes),
+            1..=MOST_NAMED => text::labels(view, nodes),
             more => format!("{more} nodes"),
         };
         let words = |op: Option<&Op>, nodes: &[NodeId], did: &str| {
             op.map(|op| format!("{} {did} the {}", names(nodes), op.kind.name())).unwrap_or_default()
         };
-        let (heading, failed) = (heading(view, op, &part), flaw(view, op).is_some_and(Flaw::is_failure));
-        let (acked, answered) =
-            (words(part.put, &part.acked, "acked"), words(part.get, &part.answered, "answered"));
+        let heading = heading(view, op, &part);
+        let failed = flaw(view, op).is_some_and(Flaw::is_failure);
+        let acked = words(part.put, &part.acked, "acked");
+        let answered = words(part.get, &part.answered, "answered");
         Some(Self { heading, failed, acked, answered })
     }
 }
@@ -61,7 +65,9 @@ fn heading(view: &View<'_>, op: &Op, part: &Part<'_>) -> Vec<String> {
     }
     if view.selection.quiz {
         let config = &view.snapshot.config;
-        let (n, r, w) = (view.snapshot.replicas(), level_name(config.reads()), level_name(config.writes()));
+        let n = view.snapshot.replicas();
+        let r = level_name(config.reads());
+        let w = level_name(config.writes());
         return vec![format!("N = {n}, R = {r}, W = {w}"), format!("R {r} · W {w}"), format!("N = {n}")];
     }
     let kind = op.kind.name();
@@ -103,39 +109,45 @@ fn heading(view: &View<'_>, op: &Op, part: &Part<'_>) -> Vec<String> {
 
 /// Why the view's request ended as it did, in a few words; empty if there is nothing to say.
 pub(crate) fn cause(view: &View<'_>) -> String {
-    let words = || {
-        let (op, part) = (view.op().filter(|_| !view.selection.quiz)?, Part::of(view)?);
-        match flaw(view, op) {
-            Some(Flaw::Failed | Flaw::TimedOut) => {
-                Some(Failure::of(view.trace(), op)?.clause(view, op, false))
-            }
-            Some(Flaw::Stale) => wording::stale_cause(view, part.put?, staleness(view, &part)?),
-            Some(Flaw::MissedTombstone) => Some("its answer is the expected one".to_owned()),
-            Some(Flaw::Older) => Some("it missed a write that the last get saw".to_owned()),
-            None if op.kind.is_write() => {
-                let (discard, own) = (*discards(view, op).first()?, text::written(view.trace(), op));
-                Some(format!("{} discarded {own}: {}", view.label(discard.node), discard.defeat.words()))
-            }
-            None => {
-                let end = op.end_by(view.position)?;
-                if let Some(harm) = Harm::of_read_repair(view, op) {
-                    return Some(format!("after read repair, {}", harm.outcome(view)));
-                }
-                if let Some(Mending { replica, old, new }) =
-                    Mending::of(view, op).filter(|_| end.position < view.position)
-                {
-                    let [old, new] = [old, new].map(|write| text::written(view.trace(), write));
-                    return Some(format!("{new} supersedes {old}, which {} sent", view.label(replica)));
-                }
-                let write = part.put.filter(|put| !put.is_preloaded())?;
-                Some(Freshness::of(view, write, op)?.clause(view, write))
-            }
-        }
-    };
-    words().unwrap_or_default()
+    cause_if_any(view).unwrap_or_default()
 }
 
-/// Whether an answer lacks a write that has not succeeded. That is not stale, but neither is it fresh.
+fn cause_if_any(view: &View<'_>) -> Option<String> {
+    let op = view.op().filter(|_| !view.selection.quiz)?;
+    let part = Part::of(view)?;
+    match flaw(view, op) {
+        Some(Flaw::Failed | Flaw::TimedOut) => Some(Failure::of(view.trace(), op)?.clause(view, op, false)),
+        Some(Flaw::Stale) => wording::stale_cause(view, part.put?, staleness(view, &part)?),
+        Some(Flaw::MissedTombstone) => Some("its answer is the expected one".to_owned()),
+        Some(Flaw::Older) => Some("it missed a write that the last get saw".to_owned()),
+        None if op.kind.is_write() => {
+            let discard = *discards(view, op).first()?;
+            let own = text::written(view.trace(), op);
+            Some(format!("{} discarded {own}: {}", view.label(discard.node), discard.defeat.words()))
+        }
+        None => remark_on_correct_get(view, op, &part),
+    }
+}
+
+/// A remark on a get that has ended without a flaw: the harm that its read repair did, the stale version that a replica sent, or
+/// why its answer is fresh.
+fn remark_on_correct_get(view: &View<'_>, get: &Op, part: &Part<'_>) -> Option<String> {
+    let end = get.end_by(view.position)?;
+    if let Some(harm) = Harm::of_read_repair(view, get) {
+        return Some(format!("after read repair, {}", harm.outcome(view)));
+    }
+    if let Some(Mending { replica, old, new }) =
+        Mending::of(view, get).filter(|_| end.position < view.position)
+    {
+        let [old, new] = [old, new].map(|write| text::written(view.trace(), write));
+        return Some(format!("{new} supersedes {old}, which {} sent", view.label(replica)));
+    }
+    let write = part.put.filter(|put| !put.is_preloaded())?;
+    Some(Freshness::of(view, write, get)?.clause(view, write))
+}
+
+/// Whether a get's answer lacks a write that had not succeeded when the get ended. Such a read is not stale, but it is not called
+/// fresh either.
 fn misses_unacknowledged(view: &View<'_>, end: &OpEnd, write: &Op) -> bool {
     !succeeded(write, end.position) && !reflects(view.recording, end, write)
 }

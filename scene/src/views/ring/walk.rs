@@ -18,8 +18,15 @@ use std::f64::consts::TAU;
 
 /// Radius of a badge, in pixels.
 const BADGE: f64 = 8.5;
+/// The least outer radius of the band, in pixels, at which the margin outside the band is wide enough for badges.
+const SMALLEST_RING_WITH_BADGES: f64 = 135.0;
+/// An arrow of the walk is omitted unless it is longer than this, in pixels, since it would be little more than its head.
+const SHORTEST_ARROW: f64 = 14.0;
+/// How many directions, from straight outwards, are tried for the label of a skipped token. Farther round, the label would seem
+/// to belong to a neighbouring token.
+const SKIPPED_LABEL_DIRECTIONS: usize = 5;
 
-/// Makes the band pale, except from the key to its last replica.
+/// Fades the ownership band, except for the section from the selected key to its last replica.
 pub(crate) fn pale_rest(view: &View<'_>, dial: &Dial, canvas: &mut Canvas) {
     let Some(key) = view.key().filter(|_| !view.selection.asked) else { return };
     let start = dial.angle(view.position_of(key));
@@ -35,7 +42,7 @@ pub(crate) fn pale_rest(view: &View<'_>, dial: &Dial, canvas: &mut Canvas) {
     canvas.underlay([Mark::new(rest).fill(Ink::Ground).faded(0.7)]);
 }
 
-/// Draws the walk of the view's key, outside the band.
+/// Draws the selected key and its clockwise walk to its replicas, outside the ownership band.
 pub(crate) fn draw(view: &View<'_>, dial: &Dial, canvas: &mut Canvas) {
     let Some(key) = view.key() else { return };
     let start = dial.angle(view.position_of(key));
@@ -43,12 +50,12 @@ pub(crate) fn draw(view: &View<'_>, dial: &Dial, canvas: &mut Canvas) {
     let (hub, wanted) = if dial.is_seated() {
         names = [view.say("hash({key})", &[&names[0]]), names[0].clone(), names[1].clone(), names[3].clone()];
         let dot = dial.key_dot(view, key);
-        along_seats(view, dial, key, canvas);
+        draw_arrows(view, dial, key, canvas);
         canvas.draw(Mark::circle(dot, dial.small * 0.45).fill(Ink::Text).line_of(Ink::Ground, 1.5));
         (dot, start)
     } else {
         let mut marks = Vec::new();
-        along_tokens(view, dial, key, &mut marks);
+        draw_tick_and_badges(view, dial, key, &mut marks);
         canvas.draw_all(marks);
         // The key's label goes counterclockwise, away from the walk.
         (dial.centre.polar(dial.band_outer, start), start - 0.8)
@@ -59,7 +66,7 @@ pub(crate) fn draw(view: &View<'_>, dial: &Dial, canvas: &mut Canvas) {
         canvas.placer().take_band(Circle::new(dial.centre, dial.band_outer + 8.0), dial.band_outer);
     }
     if view.snapshot.plan.ring().options().size().is_some() {
-        // On a ring with a size, `places::keys` labels this key along with the placed keys.
+        // On a ring with numbered positions, `places::keys` labels this key together with the keys that have explicit positions.
         return;
     }
     let label = Label::of_forms(names, Lettering::plain(dial.small).bold().mono().halo(), Ink::Text);
@@ -76,8 +83,8 @@ pub(crate) fn draw(view: &View<'_>, dial: &Dial, canvas: &mut Canvas) {
     }
 }
 
-/// The tokens that the walk visits when nodes sit at their tokens. If it skips none, only the first is returned, since the
-/// replicas' numbers already show the order.
+/// The tokens to draw arrows to, on the walk from a key to its replicas. If the walk skips no token, only the first is returned,
+/// since the replicas' numbers already show the order.
 fn drawn_visits(view: &View<'_>, key: &Key) -> Vec<(Token, Visit)> {
     let mut visits = if view.selection.asked { Vec::new() } else { visits(view, key) };
     if visits.iter().all(|(_, visit)| *visit == Visit::Replica) {
@@ -86,21 +93,23 @@ fn drawn_visits(view: &View<'_>, key: &Key) -> Vec<(Token, Visit)> {
     visits
 }
 
-/// The arrows from the key's dot, from token to token. A label may interrupt one, but not cover its head.
-fn along_seats(view: &View<'_>, dial: &Dial, key: &Key, canvas: &mut Canvas) {
+/// Draws the key's walk as arrows from its dot and from token to token, for nodes that are drawn at their tokens. A label may
+/// interrupt an arrow, but not cover its head.
+fn draw_arrows(view: &View<'_>, dial: &Dial, key: &Key, canvas: &mut Canvas) {
     let path = dial.band_outer + 10.0;
     let mut arrow = |start: f64, sweep: f64| {
         let on = |back: f64| dial.centre.polar(path, start + sweep - back / path);
-        if sweep * path > 14.0 {
+        if sweep * path > SHORTEST_ARROW {
             let shaft = Mark::arc(dial.centre, path, start, sweep - 5.0 / path).line_of(Ink::Muted, 1.3);
             canvas.underlay([shaft, arrowhead(on(8.0), on(0.0), 8.0, Ink::Muted)]);
         }
     };
-    // The angle of the last stop, and the angle that its disc takes.
-    let mut last = (dial.angle(view.position_of(key)), 0.0);
+    let mut last_angle = dial.angle(view.position_of(key));
+    // The angle that the arrows keep clear on each side of the previous token, to spare its disc.
+    let mut last_clear = 0.0;
     let visits = drawn_visits(view, key);
     if visits.is_empty() {
-        arrow(last.0, 40.0 / path);
+        arrow(last_angle, 40.0 / path);
     }
     for (token, visit) in visits {
         let is_large = dial.tokens().any(|disc| disc.position == token.position && disc.radius >= dial.disc)
@@ -108,8 +117,9 @@ fn along_seats(view: &View<'_>, dial: &Dial, key: &Key, canvas: &mut Canvas) {
         let clear =
             if visit == Visit::Replica || is_large { dial.edge() + 5.0 } else { dial.disc * 0.4 } / path;
         let angle = dial.angle(token.position);
-        arrow(last.0 + last.1, clockwise(last.0, angle) - last.1 - clear);
-        last = (angle, clear);
+        arrow(last_angle + last_clear, clockwise(last_angle, angle) - last_clear - clear);
+        last_angle = angle;
+        last_clear = clear;
     }
 }
 
@@ -118,7 +128,8 @@ pub(crate) fn skipped(view: &View<'_>, dial: &Dial, canvas: &mut Canvas) {
     let Some(key) = view.key().filter(|_| dial.is_seated()) else { return };
     let lettering = Lettering::plain(dial.small - 0.5);
     for (token, visit) in drawn_visits(view, key).into_iter().filter(|(_, visit)| *visit != Visit::Replica) {
-        let (disc, outwards) = (dial.on_band(token.position), dial.angle(token.position));
+        let disc = dial.on_band(token.position);
+        let outwards = dial.angle(token.position);
         let repeated = match visit {
             Visit::Again => Some(view.label(token.node)),
             Visit::RackAgain => view.setup().zone(token.node),
@@ -127,31 +138,32 @@ pub(crate) fn skipped(view: &View<'_>, dial: &Dial, canvas: &mut Canvas) {
         let again = repeated.map(|name| view.say("skipped: {name} again", &[&clipped(name, 16)]));
         let label = Label::of_forms(again.into_iter().chain([view.word("skipped")]), lettering, Ink::Muted);
         canvas.place(&label, |placer, size| {
-            // Try only directions close to straight outwards: further round, the label would seem to belong to a neighbour.
-            let around = |gap| placer.around(Circle::new(disc, gap), outwards, size).take(5);
+            let around =
+                |gap| placer.around(Circle::new(disc, gap), outwards, size).take(SKIPPED_LABEL_DIRECTIONS);
             placer
                 .first_free([18.0, 26.0, dial.edge() + 8.0, dial.edge() + 24.0].into_iter().flat_map(around))
         });
     }
 }
 
-/// Draws a tick at the key's position, and a badge at each token that selects a replica.
-fn along_tokens(view: &View<'_>, layout: &Layout, key: &Key, marks: &mut Vec<Mark>) {
+/// Draws the key's walk for evenly spaced nodes: a tick at the key's position, and a badge (a small labelled circle) at each token
+/// that selects a replica.
+fn draw_tick_and_badges(view: &View<'_>, layout: &Layout, key: &Key, marks: &mut Vec<Mark>) {
     let start = direction(view.position_of(key));
     let path = layout.band_outer + 11.0;
     let tick = |radius: f64| layout.centre.polar(radius, start);
     marks.push(Mark::line(tick(layout.band_inner - 3.0), tick(path)).line_of(Ink::Text, 2.0));
     if view.selection.asked || !has_badges(layout) {
-        return onwards(layout, start, path, marks);
+        return draw_direction(layout, start, path, marks);
     }
     let tokens = deciding(view, key);
-    let places = badges(layout, start, &tokens);
+    let places = badge_angles(layout, start, &tokens);
     let sweep = places.iter().copied().fold(0.0, f64::max).min(TAU);
     marks.push(Mark::arc(layout.centre, path, start, sweep).line_of(Ink::Text, 1.5));
     let below = marks.len();
     let room = Rect::new(layout.size.centre(), layout.size).grown(-1.0);
     let lettering = Lettering::plain(11.0).bold();
-    // Unless all names fit, the badges show the numbers in the walk.
+    // Unless all names fit into the badges, the badges show the replicas' numbers in the preference list.
     let names_fit = tokens.iter().all(|token| lettering.width(view.label(token.node)) <= BADGE * 2.0);
     for (at, (token, place)) in tokens.iter().zip(&places).enumerate() {
         let badge =
@@ -165,32 +177,33 @@ fn along_tokens(view: &View<'_>, layout: &Layout, key: &Key, marks: &mut Vec<Mar
     }
 }
 
-/// Whether there is room outside the band for badges of the nodes that a walk finds.
+/// Whether the ring is large enough for badges outside the band that name the key's replicas.
 fn has_badges(layout: &Layout) -> bool {
-    layout.band_outer >= 135.0
+    layout.band_outer >= SMALLEST_RING_WITH_BADGES
 }
 
 /// The angles from the key's tick to the badges of these tokens, clockwise, in radians.
-fn badges(layout: &Layout, start: f64, tokens: &[Token]) -> Vec<f64> {
+fn badge_angles(layout: &Layout, start: f64, tokens: &[Token]) -> Vec<f64> {
     let turns: Vec<f64> = tokens.iter().map(|token| clockwise(start, direction(token.position))).collect();
     spread(&turns, (BADGE * 2.0 + 2.0) / (layout.band_outer + 11.0))
 }
 
-/// Draws only the direction of the walk.
-fn onwards(layout: &Layout, start: f64, path: f64, marks: &mut Vec<Mark>) {
+/// Draws a short clockwise arrow from the key's position, which shows the direction of the walk but not the replicas.
+fn draw_direction(layout: &Layout, start: f64, path: f64, marks: &mut Vec<Mark>) {
     /// How long the arrow is, in pixels.
     const LONG: f64 = 34.0;
     let sweep = LONG / path;
-    let (from, to) = (start + sweep * 0.7, start + sweep);
+    let from = start + sweep * 0.7;
+    let to = start + sweep;
     marks.push(Mark::arc(layout.centre, path, start, sweep * 0.9).line_of(Ink::Text, 1.5));
     marks.push(arrowhead(layout.centre.polar(path, from), layout.centre.polar(path, to), 8.0, Ink::Text));
 }
 
-/// Moves badges clockwise until they are `least` apart, from each other and from the key's tick. Radians. With zones a
-/// later badge may lie before an earlier one.
+/// Moves badges clockwise until they are `least` apart from each other and from the key's tick. All angles are in radians from that
+/// tick. `turns` need not be sorted, since with zones a later replica's token may come before an earlier one's.
 fn spread(turns: &[f64], least: f64) -> Vec<f64> {
     let mut order: Vec<usize> = (0..turns.len()).collect();
-    // A turn is never negative, and the bits of non-negative floats sort like the numbers.
+    // The angles are never negative, and the bits of non-negative floats sort like the numbers.
     by_number(&mut order, |at| turns[*at].to_bits());
     let mut before = 0.0_f64;
     let mut places = turns.to_vec();
@@ -201,9 +214,9 @@ fn spread(turns: &[f64], least: f64) -> Vec<f64> {
     places
 }
 
-/// Draws lines from the selected node and the one under the pointer to their tokens, unless the discs sit on those.
+/// Draws lines from the selected node and from the hovered node to their tokens, unless the nodes are drawn at their tokens anyway.
 pub(super) fn spokes(view: &View<'_>, dial: &Dial, canvas: &mut Canvas) {
-    /// The most lines. More would be a smear, not a picture.
+    /// The most lines for one node. More could not be told apart.
     const MOST: usize = 128;
     let chosen = |node: &NodeId| {
         view.selection.node == Some(*node) || view.selection.hover == Some(Thing::Node(*node))

@@ -13,8 +13,11 @@ use ringside_core::order::by_number;
 use ringside_sim::MessageId;
 use std::collections::BTreeMap;
 
+/// With more links than this, the lines overlap so much that they are drawn paler.
+const FEW_LINKS: usize = 40;
+
 /// Draws a line for each link, wider the busier it is, and the number of messages.
-pub(super) fn bundle(view: &View<'_>, layout: &Dial, moving: &[(MessageId, Stand)], canvas: &mut Canvas) {
+pub(super) fn bundle(view: &View<'_>, dial: &Dial, moving: &[(MessageId, Stand)], canvas: &mut Canvas) {
     let mut links: BTreeMap<(NodeId, NodeId), u32> = BTreeMap::new();
     for (id, _) in moving {
         let envelope = &view.trace().message(*id).envelope;
@@ -22,20 +25,24 @@ pub(super) fn bundle(view: &View<'_>, layout: &Dial, moving: &[(MessageId, Stand
     }
     let mut lines = Vec::new();
     for ((from, to), count) in &links {
-        let course = Course::on(layout, *from, *to, None);
+        let course = Course::on(dial, *from, *to, None);
         let width = libm::sqrt(f64::from(*count)).min(7.0);
-        lines.push(course.mark().line_of(Ink::Muted, width).faded(if links.len() <= 40 { 0.4 } else { 0.2 }));
+        lines.push(course.mark().line_of(Ink::Muted, width).faded(if links.len() <= FEW_LINKS {
+            0.4
+        } else {
+            0.2
+        }));
     }
     let words = format!("{} messages in flight,", moving.len());
-    let at = layout.centre.moved(0.0, layout.orbit * 0.5);
-    let lettering = Lettering::plain(layout.small).halo();
+    let at = dial.centre.moved(0.0, dial.orbit * 0.5);
+    let lettering = Lettering::plain(dial.small).halo();
     canvas.comment(Mark::text(at, words, lettering, Ink::Text));
-    canvas.comment(Mark::text(at.moved(0.0, layout.small + 3.0), "bundled by link", lettering, Ink::Text));
-    // The number of messages on each link, the largest first, where there is room.
+    canvas.comment(Mark::text(at.moved(0.0, dial.small + 3.0), "bundled by link", lettering, Ink::Text));
+    // Label each link with its number of messages if the label fits. The busiest links are labelled first.
     let mut links: Vec<_> = links.into_iter().collect();
     by_number(&mut links, |(_, count)| u64::from(u32::MAX - count));
     for ((from, to), count) in links {
-        let at = Course::on(layout, from, to, None).at(0.5);
+        let at = Course::on(dial, from, to, None).at(0.5);
         let label = Label::new(count.to_string(), Lettering::plain(13.0).bold().halo(), Ink::Text);
         canvas.place(&label, |placer, size| {
             Some(Rect::new(at, size)).filter(|rect| placer.allows(*rect, ANY_LINES))

@@ -1,4 +1,5 @@
-//! The messages that stand out: each is a chip on a bold line, with its value or else its kind.
+//! The highlighted messages in flight. Each is a chip, a small box with the message's value or else its kind, that travels along a
+//! bold line.
 
 use super::{Course, Stand, bars, form};
 use crate::Size;
@@ -18,34 +19,36 @@ use ringside_core::{Kind, Message, Siblings};
 use ringside_sim::{MessageId, MessageRecord};
 use std::ops::Range;
 
-/// The places along a line that are tried for a chip.
+/// The number of steps into which a line is divided when looking for a position for a chip.
 const STEPS: u32 = 32;
-/// The widths to which a chip is cut, as multiples of its font size.
+/// The maximum widths that are tried for a chip, as multiples of its font size. A longer value is truncated.
 const WIDTHS: [f64; 4] = [26.0, 17.0, 11.0, 6.0];
 /// The least share of its line along which a chip should travel.
-const LEAST_WAY: f64 = 0.2;
-/// The side of the sign that stands for a message without a chip.
-const SIGN: f64 = 12.0;
-/// The part of its line along which a message without a chip travels.
-const WAY_OF_A_SIGN: Range<f64> = 0.1..0.85;
+const LEAST_SECTION: f64 = 0.2;
+/// The width and height of the symbol that is drawn for a message whose chip does not fit.
+const SYMBOL_SIZE: f64 = 12.0;
+/// The section of its line along which a message travels if it is drawn as a symbol instead of a chip.
+const SYMBOL_SECTION: Range<f64> = 0.1..0.85;
 
+/// A highlighted message in flight, with its curve and its progress.
 pub(super) struct Flight<'a> {
     pub(super) id: MessageId,
     pub(super) message: &'a MessageRecord,
     pub(super) course: Course,
     pub(super) stand: Stand,
-    /// Whether a wall stops it.
+    /// Whether a network partition stops the message.
     pub(super) is_blocked: bool,
 }
 
 /// Where on its line a message is drawn.
-struct Stop {
+struct Placement {
     part: f64,
-    /// `None` if there is room only for the sign of its kind.
+    /// The message's chip; `None` if there is space only for the symbol of its kind.
     chip: Option<Row>,
 }
 
-/// Draws messages. `lines` are the courses that their chips should keep off, and `newest` the key's current versions.
+/// Draws the highlighted messages. Their chips avoid the curves in `lines`. `newest` has the key's newest versions, so that a chip
+/// can show whether its value is stale.
 pub(super) fn draw(
     view: &View<'_>,
     dial: &Dial,
@@ -54,19 +57,20 @@ pub(super) fn draw(
     newest: &Siblings,
     canvas: &mut Canvas,
 ) {
-    // A chip's way depends on the still layer alone, so that it does not change while other chips pass.
+    // Find each chip's section of its line before any chip is drawn, so that the section does not change while other chips pass.
     let placer = canvas.placer();
-    let ways: Vec<_> = flights.iter().map(|flight| flight.way(view, dial, lines, newest, placer)).collect();
+    let sections: Vec<_> =
+        flights.iter().map(|flight| flight.section(view, dial, lines, newest, placer)).collect();
     let mut drawn: Vec<(&Flight<'_>, Rect)> = Vec::new();
-    for (flight, way) in flights.iter().zip(ways) {
-        let stop = flight.stop(way, &drawn);
-        drawn.extend(stop.chip.as_ref().map(|chip| (flight, flight.rect(chip, stop.part))));
-        flight.draw(view, dial, stop, canvas);
+    for (flight, section) in flights.iter().zip(sections) {
+        let placement = flight.placement(section, &drawn);
+        drawn.extend(placement.chip.as_ref().map(|chip| (flight, flight.rect(chip, placement.part))));
+        flight.draw(view, dial, placement, canvas);
     }
 }
 
 impl Flight<'_> {
-    /// The forms of its chip, the fullest first.
+    /// The alternative chips for this message, from the most detailed to the shortest.
     fn chips(&self, view: &View<'_>, dial: &Dial, newest: &Siblings) -> Vec<Row> {
         let message = &self.message.envelope.message;
         let size = dial.small - 0.5;
@@ -82,14 +86,15 @@ impl Flight<'_> {
         let Some(versions) = versions else { return Vec::from_iter(word) };
         let chips = Chips { is_hint: message.kind() == Kind::Hint, ..Chips::of(view, versions, newest) };
         let values = WIDTHS.map(|letters| chips.row(view, size, letters * size));
-        // Without its word, a repair would look like a write.
+        // Only a repair shows its kind above or instead of its value, since it would otherwise look like a write.
         let word = word.filter(|_| message.kind() == Kind::Repair);
         let named = word.clone().map(|word| word.above(values[0].clone()));
         named.into_iter().chain(word).chain(values).collect()
     }
 
-    /// Its chip, and the part of its line along which that covers nothing. `None` if the line has no room for a chip.
-    fn way(
+    /// Chooses the message's chip, and the section of its line along which that chip covers no text or disc. `None` if no chip fits
+    /// anywhere on the line.
+    fn section(
         &self,
         view: &View<'_>,
         dial: &Dial,
@@ -102,8 +107,8 @@ impl Flight<'_> {
             .filter(|line| line.control != self.course.control && !self.is_blocked)
             .flat_map(Course::pieces)
             .collect();
-        let way = |chip: &Row, from_lines: Option<f64>| {
-            longest_run(|part| {
+        let section = |chip: &Row, from_lines: Option<f64>| {
+            longest_free_section(|part| {
                 let rect = self.rect(chip, part);
                 let is_on_a_line = from_lines.is_some_and(|share| {
                     let padded = rect.padded(chip.width * share, chip.height * share);
@@ -115,45 +120,49 @@ impl Flight<'_> {
             })
         };
         let chips = self.chips(view, dial, newest);
-        // Chips that keep half their size from the other lines cannot cover each other.
-        let is_long = |way: &Range<f64>| way.end - way.start >= LEAST_WAY;
+        let is_long = |section: &Range<f64>| section.end - section.start >= LEAST_SECTION;
+        // Prefer a section that keeps half the chip's size away from the other lines, since chips then cannot cover each other. Next
+        // best is a section that only stays off those lines.
         let roomy = |chip: &Row| {
-            [Some(0.5), Some(0.0), None].into_iter().find_map(|share| way(chip, share).filter(is_long))
+            [Some(0.5), Some(0.0), None].into_iter().find_map(|share| section(chip, share).filter(is_long))
         };
         let found = chips.iter().find_map(|chip| Some((chip, roomy(chip)?)));
-        let (chip, way) = found.or_else(|| chips.iter().find_map(|chip| Some((chip, way(chip, None)?))))?;
-        Some((chip.clone(), way))
+        let (chip, section) =
+            found.or_else(|| chips.iter().find_map(|chip| Some((chip, section(chip, None)?))))?;
+        Some((chip.clone(), section))
     }
 
     fn rect(&self, chip: &Row, part: f64) -> Rect {
         Rect::new(self.course.at(part), Size::new(chip.width, chip.height))
     }
 
-    /// Its place on its way. A chip that would cover one of those `drawn` keeps ahead of it where their lines part, and behind it
-    /// where they meet.
-    fn stop(&self, way: Option<(Row, Range<f64>)>, drawn: &[(&Self, Rect)]) -> Stop {
+    /// The message's current position within `section`, the part of its line that its chip travels. If the chip would cover one that
+    /// is already `drawn`, it moves ahead where the two lines diverge, and falls behind where they converge.
+    fn placement(&self, section: Option<(Row, Range<f64>)>, drawn: &[(&Self, Rect)]) -> Placement {
         let flown = match self.stand {
-            Stand::Absent | Stand::Lost(..) => return Stop { part: 0.0, chip: None },
+            Stand::Absent | Stand::Lost(..) => return Placement { part: 0.0, chip: None },
             Stand::Held => 0.0,
             Stand::Moving(part) => part,
         };
         let along = |range: &Range<f64>| range.start + (range.end - range.start) * flown;
-        let Some((chip, range)) = way else { return Stop { part: along(&WAY_OF_A_SIGN), chip: None } };
+        let Some((chip, range)) = section else {
+            return Placement { part: along(&SYMBOL_SECTION), chip: None };
+        };
         let wanted = along(&range);
         let covered =
             |part: f64| drawn.iter().find(|(_, rect)| rect.grown(1.0).overlaps(self.rect(&chip, part)));
-        let Some((other, _)) = covered(wanted) else { return Stop { part: wanted, chip: Some(chip) } };
+        let Some((other, _)) = covered(wanted) else { return Placement { part: wanted, chip: Some(chip) } };
         let sender = self.message.envelope.from;
-        let lines_part = [other.message.envelope.from, other.message.envelope.to].contains(&sender);
-        let ends = if lines_part { [range.end, range.start] } else { [range.start, range.end] };
+        let lines_diverge = [other.message.envelope.from, other.message.envelope.to].contains(&sender);
+        let ends = if lines_diverge { [range.end, range.start] } else { [range.start, range.end] };
         let towards = |end: f64| {
             (1..=STEPS).map(move |step| wanted + (end - wanted) * f64::from(step) / f64::from(STEPS))
         };
         let free = ends.into_iter().flat_map(towards).find(|part| covered(*part).is_none());
-        Stop { part: free.unwrap_or(wanted), chip: free.map(|_| chip) }
+        Placement { part: free.unwrap_or(wanted), chip: free.map(|_| chip) }
     }
 
-    fn draw(&self, view: &View<'_>, dial: &Dial, Stop { part, chip }: Stop, canvas: &mut Canvas) {
+    fn draw(&self, view: &View<'_>, dial: &Dial, Placement { part, chip }: Placement, canvas: &mut Canvas) {
         let course = self.course;
         match self.stand {
             Stand::Absent => return,
@@ -171,23 +180,23 @@ impl Flight<'_> {
             course.until(part).mark().line_of(Ink::Text, BOLD),
         ]);
         canvas.underlay((!self.is_blocked).then(|| arrowhead(shaft.to, course.to, HEAD * 0.8, Ink::Muted)));
-        let mut width = SIGN;
+        let mut width = SYMBOL_SIZE;
         if let Some(chip) = chip {
             width = chip.width;
             canvas.draw_all(chip.at(at));
-        } else if !canvas.hides_a_text(Rect::square(at, SIGN)) {
+        } else if !canvas.hides_a_text(Rect::square(at, SYMBOL_SIZE)) {
             let kind = self.message.envelope.message.kind();
-            canvas.underlay(form(kind, at, course.heading(part), SIGN / 2.0, Ink::Text));
+            canvas.underlay(form(kind, at, course.heading(part), SYMBOL_SIZE / 2.0, Ink::Text));
         }
         if self.stand == Stand::Held {
-            held(view, dial, Rect::new(at, Size::new(width, dial.chip())), canvas);
+            mark_as_held(view, dial, Rect::new(at, Size::new(width, dial.chip())), canvas);
         }
         canvas.spot(Thing::Message(self.id), at, 14.0_f64.max(width / 2.0));
     }
 }
 
-/// Says beside its chip that a message is held back: in a word, or else with two bars.
-fn held(view: &View<'_>, dial: &Dial, chip: Rect, canvas: &mut Canvas) {
+/// Marks a message as held back: with the word "held" beside its chip, or with a pause symbol if the word does not fit.
+fn mark_as_held(view: &View<'_>, dial: &Dial, chip: Rect, canvas: &mut Canvas) {
     let label = Label::new(view.word("held"), Lettering::plain(dial.small - 0.5).halo(), Ink::Text);
     let placed = canvas.place(&label, |placer, size| {
         let right = (chip.size.width + size.width) / 2.0 + 4.0;
@@ -200,8 +209,8 @@ fn held(view: &View<'_>, dial: &Dial, chip: Rect, canvas: &mut Canvas) {
     }
 }
 
-/// The longest stretch of a line, from 0 to 1, along which `is_free` holds.
-fn longest_run(is_free: impl Fn(f64) -> bool) -> Option<Range<f64>> {
+/// The longest section of a line along which `is_free` holds, in fractions of the line from 0 to 1.
+fn longest_free_section(is_free: impl Fn(f64) -> bool) -> Option<Range<f64>> {
     let part = |step: &u32| f64::from(*step) / f64::from(STEPS);
     let free: Vec<u32> = (0..=STEPS).filter(|step| is_free(part(step))).collect();
     let run = free.chunk_by(|one, next| one + 1 == *next).max_by_key(|run| run.len())?;

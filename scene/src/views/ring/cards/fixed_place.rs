@@ -1,23 +1,24 @@
-//! Clients that keep their places whatever a reader chooses. They are placed first, by what no choice changes.
+//! Fixed positions for the clients in a figure with controls. The clients are placed first, around only the parts of the picture that
+//! no control changes, so they do not move when the reader changes a setting.
 
-use super::{Client, Effort, Form, NO_CARD, Place, Side};
+use super::{Client, Form, NO_CARD, Place, Side};
 use crate::draw::canvas::Canvas;
 use crate::draw::geometry::{Rect, Segment};
 use crate::draw::placer::Placer;
 use crate::views::ring::dial::Dial;
 
-/// The place of a client, with room for its card under any choice.
+/// The fixed position of a client, with space for its card under any setting of the figure's controls.
 #[derive(Clone, Copy)]
-pub(crate) struct Stand {
+pub(crate) struct FixedPlace {
     figure: Rect,
     card: Rect,
     side: Side,
     arrow: Segment,
 }
 
-impl Stand {
-    /// Finds and takes a place in `plan` for a client with the largest cards that it may get. It keeps off `kept_free` if it can,
-    /// and unless it `is_needed`, it has no place otherwise.
+impl FixedPlace {
+    /// Finds and reserves a position in `plan` for `largest`, a client with the largest cards that it may get. If no position avoids
+    /// `kept_free` and all other obstacles, a client that `is_needed` takes a worse position, and any other gets `None`.
     pub(crate) fn find(
         dial: &Dial,
         largest: &Client,
@@ -29,13 +30,13 @@ impl Stand {
             kept_free.iter().for_each(|rect| plan.take(*rect));
             largest.roomy_place(dial, plan)
         });
-        let anyhow = || Effort::ALL.into_iter().find_map(|effort| largest.place(dial, plan, effort));
-        let place = if is_needed { tidy.or_else(anyhow) } else { tidy }?;
+        let fallback = || largest.best_place(dial, plan);
+        let place = if is_needed { tidy.or_else(fallback) } else { tidy }?;
         place.take(plan);
         Some(Self { figure: place.figure, card: place.card, side: place.side, arrow: place.arrow })
     }
 
-    /// Takes the room that the client needs under the present choices.
+    /// Reserves the space that the client needs under the current settings.
     pub(crate) fn take(self, dial: &Dial, client: &Client, placer: &mut Placer) {
         self.place(dial, client).take(placer);
     }
@@ -44,7 +45,7 @@ impl Stand {
         client.draw(dial, &self.place(dial, client), canvas);
     }
 
-    /// The client's place, with the fullest card that fits.
+    /// The client's position, with the most detailed card that fits into the space reserved for it.
     fn place<'c>(self, dial: &Dial, client: &'c Client) -> Place<'c> {
         let fits = |form: &&Form| {
             let size = form.size(dial.small);
