@@ -268,8 +268,8 @@ pub(crate) fn name_inside(view: &View<'_>, node: NodeId, radius: f64) -> Option<
     (radius >= LETTERED && inside.width(label) <= radius * 1.75).then_some(inside)
 }
 
-/// The hollow disc of a node that is down. The name inside extends `name_half_width` pixels from the centre, and the coloured rim leaves space
-/// for it.
+/// The hollow disc of a node that is down. The name inside extends `name_half_width` pixels from the centre, and the coloured rim
+/// leaves space for it.
 pub(crate) fn hollow(node: NodeId, circle: Circle, name_half_width: f64) -> [Mark; 2] {
     // The node's colour remains as a rim with a thin dark outline, since a pale colour alone would not show on a light page.
     let wide = (circle.radius * 0.18).min((circle.radius - name_half_width - 1.0).max(1.8)).clamp(0.8, 4.5);
@@ -279,8 +279,8 @@ pub(crate) fn hollow(node: NodeId, circle: Circle, name_half_width: f64) -> [Mar
     ]
 }
 
-/// The slash through the disc of a node that is down. Only its two ends are drawn, to spare the name, which extends `name_half_width` pixels
-/// from the centre.
+/// The slash through the disc of a node that is down. Only its two ends are drawn, to spare the name, which extends `name_half_width`
+/// pixels from the centre.
 pub(crate) fn slash(Circle { centre, radius }: Circle, name_half_width: f64) -> [Mark; 2] {
     let (inner, outer) = if name_half_width > radius * 0.62 { (0.8, 1.3) } else { (0.62, 1.14) };
     [0.125, 0.625].map(|turn| {
