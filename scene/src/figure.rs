@@ -1,5 +1,8 @@
-//! A scenario's figure: a view of one moment, as an SVG that needs no script and reads in every size and in both themes.
-//! The live picture is made of the same parts, so it replaces the ring or the datacenters without a visible change.
+//! A scenario's figure: a view of one moment, as an SVG that needs no script and is legible at every size and in both themes. The
+//! live picture is made of the same parts, so it replaces the ring or the datacenters without a visible change.
+//!
+//! A file can hold several layouts of its picture, of which a style sheet shows one. The Ring and Datacenters views have a layout
+//! for each [`Board`], a fixed size that is scaled as a whole. Every other view has a full, a medium and a narrow layout.
 
 mod frame;
 mod markers;
@@ -33,11 +36,13 @@ use frame::Frame;
 use ringside_sim::Recording;
 use ringside_sim::lesson::Spot;
 
-/// The size of a figure that is drawn on boards.
+/// The default size of a figure of the Ring or the Datacenters view, in pixels.
 const SIZE: Size = Size { width: 640.0, height: 400.0 };
-/// The class of the layout that a file shows at its own size, if a player has no use for it. Players of every release remove it.
-const OWN: &str = "framed";
-/// Further layouts of a view without boards, which `figure.css` shows in small players.
+/// The CSS class of an extra layout that a file shows at its default size. A player does not use that layout, and every released
+/// player removes it by this name.
+const DEFAULT_SIZE_CLASS: &str = "framed";
+/// The CSS classes and sizes of the smaller layouts, which `figure.css` shows in small players. The Ring and Datacenters views
+/// use [`Board`]s instead.
 const LAYOUTS: [(&str, Size); 2] = [
     ("layout-medium", Size { width: 640.0, height: 350.0 }),
     ("layout-narrow", Size { width: 400.0, height: 390.0 }),
@@ -45,20 +50,20 @@ const LAYOUTS: [(&str, Size); 2] = [
 /// The height of the labels in a player's upper corners.
 const PLAYER_LABELS: f64 = 20.0;
 
-/// [`of_view`] for the ring or the datacenters, which are never empty.
+/// Like [`of_view`], but only for the Ring or the Datacenters view. Those always have something to draw, so this cannot fail.
 pub(crate) fn standalone(view: &View<'_>, shown: StageView, title: &str) -> String {
     Story::of(view.recording).show(view, false, |scene| on_boards(scene, shown, title, None))
 }
 
-/// The figure of the ring or the datacenters for use inside a page, whose style sheet chooses board and colours. It omits
-/// the smallest board, which no page needs.
+/// The figure of the ring or the datacenters for use inside a page, whose style sheet chooses the layout size ([`Board`]) and the
+/// colours. It omits the smallest size, which no page needs.
 #[must_use]
 pub fn inline(view: &View<'_>, title: &str) -> String {
     Story::of(view.recording)
         .show(view, false, |scene| inline_scene(scene, title, &Board::ALL[..Board::ALL.len() - 1]))
 }
 
-/// As [`inline`], for a scene such as a step along a request's path, on these boards.
+/// As [`inline`], but for a scene such as a step along a request's path, with one layout for each size in `boards`.
 #[must_use]
 pub fn inline_scene(scene: &Scene<'_>, title: &str, boards: &[Board]) -> String {
     let shown = StageView::home(scene.view.setup());
@@ -81,8 +86,8 @@ pub fn of(recording: &mut Recording) -> String {
     })
 }
 
-/// A file with the ring or the datacenters, which shows the board that fits. A picture of its `own` size takes the place of
-/// the boards wherever it is legible.
+/// An SVG file of the ring or the datacenters with a layout for each [`Board`] size, whose style sheet shows the one that fits.
+/// `own` is an extra picture laid out for the file's default size, which is shown instead wherever it is legible.
 fn on_boards(scene: &Scene<'_>, shown: StageView, title: &str, own: Option<&[Mark]>) -> String {
     let paint = Paint::of(scene.view(), None);
     let further = shown.boards().map_or(&[][..], |boards| boards.further);
@@ -90,15 +95,16 @@ fn on_boards(scene: &Scene<'_>, shown: StageView, title: &str, own: Option<&[Mar
     let mut layouts: Vec<(&str, Size)> = boards.map(|(board, least)| (board.name, least)).collect();
     let mut content = String::new();
     if let Some(marks) = own {
-        layouts.push((OWN, Board { name: OWN, size: SIZE }.least()));
-        content += &svg::nested(marks, SIZE, OWN, &paint, true);
+        layouts.push((DEFAULT_SIZE_CLASS, Board { name: DEFAULT_SIZE_CLASS, size: SIZE }.least()));
+        content += &svg::nested(marks, SIZE, DEFAULT_SIZE_CLASS, &paint, true);
     }
     content += &drawn_on(scene, shown, &paint, &Board::ALL, own.is_none());
     let sheet = Sheet::choosing(SIZE, &layouts);
     svg::file(SIZE, &root_attributes(scene, shown), &markdown::plain(title), &paint, sheet, &content)
 }
 
-/// The ring or the datacenters on each of `boards`. Without a style sheet one of them is visible, or none.
+/// The ring or the datacenters as one nested `<svg>` for each size in `boards`, and for the view's extra sizes. Without a style
+/// sheet, the one for the default size shows if `visible` is true, and none shows otherwise.
 fn drawn_on(scene: &Scene<'_>, shown: StageView, paint: &Paint, boards: &[Board], visible: bool) -> String {
     let default = shown.board(SIZE).filter(|_| visible);
     let draw = |board: &Board| {
@@ -109,7 +115,8 @@ fn drawn_on(scene: &Scene<'_>, shown: StageView, paint: &Paint, boards: &[Board]
     boards.iter().chain(shown.boards().into_iter().flat_map(|boards| boards.further)).map(draw).collect()
 }
 
-/// A view without boards in each of its layouts. Without a style sheet the largest is visible, or none.
+/// A view other than the ring or the datacenters as nested `<svg>` elements: its full layout and the smaller ones. Without a
+/// style sheet, the full layout shows if `visible` is true, and none shows otherwise.
 fn layouts(scene: &Scene<'_>, shown: StageView, paint: &Paint, visible: bool) -> Result<String, String> {
     let (marks, size) = shown.draw(scene, shown.size())?;
     let mut content = svg::nested(&marks, size, "layout-full", paint, visible);
@@ -139,7 +146,7 @@ fn attributes(view: &View<'_>, shown: StageView, caption: &narrate::Sentence, se
     let position = view.position;
     let events = view.recording.len();
     let at = view.now.as_micros() as f64 / 1_000.0;
-    // A player needs the simulator to apply the author's words and colours to its controls.
+    // `data-styled` tells a player to load the simulator, which it needs to apply the author's words and colours to its controls.
     let is_styled = *view.recording.file().look() != ringside_sim::look::Look::default();
     let more = language(view) + if is_styled { " data-styled=\"\"" } else { "" };
     format!(
@@ -154,7 +161,7 @@ fn language(view: &View<'_>) -> String {
     if lang.is_empty() { String::new() } else { format!(" xml:lang=\"{}\"", svg::escape(lang)) }
 }
 
-/// All layers of the ring on a board.
+/// The marks of all layers of the Ring view, laid out for the size of `board`.
 #[must_use]
 pub fn marks(view: &View<'_>, board: &Board) -> Vec<Mark> {
     Story::of(view.recording).show(view, false, |scene| StageView::RING.marks(scene, board.size))
@@ -185,7 +192,7 @@ pub fn of_view(view: &View<'_>, shown: StageView, title: &str) -> Result<String,
 /// # Errors
 /// Why there is nothing to draw at this moment.
 pub fn of_scene(scene: &Scene<'_>, shown: StageView, title: &str) -> Result<String, String> {
-    let (frame, _) = own_frame(scene, shown, "");
+    let (frame, _) = default_frame(scene, shown, "");
     if frame.height() > 0.0 {
         for_any_size(scene, shown, title, "")
     } else if shown.boards().is_some() {
@@ -195,27 +202,28 @@ pub fn of_scene(scene: &Scene<'_>, shown: StageView, title: &str) -> Result<Stri
     }
 }
 
-/// The default figure of `ringside render`. At its own size it has the picture of a [`sized`] one, where [`of_scene`] has the
-/// nearest board. Its other layouts are for small rooms, and for a player.
+/// The default figure of `ringside render`. At its default size it shows the same picture as [`sized`], whereas [`of_scene`]
+/// would scale the nearest [`Board`]. The file's other layouts are for smaller spaces, and for a player.
 ///
-/// With the author's texts around it, the picture is scaled as a whole. A player shows those texts itself.
+/// If the author's heading or caption surrounds the picture, the figure is scaled as a whole. A player shows those texts itself.
 fn for_any_size(scene: &Scene<'_>, shown: StageView, title: &str, caption: &str) -> Result<String, String> {
-    let room = own_room(shown);
+    let room = default_room(shown);
     let (picture, _) = shown.draw(&shown.for_still(scene, room), room)?;
-    let (frame, size) = own_frame(scene, shown, caption);
+    let (frame, size) = default_frame(scene, shown, caption);
     if frame.height() > 0.0 {
         in_layouts(scene, shown, Some((&frame.around(picture, room.height), size)), &svg::view_box(size))
     } else if shown.boards().is_some() {
         Ok(on_boards(scene, shown, title, Some(&picture)))
     } else {
-        // Only callouts make it differ from a player's largest layout.
+        // The file needs the extra picture only if it differs from the full layout that a player uses. Only callouts cause a
+        // difference.
         let differs = picture != shown.draw(scene, room)?.0;
         in_layouts(scene, shown, differs.then_some((&picture, size)), "")
     }
 }
 
-/// A file that always shows the same layout: its `own` picture of some size, or else the largest. `more` is added to the
-/// attributes of its root.
+/// An SVG file that holds all layouts for a player, but by itself always shows the same one: the picture `own` if given, else the
+/// default layout. `more` is added to the attributes of the root element.
 fn in_layouts(
     scene: &Scene<'_>,
     shown: StageView,
@@ -223,38 +231,39 @@ fn in_layouts(
     more: &str,
 ) -> Result<String, String> {
     let paint = Paint::of(scene.view(), None);
-    let mut content =
-        own.map_or_else(String::new, |(marks, size)| svg::nested(marks, size, OWN, &paint, true));
+    let mut content = own
+        .map_or_else(String::new, |(marks, size)| svg::nested(marks, size, DEFAULT_SIZE_CLASS, &paint, true));
     content += &if shown.boards().is_some() {
         drawn_on(scene, shown, &paint, &Board::ALL, own.is_none())
     } else {
         layouts(scene, shown, &paint, own.is_none())?
     };
-    let size = own.map_or(own_room(shown), |(_, size)| size);
+    let size = own.map_or(default_room(shown), |(_, size)| size);
     let attributes = root_attributes(scene, shown) + more;
     let name = name(scene, &|| shown.alternative(scene));
     Ok(svg::file(size, &attributes, &name, &paint, Sheet::hiding(), &content))
 }
 
-/// The size of the picture in a file for any size.
-const fn own_room(shown: StageView) -> Size {
+/// The default size of the picture in a file with several layouts, without the author's texts around it.
+const fn default_room(shown: StageView) -> Size {
     if shown.boards().is_some() { SIZE } else { shown.size() }
 }
 
-/// The frame of a file for any size, and its whole size.
-fn own_frame(scene: &Scene<'_>, shown: StageView, caption: &str) -> (Frame, Size) {
-    let room = own_room(shown);
+/// The author's texts around the picture in a file with several layouts, and the file's size including those texts.
+fn default_frame(scene: &Scene<'_>, shown: StageView, caption: &str) -> (Frame, Size) {
+    let room = default_room(shown);
     let frame = Frame::new(scene, &said(scene), caption, room);
     let size = Size { height: room.height + frame.height(), ..room };
     (frame, size)
 }
 
-/// The text below a bare figure: that of the latest step.
+/// The `say` text of the latest step, which a `bare` figure shows below its picture. Empty for any other figure.
 fn said(scene: &Scene<'_>) -> Styled {
     scene.latest_says().filter(|_| scene.presentation.bare).unwrap_or_default()
 }
 
-/// The `<title>` of a file. A browser shows it as a tooltip, so a bare figure has the author's title if there is one.
+/// The `<title>` of a file: its text alternative. A browser shows that as a tooltip, so a `bare` figure, which must show no
+/// generated text, has the scenario's title instead if there is one.
 fn name(scene: &Scene<'_>, alternative: &dyn Fn() -> String) -> String {
     let title = &scene.view().recording.scenario().title;
     if scene.presentation.bare && !title.is_empty() { markdown::plain(title) } else { alternative() }
@@ -287,7 +296,7 @@ fn captioned_pair(
     )
 }
 
-/// A standalone file with a single layout, for a room of this size. Without a palette it is for both themes.
+/// A standalone file with a single layout of the size `room`. Without a palette it is for both themes.
 ///
 /// # Errors
 /// Why there is nothing to draw at this moment.
@@ -300,7 +309,8 @@ pub fn sized(
     captioned(scene, shown, Some(room), palette, "")
 }
 
-/// The frame of a figure, and its whole size. Without a size, the picture has its view's size, and the texts add to its height.
+/// The author's texts around a figure, and the figure's size including those texts. Without `size`, the picture has its view's
+/// default size, and the texts add to the height.
 fn framed(scene: &Scene<'_>, shown: StageView, size: Option<Size>, caption: &str) -> (Frame, Size) {
     let frame = Frame::new(scene, &said(scene), caption, size.unwrap_or(shown.size()));
     let size = size.unwrap_or(Size { height: shown.size().height + frame.height(), ..shown.size() });

@@ -27,7 +27,7 @@ pub struct RequestCard {
     pub request: RequestId,
     /// Its name in the scenario.
     pub id: String,
-    /// What was asked: `put cart = milk`.
+    /// The request as the client made it: `put cart = milk`.
     pub title: String,
     /// The client, and the node it asked.
     pub client: String,
@@ -37,11 +37,11 @@ pub struct RequestCard {
     pub told: String,
     /// The error that the client received.
     pub error: Option<String>,
-    /// A put or delete: the name of its version.
+    /// For a put or delete, the name of its version.
     pub version: Option<String>,
-    /// A put or delete: the versions that its context covers, `none` if it is empty.
+    /// For a put or delete, the versions that its context covers; `none` if the context is empty.
     pub context: Option<String>,
-    /// A get: what it returned, with versions.
+    /// For a get, the values that it returned, with their versions.
     pub returned: Option<String>,
     /// The replicas in the order of the preference list.
     pub rows: Vec<ReplicaRow>,
@@ -93,7 +93,7 @@ pub const MOST_KEYS: usize = 100;
 pub struct KeyCard {
     /// The key itself.
     pub key: Key,
-    /// Its position on the ring, 16 hexadecimal digits.
+    /// The key's position on the ring: a number on a ring with a size, otherwise 16 hexadecimal digits.
     pub position: String,
     /// Its replicas in the order of the preference list, then other nodes that hold it.
     pub rows: Vec<KeyRow>,
@@ -106,7 +106,7 @@ pub struct KeyRow {
     pub node: NodeId,
     /// Its place in the preference list, from 1; `None` for others.
     pub rank: Option<u32>,
-    /// The owner for whom the node keeps it, if it is a hint.
+    /// The replica for which the node keeps these versions, if they are a hint.
     pub hint_for: Option<NodeId>,
     /// Whether the node is up.
     pub up: bool,
@@ -142,7 +142,7 @@ pub struct MessageCard {
     pub request: Option<RequestId>,
 }
 
-/// What was asked, as a title: `put cart = milk`.
+/// A request as a title: `put cart = milk`.
 #[must_use]
 pub fn title(op: &Op) -> String {
     let key = text::typed(op.key.as_str());
@@ -324,7 +324,7 @@ fn cells(view: &View<'_>, siblings: &Siblings) -> Vec<VersionCells> {
     siblings.versions().iter().map(version).collect()
 }
 
-/// 16 hexadecimal digits.
+/// A number as 16 hexadecimal digits.
 fn hex(number: u64) -> String {
     number
         .to_be_bytes()
@@ -384,7 +384,7 @@ pub fn message(view: &View<'_>, id: MessageId) -> Option<MessageCard> {
     Some(MessageCard { message: id, title, carries, told, request: envelope.message.request() })
 }
 
-/// The content of one step of an exchange, in words.
+/// The content of one message of an anti-entropy exchange, in words.
 fn compared(comparison: &Comparison) -> String {
     match comparison {
         Comparison::Root(hash) => format!("the root of a Merkle tree, {}…", hex((hash >> 64) as u64)),

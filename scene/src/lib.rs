@@ -1,8 +1,12 @@
 //! Pictures and narration of a Ringside run: pure functions from a run, a position and a moment to [`Mark`]s and sentences.
 //! They use no browser API, clock or state, so a view gives the same picture on a canvas, in an SVG file and in a test.
 //!
-//! Floats are allowed here, since no result feeds back into the run. Trigonometry uses `libm`, so that a figure is the same on
-//! every machine.
+//! Floats are allowed in this crate, since no result feeds back into the run. Trigonometry uses `libm`, so that a figure is the
+//! same on every machine.
+//!
+//! Terms that the whole crate uses: a *position* in a run is the number of events that have happened. A *story* is the part of a
+//! run that is narrated, and a *beat* is an event at which its caption changes. A [`Board`] is one of the fixed sizes at which
+//! the ring is laid out, and a *room* is the space that is available for a picture.
 
 #![cfg_attr(not(test), warn(clippy::disallowed_methods))]
 
@@ -56,7 +60,7 @@ use ringside_sim::{Act, MessageId, NodeState, Op, Recording, Setup, Snapshot, Tr
 pub struct View<'a> {
     /// The run.
     pub recording: &'a Recording,
-    /// The world at `position`.
+    /// The state of the cluster at `position`.
     pub snapshot: &'a Snapshot,
     /// How many events have happened.
     pub position: u64,
@@ -73,17 +77,17 @@ pub struct Selection {
     pub request: Option<RequestId>,
     /// A node.
     pub node: Option<NodeId>,
-    /// A key. `None` means that of the request.
+    /// A key. `None` means the key of the selected request.
     pub key: Option<Key>,
     /// A message.
     pub message: Option<MessageId>,
     /// A heartbeat whose spread by gossip is being followed.
     pub rumour: Option<rumour::Rumour>,
-    /// What the pointer or the focus is on.
+    /// The thing under the pointer, or with the keyboard focus.
     pub hover: Option<Thing>,
-    /// Nodes that have been picked out besides the selected one.
+    /// The nodes that are highlighted in addition to the selected one.
     pub picked: Vec<NodeId>,
-    /// Whether the visitor is still being asked where the key lives. If so, the key's walk shows only its start.
+    /// Whether a question about the key's replicas is open. If so, the walk along the ring that finds them shows only its start.
     pub asked: bool,
     /// Whether a question about the run is open. If so, the picture shows the facts but no verdicts.
     pub quiz: bool,
@@ -99,13 +103,13 @@ pub struct Size {
 }
 
 impl<'a> View<'a> {
-    /// What the run started from.
+    /// The cluster and the settings with which the run started.
     #[must_use]
     pub fn setup(&self) -> &'a Setup {
         self.recording.setup()
     }
 
-    /// All that has been run, also beyond the position.
+    /// The trace of all events that have been simulated, including those after the view's position.
     #[must_use]
     pub fn trace(&self) -> &'a Trace {
         self.recording.trace()
@@ -122,12 +126,12 @@ impl<'a> View<'a> {
         self.recording.labels().get(node)
     }
 
-    /// The name of a node if all names have at most this many characters, else its label.
+    /// The node's full name if every node's name has at most `letters` characters, else its short [label](Self::label).
     pub(crate) fn name_within(&self, node: NodeId, letters: usize) -> &'a str {
         if self.recording.labels().longest_name() <= letters { self.name(node) } else { self.label(node) }
     }
 
-    /// Whether an experiment has slowed links down to time its race. Such links are not a fault, and are not drawn.
+    /// Whether an experiment has slowed links down so that a get races a put. Such links are not a fault, and are not drawn.
     pub(crate) fn is_racing(&self) -> bool {
         Performed::race_until(self.recording, self.position).is_some()
     }
@@ -138,7 +142,7 @@ impl<'a> View<'a> {
         matches!(self.state(node), NodeState::Up | NodeState::Joining | NodeState::Leaving)
     }
 
-    /// Whether the node runs at this position, member or not.
+    /// Whether the node's process is running at this position, whether or not the node is a member of the cluster.
     #[must_use]
     pub fn runs(&self, node: NodeId) -> bool {
         self.snapshot.nodes.get(node.index()).is_some_and(ringside_sim::NodeSnapshot::runs)
@@ -164,7 +168,7 @@ impl<'a> View<'a> {
         state.name()
     }
 
-    /// Whether the node is no founder, and has not asked to join yet.
+    /// Whether the node is not an initial member of the cluster, and has not asked to join yet.
     pub(crate) fn has_not_joined(&self, node: NodeId) -> bool {
         let brings = |act: &Act| matches!(act, Act::Join(new) | Act::Replace { new, .. } if *new == node);
         let mut acts = self.trace().acts().take_while(|(position, _)| *position <= self.position);
@@ -173,14 +177,15 @@ impl<'a> View<'a> {
             && !acts.any(|(_, event)| matches!(&event.what, What::Act { act, .. } if brings(act)))
     }
 
-    /// Whether each key has one copy. There is then no quorum to speak of.
+    /// Whether each key has only one replica, so that quorums play no part.
     pub(crate) fn has_single_copies(&self) -> bool {
         self.snapshot.config.n == 1 && self.snapshot.replicas() == 1
     }
 
-    /// The selected request. If none is selected, or it has not begun, the latest one that has begun. A manual request that was
-    /// just made takes precedence until its client has the answer. Any pending request takes precedence over those of a
-    /// workload.
+    /// The request that the views show: the selected one, if it has begun.
+    ///
+    /// Otherwise it is the request of the last manual action, until its client has the answer, and after that the latest request
+    /// that has begun. If that one belongs to a workload, a pending request that belongs to none is shown instead.
     #[must_use]
     pub fn op(&self) -> Option<&'a Op> {
         let selected = self.selection.request.and_then(|request| self.trace().op(request));
@@ -199,11 +204,11 @@ impl<'a> View<'a> {
         made.end.as_ref().is_none_or(|end| end.position >= self.position).then_some(made)
     }
 
-    /// How many recent requests are searched for a pending one. More are rarely in flight at once.
+    /// How many of the latest requests are searched for a pending one. A run rarely has more requests in flight at once.
     const RECENT: usize = 256;
 
-    /// How long after its start an operation is certainly over: its client has given up, even if the timeout was somewhat
-    /// longer then.
+    /// The time after which a request has certainly ended. It is several timeouts long, in case the timeout was longer when the
+    /// request began.
     #[must_use]
     pub fn patience(&self) -> Span {
         self.snapshot.config.timeout.times(4)
@@ -216,8 +221,8 @@ impl<'a> View<'a> {
         &ops[..ops.partition_point(|op| op.start_at <= self.position)]
     }
 
-    /// The selected key. If none is selected, it is the one that a lesson speaks of, else that of the selected request,
-    /// else the only placed key.
+    /// The key that the views show: the selected one, else the one that a lesson mentions, else the key of the request shown,
+    /// else the only key that the scenario file places on the ring.
     #[must_use]
     pub fn key(&self) -> Option<&'a Key>
     where
@@ -229,7 +234,7 @@ impl<'a> View<'a> {
         }
     }
 
-    /// The key that the file places, if it places exactly one.
+    /// The key to which the scenario file gives an explicit ring position, if there is exactly one such key.
     fn only_placed(&self) -> Option<&'a Key> {
         let mut placed = views::ring::places::placed(self);
         placed.next().filter(|_| placed.next().is_none())
@@ -247,8 +252,8 @@ impl<'a> View<'a> {
         text::position(self.snapshot.plan.ring(), position).unwrap_or_else(|| format!("{position:016x}"))
     }
 
-    /// The key that the lesson's current stop names, if the request shown is for another key, as those of a workload are.
-    /// `None` once the user has selected or made a request.
+    /// The key that the text of the lesson's current stop mentions. It replaces the key of the request shown, which may be any
+    /// key of a workload. `None` once the user has selected or made a request.
     fn lesson_key(&self) -> Option<&'a Key> {
         let scenario = self.recording.scenario();
         let lesson = scenario.lesson.as_ref().filter(|_| self.selection.request.is_none())?;

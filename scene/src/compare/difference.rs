@@ -7,7 +7,7 @@ use super::{Extent, Stop};
 use crate::facts::answer::{self, Flaw, Reply};
 use crate::facts::cause::{self, Reach};
 use crate::facts::event;
-use crate::facts::timing::TooSoon;
+use crate::facts::timing::{self, TooSoon};
 use crate::narration::narrate::Sentence;
 use crate::narration::{text, wording};
 use crate::story::violation;
@@ -23,7 +23,7 @@ type Runs<'a> = [&'a Recording; 2];
 /// The conclusion of a comparison: how its sides differ, or that they do not.
 #[derive(Debug)]
 pub(super) struct Point {
-    /// The index of the stop that shows the difference.
+    /// The index of the stop, a pair of corresponding moments in the two runs, that shows the difference.
     pub(super) stop: usize,
     pub(super) sentence: Sentence,
     /// Whether an answer or a property differs.
@@ -40,7 +40,8 @@ impl Point {
         versus: &Versus,
         omitted: usize,
     ) -> Self {
-        let (names, last) = (Side::both(runs[0], extent, versus), stops.len() - 1);
+        let names = Side::both(runs[0], extent, versus);
+        let last = stops.len() - 1;
         let requests = || stops.iter().enumerate().filter_map(|(at, stop)| Some((at, stop.ops(runs)?)));
         let flaws = |ops: [&Op; 2]| [0, 1].map(|side| Flaw::of(runs[side], ops[side]));
         let answer = requests().find(|(_, ops)| matches!(flaws(*ops), [left, right] if left != right));
@@ -89,7 +90,7 @@ impl Point {
     }
 }
 
-/// Whether a request has its own level, although the comparison changes the default for its kind.
+/// Whether a request sets its own consistency level, although the comparison changes the default R or W that would apply to it.
 fn keeps_its_level(op: &Op, versus: &Versus) -> bool {
     let key = if op.kind.is_write() { "w" } else { "r" };
     op.level.is_some() && versus.values().iter().any(|(changed, _)| *changed == key)
@@ -110,6 +111,7 @@ pub(super) fn differs(runs: Runs<'_>, ops: [&Op; 2]) -> bool {
         || Reply::of(ops[0]).zip(Reply::of(ops[1])).is_some_and(|(left, right)| left.differs(&right))
 }
 
+/// The lead of the caption for a request whose answers differ: the cause of the difference, as far as the runs show one.
 fn topic(runs: Runs<'_>, ops: [&Op; 2], flaws: [Option<Flaw>; 2]) -> &'static str {
     let is_failure = flaws.map(|flaw| flaw.is_some_and(Flaw::is_failure));
     match flaws {
@@ -121,7 +123,7 @@ fn topic(runs: Runs<'_>, ops: [&Op; 2], flaws: [Option<Flaw>; 2]) -> &'static st
         }
         [Some(Flaw::Stale), None] | [None, Some(Flaw::Stale)] => "This read is stale on one side only.",
         _ if is_failure[0] == is_failure[1] => "The answers differ.",
-        _ => match want_of_replicas(runs, ops, usize::from(is_failure[1])) {
+        _ => match lack_of_replicas(runs, ops, usize::from(is_failure[1])) {
             Some(Reach::CutOff) => "CAP: the same partition, two choices.",
             Some(Reach::Down) => "Too many replicas are down for a strict quorum.",
             Some(Reach::Enough) | None => "This request succeeds on one side only.",
@@ -135,7 +137,8 @@ pub(super) fn at_the_end<T>(
     op: &Op,
     look: impl FnOnce(&View<'_>) -> Option<T>,
 ) -> Option<T> {
-    let (end, selection) = (op.end.as_ref()?, &Selection::default());
+    let end = op.end.as_ref()?;
+    let selection = &Selection::default();
     look(&View {
         recording: run,
         snapshot: &run.snapshot(end.position),
@@ -145,14 +148,19 @@ pub(super) fn at_the_end<T>(
     })
 }
 
-/// Whether the get is stale on side `stale` because its quorum missed the write's, while on the other side they had to overlap, and did.
+/// Whether quorum overlap explains the difference: in the run with index `stale`, the get's quorum missed the write's, while in
+/// the other run the two quorums had to overlap, and did.
 fn overlap_decides(runs: Runs<'_>, gets: [&Op; 2], stale: usize) -> bool {
-    let (run, get, fresh) = (runs[stale], gets[stale], 1 - stale);
+    let run = runs[stale];
+    let get = gets[stale];
+    let fresh = 1 - stale;
     let Some(write) = answer::missed(run, get).first().copied() else { return false };
     let is_disjoint = matches!(run.staleness(write, get), Some(Staleness::NoOverlap { .. }));
     let overlaps = at_the_end(runs[fresh], gets[fresh], |view| {
-        let (write, get) = (view.trace().op_named(&write.id)?, gets[fresh]);
-        let (r, w) = (cause::counted(get).len() as u32, cause::counted(write).len() as u32);
+        let write = view.trace().op_named(&write.id)?;
+        let get = gets[fresh];
+        let r = cause::counted(get).len() as u32;
+        let w = cause::counted(write).len() as u32;
         Some(
             quorums_overlap(view.snapshot.replicas(), r, w)
                 && !cause::intact_overlap(view, write, get).is_empty(),
@@ -161,16 +169,19 @@ fn overlap_decides(runs: Runs<'_>, gets: [&Op; 2], stale: usize) -> bool {
     is_disjoint && overlaps == Some(true)
 }
 
-/// Why a strict quorum lacked replicas on side `failed`. `None` unless the other side succeeded through a fallback.
-fn want_of_replicas(runs: Runs<'_>, ops: [&Op; 2], failed: usize) -> Option<Reach> {
-    let (run, op, other) = (runs[failed], ops[failed], 1 - failed);
+/// Whether the replicas were down or cut off for a request that failed with a strict quorum in the run with index `failed`.
+/// `None` unless a fallback counted for the same request in the other run.
+fn lack_of_replicas(runs: Runs<'_>, ops: [&Op; 2], failed: usize) -> Option<Reach> {
+    let run = runs[failed];
+    let op = ops[failed];
+    let other = 1 - failed;
     at_the_end(runs[other], ops[other], |view| cause::fallbacks(view, ops[other]).pop())?;
     let then = run.snapshot(op.start_at);
     Reach::of(&then, op, run.trace().level(run.setup(), op)).filter(|_| then.config.quorum == Quorum::Strict)
 }
 
-/// A caveat for a get that is stale only because it began earlier. On the right side a step keeps its delay after the previous
-/// request, so a faster write moves the get forward, whereas the file run with these settings would keep the step's time.
+/// A caveat for a get that may be stale only because it began earlier. The second run keeps each step's delay after the previous
+/// request, so a faster write makes the get begin sooner. The scenario file run with the same settings would keep the get's time.
 fn head_start(runs: Runs<'_>, gets: [&Op; 2], flaws: [Option<Flaw>; 2], names: &[Side; 2]) -> Option<String> {
     let What::Act { step, .. } = event(runs[0].trace(), gets[0].start_at)?.what else { return None };
     if runs[0].scenario().steps.get(step? as usize)?.when.awaited().is_some() {
@@ -185,12 +196,14 @@ fn head_start(runs: Runs<'_>, gets: [&Op; 2], flaws: [Option<Flaw>; 2], names: &
         && other.start == write.start
         && lead(write, gets[stale]) == lead(other, gets[1 - stale]))
     .then(|| {
-        let (earlier, kind) = (text::rounded(sooner), write.kind.name());
+        let earlier = text::rounded(sooner);
+        let kind = write.kind.name();
         format!("With {}, the get began {earlier} earlier, since the {kind} ended sooner.", names[stale])
     })
 }
 
-/// The sentence for a get that the settings have only moved. `first` is where both sides begin.
+/// The sentence for a get that fails in one run only because it began sooner; see [`TooSoon`]. `first` is the stop at which both
+/// runs begin.
 fn too_soon(runs: Runs<'_>, gets: [&Op; 2], first: &Stop, names: &[Side; 2]) -> Option<Sentence> {
     let TooSoon { side, earlier, silent } = TooSoon::of(runs, gets, first.spots.map(|spot| spot.at))?;
     at_the_end(runs[side], gets[side], |view| {
@@ -215,7 +228,7 @@ pub(super) fn remark(run: &Recording, op: &Op) -> &'static str {
     }
 }
 
-/// `succeeds`, `returns milk, which is stale`.
+/// How a request ends, in the present tense: `succeeds`, `returns milk, which is stale`.
 fn outcome(run: &Recording, op: &Op) -> String {
     let remark = remark(run, op);
     match Reply::of(op) {
@@ -236,7 +249,7 @@ fn contrast(runs: Runs<'_>, ops: [&Op; 2], [left, right]: &[Side; 2]) -> String 
 }
 
 fn latency(op: &Op) -> Span {
-    op.end.as_ref().map_or(Span::ZERO, |end| end.at.since(op.start))
+    timing::duration(op).unwrap_or(Span::ZERO)
 }
 
 fn speeds(ops: [&Op; 2], [left, right]: &[Side; 2]) -> Option<String> {
@@ -260,7 +273,8 @@ fn violated(run: &Recording, position: u64) -> Vec<Claim> {
     results.filter(|result| result.verdict == Verdict::Broken).map(|result| result.claim).collect()
 }
 
-/// The caption of a counterexample's comparison, and whether the other settings remove the expected violation.
+/// The caption for a comparison whose scenario expects a violated property, and whether the right side's settings remove that
+/// violation.
 fn remedy(runs: Runs<'_>, checked: [u64; 2], [left, right]: &[Side; 2]) -> (Sentence, bool) {
     let mut expected = violation::expected(runs[0]);
     let [before, after] = [0, 1].map(|side| violated(runs[side], checked[side]));
@@ -287,7 +301,8 @@ fn failures(run: &Recording, from: u64, to: u64) -> usize {
     ends.filter(|end| end.outcome != OpOutcome::Ok).count()
 }
 
-/// Compares the number of failed or timed-out requests on each side. This covers workloads, whose requests have no stops.
+/// The sentence that compares the numbers of failed or timed-out requests in the two runs; `None` if they are equal. It covers
+/// workloads, whose requests are not compared one by one.
 fn workload(
     runs: Runs<'_>,
     checked: [u64; 2],

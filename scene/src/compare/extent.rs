@@ -1,4 +1,5 @@
-//! Finds the latest story of a run: an experiment, the manual actions since the last experiment, or else the scenario.
+//! Finds the part of a run that a comparison repeats, called its latest *story*: an experiment, the manual actions since the last
+//! experiment, or else the scenario.
 
 use crate::facts::{spells, timing};
 use crate::narration::text;
@@ -11,6 +12,7 @@ const MAX_EVENTS: u64 = 60_000;
 /// The limit on events × nodes, since an event costs more in a large cluster.
 const MAX_WORK: u64 = 2_000_000;
 
+/// The part of a run that a comparison repeats (its *story*), and the settings under which it ran.
 #[derive(Clone, Debug)]
 pub(super) struct Extent {
     /// The position of the story's first action.
@@ -18,7 +20,7 @@ pub(super) struct Extent {
     pub(super) ends: u64,
     /// The settings at the story's last step.
     pub(super) config: Config,
-    /// The settings that its requests ran under, in order and without repetition.
+    /// The settings that the story's requests ran under, in order and without consecutive duplicates.
     pub(super) configs: Vec<Config>,
     /// Whether the story consists of manual actions rather than a scenario's steps.
     pub(super) is_manual: bool,
@@ -36,9 +38,11 @@ pub(super) fn too_long(most: u64) -> String {
     format!("this story takes more than {} events; compare a shorter one", text::grouped(most as usize))
 }
 
-/// Whether the latest story from position `origin` on has requests, and a fault that began by `position`: one that is still in force,
-/// or that one of those requests ran under. A fault is a node that is down or paused, a partition or a changed link, except for
-/// the links that time a race.
+/// Whether the latest story from position `origin` on has requests, and a fault that began by `position`. The fault must still be
+/// in force, or one of the requests must have run during it.
+///
+/// A fault is a node that is down or paused, a partition or a changed link. Links that an experiment slows down to time a race do
+/// not count.
 #[must_use]
 pub fn follows_fault(run: &Recording, origin: u64, position: u64) -> bool {
     let mut faults = spells::of_all(run.trace());
@@ -51,9 +55,13 @@ pub fn follows_fault(run: &Recording, origin: u64, position: u64) -> bool {
     let requests = &requests[requests.partition_point(|op| op.start_at < begins)..];
     faults.into_iter().any(|(from, to)| {
         let Some(to) = to else { return !requests.is_empty() };
-        let ran_under = |op: &Op| op.start_at < to && op.end_by(from).is_none();
-        requests.iter().any(ran_under)
+        requests.iter().any(|op| ran_during(op, from, to))
     })
+}
+
+/// Whether a request was in flight at some time between the positions `from` and `to`.
+pub(super) fn ran_during(op: &Op, from: u64, to: u64) -> bool {
+    op.start_at < to && op.end_by(from).is_none()
 }
 
 /// The position at which the latest story from position `origin` on ends. Simulates the run that far.
@@ -71,7 +79,8 @@ impl Extent {
         if !run.run_story(limit.saturating_sub(run.len())) {
             return Err(too_long(most));
         }
-        let (run, story) = (&*run, Story::of(run));
+        let run = &*run;
+        let story = Story::of(run);
         let (steps, sets) =
             run.own_acts().split_at(run.own_acts().iter().rposition(is_step).map_or(0, |last| last + 1));
         let until = sets.first().filter(|_| !steps.is_empty()).map_or(run.len(), |set| set.after);
@@ -88,18 +97,17 @@ impl Extent {
         };
         let answered = ops.filter_map(played_out).fold(last, u64::max);
         let violation = story.violation().filter(|_| steps.is_empty());
-        let words = story
-            .around(until)
-            .0
-            .iter()
-            .map(crate::story::Beat::position)
-            .rfind(|position| !is_manual(*position));
+        let (beats, _) = story.around(until);
+        let last_caption =
+            beats.iter().map(crate::story::Beat::position).rfind(|position| !is_manual(*position));
         let is_experiment = Performed::latest(run, last).is_some_and(|experiment| experiment.ends == last);
-        let ends =
-            violation.or(words.filter(|_| !is_experiment)).map_or(answered, |words| words.max(answered));
-        let (config, later) = (run.snapshot(last).config, run.snapshot(run.len()).config);
+        let narrated = violation.or(last_caption.filter(|_| !is_experiment));
+        let ends = narrated.map_or(answered, |narrated| narrated.max(answered));
+        let config = run.snapshot(last).config;
+        let later = run.snapshot(run.len()).config;
         let later_config = Some(later).filter(|later| *later != config);
-        let (configs, is_manual) = (configs(run, begins, last), !steps.is_empty());
+        let configs = configs(run, begins, last);
+        let is_manual = !steps.is_empty();
         Ok(Self {
             begins,
             ends,
@@ -114,7 +122,8 @@ impl Extent {
 
 /// The settings under which the requests between two positions began.
 fn configs(run: &Recording, from: u64, to: u64) -> Vec<Config> {
-    let (mut config, mut configs) = (run.setup().config.clone(), Vec::new());
+    let mut config = run.setup().config.clone();
+    let mut configs = Vec::new();
     for (position, event) in run.trace().acts().take_while(|(position, _)| *position <= to) {
         let What::Act { act, .. } = &event.what else { continue };
         if let Act::Set(change) = act {
@@ -132,18 +141,19 @@ fn configs(run: &Recording, from: u64, to: u64) -> Vec<Config> {
     configs
 }
 
-/// Whether a manual action is part of a story. A change of settings is not.
+/// Whether a manual action is one of the steps that a comparison repeats. A change of settings is not.
 const fn is_step(placed: &Placed) -> bool {
     !matches!(placed.act, Act::Set(_))
 }
 
-/// The first position of the latest story: `origin`, unless there are manual steps.
+/// The position at which the compared part of the run begins: `origin`, unless the user has made manual steps.
 fn latest_beginning(run: &Recording, origin: u64) -> u64 {
     let last = run.own_acts().iter().rfind(|placed| is_step(placed));
     last.map_or(origin, |last| beginning(run, last.after + 1))
 }
 
-/// The first position of the story that a manual action belongs to. It extends back over earlier stories whose faults still apply.
+/// The first position of the experiment, or of the series of manual steps, that includes the manual action at position `action`.
+/// If a node is down or the network is split at that position, the result extends back over the preceding steps too.
 fn beginning(run: &Recording, action: u64) -> u64 {
     let experiment = Performed::latest(run, action);
     let begins = match experiment {

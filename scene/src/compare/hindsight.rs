@@ -1,7 +1,7 @@
-//! What a setting that is changed after a fault would have done to the last request under that fault.
+//! How the last request under a fault would have ended with settings that the user changed afterwards.
 
 use super::difference::{at_the_end, differs, remark};
-use super::extent::most_events;
+use super::extent::{most_events, ran_during};
 use crate::facts::answer::Reply;
 use crate::facts::{cause, spells};
 use crate::narration::narrate::Sentence;
@@ -10,7 +10,7 @@ use crate::story::Performed;
 use ringside_sim::vocabulary::SETTINGS;
 use ringside_sim::{Act, ConfigChange, Op, OpOutcome, Recording, Versus, What};
 
-/// The requests that a change of settings is for.
+/// The kinds of request that a change of settings affects.
 #[derive(Clone, Copy)]
 enum Governed {
     Gets,
@@ -49,20 +49,22 @@ impl Governed {
     }
 }
 
-/// Whether a fault is in force at a position, or was during the last request before it. A fault is a node that is down or paused,
-/// a partition or a changed link, except for the links that time a race.
+/// Whether a fault is in force at a position, or was during the last request before that position. A fault is a node that is down
+/// or paused, a partition or a changed link. Links that an experiment slows down to time a race do not count.
 #[must_use]
 pub fn is_after_fault(run: &Recording, position: u64) -> bool {
     let last = last_request(run, position, Governed::All);
     let mut faults = spells::of_all(run.trace()).into_iter();
     faults.any(|(from, to)| {
-        let lasted = to.is_none_or(|to| to > position || last.is_some_and(|op| is_during(op, from, to)));
+        let lasted = to.is_none_or(|to| to > position || last.is_some_and(|op| ran_during(op, from, to)));
         from <= position && lasted && Performed::race_until(run, from).is_none()
     })
 }
 
-/// The caption of the change of settings that leads to `position`: whether the last request under the latest fault would have ended
-/// otherwise, or that none has been made since. `None` for any other event, and unless it [follows a fault](is_after_fault).
+/// The caption for a change of settings at `position`. It says how the last request under the latest fault would have ended with
+/// the new settings, or that no request has been made since the fault.
+///
+/// `None` if the event is no change of settings, or does not [follow a fault](is_after_fault).
 #[must_use]
 pub fn hindsight(run: &Recording, position: u64) -> Option<Sentence> {
     let Some(Act::Set(change)) = super::action(run, position).filter(|_| is_after_fault(run, position))
@@ -80,15 +82,12 @@ pub fn hindsight(run: &Recording, position: u64) -> Option<Sentence> {
     Some(Sentence::new(lead, rest))
 }
 
-/// The sentence for a run without a request between its latest fault and a position; `None` for any other run.
+/// The sentence that says that no request has been made between the latest fault and `position`; `None` if one has, or if there
+/// is no fault.
 pub(super) fn untried_fault(run: &Recording, position: u64) -> Option<String> {
     let (begun, fault) = latest_fault(run, position)?;
     let is_untried = last_request(run, position, Governed::All).is_none_or(|op| op.end_by(begun).is_some());
     is_untried.then(|| format!("No request has been made since {fault}."))
-}
-
-fn is_during(op: &Op, from: u64, to: u64) -> bool {
-    op.start_at < to && op.end_by(from).is_none()
 }
 
 fn last_request(run: &Recording, position: u64, governed: Governed) -> Option<&Op> {
@@ -116,7 +115,8 @@ fn latest_fault(run: &Recording, position: u64) -> Option<(u64, String)> {
     faults.last()
 }
 
-/// How a request ends when it is repeated under the settings at a position. `None` if it is pending there, or cannot be repeated.
+/// The sentence that says how `op` would have ended under the settings in force at `position`. `None` if the request is still
+/// pending at that position, or cannot be repeated.
 fn repeated(run: &Recording, op: &Op, position: u64) -> Option<String> {
     let end = op.end_by(position).filter(|_| !op.is_of_workload())?;
     let then = run.snapshot(op.start_at).config;
@@ -130,7 +130,8 @@ fn repeated(run: &Recording, op: &Op, position: u64) -> Option<String> {
     Some(format!("The last {kind} would {still} have {}{counting}.", outcome(twin.run(), again)))
 }
 
-/// `, counting the fallback D`. Without it, a success would seem to show that the replicas were enough.
+/// A clause such as `, counting the fallback D` for a request that succeeded with fallbacks. Without the clause, the success
+/// would suggest that the replicas alone were enough.
 fn counted_fallbacks(run: &Recording, op: &Op) -> Option<String> {
     op.end.as_ref().filter(|end| end.outcome == OpOutcome::Ok)?;
     at_the_end(run, op, |view| match &cause::fallbacks(view, op)[..] {
@@ -140,7 +141,7 @@ fn counted_fallbacks(run: &Recording, op: &Op) -> Option<String> {
     })
 }
 
-/// `succeeded`, `returned milk, which is stale`.
+/// How a request ended, in the past tense: `succeeded`, `returned milk, which is stale`.
 fn outcome(run: &Recording, op: &Op) -> String {
     match Reply::of(op) {
         Some(Reply::Found(values)) => {

@@ -1,7 +1,7 @@
-//! A comparison: the latest story of a run beside the same steps under other settings.
+//! A comparison: the latest story of a run (the left *side*) beside the same steps under other settings (the right side).
 //!
-//! Both sides stop at corresponding outcomes. From one stop to the next they run on one clock, and the side that gets there
-//! first waits for the other.
+//! A *stop* is a pair of corresponding moments, such as the answers to one request. From one stop to the next both sides run on
+//! one clock, and the side that reaches the stop first waits for the other.
 
 mod difference;
 mod extent;
@@ -41,17 +41,17 @@ pub struct Comparison {
     stops: Vec<Stop>,
     /// The conclusion: the stop that shows the difference, and the sentence that states it.
     point: difference::Point,
-    /// What each side draws to scale, if the sides differ only in time.
+    /// The groups of requests that each side draws to scale. Empty unless the sides differ only in how long requests take.
     periods: [Vec<Period>; 2],
     /// Caches the most recently shown snapshot of the right-hand side.
     shown: RefCell<(Cursor, Option<Rc<Snapshot>>)>,
 }
 
-/// A pair of corresponding places, one on each side.
+/// A pair of corresponding moments, one in each of the compared runs.
 #[derive(Clone, Copy, Debug)]
 struct Stop {
     spots: [Spot; 2],
-    /// The request that ends here.
+    /// The request that ends at this stop, with its id in each run.
     requests: Option<[RequestId; 2]>,
 }
 
@@ -59,7 +59,8 @@ struct Stop {
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 #[non_exhaustive]
 pub struct Progress {
-    /// The index of the last stop that both sides have reached.
+    /// The index of the last stop that both sides have reached. A stop is a pair of corresponding moments, such as the answers to
+    /// one request.
     pub stop: usize,
     /// The simulated µs since that stop.
     pub elapsed: f64,
@@ -126,7 +127,7 @@ impl Comparison {
                 TwinError::TooLong | _ => extent::too_long(most),
             })?;
         let mut stops = stops(left, &twin, &extent);
-        // Some violations show only once the cluster is quiet.
+        // Run the right side to its end, since some violations show only once the cluster is quiet.
         if extent.is_counterexample && !twin.finish() {
             return Err(extent::too_long(most));
         }
@@ -145,13 +146,13 @@ impl Comparison {
         &self.versus
     }
 
-    /// Those settings as part of a sentence: `R = 1 and a strict quorum`.
+    /// The settings in which the right-hand side differs, as part of a sentence: `R = 1 and a strict quorum`.
     #[must_use]
     pub fn right_side(&self) -> String {
         self.point.names[1].to_string()
     }
 
-    /// The index of the stop that shows the difference, or best shows that there is none.
+    /// The index of the stop (a pair of corresponding moments) that shows how the sides differ, or best shows that they do not.
     #[must_use]
     pub const fn point(&self) -> usize {
         self.point.stop
@@ -168,7 +169,7 @@ impl Comparison {
         self.stops.len() - 1
     }
 
-    /// Where the left and the right side are.
+    /// The position and time of the left and of the right run at a moment of the comparison.
     #[must_use]
     pub fn spots(&self, left: &Recording, progress: Progress) -> [Spot; 2] {
         let from = self.stops[progress.stop.min(self.last())].spots;
@@ -176,7 +177,8 @@ impl Comparison {
             return from;
         };
         [(0, left), (1, self.twin.run())].map(|(side, run)| {
-            let (from, to) = (from[side], to.spots[side]);
+            let from = from[side];
+            let to = to.spots[side];
             let at = (from.at + Span::from_micros(progress.elapsed as u64)).min(to.at);
             Spot { position: run.position_at(at).clamp(from.position, to.position), at }
         })
@@ -205,7 +207,8 @@ impl Comparison {
             .unwrap_or(0) as f64
     }
 
-    /// When the messages of the request that ends at the next stop leave and arrive, in µs since this stop.
+    /// The departure and arrival times of both sides' messages for the request that ends at the stop after `stop`, in µs since
+    /// `stop`.
     #[must_use]
     pub fn flights(&self, left: &Recording, stop: usize) -> Vec<(f64, f64)> {
         let mut flights = Vec::new();
@@ -239,7 +242,8 @@ impl Comparison {
         })
     }
 
-    /// The caption at a moment: the conclusion at its stop and at the last stop, and otherwise what the sides are doing.
+    /// The caption at a moment. At the stop that shows the difference and at the last stop it is the conclusion; otherwise it
+    /// says what the sides are doing.
     #[must_use]
     pub fn caption(&self, left: &Recording, progress: Progress) -> Sentence {
         // Between stops, the caption changes only if the next stop is the answer to a request.
@@ -248,7 +252,8 @@ impl Comparison {
         if !is_moving && (progress.stop == self.point.stop || progress.stop >= self.last()) {
             return self.point.sentence.clone();
         }
-        let (stop, runs) = (&self.stops[progress.stop + usize::from(is_moving)], [left, self.twin.run()]);
+        let stop = &self.stops[progress.stop + usize::from(is_moving)];
+        let runs = [left, self.twin.run()];
         match (stop.ops(runs), action(left, stop.spots[0].position)) {
             (Some(ops), _) if is_moving => {
                 Sentence::new(format!("{}.", requests::asked(left.trace(), ops[0])), "")
@@ -264,7 +269,8 @@ impl Comparison {
         }
     }
 
-    /// Calls `look` with both sides at a moment. `left` is the view of the left side at its place in [`Comparison::spots`].
+    /// Calls `look` with both sides at a moment. `left` must be the view of the left run at the position that
+    /// [`Comparison::spots`] gives for `progress`.
     pub fn show<T>(
         &self,
         story: &Story,
@@ -315,7 +321,8 @@ impl Stop {
     }
 }
 
-/// See [`timing::periods`]. A story with a handoff, a repair or a transfer is about more than time.
+/// The groups of requests to draw to scale, if the two runs differ only in time; see [`timing::periods`]. `None` also if either
+/// run narrates a handoff, a repair or a transfer, since the comparison is then about more than time.
 fn periods(runs: [&Recording; 2], stops: &[Stop]) -> Option<[Vec<Period>; 2]> {
     let periods = timing::periods(runs, stops.iter().filter_map(|stop| stop.ops(runs)).collect())?;
     let is_plain = |side: usize| {

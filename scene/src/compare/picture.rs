@@ -1,4 +1,7 @@
-//! The two sides of a comparison in one picture: side by side, or stacked where the room is narrow.
+//! The two sides of a comparison in one picture. Each side has a panel with a heading that names its settings.
+//!
+//! The panels are side by side, or stacked if the space is narrow and tall. When space is short, a heading drops N, R and W
+//! first. If a panel is too small for a legible picture, it shows the picture's text alternative instead.
 
 use super::sides::Side;
 use crate::Size;
@@ -20,7 +23,7 @@ const PADDING: f64 = 6.0;
 const HEADING: f64 = 30.0;
 /// The line height of the text that replaces an empty or illegible picture.
 const LINE: f64 = 17.0;
-/// The space between a panel's frame and its words.
+/// The space between a panel's frame and its text, in pixels.
 const INSET: f64 = 12.0;
 const SMALL: Lettering = Lettering::plain(12.5);
 
@@ -61,7 +64,8 @@ impl<'a> Pair<'a> {
         view.compared_caption().unwrap_or_else(|| self.caption.clone())
     }
 
-    /// The view that shows the left side's subject, if the right side has something to show in it too.
+    /// The view that a lesson asks for, or else the left side's best view. If the right side has nothing to show in it, the ring
+    /// or the datacenters.
     #[must_use]
     pub fn best_view(&self) -> StageView {
         let [left, right] = &self.scenes;
@@ -100,7 +104,7 @@ impl<'a> Pair<'a> {
         let title = self.title(side);
         let bold = left(14.5).bold();
         let setting = text::setting(view);
-        // Omit the default N, R and W if the request has its own level: they would seem to apply to it.
+        // Omit the default N, R and W if the request has its own consistency level, since the defaults would seem to apply to it.
         let applies = view.op().is_none_or(|op| op.level.is_none()) && !view.has_single_copies();
         if applies && bold.width(&title) + SMALL.width(&setting) + INSET < width {
             canvas.comment(Mark::text(start.moved(width, 0.0), setting, right(SMALL.size), Ink::Muted));
@@ -139,13 +143,14 @@ impl<'a> Pair<'a> {
         self.caption(view).and(&self.describe(view).join(" ")).whole()
     }
 
-    /// The pair for a still in a room; see [`StageView::for_still`]. Both sides keep the same size.
+    /// The pair prepared for a still image of the size `room`. The strip for callouts is dropped unless one side needs it, so
+    /// both sides keep the same size; see [`StageView::for_still`].
     pub(crate) fn for_still(&self, view: StageView, room: Size) -> Self {
         let is_tight = !self.drawn(view, room).any(|(scene, size)| view.needs_strip(&scene, size));
         self.presented(Presentation { is_tight, ..self.scenes[0].presentation })
     }
 
-    /// What its picture for a room leaves out; see [`StageView::omitted`].
+    /// The things that the two pictures leave out at the size `room`, as phrases for a warning; see [`StageView::omitted`].
     pub(crate) fn omitted(&self, view: StageView, room: Size) -> Vec<String> {
         let of_side = |(scene, size): (Scene<'_>, Size)| {
             let side = if scene.side == Some(0) { "left" } else { "right" };
@@ -154,7 +159,8 @@ impl<'a> Pair<'a> {
         self.drawn(view, room).flat_map(of_side).collect()
     }
 
-    /// The sides that have a picture in a room, each with the size of its layout.
+    /// The sides whose picture is neither empty nor illegible when the pair has the size `room`, each with the size of its
+    /// layout.
     fn drawn(&self, view: StageView, room: Size) -> impl Iterator<Item = (Scene<'a>, Size)> {
         let [panel, _] = panels(room.before_scaling(slide_scale(room)));
         let room = inside(panel).size;
@@ -225,7 +231,7 @@ fn filling(room: Size, draw: impl FnOnce(Size) -> Vec<Mark>) -> Vec<Mark> {
     marks
 }
 
-/// The room for the picture in a panel.
+/// The rectangle for the picture in a panel, below the heading.
 fn inside(panel: Rect) -> Rect {
     let size = Size::new(
         (panel.size.width - PADDING * 2.0).max(1.0),

@@ -61,7 +61,8 @@ impl Setting {
 
 /// The left side's value of a setting.
 fn original(left: &Recording, Extent { config, configs, .. }: &Extent, key: &str) -> Setting {
-    let (setup, ring) = (left.setup(), left.file().ring_options());
+    let setup = left.setup();
+    let ring = left.file().ring_options();
     let value = match key {
         "vnodes" if ring.tokens().next().is_some() => return Setting::named("placed tokens"),
         "vnodes" if ring.nodes().next().is_some() => return Setting::named("vnodes per node"),

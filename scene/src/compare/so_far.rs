@@ -6,8 +6,8 @@ use crate::views::StageView;
 use crate::{Selection, View};
 use ringside_sim::{Recording, Snapshot, What};
 
-/// A scenario's steps up to a position, beside the same steps under other settings. It leaves out manual actions, so that
-/// a lesson's text is true of it whatever the reader has done.
+/// A scenario's steps up to a position, beside the same steps under other settings. Manual actions are left out, so that a
+/// lesson's text matches the comparison whatever the reader has done.
 #[derive(Debug)]
 pub struct StepsSoFar {
     left: Recording,
@@ -19,7 +19,8 @@ pub struct StepsSoFar {
 }
 
 impl StepsSoFar {
-    /// Runs the steps that have happened in `run` after `position` events, on both sides. `view` is the one to show them in.
+    /// Repeats the steps that have happened in `run` up to `position`, with the original settings and with `versus`. `view` is
+    /// the view in which to show the two runs.
     ///
     /// # Errors
     /// As [`Comparison::new`].
@@ -49,8 +50,10 @@ impl StepsSoFar {
 
     /// Calls `look` with both sides at the stop that shows their difference, or best shows that there is none.
     pub fn show<T>(&self, look: impl FnOnce(&Pair<'_>) -> T) -> T {
-        let (recording, progress) = (&self.left, Progress::at(self.comparison.point()));
-        let ([spot, _], selection) = (self.comparison.spots(recording, progress), &Selection::default());
+        let recording = &self.left;
+        let progress = Progress::at(self.comparison.point());
+        let [spot, _] = self.comparison.spots(recording, progress);
+        let selection = &Selection::default();
         let view =
             View { recording, snapshot: &self.snapshot, position: spot.position, now: spot.at, selection };
         self.comparison.show(&self.story, &view, progress, |pair| {

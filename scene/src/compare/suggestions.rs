@@ -5,8 +5,12 @@ use ringside_core::{Config, Level, Quorum, Versions};
 use ringside_sim::guarantee::quorums_overlap;
 use ringside_sim::{Act, ConfigChange, Op, OpOutcome, Recording, Versus, What};
 
+/// The most changes that are tried. Each one repeats the whole story.
+const MOST_SUGGESTIONS: usize = 3;
+
 pub(super) fn all(run: &Recording, extent: &Extent) -> Vec<Versus> {
-    let (setup, config) = (run.setup(), &extent.config);
+    let setup = run.setup();
+    let config = &extent.config;
     let live = |change: ConfigChange| Versus::of(&change, setup, config);
     if let Some(later) = &extent.later_config {
         return vec![live(ConfigChange::between(config, later))];
@@ -43,7 +47,12 @@ pub(super) fn all(run: &Recording, extent: &Extent) -> Vec<Versus> {
         (!is_stale).then(|| quorums(1, 1)),
         Some(quorums(config.n, config.n)),
     ];
-    candidates.into_iter().flatten().filter(|versus| versus.keys().next().is_some()).take(3).collect()
+    candidates
+        .into_iter()
+        .flatten()
+        .filter(|versus| versus.keys().next().is_some())
+        .take(MOST_SUGGESTIONS)
+        .collect()
 }
 
 /// A change that makes R + W > N: both become majorities if neither is a majority, and otherwise the smaller one is raised.

@@ -1,4 +1,4 @@
-//! Deprecated: the places of the ring's gauges and labels.
+//! Deprecated: the positions of the ring's labels, and of the gauges that showed each node's part in a request.
 
 use crate::draw::mark::Point;
 use crate::views::ring::layout::{Layout, edge};
@@ -19,28 +19,31 @@ pub struct GaugePlace {
 #[deprecated(note = "the ring places its labels around what is drawn, and has no gauges")]
 #[expect(deprecated, reason = "`gauge` returns a type that is deprecated with it")]
 impl Layout {
-    /// The ring round a node that shows its part in the request.
+    /// The geometry of the gauge, a ring around a node that shows the node's part in the request.
     #[must_use]
     pub fn gauge(&self, node: NodeId) -> GaugePlace {
         let outer = edge(self.disc);
         GaugePlace { centre: self.node(node), inner: outer - (self.disc * 0.16).clamp(2.0, 5.0), outer }
     }
 
-    /// The distance from a node's middle to the middle of its chip.
+    /// The distance from a node's centre to the centre of its chip, the small box with its value.
     #[must_use]
     pub fn chip_off(&self) -> f64 {
         self.edge() + self.chip() / 2.0
     }
 
-    /// The left and right limits of a node's chip: within the band, clear of other discs, and half way to a chip beside
-    /// it.
+    /// The left and right limits of a node's chip, the small box with its value. The chip stays inside the ring's band, clear of
+    /// other nodes' discs, and goes at most half way to a neighbouring chip.
     #[must_use]
     pub fn span(&self, node: NodeId) -> (f64, f64) {
         let row = |of: NodeId| self.node(of).y + self.away(of) * self.chip_off();
-        let (at, y, tall) = (self.node(node), row(node), self.chip() / 2.0);
+        let at = self.node(node);
+        let y = row(node);
+        let tall = self.chip() / 2.0;
         // A chip has rounded corners, so only part of its height must clear the band.
         let room = self.room_in_band(y, tall * 0.6).max(0.0);
-        let (mut left, mut right) = (self.centre.x - room, self.centre.x + room);
+        let mut left = self.centre.x - room;
+        let mut right = self.centre.x + room;
         for other in (0..self.nodes).map(NodeId).filter(|other| *other != node) {
             let disc = self.node(other);
             let chips = (row(other) - y).abs() < tall * 2.0 + 1.0;
@@ -56,29 +59,32 @@ impl Layout {
         (left, right)
     }
 
-    /// The place nearest to `at`, at its height, where a box of this half width and half height lies within the band;
-    /// `None` where it is too high or too wide for that.
+    /// The point nearest to `at`, at the same y, at which a box of half width `half` and half height `tall` lies inside the
+    /// ring's band. `None` if the box does not fit at that y.
     #[must_use]
     pub fn within_band(&self, at: Point, half: f64, tall: f64) -> Option<Point> {
         let room = self.room_in_band(at.y, tall) - half;
         (room >= 0.0).then(|| Point::new(at.x.clamp(self.centre.x - room, self.centre.x + room), at.y))
     }
 
-    /// How far a row at this height can reach to either side of the middle within the band; negative if it lies beyond
-    /// the band.
+    /// How far a row of half height `tall` at `y` can reach to either side of the ring's centre while staying inside the band.
+    /// Negative if the row lies beyond the band.
     fn room_in_band(&self, y: f64, tall: f64) -> f64 {
-        let (off, inner) = ((y - self.centre.y).abs() + tall, self.band_inner - 2.0);
+        let off = (y - self.centre.y).abs() + tall;
+        let inner = self.band_inner - 2.0;
         if off >= inner { -1.0 } else { libm::sqrt(inner * inner - off * off) }
     }
 
-    /// The room at this height between the edge of the drawing and the band.
+    /// The horizontal distance at `y` between the edge of the drawing and the outside of the ring's band.
     #[must_use]
     pub fn beside(&self, y: f64) -> f64 {
-        let (off, outer) = ((y - self.centre.y).abs(), self.band_outer);
+        let off = (y - self.centre.y).abs();
+        let outer = self.band_outer;
         self.size.width / 2.0 - libm::sqrt((outer * outer - off * off).max(0.0))
     }
 
-    /// How far words at this height may reach to either side of the middle: up to the next disc.
+    /// How far a text of half height `tall` at `y` may reach to either side of the ring's centre before it meets the band or a
+    /// node's disc.
     #[must_use]
     pub fn room_at(&self, y: f64, tall: f64) -> f64 {
         let mut room = self.room_in_band(y, tall);
@@ -93,8 +99,8 @@ impl Layout {
         room
     }
 
-    /// The middle of a block of words of this height: in the middle of the ring, or a little above or below it where the
-    /// nodes leave more room.
+    /// The centre for a block of text of height `tall`: the centre of the ring, or a little above or below it if the nodes leave
+    /// more width at that height.
     #[must_use]
     pub fn middle(&self, tall: f64) -> Point {
         let room = |off: f64| {
@@ -105,7 +111,7 @@ impl Layout {
         let mut best = (0.0, room(0.0));
         for step in 1..=8 {
             for off in [f64::from(step), -f64::from(step)].map(|step| step * self.orbit * 0.05) {
-                // Leave the middle only for clearly more room.
+                // Move away from the centre only for clearly more width.
                 if room(off) > best.1 + 6.0 {
                     best = (off, room(off));
                 }

@@ -78,7 +78,7 @@ impl Picture {
         Story::of(view.recording).show(view, false, |scene| self.view().draw(scene, size))
     }
 
-    /// Its row in the table of all views.
+    /// The [`StageView`] that corresponds to this picture.
     pub(super) const fn view(self) -> StageView {
         match self {
             Self::Ring => StageView::RING,

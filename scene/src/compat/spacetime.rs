@@ -9,7 +9,7 @@ use crate::views::sequence::windowed::Windowed;
 use crate::{Size, View};
 use ringside_core::{NodeId, Span, Time};
 
-/// The owner of a lane.
+/// The client or node that a horizontal line (lane) of the sequence diagram belongs to.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[deprecated(note = "use `StageView::SEQUENCE`")]
 pub enum Lane {
@@ -33,14 +33,14 @@ pub struct Chart {
     pub top: f64,
     /// The distance between adjacent lanes, in pixels.
     pub step: f64,
-    /// How many nodes have no lane, for want of room.
+    /// How many nodes have no lane, for lack of space.
     pub hidden: u32,
     /// How many clients of the window have no lane.
     pub clients: usize,
 }
 
-/// The initial window of time: the selected request with some room. Without one, it is the whole run, or the current
-/// page of a long run.
+/// The initial window of time: the selected request with a margin on each side. Without a request, it is the whole run, or the
+/// current page of events in a long run.
 #[must_use]
 #[deprecated(note = "use `StageView::SEQUENCE`")]
 pub fn window(view: &View<'_>) -> (Time, Time) {
@@ -58,7 +58,8 @@ pub fn window(view: &View<'_>) -> (Time, Time) {
 /// Events per page when no request is selected. With more, the lines would be indistinguishable.
 const PAGE: u64 = 120;
 
-/// The page of events that contains the view's position. So the diagram stands still until the page turns.
+/// The window of time for the page of events that contains the view's position. With pages, the diagram stays still until the
+/// position reaches the next page.
 fn page(view: &View<'_>) -> (Time, Time) {
     let events = &view.trace().events;
     let number = view.position.saturating_sub(1) / PAGE;
@@ -106,14 +107,14 @@ impl Chart {
     }
 }
 
-/// Lanes, names, faults and messages: changes with position, selection and window.
+/// The layer with the lanes, names, faults and messages. It changes with the position, the selection and the window.
 #[must_use]
 #[deprecated(note = "use `StageView::SEQUENCE`")]
 pub fn still(view: &View<'_>, chart: &Chart) -> Layer {
     chart.diagram(view).still()
 }
 
-/// What is in flight, and the playhead: changes with every moment.
+/// The layer with the messages in flight and the playhead. It changes with every moment.
 #[must_use]
 #[deprecated(note = "use `StageView::SEQUENCE`")]
 pub fn moving(view: &View<'_>, chart: &Chart) -> Layer {
@@ -131,9 +132,9 @@ fn between(view: &View<'_>, (from, to): (Time, Time)) -> (u64, u64) {
     (view.recording.position_at(from), view.recording.position_at(to))
 }
 
-/// The drawing between the diagram of `settled` and the timeline, as wide as both. A shade connects the whole diagram
-/// with its part of the timeline, and a line connects the playhead with the thumb. On the timeline each event takes the
-/// same room.
+/// The strip between the sequence diagram of the view `settled` and the timeline below it, as wide as both. A shaded area
+/// connects the diagram with its part of the timeline, and a line connects the playhead with the timeline's thumb. On the
+/// timeline each event has the same width.
 #[must_use]
 #[deprecated(note = "use `StageView::SEQUENCE`")]
 pub fn lens(view: &View<'_>, settled: &View<'_>, size: Size) -> Vec<Mark> {
@@ -144,19 +145,20 @@ pub fn lens(view: &View<'_>, settled: &View<'_>, size: Size) -> Vec<Mark> {
     let (first, last) = between(settled, (from, to));
     let mut marks = Vec::new();
     if last - first < view.recording.len() {
-        let mut edges = wire(0.0, on_timeline(first)).to_vec();
-        edges.extend(wire(size.width, on_timeline(last)).into_iter().rev());
+        let mut edges = connector(0.0, on_timeline(first)).to_vec();
+        edges.extend(connector(size.width, on_timeline(last)).into_iter().rev());
         marks.push(Mark::polygon(&edges).fill(Ink::Shade));
     }
     let x = scale.x(view.now);
     if (0.0..=size.width).contains(&x) {
-        marks.push(Mark::path(&wire(x, on_timeline(view.position))).line_of(Ink::Muted, 1.4));
+        marks.push(Mark::path(&connector(x, on_timeline(view.position))).line_of(Ink::Muted, 1.4));
     }
     marks
 }
 
-/// A curve from the upper edge down to a point. It is upright at both ends, so it continues the lines above and below.
-fn wire(x: f64, to: Point) -> [Point; 17] {
+/// A curve from `x` on the upper edge down to the point `to`. It is vertical at both ends, so it continues the lines above and
+/// below.
+fn connector(x: f64, to: Point) -> [Point; 17] {
     std::array::from_fn(|at| {
         let part = at as f64 / 16.0;
         let aside = part * part * (3.0 - 2.0 * part);

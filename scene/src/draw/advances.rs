@@ -28,7 +28,7 @@ pub(super) fn width(text: &str, bold: bool) -> f64 {
         '\u{a0}' | '\u{202f}' => usize::from(table[0]),
         '’' | '′' | '·' => 35,
         '✕' | '✓' | '→' | '−' | '×' => 84,
-        // It turns the symbol before it into an emoji, which is twice as wide.
+        // This variation selector turns the symbol before it into an emoji, which is twice as wide.
         '\u{fe0f}' => other,
         // East Asian letters are square.
         '…' | '\u{2e80}'..='\u{d7a3}' | '\u{ff01}'..='\u{ff60}' => 100,

@@ -1,13 +1,13 @@
-//! The sizes at which the ring is drawn. A board is scaled as a whole, so a figure that was drawn in advance looks
-//! exactly like the live picture that replaces it.
+//! Boards: the fixed sizes at which the ring and the datacenters are laid out. A board is scaled as a whole to fit its *room*,
+//! the available space. So a figure that was drawn in advance looks exactly like the live picture that replaces it.
 
 use crate::Size;
 use crate::draw::mark::{Area, Point};
 
-/// One size of the drawing, in its own pixels.
+/// A fixed size at which a picture is laid out, before it is scaled to fit the available space.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Board {
-    /// Its name, and its class in a figure.
+    /// The board's name, which is also its CSS class in a figure.
     pub name: &'static str,
     /// Its width and height.
     pub size: Size,
@@ -16,15 +16,15 @@ pub struct Board {
 /// How a board is placed in the available space (the room): its scale factor and its top left corner.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Fit {
-    /// The board.
+    /// The fixed size at which the picture is laid out.
     pub board: &'static Board,
-    /// The scale factor: room pixels per board pixel.
+    /// The scale factor: pixels of the available space per pixel of the board.
     pub scale: f64,
-    /// Its top left corner in the room.
+    /// The board's top left corner within the available space.
     pub corner: Point,
 }
 
-/// The smallest scale at which a board is shown. A smaller room gets the next board.
+/// The smallest scale factor at which a board is shown. If the available space needs a smaller factor, a smaller board is used.
 const SMALLEST: f64 = 0.92;
 
 impl Board {
@@ -38,38 +38,39 @@ impl Board {
         Self::new("stamp", 280.0, 185.0),
     ];
 
-    /// An extra board for datacenters with clients beside them. It fills a frame of 640 × 400 pixels.
+    /// An extra layout size for the Datacenters view, with the clients beside the datacenters. It suits a player of 640 × 400
+    /// pixels.
     pub const WIDE: Self = Self::new("wide", 608.0, 280.0);
 
-    /// The same for a higher room, such as that of a figure with a control in a column of text.
+    /// A taller variant of [`Board::WIDE`], which suits a figure with a control in a column of text.
     const HIGH: Self = Self::new("high", 608.0, 390.0);
 
-    /// The boards that only datacenters have, the higher one last.
+    /// The layout sizes that only the Datacenters view has, the taller one last.
     pub(crate) const FOR_SITES: [Self; 2] = [Self::WIDE, Self::HIGH];
 
     const fn new(name: &'static str, width: f64, height: f64) -> Self {
         Self { name, size: Size { width, height } }
     }
 
-    /// The board for a room of this size: the first that fits, else the smallest.
+    /// The layout size for an available space (`room`): the first board in order of preference that fits, else the smallest.
     #[must_use]
     pub fn for_room(room: Size) -> &'static Self {
         let fits = |(_, least): &(_, Size)| room.width >= least.width && room.height >= least.height;
         Self::choices().into_iter().find(fits).map_or(&Self::ALL[Self::ALL.len() - 1], |(board, _)| board)
     }
 
-    /// The boards in the order in which they are tried, each with its minimum room. The square `phone` board appears twice
-    /// because it fills a tall room better than `frame` does.
+    /// The boards in the order in which they are tried, each with the least space that it needs. The square `phone` board appears
+    /// twice, because it fills a tall space better than `frame` does.
     fn choices() -> [(&'static Self, Size); 7] {
         let all: &'static [Self; 6] = &Self::ALL;
         let [desk, window, frame, phone, card, stamp] = all.each_ref().map(|board| (board, board.least()));
         let tall = (phone.0, Size { height: window.1.height, ..phone.1 });
-        // Scaled down, `card` still fills a narrow and tall room better than `stamp` does, as on a page that is zoomed to 400 %.
+        // Scaled down, `card` still fills a narrow and tall space better than `stamp` does, as on a page that is zoomed to 400 %.
         let card = (card.0, Size { width: 270.0, ..card.1 });
         [desk, window, tall, frame, phone, card, stamp]
     }
 
-    /// The board for datacenters in a room of this size.
+    /// The layout size of the Datacenters view for an available space (`room`).
     #[must_use]
     pub fn for_sites(room: Size) -> &'static Self {
         let board = Self::for_room(room);
@@ -79,7 +80,7 @@ impl Board {
         own.filter(|_| board.size.width <= Self::WIDE.size.width).unwrap_or(board)
     }
 
-    /// The smallest room for which this board is chosen, in whole pixels.
+    /// The least space that this board needs to stay legible when it is scaled down, in whole pixels.
     #[must_use]
     pub fn least(&self) -> Size {
         Size {
@@ -88,7 +89,8 @@ impl Board {
         }
     }
 
-    /// The boards with their least rooms, in the order of a style sheet: the last one that fits is shown. The first fits any room.
+    /// All boards, each with the least space that it needs, in the order of a style sheet's rules: the last one that fits is
+    /// shown. The first fits any space.
     pub(crate) fn by_room() -> impl Iterator<Item = (&'static Self, Size)> {
         let [desk, window, smaller @ .., (stamp, _)] = Self::choices();
         let for_sites: &'static [Self; 2] = &Self::FOR_SITES;
@@ -115,13 +117,13 @@ impl Board {
 }
 
 impl Fit {
-    /// Chooses the board for this room, scales it as large as fits, and centres it.
+    /// Chooses the board for the available space (`room`), scales it as large as fits, and centres it.
     #[must_use]
     pub fn new(room: Size) -> Self {
         Self::of(Board::for_room(room), room)
     }
 
-    /// Scales this board as large as fits the room, and centres it.
+    /// Scales a board as large as fits the available space (`room`), and centres it.
     pub(crate) fn of(board: &'static Board, room: Size) -> Self {
         let Size { width, height } = board.size;
         let scale = (room.width / width).min(room.height / height).max(0.01);
@@ -129,13 +131,13 @@ impl Fit {
         Self { board, scale, corner }
     }
 
-    /// Converts a point on the board to one in the room.
+    /// Converts a point from the board's own coordinates to those of the available space.
     #[must_use]
     pub fn place(&self, at: Point) -> Point {
         Point::new(self.corner.x + at.x * self.scale, self.corner.y + at.y * self.scale)
     }
 
-    /// Converts a hit-test area from board coordinates to room coordinates.
+    /// Converts a hit-test area from the board's own coordinates to those of the available space.
     #[must_use]
     pub fn area(&self, area: Area) -> Area {
         Area { from: self.place(area.from), to: self.place(area.to), reach: area.reach * self.scale, ..area }

@@ -6,7 +6,8 @@ use crate::narration::text::cells;
 ///
 /// The rules are Unicode's (UAX 14), with the exceptions of [`stay_together`].
 pub(crate) fn words(text: &str) -> Vec<&str> {
-    let (mut words, mut start) = (Vec::new(), 0);
+    let mut words = Vec::new();
+    let mut start = 0;
     for (at, _) in unicode_linebreak::linebreaks(text) {
         let neighbours = text[..at].chars().next_back().zip(text[at..].chars().next());
         if !neighbours.is_some_and(|(before, after)| stay_together(before, after)) {
@@ -22,7 +23,8 @@ pub(crate) const fn is_breaking_space(letter: char) -> bool {
     letter.is_whitespace() && !matches!(letter, '\u{a0}' | '\u{2007}' | '\u{202f}')
 }
 
-/// Names such as `us-east-1` and Korean words stay whole. A soft hyphen is no break, since no hyphen would be drawn.
+/// Whether a break that Unicode allows between two characters is suppressed. Names such as `us-east-1` and Korean words stay
+/// whole. A soft hyphen is no break, since no hyphen would be drawn.
 fn stay_together(before: char, after: char) -> bool {
     let is_hangul = |letter: char| ('\u{ac00}'..='\u{d7a3}').contains(&letter);
     let in_name = before.is_ascii_graphic() && cells(after.encode_utf8(&mut [0; 4])) < 2;

@@ -1,5 +1,5 @@
-//! The canvas that a view draws one layer on. It collects the marks, the areas for hit testing, the pins of callouts, and the
-//! space that is taken.
+//! The canvas on which a view draws one layer. It collects the marks, the areas for hit testing, the places at which an author's
+//! callouts may point (*pins*), and the space that labels must avoid.
 
 use super::gaps;
 use super::geometry::{Rect, Segment};
@@ -24,7 +24,7 @@ pub struct Layer {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Pinned {
     Node(NodeId),
-    /// By its position on the 64-bit ring.
+    /// A token, identified by its position on the 64-bit ring.
     Token(u64),
     Key(Key),
     Request(RequestId),
@@ -32,19 +32,19 @@ pub(crate) enum Pinned {
     Datacenter(String),
 }
 
-/// A place at which a callout may point. A square stands for a disc.
+/// A place at which an author's callout may point. A round thing is given by its bounding square.
 #[derive(Clone, Debug)]
 pub(crate) struct Pin {
     pub(crate) what: Pinned,
     pub(crate) rect: Rect,
-    /// In a picture with a time axis: the moment that the place stands for. Only a callout that begins then points at it.
+    /// In a picture with a time axis, the time that this place stands for. Only a callout that appears at that time points at it.
     pub(crate) moment: Option<Time>,
 }
 
 #[derive(Debug)]
 pub(crate) struct Canvas {
     size: Size,
-    /// Whether [commentary](Self::comment) is left out.
+    /// Whether [generated commentary](Self::comment), such as headlines and legends, is left out.
     is_bare: bool,
     underlay: Vec<Mark>,
     marks: Vec<Mark>,
@@ -52,22 +52,25 @@ pub(crate) struct Canvas {
     pins: Vec<Pin>,
     /// The boxes that lines bend around.
     kept_clear: Vec<Rect>,
-    /// The boxes at which the lines of the layer above have a gap, as at a text.
+    /// The boxes behind which the lines of the layer above are interrupted, as they are behind a text.
     masks: Vec<Rect>,
-    /// The space that is taken. It is worked out on demand, since many layers place nothing.
+    /// The space that labels must avoid. It is computed on demand, since many layers place no labels.
     taken: Option<Taken>,
-    /// The layer that this one lies on. Its space is taken too, and lines keep clear of its texts.
+    /// The layer below this one. Labels avoid what is drawn on it too, and lines are interrupted at its texts.
     below: Option<Rc<Self>>,
     motion: Option<Rc<dyn Motion>>,
 }
 
-/// What moves over a still layer between two events. A view whose layout is expensive leaves it there, so that a frame needs none.
-/// A [`Story`](crate::Story) keeps it, and was released as `UnwindSafe`.
+/// The parts of a picture that move between two events. A view whose layout is expensive stores them in its still layer's canvas,
+/// so that an animation frame needs no new layout.
+///
+/// The trait requires `RefUnwindSafe` because a [`Story`](crate::Story) keeps such a canvas, and `Story` was released as
+/// `UnwindSafe`.
 pub(crate) trait Motion: std::fmt::Debug + std::panic::RefUnwindSafe {
     fn draw(&self, now: Time, canvas: &mut Canvas);
 }
 
-/// A placer, and how many of a canvas's marks it knows.
+/// A placer, with the numbers of a canvas's underlay marks and other marks that have been added to it as obstacles.
 #[derive(Clone, Debug)]
 struct Taken {
     placer: Placer,
@@ -103,12 +106,12 @@ impl Canvas {
         Self { below: Some(below), ..empty }
     }
 
-    /// Leaves what moves over this layer for the canvas [above](Self::above) it.
+    /// Stores the moving parts of the picture, for the canvas [above](Self::above) this one to draw.
     pub(crate) fn leave_motion(&mut self, motion: Rc<dyn Motion>) {
         self.motion = Some(motion);
     }
 
-    /// Draws the motion that the layer below has left.
+    /// Draws the moving parts that the layer below has [stored](Self::leave_motion), as they are at the time `now`.
     pub(crate) fn draw_motion(&mut self, now: Time) {
         if let Some(motion) = self.below.as_ref().and_then(|below| below.motion.clone()) {
             motion.draw(now, self);
@@ -148,7 +151,7 @@ impl Canvas {
         self.is_bare
     }
 
-    /// Draws a mark above those before it. An empty text, which is a label that the author hides, is left out.
+    /// Draws a mark above the earlier ones. An empty text is left out: that is how an author hides a label.
     pub(crate) fn draw(&mut self, mark: Mark) {
         if !matches!(&mark.shape, Shape::Text { text, .. } if text.is_empty()) {
             self.marks.push(mark);
@@ -159,19 +162,20 @@ impl Canvas {
         marks.into_iter().for_each(|mark| self.draw(mark));
     }
 
-    /// Draws marks below all that is [drawn](Self::draw). Their lines get a gap wherever they would cross a text.
+    /// Draws marks below all those added with [`draw`](Self::draw). Their lines get a gap wherever they would cross a text.
     pub(crate) fn underlay(&mut self, marks: impl IntoIterator<Item = Mark>) {
         self.underlay.extend(marks);
     }
 
-    /// Draws a generated headline, counter, legend or explanation, which a bare picture leaves out.
+    /// Draws generated commentary: a headline, counter, legend or explanation. It is left out if the author has asked for a
+    /// `bare` picture.
     pub(crate) fn comment(&mut self, mark: Mark) {
         if !self.is_bare {
             self.draw(mark);
         }
     }
 
-    /// Draws a text as it is, and returns its box.
+    /// Draws a text without shortening or moving it, and returns its box.
     pub(crate) fn text(
         &mut self,
         at: Point,
@@ -185,8 +189,11 @@ impl Canvas {
         rect
     }
 
-    /// Draws the form of a label that fits a width, and returns its box. `at` is its centre, unless its lettering has another anchor.
-    /// If no form fits, the last is cut with an ellipsis. That would falsify a number, so draw those with [`Label::whole_within`].
+    /// Draws the first wording of a label that fits `width`, and returns its box. `at` is its centre, unless its lettering has
+    /// another anchor.
+    ///
+    /// If no wording fits, the last is cut with an ellipsis. That would falsify a number, so draw numbers with
+    /// [`Label::whole_within`].
     pub(crate) fn label(&mut self, label: &Label, at: Point, width: f64) -> Rect {
         let text = label.within(width);
         let rect = text.lettering.rect(at, &text.words);
@@ -194,7 +201,7 @@ impl Canvas {
         rect
     }
 
-    /// Draws the first form of a centred label for which `find` has a place, and returns its box.
+    /// Draws the first wording of a centred label for which `find` returns a place, and returns its box.
     pub(crate) fn place(
         &mut self,
         label: &Label,
@@ -219,13 +226,13 @@ impl Canvas {
         self.area(thing, Segment::new(at, at), reach);
     }
 
-    /// Says where something is drawn, for the callouts about it. Of several boxes the largest counts, and of equal ones the last.
-    /// Points take precedence over boxes: a callout points at the better of the last two.
+    /// Records where something is drawn, so that an author's callouts can point at it. If it has several boxes, a callout uses
+    /// the largest, or the last of equal ones. If it has points (empty boxes), a callout uses one of the last two points instead.
     pub(crate) fn pin(&mut self, what: Pinned, rect: Rect) {
         self.pins.push(Pin { what, rect, moment: None });
     }
 
-    /// Says where something is at a moment, for the callouts about it that begin then.
+    /// Records where something is at `moment` on a time axis. Only callouts that appear at that moment point at this place.
     pub(crate) fn pin_moment(&mut self, what: Pinned, moment: Time, at: Point) {
         self.pins.push(Pin { what, rect: Rect::point(at), moment: Some(moment) });
     }
@@ -234,7 +241,7 @@ impl Canvas {
         &self.pins
     }
 
-    /// Takes boxes that lines should bend around, also those of the layer above.
+    /// Reserves boxes that labels avoid and that lines should bend around, on this layer and the one above.
     pub(crate) fn keep_clear(&mut self, rects: Vec<Rect>) {
         rects.iter().for_each(|rect| self.placer().take(*rect));
         self.kept_clear.extend(rects);
@@ -251,27 +258,29 @@ impl Canvas {
         rects
     }
 
-    /// The space that is taken: by all that has been drawn, and by whatever is reserved through the result.
+    /// The placer, in which all marks drawn so far are obstacles. Space that the caller reserves in it stays reserved.
     pub(crate) fn placer(&mut self) -> &mut Placer {
         let taken = self.taken.take().unwrap_or_else(|| self.taken_below());
-        let taken = self.caught_up(taken);
+        let taken = self.with_new_marks(taken);
         &mut self.taken.insert(taken).placer
     }
 
+    /// A placer with the obstacles of the layers below, and none of this canvas's marks.
     fn taken_below(&self) -> Taken {
         let placer = self.below.as_ref().map_or_else(
             || Placer::new(self.size),
-            |below| below.caught_up(below.taken.clone().unwrap_or_else(|| below.taken_below())).placer,
+            |below| below.with_new_marks(below.taken.clone().unwrap_or_else(|| below.taken_below())).placer,
         );
         Taken { placer, underlay: 0, marks: 0 }
     }
 
-    fn caught_up(&self, Taken { mut placer, underlay, marks }: Taken) -> Taken {
+    /// Adds to a placer the marks that have been drawn since it was last updated.
+    fn with_new_marks(&self, Taken { mut placer, underlay, marks }: Taken) -> Taken {
         self.underlay[underlay..].iter().chain(&self.marks[marks..]).for_each(|mark| placer.take_mark(mark));
         Taken { placer, underlay: self.underlay.len(), marks: self.marks.len() }
     }
 
-    /// The boxes of its texts, and of those on the layer below.
+    /// The boxes of the texts on this canvas and on the layers below.
     pub(crate) fn texts(&self) -> Vec<Rect> {
         let mut texts = self.below.as_ref().map(|below| below.texts()).unwrap_or_default();
         texts.extend(self.underlay.iter().chain(&self.marks).filter_map(Rect::of_text));
@@ -299,7 +308,7 @@ impl Canvas {
         }
     }
 
-    /// What has been drawn.
+    /// A copy of the marks and hit-test areas drawn so far.
     pub(crate) fn layer(&self) -> Layer {
         Layer { marks: [self.gapped_underlay(), self.marks.clone()].concat(), areas: self.areas.clone() }
     }

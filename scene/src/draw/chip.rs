@@ -12,13 +12,13 @@ const HATCH_PITCH: f64 = 6.0;
 /// How a chip is painted.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Finish {
-    /// For what is current.
+    /// Filled, for a current value.
     Filled,
-    /// Hollow, for what is outdated.
+    /// Hollow with a dashed rim, for an outdated value.
     Dashed,
-    /// For a hint.
+    /// Hatched, for a hint.
     Hatched,
-    /// Hollow, for a value of which the picture must not tell whether it is stale.
+    /// Hollow with a solid rim, for a value where the picture must not reveal whether it is stale.
     Outlined,
 }
 
@@ -44,7 +44,7 @@ impl<'a> Chip<'a> {
         Self { text, lettering, size: Size::new(lettering.width(text) + 10.0, size + 8.0) }
     }
 
-    /// Its marks, centred on `at`.
+    /// The marks that draw the chip, centred on `at`.
     pub(crate) fn marks(self, at: Point, finish: Finish) -> Vec<Mark> {
         let plate = Rect::new(at, self.size).plaque();
         let mut marks = Vec::new();
@@ -77,7 +77,7 @@ impl<'a> Chip<'a> {
         size * 0.85
     }
 
-    /// Its marks as a tombstone: never filled like a value, and with a cross before its word.
+    /// The marks that draw the chip as a tombstone: never filled like a value, and with a cross before its text.
     pub(crate) fn tombstone(self, at: Point, finish: Finish) -> Vec<Mark> {
         let finish = if finish == Finish::Filled { Finish::Outlined } else { finish };
         let ink = if finish == Finish::Dashed { Ink::Muted } else { Ink::Text };

@@ -15,6 +15,7 @@ pub(crate) struct Line([Point; 3]);
 /// A point on a line or an arc, with its curve parameter or its angle.
 #[derive(Clone, Copy)]
 pub(crate) struct Sample {
+    /// The curve parameter on a line, or the angle on an arc.
     part: f64,
     pub(crate) at: Point,
 }
@@ -37,14 +38,15 @@ impl Line {
         parts.map(move |part| Sample { part, at: self.blossom(part, part) })
     }
 
-    /// Whether it may touch a rectangle. A curve strays from its chord by at most half as much as its control point.
+    /// Whether the line may touch a rectangle. A curve strays from its chord by at most half as much as its control point does.
     fn may_touch(self, rect: Rect) -> bool {
         let [from, control, to] = self.0;
         let chord = Segment::new(from, to);
         chord.crosses(rect.grown(Segment::new(chord.at(0.5), control).length() / 2.0))
     }
 
-    /// The control point of the segment between two curve parameters. If they are equal, the result is a point on the line.
+    /// The control point of the piece of the curve between two curve parameters. If the parameters are equal, the result is the
+    /// point on the curve.
     fn blossom(self, one: f64, other: f64) -> Point {
         let [from, control, to] = self.0;
         from.towards(control, one).towards(control.towards(to, one), other)
@@ -72,7 +74,7 @@ pub(crate) fn around(texts: &[Rect], marks: &[Mark]) -> Vec<Mark> {
     all
 }
 
-/// The pieces of a thin arc outside the boxes; `None` for another mark, and for an arc that passes none.
+/// The pieces of a thin arc that lie outside the boxes; `None` for any other mark, and for an arc that crosses no box.
 fn arc_pieces(boxes: &[Rect], mark: &Mark) -> Option<Vec<Shape>> {
     let Shape::Arc { centre, inner, outer, start, sweep } = mark.shape else { return None };
     if mark.fill.is_some() {
@@ -84,7 +86,7 @@ fn arc_pieces(boxes: &[Rect], mark: &Mark) -> Option<Vec<Shape>> {
     pieces(boxes, samples, |start, end| Shape::Arc { centre, inner, outer, start, sweep: end - start })
 }
 
-/// The same for a line.
+/// The pieces of a line or curve that lie outside the boxes; `None` for any other mark, and for a line that crosses no box.
 fn line_pieces(boxes: &[Rect], mark: &Mark) -> Option<Vec<Shape>> {
     let line = Line::of(mark)?;
     let near: Vec<Rect> = boxes.iter().copied().filter(|rect| line.may_touch(*rect)).collect();

@@ -32,7 +32,7 @@ impl Size {
         Point::new(self.width / 2.0, self.height / 2.0)
     }
 
-    /// The size at which to lay out a drawing that fills this size once it is scaled.
+    /// The size at which to lay out a drawing so that it has this size after being scaled by `scale`.
     pub(crate) const fn before_scaling(self, scale: f64) -> Self {
         Self::new(self.width / scale, self.height / scale)
     }
@@ -92,12 +92,12 @@ impl Rect {
         self.centre.y + self.size.height / 2.0
     }
 
-    /// Its top left corner.
+    /// The top left corner.
     pub(crate) const fn corner(self) -> Point {
         Point::new(self.left(), self.top())
     }
 
-    /// Its corners, clockwise from the top left.
+    /// The corners, clockwise from the top left.
     pub(crate) const fn corners(self) -> [Point; 4] {
         [
             self.corner(),
@@ -132,19 +132,19 @@ impl Rect {
             && (point.x - self.centre.x).abs() * 2.0 <= self.size.width
     }
 
-    /// The area that it has in common with another.
+    /// The area of the intersection with another rectangle.
     pub(crate) fn shared_area(self, other: Self) -> f64 {
         let width = self.right().min(other.right()) - self.left().max(other.left());
         let height = self.bottom().min(other.bottom()) - self.top().max(other.top());
         width.max(0.0) * height.max(0.0)
     }
 
-    /// Its point that is nearest to `point`.
+    /// The point of this rectangle that is nearest to `point`.
     pub(crate) fn nearest(self, point: Point) -> Point {
         Point::new(point.x.max(self.left()).min(self.right()), point.y.max(self.top()).min(self.bottom()))
     }
 
-    /// The distance from its nearest point to `point`; 0 for a point inside it.
+    /// The distance from this rectangle to `point`; 0 for a point inside.
     pub(crate) fn distance(self, point: Point) -> f64 {
         Segment::new(self.nearest(point), point).length()
     }
@@ -157,12 +157,13 @@ impl Rect {
         Self::new(Point::new(x, y), self.size)
     }
 
-    /// The part of a polygon that lies within it.
+    /// The part of a polygon that lies within this rectangle.
     pub(crate) fn clip(self, polygon: &[Point]) -> Vec<Point> {
         Self::DEPTHS.into_iter().fold(polygon.to_vec(), |points, depth| {
             let mut kept = Vec::new();
             for (from, to) in points.iter().zip(points.iter().cycle().skip(1)) {
-                let [here, there] = [depth(self, *from), depth(self, *to)];
+                let here = depth(self, *from);
+                let there = depth(self, *to);
                 kept.extend((here >= 0.0).then_some(*from));
                 kept.extend((here * there < 0.0).then(|| from.towards(*to, here / (here - there))));
             }
@@ -170,7 +171,7 @@ impl Rect {
         })
     }
 
-    /// For each edge, how far a point lies on its inner side.
+    /// For each edge of a rectangle, the signed distance of a point from that edge, positive towards the inside.
     const DEPTHS: [fn(Self, Point) -> f64; 4] = [
         |rect, at| at.x - rect.left(),
         |rect, at| rect.right() - at.x,
@@ -183,12 +184,12 @@ impl Rect {
         Segment::new(Point::new(self.left(), self.centre.y), Point::new(self.right(), self.centre.y))
     }
 
-    /// Its shape, with round corners.
+    /// The rectangle as a mark with round corners.
     pub(crate) fn plaque(self) -> Mark {
         Mark::plaque(self.centre, self.size.width / 2.0, self.size.height / 2.0)
     }
 
-    /// Its shape, with sharp corners.
+    /// The rectangle as a mark with sharp corners.
     pub(crate) fn polygon(self) -> Mark {
         Mark::polygon(&self.corners())
     }
@@ -203,7 +204,7 @@ impl Circle {
         Self::new(self.centre, self.radius + margin)
     }
 
-    /// The square around it.
+    /// The circle's bounding square.
     pub(crate) const fn bounds(self) -> Rect {
         Rect::square(self.centre, self.radius * 2.0)
     }
@@ -222,24 +223,26 @@ impl Segment {
         Self::new(self.to, self.from)
     }
 
-    /// Unlike [`Point::distance`], which guards against overflow, this is fast enough for a search.
+    /// The length in pixels. Unlike [`Point::distance`], it does not guard against overflow, and so is fast enough for the search
+    /// for label places.
     pub(crate) fn length(self) -> f64 {
         let right = self.to.x - self.from.x;
         let down = self.to.y - self.from.y;
         (right * right + down * down).sqrt()
     }
 
-    /// The point at this part of the way, 0 to 1.
+    /// The point at this fraction of the segment, 0 to 1.
     pub(crate) fn at(self, part: f64) -> Point {
         self.from.towards(self.to, part)
     }
 
-    /// The point some pixels along it, or its end if it is shorter.
+    /// The point `pixels` from the start of the segment, or the end if the segment is shorter.
     pub(crate) fn along(self, pixels: f64) -> Point {
         self.at(pixels / self.length().max(pixels))
     }
 
-    /// Whether it touches a rectangle: neither an axis nor the line's own normal separates them.
+    /// Whether the segment touches a rectangle, by the separating axis test: neither axis nor the segment's normal separates
+    /// them.
     pub(crate) fn crosses(self, rect: Rect) -> bool {
         let middle = self.at(0.5);
         let along = Point::new(self.to.x - middle.x, self.to.y - middle.y);
@@ -261,10 +264,11 @@ impl Segment {
             && side(other, self.from) * side(other, self.to) < 0.0
     }
 
-    /// Its part within a rectangle, if it has one.
+    /// The part of the segment within a rectangle; `None` if it lies outside.
     pub(crate) fn within(self, room: Rect) -> Option<Self> {
         Rect::DEPTHS.into_iter().try_fold(self, |line, depth| {
-            let [start, end] = [depth(room, line.from), depth(room, line.to)];
+            let start = depth(room, line.from);
+            let end = depth(room, line.to);
             let edge = || line.at(start / (start - end));
             match (start >= 0.0, end >= 0.0) {
                 (true, true) => Some(line),

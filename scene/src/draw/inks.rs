@@ -16,25 +16,30 @@ const WHITE: Rgb = Rgb(255, 255, 255);
 pub struct Inks {
     palette: Palette,
     nodes: Vec<(NodeId, Rgb)>,
-    /// The ground and the ink, if the author has chosen either.
+    /// The background and the text colour, if the author has chosen either.
     own: Option<(Rgb, Rgb)>,
     is_transparent: bool,
 }
 
 impl Inks {
-    /// The file's colours, and the palette's for the rest. An author's ground or ink decides whether the theme is light or dark.
+    /// The colours that the file sets, and the palette's for the rest. If the file sets the background (`ground`) or the text
+    /// colour (`ink`), that decides whether the theme is light or dark.
     #[must_use]
     pub fn of(file: &ScenarioFile, palette: Palette) -> Self {
         let look = file.look();
         let ground = if let Some(Ground::Colour(code)) = look.ground { Some(Rgb::hex(code)) } else { None };
         let ink = look.ink.map(Rgb::hex);
-        let is_dark = ground.map(|ground| on(ground) == WHITE).or(ink.map(|ink| on(ink) == BLACK));
+        let is_dark =
+            ground.map(|ground| legible_on(ground) == WHITE).or(ink.map(|ink| legible_on(ink) == BLACK));
         let theme = is_dark.map_or(palette.theme, |is_dark| if is_dark { Theme::Dark } else { Theme::Light });
         let palette = Palette { theme, ..palette };
         let own = is_dark.map(|_| {
             let ground = ground.unwrap_or(palette.rgb(Ink::Ground));
             let usual = palette.rgb(Ink::Text);
-            (ground, ink.unwrap_or(if usual.contrast(ground) >= READABLE { usual } else { on(ground) }))
+            (
+                ground,
+                ink.unwrap_or(if usual.contrast(ground) >= READABLE { usual } else { legible_on(ground) }),
+            )
         });
         Self {
             own,
@@ -43,7 +48,7 @@ impl Inks {
         }
     }
 
-    /// Only the file's colours of nodes, for a picture that is part of the page.
+    /// The palette with only the file's node colours applied, for a picture that must match the page around it.
     #[must_use]
     pub fn of_nodes(file: &ScenarioFile, palette: Palette) -> Self {
         let nodes = file.look().nodes.iter();
@@ -59,7 +64,7 @@ impl Inks {
             |share: fn(Rgb, Rgb) -> f64| self.own.map(|(ground, ink)| mixed(ground, ink, share(ground, ink)));
         let chosen = match ink {
             Ink::Node(node) | Ink::Answer(node) => fill(node),
-            Ink::OnNode(node) | Ink::OnAnswer(node) => fill(node).map(on),
+            Ink::OnNode(node) | Ink::OnAnswer(node) => fill(node).map(legible_on),
             Ink::Ground => shade(|_, _| 0.0),
             Ink::Shade => shade(|_, _| 0.07),
             Ink::Hair => shade(|_, _| 0.2),
@@ -73,7 +78,7 @@ impl Inks {
         chosen.unwrap_or_else(|| self.palette.rgb(ink))
     }
 
-    /// Whether the author has chosen the ground or the ink, so that the reader's theme does not apply.
+    /// Whether the author has chosen the background or the text colour, so that the reader's theme does not apply.
     #[must_use]
     pub const fn is_fixed(&self) -> bool {
         self.own.is_some()
@@ -99,7 +104,7 @@ impl From<Palette> for Inks {
 }
 
 /// Black or white, whichever contrasts more with a fill. That is readable on any fill.
-fn on(fill: Rgb) -> Rgb {
+fn legible_on(fill: Rgb) -> Rgb {
     if fill.contrast(WHITE) > fill.contrast(BLACK) { WHITE } else { BLACK }
 }
 

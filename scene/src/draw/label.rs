@@ -1,4 +1,4 @@
-//! A label: a line of text that knows its shorter forms and its smallest size.
+//! A label: a line of text with shorter wordings and a smallest font size to fall back on when space is short.
 
 use super::mark::{Ink, Lettering, Mark, Point};
 use crate::narration::text;
@@ -8,10 +8,10 @@ const TOLERANCE: f64 = 1e-6;
 
 #[derive(Clone, Debug)]
 pub(crate) struct Label {
-    /// Its wordings, the preferred one first.
+    /// The wordings, the preferred one first.
     forms: Vec<String>,
     lettering: Lettering,
-    /// The font size to which it may shrink.
+    /// The smallest font size to which the label may shrink.
     smallest: f64,
     ink: Ink,
 }
@@ -49,7 +49,7 @@ impl Label {
         Self { smallest: smallest.min(self.lettering.size), ..self }
     }
 
-    /// Its wordings at their full size.
+    /// The label's wordings at their full font size.
     pub(crate) fn forms(&self) -> impl Iterator<Item = Text> {
         self.forms.iter().map(|words| self.text(words.clone(), self.lettering.size))
     }
@@ -84,7 +84,7 @@ impl Text {
         self.lettering.width(&self.words)
     }
 
-    /// Its mark, anchored at a point.
+    /// The text as a mark, anchored at a point.
     pub(crate) fn at(self, at: Point) -> Mark {
         Mark::text(at, self.words, self.lettering, self.ink)
     }

@@ -26,16 +26,17 @@ pub enum Ink {
     Text,
     /// Secondary text and lines; still readable.
     Muted,
-    /// The rim of a disc: dark on the light page. On the dark page fills show by themselves, so the rim looks like the
-    /// page.
+    /// The rim of a node's disc: dark in the light theme. In the dark theme the fills stand out without a rim, so it has the
+    /// background colour.
     Rim,
-    /// Lines that separate, and nothing else.
+    /// Faint separator lines.
     Hair,
     /// The fill of a node: hue means which node.
     Node(NodeId),
-    /// Letters, patterns and signs on a node's fill.
+    /// Letters, patterns and symbols on a node's fill.
     OnNode(NodeId),
-    /// A node's fill where being filled carries information, such as that the node has answered. It stays visible without hues.
+    /// A node's fill where being filled carries information, such as that the node has answered. It stays visible in
+    /// forced-colours mode.
     Answer(NodeId),
     /// Letters on an `Answer` fill.
     OnAnswer(NodeId),
@@ -112,11 +113,11 @@ pub enum Shape {
     },
     /// A quadratic curve.
     Curve {
-        /// From here …
+        /// The start point.
         from: Point,
-        /// … drawn towards this …
+        /// The control point.
         control: Point,
-        /// … to here.
+        /// The end point.
         to: Point,
     },
     /// A text.
@@ -125,7 +126,7 @@ pub enum Shape {
         at: Point,
         /// The words.
         text: String,
-        /// How it is set.
+        /// The font and the alignment.
         lettering: Lettering,
     },
 }
@@ -176,7 +177,7 @@ impl Point {
         Self { x, y }
     }
 
-    /// The point at `radius` from here, in the direction `angle` (radians, clockwise from twelve o'clock).
+    /// The point at `radius` from this one, in the direction `angle` (radians, clockwise from twelve o'clock).
     #[must_use]
     pub fn polar(self, radius: f64, angle: f64) -> Self {
         Self::new(self.x + radius * libm::sin(angle), self.y - radius * libm::cos(angle))
@@ -188,7 +189,7 @@ impl Point {
         libm::hypot(self.x - other.x, self.y - other.y)
     }
 
-    /// The point at `part` of the way to `other`: 0 is here, 1 is there.
+    /// The point at the fraction `part` of the way to `other`: 0 gives this point, and 1 gives `other`.
     #[must_use]
     pub fn towards(self, other: Self, part: f64) -> Self {
         Self::new(self.x + (other.x - self.x) * part, self.y + (other.y - self.y) * part)
@@ -202,7 +203,8 @@ impl Point {
 }
 
 impl Stroke {
-    /// The lengths of a dash and of a gap, in pixels; `None` for a solid line. With short dashes, a wide line on a slide would look solid.
+    /// The lengths of a dash and of a gap, in pixels; `None` for a solid line. A wide line gets longer dashes, since with short
+    /// ones it would look solid on a slide.
     #[must_use]
     pub fn dashes(&self) -> Option<[f64; 2]> {
         self.dashed.then_some(if self.width < 2.0 { [4.0, 3.0] } else { [8.0, 6.0] })
@@ -326,7 +328,7 @@ impl Mark {
         Self::new(Shape::Path { points: points.to_vec(), closed: true })
     }
 
-    /// A rectangle with round corners, of this half width and half height.
+    /// A rectangle with round corners, centred on `at`. `half` is half its width, and `tall` half its height.
     #[must_use]
     pub fn plaque(at: Point, half: f64, tall: f64) -> Self {
         /// The corners' radius.
@@ -348,8 +350,10 @@ impl Mark {
     /// Whether this mark is a small dot or a text that overlaps a box, given by its centre, half width and half height in pixels.
     #[must_use]
     pub fn reaches_into(&self, middle: Point, half: f64, tall: f64) -> bool {
+        /// A circle with a smaller radius is a dot.
+        const DOT: f64 = 9.0;
         let own = if let Shape::Circle { centre, radius } = self.shape {
-            (radius < 9.0).then(|| Rect::square(centre, radius * 2.0))
+            (radius < DOT).then(|| Rect::square(centre, radius * 2.0))
         } else {
             Rect::of_text(self)
         };

@@ -19,7 +19,7 @@ pub enum Theme {
 /// The set of hues that identifies the nodes.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub enum Hues {
-    /// Okabe and Ito's, made known by Wong, without vermilion and black.
+    /// Okabe and Ito's colour-blind-safe palette, popularised by Wong, without vermilion and black.
     #[default]
     Wong,
     /// From Paul Tol's muted and bright sets, without the reds.
@@ -44,7 +44,7 @@ impl Hues {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Rgb(pub u8, pub u8, pub u8);
 
-/// What is drawn over the fill of the nodes after the first six, which tells them apart without colour too.
+/// The pattern over a node's fill. Nodes after the first six have one, so that they can be told apart without colour too.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Pattern {
     /// Nothing.
@@ -68,7 +68,8 @@ pub struct Palette {
 
 const WONG: [u32; 6] = [0x00_72_B2, 0xE6_9F_00, 0x00_9E_73, 0x56_B4_E9, 0xF0_E4_42, 0xCC_79_A7];
 const TOL: [u32; 6] = [0x44_AA_99, 0x11_77_33, 0x88_CC_EE, 0xAA_44_99, 0xDD_CC_77, 0x44_77_AA];
-/// The hues of the second six nodes, in either set. A pattern alone does not show on a band, a bar or a disc with a long name.
+/// The hues of nodes 7 to 12, in either set. They need their own hues, since a pattern alone is hard to see on a thin band, a bar
+/// or a disc with a long name.
 const FURTHER: [u32; 6] = [0x8E_5B_D0, 0xA3_B5_2B, 0x96_69_3A, 0xA8_E6_CF, 0x7F_8C_9B, 0xC9_B8_F5];
 const DARK_INK: u32 = 0x0B_0D_10;
 const WHITE: u32 = 0xFF_FF_FF;
@@ -114,7 +115,7 @@ impl Rgb {
 }
 
 /// The pattern over a node's fill: none for the first six nodes, then stripes, dots and a grid for six nodes each, and then the
-/// cycle repeats. The letters always identify a node.
+/// cycle repeats. Only a node's label is unique.
 #[must_use]
 pub const fn pattern(node: NodeId) -> Pattern {
     match node.0 / 6 % 4 {

@@ -20,14 +20,17 @@ pub(crate) const fn right(size: f64) -> Lettering {
     Lettering::plain(size).anchor(Anchor::End)
 }
 
-/// Whether a drawing has the shape of a phone's screen.
+/// Whether a drawing is as narrow as a phone's screen.
 pub(crate) fn is_narrow(size: Size) -> bool {
-    size.width < 560.0
+    /// The least width, in pixels, at which views use their layouts for larger screens.
+    const WIDE: f64 = 560.0;
+    size.width < WIDE
 }
 
-/// A text in lines of at most this width in pixels. A longer word has a line to itself.
+/// Wraps a text into lines of at most `width` pixels. A longer word gets a line to itself.
 pub(crate) fn wrapped(words: &str, lettering: Lettering, width: f64) -> Vec<String> {
-    let (mut lines, mut line) = (Vec::new(), String::new());
+    let mut lines = Vec::new();
+    let mut line = String::new();
     for word in breaks::words(words) {
         if !line.is_empty() && lettering.width([&line, word].concat().trim_ascii_end()) > width {
             lines.push(line.trim_ascii_end().to_owned());
@@ -39,7 +42,8 @@ pub(crate) fn wrapped(words: &str, lettering: Lettering, width: f64) -> Vec<Stri
     lines
 }
 
-/// Draws a heading and a smaller subheading in the middle of a room, sized for it and wrapped to its width.
+/// Draws a heading and a smaller subheading centred in the rectangle `room`, with font sizes that suit it, and wrapped to its
+/// width.
 pub(crate) fn headline(canvas: &mut Canvas, room: Rect, [heading, below]: &[String; 2]) {
     let Size { width, height } = room.size;
     let filling = width / Lettering::plain(1.0).bold().width(heading) - 0.01;
@@ -48,7 +52,7 @@ pub(crate) fn headline(canvas: &mut Canvas, room: Rect, [heading, below]: &[Stri
         let lines = wrapped(words, lettering, width).into_iter().filter(|line| !line.is_empty());
         lines.map(move |line| Label::new(line, lettering.halo(), ink).within(width))
     };
-    // In a low room, a smaller subheading in one line is better than a second line that reaches into the picture.
+    // If the height is short, shrink the subheading to one line, since a second line would reach into the picture.
     let usual = (size * 0.65).max(11.5);
     let in_one_line = width / Lettering::plain(1.0).width(below).max(1.0) - 0.01;
     let is_low = height < size * 1.15 + usual * 2.3 + 6.0;
@@ -66,9 +70,9 @@ pub(crate) fn headline(canvas: &mut Canvas, room: Rect, [heading, below]: &[Stri
     }
 }
 
-/// A horizontal bar from the middle of its left end.
+/// A horizontal bar. `from` is the middle of its left end.
 pub(crate) fn bar(from: Point, length: f64, height: f64) -> Mark {
-    /// A smaller bar has no room for round corners.
+    /// A bar that is shorter or thinner than this, in pixels, is too small for round corners.
     const ROUNDED: f64 = 8.0;
     let rect = Rect::new(from.moved(length / 2.0, 0.0), Size::new(length, height));
     if length < ROUNDED || height < ROUNDED { rect.polygon() } else { rect.plaque() }
@@ -80,7 +84,7 @@ pub(crate) fn arrow(from: Point, to: Point, ink: Ink) -> [Mark; 2] {
     [shaft.line_of(ink, 1.6), arrowhead(from, to, 9.0, ink)]
 }
 
-/// Scales a drawing for a slide, where thin lines would vanish.
+/// Scales a drawing for a slide. Line widths grow too, since thin lines would vanish on a projector.
 pub(crate) fn enlarge(marks: &mut [Mark], scale: f64) {
     transform(marks, scale, Point::default());
     marks

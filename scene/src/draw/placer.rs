@@ -1,4 +1,5 @@
-//! The space that is taken in a drawing, and free places in it. Labels and callouts of all views are placed with it.
+//! The placer: it records the space that is taken in a drawing, and finds free places. All views place their labels and callouts
+//! with it.
 
 mod obstacles;
 
@@ -9,39 +10,39 @@ use crate::Size;
 use obstacles::{Obstacle, Obstacles, Outline};
 use std::f64::consts::TAU;
 
-/// The length of the straight pieces that stand for a curve or an arc, in pixels.
+/// Curves and arcs are approximated by straight pieces of this length, in pixels.
 const PIECE: f64 = 16.0;
-/// Half the width that a line takes at least.
+/// The least half width of a line as an obstacle, in pixels.
 const HALF_LINE: f64 = 1.0;
 /// The number of directions in which a place is sought around a disc.
 const DIRECTIONS: i32 = 24;
 
-/// A limit of cost that lets a label cover any lines.
+/// A cost limit so high that a label may cover any number of lines.
 pub(crate) const ANY_LINES: u32 = u32::MAX;
 
-/// How much something is in the way.
+/// How strongly an obstacle keeps labels away, from the weakest to the strongest.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Weight {
-    /// A pale background. A label may lie on it, but a callout would hide it.
+    /// A pale background. A label may lie on it, but a callout's opaque box would hide it.
     Tint,
-    /// A label may cover it, at this cost.
+    /// A line, which a label may cover at this cost.
     Line(u32),
-    /// No label may cover it, but a line to a label may cross it.
+    /// An obstacle that no label may cover, but that the leader line to a label may cross.
     Barrier,
-    /// A disc, a chip, or the room for a label.
+    /// A node's disc, a chip with a value, or space that is reserved for a label.
     Solid,
     /// A text, which nothing may cover, not even for a moment.
     Text,
 }
 
-/// The least distances of a label, in pixels.
+/// The least distances between a label and other things, in pixels.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Clearance {
-    /// From what is solid at its left and right.
+    /// The distance from solid obstacles and texts to the label's left and right.
     pub(crate) sides: f64,
-    /// From anything else.
+    /// The distance from obstacles in all other cases.
     pub(crate) around: f64,
-    /// From the edges of the drawing.
+    /// The distance from the edges of the drawing.
     pub(crate) edge: f64,
 }
 
@@ -82,17 +83,18 @@ impl Placer {
         self.add(Outline::Disc(disc), Weight::Solid);
     }
 
-    /// Takes the band between two circles.
+    /// Adds the band between two concentric circles as an obstacle. `inner` is the inner radius.
     pub(crate) fn take_band(&mut self, outer: Circle, inner: f64) {
         self.add(Outline::Band { outer, inner }, Weight::Barrier);
     }
 
-    /// Takes a line that a label may cover at a cost.
+    /// Adds a line as an obstacle that a label may cover at this cost.
     pub(crate) fn take_line(&mut self, line: Segment, cost: u32) {
         self.add(Outline::Line { line, half_width: 0.0 }, Weight::Line(cost));
     }
 
-    /// Takes texts, discs and coloured shapes whole. Of a background it takes only the outline.
+    /// Adds a mark as an obstacle. Texts, discs and coloured shapes block their whole area; a background shape blocks only its
+    /// outline.
     pub(crate) fn take_mark(&mut self, mark: &Mark) {
         let is_pale = mark.fill.is_some() && mark.opacity <= 0.5;
         let half_width = mark.stroke.map_or(0.0, |stroke| stroke.width / 2.0).max(HALF_LINE);
@@ -145,7 +147,7 @@ impl Placer {
         self.obstacles.push(Obstacle::new(outline, weight));
     }
 
-    /// Calls `attempt`, and then frees what that has taken.
+    /// Calls `attempt`, and then removes the obstacles that it has added.
     pub(crate) fn trying<T>(&mut self, attempt: impl FnOnce(&mut Self) -> T) -> T {
         let before = self.obstacles.len();
         let result = attempt(self);
@@ -166,7 +168,7 @@ impl Placer {
             .contains(rect.centre)
     }
 
-    /// The obstacles that a label would be too near to.
+    /// The obstacles that are too near to a label in `rect`.
     fn in_the_way(&self, rect: Rect) -> impl Iterator<Item = &Obstacle> {
         let among_solids = rect.padded(self.clearance.sides, self.clearance.around);
         let among_lines = rect.grown(self.clearance.around);
@@ -175,7 +177,8 @@ impl Placer {
         })
     }
 
-    /// The cost of the lines that a label would cover besides its `own`; `None` if it cannot lie there, or the cost exceeds `limit`.
+    /// The total cost of the lines that a label in `rect` would cover, not counting its `own` line. `None` if the label would
+    /// leave the drawing or cover more than lines, or if the cost exceeds `limit`.
     fn cost(&self, rect: Rect, own: Option<Segment>, limit: u32) -> Option<u32> {
         if !self.is_inside(rect) {
             return None;
@@ -188,22 +191,22 @@ impl Placer {
         })
     }
 
-    /// Whether a label can lie there, covering lines that cost at most `limit`.
+    /// Whether a label can lie in `rect`, covering lines that cost at most `limit` in total.
     pub(crate) fn allows(&self, rect: Rect, limit: u32) -> bool {
         self.cost(rect, None, limit).is_some()
     }
 
-    /// Whether a label can lie there without covering a line.
+    /// Whether a label can lie in `rect` without covering a line.
     pub(crate) fn is_free(&self, rect: Rect) -> bool {
         self.allows(rect, 0)
     }
 
-    /// Whether a box would hide nothing at all.
+    /// Whether a box lies inside the drawing and is clear of all obstacles, even pale backgrounds.
     pub(crate) fn is_empty(&self, rect: Rect) -> bool {
         self.is_inside(rect) && self.in_the_way(rect).next().is_none()
     }
 
-    /// The weight of the heaviest thing that a box touches.
+    /// The highest [`Weight`] among the obstacles that a box touches.
     pub(crate) fn heaviest(&self, rect: Rect) -> Option<Weight> {
         self.obstacles
             .near(rect)
@@ -212,9 +215,9 @@ impl Placer {
             .max()
     }
 
-    /// Whether a straight line passes all that is solid.
+    /// Whether a straight line stays clear of all solid obstacles and texts.
     pub(crate) fn is_open(&self, line: Segment) -> bool {
-        /// No text or disc fits between two points this far apart.
+        /// The distance between the points that are tested, in pixels. No text or disc fits between two of them.
         const APART: f64 = 7.0;
         let steps = (line.length() / APART).max(1.0) as u32;
         let mut points = (0..=steps).map(|step| line.at(f64::from(step) / f64::from(steps)));
@@ -225,7 +228,8 @@ impl Placer {
         places.into_iter().find(|rect| self.is_free(*rect))
     }
 
-    /// The first of the places that cost least, and at most `limit`. A label may cover its `own` line for free.
+    /// The place where a label covers lines of the least total cost, at most `limit`; the first of equally cheap places. Covering
+    /// the label's `own` line costs nothing.
     pub(crate) fn cheapest(
         &self,
         places: impl IntoIterator<Item = Rect>,
@@ -242,7 +246,8 @@ impl Placer {
         best
     }
 
-    /// For a label that must be drawn: the first free place [around](Self::around) a disc, or else the one that hides least.
+    /// A place beside a disc for a label that must be drawn: the first free place [around](Self::around) the disc, or else the
+    /// one that hides least. `wanted` is the preferred direction, as an angle.
     pub(crate) fn beside(&self, disc: Circle, wanted: f64, size: Size) -> Rect {
         let hidden = |rect: &Rect| {
             let padded = rect.grown(self.clearance.around);

@@ -1,7 +1,8 @@
 //! Styles within the text of one mark, for an author's Markdown.
 //!
-//! [`Shape::Text`](crate::Shape::Text) cannot get a field for them, and a mark for each style would leave gaps, since widths
-//! are only estimated. So the text has a noncharacter from U+FDD0 on before each run, whose low bits are the style.
+//! [`Shape::Text`](crate::Shape::Text) is a released type that cannot get a field for styles, and one mark per style would leave
+//! gaps, since widths are only estimated. So each *run*, a part of the text in one style, is preceded by a Unicode noncharacter
+//! from U+FDD0 on, whose low bits are the style.
 
 use crate::draw::mark::Lettering;
 use ringside_sim::look::{RIGHT_TO_LEFT, is_right_to_left};
@@ -25,7 +26,7 @@ pub struct Run<'a> {
     pub italic: bool,
 }
 
-/// The runs of a mark's text; `None` if it has no styles.
+/// Splits a mark's text into its parts of one style each; `None` if it has no styles.
 #[must_use]
 pub fn of(text: &str, lettering: Lettering) -> Option<Vec<Run<'_>>> {
     if !text.starts_with(SWITCHES) {
@@ -40,10 +41,11 @@ pub fn of(text: &str, lettering: Lettering) -> Option<Vec<Run<'_>>> {
     Some(styles.zip(text.split(SWITCHES).skip(1)).map(run).collect())
 }
 
-/// The runs of a line from left to right, for a painter that orders the letters of one run only. Those with `true` are to be
-/// painted from right to left.
+/// Orders the styled runs of a line from left to right, for a painter that can reorder letters only within one run. A run paired
+/// with `true` is to be painted from right to left.
 ///
-/// The tables of Unicode's bidirectional algorithm are too large for the page, and the painter applies it within each run.
+/// This approximates Unicode's bidirectional algorithm, whose tables are too large to ship with the page. The painter applies the
+/// real algorithm within each run.
 #[must_use]
 pub fn from_left<'a>(runs: &[Run<'a>]) -> Vec<(Run<'a>, bool)> {
     let line: String = runs.iter().map(|run| run.text).collect();
@@ -51,13 +53,15 @@ pub fn from_left<'a>(runs: &[Run<'a>]) -> Vec<(Run<'a>, bool)> {
         return runs.iter().map(|run| (*run, false)).collect();
     }
     let stretches = left_to_right(&line);
-    let (mut ordered, mut start, mut next) = (Vec::new(), 0, 0);
+    let mut ordered = Vec::new();
+    let mut start = 0;
+    let mut next = 0;
     for run in runs {
         let end = start + run.text.len();
         let continued = stretches.iter().find(|stretch| stretch.start < start && start < stretch.end);
         let begun =
             stretches.iter().find(|stretch| (start..end).contains(&stretch.start) && end < stretch.end);
-        // Code keeps its closing brackets.
+        // A run of code stays in one piece, so that its closing brackets do not move to the other end.
         let is_code = run.lettering.mono && !run.text.contains(is_reversed);
         let from = continued.map_or(start, |stretch| if is_code { end } else { stretch.end.min(end) });
         let to = begun.map_or(end, |stretch| if is_code { from } else { stretch.start });
@@ -83,9 +87,11 @@ fn is_reversed(letter: char) -> bool {
     is_right_to_left(letter.encode_utf8(&mut [0; 4]))
 }
 
-/// The bytes from each letter of a left-to-right script to the last letter or digit before the direction changes.
+/// The byte ranges of a line that run from left to right: each from a letter of such a script to the last letter or digit before
+/// the direction changes.
 fn left_to_right(line: &str) -> Vec<Range<usize>> {
-    let (mut stretches, mut open) = (Vec::new(), None::<Range<usize>>);
+    let mut stretches = Vec::new();
+    let mut open = None::<Range<usize>>;
     for (at, letter) in line.char_indices() {
         if is_reversed(letter) {
             stretches.extend(open.take());
@@ -97,7 +103,7 @@ fn left_to_right(line: &str) -> Vec<Range<usize>> {
     stretches
 }
 
-/// The text of a mark with these styled letters.
+/// Encodes letters, each with its style bits, as the text of a mark. [`of`] decodes it.
 pub(crate) fn coded(letters: &[(char, u8)]) -> String {
     let mut text = String::new();
     let is_plain = letters.iter().all(|(_, style)| *style == 0);

@@ -2,7 +2,7 @@
 
 use ringside_core::{Span, Time};
 
-/// A window of time over a range of pixels.
+/// A mapping from a window of time to a range of pixels.
 ///
 /// Uneventful stretches can be folded: each then takes the same few pixels, however long it lasts.
 #[derive(Clone, Debug, PartialEq)]
@@ -19,7 +19,7 @@ pub struct Scale {
     folds: Vec<(Time, Time)>,
     /// The width of each folded stretch, in pixels.
     fold: f64,
-    /// Moments pinned to given pixels, in order. If there are any, the scale interpolates linearly between them.
+    /// Moments pinned to given pixels, in order. If the list is not empty, the scale interpolates linearly between them.
     places: Vec<(Time, f64)>,
 }
 
@@ -52,7 +52,7 @@ impl Scale {
         Self { folds, fold, ..self }
     }
 
-    /// The stretches that are folded, and where each lies.
+    /// The folded (compressed) stretches of time, each with its left and right edge in pixels.
     pub fn folds(&self) -> impl Iterator<Item = ((Time, Time), (f64, f64))> {
         self.pieces()
             .skip(1)
@@ -61,7 +61,7 @@ impl Scale {
             .map(|piece| ((piece.from, piece.to), (piece.left, piece.right)))
     }
 
-    /// Whether this moment lies inside a folded stretch.
+    /// Whether this moment lies inside a folded (compressed) stretch of time.
     #[must_use]
     pub fn hides(&self, at: Time) -> bool {
         self.folds.iter().any(|(from, to)| *from < at && at < *to)
@@ -74,7 +74,7 @@ impl Scale {
         (self.to.since(self.from).as_micros() - folded) as f64 / room.max(1.0)
     }
 
-    /// The pieces: drawn to scale, folded, drawn to scale and so on.
+    /// The pieces of the window from left to right. With folds, they alternate between drawn to scale and folded.
     fn pieces(&self) -> impl Iterator<Item = Piece> {
         let micros = self.micros_a_pixel();
         let mut from = self.from;
@@ -87,7 +87,8 @@ impl Scale {
                 None => self.places.get(at).copied().unwrap_or((self.to, self.right)),
             };
             let piece = Piece { from, to, left, right };
-            (from, left) = (to, right);
+            from = to;
+            left = right;
             piece
         })
     }
@@ -124,20 +125,7 @@ impl Scale {
     /// The moments to label: steps of 1, 2 or 5 times a power of ten, at least `apart` pixels from each other.
     #[must_use]
     pub fn ticks(&self, apart: f64) -> Vec<Time> {
-        let least = self.micros_a_pixel() * apart;
-        let mut step = 1_u64;
-        for factor in [2, 5, 10].into_iter().cycle().scan(1_u64, |power, factor| {
-            let step = power.checked_mul(factor)?;
-            if factor == 10 {
-                *power = step;
-            }
-            Some(step)
-        }) {
-            if step as f64 >= least {
-                break;
-            }
-            step = factor;
-        }
+        let step = round_step(self.micros_a_pixel() * apart);
         let drawn = self.pieces().step_by(2);
         let ticks = drawn.flat_map(|piece| {
             let first = piece.from.as_micros().div_ceil(step);
@@ -146,6 +134,20 @@ impl Scale {
         });
         ticks.collect()
     }
+}
+
+/// The smallest of 1, 2, 5, 10, 20, 50, … that is at least `least`, or the largest of them that fits a `u64`.
+fn round_step(least: f64) -> u64 {
+    let powers = std::iter::successors(Some(1_u64), |power| power.checked_mul(10));
+    let steps = powers.flat_map(|power| [1, 2, 5].map(|factor| power.checked_mul(factor))).flatten();
+    let mut step = 1;
+    for next in steps {
+        step = next;
+        if step as f64 >= least {
+            break;
+        }
+    }
+    step
 }
 
 #[cfg(test)]

@@ -19,8 +19,8 @@ use std::f64::consts::TAU;
 pub enum Colours {
     /// As literal colours from this palette.
     Of(Palette),
-    /// As variables like `--ink`, which a style sheet sets for each theme; without one it is light. Nodes keep their hues.
-    /// Only browsers draw these.
+    /// As CSS variables like `--ink`, which a style sheet sets for each theme; without a style sheet the colours are light. Nodes
+    /// keep their literal hues. Only browsers draw such a file.
     Variables,
 }
 
@@ -63,7 +63,8 @@ impl Paint {
         Self(inks, Theming::Variables)
     }
 
-    /// For the file of a run. Without a palette or the author's own ground or ink, it follows its reader's theme.
+    /// The colours for a run's SVG file. The file follows its reader's theme, unless `palette` is given or the author has set the
+    /// background or the text colour.
     pub(crate) fn of(view: &View<'_>, palette: Option<Palette>) -> Self {
         let inks = Inks::of(view.recording.file(), palette.unwrap_or_default());
         let theming = if palette.is_some() || inks.is_fixed() { Theming::Fixed } else { Theming::Classes };
@@ -140,7 +141,7 @@ pub fn variables(inks: &Inks) -> Vec<(&'static str, String)> {
     THEMED.iter().map(|(ink, name)| (*name, inks.rgb(*ink).css())).collect()
 }
 
-/// Like [`element`] with [`Colours::Variables`], but with the nodes of `inks`.
+/// Like [`element`] with [`Colours::Variables`], but with the node colours of `inks`.
 #[must_use]
 pub fn themed_element(marks: &[Mark], size: Size, class: &str, inks: Inks) -> String {
     nested(marks, size, class, &Paint::variables(inks), true)
@@ -211,7 +212,7 @@ impl Writer {
         }
     }
 
-    /// Writes a number with at most two decimals, without the machinery for floats of every precision.
+    /// Writes a number with at most two decimals. It uses integers, to avoid the standard library's general float formatting.
     fn number(&mut self, number: f64) {
         let hundredths = libm::round(number * 100.0) as i64;
         if hundredths < 0 {
@@ -393,7 +394,8 @@ impl Writer {
         let Shape::Text { at, text, lettering } = &mark.shape else { return };
         self.raw("<text");
         let runs = runs::of(text, *lettering);
-        // LibreOffice centres each `tspan` by itself. It ignores this style, and begins the text where it is estimated to begin.
+        // LibreOffice would centre each `tspan` separately. So a centred text with styles begins at its estimated left end, and a
+        // `style` attribute that LibreOffice ignores centres it again in browsers.
         let is_recentred =
             runs.is_some() && lettering.anchor == Anchor::Middle && self.paint.1 != Theming::Variables;
         let half = if is_recentred { lettering.width(text) / 2.0 } else { 0.0 };

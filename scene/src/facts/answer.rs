@@ -1,4 +1,5 @@
-//! What a client received, and what is wrong with it. Every view, caption, chapter and comparison takes this from here.
+//! The answer that a client received, and what is wrong with that answer. All views, captions and comparisons use this module, so
+//! that they agree.
 
 use super::writes::includes;
 use super::{before, event, succeeded};
@@ -9,13 +10,16 @@ use ringside_sim::trace::{OpEnd, OpKind};
 use ringside_sim::{Op, OpOutcome, Recording, Trace, What};
 use std::sync::Arc;
 
+/// How many of the requests before a stale get are checked for further writes that it missed. The limit keeps a frame fast.
+const MISS_CANDIDATES: usize = 16;
+
 /// What a client received.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Reply<'a> {
     Failed,
     TimedOut,
-    /// A put or delete succeeded. Holds the values of the other writes in its answer: its siblings, or the write that won over
-    /// it. The client's next put supersedes them.
+    /// A put or delete succeeded. Holds the values of the other writes in the answer: the write's siblings, or the write that won
+    /// over it. The client's next put supersedes these values.
     Written(Vec<&'a Value>),
     Found(Vec<&'a Value>),
 }
@@ -40,7 +44,7 @@ pub(crate) enum Failure {
     NodeDown,
     /// No answer reached the client.
     Unanswered,
-    /// No node replied to the probes for a write, so it was never forwarded.
+    /// The node that the client asked probed the replicas for a live one. None replied, so the write was never forwarded.
     NobodyReplied,
     Refused(Refusal),
     /// The coordinator's timeout expired with `have` of `need` responses.
@@ -93,7 +97,8 @@ impl Flaw {
             OpOutcome::Ok if op.kind.is_write() => return None,
             OpOutcome::Ok => {}
         }
-        let (missed, order) = (missed(recording, op), recording.write_order());
+        let missed = missed(recording, op);
+        let order = recording.write_order();
         if missed.is_empty() {
             return goes_back(recording, op).then_some(Self::Older);
         }
@@ -106,7 +111,7 @@ impl Flaw {
         Some(if missed.iter().all(changes_nothing) { Self::MissedTombstone } else { Self::Stale })
     }
 
-    /// Whether it is drawn in red.
+    /// Whether an answer with this flaw is drawn in red.
     pub(crate) fn is_alarm(self) -> bool {
         self != Self::MissedTombstone
     }
@@ -149,7 +154,8 @@ pub(crate) fn writers<'a>(trace: &'a Trace, end: &'a OpEnd) -> impl Iterator<Ite
     versions(end).iter().filter_map(|version| trace.op(version.request))
 }
 
-/// The writes that make a get stale, the last to succeed first. Those that another of them supersedes are left out.
+/// The acknowledged writes that a stale get missed, the last to succeed first. A write is left out if another write in the list
+/// supersedes it.
 pub(crate) fn missed<'a>(recording: &'a Recording, get: &'a Op) -> Vec<&'a Op> {
     let Some(end) = get.end.as_ref().filter(|end| end.outcome == OpOutcome::Ok) else { return Vec::new() };
     // The checker reads all earlier requests, which is too slow for every get of a workload.
@@ -159,9 +165,10 @@ pub(crate) fn missed<'a>(recording: &'a Recording, get: &'a Op) -> Vec<&'a Op> {
         return Vec::new();
     }
     let Some(first) = recording.missed_write(get) else { return Vec::new() };
-    let (lineage, order) = (recording.lineage(&get.key, end.position), recording.write_order());
+    let lineage = recording.lineage(&get.key, end.position);
+    let order = recording.write_order();
     let mut missed: Vec<&Op> = Vec::new();
-    for write in before(recording.trace(), &get.key, get.start_at).take(16).chain([first]) {
+    for write in before(recording.trace(), &get.key, get.start_at).take(MISS_CANDIDATES).chain([first]) {
         let is_known = |later: &&Op| later.request == write.request || order.supersedes(later, write);
         if write.kind.is_write() && !missed.iter().any(is_known) && lineage.misses(get, write) {
             missed.push(write);
@@ -181,7 +188,8 @@ pub(crate) fn last_write<'a>(trace: &'a Trace, get: &'a Op) -> Option<&'a Op> {
     Some(last)
 }
 
-/// The write that a get is compared with. Its verdict, the cause and the drawing of the quorums all refer to this one.
+/// The write that a get is compared with. The get's verdict, its explanation and the drawing of the two quorums all refer to this
+/// write.
 pub(crate) fn counterpart<'a>(view: &View<'a>, get: &'a Op) -> Option<&'a Op> {
     let last = last_write(view.trace(), get);
     if get.end_by(view.position).is_some() {
@@ -193,7 +201,7 @@ pub(crate) fn counterpart<'a>(view: &View<'a>, get: &'a Op) -> Option<&'a Op> {
     let latest = before(view.trace(), &get.key, get.start_at).find(|op| op.kind.is_write());
     let failed =
         latest.filter(|write| write.end_by(view.position).is_some() && !succeeded(write, view.position));
-    // A failed write is shown only where the verdict says nothing about one that succeeded.
+    // A failed write is chosen only if the get's verdict does not refer to the last successful write.
     let verdict_needs_last = || {
         last.is_some_and(|last| !last.is_preloaded())
             && matches!(Flaw::of(view.recording, get), None | Some(Flaw::Stale | Flaw::MissedTombstone))
@@ -201,8 +209,8 @@ pub(crate) fn counterpart<'a>(view: &View<'a>, get: &'a Op) -> Option<&'a Op> {
     failed.filter(|_| !verdict_needs_last()).or(last)
 }
 
-/// The latest write in a get's answer, if it had not succeeded when the get began. One that had timed out by then must also
-/// supersede the `last` write that had succeeded.
+/// The latest write in a get's answer, if that write had not been acknowledged when the get began. A write that had already
+/// failed or timed out must also supersede `last`, the last write that had succeeded.
 fn returned_unacknowledged<'a>(recording: &'a Recording, get: &'a Op, last: Option<&Op>) -> Option<&'a Op> {
     let write = writers(recording.trace(), get.end.as_ref()?).max_by_key(|write| write.request)?;
     let is_pending = write.start_at < get.start_at && write.end_by(get.start_at).is_none();
@@ -211,7 +219,7 @@ fn returned_unacknowledged<'a>(recording: &'a Recording, get: &'a Op, last: Opti
     (is_pending || has_timed_out && is_newer).then_some(write)
 }
 
-/// Whether versions include `write`, or a write that supersedes it. No versions at all reflect a delete.
+/// Whether `versions` include `write`, or a write that supersedes it. An empty set of versions counts as including a delete.
 pub(crate) fn reflect(recording: &Recording, versions: &Siblings, write: &Op) -> bool {
     write.kind == OpKind::Delete && versions.is_empty() || includes(recording, versions, write)
 }
@@ -221,9 +229,10 @@ pub(crate) fn reflects(recording: &Recording, end: &OpEnd, write: &Op) -> bool {
     reflect(recording, end.returned.as_ref().unwrap_or(&Siblings::new()), write)
 }
 
-/// Whether `get` misses a write that the previous get had returned. Such a write need not have succeeded yet.
+/// Whether `get` misses a write that the previous get of its key had returned, even if that write has not been acknowledged.
 fn goes_back(recording: &Recording, get: &Op) -> bool {
-    let (trace, order) = (recording.trace(), recording.write_order());
+    let trace = recording.trace();
+    let order = recording.write_order();
     let mut gets = before(trace, &get.key, get.start_at).filter(|op| !op.kind.is_write());
     let previous = gets.find_map(|op| op.end_by(get.start_at - 1).filter(|end| end.outcome == OpOutcome::Ok));
     let (Some(previous), Some(end)) = (previous, &get.end) else { return false };

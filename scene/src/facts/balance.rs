@@ -1,38 +1,41 @@
-//! How evenly hashed tokens divide a ring: the largest share over the fair share, on one ring and on all rings.
-//! A node's share is the part of the ring for which it is the first replica.
+//! How evenly hashed tokens divide a ring, measured as the largest node's share divided by the fair share. A node's share is the
+//! part of the ring for which it is the first replica. [`Balance`] measures one ring, and [`Curve`] estimates the measure for
+//! random rings as the number of tokens grows.
 
 use ringside_core::NodeId;
 use ringside_core::order::by_number;
 use ringside_core::ring::{PER_MILLION, Placement, Ring};
 use ringside_sim::rng::{Purpose, Rng};
 
-/// The most tokens per node on the curve, as a power of two.
+/// A [`Curve`] covers up to 2 to this power tokens per node.
 pub(crate) const DOUBLINGS: u32 = 8;
-/// The most members. The cost of a curve grows with their number.
+/// The largest cluster for which a [`Curve`] is computed. The cost grows with the number of members.
 const MOST_MEMBERS: usize = 16;
-/// The random rings that a curve is estimated from.
+/// The number of random rings from which a [`Curve`] is estimated.
 const RINGS: usize = 200;
 
-/// A ring whose members all have the same number of tokens, either all hashed or all placed.
+/// The balance of a ring whose members all have the same number of tokens. The tokens are either all hashed, or all placed by the
+/// scenario file.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Balance {
     pub(crate) members: usize,
     /// The tokens per member.
     pub(crate) tokens: usize,
     pub(crate) is_placed: bool,
-    /// The largest share over the fair share.
+    /// The largest share divided by the fair share; 1 is a perfectly even ring.
     pub(crate) largest: f64,
     /// The node with the largest share, and that share in percent.
     pub(crate) node: NodeId,
     pub(crate) percent: usize,
 }
 
-/// [`Balance::largest`] on all hashed rings with 1, 2, 4, … tokens per member: its 10th, 50th and 90th percentile.
+/// The 10th, 50th and 90th percentile of [`Balance::largest`] over random rings, for 1, 2, 4, … tokens per member.
 #[derive(Debug)]
 pub(crate) struct Curve(pub(crate) Vec<[f64; 3]>);
 
 impl Balance {
-    /// `None` for a ring that is not comparable with the curve.
+    /// `None` for a ring that cannot be compared with a [`Curve`]: it has too few or too many members or tokens, its placement is
+    /// not random, its members have different numbers of tokens, or only some tokens are placed.
     pub(crate) fn of(ring: &Ring) -> Option<Self> {
         let members = ring.members().len();
         let tokens = ring.tokens().len().checked_div(members)?;
@@ -58,25 +61,32 @@ impl Balance {
     }
 }
 
-/// A salt for hashed rings of these nodes that is near the median with 1 to 64 tokens each, and more even with each doubling. Few
-/// rings are both. `None` if the curve does not apply to so many nodes, or no such salt is found.
+/// A salt for token hashing with which these nodes make a good example of virtual nodes: from 1 to 64 tokens each, the ring gets
+/// more even with every doubling, and stays near the median of random rings. Few salts do both.
+///
+/// `None` for fewer than 2 or more than 16 nodes, or if no such salt is found.
 #[must_use]
 pub fn instructive_salt(members: &[(NodeId, &str)]) -> Option<u64> {
+    /// The number of salts that are tried. Each takes seven rings.
     const SALTS: u64 = 400;
-    const TOKENS: u32 = 64;
     let curve = (2..=MOST_MEMBERS).contains(&members.len()).then(|| Curve::of(members.len()))?;
-    let distance = |salt: u64| {
-        let mut last = f64::INFINITY;
-        let mut sum = 0.0;
-        for doubling in 0..=TOKENS.ilog2() {
-            let largest = Balance::of(&Ring::new(Placement::Random, 1 << doubling, salt, members))?.largest;
-            last = Some(largest).filter(|largest| *largest < last)?;
-            let [low, typical, high] = curve.0[doubling as usize];
-            sum += (largest - typical).abs() / (high - low);
-        }
-        Some(((sum * 1e6) as u64, salt))
-    };
-    (1..=SALTS).filter_map(distance).min().map(|(_, salt)| salt)
+    let rated = (1..=SALTS).filter_map(|salt| Some((distance_from_median(members, salt, &curve)?, salt)));
+    rated.min().map(|(_, salt)| salt)
+}
+
+/// How far the rings with this salt and 1, 2, 4, … 64 tokens per member lie from the curve's median, summed, in millionths of
+/// the curve's spread. `None` unless each of these rings is more even than the one before.
+fn distance_from_median(members: &[(NodeId, &str)], salt: u64, curve: &Curve) -> Option<u64> {
+    const TOKENS: u32 = 64;
+    let mut last = f64::INFINITY;
+    let mut sum = 0.0;
+    for doubling in 0..=TOKENS.ilog2() {
+        let largest = Balance::of(&Ring::new(Placement::Random, 1 << doubling, salt, members))?.largest;
+        last = Some(largest).filter(|largest| *largest < last)?;
+        let [low, typical, high] = curve.0[doubling as usize];
+        sum += (largest - typical).abs() / (high - low);
+    }
+    Some((sum * 1e6) as u64)
 }
 
 /// A share of the ring, rounded to a whole percentage.
@@ -85,13 +95,16 @@ pub(crate) const fn percent(share: u128) -> usize {
 }
 
 impl Curve {
-    /// The gaps between random tokens are in proportion to independent exponential draws, so a node's share is in proportion to
-    /// a sum of such draws. That needs no hashing or sorting, and one pass serves all token counts.
+    /// Estimates the curve for a cluster of this size, in one pass and without hashing or sorting tokens. The gaps between random
+    /// tokens are proportional to independent exponential draws, so a node's share is proportional to a sum of such draws.
     pub(crate) fn of(members: usize) -> Self {
-        let (mut rng, mut sums) = (Rng::new(0, Purpose::Prediction), vec![0.0; RINGS * members]);
-        let percentiles = |doubling: u32| {
+        let mut rng = Rng::new(0, Purpose::Prediction);
+        let mut sums = vec![0.0; RINGS * members];
+        let mut percentiles = Vec::new();
+        for doubling in 0..=DOUBLINGS {
             let added = (1_u32 << doubling).div_ceil(2);
-            // One logarithm serves all added tokens: a product of 128 draws is far above the smallest float.
+            // A sum of exponential draws is minus the logarithm of a product of uniform draws. A product of 128 of them, the most
+            // that one doubling adds, is far above the smallest float.
             for sum in &mut sums {
                 *sum -= libm::log((0..added).map(|_| rng.unit()).product::<f64>().max(f64::MIN_POSITIVE));
             }
@@ -100,12 +113,12 @@ impl Curve {
             };
             let mut all: Vec<f64> = sums.chunks(members).map(largest).collect();
             by_number(&mut all, |largest| (largest * 1e6) as u64);
-            [10, 50, 90].map(|percent| all[RINGS * percent / 100])
-        };
-        Self((0..=DOUBLINGS).map(percentiles).collect())
+            percentiles.push([10, 50, 90].map(|percent| all[RINGS * percent / 100]));
+        }
+        Self(percentiles)
     }
 
-    /// The median for a number of tokens, interpolated between the powers of two.
+    /// The median of [`Balance::largest`] for this number of tokens per member, interpolated between the powers of two.
     pub(crate) fn typical(&self, tokens: usize) -> f64 {
         let at = libm::log2(tokens as f64);
         let [from, to] = [libm::floor(at), libm::ceil(at)].map(|doubling| self.0[doubling as usize][1]);

@@ -1,4 +1,4 @@
-//! The causes of an answer. Each is given only if the run shows it. That of a stale read is
+//! Why a request got its answer. A cause is given only if the run shows it. The cause of a stale read is in
 //! [`Recording::staleness`](ringside_sim::Recording::staleness), which reports use too.
 
 use super::answer::{reflect, reflects, writers};
@@ -21,14 +21,15 @@ pub(crate) enum Freshness<'a> {
     Displaced(&'a Op, Defeat),
     /// This later write was in flight during the get.
     NewerInFlight(&'a Op),
-    /// See [`intact_overlap`].
+    /// These nodes were in both quorums, and returned the write to the get; see [`intact_overlap`].
     Overlap(Vec<NodeId>),
 }
 
 impl<'a> Freshness<'a> {
-    /// `None` if none of these holds, or the get has not ended.
+    /// `None` if no variant applies, or the get has not ended.
     pub(crate) fn of(view: &View<'a>, write: &'a Op, get: &'a Op) -> Option<Self> {
-        let (order, end) = (view.recording.write_order(), get.end_by(view.position)?);
+        let order = view.recording.write_order();
+        let end = get.end_by(view.position)?;
         if write.end_by(get.start_at).is_none() {
             return Some(Self::Concurrent);
         }
@@ -55,7 +56,7 @@ const fn counts(slot: &Slot) -> bool {
     matches!(slot.answer, Answered::Counted(..))
 }
 
-/// The nodes that had acked a write when a get began, even too late to count.
+/// The nodes that had acked `write` when `get` began, including those whose acks came too late to count towards W.
 pub(crate) fn acked_before(view: &View<'_>, write: &Op, get: &Op) -> Vec<NodeId> {
     if write.is_preloaded() {
         return counted(write).to_vec();
@@ -71,13 +72,13 @@ pub(crate) fn counted(op: &Op) -> &[NodeId] {
     op.end.as_ref().map_or(&[], |end| &end.replies)
 }
 
-/// The nodes that counted for both a write and a get.
+/// The nodes that were in both the write's quorum and the get's quorum.
 pub(crate) fn overlap(write: &Op, get: &Op) -> Vec<NodeId> {
     counted(get).iter().copied().filter(|node| counted(write).contains(node)).collect()
 }
 
-/// The nodes of the [`overlap`] that explain why a get saw a write: the write had succeeded before the get began, and they
-/// lost no data from their disks meanwhile, and replied with it.
+/// The nodes in both quorums that explain why `get` saw `write`: they lost no data from their disks in between, and their replies
+/// included the write. Empty unless the write had succeeded before the get began.
 pub(crate) fn intact_overlap(view: &View<'_>, write: &Op, get: &Op) -> Vec<NodeId> {
     let Some(end) = get.end.as_ref().filter(|end| reflects(view.recording, end, write)) else {
         return Vec::new();
@@ -97,7 +98,7 @@ pub(crate) fn intact_overlap(view: &View<'_>, write: &Op, get: &Op) -> Vec<NodeI
     overlap(write, get).into_iter().filter(is_intact).filter(replied_with_it).collect()
 }
 
-/// The fallbacks that counted for a request.
+/// The fallback nodes whose responses counted towards a request's quorum.
 pub(crate) fn fallbacks(view: &View<'_>, op: &Op) -> Vec<NodeId> {
     let slots = Progress::outline(view, op).map(|progress| progress.slots).unwrap_or_default();
     slots.iter().filter(|slot| counts(slot)).filter_map(|slot| slot.fallback).collect()
@@ -114,12 +115,14 @@ pub(crate) enum Reach {
 }
 
 impl Reach {
-    /// `then` is a snapshot taken during the request. `None` for a level that counts by datacenter.
+    /// Whether the coordinator of `op` could reach enough replicas for `level` in the snapshot `then`, which is taken during the
+    /// request. `None` for a consistency level that counts by datacenter.
     pub(crate) fn of(then: &Snapshot, op: &Op, level: Level) -> Option<Self> {
         if level.is_local() || level == Level::EachQuorum {
             return None;
         }
-        let (owners, from) = (then.owners(&op.key), op.coordinator.map_or(op.via, |(node, _)| node));
+        let owners = then.owners(&op.key);
+        let from = op.coordinator.map_or(op.via, |(node, _)| node);
         let enough = |usable: &dyn Fn(NodeId) -> bool| {
             owners.iter().filter(|node| usable(**node)).count() >= level.of(then.replicas()) as usize
         };

@@ -1,4 +1,4 @@
-//! Who sends a request, and what each client has asked last.
+//! The clients of a run, and the latest request of each.
 
 use super::{SEARCHED, event};
 use crate::View;
@@ -37,12 +37,12 @@ fn recent_actions<'a>(view: &View<'a>) -> impl Iterator<Item = (u64, &'a Act, Op
     })
 }
 
-/// The recent requests of steps and of manual actions, the latest first. Those of a workload are no actions.
+/// The recent requests of scenario steps and of manual actions, the latest first. Requests of a workload are not included.
 pub(crate) fn recent_requests<'a>(view: &View<'a>) -> impl Iterator<Item = &'a Op> + use<'a> {
     recent_actions(view).filter_map(|(_, _, op)| op)
 }
 
-/// The latest request of each client but that of `own`, the latest first.
+/// The latest request of each client other than the client of `own`, the latest first.
 pub(crate) fn of_others<'a>(view: &View<'a>, own: &Op) -> Vec<&'a Op> {
     let mut latest: Vec<&Op> = Vec::new();
     for op in recent_requests(view).filter(|op| op.client != own.client) {
@@ -58,19 +58,21 @@ pub(crate) fn has_failed(view: &View<'_>, op: &Op) -> bool {
     op.end_by(view.position).is_some_and(|end| end.outcome != OpOutcome::Ok)
 }
 
-/// The latest requests of other clients that have failed, unless a fault has ended or a setting has changed since. Those clients
-/// would presumably fail again.
+/// The latest request of each other client, if that request failed and its client would presumably fail again: no fault has ended
+/// and no setting has changed since it began.
 pub(crate) fn standing_failures<'a>(view: &View<'a>, own: &Op) -> Vec<&'a Op> {
-    let mends = |act: &Act| {
+    let ends_fault = |act: &Act| {
         matches!(act, Act::Restart(_) | Act::RestartOld(_) | Act::Resume(_) | Act::Heal | Act::Set(_))
     };
-    let mended_at = recent_actions(view).find(|(_, act, _)| mends(act)).map_or(0, |(position, ..)| position);
+    let changed_at =
+        recent_actions(view).find(|(_, act, _)| ends_fault(act)).map_or(0, |(position, ..)| position);
     let mut failures = of_others(view, own);
-    failures.retain(|op| op.start_at > mended_at && has_failed(view, op));
+    failures.retain(|op| op.start_at > changed_at && has_failed(view, op));
     failures
 }
 
-/// Whether a fault or another change has followed the start of a request. Its lines might then seem to get through that fault.
+/// Whether a fault or another change has happened since a request began. If the request's arrows were still drawn, they might
+/// seem to pass through that fault.
 pub(crate) fn is_outdated(view: &View<'_>, op: &Op) -> bool {
     let mut later = recent_actions(view).take_while(|(position, ..)| *position > op.start_at);
     later.any(|(_, act, _)| !matches!(act, Act::Operation(_) | Act::Note))

@@ -7,13 +7,14 @@ use ringside_core::node::anti_entropy::Comparison;
 use ringside_core::{Key, Kind, Message, NodeId, Note, RequestId, Siblings, Transfer};
 use ringside_sim::{Event, MessageRecord, Op, Recording, Trace, What};
 
-/// A node dropped a write on arrival, since it held one that wins under last-write-wins.
+/// A write that a node dropped on arrival, since the node held another write that wins under last-write-wins.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Discard<'a> {
     pub(crate) node: NodeId,
     pub(crate) position: u64,
     pub(crate) defeat: Defeat,
-    /// If the node is a coordinator that sends the write that it kept instead of the discarded one, that write.
+    /// The write that the node kept, if the node is the coordinator and sends that write to the replicas instead of the discarded
+    /// one.
     pub(crate) kept: Option<&'a Op>,
 }
 
@@ -23,7 +24,8 @@ pub(crate) fn sent<'a>(
     op: &'a Op,
     kind: Kind,
 ) -> impl Iterator<Item = &'a MessageRecord> + use<'a> {
-    let (trace, position) = (view.trace(), view.position);
+    let trace = view.trace();
+    let position = view.position;
     let all = op.sent.iter().map(|id| trace.message(*id));
     all.filter(move |sent| sent.sent_at <= position && sent.envelope.message.kind() == kind)
 }
@@ -44,7 +46,7 @@ pub(crate) fn asks_only_needed(view: &View<'_>, op: &Op) -> bool {
     !op.kind.is_write() && view.recording.ring().reads_only_needed()
 }
 
-/// The nodes that are sent a read in an event.
+/// The nodes to which an event sends a read message for `op`.
 pub(crate) fn asked_in(trace: &Trace, event: &Event, op: &Op) -> Vec<NodeId> {
     let sent = event.sent.iter().map(|id| trace.message(*id));
     receivers(sent.filter(
@@ -62,7 +64,8 @@ pub(crate) fn fan_out(view: &View<'_>, op: &Op) -> Vec<NodeId> {
     ))
 }
 
-/// Whether the coordinator of a request read or wrote a copy of its own as it began: as a replica, a fallback or a pending owner.
+/// Whether the coordinator read or wrote its own copy of the key when it began the request: as a replica, a fallback or a pending
+/// owner.
 pub(crate) fn has_own_copy(trace: &Trace, op: &Op) -> bool {
     let is_own_response = |note: &Note| matches!(note, Note::Counted { request, .. } | Note::NotCounted { request, .. } | Note::ExtraAck { request, .. } if *request == op.request);
     op.coordinator
@@ -84,48 +87,58 @@ pub(crate) fn carried<'m>(message: &'m Message, key: &Key) -> Option<&'m Sibling
     keys.iter().find(|(of, _)| of == key).map(|(_, versions)| versions)
 }
 
-/// The discards of a write in the whole run as simulated so far, ordered by position.
+/// The nodes that discard a write under last-write-wins, in the order in which they do. All simulated events are searched.
 pub(crate) fn discards<'a>(recording: &'a Recording, op: &'a Op) -> Vec<Discard<'a>> {
-    let (trace, order) = (recording.trace(), recording.write_order());
+    let trace = recording.trace();
+    let order = recording.write_order();
     let Some((dot, minted)) = op.dot.filter(|_| order.timestamp(op).is_some()) else { return Vec::new() };
+    let coordinator = dot.actor.node;
     let messages = || op.sent.iter().map(|id| trace.message(*id));
     let writes = || messages().filter_map(|sent| Some((sent, carried(&sent.envelope.message, &op.key)?)));
     let written =
         writes().map(|(_, versions)| versions).chain(op.end.iter().flat_map(|end| &end.returned)).next();
-    let rivals = |position| {
-        let earlier = super::before(trace, &op.key, position);
-        earlier.filter(move |other| other.dot.is_some_and(|(_, since)| since < position))
-    };
+    // If the coordinator discards the write, no other node receives it.
     if written.map_or_else(|| changed_nothing(trace, minted), |versions| !has(versions, op)) {
-        let sent = written.and_then(|versions| trace.op(versions.versions().first()?.request));
-        let defeat = sent.into_iter().chain(rivals(minted)).find_map(|winner| Defeat::of(&order, op, winner));
-        let discard = |defeat| Discard { node: dot.actor.node, position: minted, defeat, kept: sent };
+        let kept = written.and_then(|versions| trace.op(versions.versions().first()?.request));
+        let mut winners = kept.into_iter().chain(written_before(trace, &op.key, minted));
+        let defeat = winners.find_map(|winner| Defeat::of(&order, op, winner));
+        let discard = |defeat| Discard { node: coordinator, position: minted, defeat, kept };
         return defeat.map(discard).into_iter().collect();
     }
-    let arrivals = writes().filter_map(|(sent, _)| {
-        Some((sent.envelope.to, sent.fate.filter(|fate| fate.lost.is_none())?.position))
-    });
-    let discard = |(node, position): (NodeId, u64)| {
-        if !changed_nothing(trace, position)
-            || (minted..position).any(|earlier| brings(trace, earlier, op, node))
+    let arrivals = writes().filter_map(|(sent, _)| Some((sent.envelope.to, delivered_at(sent)?)));
+    let mut all = Vec::new();
+    for (node, position) in [(coordinator, minted)].into_iter().chain(arrivals) {
+        let is_repeated = || (minted..position).any(|earlier| brings(trace, earlier, op, node));
+        if changed_nothing(trace, position)
+            && !is_repeated()
+            && let Some(defeat) = defeat_at(recording, op, position)
         {
-            return None;
+            all.push(Discard { node, position, defeat, kept: None });
         }
-        let defeats = || rivals(position).filter_map(|winner| Defeat::of(&order, op, winner));
-        let defeat =
-            defeats().find(|defeat| *defeat == Defeat::OlderTimestamp).or_else(|| defeats().next())?;
-        Some(Discard { node, position, defeat, kept: None })
-    };
-    let mut all: Vec<Discard<'a>> =
-        [(dot.actor.node, minted)].into_iter().chain(arrivals).filter_map(discard).collect();
+    }
     ringside_core::order::by_number(&mut all, |discard| discard.position);
     all
 }
 
-/// The replicas that a get's read repair updates, each with the position at which it does. The coordinator repairs its own
-/// copy without a message.
+/// The latest writes of a key that made their versions before a position, the latest first.
+fn written_before<'a>(trace: &'a Trace, key: &'a Key, position: u64) -> impl Iterator<Item = &'a Op> {
+    super::before(trace, key, position)
+        .filter(move |other| other.dot.is_some_and(|(_, since)| since < position))
+}
+
+/// How `write` loses to a write that was made before `position`. An older timestamp is preferred to a tie as the reason.
+fn defeat_at(recording: &Recording, write: &Op, position: u64) -> Option<Defeat> {
+    let order = recording.write_order();
+    let rivals = || written_before(recording.trace(), &write.key, position);
+    let defeats = || rivals().filter_map(|winner| Defeat::of(&order, write, winner));
+    defeats().find(|defeat| *defeat == Defeat::OlderTimestamp).or_else(|| defeats().next())
+}
+
+/// The replicas that a get's read repair updates, each with the position of that update. The coordinator repairs its own copy
+/// without a message.
 pub(crate) fn repairs(trace: &Trace, op: &Op) -> Vec<(NodeId, u64)> {
-    /// The most events that are searched: a coordinator that crashes never finishes.
+    /// The most events that are searched for the end of the get. Without a limit, the search would go through the whole run if
+    /// the coordinator has crashed.
     const SEARCHED: u64 = 2_000;
     let Some((coordinator, since)) = op.coordinator.filter(|_| !op.kind.is_write()) else {
         return Vec::new();
@@ -140,25 +153,34 @@ pub(crate) fn repairs(trace: &Trace, op: &Op) -> Vec<(NodeId, u64)> {
         .iter()
         .map(|id| trace.message(*id))
         .filter(|sent| sent.envelope.message.kind() == Kind::Repair);
-    let others = sent
-        .filter_map(|sent| Some((sent.envelope.to, sent.fate.filter(|fate| fate.lost.is_none())?.position)));
+    let others = sent.filter_map(|sent| Some((sent.envelope.to, delivered_at(sent)?)));
     own.map(|(position, _)| (coordinator, position)).chain(others).collect()
 }
 
-/// Whether a node merged versions in the event that leads to a position, and its store stayed as it was.
+/// Whether the event at a position merged versions into a node's store without changing the store.
 pub(crate) fn changed_nothing(trace: &Trace, position: u64) -> bool {
     let notes = event(trace, position).map_or(&[][..], |event| &event.notes);
     notes.iter().any(|note| matches!(note, Note::Stored { changed: false, .. }))
 }
 
-/// Whether the event that leads to a position delivers a write's version to a node.
+/// The message that the event at a position delivers.
+pub(super) fn delivered(trace: &Trace, position: u64) -> Option<&MessageRecord> {
+    let What::Delivered(id) = event(trace, position)?.what else { return None };
+    Some(trace.message(id))
+}
+
+/// The position at which a message is delivered; `None` if it is lost, or its arrival has not been simulated.
+pub(super) fn delivered_at(message: &MessageRecord) -> Option<u64> {
+    Some(message.fate.filter(|fate| fate.lost.is_none())?.position)
+}
+
+/// Whether the event at a position delivers a write's version to a node.
 fn brings(trace: &Trace, position: u64, write: &Op, node: NodeId) -> bool {
-    let Some(What::Delivered(id)) = event(trace, position).map(|event| &event.what) else { return false };
-    let envelope = &trace.message(*id).envelope;
+    let Some(MessageRecord { envelope, .. }) = delivered(trace, position) else { return false };
     envelope.to == node && carried(&envelope.message, &write.key).is_some_and(|versions| has(versions, write))
 }
 
-/// Whether a handoff changed its receiver's versions of a key; `None` if the message brought it no hint for that key.
+/// Whether a hinted handoff changed its receiver's versions of a key; `None` if the message delivered no hint for that key.
 pub(crate) fn hint_changed(trace: &Trace, message: &MessageRecord, key: &Key) -> Option<bool> {
     let arrival = message.fate.filter(|_| message.envelope.message.kind() == Kind::Hint)?;
     event(trace, arrival.position)?.notes.iter().find_map(|note| {
@@ -172,11 +194,10 @@ pub(crate) fn hint_changed(trace: &Trace, message: &MessageRecord, key: &Key) ->
 
 /// Whether a message is a response that counts towards its request's quorum when it arrives.
 pub(crate) fn counts(trace: &Trace, message: &MessageRecord) -> bool {
-    let arrival = message.fate.filter(|fate| fate.lost.is_none());
     let request = message.envelope.message.request();
-    arrival
+    delivered_at(message)
         .zip(request)
-        .is_some_and(|(arrival, request)| is_counted(trace, arrival.position, request, message.envelope.from))
+        .is_some_and(|(arrival, request)| is_counted(trace, arrival, request, message.envelope.from))
 }
 
 /// Whether the event that leads to a position counts a node's response to a request.
@@ -189,7 +210,6 @@ pub(crate) fn is_counted(trace: &Trace, position: u64, request: RequestId, node:
 pub(crate) fn is_late(trace: &Trace, message: &MessageRecord) -> bool {
     let content = &message.envelope.message;
     let end = content.request().and_then(|request| trace.op(request)?.end.as_ref());
-    let arrival = message.fate.filter(|fate| fate.lost.is_none());
     matches!(content.kind(), Kind::WriteAck | Kind::ReadReply | Kind::RepairAck)
-        && arrival.zip(end).is_some_and(|(arrival, end)| arrival.position > end.position)
+        && delivered_at(message).zip(end).is_some_and(|(arrival, end)| arrival > end.position)
 }

@@ -1,4 +1,4 @@
-//! What one side of an anti-entropy exchange holds of a key in which the two differ.
+//! What each of the two nodes of an anti-entropy exchange holds of a key in which they differ.
 
 use super::exchange::Replicas;
 use crate::View;
@@ -7,18 +7,19 @@ use ringside_core::{Key, Rules, Siblings};
 #[derive(Debug)]
 pub(crate) struct Difference<'a> {
     pub(crate) key: &'a Key,
-    /// How many other keys of its leaf differ.
+    /// How many other keys differ in the same leaf of the Merkle tree.
     pub(crate) others: usize,
-    /// The side's versions, after the repair if there was one.
+    /// This node's versions of the key, after the repair if there was one.
     pub(crate) held: Siblings,
-    /// Its versions before the repair; `None` unless they have changed.
+    /// This node's versions before the repair; `None` if they have not changed.
     pub(crate) replaced: Option<Siblings>,
-    /// Whether `held` has all that the other side knows.
+    /// Whether `held` is up to date, so that merging the other node's versions would not change it.
     pub(crate) is_current: bool,
 }
 
 impl<'a> Difference<'a> {
-    /// That of the first differing key of a leaf, on both sides.
+    /// The first differing key in a leaf of the Merkle tree, as each of the two nodes holds it. `None` if no key of the leaf
+    /// differs.
     pub(crate) fn in_leaf(view: &View<'_>, replicas: &'a Replicas, leaf: u32) -> Option<[Self; 2]> {
         let mut differing = replicas.keys_of(leaf).filter(|key| replicas.differs(key));
         let key = differing.next()?;

@@ -13,9 +13,9 @@ use std::collections::{BTreeMap, BTreeSet};
 /// An exchange up to a position, found by following its messages.
 #[derive(Debug)]
 pub(crate) struct Exchange {
-    /// Its first message.
+    /// The first message, which carries the root hash.
     pub(crate) root: MessageId,
-    /// The node that began it, and its peer. A *side* is an index into this.
+    /// The node that began the exchange, and its peer. A *side* is an index into this array.
     pub(crate) between: [NodeId; 2],
     pub(crate) messages: Vec<MessageId>,
     pub(crate) in_flight: Vec<MessageId>,
@@ -28,7 +28,7 @@ pub(crate) struct Exchange {
     pub(crate) sent: BTreeMap<Key, (usize, Siblings)>,
     /// The keys that the exchange changed, each with the side whose copy changed.
     pub(crate) repaired: Vec<(usize, Key)>,
-    /// The position of the latest such change.
+    /// The position of the latest change in `repaired`.
     pub(crate) repaired_at: Option<u64>,
     both_send: bool,
 }
@@ -42,7 +42,7 @@ pub(crate) struct Level {
     pub(crate) places: BTreeSet<u32>,
 }
 
-/// The two replicas when their roots were compared, or just before a write.
+/// The data and Merkle trees of two nodes at the moment when an exchange compared their roots, or just before a write.
 #[derive(Debug)]
 pub(crate) struct Replicas {
     pub(crate) shape: Shape,
@@ -53,9 +53,9 @@ pub(crate) struct Replicas {
     pub(crate) keys: [usize; 2],
     /// The keys that both nodes own and at least one holds, each with its leaf, in ring order.
     pub(crate) shared: Vec<(u32, Key)>,
-    /// The two just after the exchange's latest repair, or since the write. Other exchanges may have changed them too.
+    /// The same two nodes just after the exchange's latest repair, or after the write. Other exchanges may have changed them too.
     later: Option<Box<Self>>,
-    /// The key of that write; `None` for an exchange.
+    /// The written key, if this shows the nodes before and after a write; `None` if it shows an exchange.
     pub(crate) written: Option<Key>,
 }
 
@@ -65,11 +65,12 @@ pub(crate) struct Hash {
     pub(crate) side: usize,
     /// 0 for the root.
     pub(crate) depth: u32,
-    /// From the left of its level.
+    /// The index within its level, from the left.
     pub(crate) index: u32,
 }
 
-/// The first and the last position of a leaf, in the numbers of the file; `None` unless it is a range of a ring with positions.
+/// The first and the last ring position that a Merkle leaf covers, numbered as in the scenario file. `None` unless the file sets
+/// both the ring's size and the tree's shape, or if the leaf covers no position.
 pub(crate) fn range_of(ring: &Ring, leaf: u32) -> Option<[String; 2]> {
     let options = ring.options();
     let leaves = u64::from(options.merkle()?.leaves());
@@ -125,7 +126,7 @@ impl Exchange {
                 Some(fate) => {
                     let Some(event) = event(trace, fate.position) else { continue };
                     event.notes.iter().for_each(|note| exchange.record_note(1 - side, note, fate.position));
-                    // A duplicate would count every hash below it twice.
+                    // Follow the responses, but not duplicated messages, which would make every hash below them count twice.
                     let answers = |id: &&MessageId| {
                         exchange_of(trace, **id) == exchange_of(trace, root)
                             && trace.message(**id).copy_of.is_none()
@@ -137,7 +138,7 @@ impl Exchange {
         exchange
     }
 
-    /// The exchanges that an event begins, as far as they are simulated.
+    /// The exchanges that an event begins, each with all its messages that have been simulated.
     pub(crate) fn begun_by(trace: &Trace, event: &Event) -> impl Iterator<Item = Self> {
         event.sent.iter().filter(|id| is_root(trace, **id)).map(|root| Self::of(trace, *root, u64::MAX))
     }
@@ -166,7 +167,7 @@ impl Exchange {
             .find(|id| is_root(trace, *id) && wanted(&trace.message(*id).envelope))
     }
 
-    /// The position at which its last message arrives or is lost; `None` while one is in flight.
+    /// The position at which the exchange's last message arrives or is lost; `None` while a message is in flight.
     pub(crate) fn end(&self, trace: &Trace) -> Option<u64> {
         self.messages.iter().try_fold(0, |last, id| Some(trace.message(*id).fate?.position.max(last)))
     }
@@ -176,7 +177,7 @@ impl Exchange {
         self.sent.values().next().map(|(side, _)| *side).filter(|_| !self.both_send)
     }
 
-    /// The keys that it has changed on one side.
+    /// The keys that the exchange has changed on one side.
     pub(crate) fn repaired_on(&self, side: usize) -> impl Iterator<Item = &Key> {
         self.repaired.iter().filter(move |(on, _)| *on == side).map(|(_, key)| key)
     }
@@ -242,11 +243,12 @@ impl Replicas {
         replicas
     }
 
-    /// The two nodes of an exchange that has not begun, before a write and at the view's position.
+    /// The two nodes of `exchange` just before `write` and at the view's position, to show how the write changes their trees. The
+    /// exchange has not begun yet.
     pub(crate) fn around(view: &View<'_>, exchange: &Exchange, write: &Op) -> Self {
         let now = Self::at(view.recording, exchange, view.position);
         Self {
-            // The write may have added its key.
+            // Take the keys from after the write, which may have added a key.
             keys: now.keys,
             shared: now.shared.clone(),
             later: Some(Box::new(now)),
@@ -264,7 +266,8 @@ impl Replicas {
             exchange.between.iter().all(|node| snapshot.plan.ring().owns(*node, key, snapshot.replicas()))
         };
         let keys = stores[0].iter().chain(only_second).map(|(key, _)| key).filter(owned);
-        let (ring, shape) = (snapshot.plan.ring(), snapshot.plan.ring().merkle());
+        let ring = snapshot.plan.ring();
+        let shape = snapshot.plan.ring().merkle();
         let mut shared: Vec<(u32, Key)> = keys.map(|key| (ring.leaf(key).into(), key.clone())).collect();
         by_number(&mut shared, |(_, key)| ring.position(key));
         let held = |side: usize| {
@@ -273,7 +276,8 @@ impl Replicas {
         };
         let trees = [0, 1].map(|side| match node(side).and_then(|node| node.trees.as_ref()) {
             Some(trees) => trees.get(&exchange.between[1 - side]).cloned().unwrap_or_default(),
-            // Without periodic anti-entropy, a node builds this very tree when the first root arrives.
+            // Without periodic anti-entropy a node keeps no trees. It builds the same tree as this when the first root hash
+            // arrives.
             None => Tree::build(
                 held(side)
                     .map(|(key, versions)| (shape.bucket(ring.leaf(key)), merkle::entry(key, versions))),
@@ -284,12 +288,12 @@ impl Replicas {
         Self { shape, roots, trees, stores, keys, shared, later: None, written: None }
     }
 
-    /// A hash as it was compared, or before the write.
+    /// The value of a tree's hash when the exchange compared the roots, or before the write.
     pub(crate) fn hash(&self, hash: Hash) -> u128 {
         if hash.depth == 0 { self.roots[hash.side] } else { self.in_tree(hash) }
     }
 
-    /// A hash once the exchange has made its repairs so far, or since the write.
+    /// The value of a tree's hash after the exchange's repairs so far, or after the write.
     pub(crate) fn latest(&self, hash: Hash) -> u128 {
         self.later.as_ref().map_or_else(|| self.hash(hash), |later| later.in_tree(hash))
     }
@@ -303,7 +307,7 @@ impl Replicas {
         (0..2).filter(|side| self.has_changed(Hash { side: *side, depth: 0, index: 0 }))
     }
 
-    /// Whether a write has changed at least one tree, and nothing else has changed either.
+    /// Whether `write` has changed at least one of the two trees, and accounts for every changed leaf in both.
     pub(crate) fn are_changed_only_by(&self, write: &Op, ring: &Ring) -> bool {
         let own = u32::from(ring.leaf(&write.key));
         let is_explained = |side: usize| {
@@ -314,7 +318,7 @@ impl Replicas {
         self.changed_sides().next().is_some() && self.changed_sides().all(is_explained)
     }
 
-    /// A side's versions of a key at that moment.
+    /// One side's versions of a key after the exchange's repairs so far, or after the write.
     pub(crate) fn latest_versions(&self, side: usize, key: &Key) -> Siblings {
         self.later.as_deref().unwrap_or(self).stores[side].get(key).cloned().unwrap_or_default()
     }
@@ -342,12 +346,13 @@ impl Replicas {
         self.shared.iter().filter(move |(of, _)| *of == leaf).map(|(_, key)| key)
     }
 
-    /// Whether the two sides differed in a key, or it is the written one.
+    /// Whether the two nodes held different versions of a key. The key of the write that is shown always counts as differing.
     pub(crate) fn differs(&self, key: &Key) -> bool {
         self.written.as_ref() == Some(key) || self.stores[0].get(key) != self.stores[1].get(key)
     }
 
-    /// How many keys lie below the hashes of a level that were found equal. The root is level 0.
+    /// How many keys the exchange skips at level `depth`, because they lie below hashes that were found equal at that level. The
+    /// root is level 0.
     pub(crate) fn skipped(&self, exchange: &Exchange, depth: usize) -> usize {
         let differs = |leaf: u32, depth: usize| {
             exchange.differs(depth as u32, leaf / self.shape.width().pow(self.shape.depth() - depth as u32))

@@ -1,11 +1,12 @@
-//! The cause of siblings: a client keeps the clock that it has received, and misses a write before it makes its own.
+//! The cause of siblings: a client writes with the version vector that it received earlier, although another write has happened
+//! since.
 
 use super::{before, writes};
 use crate::View;
 use ringside_core::{Dot, VersionVector};
 use ringside_sim::Op;
 
-/// A write that is still to come, and that its coordinator will keep beside a version that its client has not seen.
+/// An upcoming write that will become a sibling of a version that its client has not seen.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Fork<'a> {
     pub(crate) write: &'a Op,
@@ -16,7 +17,8 @@ pub(crate) struct Fork<'a> {
 }
 
 impl<'a> Fork<'a> {
-    /// `None` unless the write will have such a sibling, and its client has already received the clock for it.
+    /// `None` unless `write` will become a sibling of a version that its client has not seen, and the client has already received
+    /// the clock that the write will carry.
     pub(crate) fn of(view: &View<'a>, write: &'a Op) -> Option<Self> {
         let trace = view.trace();
         let clock = write.carried.as_ref()?.vector();

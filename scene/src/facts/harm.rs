@@ -1,26 +1,28 @@
-//! What a repair, a handoff or a transfer destroyed. Replicas merge whatever they receive, so these mechanisms also spread a
-//! write that wins without superseding, and data whose tombstone is gone.
+//! The damage that read repair, hinted handoff, anti-entropy or a transfer has done. Replicas merge whatever they receive, so
+//! these mechanisms can overwrite an acknowledged write with a concurrent one, and bring back data whose tombstone is gone.
 
-use super::delivery::{carried, repairs};
+use super::delivery::{carried, delivered, repairs};
 use super::exchange::Exchange;
 use super::writes::{Defeat, made};
 use super::{SEARCHED, before, event, succeeded};
 use crate::View;
 use ringside_core::{Config, Counters, Key, Kind, Message, NodeId, Note, RequestId, Siblings, Versions};
 use ringside_sim::trace::OpKind;
-use ringside_sim::{Cursor, MessageRecord, Op, Snapshot, Trace, What};
+use ringside_sim::{Cursor, MessageRecord, Op, Snapshot, Trace};
 
-/// The most merges that are examined for one episode. Each takes two snapshots.
+/// The most merges that are examined for one repair, handoff or transfer. Examining a merge takes two snapshots.
 const EXAMINED: usize = 16;
+/// How many of the latest events are searched for transfers, where searching the whole run would take too long for one frame.
+const TRANSFER_EVENTS: u64 = 16 * SEARCHED as u64;
 
-/// The damage that one episode did to one write.
+/// The damage that one repair, handoff or transfer did to one write.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Harm {
     pub(crate) mechanism: Mechanism,
     /// The write that was discarded, or that came back.
     pub(crate) write: RequestId,
     pub(crate) effect: Effect,
-    /// The nodes at which that happened.
+    /// The nodes at which the write was discarded or came back.
     pub(crate) nodes: Vec<NodeId>,
 }
 
@@ -34,57 +36,59 @@ pub(crate) enum Mechanism {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Effect {
-    /// An acknowledged write gave way to one that does not supersede it.
+    /// An acknowledged write was replaced by one that does not supersede it.
     Discarded {
         winner: RequestId,
         defeat: Defeat,
-        /// Whether it violates `no-lost-writes` by now.
+        /// Whether the discarded write violates `no-lost-writes` at the view's position.
         is_lost: bool,
     },
-    /// A node gained a put that an acknowledged delete supersedes, and whose tombstone was collected or lost.
+    /// A deleted value came back: a node gained a put that an acknowledged delete supersedes, after the delete's tombstone was
+    /// collected or lost.
     Resurrected,
 }
 
-/// A node merges versions of a key into its store.
+/// An event in which a node merges versions of a key into its store.
 struct Merge<'a> {
     mechanism: Mechanism,
     position: u64,
     node: NodeId,
     key: &'a Key,
-    /// The writes that it is offered.
+    /// The writes whose versions the node receives.
     offered: Vec<&'a Op>,
 }
 
 impl Harm {
-    /// The harm of a get's read repair so far.
+    /// The damage that a get's read repair has done so far.
     pub(crate) fn of_read_repair(view: &View<'_>, get: &Op) -> Option<Self> {
         let mut positions: Vec<u64> = repairs(view.trace(), get).into_iter().map(|(_, at)| at).collect();
         ringside_core::order::by_number(&mut positions, |position| *position);
         Self::in_events(view, &positions)
     }
 
-    /// The harm of one message, once it has arrived.
+    /// The damage that one message has done; `None` before it arrives.
     pub(crate) fn of_message(view: &View<'_>, message: &MessageRecord) -> Option<Self> {
         Self::in_events(view, &[message.fate?.position])
     }
 
-    /// The harm of an anti-entropy exchange so far.
+    /// The damage that an anti-entropy exchange has done so far.
     pub(crate) fn of_exchange(view: &View<'_>, exchange: &Exchange) -> Option<Self> {
         let fates = exchange.messages.iter().filter_map(|id| view.trace().message(*id).fate);
         Self::in_events(view, &fates.map(|fate| fate.position).collect::<Vec<_>>())
     }
 
-    /// The harm of the latest transfers since the position `begun`.
+    /// The damage that recent transfers to new owners have done since the position `begun`.
     pub(crate) fn of_transfers(view: &View<'_>, begun: u64) -> Option<Self> {
         let is_transfer = |position: &u64| {
             delivered(view.trace(), *position)
                 .is_some_and(|sent| sent.envelope.message.kind() == Kind::Transfer)
         };
-        let first = begun.max(view.position.saturating_sub(16 * SEARCHED as u64));
+        let first = begun.max(view.position.saturating_sub(TRANSFER_EVENTS));
         Self::in_events(view, &(first..=view.position).filter(is_transfer).collect::<Vec<_>>())
     }
 
-    /// The first harm in the events that lead to these positions. Those beyond the view's position are ignored.
+    /// The damage to the first write that the events at these positions discard or resurrect. Events after the view's position
+    /// are ignored.
     pub(crate) fn in_events(view: &View<'_>, positions: &[u64]) -> Option<Self> {
         if positions.is_empty() {
             return None;
@@ -114,7 +118,8 @@ impl<'a> Merge<'a> {
             return vec![own];
         }
         let Some(sent) = delivered(trace, position) else { return Vec::new() };
-        let (node, message) = (sent.envelope.to, &sent.envelope.message);
+        let node = sent.envelope.to;
+        let message = &sent.envelope.message;
         let mechanism = match message.kind() {
             Kind::Repair => Mechanism::ReadRepair,
             Kind::Hint => Mechanism::Handoff,
@@ -139,7 +144,8 @@ impl<'a> Merge<'a> {
         keys.iter().filter_map(merge).collect()
     }
 
-    /// The coordinator of a get repairs its own copy without a message, from the replies that have arrived.
+    /// The merge in which a get's coordinator repairs its own copy from the replies, if that happens at this position. It takes
+    /// no message.
     fn own_repair(trace: &'a Trace, position: u64) -> Option<Self> {
         let (get, node) = event(trace, position)?.notes.iter().find_map(|note| {
             let Note::Repairs { request, to, .. } = note else { return None };
@@ -156,7 +162,7 @@ impl<'a> Merge<'a> {
         Some(Self { mechanism: Mechanism::ReadRepair, position, node, key: &get.key, offered })
     }
 
-    /// A quick test that spares most merges their snapshots. It is true of every merge that does harm.
+    /// A quick test that is true of every merge that does damage. The merges that fail it need not be examined with snapshots.
     fn may_harm(&self, view: &View<'a>) -> bool {
         let order = view.recording.write_order();
         let conflict = |one: &Op, other: &Op| {
@@ -173,20 +179,21 @@ impl<'a> Merge<'a> {
             })
     }
 
-    /// `earlier` and `later` are the snapshots on either side of the merge.
+    /// The damage that this merge does. `earlier` and `later` are the snapshots just before and just after it.
     fn harm(&self, view: &View<'a>, earlier: &Snapshot, later: &Snapshot) -> Option<Harm> {
         let stored = |snapshot: &Snapshot| -> Vec<&'a Op> {
             let versions = snapshot.nodes.get(self.node.index()).and_then(|node| node.store.get(self.key));
             versions.into_iter().flat_map(|versions: &Siblings| made(view.trace(), versions)).collect()
         };
-        let (held, kept) = (stored(earlier), stored(later));
+        let held = stored(earlier);
+        let kept = stored(later);
         let harm = |write: &Op, effect| Harm {
             mechanism: self.mechanism,
             write: write.request,
             effect,
             nodes: vec![self.node],
         };
-        // The sender of a hint or a transfer gives up its own copy, so it also matters if the receiver drops that.
+        // The sender of a hint or a transfer deletes its own copy, so an offered write that the receiver drops is at risk too.
         let is_moved = matches!(self.mechanism, Mechanism::Handoff | Mechanism::Transfer);
         let at_stake = held.iter().chain(self.offered.iter().filter(|_| is_moved));
         let mut dropped = at_stake.filter(|write| !is_among(write, &kept));
@@ -196,7 +203,8 @@ impl<'a> Merge<'a> {
         })
     }
 
-    /// How a dropped write lost to what the node `kept`. `None` if it was not acknowledged, or is superseded anyway.
+    /// Why the node dropped `write` in favour of the writes that it `kept`. `None` if that did no damage, since `write` was not
+    /// acknowledged or is superseded anyway.
     fn discard(&self, view: &View<'a>, write: &Op, kept: &[&Op]) -> Option<Effect> {
         let order = view.recording.write_order();
         let requests = before(view.trace(), self.key, view.position + 1);
@@ -209,7 +217,7 @@ impl<'a> Merge<'a> {
         let winner = kept.first()?;
         let is_covered = has_unsafe_vectors(&view.snapshot.config);
         let defeat = Defeat::of(&order, write, winner).or(is_covered.then_some(Defeat::Covered))?;
-        // A caption's view may hold the snapshot of a later position.
+        // Take a fresh snapshot: when a caption is built, `view.snapshot` may belong to a later position than `view.position`.
         let now = view.recording.snapshot(view.position);
         let is_lost = is_among(write, &view.recording.lineage(self.key, view.position).lost(&now));
         Some(Effect::Discarded { winner: winner.request, defeat, is_lost })
@@ -234,12 +242,6 @@ impl<'a> Merge<'a> {
     }
 }
 
-/// The message that the event at a position delivers.
-fn delivered(trace: &Trace, position: u64) -> Option<&MessageRecord> {
-    let What::Delivered(id) = event(trace, position)?.what else { return None };
-    Some(trace.message(id))
-}
-
 /// The keys of the latest puts and deletes. Data that was only preloaded has no second write to conflict with.
 fn recently_written<'a>(view: &View<'a>) -> Vec<&'a Key> {
     let mut keys = Vec::new();
@@ -251,7 +253,7 @@ fn recently_written<'a>(view: &View<'a>) -> Vec<&'a Key> {
     keys
 }
 
-/// Whether a version vector can cover a write that its own write did not see.
+/// Whether these settings let a write's version vector cover another write that its client never saw.
 fn has_unsafe_vectors(config: &Config) -> bool {
     match config.versions {
         Versions::LastWriteWins => false,

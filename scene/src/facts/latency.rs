@@ -1,4 +1,4 @@
-//! Whether a reader's choices change the latency of requests enough for a caption to give it.
+//! Whether the settings that a figure's reader can change affect latency so much that captions should state it.
 
 use super::timing::duration;
 use ringside_core::Span;
@@ -6,12 +6,13 @@ use ringside_sim::challenge::Tunable;
 use ringside_sim::tuning::{Knob, Pick, Telling, Tune, Tuner};
 use ringside_sim::{Op, OpOutcome, Recording};
 
-/// A latency has changed markedly if it is at least this many times as long, and longer by at least `LEAST_DIFFERENCE`.
+/// A latency differs markedly from another if it is at least this many times as long, and longer by at least `LEAST_DIFFERENCE`.
 const LEAST_FACTOR: u64 = 2;
-/// Below this, one more round trip within a datacenter would already count.
+/// The least difference in latency that is marked. With a lower limit, one more round trip within a datacenter would count.
 const LEAST_DIFFERENCE: Span = Span::from_millis(20);
 
-/// The kinds of request whose latency depends markedly on a choice.
+/// Which kinds of request, gets or writes, have a latency that depends markedly on the settings that a figure's reader can
+/// change.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Latencies {
     of_gets: bool,
@@ -19,21 +20,22 @@ pub struct Latencies {
 }
 
 impl Latencies {
-    /// Tries each case, and the values of each setting in `tune`. A caption must give the latency before the reader has chosen
-    /// anything, or there would be nothing to compare with.
+    /// Runs the story with each of the figure's cases and with the values of each setting in `tune`, and compares the latencies.
+    /// This is done in advance, so that the first caption already states a latency for the reader to compare with.
     #[must_use]
     pub fn of_choices(tuner: &Tuner, tune: Tune) -> Self {
         let opening = tuner.opening();
         let cases = (0..tuner.cases().labels().len()).map(Pick::Case);
         let tunables = Tunable::ALL.into_iter().filter(|tunable| tune.has(Knob::Setting(*tunable)));
         let picks = cases.chain(tunables.flat_map(|tunable| values_to_try(tuner, tunable)));
-        // A choice that cannot be repeated has no latency. The reader gets its error on making it.
+        // Skip a choice under which the story cannot be run. The reader sees the error after making that choice.
         let told = picks.filter_map(|pick| tuner.tell(&tuner.with(&opening, [pick]).ok()?).ok());
         let tellings: Vec<Telling> = told.collect();
         Self::among(&tellings.iter().map(Telling::run).collect::<Vec<_>>())
     }
 
-    /// Also with what differs between these two runs of one story. No figure can try every crash or position in advance.
+    /// Adds the kinds of request whose latency differs markedly between these two runs of one story. This covers choices that are
+    /// too many to try in advance, such as crashes and ring positions.
     #[must_use]
     pub fn and_between(self, one: &Recording, other: &Recording) -> Self {
         let further = Self::among(&[one, other]);
@@ -56,7 +58,8 @@ impl Latencies {
         latencies
     }
 
-    /// The latency of a request, if it has succeeded and is of such a kind.
+    /// The latency for a caption to state: `None` unless the request succeeded, and the latency of its kind depends on the
+    /// reader's choices.
     pub(crate) fn notable(self, op: &Op) -> Option<Span> {
         of_success(op).filter(|_| if op.kind.is_write() { self.of_writes } else { self.of_gets })
     }

@@ -1,11 +1,11 @@
-//! Why a get repairs a replica: the two versions that its coordinator has compared.
+//! Why a get repairs a replica: the replica's outdated version, and the version that replaces it.
 
 use super::{delivery, writes};
 use crate::View;
 use ringside_core::{Kind, Message, NodeId, Siblings};
 use ringside_sim::Op;
 
-/// A replica has replied with one version, and is sent one that supersedes it.
+/// One read repair: a replica has replied with the version `old`, and is sent the version `new`, which supersedes it.
 pub(crate) struct Mending<'a> {
     pub(crate) replica: NodeId,
     pub(crate) old: &'a Op,
@@ -13,7 +13,8 @@ pub(crate) struct Mending<'a> {
 }
 
 impl<'a> Mending<'a> {
-    /// That of the first repair that a get has sent so far; `None` unless each side has exactly one version.
+    /// The first read repair that a get has sent so far. `None` unless the replica's reply and the repair each have exactly one
+    /// version, and the repair's supersedes the replica's.
     pub(crate) fn of(view: &View<'a>, get: &'a Op) -> Option<Self> {
         let only = |versions: &Siblings| {
             writes::made(view.trace(), versions).next().filter(|_| versions.versions().len() == 1)

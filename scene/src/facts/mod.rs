@@ -1,4 +1,4 @@
-//! Facts about a run that both the story and the views need. Nothing here imports from either.
+//! Facts about a run that both the narration and the views need. These modules import from neither.
 
 pub(crate) mod answer;
 pub(crate) mod balance;
@@ -31,8 +31,10 @@ use ringside_sim::{Act, Event, Op, OpOutcome, Recording, Trace};
 
 /// The maximum number of earlier requests to search, where searching the whole run would take too long for one frame.
 const SEARCHED: usize = 256;
+/// The maximum number of earlier requests, of all keys, among which those of one key are sought.
+const SEARCHED_OF_ALL_KEYS: usize = SEARCHED * 8;
 
-/// The event that leads to a position.
+/// The event after which the run is at `position`, counting from 1. `None` for position 0 and beyond the trace.
 pub(crate) fn event(trace: &Trace, position: u64) -> Option<&Event> {
     trace.events.get(usize::try_from(position.checked_sub(1)?).ok()?)
 }
@@ -44,7 +46,7 @@ pub(crate) fn before<'a>(
     position: u64,
 ) -> impl Iterator<Item = &'a Op> + Clone {
     let begun = &trace.ops[..trace.ops.partition_point(|op| op.start_at < position)];
-    begun.iter().rev().take(SEARCHED * 8).filter(move |op| op.key == *key).take(SEARCHED)
+    begun.iter().rev().take(SEARCHED_OF_ALL_KEYS).filter(move |op| op.key == *key).take(SEARCHED)
 }
 
 /// Whether a request had succeeded at a position.
@@ -58,7 +60,8 @@ pub(crate) fn actions(recording: &Recording) -> impl Iterator<Item = &Act> {
     steps.chain(recording.acts().iter().map(|placed| &placed.act))
 }
 
-/// Whether the action at a position is a visitor's. The others are steps, also in a story that is repeated under a reader's choices.
+/// Whether the user made the action at a position. A scenario's step is not manual, even if it is replayed under a reader's
+/// choices.
 pub(crate) fn is_manual(recording: &Recording, position: u64) -> bool {
     recording.own_acts().binary_search_by_key(&position, |placed| placed.after + 1).is_ok()
 }

@@ -1,27 +1,30 @@
-//! The baseline of a membership change: each key on node `hash mod nodes` and the nodes after it.
+//! Modulo placement, with which consistent hashing is compared: a key is on node number `hash mod nodes` and on the nodes after
+//! it.
 
 use ringside_core::order::by_number;
 use ringside_core::{Change, Key, NodeId, Ring, hash};
 use ringside_sim::Setup;
 
-/// The members, numbered from 0.
+/// The members in the order that modulo placement uses. A member's index is its *slot*.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Slots(Vec<NodeId>);
 
-/// The node of a key with one copy, before and after a membership change.
+/// The node that holds a key with one replica, on the ring and under modulo placement. Each pair is before and after a membership
+/// change.
 #[derive(Debug)]
 pub(crate) struct Reassignment {
     pub(crate) key: Key,
-    /// Its position as the picture shows it, so that a reader can divide it.
+    /// The key's ring position as the picture shows it, so that a reader can check the remainders.
     pub(crate) hash: u64,
     pub(crate) ring: [NodeId; 2],
-    /// The remainders of its hash, and the nodes of those slots.
+    /// The remainders of `hash` divided by the number of members. `modulo` has the nodes with those numbers.
     pub(crate) remainders: [usize; 2],
     pub(crate) modulo: [NodeId; 2],
 }
 
 impl Reassignment {
-    /// Those of these keys, in ring order. `None` unless all have whole numbers as their positions.
+    /// The reassignments of these keys, in ring order. `None` unless the ring has a size and every key's position is a whole
+    /// number.
     pub(super) fn of_all<'k>(
         keys: impl Iterator<Item = &'k Key>,
         [old, new]: [&Ring; 2],
@@ -55,12 +58,13 @@ impl Reassignment {
 }
 
 impl Slots {
-    /// The slots once the changes of a log have taken effect.
+    /// The order of the members once the membership changes in `log` have taken effect.
     pub(crate) fn of(setup: &Setup, log: &[Change]) -> Self {
         log.iter().fold(Self(setup.founding().collect()), Self::after)
     }
 
-    /// A new node gets a further slot, a replacement gets that of the dead node, and a gap closes.
+    /// The order after one membership change. A new node is appended, a replacement takes the dead node's index, and the nodes
+    /// behind a removed one move up.
     pub(crate) fn after(mut self, change: &Change) -> Self {
         match change {
             Change::Join(new) => self.0.push(new.node),
@@ -78,7 +82,8 @@ impl Slots {
         &self.0
     }
 
-    /// The nodes of a key. They follow from its whole hash: a small ring has too few positions to spread keys over the slots.
+    /// The `n` replicas of a key under modulo placement. It uses the key's 64-bit hash, since a small ring has too few positions
+    /// to spread keys evenly.
     pub(crate) fn replicas(&self, key: &Key, n: u32) -> impl Iterator<Item = NodeId> {
         let slots = self.0.len();
         let first = (hash::position(key) % slots.max(1) as u64) as usize;

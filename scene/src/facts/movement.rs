@@ -13,17 +13,18 @@ use ringside_sim::{Act, NodeSnapshot, OperationKind, Recording};
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
-/// The most keys that are drawn as dots. Beyond that the dots are a sample.
+/// The most keys that are drawn as dots. With more keys, the dots show a sample.
 pub(crate) const DOTS: usize = 340;
-/// The most keys whose copies are drawn.
+/// The most keys in [`Movement::samples`], whose individual copies are drawn.
 const SAMPLES: u64 = 60;
 /// The most keys that are named one by one.
 pub(crate) const NAMED: usize = 12;
 /// With fewer keys than this, the share that moves is mostly chance, and is not compared with `hash mod nodes`.
 const ENOUGH_TO_COMPARE: usize = 50;
-/// The fewest named keys that are compared one by one.
+/// With fewer keys than this, no table compares each key's node on the ring with its node under `hash mod nodes`.
 const ENOUGH_TO_LIST: usize = 6;
 
+/// The keys and copies that one membership change moves. A *copy* is one key on one replica.
 #[derive(Debug, Default)]
 pub(crate) struct Movement {
     /// The position at which the change begins.
@@ -36,35 +37,37 @@ pub(crate) struct Movement {
     pub(crate) before: Vec<usize>,
     /// Each copy that moves, with its new owner.
     pub(crate) copies: Vec<(Key, NodeId)>,
-    /// Each copy that a remaining member drops some time after the change.
+    /// Each copy that a node which stays in the cluster gives away, and deletes some time after the change.
     released: Vec<(Key, NodeId)>,
     /// The keys of which only removed nodes have copies.
     pub(crate) stranded: Vec<Key>,
-    /// The number of all copies.
+    /// The number of copies of all keys after the change.
     pub(crate) total: usize,
-    /// The copies that get a new node. Those of stranded keys do, although nothing moves.
+    /// The number of copies that are assigned to a new node. That includes the copies of `stranded` keys, although no data moves
+    /// for them.
     reassigned: usize,
     pub(crate) modulo: Modulo,
-    /// The number of keys. In a story without writes, the placed keys count.
+    /// The number of keys. In a scenario without writes, the keys that its file places on the ring are counted instead.
     pub(crate) keys: usize,
     /// Whether any key is stored.
     pub(crate) has_data: bool,
-    /// The moves of the placed keys, and of all others if they are few.
+    /// The keys that are shown by name, each with its moves: those that the scenario file places, and all others if there are
+    /// few.
     pub(crate) named: Vec<(Key, Vec<Move>)>,
-    /// Every key under both methods, if the keys are few and have one copy each. Otherwise empty.
+    /// Each key's node on the ring and under `hash mod nodes`, if there are few keys and each has one replica. Otherwise empty.
     pub(crate) listed: Vec<Reassignment>,
     /// Each member's part of the ring when the change begins.
     pub(crate) parts_before: Vec<(NodeId, u128)>,
     placement: Placement,
-    /// That of the ring after the change.
+    /// The replication strategy of the ring after the change.
     pub(crate) strategy: Strategy,
-    /// Whether even spacing shifts tokens of the members that stay.
+    /// Whether the change also shifts tokens of the remaining members, to keep the tokens evenly spaced.
     pub(crate) respaces: bool,
     /// Keys that are spread evenly around the ring, in ring order.
     pub(crate) samples: Vec<Sample>,
 }
 
-/// The same change under `hash mod nodes`.
+/// The copies that a membership change would move if keys were placed by `hash mod nodes`.
 #[derive(Debug, Default)]
 pub(crate) struct Modulo {
     pub(crate) before: Slots,
@@ -77,19 +80,20 @@ pub(crate) struct Modulo {
     reassigned: usize,
 }
 
-/// The percentage of all copies that get a new node.
+/// The percentage of all copies that get a new node, on the ring and under `hash mod nodes`.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Shares {
     pub(crate) ring: usize,
     pub(crate) modulo: usize,
 }
 
-/// The copies of one key after the change, in the order of its preference list: each with its node if that is new.
+/// The replicas of one key after the change, in preference order: `Some` for a node that is new for the key, `None` for one that
+/// already was a replica.
 #[derive(Debug)]
 pub(crate) struct Sample {
     pub(crate) key: Key,
     pub(crate) ring: Vec<Option<NodeId>>,
-    /// The same under `hash mod nodes`.
+    /// The key's replicas under `hash mod nodes`, in the same form as `ring`.
     pub(crate) modulo: Vec<Option<NodeId>>,
 }
 
@@ -106,11 +110,13 @@ impl Movement {
         let mut movement = Self { begun, ..Self::default() };
         for note in event(recording.trace(), begun).into_iter().flat_map(|event| &event.notes) {
             if let Note::ChangeBegun { epoch, change, moves } = note {
-                (movement.epoch, movement.change, movement.ranges) =
-                    (*epoch, Some(change.clone()), moves.clone());
+                movement.epoch = *epoch;
+                movement.change = Some(change.clone());
+                movement.ranges = moves.clone();
             }
         }
-        let (plan, n) = (&snapshot.plan, snapshot.plan.replicas());
+        let plan = &snapshot.plan;
+        let n = snapshot.plan.replicas();
         movement.receivers = plan.receivers();
         let old = &*ring_before(recording, begun, plan, movement.epoch);
         let new = plan.next_ring().unwrap_or(plan.ring());
@@ -125,7 +131,7 @@ impl Movement {
             Some(Change::Replace { dead, .. }) => vec![*dead],
             Some(Change::Join(_) | Change::Leave(_) | Change::Replicas(_)) | None => Vec::new(),
         };
-        // What remains on the disk of a former member is no part of the cluster.
+        // Keys that remain on the disk of a former member are not counted.
         let is_member = |node: &&NodeSnapshot| plan.has(node.id) || before.members().contains(&node.id);
         let members = snapshot.nodes.iter().filter(is_member);
         movement.before =
@@ -167,15 +173,16 @@ impl Movement {
         suits.then(|| Reassignment::of_all(self.named.iter().map(|(key, _)| key), rings, [before, after]))?
     }
 
-    /// Counts the copies of these keys, each with its moves, and samples them.
+    /// Adds up the copies of these keys, each given with its moves, and picks the `samples` from among them.
     fn count(&mut self, keys: Vec<(&Key, &[Move])>, [old, new]: [&Ring; 2], n: u32) {
         let slot = u64::MAX / SAMPLES + 1;
-        // For each slot of the ring, the key that is nearest to its middle, with that distance.
+        // The ring is divided into equal slots. Each slot's sample is the key nearest to its middle, kept with that distance.
         let mut nearest: Vec<Option<(u64, Sample)>> = (0..SAMPLES).map(|_| None).collect();
         for (key, moves) in keys {
             let position = old.position(key);
             self.copies.extend(moves.iter().map(|moved| (key.clone(), moved.to)));
-            let (previous, replicas) = (old.preference_at(position, n), new.preference_at(position, n));
+            let previous = old.preference_at(position, n);
+            let replicas = new.preference_at(position, n);
             let ring: Vec<_> =
                 replicas.iter().map(|node| (!previous.contains(node)).then_some(*node)).collect();
             self.reassigned += ring.iter().flatten().count();
@@ -184,8 +191,8 @@ impl Movement {
             self.released.extend(released.map(|node| (key.clone(), node)));
             self.total += replicas.len();
             let modulo = self.modulo.count(key);
-            let (best, off) =
-                (&mut nearest[(position / slot) as usize], (position % slot).abs_diff(slot / 2));
+            let best = &mut nearest[(position / slot) as usize];
+            let off = (position % slot).abs_diff(slot / 2);
             if best.as_ref().is_none_or(|(known, _)| off < *known) {
                 *best = Some((off, Sample { key: key.clone(), ring, modulo }));
             }
@@ -221,7 +228,7 @@ impl Movement {
             .any(|(key, to)| snapshot.plan.moving(key).iter().any(|moved| moved.to == *to && is_open(moved)))
     }
 
-    /// Whether a previous owner still has a copy that it is no replica of any more.
+    /// Whether a previous owner still stores a key for which it has ceased to be a replica.
     pub(crate) fn awaits_cleanup(&self, view: &View<'_>) -> bool {
         self.released.iter().any(|(key, node)| holds(view, *node, key))
     }
@@ -246,7 +253,7 @@ impl Movement {
         }
     }
 
-    /// How many of the listed keys would move under `hash mod nodes`.
+    /// How many of the keys in `listed` would move under `hash mod nodes`.
     pub(crate) fn listed_moves_by_modulo(&self) -> usize {
         self.listed.iter().filter(|key| key.moves_by_modulo()).count()
     }
@@ -261,7 +268,7 @@ impl Movement {
         self.parts_before.iter().find(|(member, _)| *member == node).map_or(0, |(_, part)| *part)
     }
 
-    /// `None` for too few keys.
+    /// The percentages of copies that get a new node; `None` if there are too few keys for a meaningful comparison.
     pub(crate) fn shares(&self) -> Option<Shares> {
         let percent = |part: usize, total: usize| (part * 100 + total / 2) / total.max(1);
         (self.keys >= ENOUGH_TO_COMPARE).then(|| Shares {
@@ -272,7 +279,8 @@ impl Movement {
 }
 
 impl Modulo {
-    /// Counts the copies of a key, and returns each with its node if that is new.
+    /// Adds the copies of a key to the totals. Returns its replicas after the change: `Some` for a new node, `None` for one that
+    /// had the key.
     fn count(&mut self, key: &Key) -> Vec<Option<NodeId>> {
         let is_new = |node: &NodeId| self.before.replicas(key, self.n).all(|had| had != *node);
         let copies: Vec<_> = self.after.replicas(key, self.n).map(|node| Some(node).filter(is_new)).collect();
@@ -282,12 +290,14 @@ impl Modulo {
     }
 }
 
-/// The ring before the change that leads to `epoch`. `plan` is the one at `begun`, where that change begins.
+/// The ring before the membership change that leads to `epoch`. The change begins at position `begun`, and `plan` is the plan at
+/// that position.
 fn ring_before(recording: &Recording, begun: u64, plan: &Plan, epoch: u32) -> Arc<Ring> {
     if plan.epoch() < epoch {
         return Arc::clone(plan.ring());
     }
-    // A change with nothing to stream takes effect as it begins, possibly in the event that completes the one before it.
+    // The change has already taken effect, since it had nothing to stream. The same event may have completed the previous change
+    // too.
     let earlier = recording.snapshot(begun.saturating_sub(1)).plan;
     let completed = earlier.next_ring().filter(|_| earlier.epoch() + 1 < epoch);
     Arc::clone(completed.unwrap_or(earlier.ring()))
@@ -299,7 +309,7 @@ fn respaces(old: &Ring, new: &Ring) -> bool {
     old.placement() == Placement::Even && old.members().iter().any(is_shifted)
 }
 
-/// The number of ranges that these moves are about. A range has a move for each of its new owners.
+/// The number of token ranges in `moves`. A range has one move for each of its new owners.
 pub(crate) fn ranges_in(moves: &[Move]) -> usize {
     moves.chunk_by(|one, next| one.end == next.end).count()
 }
@@ -307,9 +317,9 @@ pub(crate) fn ranges_in(moves: &[Move]) -> usize {
 /// Where a key is.
 #[derive(Debug)]
 pub(crate) enum Whereabouts {
-    /// These nodes store a value of the key, replicas first. In a story without writes, they are the key's replicas.
+    /// These nodes store a value of the key, replicas first. In a scenario without writes, they are the key's replicas.
     On(Vec<NodeId>),
-    /// No node stores a value, but these hold a hint with one that the replicas will keep.
+    /// No node stores a value, but these nodes hold a hint with a current value.
     Hinted(Vec<NodeId>),
     /// The key is not stored, and these nodes are its replicas.
     MapsTo(Vec<NodeId>),
@@ -356,7 +366,8 @@ impl Whereabouts {
     }
 }
 
-/// Whether a story only illustrates placement. Its placed keys then stand for stored ones.
+/// Whether a scenario has no data and no writes, and so only illustrates placement. The keys that it places are then treated as
+/// stored.
 fn is_without_writes(recording: &Recording) -> bool {
     let writes = |act: &Act| {
         matches!(act, Act::Workload(_))

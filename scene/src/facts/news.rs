@@ -1,30 +1,31 @@
-//! What gossip spreads about one member: which nodes have it, and who told whom.
+//! What gossip spreads about one member: which nodes know it, and which messages informed them.
 
+use super::delivery::delivered_at;
 use super::{actions, event};
 use crate::View;
 use ringside_core::{Exchange, Message, NodeId, Note, Pulse, Status};
 use ringside_sim::trace::MessageRecord;
 use ringside_sim::{Act, NodeSnapshot, Recording, Trace, What};
 
-/// The most messages that are searched for who told whom. Only small clusters draw that.
+/// The most messages that are searched for those that informed a node. That is enough, since only small clusters draw them.
 const SEARCHED: usize = 600;
 
 /// A member's request to change the ring.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum News {
-    /// To join, made at this position.
+    /// A request to join, made at this position of the run.
     Join(u64),
-    /// Likewise, to leave.
+    /// A request to leave, made at this position of the run.
     Leave(u64),
 }
 
-/// A gossip message that says something about the member.
+/// A gossip message with information about the member that is being followed.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Report<'a> {
     pub(crate) message: &'a MessageRecord,
-    /// The member's heartbeat counter in it; `None` if it is about [`News`].
+    /// The member's heartbeat counter in the message; `None` if the message is shown for a request to join or leave.
     pub(crate) counter: Option<Pulse>,
-    /// Whether its receiver lacked what it says.
+    /// Whether the information is new to the receiver.
     pub(crate) is_news: bool,
 }
 
@@ -32,7 +33,7 @@ pub(crate) struct Report<'a> {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Fanout {
     Exactly(u32),
-    /// Some node considers fewer peers than this up.
+    /// The configured fanout, which some node cannot reach because it considers too few peers up.
     UpTo(u32),
 }
 
@@ -44,7 +45,7 @@ impl Fanout {
                 node.beliefs(view.now).filter(|peer| peer.member != node.id && peer.status != Status::Left);
             peers.filter(|peer| peer.up).nth(fanout as usize - 1).is_some()
         };
-        // A node that considers no peer up still tries one.
+        // A fanout of 1 is always exact, since a node that considers no peer up still tries one.
         if fanout <= 1 || view.snapshot.nodes.iter().filter(|node| view.is_up(node.id)).all(has_enough) {
             Self::Exactly(fanout)
         } else {
@@ -61,12 +62,12 @@ impl News {
         }
     }
 
-    /// For each node that gossip has told by a position, the first such message, in the order of their arrival.
+    /// The gossip message that first brought this news about `member` to each node, up to `position`, in the order of arrival.
     pub(crate) fn told(self, trace: &Trace, member: NodeId, position: u64) -> Vec<&MessageRecord> {
         let (Self::Join(asked) | Self::Leave(asked)) = self;
         let sent = sent_by(trace, position);
         let since = sent.iter().skip(sent_by(trace, asked.saturating_sub(1)).len()).take(SEARCHED);
-        let delivered = since.filter(|message| has_wish(message, member));
+        let delivered = since.filter(|message| asks_to_join_or_leave(message, member));
         let mut all: Vec<_> =
             delivered.filter_map(|message| Some((arrival(message, position)?, message))).collect();
         ringside_core::order::by_number(&mut all, |(position, _)| *position);
@@ -82,20 +83,22 @@ impl News {
 }
 
 impl<'a> Report<'a> {
-    /// The messages that have told a node the news, and then those that are on their way to a node that lacks it.
+    /// The messages that have brought `news` to a node, followed by those in flight to a node that lacks it.
     pub(crate) fn of_news(view: &View<'a>, member: NodeId, news: News) -> Vec<Self> {
         let trace = view.trace();
         let is_awaited = |message: &&MessageRecord| {
             let receiver = &view.snapshot.nodes[message.envelope.to.index()];
-            has_wish(message, member) && receiver.id != member && !news.is_known(member, receiver)
+            asks_to_join_or_leave(message, member)
+                && receiver.id != member
+                && !news.is_known(member, receiver)
         };
         let in_flight = view.snapshot.under_way.iter().map(|id| trace.message(*id)).filter(is_awaited);
         let all = news.told(trace, member, view.position).into_iter().chain(in_flight);
         all.map(|message| Self { message, counter: None, is_news: true }).collect()
     }
 
-    /// The exchanges of the last round that carried the member's counter to another node, the earliest first. Each is
-    /// represented by its last such message, which is the one from the node that was ahead.
+    /// The gossip exchanges of the last round that carried the member's heartbeat counter to another node, the earliest first.
+    /// Each exchange is represented by its last message with the counter, which comes from the node with the higher value.
     pub(crate) fn of_last_round(view: &View<'a>, member: NodeId) -> Vec<Self> {
         let Some(interval) = view.snapshot.config.gossip else { return Vec::new() };
         let latest = sent_by(view.trace(), view.position).iter().rev().take(SEARCHED);
@@ -124,14 +127,15 @@ pub(crate) fn counter_at(node: &NodeSnapshot, member: NodeId) -> Option<Pulse> {
     Some(node.mind.as_ref()?.membership.pulse(member))
 }
 
-/// Whether a message raises the member's counter at its receiver, as far as the run is simulated.
+/// Whether a message raises the member's heartbeat counter at its receiver. False if its arrival has not been simulated.
 pub(crate) fn raises(trace: &Trace, message: &MessageRecord, member: NodeId) -> bool {
     let learns = |note: &Note| matches!(note, Note::Learned { advanced, .. } if advanced.contains(&member));
-    let delivery = arrival(message, u64::MAX).and_then(|position| event(trace, position));
+    let delivery = delivered_at(message).and_then(|position| event(trace, position));
     delivery.is_some_and(|event| event.notes.iter().any(learns))
 }
 
-/// If gossip is all that a scenario has to show, its first action. It has no keys, and its nodes only stop, return, join or leave.
+/// The first action of a scenario that is only about gossip: it has no keys, and its nodes only stop, return, join or leave.
+/// `None` for any other scenario.
 pub(crate) fn only_gossip(recording: &Recording) -> Option<&Act> {
     let file = recording.file();
     let has_keys =
@@ -144,8 +148,8 @@ pub(crate) fn only_gossip(recording: &Recording) -> Option<&Act> {
     acts.all(|act| member_of(act).is_some()).then_some(first)
 }
 
-/// In a story of nothing but gossip that opens with a crash or a pause: the position of that fault. Until then the story is about how
-/// heartbeats spread, and not yet about suspicion.
+/// The position of the first fault, in a scenario that is only about gossip and begins with a crash or a pause. Before that
+/// position the narration explains how heartbeats spread, and after it how failures are detected.
 pub(crate) fn first_fault(recording: &Recording) -> Option<u64> {
     only_gossip(recording).filter(|act| matches!(act, Act::Crash(_) | Act::Pause(_)))?;
     let trace = recording.trace();
@@ -155,7 +159,7 @@ pub(crate) fn first_fault(recording: &Recording) -> Option<u64> {
     Some(trace.acts.iter().copied().find(is_fault).unwrap_or(u64::MAX))
 }
 
-/// The node that an action gives gossip something to say about.
+/// The node whose liveness or membership an action changes, which gossip then spreads.
 pub(crate) const fn member_of(act: &Act) -> Option<NodeId> {
     if let Act::Crash(node)
     | Act::Pause(node)
@@ -176,7 +180,8 @@ pub(crate) fn sent_by(trace: &Trace, position: u64) -> &[MessageRecord] {
     &trace.messages[..trace.messages.partition_point(|message| message.sent_at <= position)]
 }
 
-/// The member's counter in a gossip message. A digest only compares counters: its receiver does not adopt them.
+/// The member's heartbeat counter in a gossip message. The receiver of a digest only compares its counters, and does not adopt
+/// them.
 pub(crate) fn counter_in(message: &MessageRecord, member: NodeId) -> Option<Pulse> {
     let Message::Gossip(exchange) = &message.envelope.message else { return None };
     match exchange {
@@ -195,11 +200,11 @@ pub(crate) const fn is_digest(message: &MessageRecord) -> bool {
 
 /// The position at which a message was delivered, if that is no later than `position`.
 pub(super) fn arrival(message: &MessageRecord, position: u64) -> Option<u64> {
-    Some(message.fate.filter(|fate| fate.lost.is_none() && fate.position <= position)?.position)
+    delivered_at(message).filter(|at| *at <= position)
 }
 
 /// Whether a message carries a member's request to join or leave.
-fn has_wish(message: &MessageRecord, member: NodeId) -> bool {
+fn asks_to_join_or_leave(message: &MessageRecord, member: NodeId) -> bool {
     let Message::Gossip(Exchange::Answer { facts, .. } | Exchange::Update { facts, .. }) =
         &message.envelope.message
     else {

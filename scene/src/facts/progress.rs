@@ -9,9 +9,9 @@ use ringside_sim::{Event, Op, Setup, What};
 /// The progress of a request at a position.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Progress {
-    /// The node that coordinates it.
+    /// The node that coordinates the request.
     pub coordinator: NodeId,
-    /// Answers needed.
+    /// The number of answers that the quorum needs.
     pub need: u32,
     /// The replicas, in the order of the preference list.
     pub slots: Vec<Slot>,
@@ -21,12 +21,12 @@ pub struct Progress {
     pub crashed: bool,
 }
 
-/// One replica's part in a request, or its fallback's.
+/// One replica's part in a request, including any fallback that stands in for the replica.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Slot {
     /// The replica.
     pub node: NodeId,
-    /// The fallback that answered in its place, else the one that was asked last.
+    /// The fallback that answered in the replica's place, else the fallback that was asked last.
     pub fallback: Option<NodeId>,
     /// All fallbacks that were asked.
     fallbacks: Vec<NodeId>,
@@ -34,7 +34,7 @@ pub struct Slot {
     is_in_reserve: bool,
     /// The node that keeps the write as a hint without counting towards the quorum.
     pub kept_by: Option<NodeId>,
-    /// Its answer.
+    /// The state of the answer.
     pub answer: Answered,
     /// For a get, the versions that the answering node holds.
     pub versions: Option<Siblings>,
@@ -60,8 +60,8 @@ impl Slot {
         self.fallback.unwrap_or(self.node)
     }
 
-    /// Whether it belongs to a get that asks only the replicas that it needs, and has not been asked. Its answer is then
-    /// [`Answered::Waiting`], although nobody waits for it.
+    /// Whether the replica has not been asked, because the get asks only as many replicas as it needs. Its answer is then
+    /// [`Answered::Waiting`], although the coordinator does not wait for it.
     #[must_use]
     pub const fn is_in_reserve(&self) -> bool {
         self.is_in_reserve
@@ -90,7 +90,7 @@ impl Progress {
         let events = view.trace().events.get(begin..end)?;
         let mut progress = Self { coordinator, need: 0, slots: Vec::new(), finished: false, crashed: false };
         for event in events {
-            progress.take(view, op, event);
+            progress.record_event(view, op, event);
             if progress.finished || progress.crashed {
                 break;
             }
@@ -119,7 +119,7 @@ impl Progress {
         counted.into_iter().map(|(_, node)| node).collect()
     }
 
-    /// The datacenters in which fewer than a quorum of the replicas counted.
+    /// The datacenters in which no majority of the local replicas has counted towards the request.
     pub(crate) fn datacenters_without_quorum<'s>(&self, setup: &'s Setup) -> Vec<&'s str> {
         let is_short = |name: &&str| {
             let there = || self.slots.iter().filter(|slot| setup.centre(slot.node) == Some(name));
@@ -133,7 +133,8 @@ impl Progress {
         self.slots.iter_mut().find(|slot| slot.node == node || slot.fallbacks.contains(&node))
     }
 
-    /// Takes a fallback out of its slot, since it stands in for another owner now. Returns its answer, if that has counted.
+    /// Removes a fallback from its current slot, before it stands in for another replica. Returns its answer if that has counted,
+    /// so that the answer can move with it.
     fn release(&mut self, fallback: NodeId) -> Option<Answered> {
         let slot = self.slots.iter_mut().find(|slot| slot.fallbacks.contains(&fallback))?;
         slot.fallbacks.retain(|other| *other != fallback);
@@ -142,7 +143,8 @@ impl Progress {
             .then(|| std::mem::replace(&mut slot.answer, Answered::Waiting))
     }
 
-    fn take(&mut self, view: &View<'_>, op: &Op, event: &Event) {
+    /// Updates the progress with one event of the run.
+    fn record_event(&mut self, view: &View<'_>, op: &Op, event: &Event) {
         if let What::Act { act, .. } = &event.what {
             self.crashed |= act.stops() == Some(self.coordinator);
         }
@@ -155,7 +157,7 @@ impl Progress {
             slot.versions.get_or_insert_with(|| versions.clone());
         }
         for note in &event.notes {
-            self.note(op, note, event.at);
+            self.record_note(op, note, event.at);
         }
     }
 
@@ -167,7 +169,7 @@ impl Progress {
     }
 
     #[expect(clippy::wildcard_enum_match_arm, reason = "no other note is about an answer")]
-    fn note(&mut self, op: &Op, note: &Note, at: Time) {
+    fn record_note(&mut self, op: &Op, note: &Note, at: Time) {
         match note {
             Note::Coordinates { request, preference, need, .. } if *request == op.request => {
                 self.need = *need;
@@ -180,7 +182,8 @@ impl Progress {
                     answer: Answered::Waiting,
                     versions: None,
                 };
-                // The note is repeated when a new owner takes a slot. The slot keeps its fallbacks, and the others stay as they are.
+                // The coordinator repeats this note when a new owner replaces a replica. Existing slots keep their fallbacks and
+                // answers.
                 for (slot, owner) in self.slots.iter_mut().zip(preference) {
                     slot.node = *owner;
                 }

@@ -4,7 +4,7 @@ use ringside_core::{Key, NodeId, Value};
 use ringside_sim::race::Race;
 use ringside_sim::{Act, Operation, OperationKind, Recording};
 
-/// The result of a [`Race`].
+/// The result of a [`Race`], in which a get tries to miss a preceding put: the two quorums, and whether the get is stale.
 #[derive(Debug)]
 pub(crate) struct Case {
     /// The replicas, ordered so that each quorum is contiguous.
@@ -13,7 +13,7 @@ pub(crate) struct Case {
     pub(crate) reached: Vec<NodeId>,
     pub(crate) written: Vec<NodeId>,
     pub(crate) read: Vec<NodeId>,
-    /// Of the put, and of the get.
+    /// The coordinator of the put, and the coordinator of the get.
     pub(crate) coordinators: Option<[NodeId; 2]>,
     pub(crate) result: Outcome,
 }
@@ -33,7 +33,8 @@ impl Case {
             (Some(_), Some(_)) => Outcome::Fresh,
             _ => Outcome::Unavailable,
         };
-        let (written, read) = (race.written().unwrap_or_default(), race.read().unwrap_or_default());
+        let written = race.written().unwrap_or_default();
+        let read = race.read().unwrap_or_default();
         Self {
             replicas: side_by_side(race.order(), &written, &read),
             reached: race.reached(),
@@ -61,7 +62,8 @@ pub(crate) fn side_by_side(nodes: &[NodeId], written: &[NodeId], read: &[NodeId]
     places.into_iter().flat_map(at).copied().collect()
 }
 
-/// The clients and values of a story's last put and last get of a key. Each is `None` if the story has none.
+/// The client names and values in a scenario's last put and last get of a key. Each is `None` if the scenario has no such
+/// request.
 #[derive(Default)]
 pub(crate) struct Cast<'a> {
     pub(crate) writer: Option<&'a str>,
@@ -79,7 +81,8 @@ impl<'a> Cast<'a> {
             if let Some(value) = operation.kind.value().map(Value::as_str) {
                 cast.old =
                     cast.new.filter(|before| *before != value).or(cast.old).filter(|old| *old != value);
-                (cast.writer, cast.new) = (Some(operation.client.as_str()), Some(value));
+                cast.writer = Some(operation.client.as_str());
+                cast.new = Some(value);
             } else if matches!(operation.kind, OperationKind::Get | OperationKind::GetAt { .. }) {
                 cast.reader = Some(&operation.client);
             }
@@ -88,7 +91,7 @@ impl<'a> Cast<'a> {
     }
 }
 
-/// The requests of a story, whether or not they have begun.
+/// The requests of a run's scenario steps and manual actions, whether or not they have begun.
 pub(crate) fn operations(recording: &Recording) -> impl Iterator<Item = &Operation> {
     super::actions(recording)
         .filter_map(|act| if let Act::Operation(operation) = act { Some(operation) } else { None })

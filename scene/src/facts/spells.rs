@@ -3,21 +3,21 @@
 use ringside_core::{NodeId, Time};
 use ringside_sim::{Act, Trace, What};
 
-/// A position of the run, and its moment.
+/// A position in the run, and the simulated time at that position.
 pub type Moment = (u64, Time);
 /// The former name of [`Moment`].
 pub type Place = Moment;
 
-/// A time in which a node is down or paused.
+/// A period in which a node is down or paused.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Spell {
     /// The node.
     pub node: NodeId,
     /// `down` or `paused`.
     pub what: &'static str,
-    /// Since when.
+    /// The start of the period.
     pub from: Moment,
-    /// Until when; `None` while it lasts.
+    /// The end of the period; `None` while it lasts.
     pub to: Option<Moment>,
 }
 
@@ -28,7 +28,7 @@ pub(crate) enum Outage {
     Paused,
 }
 
-/// A [`Spell`] whose cause is a type.
+/// A period in which a node is down or paused. Unlike the public [`Spell`], it has the cause as an enum.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Downtime {
     pub(crate) node: NodeId,
@@ -38,13 +38,13 @@ pub(crate) struct Downtime {
 }
 
 impl Downtime {
-    /// Whether it lasts at this position.
+    /// Whether the node is down or paused at this position.
     pub(crate) fn covers(&self, position: u64) -> bool {
         self.from.0 <= position && self.to.is_none_or(|(end, _)| end > position)
     }
 }
 
-/// The times in which nodes were down or paused, in the order in which they ended; those that still last come last.
+/// The periods in which nodes were down or paused, in the order in which they ended. Periods that have not ended come last.
 #[must_use]
 pub fn of_nodes(trace: &Trace) -> Vec<Spell> {
     let spell = |Downtime { node, outage, from, to }| {
@@ -57,13 +57,13 @@ pub fn of_nodes(trace: &Trace) -> Vec<Spell> {
     downtimes(trace).into_iter().map(spell).collect()
 }
 
-/// The same times as [`of_nodes`].
+/// The periods in which nodes were down or paused, in the order in which they ended. Periods that have not ended come last.
 pub(crate) fn downtimes(trace: &Trace) -> Vec<Downtime> {
     let mut lasting: Vec<Downtime> = Vec::new();
     let mut ended = Vec::new();
     for (position, event) in trace.acts() {
         let What::Act { act, .. } = &event.what else { continue };
-        let Some((node, becomes)) = condition(act) else { continue };
+        let Some((node, becomes)) = outage_after(act) else { continue };
         let current = lasting.iter().position(|downtime| downtime.node == node);
         let changes_nothing = match current.map(|index| lasting[index].outage) {
             None => becomes.is_none(),
@@ -121,8 +121,8 @@ pub fn of_all(trace: &Trace) -> Vec<(u64, Option<u64>)> {
     joined
 }
 
-/// The node that an action stops or starts, and the outage that it begins.
-const fn condition(act: &Act) -> Option<(NodeId, Option<Outage>)> {
+/// The node that an action stops or starts, with the outage that begins; `None` as the outage means that the node runs again.
+const fn outage_after(act: &Act) -> Option<(NodeId, Option<Outage>)> {
     if let Act::Crash(node) = act {
         Some((*node, Some(Outage::Down)))
     } else if let Act::Pause(node) = act {

@@ -1,23 +1,23 @@
-//! The one exchange of gossip that a story shows in full: two nodes compare their tables of heartbeat counters.
+//! The gossip exchange that a story shows in full as an example: two nodes compare their tables of heartbeat counters.
 
 use super::event;
 use super::news::{arrival, counter_in, first_fault, is_digest};
 use ringside_core::{Exchange, Kind, Message, NodeId, Time};
 use ringside_sim::{MessageRecord, Recording, Trace};
 
-/// The most nodes whose counters fit into a table.
+/// The largest cluster whose heartbeat counters fit into the drawn table.
 const MOST_NODES: usize = 7;
-/// The rounds that are searched. A later exchange would keep the reader waiting.
+/// The number of gossip rounds that are searched for an example. A later exchange would keep the reader waiting.
 const ROUNDS: u64 = 3;
 
-/// An exchange in which each node learns a third node's counter from the other. A *side* is 0 for the node that began it, and 1 for
-/// its peer.
+/// A gossip exchange in which each of the two nodes learns a third node's heartbeat counter from the other. A *side* is 0 for the
+/// node that began the exchange, and 1 for its peer.
 #[derive(Debug)]
 pub(crate) struct Swap<'a> {
     pub(crate) between: [NodeId; 2],
     /// The digest, the answer and the update.
     pub(crate) messages: [&'a MessageRecord; 3],
-    /// The counters of each member on both sides, as the exchange begins.
+    /// Each member's heartbeat counter as known on side 0 and on side 1 when the exchange begins.
     pub(crate) counters: Vec<(NodeId, [u32; 2])>,
     /// For each side, the position at which it adopts the higher counters.
     pub(crate) merged_at: [u64; 2],
@@ -26,7 +26,8 @@ pub(crate) struct Swap<'a> {
 }
 
 impl<'a> Swap<'a> {
-    /// The first such exchange of a story of nothing but gossip, if that ends before the first fault.
+    /// The first undisturbed exchange in which both nodes learn a third node's counter. `None` unless the scenario is only about
+    /// gossip, and such an exchange ends before the first fault.
     pub(crate) fn opening(recording: &'a Recording) -> Option<Self> {
         let fault = first_fault(recording).filter(|_| recording.setup().names.len() <= MOST_NODES)?;
         let trace = recording.trace();
@@ -46,13 +47,14 @@ impl<'a> Swap<'a> {
         self.messages.iter().any(|own| std::ptr::eq(*own, message))
     }
 
-    /// The members whose counters a side adopts.
+    /// The members for which one side adopts the other side's higher heartbeat counter.
     pub(crate) fn raised(&self, side: usize) -> impl Iterator<Item = NodeId> {
         let lower = self.counters.iter().filter(move |(_, both)| both[side] < both[1 - side]);
         lower.map(|(member, _)| *member)
     }
 
-    /// `None` unless the message is a digest, and all three messages arrive before the `fault`.
+    /// The exchange that `digest` begins. `None` unless that message is a digest, and it, the answer and the update all arrive by
+    /// the position `fault`.
     fn begun_by(trace: &'a Trace, digest: &'a MessageRecord, fault: u64) -> Option<Self> {
         let Message::Gossip(Exchange::Digest { lines, .. }) = &digest.envelope.message else { return None };
         let response = |message: &MessageRecord| {
@@ -85,7 +87,8 @@ impl<'a> Swap<'a> {
         (0..2).all(|side| self.raised(side).any(|member| !self.between.contains(&member)))
     }
 
-    /// Whether neither node has other gossip meanwhile, which would change its table too.
+    /// Whether neither node sends or receives other gossip during this exchange. Such gossip would change the node's counters
+    /// too.
     fn is_undisturbed(&self, trace: &Trace) -> bool {
         let meanwhile = self.begins()..self.until;
         let disturbs = |message: &MessageRecord| {

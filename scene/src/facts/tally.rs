@@ -1,21 +1,21 @@
 //! The tally of a request: for each replica and each fallback, what became of its response.
 
-use super::delivery::{asks_only_needed, fan_out};
+use super::delivery::{asks_only_needed, delivered_at, fan_out};
 use super::event;
 use super::probe::is_probe;
 use crate::View;
 use ringside_core::{Kind, NodeId, Note};
 use ringside_sim::{MessageRecord, Op, What};
 
-/// A node's response to a request, as its coordinator has it.
+/// The state of a node's response to a request, as the coordinator sees it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Response {
-    /// It can still arrive.
+    /// The response can still arrive.
     Awaited,
     Counted,
-    /// It arrived, but the quorum no longer needed it.
+    /// The response arrived, but the quorum did not need it.
     Late,
-    /// It cannot arrive, or did not arrive before the timeout.
+    /// The response cannot arrive, or did not arrive before the timeout.
     Missing,
     /// A fallback acked a hint, which does not count towards W.
     Hint,
@@ -39,13 +39,13 @@ pub(crate) struct Tally {
     responses: Vec<(NodeId, Response)>,
 }
 
-/// What the coordinator has noted about a request.
+/// What the coordinator's notes in the trace say about a request.
 #[derive(Default)]
 struct Notes {
     fallbacks: Vec<Fallback>,
     counted: Vec<NodeId>,
     uncounted: Vec<NodeId>,
-    /// Whether it has finished or crashed.
+    /// Whether the coordinator has finished the request, or has crashed.
     is_over: bool,
 }
 
@@ -55,7 +55,7 @@ impl Tally {
     pub(crate) fn of(view: &View<'_>, op: &Op) -> Option<Self> {
         let (coordinator, since) = op.coordinator?;
         let replicas = view.trace().preference(op, view.position)?.to_vec();
-        // A refused get asks nobody, because replicas are missing and not because it needs none.
+        // A refused get asks no node because too few replicas are available, so its unasked replicas are not spare ones.
         let is_refused = op.end.as_ref().is_some_and(|end| end.refused().is_some());
         let has_reserve = asks_only_needed(view, op) && !is_refused;
         if view.position < since {
@@ -68,20 +68,20 @@ impl Tally {
         let notes = Notes::of(view, op, coordinator, since);
         let is_local = view.trace().level(view.setup(), op).is_local();
         let response = |node: NodeId| {
-            let talk = Talk::of(view, op, node);
+            let traffic = Traffic::of(view, op, node);
             let is_elsewhere = is_local && view.setup().centre(node) != view.setup().centre(coordinator);
             let response = if notes.counted.contains(&node) {
                 Response::Counted
-            } else if notes.uncounted.contains(&node) || talk.has_answered() {
+            } else if notes.uncounted.contains(&node) || traffic.has_answered() {
                 let is_hint =
                     notes.fallbacks.iter().any(|fallback| fallback.node == node && !fallback.counts);
                 if is_hint { Response::Hint } else { Response::Late }
-            } else if (is_elsewhere || has_reserve) && talk.asks.is_empty() {
+            } else if (is_elsewhere || has_reserve) && traffic.asks.is_empty() {
                 return None;
             } else if is_refused {
-                // Nobody was asked, so only a replica that could not have answered is missing.
+                // A refused request asked no node, so only the unreachable replicas are shown as missing.
                 (!view.snapshot.reachable(coordinator, node)).then_some(Response::Missing)?
-            } else if notes.is_over || node != coordinator && talk.is_broken_off() {
+            } else if notes.is_over || node != coordinator && traffic.cannot_respond() {
                 Response::Missing
             } else {
                 Response::Awaited
@@ -103,7 +103,7 @@ impl Notes {
     fn of(view: &View<'_>, op: &Op, coordinator: NodeId, since: u64) -> Self {
         let mut notes = Self::default();
         for event in (since..=view.position).map_while(|position| event(view.trace(), position)) {
-            event.notes.iter().for_each(|note| notes.take(op, note));
+            event.notes.iter().for_each(|note| notes.record(op, note));
             notes.is_over |= matches!(&event.what, What::Act { act, .. } if act.stops() == Some(coordinator));
             if notes.is_over {
                 break;
@@ -113,7 +113,7 @@ impl Notes {
     }
 
     #[expect(clippy::wildcard_enum_match_arm, reason = "no other note is about a response")]
-    fn take(&mut self, op: &Op, note: &Note) {
+    fn record(&mut self, op: &Op, note: &Note) {
         match *note {
             Note::Counted { request, from, .. } if request == op.request => self.counted.push(from),
             Note::CountedLate { request, from } | Note::NotCounted { request, from, .. }
@@ -132,15 +132,15 @@ impl Notes {
 }
 
 /// The writes or reads that a request has sent to one node so far, and that node's responses.
-struct Talk<'a> {
+struct Traffic<'a> {
     position: u64,
     asks: Vec<&'a MessageRecord>,
     responses: Vec<&'a MessageRecord>,
 }
 
-impl<'a> Talk<'a> {
+impl<'a> Traffic<'a> {
     fn of(view: &View<'a>, op: &Op, node: NodeId) -> Self {
-        let mut talk = Self { position: view.position, asks: Vec::new(), responses: Vec::new() };
+        let mut traffic = Self { position: view.position, asks: Vec::new(), responses: Vec::new() };
         let sent = op.sent.iter().map(|id| view.trace().message(*id));
         for message in
             sent.filter(|message| message.sent_at <= view.position && !is_probe(view.trace(), message))
@@ -148,23 +148,20 @@ impl<'a> Talk<'a> {
             let envelope = &message.envelope;
             let kind = envelope.message.kind();
             if matches!(kind, Kind::Write | Kind::Read) && envelope.to == node {
-                talk.asks.push(message);
+                traffic.asks.push(message);
             } else if matches!(kind, Kind::WriteAck | Kind::ReadReply) && envelope.from == node {
-                talk.responses.push(message);
+                traffic.responses.push(message);
             }
         }
-        talk
+        traffic
     }
 
     fn has_answered(&self) -> bool {
-        let arrived = |message: &&MessageRecord| {
-            message.fate.is_some_and(|fate| fate.position <= self.position && fate.lost.is_none())
-        };
-        self.responses.iter().any(arrived)
+        self.responses.iter().any(|message| delivered_at(message).is_some_and(|at| at <= self.position))
     }
 
-    /// Whether no response can arrive: the node was not asked, or all that it was sent or has sent back is lost.
-    fn is_broken_off(&self) -> bool {
+    /// Whether no response can arrive: the node was not asked, or all messages to it or all its responses are lost.
+    fn cannot_respond(&self) -> bool {
         let is_lost = |message: &&MessageRecord| {
             message.fate.is_some_and(|fate| fate.position <= self.position && fate.lost.is_some())
         };

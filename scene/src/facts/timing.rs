@@ -1,4 +1,5 @@
-//! Two runs of the same requests that differ only in when those begin, or in how long they take.
+//! Comparison of two runs of the same requests that differ only in when the requests begin, or in how long they take. A *side* is
+//! the index of a run.
 
 use super::answer::{Flaw, Reply};
 use ringside_core::{Kind, NodeId, RequestId, Span, Time};
@@ -6,25 +7,26 @@ use ringside_sim::warnings::unsuspected;
 use ringside_sim::{Op, Recording, Trace};
 
 /// The most requests that one picture can draw to scale.
-const MOST: usize = 4;
+const MOST_REQUESTS: usize = 4;
 
-/// Requests that overlap in time on either side.
+/// A group of requests that overlap in time in at least one of two compared runs.
 #[derive(Clone, Debug)]
 pub(crate) struct Period {
     pub(crate) requests: Vec<RequestId>,
     pub(crate) start: Time,
-    /// The time until their last message has arrived on the slower side. It is the same for both sides.
+    /// The time from `start` until the group's last message has arrived in the slower run. Both runs use this length.
     pub(crate) length: Span,
 }
 
-/// The periods of each side, given their corresponding requests. `None` if an answer differs, or no duration does.
+/// Groups the requests of each of two runs into periods. `ops` pairs each request with its counterpart in the other run. `None`
+/// if there are too many requests, if any answer differs, or if all durations are equal.
 pub(crate) fn periods(runs: [&Recording; 2], mut ops: Vec<[&Op; 2]>) -> Option<[Vec<Period>; 2]> {
     let is_same = |[left, right]: &[&Op; 2]| {
         Reply::of(left).zip(Reply::of(right)).is_some_and(|(left, right)| !left.differs(&right))
             && Flaw::of(runs[0], left) == Flaw::of(runs[1], right)
     };
     let takes_longer = |[left, right]: &[&Op; 2]| duration(left) != duration(right);
-    if ops.len() > MOST || !ops.iter().all(is_same) || !ops.iter().any(takes_longer) {
+    if ops.len() > MOST_REQUESTS || !ops.iter().all(is_same) || !ops.iter().any(takes_longer) {
         return None;
     }
     ringside_core::order::by_number(&mut ops, |[left, _]| left.start_at);
@@ -37,7 +39,8 @@ pub(crate) fn periods(runs: [&Recording; 2], mut ops: Vec<[&Op; 2]>) -> Option<[
             if !overlaps {
                 sides[side].push(Period { requests: Vec::new(), start: op.start, length });
             }
-            let (trace, period) = (runs[side].trace(), sides[side].last_mut()?);
+            let trace = runs[side].trace();
+            let period = sides[side].last_mut()?;
             let end = trace.time_of(last_position(trace, op));
             period.requests.push(op.request);
             length = length.max(period.length).max(end.since(period.start));
@@ -48,18 +51,19 @@ pub(crate) fn periods(runs: [&Recording; 2], mut ops: Vec<[&Op; 2]>) -> Option<[
     Some(sides)
 }
 
-/// A sloppy get that fails on one side only because it began sooner there: its coordinator had not yet given up on the silent
-/// replicas, and asked nobody else. On the other side, the same coordinator got the same quorum with fallbacks for them.
+/// A get with a sloppy quorum that fails in one of two runs only because it began sooner in that run. Its coordinator did not yet
+/// suspect the silent replicas, and asked no fallback. In the other run, the same coordinator reached its quorum with fallbacks.
 #[derive(Clone, Debug)]
 pub(crate) struct TooSoon {
-    /// The side on which it fails.
+    /// The index of the run in which the get fails.
     pub(crate) side: usize,
     pub(crate) earlier: Span,
     pub(crate) silent: Vec<NodeId>,
 }
 
 impl TooSoon {
-    /// `begins` has the time at which the story begins on each side.
+    /// `None` unless the timing of the get explains its failure. `begins` has the time at which the compared story begins in each
+    /// run.
     pub(crate) fn of(runs: [&Recording; 2], gets: [&Op; 2], begins: [Time; 2]) -> Option<Self> {
         let delay = |side: usize| gets[side].start.since(begins[side]).as_micros();
         let [early, late] =

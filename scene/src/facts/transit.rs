@@ -1,4 +1,4 @@
-//! How far each message has come on its way.
+//! How far each message has travelled from its sender to its receiver.
 
 use super::movement::keys_in;
 use crate::View;
@@ -6,7 +6,7 @@ use ringside_core::order::by_number;
 use ringside_core::{Kind, Time};
 use ringside_sim::{MessageId, MessageRecord};
 
-/// Where a message is.
+/// Where a message is on its path from sender to receiver.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum Stand {
     /// In flight, with this fraction of its path covered, 0 to 1.
@@ -18,6 +18,11 @@ pub enum Stand {
     /// Delivered, or not sent yet.
     Absent,
 }
+
+/// The least distance of a lost message from either end of its path, as a fraction of the path, so that no node hides it.
+const LOSS_MARGIN: f64 = 0.1;
+/// The least time for which a lost message fades, in µs.
+const LEAST_FADING: u64 = 1_000;
 
 impl Stand {
     /// Where `message` is for this view.
@@ -33,18 +38,20 @@ impl Stand {
             },
             Some(fate) if fate.lost.is_some() => {
                 let way = message.travel.map(|travel| (travel.from, travel.due));
-                let (place, fading) = way.map_or((0.1, 1_000), |(from, due)| {
-                    (part(from, due, fate.at), due.since(from).as_micros().max(1_000))
+                let (place, fading) = way.map_or((LOSS_MARGIN, LEAST_FADING), |(from, due)| {
+                    (part(from, due, fate.at), due.since(from).as_micros().max(LEAST_FADING))
                 });
                 let gone = view.now.since(fate.at).as_micros() as f64 / fading as f64;
-                if gone < 1.0 { Self::Lost(place.clamp(0.1, 0.9), 1.0 - gone) } else { Self::Absent }
+                let place = place.clamp(LOSS_MARGIN, 1.0 - LOSS_MARGIN);
+                if gone < 1.0 { Self::Lost(place, 1.0 - gone) } else { Self::Absent }
             }
             Some(_) => Self::Absent,
         }
     }
 }
 
-/// Whether a message would be a speck in a picture at rest: it is fading after its loss, or neither a client nor a key waits for it.
+/// Whether a message would only be clutter in a still picture: it is lost or has arrived, or it is in flight but belongs to no
+/// request and carries no streamed keys or hints.
 pub(crate) fn is_speck(message: &MessageRecord, stand: Stand) -> bool {
     let content = &message.envelope.message;
     match stand {
@@ -56,7 +63,7 @@ pub(crate) fn is_speck(message: &MessageRecord, stand: Stand) -> bool {
     }
 }
 
-/// The part of the way from `from` to `due` that is done at `now`, 0 to 1.
+/// The fraction of the time from `from` to `due` that has passed at `now`, 0 to 1.
 #[must_use]
 pub fn part(from: Time, due: Time, now: Time) -> f64 {
     let whole = due.since(from).as_micros();
@@ -66,7 +73,7 @@ pub fn part(from: Time, due: Time, now: Time) -> f64 {
     (now.since(from).as_micros() as f64 / whole as f64).min(1.0)
 }
 
-/// How many recent losses are looked at: earlier ones have long faded.
+/// How many of the latest lost messages are considered for drawing. Earlier ones have long faded.
 const LOSSES: usize = 256;
 
 /// The messages that are in flight, held, or lost and still fading, in the order of sending.

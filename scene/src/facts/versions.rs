@@ -35,29 +35,29 @@ pub struct Version {
     pub parents: Vec<usize>,
     /// The length of the longest path to a version without parents.
     pub generation: usize,
-    /// The nodes that store it now.
+    /// The nodes that store this version at the view's position.
     pub held_by: Vec<NodeId>,
-    /// The nodes that keep it now as a hint for another node.
+    /// The nodes that keep this version as a hint for another node.
     pub hinted_by: Vec<NodeId>,
-    /// What has become of it.
+    /// Whether this version is current, superseded, lost or collected.
     pub standing: Standing,
-    /// Versions that its writer had seen, but that the clocks of its holders do not record, because they are truncated or
-    /// imprecise.
+    /// Versions that this version's writer had seen, but that the clocks of the nodes which store it do not record, because those
+    /// clocks are truncated or imprecise.
     pub forgotten: Vec<(NodeId, u64)>,
-    /// Whether a replica keeps it beside a later version whose writer had seen it.
+    /// Whether this version is a false sibling: a replica keeps it beside a later version whose writer had seen it.
     pub is_back: bool,
 }
 
 /// What has become of a version.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Standing {
-    /// Replicas drop it in favour of another write, or have done so, without violating `no-lost-writes`.
+    /// Replicas drop the version in favour of another write, or have done so, without violating `no-lost-writes`.
     Overtaken,
-    /// It is among the versions that the replicas converge to.
+    /// The version is among those that the replicas converge to.
     Tip,
-    /// It violates `no-lost-writes`.
+    /// The version's write violates `no-lost-writes`.
     Lost,
-    /// A tombstone that was thrown away on schedule.
+    /// The version is a tombstone that has been garbage-collected.
     Collected,
 }
 
@@ -70,8 +70,8 @@ impl Versions {
         Self::ordered(view, &writes, earlier, &|later, earlier| order.supersedes(later, earlier))
     }
 
-    /// One version for each write, whose parents are versions that its writer had seen. Under last-write-wins, a write also
-    /// supersedes those that ended before it began, but it does not descend from them.
+    /// The history in which a version's parents are only versions that its writer had seen. Under last-write-wins, a write also
+    /// supersedes writes that ended before it began, but it does not descend from them.
     pub(crate) fn by_descent(view: &View<'_>, writes: &[Write<'_>], earlier: usize) -> Self {
         let order = view.recording.write_order();
         let descends = |later: &Op, earlier: &Op| {
@@ -142,9 +142,9 @@ pub(crate) enum Conflict {
 impl Conflict {
     /// `None` for fewer than two versions.
     pub(crate) fn among(recording: &Recording, siblings: &Siblings) -> Option<Self> {
-        let writes =
-            || siblings.versions().iter().filter_map(|version| recording.trace().op(version.request));
-        // One set of all that they saw, since a workload can make thousands of siblings.
+        let writes = || writes::made(recording.trace(), siblings);
+        // Collect what all the writers saw in one set. Comparing pairs would be too slow, since a workload can make thousands of
+        // siblings.
         let mut seen = Writes::new();
         writes().for_each(|write| seen.join(&write.saw));
         let is_any_seen = writes().filter_map(|write| write.write).any(|write| seen.contains(write));
@@ -170,17 +170,17 @@ pub(crate) enum Summary {
     Settled(usize),
 }
 
-/// How the lost writes of a key were lost.
+/// Why the lost writes of a key were lost.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Loss {
     Discarded(Defeat),
     OnNoDisk,
-    /// Not all in the same way, as far as the latest writes show.
+    /// The writes were lost in different ways, or some are too old for their cause to be known.
     Various,
 }
 
 impl Summary {
-    /// `latest` are the key's latest writes. The counts include earlier ones.
+    /// Summarises a key from `latest`, its latest writes. The counts in the result also include earlier writes.
     pub(crate) fn of(view: &View<'_>, key: &Key, latest: &[Write<'_>]) -> Self {
         let loss = |write: &Write<'_>| {
             if let Fate::Discarded(defeat) = write.fate { Loss::Discarded(defeat) } else { Loss::OnNoDisk }
@@ -206,7 +206,8 @@ impl Summary {
 
 /// The operations that have made a version so far, those of preloaded data first.
 pub(crate) fn writes<'a>(view: &View<'a>) -> impl DoubleEndedIterator<Item = &'a Op> {
-    let (ops, position) = (&view.trace().ops, view.position);
+    let ops = &view.trace().ops;
+    let position = view.position;
     let begun = &ops[..ops.partition_point(|op| op.start_at <= position)];
     begun.iter().filter(move |op| op.dot.is_some_and(|(_, since)| since <= position))
 }
@@ -221,8 +222,8 @@ fn clock(op: &Op) -> Vec<(NodeId, u64)> {
     clock.into_iter().collect()
 }
 
-/// The versions that a version's writer had seen, but that its holders no longer know to be superseded: they keep them as
-/// siblings, or their clocks do not cover them.
+/// The versions that the client of the write `op` had seen, but that the nodes storing `op` do not know to be superseded: the
+/// nodes keep them as siblings, or their clocks do not cover them.
 fn forgotten(view: &View<'_>, op: &Op) -> Vec<(NodeId, u64)> {
     let stored = view.snapshot.nodes.iter().filter_map(|node| node.store.get(&op.key));
     let holders: Vec<&Siblings> = stored.filter(|siblings| writes::has(siblings, op)).collect();

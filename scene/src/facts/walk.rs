@@ -10,11 +10,12 @@ pub(crate) enum Strategy {
     /// The next nodes clockwise, each of which has one token.
     #[default]
     NextNodes,
-    /// Likewise, but the walk skips further tokens of a node.
+    /// The next distinct nodes clockwise: a node has several tokens, and the walk skips those of a node that it has already
+    /// taken.
     DistinctNodes,
     /// The owners of the next fixed partitions.
     NextPartitions,
-    /// A node of each rack comes before a second node of any.
+    /// The walk takes one node from each rack before it takes a second node from any rack.
     Racks,
     /// Each datacenter has its own number of replicas.
     Datacenters,
@@ -40,13 +41,13 @@ impl Strategy {
 /// What the walk does at a token.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Visit {
-    /// It takes the token's node as a replica.
+    /// The walk takes the token's node as a replica.
     Replica,
-    /// It skips the token, whose node it has taken already.
+    /// The walk skips the token, since its node is already a replica.
     Again,
-    /// It skips the token, since it has taken another node of that rack.
+    /// The walk skips the token, since another node of the same rack is already a replica.
     RackAgain,
-    /// It skips the token for another reason, such as a datacenter that has all its replicas.
+    /// The walk skips the token for another reason, such as a datacenter that has all its replicas.
     Passed,
 }
 
@@ -57,12 +58,15 @@ pub fn deciding(view: &View<'_>, key: &Key) -> Vec<Token> {
     view.snapshot.plan.ring().walk(view.position_of(key)).take(n).collect()
 }
 
-/// Every token from the key's position up to the token of its last replica, with what the walk does there.
+/// Every token clockwise from the key's position to the token of its last replica, each with whether it is taken or why it is
+/// skipped.
 pub(crate) fn visits(view: &View<'_>, key: &Key) -> Vec<(Token, Visit)> {
-    let (tokens, mut wanted) = (view.snapshot.plan.ring().tokens(), deciding(view, key));
+    let tokens = view.snapshot.plan.ring().tokens();
+    let mut wanted = deciding(view, key);
     let (before, after) =
         tokens.split_at(tokens.partition_point(|token| token.position < view.position_of(key)));
-    let (setup, mut visits): (_, Vec<(Token, Visit)>) = (view.setup(), Vec::new());
+    let setup = view.setup();
+    let mut visits: Vec<(Token, Visit)> = Vec::new();
     for token in after.iter().chain(before) {
         if wanted.is_empty() {
             break;

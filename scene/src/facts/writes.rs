@@ -3,7 +3,7 @@
 use crate::View;
 use ringside_core::version::Rules;
 use ringside_core::{Key, NodeId, Siblings, Time};
-use ringside_sim::check::WriteOrder;
+use ringside_sim::check::{Lineage, WriteOrder};
 use ringside_sim::{Op, Recording, Snapshot, Trace};
 
 /// A put or delete that has made a version.
@@ -11,17 +11,18 @@ use ringside_sim::{Op, Recording, Snapshot, Trace};
 pub(crate) struct Write<'a> {
     pub(crate) op: &'a Op,
     pub(crate) fate: Fate,
-    /// Under last-write-wins only.
+    /// The write's timestamp; `None` unless versions are last-write-wins.
     pub(crate) timestamp: Option<Time>,
-    /// Whether it violates `no-lost-writes`.
+    /// Whether the write violates `no-lost-writes`.
     pub(crate) is_lost: bool,
     pub(crate) held_by: Vec<NodeId>,
     pub(crate) hinted_by: Vec<NodeId>,
 }
 
+/// What has become of a write's version.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Fate {
-    /// It is among the versions that the replicas converge to.
+    /// The version is among those that the replicas converge to.
     Current,
     /// Current, because it won over a write that it does not supersede. Holds how that write lost.
     Won(Defeat),
@@ -36,7 +37,7 @@ pub(crate) enum Fate {
     Discarded(Defeat),
     /// A tombstone that was collected.
     Collected,
-    /// No node has it, and none of the other variants explains why.
+    /// The version is not current, and none of the other variants explains why.
     Gone,
 }
 
@@ -46,12 +47,12 @@ pub(crate) enum Defeat {
     OlderTimestamp,
     /// The timestamps are equal, and the order of the coordinators decides.
     Tie,
-    /// The other write's version vector covers it by mistake.
+    /// The winning write's version vector covers the losing write by mistake.
     Covered,
 }
 
 impl Write<'_> {
-    /// How far its coordinator's clock was ahead when it took the timestamp, in µs; negative if it was behind.
+    /// How far the coordinator's clock was ahead when it timestamped this write, in µs; negative if the clock was behind.
     pub(crate) fn clock_offset(&self, trace: &Trace) -> Option<i128> {
         let (_, position) = self.op.dot?;
         Some(i128::from(self.timestamp?.as_micros()) - i128::from(trace.time_of(position).as_micros()))
@@ -79,7 +80,8 @@ impl Defeat {
 
 /// The versions of a key that its replicas converge to: all copies, hints included, merged.
 pub(crate) fn newest(snapshot: &Snapshot, key: &Key) -> Siblings {
-    let (rules, mut newest) = (Rules::of(&snapshot.config), Siblings::new());
+    let rules = Rules::of(&snapshot.config);
+    let mut newest = Siblings::new();
     snapshot.copies(key).for_each(|(.., versions)| rules.merge(&mut newest, versions));
     newest
 }
@@ -94,13 +96,13 @@ pub(crate) fn made<'a>(trace: &'a Trace, versions: &Siblings) -> impl Iterator<I
     versions.versions().iter().filter_map(|version| trace.op(version.request))
 }
 
-/// Whether one of these versions is that of a write, or of one that supersedes it.
+/// Whether `versions` has the version of `write`, or of a write that supersedes it.
 pub(crate) fn includes(recording: &Recording, versions: &Siblings, write: &Op) -> bool {
     let order = recording.write_order();
     has(versions, write) || made(recording.trace(), versions).any(|found| order.supersedes(found, write))
 }
 
-/// The writes of a key that are still to come, as far as the run is simulated; none if there are more than `most`.
+/// The simulated writes of a key that make their versions after the view's position. Empty if there are more than `most`.
 pub(crate) fn to_come<'a>(view: &View<'a>, key: &Key, most: usize) -> Vec<Write<'a>> {
     let ops = &view.trace().ops;
     // A write that has begun may still be on its way to its coordinator.
@@ -123,55 +125,106 @@ pub(crate) fn to_come<'a>(view: &View<'a>, key: &Key, most: usize) -> Vec<Write<
 
 /// The latest writes of a key, at most `most`, in the order of invocation; and the number of earlier ones.
 pub(crate) fn of_key<'a>(view: &View<'a>, key: &'a Key, most: usize) -> (Vec<Write<'a>>, usize) {
-    let (lineage, order) = (view.recording.lineage(key, view.position), view.recording.write_order());
-    let (all, lost): (Vec<&Op>, _) = (lineage.writes().collect(), lineage.lost(view.snapshot));
-    let (earlier, newest) = (all.len().saturating_sub(most), newest(view.snapshot, key));
-    let current: Vec<&Op> = made(view.trace(), &newest).collect();
-    let write = |op: &&'a Op| {
-        let holders = |as_hint: bool| {
-            let copies = view
-                .snapshot
-                .copies(key)
-                .filter(|(_, owner, kept)| owner.is_some() == as_hint && has(kept, op));
-            let mut nodes: Vec<NodeId> = copies.map(|(node, ..)| node).collect();
-            nodes.dedup();
-            nodes
-        };
-        let (held_by, hinted_by, is_lost) =
-            (holders(false), holders(true), lost.iter().any(|lost| lost.request == op.request));
-        let others = || all[earlier..].iter().filter(|other| other.request != op.request);
-        let successors = || others().filter(|later| order.supersedes(later, op));
+    let history = History::of(view, key, most);
+    (history.latest.iter().map(|op| history.write(op)).collect(), history.earlier)
+}
+
+/// The latest writes of a key, and all that is needed to tell what has become of each.
+struct History<'a> {
+    snapshot: &'a Snapshot,
+    key: &'a Key,
+    lineage: Lineage<'a>,
+    order: WriteOrder<'a>,
+    /// In the order of invocation.
+    latest: Vec<&'a Op>,
+    /// The number of writes before `latest`.
+    earlier: usize,
+    /// The writes that violate `no-lost-writes`.
+    lost: Vec<&'a Op>,
+    /// The versions that the replicas converge to.
+    newest: Siblings,
+    /// The writes that made the versions in `newest`.
+    current: Vec<&'a Op>,
+}
+
+impl<'a> History<'a> {
+    fn of(view: &View<'a>, key: &'a Key, most: usize) -> Self {
+        let snapshot = view.snapshot;
+        let lineage = view.recording.lineage(key, view.position);
+        let order = view.recording.write_order();
+        let mut all: Vec<&Op> = lineage.writes().collect();
+        let earlier = all.len().saturating_sub(most);
+        let latest = all.split_off(earlier);
+        let lost = lineage.lost(snapshot);
+        let newest = newest(snapshot, key);
+        let current = made(view.trace(), &newest).collect();
+        Self { snapshot, key, lineage, order, latest, earlier, lost, newest, current }
+    }
+
+    fn write(&self, op: &'a Op) -> Write<'a> {
+        let is_lost = self.lost.iter().any(|lost| lost.request == op.request);
+        Write {
+            op,
+            fate: if has(&self.newest, op) {
+                self.fate_if_current(op)
+            } else {
+                self.fate_if_dropped(op, is_lost)
+            },
+            timestamp: self.order.timestamp(op),
+            is_lost,
+            held_by: self.holders(op, |hint_for| hint_for.is_none()),
+            hinted_by: self.holders(op, |hint_for| hint_for.is_some()),
+        }
+    }
+
+    /// The nodes with a copy of a write's version. `counts` selects the copies by the owner for which they are a hint, if any.
+    fn holders(&self, op: &Op, counts: fn(Option<NodeId>) -> bool) -> Vec<NodeId> {
+        let copies =
+            self.snapshot.copies(self.key).filter(|(_, hint_for, kept)| counts(*hint_for) && has(kept, op));
+        let mut nodes: Vec<NodeId> = copies.map(|(node, ..)| node).collect();
+        nodes.dedup();
+        nodes
+    }
+
+    /// The latest writes other than `op`.
+    fn others(&self, op: &Op) -> impl Iterator<Item = &'a Op> {
+        self.latest.iter().copied().filter(|other| other.request != op.request)
+    }
+
+    /// The latest writes that supersede `op`.
+    fn successors(&self, op: &Op) -> impl Iterator<Item = &'a Op> {
+        self.others(op).filter(|later| self.order.supersedes(later, op))
+    }
+
+    /// The fate of a write whose version is among those that the replicas converge to.
+    fn fate_if_current(&self, op: &Op) -> Fate {
+        let victories = self.others(op).filter_map(|loser| Defeat::undeserved(&self.order, loser, op));
+        if self.current.iter().any(|later| self.order.supersedes(later, op)) {
+            Fate::FalseSibling
+        } else if let Some(victory) = victories.max_by_key(|way| *way == Defeat::Tie) {
+            Fate::Won(victory)
+        } else if self.successors(op).any(|later| self.lineage.is_collected(later)) {
+            Fate::Resurrected
+        } else {
+            Fate::Current
+        }
+    }
+
+    /// The fate of a write whose version is not among those that the replicas converge to.
+    fn fate_if_dropped(&self, op: &Op, is_lost: bool) -> Fate {
+        if self.lineage.is_collected(op) {
+            return Fate::Collected;
+        }
+        let has_successor = self.successors(op).next().is_some();
+        if has_successor && !is_lost {
+            let was_seen = self.successors(op).any(|later| op.write.is_some_and(|id| later.saw.contains(id)));
+            return if was_seen { Fate::Superseded } else { Fate::Overwritten };
+        }
         // Take the first write that won over this one, since a later write may supersede both.
-        let defeat = others().find_map(|winner| Defeat::undeserved(&order, op, winner));
-        let victories = others().filter_map(|loser| Defeat::undeserved(&order, loser, op));
-        let victory = victories.max_by_key(|way| *way == Defeat::Tie);
-        let fate = match defeat {
-            _ if has(&newest, op) && current.iter().any(|later| order.supersedes(later, op)) => {
-                Fate::FalseSibling
-            }
-            _ if has(&newest, op)
-                && let Some(victory) = victory =>
-            {
-                Fate::Won(victory)
-            }
-            _ if has(&newest, op) && successors().any(|later| lineage.is_collected(later)) => {
-                Fate::Resurrected
-            }
-            _ if has(&newest, op) => Fate::Current,
-            _ if lineage.is_collected(op) => Fate::Collected,
-            _ if !is_lost && successors().any(|later| op.write.is_some_and(|id| later.saw.contains(id))) => {
-                Fate::Superseded
-            }
-            _ if !is_lost && successors().next().is_some() => Fate::Overwritten,
-            Some(defeat) => Fate::Discarded(defeat),
-            None if op.dot.is_some_and(|(dot, _)| newest.clock().covers(dot))
-                && successors().next().is_none() =>
-            {
-                Fate::Discarded(Defeat::Covered)
-            }
-            None => Fate::Gone,
-        };
-        Write { op, fate, timestamp: order.timestamp(op), is_lost, held_by, hinted_by }
-    };
-    (all[earlier..].iter().map(write).collect(), earlier)
+        if let Some(defeat) = self.others(op).find_map(|winner| Defeat::undeserved(&self.order, op, winner)) {
+            return Fate::Discarded(defeat);
+        }
+        let is_covered = op.dot.is_some_and(|(dot, _)| self.newest.clock().covers(dot));
+        if is_covered && !has_successor { Fate::Discarded(Defeat::Covered) } else { Fate::Gone }
+    }
 }

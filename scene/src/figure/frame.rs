@@ -9,8 +9,12 @@ use crate::views::slide_scale;
 
 /// The distance between lines, as a multiple of the font size.
 const LINE: f64 = 1.3;
-/// The largest share of the height that one text takes. A longer one is set smaller.
-const MOST: f64 = 0.2;
+/// The largest share of the figure's height that one text may take. A longer text gets a smaller font.
+const MOST_HEIGHT: f64 = 0.2;
+/// The size of a slide, for which the font sizes are chosen. They scale with the size of the figure.
+const SLIDE: Size = Size { width: 960.0, height: 540.0 };
+/// The least factor by which the font sizes are scaled, so that the texts of a small figure stay legible.
+const LEAST_SCALE: f64 = 0.75;
 
 /// The texts of a figure, laid out for its width.
 #[derive(Clone, Debug, Default)]
@@ -27,10 +31,9 @@ struct Block {
 }
 
 impl Frame {
-    /// The frame of a figure of this size. `said` is the text of a step.
+    /// Lays out the texts for a figure of this size. `said` is the `say` text of a step.
     pub(super) fn new(scene: &Scene<'_>, said: &Styled, caption: &str, size: Size) -> Self {
-        // The font sizes are those for a slide of 960 × 540 pixels.
-        let scale = (size.width / 960.0).min(size.height / 540.0).max(0.75);
+        let scale = (size.width / SLIDE.width).min(size.height / SLIDE.height).max(LEAST_SCALE);
         let title = if scene.presentation.heading { &scene.view.recording.scenario().title } else { "" };
         let mut frame = Self::default();
         frame.above.add(&Styled::parse(title), Lettering::plain(28.0 * scale).bold(), Ink::Text, size);
@@ -41,20 +44,23 @@ impl Frame {
         frame
     }
 
-    /// The height of all its texts.
+    /// The total height of the texts above and below the picture.
     pub(super) fn height(&self) -> f64 {
         libm::ceil(self.above.height + self.below.height)
     }
 
-    /// The room for the picture in a figure of this size, and the factor by which it is enlarged. On a slide, the picture's labels
-    /// are as large as they would be without the texts. Below a heading it has margins, as the texts do.
+    /// The size at which to lay out the picture in a figure of this `size`, and the factor by which the picture is then enlarged.
+    /// The factor depends on the whole figure, so that the texts around it do not shrink its labels. Below a heading, a wide
+    /// picture gets side margins, as the texts do.
     pub(super) fn room(&self, size: Size) -> (Size, f64) {
         let scale = slide_scale(size);
-        let margins = if self.above.marks.is_empty() || size.width < 960.0 { 0.0 } else { size.width * 0.05 };
+        let margins =
+            if self.above.marks.is_empty() || size.width < SLIDE.width { 0.0 } else { size.width * 0.05 };
         (Size { width: (size.width - margins) / scale, height: (size.height - self.height()) / scale }, scale)
     }
 
-    /// A figure of this size: the picture that `draw` lays out for its [room](Frame::room), with the texts around it.
+    /// The marks of a whole figure of this size: the picture that `draw` lays out for the [remaining space](Frame::room), with
+    /// the texts around it.
     pub(super) fn fill<E>(
         &self,
         size: Size,
@@ -80,7 +86,9 @@ impl Block {
     fn add(&mut self, text: &Styled, mut lettering: Lettering, ink: Ink, size: Size) {
         let lines = loop {
             let lines = text.balanced(lettering, size.width * 0.92);
-            if lines.len() as f64 * lettering.size * LINE <= size.height * MOST || lettering.size <= 2.0 {
+            if lines.len() as f64 * lettering.size * LINE <= size.height * MOST_HEIGHT
+                || lettering.size <= 2.0
+            {
                 break lines;
             }
             lettering.size *= 0.9;

@@ -19,8 +19,8 @@ pub fn time_named(text: &str) -> Result<Time, String> {
     span(text).map(|span| Time::ZERO + span).map_err(|why| format!("{why}; or \"end\""))
 }
 
-/// The moments worth a look, with their texts, as far as the run is simulated: the stops of its lesson or, without a
-/// lesson, its steps that have a text.
+/// The moments that an author can refer to by number, each with its text: the stops of the run's lesson or, without a lesson, the
+/// steps that have a `say` text. Only moments that have been simulated are listed.
 #[must_use]
 pub fn markers(recording: &Recording) -> Vec<(Spot, &str)> {
     let scenario = recording.scenario();

@@ -17,7 +17,7 @@ use ringside_sim::{Op, OpOutcome, Recording};
 const MAX_EVENTS: u64 = 20_000;
 /// The limit on events × nodes. An event costs more in a large cluster, so fewer are searched.
 const MAX_WORK: u64 = 1_000_000;
-/// The most moments of one kind for which a snapshot is taken.
+/// The most candidate moments of one kind that are examined, since each needs a snapshot.
 const MAX_CANDIDATES: usize = 16;
 
 /// The moment that a run's figure shows, best seen in [`Scene::best_view`]. It is the first of these that the run has: a
@@ -29,8 +29,8 @@ pub fn moment(recording: &mut Recording) -> Spot {
     Search::new(recording).point()
 }
 
-/// The moment at which a view has the most to show. That is [`moment`] if `view` is the best view there, except
-/// that the Versions view advances to the last write of the key shown.
+/// The moment at which `view` has the most to show. If `view` is the best view at [`moment`], it is that moment, except that the
+/// Versions view advances to the last write of the key shown.
 pub fn moment_for(recording: &mut Recording, view: StageView) -> Spot {
     let search = Search::new(recording);
     let point = search.point();
@@ -78,6 +78,7 @@ impl<'a> Search<'a> {
         Self { violation: search.find_violation(), ..search }
     }
 
+    /// The moment that best shows what the run demonstrates; see [`moment`].
     fn point(&self) -> Spot {
         self.stops()
             .find(|spot| self.best_view(*spot) == StageView::CHARTS)
@@ -136,13 +137,14 @@ impl<'a> Search<'a> {
         self.outcome(first.subject)
     }
 
-    /// The last beat of a subject. A step with a text only inherits the subject, and may speak of something else.
+    /// The last moment at which the caption is about `subject`. Generated captions are preferred, since an author's `say` text
+    /// only inherits the subject and may be about something else.
     fn outcome(&self, subject: Subject) -> Option<Spot> {
         let own = self.beats().filter(|beat| beat.subject == subject);
         own.max_by_key(|beat| (beat.say.is_none(), beat.position)).map(|beat| self.spot(beat.position))
     }
 
-    /// The beats at which a node begins to suspect another.
+    /// The caption changes (beats) at which a node begins to suspect another.
     fn suspicions(&self) -> impl Iterator<Item = &Beat> {
         self.beats().filter(|beat| {
             matches!(beat.subject, Subject::Suspicion(_))
@@ -170,8 +172,8 @@ impl<'a> Search<'a> {
         })
     }
 
-    /// The first stored hint, once its write is answered and has reached the replicas that are up. A coordinator stores its hint
-    /// before either.
+    /// The moment for the first stored hint: when its write has been answered and has reached the replicas that are up, if the
+    /// hint still exists then. A coordinator stores its own hint before either happens.
     fn hint(&self) -> Option<Spot> {
         let stored = self.noted(|note| matches!(note, Note::HintStored { .. }))?;
         let outcome = self.answers().find_map(|(op, end)| {
@@ -183,7 +185,7 @@ impl<'a> Search<'a> {
         Some(outcome.unwrap_or(stored))
     }
 
-    /// The answer to the first get that asked a replica in place of another.
+    /// The answer to the first get that asked a further replica after it had begun.
     fn further_read(&self) -> Option<Spot> {
         self.answer(|op, _| {
             let sent = op.sent.iter().map(|id| self.recording.trace().message(*id));
@@ -212,13 +214,13 @@ impl<'a> Search<'a> {
         Some(self.spot(end.position))
     }
 
-    /// The first beat whose event has a note that `wanted` accepts.
+    /// The first caption change (beat) whose event has a note that `wanted` accepts.
     fn noted(&self, wanted: fn(&Note) -> bool) -> Option<Spot> {
         self.beats().find(|beat| self.notes(beat).any(wanted)).map(|beat| self.spot(beat.position))
     }
 
-    /// When the last write of the key at `spot` has reached its replicas, or the next request begins. `None` if that is
-    /// no later than `spot`.
+    /// The moment at which the last write of the key shown at `spot` has reached its replicas, ignoring messages that arrive
+    /// after the next request begins. `None` unless that moment is later than `spot`.
     fn last_write(&self, spot: Spot) -> Option<Spot> {
         let key = self.look(spot, |scene| scene.view.key().cloned())?;
         let writes =
@@ -228,7 +230,8 @@ impl<'a> Search<'a> {
         (last > spot.position).then(|| self.spot(last))
     }
 
-    /// The position of a request's answer, or of the last of its `wanted` messages that ends before the next request begins.
+    /// The position at which the last of a request's `wanted` messages arrives or is lost, and at least that of its answer.
+    /// Messages that end after the next request has begun are ignored.
     fn last_arrival(&self, op: &Op, end: &OpEnd, wanted: fn(Kind) -> bool) -> u64 {
         let trace = self.recording.trace();
         let sent =

@@ -1,4 +1,4 @@
-//! What a figure offers its reader through `tune` and `cases`, and the case that `render` draws.
+//! The controls that a figure offers its reader through the options `tune` and `cases`, and the case that `render` draws.
 
 use super::{Request, moment_to_tune};
 use crate::facts::latency::Latencies;
@@ -8,19 +8,19 @@ use ringside_sim::lesson::Spot;
 use ringside_sim::tuning::{Choices, Pick, Telling, Tune, Tuner};
 use ringside_sim::{Recording, Versus};
 
-/// The choices of a figure, checked against its story.
+/// The settings and cases that a figure's reader can choose, validated against the figure's story.
 pub(super) struct Offer {
     tuner: Tuner,
-    /// What `tune` names, and what the cases change.
+    /// The settings that the `tune` option names, and those that the cases change.
     tune: Tune,
-    /// The case to draw; nothing in a figure without cases.
+    /// The choice of the case to draw; empty in a figure without cases.
     choices: Choices,
     telling: Telling,
     latencies: Latencies,
 }
 
 impl Offer {
-    /// `None` for a figure without `tune` and `cases`. The error says why a player could not offer them.
+    /// `None` for a figure with neither `tune` nor `cases`. The error says why a player could not offer those controls.
     pub(super) fn of(request: &Request, recording: &Recording) -> Result<Option<Self>, String> {
         let tune = request.presentation.tune;
         let index = request.case.as_ref().map(|label| request.cases.index_of(label)).transpose()?;
@@ -30,7 +30,7 @@ impl Offer {
         let blamed = if request.cases.is_empty() { "tune" } else { "cases" };
         let mut tuner = Tuner::new(recording.clone()).map_err(|why| format!("{blamed}: {why}"))?;
         let file = recording.file();
-        // The comparison reports a mistake in `versus`.
+        // A mistake in `versus` is ignored at this point, since building the comparison reports it later.
         let versus =
             request.versus.as_ref().and_then(|text| Versus::parse_for(text, file, &file.setup().config).ok());
         if !request.cases.is_empty() {
@@ -51,7 +51,7 @@ impl Offer {
         self.tune
     }
 
-    /// The story in the chosen case.
+    /// The run of the story in the chosen case.
     pub(super) const fn run(&self) -> &Recording {
         self.telling.run()
     }
@@ -60,7 +60,8 @@ impl Offer {
         authored.tuned(self.tune, self.tuner.differs(&self.choices)).with_latencies(self.latencies)
     }
 
-    /// The moment of the figure in the chosen case. As in a player, it is found in the first case, and `step` in the file.
+    /// The moment that the figure shows in the chosen case. As in a player, the moment is found in the run of the first case (for
+    /// `step`, in the unchanged scenario) and then mapped to the run of the chosen case.
     pub(super) fn moment(&self, request: &Request, view: StageView) -> Result<Spot, String> {
         let is_step = request.at.is_none() && request.step.is_some();
         let from = if is_step { Choices::default() } else { self.tuner.opening() };

@@ -3,8 +3,8 @@
 use super::frame::Frame;
 use super::offer::Offer;
 use super::{
-    captioned, captioned_pair, for_any_size, framed, marker, moment, moment_for, moment_to_tune, own_frame,
-    time_named, view_to_tune,
+    captioned, captioned_pair, default_frame, for_any_size, framed, marker, moment, moment_for,
+    moment_to_tune, time_named, view_to_tune,
 };
 use crate::compare::{Comparison, Pair, Progress};
 use crate::draw::palette::{Hues, Palette, Theme};
@@ -23,7 +23,7 @@ use ringside_sim::vocabulary::LEVELS;
 use ringside_sim::warnings::differences;
 use ringside_sim::{Recording, ScenarioFile, Setup, What};
 
-/// The options of `#:player` lines. Those that [`Request::set_attribute`] does not name concern only a player.
+/// The option names that a file's `#:player` lines may use. Some concern only a player, and a figure ignores them.
 const ATTRIBUTES: &str = "scenario, at, from, step, seed, versus, figure, view, controls, theme, palette, caption, speed, autoplay, height, bare, heading, hide, node, duration, tune, cases, loop";
 
 /// The options of a figure. Those that are not set are derived from the run.
@@ -32,18 +32,18 @@ const ATTRIBUTES: &str = "scenario, at, from, step, seed, versus, figure, view, 
 pub struct Request {
     /// The moment; by default the one that best shows the run, the view or the comparison. A time past the end means the end.
     pub at: Option<Time>,
-    /// The view; by default the best one for that moment or, if `at` is set, the ring or the datacenters.
+    /// The view; by default the best one for the moment shown or, if `at` is set, the ring or the datacenters.
     pub view: Option<StageView>,
     /// The colours; by default those of the reader's theme.
     pub palette: Option<Palette>,
-    /// The size in pixels. Without it and without a palette, the figure has a layout for every size.
+    /// The size in pixels. If neither it nor a palette is set, the figure has a layout for every size.
     pub size: Option<Size>,
-    /// The settings of a second side, such as `r=2 w=2`.
+    /// The settings of a second run to show beside the first, such as `r=2 w=2`.
     pub versus: Option<String>,
     /// Forces a single layout, as a raster image needs.
     pub single: bool,
     pub(super) presentation: Presentation,
-    /// The name of the member that the Gossip view is about; empty for that of the story.
+    /// The name of the member that the Gossip view follows; if empty, the story decides.
     node: String,
     duration: Option<Span>,
     /// The author's text below the figure, in inline Markdown.
@@ -79,7 +79,9 @@ impl Request {
     }
 
     /// Sets an option of `render`: `at`, `view`, `versus`, `theme`, `size`, `caption`, `controls`, `node`, `duration`, `tune`,
-    /// `cases`, `case`, or one of a [`Presentation`]. `versus` replaces an earlier `tune` and `cases`, so that a still can show two values of a figure's control.
+    /// `cases`, `case`, or an option of a [`Presentation`].
+    ///
+    /// `versus` replaces an earlier `tune` and `cases`, so that a still image can compare two values of a figure's control.
     ///
     /// # Errors
     /// What is wrong with the value. The message begins with the name.
@@ -163,7 +165,7 @@ impl Request {
         file.edited(|scenario| scenario.setup.seed = self.seed.unwrap_or(scenario.setup.seed))
     }
 
-    /// The moment that `at` or `step` names. Runs the recording as far as that takes.
+    /// The moment that `at` or `step` names; `None` if neither is set. Simulates the run up to that moment.
     ///
     /// # Errors
     /// There is no such step.
@@ -180,7 +182,7 @@ impl Request {
     /// The `speed` option is not a number from 0.05 to 100.
     pub fn speed(&self) -> Result<f64, String> {
         let Some(given) = &self.speed else { return Ok(1.0) };
-        // The parser of floats would add a table of 10 kB to the wasm.
+        // Parse the digits as an integer, since the standard float parser would add a table of 10 kB to the wasm.
         let (whole, part) = given.split_once('.').unwrap_or((given, ""));
         let digits = format!("{whole}{part}").parse::<u64>().ok();
         let speed = digits.map(|digits| digits as f64 / part.bytes().fold(1.0, |scale, _| scale * 10.0));
@@ -188,7 +190,7 @@ impl Request {
         speed.ok_or_else(|| wrong("speed", given, "is not a factor from 0.05 to 100, such as 2"))
     }
 
-    /// How long a GIF is to be. By default it plays at its `speed`.
+    /// The requested length of a GIF; `None` if it plays at its `speed`.
     #[must_use]
     pub const fn duration(&self) -> Option<Span> {
         self.duration
@@ -222,7 +224,7 @@ impl Request {
         Ok(Some((Self { at, step: None, presentation, ..self.clone() }, offer.run().clone())))
     }
 
-    /// The figure as an SVG file. Runs the recording as far as that takes; with another seed, from its beginning.
+    /// The figure as an SVG file. Simulates the run as far as the figure needs, and restarts it if the `seed` option is set.
     ///
     /// # Errors
     /// Why there is no such figure.
@@ -252,10 +254,12 @@ impl Request {
         self.show(recording, |drawn, shown| {
             let omitted = |size| drawn.omitted(shown, size, &self.caption);
             let missing = omitted(match drawn {
-                Drawn::One(scene) if self.fits_any_size() => Some(own_frame(scene, shown, &self.caption).1),
+                Drawn::One(scene) if self.fits_any_size() => {
+                    Some(default_frame(scene, shown, &self.caption).1)
+                }
                 Drawn::One(_) | Drawn::Pair(_) => self.size,
             });
-            let mut wider = WIDER.into_iter().map(|(width, height)| Size { width, height });
+            let mut wider = SUGGESTED_SIZES.into_iter().map(|(width, height)| Size { width, height });
             let omission = (!missing.is_empty()).then(|| {
                 let advice = match wider.find(|size| omitted(Some(*size)).is_empty()) {
                     Some(Size { width, height }) => {
@@ -275,7 +279,8 @@ impl Request {
         })
     }
 
-    /// The warning about a figure that is meant to show a story, but whose run has spent its events on a long wait.
+    /// The warning for a run that reached the limit of events before all its steps had happened, mostly on periodic events such
+    /// as gossip. `None` if the figure shows an earlier moment anyway.
     fn unfinished(&self, recording: &Recording) -> Option<String> {
         let steps = recording
             .trace()
@@ -292,7 +297,7 @@ impl Request {
         ))
     }
 
-    /// The warning about English labels in a bare figure of another language.
+    /// The warning about English labels that remain in a `bare` figure whose file names another language.
     fn untranslated(&self, file: &ScenarioFile) -> Result<Option<String>, String> {
         let Look { lang, words, .. } = file.look();
         if !self.presentation.bare || matches!(lang.split('-').next(), Some("" | "en")) {
@@ -308,7 +313,7 @@ impl Request {
         }))
     }
 
-    /// Calls `draw` with the moment and the view of the figure.
+    /// Chooses the moment and the view of the figure, and calls `draw` with the scene or the comparison at that moment.
     fn show<T>(
         &self,
         recording: &mut Recording,
@@ -338,7 +343,7 @@ impl Request {
         let picked = view.or(self.at.map(|_| StageView::home(recording.setup())));
         if let Some(versus) = &self.versus {
             let comparison = Comparison::new(recording, 0, Some(versus))?;
-            // The slower side's answer would leave a late message of the faster side in flight.
+            // Show the end, since at the slower run's answer a late message of the faster run could still be in flight.
             let shows_times = view == Some(StageView::SEQUENCE) && comparison.is_about_time();
             let point = if shows_times { comparison.last() } else { comparison.point() };
             let progress = asked.map_or(Progress::at(point), |spot| comparison.progress(spot));
@@ -365,8 +370,8 @@ impl Request {
         })
     }
 
-    /// A `[words]` table with the labels of the figure, including the shorter forms that it falls back on. If the options name a
-    /// player's `controls`, the labels of the story's other moments and of the controls follow.
+    /// A `[words]` table for translating the figure: all its labels, including the shorter wordings that it falls back on. If the
+    /// options name a player's `controls`, the labels of the story's other moments and of the controls follow.
     ///
     /// # Errors
     /// Why there is no such figure.
@@ -396,14 +401,16 @@ impl Request {
         Ok(table)
     }
 
-    /// Draws what a player shows while it plays the beginning of a story, and at its later beats.
+    /// Draws and discards the pictures that a player would show, so that their labels are noted: those of the first events, and
+    /// those at which the caption changes.
     fn draw_story(&self, recording: &mut Recording) {
-        const MOST: usize = 150;
+        /// The most events, and the most caption changes, that are drawn. Each needs a snapshot and a layout.
+        const MOST_MOMENTS: usize = 150;
         moment(recording);
         let story = Story::of(recording);
         let selection = &Selection::default();
-        let beats = story.beats().iter().map(|beat| beat.position).take(MOST);
-        for position in (0..=recording.len()).take(MOST).chain(beats) {
+        let beats = story.beats().iter().map(|beat| beat.position).take(MOST_MOMENTS);
+        for position in (0..=recording.len()).take(MOST_MOMENTS).chain(beats) {
             let snapshot = &recording.snapshot(position);
             let now = recording.trace().time_of(position);
             story.show(&View { recording, snapshot, position, now, selection }, false, |scene| {
@@ -414,8 +421,8 @@ impl Request {
     }
 }
 
-/// The sizes that are suggested for a figure that leaves something out, the least first.
-const WIDER: [(f64, f64); 6] =
+/// The sizes that a warning suggests for a figure that leaves something out, the smallest first.
+const SUGGESTED_SIZES: [(f64, f64); 6] =
     [(960.0, 540.0), (1200.0, 540.0), (1500.0, 540.0), (1900.0, 540.0), (2400.0, 540.0), (3200.0, 540.0)];
 
 /// What a figure shows.
@@ -426,7 +433,7 @@ enum Drawn<'d, 'a> {
 }
 
 impl<'d, 'a> Drawn<'d, 'a> {
-    /// Its scene, or that of its left side.
+    /// The only scene, or the left scene of a comparison.
     const fn scene(self) -> &'d Scene<'a> {
         match self {
             Self::One(scene) => scene,
@@ -452,13 +459,13 @@ impl<'d, 'a> Drawn<'d, 'a> {
 }
 
 /// How many events are simulated between checks of whether the run has reached the requested moment.
-const SOME: u64 = 1_000;
+const EVENTS_PER_CHECK: u64 = 1_000;
 
 fn wrong(name: &str, value: &str, why: &str) -> String {
     format!("{name} {} {why}", text::clipped(value, 40).escape_debug())
 }
 
-/// The labels of the levels that the controls of R and W may show.
+/// The names of the consistency levels that the controls of R and W may show.
 fn level_labels(tune: Tune, setup: &Setup) -> impl Iterator<Item = &'static str> {
     let has_datacenters = !setup.centres.is_empty();
     let shows_levels = |tunable, level: Option<Level>| {
@@ -480,6 +487,7 @@ fn size(given: &str) -> Option<Size> {
     Some(Size { width: pixels(width)?.into(), height: pixels(height)?.into() })
 }
 
+/// Calls `look` with the story of a run and with its view at a moment, with nothing selected.
 fn look<T>(
     recording: &Recording,
     Spot { position, at }: Spot,
@@ -491,11 +499,11 @@ fn look<T>(
 }
 
 fn run_until(recording: &mut Recording, at: Time) -> Spot {
-    while recording.ended() <= at && !recording.run_story(SOME) {}
+    while recording.ended() <= at && !recording.run_story(EVENTS_PER_CHECK) {}
     Spot { position: recording.position_at(at), at: at.min(recording.ended()) }
 }
 
 fn run_to_marker(recording: &mut Recording, step: usize) -> Result<Spot, String> {
-    while super::markers(recording).len() < step && !recording.run_story(SOME) {}
+    while super::markers(recording).len() < step && !recording.run_story(EVENTS_PER_CHECK) {}
     marker(recording, step)
 }

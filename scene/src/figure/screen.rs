@@ -20,8 +20,8 @@ const FONT: f64 = 14.0;
 /// The distance between lines, and the margin around a caption, as multiples of its font size.
 const LINE: f64 = 1.35;
 const MARGIN: f64 = 0.6;
-/// The largest share of the height that captions take. A longer one is set smaller.
-const MOST: f64 = 0.25;
+/// The largest share of the frame's height that a caption may take. A longer caption gets a smaller font.
+const MOST_HEIGHT: f64 = 0.25;
 
 /// What a frame shows.
 #[derive(Clone, Copy, Debug)]
@@ -34,7 +34,7 @@ pub enum Shot<'a> {
 }
 
 impl<'a> Shot<'a> {
-    /// The run, or the left side.
+    /// The only scene, or the left scene of a comparison.
     const fn scene(self) -> &'a Scene<'a> {
         match self {
             Self::Run(scene) => scene,
@@ -43,16 +43,17 @@ impl<'a> Shot<'a> {
     }
 }
 
-/// The layout of all frames. Space is reserved for the longest caption, so that the picture does not jump.
+/// The layout that all frames of an animation share. Space is reserved for the longest caption, so that the picture does not
+/// jump.
 #[derive(Clone, Debug)]
 pub struct Screen {
     size: Size,
     palette: Palette,
     presentation: Presentation,
     view: Option<StageView>,
-    /// The author's caption, which stays below the story's.
+    /// The author's caption, which stays below the generated caption.
     note: String,
-    /// The height of the captions, in pixels.
+    /// The height that is reserved for the generated captions, in pixels.
     band: f64,
 }
 
@@ -70,10 +71,10 @@ impl Screen {
         }
     }
 
-    /// As [`Screen::new`], also with the options that name a part of the cluster.
+    /// As [`Screen::new`], but also applies the options that depend on the cluster, such as `node`.
     ///
     /// # Errors
-    /// The cluster has no such part.
+    /// The cluster has no node of the name that the options give.
     pub fn for_cluster(request: &Request, setup: &Setup) -> Result<Self, String> {
         Ok(Self {
             presentation: request.presentation(setup)?,
@@ -88,7 +89,7 @@ impl Screen {
         self.size
     }
 
-    /// Makes room for the caption of a shot.
+    /// Reserves enough height for the caption of this frame.
     pub fn make_room(&mut self, shot: Shot<'_>) {
         let (lines, font, _) = self.caption(shot);
         self.band = self.band.max(libm::ceil(height(lines.len(), font)));
@@ -124,7 +125,7 @@ impl Screen {
             let at = Point::new(x, baseline - font * 0.35);
             marks.push(Mark::text(at, line, Lettering::plain(font).anchor(anchor), Ink::Text));
         }
-        // The encoder uses transparency for the pixels that stay as they were.
+        // The background must be opaque, since the GIF encoder uses transparency for pixels that have not changed.
         let paint = Paint::fixed(Inks::of(scene.view.recording.file(), self.palette).opaque());
         let marks = frame.around(marks, room.height + self.band);
         svg::single(&marks, self.size, &paint, "", &super::language(&scene.view))
@@ -148,7 +149,7 @@ impl Screen {
         let mut font = libm::round(FONT * (width / SIZE.width).min(whole / SIZE.height).max(1.0));
         loop {
             let lines = text.wrapped(Lettering::plain(font), width - 2.0 * font);
-            if height(lines.len(), font) <= whole * MOST || font <= 1.0 {
+            if height(lines.len(), font) <= whole * MOST_HEIGHT || font <= 1.0 {
                 return (lines, font, text.is_right_to_left());
             }
             font -= 1.0;

@@ -1,4 +1,4 @@
-//! The view and the moment with which a figure opens if its reader may change something.
+//! The view and the moment with which a figure opens if it has controls for its reader (the `tune` option).
 
 use super::moment_for;
 use crate::facts::answer::Flaw;
@@ -9,8 +9,8 @@ use ringside_sim::lesson::Spot;
 use ringside_sim::tuning::{Knob, Tune};
 use ringside_sim::{Act, Op, Recording, Setup, What};
 
-/// The view of a figure with this `tune`, unless its author names one. It must not change with the reader's choices. `None` if
-/// `tune` is empty.
+/// The default view of a figure with these controls; `None` if `tune` is empty. It does not depend on the values chosen, so that
+/// the view stays the same while the reader changes them.
 #[must_use]
 pub fn view_to_tune(tune: Tune, setup: &Setup) -> Option<StageView> {
     let view = if tune.has(Knob::Vnodes) {
@@ -26,9 +26,12 @@ pub fn view_to_tune(tune: Tune, setup: &Setup) -> Option<StageView> {
     (!tune.is_empty()).then_some(view)
 }
 
-/// As [`moment_for`], but a request without a flaw gives way to the last one. A choice could not show before that. So does
-/// anti-entropy that no step has asked for, outside its own view: it would hide what a choice does to the requests. In the
-/// Datacenters view, a failure gives way to another client's later request, since both clients then have their answers.
+/// The moment at which a figure with controls opens: that of [`moment_for`], or else the answer to the last request.
+///
+/// The last answer shows the effect of a control better if [`moment_for`] finds:
+/// - an earlier request without a flaw, which a control might not change;
+/// - periodic anti-entropy, unless the view is Merkle, since it would hide what a control does to the requests;
+/// - in the Datacenters view, an earlier failure of another client, since both clients have their answers only at the end.
 pub fn moment_to_tune(recording: &mut Recording, view: StageView) -> Spot {
     let usual = moment_for(recording, view);
     let trace = recording.trace();

@@ -14,17 +14,16 @@ pub struct BeliefRow {
     pub name: String,
     /// `up`, `down`, or `itself`.
     pub opinion: &'static str,
-    /// The last heartbeat that has come: `B:12`, after a restart `B′:3`; `none yet`.
+    /// The member's last heartbeat that the observer has received: `B:12`, after a restart `B′:3`, or `none yet`.
     pub heartbeat: String,
     /// `1.2 s of 18.421 s`: how long the member has been silent, and the silence after which it is suspected. `None` for the
     /// observer itself, and without a failure detector.
     pub silence: Option<String>,
-    /// Phi of that silence, with at most three decimals.
+    /// The failure detector's phi for the member's current silence, with at most three decimals.
     pub phi: Option<String>,
 }
 
-/// The beliefs of `node` about each member at the view's moment, in their order. Empty while it is down, and without
-/// gossip.
+/// The beliefs of `node` about each member at the view's moment, in node order. Empty while `node` is down, and without gossip.
 #[must_use]
 pub fn beliefs(view: &View<'_>, node: NodeId) -> Vec<BeliefRow> {
     let Some(snapshot) = view.snapshot.nodes.get(node.index()) else { return Vec::new() };

@@ -9,7 +9,7 @@ use crate::{Size, View};
 use ringside_core::NodeId;
 use ringside_core::order::by_number;
 
-/// The most nodes that are shown as a table.
+/// The largest cluster whose beliefs are shown as a table. A larger one gets a [`Bitmap`].
 pub const MOST_IN_TABLE: usize = 50;
 /// The most squares in a row.
 const SQUARES: usize = 64;
@@ -17,14 +17,15 @@ const SQUARES: usize = 64;
 /// How a square is painted.
 #[derive(PartialEq)]
 struct Look {
-    /// The share of its beliefs that say that a node is down, rounded up to quarters.
+    /// The share of the square's beliefs that say that a node is down, in quarters, rounded up.
     quarters: u32,
     is_wrong: bool,
 }
+
 /// How many nodes the sentences name.
 const MOST_NAMED: usize = 5;
 
-/// The beliefs of a cluster, added up.
+/// The nodes' beliefs about which others are down, added up in a grid of squares.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Bitmap {
     /// How many nodes a square covers along each axis.
@@ -116,7 +117,7 @@ impl Bitmap {
         (canvas.into_layer().marks, size)
     }
 
-    /// Draws the picture of [`marks`](Self::marks), and returns its size.
+    /// Draws the grid of beliefs with its legend, at most `width` pixels wide, and returns its size.
     pub(crate) fn draw(&self, view: &View<'_>, width: f64, canvas: &mut Canvas) -> Size {
         /// The top left corner of the squares.
         const CORNER: Point = Point::new(1.0, 20.0);

@@ -10,7 +10,7 @@ use std::collections::{BTreeMap, BTreeSet};
 /// subject of one.
 pub const MOST_IN_MATRIX: usize = 24;
 
-/// Beliefs of members about members.
+/// A table of which nodes each node considers up or down.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Matrix {
     /// The columns: the observed nodes, with their true states.
@@ -57,7 +57,7 @@ impl Word {
         }
     }
 
-    /// A sign that stands for it in a narrow cell.
+    /// A symbol that stands for the belief in a narrow cell.
     #[must_use]
     pub const fn sign(self) -> &'static str {
         match self {
@@ -78,7 +78,7 @@ pub fn matrix(view: &View<'_>) -> Option<Matrix> {
         nodes.iter().filter(|node| node.mind.is_some()).map(|node| (node.id, beliefs(view, node))).collect();
     let mut shown: BTreeSet<NodeId> = nodes.iter().map(|node| node.id).collect();
     if shown.len() > MOST_IN_MATRIX {
-        shown = apart(view, &beliefs);
+        shown = nodes_to_show(view, &beliefs);
     }
     let truth: Vec<_> =
         nodes.iter().filter(|node| shown.contains(&node.id)).map(|node| (node.id, node.state)).collect();
@@ -105,9 +105,9 @@ fn beliefs(view: &View<'_>, node: &NodeSnapshot) -> BTreeMap<NodeId, Cell> {
     inserted(node.beliefs(view.now).map(|belief| (belief.member, cell(belief.member, belief.up))))
 }
 
-/// The nodes to show of a large cluster: the selected one, then the subjects and holders of wrong beliefs,
-/// then any others, as far as there is room.
-fn apart(view: &View<'_>, beliefs: &[(NodeId, BTreeMap<NodeId, Cell>)]) -> BTreeSet<NodeId> {
+/// The nodes to show of a large cluster: the selected one, then the subjects and holders of wrong beliefs, then any others, up to
+/// [`MOST_IN_MATRIX`].
+fn nodes_to_show(view: &View<'_>, beliefs: &[(NodeId, BTreeMap<NodeId, Cell>)]) -> BTreeSet<NodeId> {
     let mut shown: BTreeSet<NodeId> = view.selection.node.into_iter().collect();
     let wrong = beliefs.iter().flat_map(|(believer, cells)| {
         cells.iter().filter(|(_, cell)| cell.wrong).flat_map(move |(of, _)| [*of, *believer])

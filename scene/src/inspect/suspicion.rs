@@ -11,6 +11,8 @@ use ringside_sim::{Cursor, NodeState};
 const EVENTS: u64 = 1_500;
 /// The number of intervals at which phi is sampled.
 const POINTS: u32 = 120;
+/// The longest time that the chart covers, in gossip rounds.
+const ROUNDS: u64 = 25;
 
 /// One node's recent suspicion of another.
 #[derive(Clone, Debug, PartialEq)]
@@ -26,7 +28,7 @@ pub struct Suspicion {
 }
 
 impl Suspicion {
-    /// The suspicion of the node that suspects `of` most; `None` if no node monitors it.
+    /// The recent phi values for the node `of`, as seen by the node that suspects it most; `None` if no node monitors it.
     #[must_use]
     pub fn of(view: &View<'_>, of: NodeId) -> Option<Self> {
         let phi = |snapshot: &ringside_sim::Snapshot, believer: NodeId, now: Time| {
@@ -42,7 +44,7 @@ impl Suspicion {
         };
         let interval = view.snapshot.config.gossip.unwrap_or(Span::from_secs(1));
         let recent = view.trace().time_of(view.position.saturating_sub(EVENTS));
-        let from = recent.max(view.now - interval.times(25));
+        let from = recent.max(view.now - interval.times(ROUNDS));
         let step = (view.now.since(from).as_micros() / u64::from(POINTS)).max(1);
         let mut cursor = Cursor::default();
         let mut line = Vec::new();
@@ -63,11 +65,12 @@ impl Suspicion {
         let now = self.line.last().and_then(|(_, phi)| *phi).unwrap_or(0.0);
         let tenths = (now * 10.0) as u64;
         let phi = format!("{}{}{}", (tenths / 10), ".".to_owned(), (tenths % 10));
-        let names = (view.name(self.believer), view.name(self.of));
+        let believer = view.name(self.believer);
+        let observed = view.name(self.of);
         if tenths == 0 {
-            return format!("No node suspects {}.", names.1);
+            return format!("No node suspects {observed}.");
         }
-        let head = format!("{} has the highest phi for {}: {phi}", names.0, names.1);
+        let head = format!("{believer} has the highest phi for {observed}: {phi}");
         let threshold = |limit: f64| crate::narration::text::thousandths(libm::round(limit * 1_000.0) as u32);
         match self.limit {
             Some(limit) if now >= limit => {

@@ -7,14 +7,16 @@ use crate::draw::mark::{Ink, Lettering, Mark, Point};
 use crate::draw::parts::{SMALLEST_TEXT, left};
 use crate::{Size, View};
 
-/// The height of a row, and the width of the column of names.
+/// The height of a row, in pixels.
 const ROW: f64 = 24.0;
-const HEAD: f64 = 92.0;
+/// The width of the column of names, in pixels.
+const NAMES_WIDTH: f64 = 92.0;
 /// The space at the left and at the right.
 const MARGIN: f64 = 8.0;
 const PLAIN: Lettering = Lettering::plain(13.0);
 
-/// The table and its size. It is `width` pixels wide as far as the limits of a column's width allow.
+/// The marks of the belief table, and its size. The table is `width` pixels wide, unless its columns would get too narrow or too
+/// wide.
 #[must_use]
 pub fn marks(view: &View<'_>, matrix: &Matrix, width: f64) -> (Vec<Mark>, Size) {
     let mut canvas = Canvas::new(Size::new(width, 0.0));
@@ -22,16 +24,16 @@ pub fn marks(view: &View<'_>, matrix: &Matrix, width: f64) -> (Vec<Mark>, Size) 
     (canvas.into_layer().marks, size)
 }
 
-/// Draws the table of [`marks`], and returns its size.
+/// Draws the belief table on a canvas, and returns its size; see [`marks`].
 pub(crate) fn draw(view: &View<'_>, matrix: &Matrix, width: f64, canvas: &mut Canvas) -> Size {
     let columns = matrix.truth.len().max(1) as f64;
     let longest_label = view.recording.labels().longest_label() as f64 * 9.0;
-    let pitch = ((width - HEAD - MARGIN) / columns).clamp(18.0, 64.0).max(longest_label);
+    let pitch = ((width - NAMES_WIDTH - MARGIN) / columns).clamp(18.0, 64.0).max(longest_label);
     let cell = |column: usize, row: usize| {
-        Point::new(HEAD + pitch * (column as f64 + 0.5), ROW * (row as f64 + 0.6))
+        Point::new(NAMES_WIDTH + pitch * (column as f64 + 0.5), ROW * (row as f64 + 0.6))
     };
     let head = |row: usize, words: &str| {
-        let name = Label::new(words, left(PLAIN.size).bold(), Ink::Text).within(HEAD - MARGIN);
+        let name = Label::new(words, left(PLAIN.size).bold(), Ink::Text).within(NAMES_WIDTH - MARGIN);
         name.at(Point::new(MARGIN, cell(0, row).y))
     };
 
@@ -48,7 +50,7 @@ pub(crate) fn draw(view: &View<'_>, matrix: &Matrix, width: f64, canvas: &mut Ca
             Label::of_forms(forms.map(|label| view.word(label)), PLAIN, Ink::Muted).down_to(SMALLEST_TEXT);
         canvas.label(&state, cell(column, 1), pitch - 1.5);
     }
-    let size = Size::new(HEAD + pitch * columns + MARGIN, ROW * (matrix.rows.len() as f64 + 2.2));
+    let size = Size::new(NAMES_WIDTH + pitch * columns + MARGIN, ROW * (matrix.rows.len() as f64 + 2.2));
     let rule = Mark::line(Point::new(MARGIN, ROW * 2.05), Point::new(size.width - MARGIN, ROW * 2.05));
     canvas.draw(rule.line_of(Ink::Hair, 1.0));
     for (row, (observer, beliefs)) in (2..).zip(&matrix.rows) {

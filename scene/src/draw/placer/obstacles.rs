@@ -8,7 +8,7 @@ use std::ops::RangeInclusive;
 
 /// The side of a cell, in pixels.
 const CELL: f64 = 48.0;
-/// The most cells along a side. What lies beyond the last cell belongs to it.
+/// The most cells along a side of the drawing. Obstacles beyond the last cell are filed in that cell.
 const MOST_CELLS: usize = 64;
 
 #[derive(Clone, Copy, Debug)]
@@ -68,7 +68,7 @@ impl Obstacle {
         matches!(self.outline, Outline::Line { line, .. } if line == wanted)
     }
 
-    /// Roughly the area of it that a box hides, given that the box touches it.
+    /// Roughly the area of this obstacle that a box hides, given that the box touches it.
     pub(super) fn hidden_by(&self, rect: Rect) -> f64 {
         match self.outline {
             _ if self.weight == Weight::Tint => 0.0,
@@ -98,7 +98,7 @@ impl Obstacles {
         self.all.push(obstacle);
     }
 
-    /// Removes all but the first `len`.
+    /// Removes all obstacles but the first `len`.
     pub(super) fn truncate(&mut self, len: usize) {
         for obstacle in self.all.split_off(len) {
             for (column, row) in self.span(obstacle.bounds).cells() {
@@ -110,7 +110,8 @@ impl Obstacles {
     /// The obstacles whose bounds overlap a rectangle, each once.
     pub(super) fn near(&self, rect: Rect) -> impl Iterator<Item = &Obstacle> {
         self.span(rect).cells().flat_map(move |(column, row)| {
-            // An obstacle that reaches into several cells counts in the one where its overlap begins.
+            // An obstacle that reaches into several cells is returned only for the cell with the top left corner of its overlap
+            // with `rect`.
             let begins_here = move |obstacle: &&Obstacle| {
                 obstacle.bounds.overlaps(rect)
                     && self.column(obstacle.bounds.left().max(rect.left())) == column

@@ -1,8 +1,8 @@
 //! The style sheet of a file.
 //!
-//! In an SVG that is pasted into a page, a `<style>` acts on the whole page, and a media query measures the window. So every
-//! rule begins at the file's own root, which is marked with a digest of the rules: figures match each other's rules only if
-//! those are the same.
+//! In an SVG that is pasted into a page, a `<style>` acts on the whole page, and a media query measures the window. So every rule
+//! is scoped to the file's root element, which is marked with a digest of the rules. One figure's rules then apply to another
+//! figure only if both have the same rules.
 
 use super::THEMED;
 use crate::Size;
@@ -15,12 +15,14 @@ use std::hash::Hasher;
 pub(crate) struct Sheet(String);
 
 impl Sheet {
-    /// For a file with hidden layouts. A page's own rules, such as `svg { display: block }`, override their attributes.
+    /// The rule that keeps a file's hidden layouts hidden. Without it, a page's rule such as `svg { display: block }` would
+    /// override their `display` attributes.
     pub(crate) fn hiding() -> Self {
         Self("&>svg[display=none]{display:none}".to_owned())
     }
 
-    /// For a file of this size that shows the last of its `layouts` that fits its room. Each has its class and its least room.
+    /// The rules for a file of this `size` that shows the last of its `layouts` that fits the available space. Each layout is
+    /// given by its CSS class and the least space that it needs.
     pub(crate) fn choosing(size: Size, layouts: &[(&str, Size)]) -> Self {
         let Self(mut rules) = Self::hiding();
         let Size { width, height } = size;
