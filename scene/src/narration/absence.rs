@@ -1,12 +1,12 @@
 //! How many keys are stale on a node when it comes back, and when it has caught up.
 //!
-//! This compares what the node stores with the newest versions of its keys on any node, which no node itself can do. It looks
-//! at every key, so use it only while playback is paused.
+//! The functions compare what the node stores with the newest versions of its keys on any node, which no node itself can do. They
+//! look at every key, so use them only while playback is paused.
 
 use crate::View;
-use crate::facts::spells;
 use crate::facts::writes::newest;
-use crate::narration::{narrate, text};
+use crate::facts::{self, spells};
+use crate::narration::{first_change, narrate, text};
 use ringside_core::version::Rules;
 use ringside_core::{Content, Key, NodeId, Note, Siblings, Time};
 use ringside_sim::{Act, Event, NodeSnapshot, Recording, Snapshot, What};
@@ -15,19 +15,19 @@ use std::collections::BTreeSet;
 /// A node's latest return after a crash, a pause or a partition, when it had missed writes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Return {
-    /// When it came back.
+    /// The time at which the node came back.
     pub at: Time,
     /// Whether the node came back because the network was healed, rather than by a restart or resumption.
     pub healed: bool,
-    /// How many of its keys were stale then.
+    /// How many of the node's keys were stale when it came back.
     pub missed: usize,
-    /// How many of these are still stale.
+    /// How many of the `missed` keys are still stale.
     pub left: usize,
-    /// When it had caught up; `None` while it has not.
+    /// The time at which the node caught up; `None` while it has not.
     pub caught_up: Option<Time>,
 }
 
-/// The nodes that an action has brought back, with the versions that each lacked then.
+/// The nodes that a restart, a resumption or a network heal has brought back, with the versions that each lacked at that moment.
 #[derive(Clone, Debug)]
 pub struct Backlog {
     position: u64,
@@ -38,8 +38,8 @@ pub struct Backlog {
 type Missed = (NodeId, Vec<(Key, Siblings)>);
 
 impl Backlog {
-    /// The backlog after the restart, resumption or heal that leads to `position`. `None` for any other event, and where
-    /// nothing is lacking.
+    /// The backlog after the restart, resumption or heal that leads to `position`. `None` for any other event, and if no running
+    /// node lacks a version.
     #[must_use]
     pub fn of(recording: &Recording, position: u64) -> Option<Self> {
         let (_, event) = recording.trace().acts().find(|(at, _)| *at == position)?;
@@ -52,13 +52,14 @@ impl Backlog {
         (!missed.is_empty()).then_some(Self { position, missed })
     }
 
-    /// The position at which all these nodes have caught up; `None` if they have not in the run so far.
+    /// The position at which all nodes of the backlog have caught up; `None` if they have not in the run so far.
     #[must_use]
     pub fn cleared(&self, recording: &Recording) -> Option<u64> {
-        let level =
+        let is_caught_up =
             |snapshot: &Snapshot| self.missed.iter().all(|(node, keys)| has_all(snapshot, *node, keys));
         let end = recording.len();
-        level(&recording.snapshot(end)).then(|| first_caught_up(recording, (self.position, end), level))
+        is_caught_up(&recording.snapshot(end))
+            .then(|| first_caught_up(recording, self.position, end, is_caught_up))
     }
 
     /// The size of the backlog, as a sentence: `D came back stale on 2 keys.`
@@ -73,22 +74,15 @@ impl Backlog {
     }
 }
 
-/// The first position after `stale`, up to `fresh`, at which the nodes have caught up. A key that has caught up stays so, which
-/// allows a binary search.
+/// The first position after `stale`, up to `fresh`, whose snapshot satisfies `caught_up`. A node that has caught up on a key
+/// stays caught up, which allows a binary search.
 fn first_caught_up(
     recording: &Recording,
-    (mut stale, mut fresh): (u64, u64),
+    stale: u64,
+    fresh: u64,
     caught_up: impl Fn(&Snapshot) -> bool,
 ) -> u64 {
-    while fresh - stale > 1 {
-        let middle = stale.midpoint(fresh);
-        if caught_up(&recording.snapshot(middle)) {
-            fresh = middle;
-        } else {
-            stale = middle;
-        }
-    }
-    fresh
+    first_change(stale, fresh, |position| caught_up(&recording.snapshot(position)))
 }
 
 /// All nodes that are stale on some key. Empty if there are too many keys to check for each node.
@@ -118,7 +112,8 @@ pub fn missing(snapshot: &Snapshot, node: NodeId) -> Vec<(Key, Siblings)> {
     owned.map(|key| (key.clone(), newest(snapshot, key))).collect()
 }
 
-/// Whether a node that stores `own` lacks some of these versions. Where it stores nothing, it does not lack a deletion.
+/// Whether a node that stores `own` for a key lacks some of `versions`. A node that stores nothing for the key does not count as
+/// lacking a tombstone.
 fn lacks(rules: Rules, own: Option<&Siblings>, versions: &Siblings) -> bool {
     match own {
         Some(own) => !rules.descends(own, versions),
@@ -126,10 +121,11 @@ fn lacks(rules: Rules, own: Option<&Siblings>, versions: &Siblings) -> bool {
     }
 }
 
-/// Whether a node still lacks these versions of a key, which it once missed. It does not if the key has moved to other
-/// nodes since, or was deleted and forgotten.
+/// Whether a node still lacks the versions of a key that it once `missed`. False if the key has since moved to other nodes, or
+/// was deleted and its tombstone purged.
 fn still_lacks(snapshot: &Snapshot, node: &NodeSnapshot, (key, missed): &(Key, Siblings)) -> bool {
-    let (rules, own) = (Rules::of(&snapshot.config), node.store.get(key));
+    let rules = Rules::of(&snapshot.config);
+    let own = node.store.get(key);
     lacks(rules, own, missed)
         && snapshot.owners(key).contains(&node.id)
         && lacks(rules, own, &newest(snapshot, key))
@@ -141,17 +137,17 @@ fn has_all(snapshot: &Snapshot, node: NodeId, missed: &[(Key, Siblings)]) -> boo
     !missed.iter().any(|key| still_lacks(snapshot, node, key))
 }
 
-/// The last time up to here that the node came back and lacked something: after a crash or a pause, or since the network
-/// was healed. `None` if there was none.
+/// The node's latest return up to the view's position: after a crash, a pause or a partition. `None` if it has not returned, or
+/// lacked nothing when it last did.
 #[must_use]
 pub fn last_return(view: &View<'_>, node: NodeId) -> Option<Return> {
     let (back, missed) = came_back(view, node)?;
     let now = view.snapshot.nodes.get(node.index())?;
     let left = missed.iter().filter(|key| still_lacks(view.snapshot, now, key)).count();
     let trace = view.trace();
-    let level = |snapshot: &Snapshot| has_all(snapshot, node, &missed);
-    let caught_up =
-        (left == 0).then(|| trace.time_of(first_caught_up(view.recording, (back, view.position), level)));
+    let is_caught_up = |snapshot: &Snapshot| has_all(snapshot, node, &missed);
+    let caught_up = (left == 0)
+        .then(|| trace.time_of(first_caught_up(view.recording, back, view.position, is_caught_up)));
     let healed = trace
         .acts()
         .any(|(position, event)| position == back && matches!(event.what, What::Act { act: Act::Heal, .. }));
@@ -199,13 +195,12 @@ pub fn words(view: &View<'_>, node: NodeId) -> Option<String> {
     })
 }
 
-/// A sentence about a node that was away: how many keys are stale if the event at the view's position brings it back, or that
-/// it has caught up with that event. Empty for any other event.
+/// A sentence about stale nodes, if the event at the view's position brings a node back or lets it catch up:
+/// `D is stale on 2 keys.`, `D has caught up.` Empty for any other event.
 #[must_use]
 pub fn news(view: &View<'_>) -> String {
-    let before = view.position.checked_sub(1);
-    let event = before.and_then(|at| view.trace().events.get(usize::try_from(at).ok()?));
-    let Some((event, before)) = event.zip(before) else { return String::new() };
+    let Some(event) = facts::event(view.trace(), view.position) else { return String::new() };
+    let before = view.position - 1;
     if let What::Act { act, .. } = &event.what {
         if matches!(act, Act::Heal) {
             return after_heal(view);
@@ -223,14 +218,14 @@ pub fn news(view: &View<'_>) -> String {
         return String::new();
     }
     let node = view.trace().message(*id).envelope.to;
-    let level = came_back(view, node).is_some_and(|(_, missed)| {
+    let has_caught_up = came_back(view, node).is_some_and(|(_, missed)| {
         has_all(view.snapshot, node, &missed) && !has_all(&view.recording.snapshot(before), node, &missed)
     });
-    if level { format!("{} has caught up.", view.name(node)) } else { String::new() }
+    if has_caught_up { format!("{} has caught up.", view.name(node)) } else { String::new() }
 }
 
-/// The nodes that lack something when the network is healed, in a sentence. Empty if none does, or if there are too many
-/// keys to look at for each node.
+/// A sentence that names the nodes that lack writes when the network is healed. Empty if none does, or if there are too many keys
+/// to check for each node.
 fn after_heal(view: &View<'_>) -> String {
     let behind: Vec<NodeId> = all_missing(view.snapshot).into_iter().map(|(node, _)| node).collect();
     let verb = match behind.len() {

@@ -1,12 +1,13 @@
-//! Explains the settings, in the sentences under the sliders. Each holds for every run with these settings, and names its
-//! exceptions.
+//! Explains the settings, in the sentences under the sliders. Each sentence is true of every run with those settings, and names
+//! its exceptions.
 
 use ringside_core::{Config, Detector, Level, Quorum, ReadRepair, Ring};
 use ringside_sim::guarantee::Settings;
 use ringside_sim::plural::count;
 use ringside_sim::{Claim, Recording, Setup, Snapshot};
 
-/// What N, R and W mean for this many members: [`failures`], and then [`freshness`] if every write is synced.
+/// What N, R and W mean in a cluster of `members` nodes: the sentences of [`failures`], and then that of [`freshness`], which
+/// assumes that every write is synced to disk.
 #[must_use]
 pub fn quorum(config: &Config, members: u32) -> Vec<String> {
     raised(config, config.n, members)
@@ -22,8 +23,10 @@ pub fn raised(config: &Config, in_use: u32, members: u32) -> Vec<String> {
     sentences
 }
 
-/// The settings from which to count the replicas that a get on `ring` waits for. If it asks only those that it needs, blocking
-/// read repair waits for no others, and so counts like asynchronous repair.
+/// The settings to use when counting the replicas that a get on `ring` waits for.
+///
+/// If gets ask only as many replicas as they need, blocking read repair waits for no further ones. It is then replaced by
+/// asynchronous repair, which has the same count.
 #[must_use]
 pub fn awaited_on(ring: &Ring, config: &Config) -> Config {
     if ring.reads_only_needed() && config.read_repair == ReadRepair::Blocking {
@@ -32,7 +35,8 @@ pub fn awaited_on(ring: &Ring, config: &Config) -> Config {
     config.clone()
 }
 
-/// How many replicas of a key can fail, with this many members. While N is being raised, requests use `in_use` replicas.
+/// Sentences on how many replicas of a key can fail, in a cluster of `members` nodes. While N is being raised, requests use
+/// `in_use` replicas.
 #[must_use]
 pub fn failures(config: &Config, in_use: u32, members: u32) -> Vec<String> {
     let mut sentences = Vec::new();
@@ -56,29 +60,35 @@ pub fn failures(config: &Config, in_use: u32, members: u32) -> Vec<String> {
     sentences
 }
 
-/// Such as `R + W > N`. `None` where the sum does not decide whether quorums overlap: with datacenters, or at W = any.
+/// The comparison of R + W with N, such as `R + W > N`. `None` if the sum does not decide whether quorums overlap: with
+/// datacenters, or at W = any.
 #[must_use]
 pub fn sum_rule(settings: &Settings<'_>) -> Option<String> {
-    let (config, replicas) = (settings.config(), settings.replica_count());
+    let config = settings.config();
+    let replicas = settings.replica_count();
     let sign = if settings.quorums_overlap() { '>' } else { '≤' };
     let n = if replicas < config.n { count(replicas, "replica") } else { "N".to_owned() };
     (settings.counts_alone_decide() && config.writes() != Level::Any).then(|| format!("R + W {sign} {n}"))
 }
 
-/// What R + W > N means, as a sentence without a verdict; `None` unless it holds and requests can succeed. It stands beside a
-/// picture of the worst case, whose fresh read would seem to contradict [`freshness`].
+/// A sentence on what R + W > N means; `None` unless the inequality holds and requests can succeed.
+///
+/// The sentence does not say whether reads are fresh. It is shown beside a picture of the worst case, where a fresh read would
+/// seem to contradict the exceptions that [`freshness`] lists.
 #[must_use]
 pub fn overlap(settings: &Settings<'_>) -> Option<String> {
-    let (config, replicas) = (settings.config(), settings.replica_count());
+    let config = settings.config();
+    let replicas = settings.replica_count();
     let succeed = [config.reads(), config.writes()].iter().all(|level| level.of(config.n) <= replicas);
     (sum_rule(settings).is_some() && settings.quorums_overlap() && succeed)
         .then(|| "Any R of a key’s replicas and any W of them have one in common.".to_owned())
 }
 
-/// Whether a get sees the latest write, and what can keep it from that, as a sentence.
+/// A sentence on whether a get sees the latest write, and what can prevent that.
 #[must_use]
 pub fn freshness(settings: &Settings<'_>) -> String {
-    let (config, replicas) = (settings.config(), settings.replica_count());
+    let config = settings.config();
+    let replicas = settings.replica_count();
     for (request, level) in [("get", config.reads()), ("put", config.writes())] {
         if settings.counts_alone_decide() && level.of(config.n) > replicas {
             return format!("Every {request} fails, since a key has only {}.", count(replicas, "replica"));
@@ -94,7 +104,8 @@ pub fn freshness(settings: &Settings<'_>) -> String {
     }
 }
 
-/// As [`freshness`], for quorums that overlap, beside a run. A guarantee that was switched on during the run does not cover the puts before that.
+/// [`freshness`] for overlapping quorums, to be shown beside a run. If fresh reads became guaranteed only through a change of
+/// settings during the run, the text adds that earlier puts are not covered.
 #[must_use]
 pub fn freshness_in(run: &Recording, snapshot: &Snapshot, settings: &Settings<'_>) -> String {
     let gives = |settings: &Settings<'_>| settings.guarantee(Claim::FreshReads).is_given();
@@ -105,12 +116,12 @@ pub fn freshness_in(run: &Recording, snapshot: &Snapshot, settings: &Settings<'_
     format!("The quorums overlap. {}", freshness(settings))
 }
 
-/// Whether other nodes can stand in for a key's replicas. If every node is a replica, none is left to do so.
+/// Whether a sloppy quorum has fallbacks: nodes that are not replicas of a key, and can take the place of one.
 pub(crate) fn has_fallbacks(config: &Config, members: u32) -> bool {
     config.quorum == Quorum::Sloppy && members > config.n
 }
 
-/// Whether nodes detect failures. Otherwise a get uses no fallbacks.
+/// Whether nodes detect failures. Without failure detection, a get uses no fallbacks.
 pub(crate) fn notices_failures(config: &Config) -> bool {
     config.gossip.is_some() && config.failure_detector != Detector::Off
 }
@@ -124,23 +135,23 @@ pub(crate) fn gets_need(repair: ReadRepair, r: u32, replicas: u32) -> u32 {
     }
 }
 
-/// The requirements of a strict quorum. Service is guaranteed only at the replicas: any other node forwards the request,
-/// perhaps to a replica whose failure it has not detected.
+/// Sentences on how many replicas can fail under a strict quorum. They hold for requests that are sent to a replica: any other
+/// node forwards the request, perhaps to a replica whose failure it has not detected.
 fn strict(config: &Config, replicas: u32) -> Vec<String> {
     let need = gets_need(config.read_repair, config.r, replicas);
-    let sentences = |requests: &str, one: &str, need: u32| {
+    let sentence = |requests: &str, one: &str, need: u32| {
         replicas
             .checked_sub(need)
             .map_or_else(|| cannot(one, need, replicas), |spare| can_fail(replicas, spare, requests))
     };
     if need == config.w {
-        return vec![sentences("gets and puts", "request", need)];
+        return vec![sentence("gets and puts", "request", need)];
     }
-    vec![sentences("gets", "get", need), sentences("puts", "put", config.w)]
+    vec![sentence("gets", "get", need), sentence("puts", "put", config.w)]
 }
 
-/// The requirements of a sloppy quorum: enough nodes, no matter which. A get uses a fallback only once the coordinator
-/// considers the replica down.
+/// Sentences on when requests succeed under a sloppy quorum, which needs enough nodes, no matter which. A get uses a fallback
+/// only once the coordinator considers the replica down.
 fn sloppy(config: &Config, replicas: u32) -> Vec<String> {
     if !notices_failures(config) {
         return vec![
@@ -156,13 +167,14 @@ fn sloppy(config: &Config, replicas: u32) -> Vec<String> {
         };
         format!("{requests} succeed while the coordinator {reached}")
     };
-    let (gets, puts) = (gets_need(config.read_repair, config.r, replicas), config.w);
+    let gets = gets_need(config.read_repair, config.r, replicas);
+    let puts = config.w;
     let succeed = if gets == puts {
         succeed("puts and gets", puts)
     } else {
         format!("{}, and {}", succeed("puts", puts), succeed("gets", gets).as_str())
     };
-    // Read repair does not update fallbacks.
+    // Read repair does not update fallbacks, so a get that blocks on it needs some of the key's own replicas.
     let repair = match (replicas + 1).checked_sub(config.r) {
         Some(holders @ 1..) if config.read_repair == ReadRepair::Blocking => {
             format!(", except that blocking read repair can need {holders} of the key’s own replicas")
@@ -187,6 +199,7 @@ pub const fn read_repair(mode: ReadRepair) -> &'static str {
     }
 }
 
+/// The sentence that `spare` of a key's `replicas` can fail while `requests`, such as `gets`, still succeed.
 fn can_fail(replicas: u32, spare: u32, requests: &str) -> String {
     let of = count(replicas, "replica");
     match spare {

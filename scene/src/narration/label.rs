@@ -1,4 +1,5 @@
-//! Labels that several views put together from the author's [`Words`]. Sentences use `text` instead, and stay in English.
+//! Labels that several views share. A scenario's author can replace or hide them through [`Words`]. Sentences are built with the
+//! `text` module instead, and stay in English.
 
 use crate::View;
 use crate::facts::answer::Flaw;
@@ -9,20 +10,20 @@ use ringside_sim::Op;
 use ringside_sim::look::Words;
 use ringside_sim::vocabulary::{LEVELS, level_name};
 
-/// The labels for one, and for any other number.
+/// The singular and the plural label of a counted noun.
 pub(crate) type Noun = [&'static str; 2];
 pub(crate) const NODES: Noun = ["1 node", "{n} nodes"];
 pub(crate) const KEYS: Noun = ["1 key", "{n} keys"];
 pub(crate) const HINTS: Noun = ["1 hint", "{n} hints"];
 
 impl<'a> View<'a> {
-    /// The author's replacements of labels.
+    /// The texts with which the scenario's author has replaced default labels.
     #[must_use]
     pub fn words(&self) -> &'a Words {
         &self.recording.file().look().words
     }
 
-    /// The text of a label without placeholders.
+    /// The text of a label that has no placeholders: the author's replacement, or else the label itself.
     pub(crate) fn word(&self, label: &'static str) -> String {
         self.say(label, &[])
     }
@@ -32,8 +33,8 @@ impl<'a> View<'a> {
         self.words().say(label, values)
     }
 
-    /// Whether `label` may be drawn in place of `older`. It may not if the author has replaced only the older one, since the
-    /// figure would lose the author's words.
+    /// Whether `label` may be drawn in place of `older`, the label that figures had for the same thing in earlier releases. False
+    /// if the author has replaced only `older`, since the figure would lose the author's text.
     pub(crate) fn has_word_like(&self, label: &'static str, older: &'static str) -> bool {
         let is_replaced = |wanted: &str| self.words().replaced().any(|(label, _)| label == wanted);
         is_replaced(label) || !is_replaced(older)
@@ -49,7 +50,7 @@ impl<'a> View<'a> {
     }
 }
 
-/// `A, B and C`.
+/// Joins items as in `A, B and C`, with the author's word for "and".
 pub(crate) fn list<'a>(view: &View<'_>, items: impl IntoIterator<Item = &'a str>) -> String {
     match &items.into_iter().collect::<Vec<_>>()[..] {
         [first @ .., last] if !first.is_empty() => view.say("{first} and {last}", &[&first.join(", "), last]),
@@ -67,12 +68,12 @@ pub(crate) fn nodes(view: &View<'_>, nodes: &[NodeId]) -> String {
     list(view, nodes.iter().map(|node| view.label(*node)))
 }
 
-/// The parts that are not hidden, with `separator` between them.
+/// Joins the non-empty parts with `separator`. A label that the author has hidden is empty.
 pub(crate) fn joined(parts: impl IntoIterator<Item = String>, separator: &str) -> String {
     parts.into_iter().filter(|part| !part.is_empty()).collect::<Vec<_>>().join(separator)
 }
 
-/// A client's name. The default name is a label, and so is that of a workload's clients.
+/// The name to draw for a client. The default client and the clients of a workload get labels that the author can replace.
 pub(crate) fn client(view: &View<'_>, name: &str) -> String {
     match Client::of(name) {
         Client::Usual => view.word("client"),
@@ -86,13 +87,15 @@ pub(crate) fn level(view: &View<'_>, level: Level) -> String {
     named.map_or_else(|| level_name(level), |(name, _)| view.word(name))
 }
 
-/// A request's own level, such as `W = one`; `None` if the cluster's applies, or if its word is hidden.
+/// The consistency level that a request sets for itself, such as `W = one`. `None` if it uses the cluster's level, or if the
+/// author has hidden the level's label.
 pub(crate) fn own_level(view: &View<'_>, op: &Op) -> Option<String> {
     let own = Some(level(view, op.level?)).filter(|own| !own.is_empty())?;
     Some(format!("{} = {own}", if op.kind.is_write() { "W" } else { "R" }))
 }
 
-/// A flaw's word: after a ✕ if it is an alarm, otherwise in parentheses. The ✕ stays where the word is hidden.
+/// The label of a flaw in an answer: `✕ stale` for an alarm, otherwise in parentheses. The ✕ stays even if the author has hidden
+/// the label.
 pub(crate) fn marked(view: &View<'_>, flaw: Flaw) -> String {
     match view.word(flaw.word()) {
         word if flaw.is_alarm() => joined(["✕".to_owned(), word], " "),

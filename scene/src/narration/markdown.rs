@@ -10,16 +10,17 @@ use crate::draw::runs::{self, CODE, EMPHASIS, STRONG};
 use ringside_sim::look::{RIGHT_TO_LEFT, is_right_to_left};
 use std::ops::Range;
 
-/// The HTML element of each bit of a style, from the inside out.
+/// The HTML element for each bit of a style, lowest bit first. This is also their nesting order, innermost first.
 const TAGS: [&str; 3] = ["code", "em", "strong"];
-/// The style of a letter that has turned out to be a marker.
+/// The style bit of a character that is Markdown syntax, such as a matched `*`. Parsing removes these characters at its end.
 const MARKER: u8 = 8;
-/// Longer runs of a marker are text. With [`MOST_OPEN`], this keeps the work linear.
+/// The longest run of `*`, `_` or backticks that counts as markup; a longer run is text. With [`MOST_OPEN`], this keeps parsing
+/// linear.
 const LONGEST_RUN: usize = 3;
 /// The maximum number of opening markers that can await a closing one.
 const MOST_OPEN: usize = 16;
 
-/// A text without its markers, and the style of each letter.
+/// A text without its Markdown markers: each character with its style bits.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Styled(Vec<(char, u8)>);
 
@@ -30,7 +31,7 @@ pub fn plain(markdown: &str) -> String {
 }
 
 impl Styled {
-    /// Reads a text. A marker without a partner is text, and so is one after a backslash.
+    /// Parses inline Markdown. A marker without a partner is plain text, and so is one after a backslash.
     #[must_use]
     pub fn parse(markdown: &str) -> Self {
         let mut letters = Self::literal(markdown).0;
@@ -55,7 +56,8 @@ impl Styled {
         Self(text.chars().map(|letter| (letter, 0)).collect())
     }
 
-    /// The two parts of a caption, which is plain text. Where it quotes the author's text `said`, it gets that text's styles.
+    /// Styles the `lead` and `rest` of a caption. They are plain text, except that a quotation of the author's text `said` keeps
+    /// its styles.
     pub(crate) fn caption(lead: &str, rest: &str, said: &Self) -> [Self; 2] {
         let whole = format!("{lead} {rest}");
         let mut letters = Self::literal(&whole).0;
@@ -70,7 +72,7 @@ impl Styled {
         self.0.iter().map(|(letter, _)| letter).collect()
     }
 
-    /// A caption as one text, with its lead in bold.
+    /// Joins the two parts of a caption into one text, with the first part in bold.
     pub(crate) fn joined([mut lead, rest]: [Self; 2]) -> Self {
         style(&mut lead.0, STRONG);
         lead.0.push((' ', 0));
@@ -78,7 +80,8 @@ impl Styled {
         lead
     }
 
-    /// The texts of marks for its lines, each about `width` pixels wide. It breaks between words, or within one that fills a line.
+    /// Wraps the text into lines of about `width` pixels, each with its styles encoded by `runs::coded` for drawing. Lines break
+    /// between words, and within a word only if it is wider than a line.
     pub(crate) fn wrapped(&self, lettering: Lettering, width: f64) -> Vec<String> {
         let (mut lines, mut used) = (Vec::<Vec<(char, u8)>>::new(), f64::INFINITY);
         for word in self.words() {
@@ -109,7 +112,7 @@ impl Styled {
         lines.into_iter().map(coded).collect()
     }
 
-    /// Its parts between line breaks.
+    /// Splits the text at its line breaks.
     pub(crate) fn paragraphs(&self) -> Vec<Self> {
         self.0.split(|(letter, _)| *letter == '\n').map(|letters| Self(letters.to_vec())).collect()
     }
@@ -132,7 +135,7 @@ impl Styled {
         self.words().iter().all(|word| advance(word, lettering) <= width)
     }
 
-    /// The parts between which a line may break. White space after one becomes a single space.
+    /// Splits the text into the words between which a line may break. White space after a word becomes a single space.
     fn words(&self) -> Vec<Vec<(char, u8)>> {
         let mut spaced = Self::default();
         for (letter, style) in self.0.iter().copied() {
@@ -148,7 +151,7 @@ impl Styled {
         breaks::words(&text).into_iter().map(styled).collect()
     }
 
-    /// Whether it is written from right to left.
+    /// Whether the text is written from right to left.
     #[must_use]
     pub fn is_right_to_left(&self) -> bool {
         is_right_to_left(&self.text())
@@ -158,7 +161,7 @@ impl Styled {
         self.0.iter().any(|(_, style)| style & STRONG != 0)
     }
 
-    /// Each stretch of one style, with the names of the HTML elements around it, from the inside out.
+    /// Each stretch of text in one style, with the names of the HTML elements around it, innermost first.
     #[must_use]
     pub fn spans(&self) -> Vec<(String, Vec<&'static str>)> {
         let span = |letters: &[(char, u8)]| {
@@ -188,14 +191,15 @@ fn style(letters: &mut [(char, u8)], added: u8) {
     }
 }
 
-/// Styles the letters between two markers of this width, which `span` includes.
+/// Adds the style `added` to `span`, and flags its first and last `width` characters as markers.
 fn enclose(letters: &mut [(char, u8)], span: Range<usize>, width: usize, added: u8) {
     style(&mut letters[span.start..span.start + width], MARKER);
     style(&mut letters[span.end - width..span.end], MARKER);
     style(&mut letters[span], added);
 }
 
-/// Styles the code span that these backticks open, if an equally long run closes it. Returns the index at which to continue.
+/// Styles the code span that the backticks at `opens` begin, if an equally long run closes it. Returns the index at which parsing
+/// continues.
 fn code(letters: &mut [(char, u8)], opens: Range<usize>) -> usize {
     let mut at = opens.end;
     while at < letters.len() {
@@ -216,7 +220,8 @@ struct Open {
     could_close: bool,
 }
 
-/// Closes open runs with this run of `*` or `_`, and opens a style with its remaining markers. Returns the index at which to continue.
+/// Handles a `run` of `*` or `_`: it first closes matching runs in `open`, and its remaining markers then open a new one. Returns
+/// the index at which parsing continues.
 fn emphasis(letters: &mut [(char, u8)], mut run: Range<usize>, open: &mut Vec<Open>) -> usize {
     let letter = |at: usize| letters.get(at).map_or(' ', |(letter, _)| *letter);
     let (marker, before, after) = (letter(run.start), letter(run.start.wrapping_sub(1)), letter(run.end));
@@ -226,7 +231,8 @@ fn emphasis(letters: &mut [(char, u8)], mut run: Range<usize>, open: &mut Vec<Op
         !inside.is_whitespace() && !in_word
     };
     let (opens, closes) = (flanks(after, before), flanks(before, after));
-    // In `*a**b**c*`, the second run does not end the first.
+    // CommonMark's rule of three: if either run could both open and close, they do not pair when their lengths add up to 3. So
+    // in `*a**b**c*`, the second run does not close the first.
     let fits = |one: &Open, length: usize| !(opens || one.could_close) || one.unused.len() + length != 3;
     while closes
         && !run.is_empty()

@@ -22,10 +22,10 @@ use crate::narration::text;
 use ringside_core::{Kind, NodeId, Note, Wake};
 use ringside_sim::{Act, Event, Op, What};
 
-/// An event in words: what just happened, briefly, and why, at more length.
+/// An event in words: a short statement of what happened, and a longer explanation.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Sentence {
-    /// A whole short sentence, set bold.
+    /// What happened, as one short sentence. It is shown in bold.
     pub lead: String,
     /// Further sentences; may be empty.
     pub rest: String,
@@ -70,34 +70,34 @@ pub fn said<'a>(view: &View<'a>) -> Option<&'a str> {
 
 /// The event that led to the view's position.
 fn latest<'a>(view: &View<'a>) -> Option<&'a Event> {
-    let at = usize::try_from(view.position).ok()?.checked_sub(1)?;
-    view.trace().events.get(at)
+    crate::facts::event(view.trace(), view.position)
 }
 
 /// What just happened and why. Never empty.
 #[must_use]
 pub fn sentence(view: &View<'_>) -> Sentence {
     match latest(view) {
-        Some(event) => of(view, event).and(&elsewhere(view, event)),
+        Some(event) => of(view, event).and(&other_request(view, event)),
         None => beginning(view),
     }
 }
 
-/// Like [`sentence`], but skips routine gossip. For a moment that a visitor has chosen.
+/// Like [`sentence`], but describes the latest event that is more than routine gossip. This suits a moment that the user has
+/// picked, where the last event is likely to be gossip.
 #[must_use]
 pub fn lately(view: &View<'_>) -> Sentence {
-    /// How many events are searched.
+    /// The search goes back at most this many events, so that it stays cheap in a long run.
     const MOST: u64 = 400;
     let first = view.position.saturating_sub(MOST).max(1);
-    let words = |position: &u64| {
+    let is_worth_telling = |position: &u64| {
         latest(&View { position: *position, ..*view }).is_some_and(|event| is_eventful(view, event))
     };
-    let position = (first..=view.position).rev().find(words).unwrap_or(view.position);
+    let position = (first..=view.position).rev().find(is_worth_telling).unwrap_or(view.position);
     sentence(&View { position, ..*view })
 }
 
-/// Names the request of the event if the drawing shows another one.
-fn elsewhere(view: &View<'_>, event: &Event) -> String {
+/// A sentence that names the event's request, if the drawing shows another request. Otherwise empty.
+fn other_request(view: &View<'_>, event: &Event) -> String {
     let request = match &event.what {
         What::Delivered(id) | What::Waits(id) | What::Lost(id, _) => {
             view.trace().message(*id).envelope.message.request()
@@ -133,6 +133,7 @@ fn beginning(view: &View<'_>) -> Sentence {
     Sentence::new(nodes, format!("Every key has {has}, and nothing has happened yet."))
 }
 
+/// The sentences for an event. `view` must be at the position right after the event.
 fn of(view: &View<'_>, event: &Event) -> Sentence {
     match &event.what {
         What::Act { act: Act::Operation(operation), request, .. } => {
@@ -149,15 +150,15 @@ fn of(view: &View<'_>, event: &Event) -> Sentence {
             let usual = probes::delivered(view, event, record)
                 .unwrap_or_else(|| messages::delivered(view, event, record));
             let words = match Harm::of_message(view, record).map(|harm| harm.sentence(view)) {
-                // A message that makes the coordinator repair its own copy may also answer the client.
+                // The harm's sentence replaces the usual one, unless the same event also answers a client, which must be said.
                 Some(harm) if !event.answers.is_empty() => usual.and(&harm.whole()),
                 Some(harm) => harm,
                 None => usual,
             };
             let is_gossip = record.envelope.message.kind() == Kind::Gossip;
-            let words = if is_gossip { words.and(&requests::sent_on(view, event)) } else { words };
+            let words = if is_gossip { words.and(&requests::resent(view, event)) } else { words };
             let to = record.envelope.to;
-            words.and(&handoff::more(view, event, to)).and(&beliefs::changed(view, event, to))
+            words.and(&handoff::changes(view, event, to)).and(&beliefs::changed(view, event, to))
         }
         What::Waits(id) => messages::waits(view, view.trace().message(*id)),
         What::Took(node, request) => requests::took(view, event, *node, *request),
@@ -207,14 +208,15 @@ fn having(view: &View<'_>, nodes: &[NodeId]) -> String {
     format!("{}{verb}", text::nodes(view, nodes))
 }
 
-/// The status line: the moment, the number of the event, and how many there are.
+/// The status line: the simulated time, the number of the current event, and the number of events in the run.
 #[must_use]
 pub fn status(view: &View<'_>) -> String {
     let events = view.recording.len().to_string();
     format!("{} · event {} of {events}", view.now, view.position)
 }
 
-/// Whether an event is more than routine gossip. Gossip counts if it does more than spread news.
+/// Whether an event is more than routine gossip. A gossip event is routine if its node only learns updates or ignores the
+/// message.
 fn is_eventful(view: &View<'_>, event: &Event) -> bool {
     let background = match &event.what {
         What::Delivered(id) | What::Lost(id, _) => {

@@ -1,5 +1,5 @@
-//! What can happen next at the view's moment: messages that may arrive in any order, timers that will go off, and steps
-//! of the scenario.
+//! What can happen next at the view's moment: messages that may arrive in any order, timers that will fire, and steps of the
+//! scenario.
 
 use crate::View;
 use crate::facts::transit::{Stand, under_way};
@@ -13,25 +13,26 @@ use ringside_sim::{MessageId, NodeState, What, When};
 pub struct Next {
     /// The messages that are held, then those in flight in the order of their arrival.
     pub messages: Vec<Carried>,
-    /// Timers of nodes and steps of the scenario, by time. Each is sure to come unless something else happens first.
+    /// Timers of nodes and the next step of the scenario, ordered by time. Each is certain to happen unless an earlier event
+    /// cancels it.
     pub sure: Vec<Sure>,
 }
 
 /// A message that is held or in flight.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Carried {
-    /// Its number.
+    /// The message's id.
     pub id: MessageId,
-    /// Its kind, sender and receiver, as in `ack B → D`.
+    /// The message's kind, sender and receiver, as in `ack B → D`.
     pub told: String,
-    /// When it arrives; `None` while it is held.
+    /// When the message arrives; `None` while it is held.
     pub due: Option<Time>,
 }
 
 /// A timer or a scenario step that is scheduled for a fixed time.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Sure {
-    /// The moment.
+    /// The time for which it is scheduled.
     pub at: Time,
     /// The event, as in `D: gossip round`.
     pub told: String,
@@ -85,7 +86,7 @@ fn step(view: &View<'_>) -> Option<Sure> {
     Some(Sure { at, told: format!("the scenario: {}", step.act.name()) })
 }
 
-/// The reason why a node is woken, in a few words.
+/// What a node's timer is for, in a few words: `gossip round`.
 #[must_use]
 pub fn timer(view: &View<'_>, wake: Wake) -> String {
     let of = |request| view.trace().op(request).map_or("a request", |op| &op.id);
@@ -106,7 +107,7 @@ pub fn timer(view: &View<'_>, wake: Wake) -> String {
     }
 }
 
-/// The nodes that run, and so can crash.
+/// The nodes that are running, and so can be crashed next.
 #[must_use]
 pub fn running(view: &View<'_>) -> Vec<NodeId> {
     view.snapshot.nodes.iter().filter(|node| node.runs()).map(|node| node.id).collect()

@@ -1,4 +1,4 @@
-//! Cuts long values so that different ones still look different.
+//! Shortens long values so that different values still look different. Widths are in cells, as `text::cells` counts them.
 
 use super::text::cells;
 use ringside_sim::Trace;
@@ -7,8 +7,8 @@ use ringside_sim::trace::OpKind;
 /// A shortened value must stay distinct from the values of this many of the run's latest requests.
 const RIVALS: usize = 64;
 
-/// A value on one line, in at most `most` cells. It keeps the first of these parts that distinguishes it from the run's
-/// other values: its beginning, both ends, its end, or a part in the middle.
+/// Shortens a value to one line of at most `most` cells. It keeps the first of these parts that distinguishes the value from the
+/// run's other recent values: its beginning, both ends, its end, or a part in the middle.
 pub(crate) fn value(trace: &Trace, value: &str, most: usize) -> String {
     let rivals = trace
         .ops
@@ -19,12 +19,14 @@ pub(crate) fn value(trace: &Trace, value: &str, most: usize) -> String {
     among(rivals, value, most).replace(char::is_control, " ")
 }
 
-/// Shortens `text` to `most` cells as `value` does, keeping it distinct from the other texts in `all`.
+/// Shortens `text` to `most` cells, keeping it distinct from the other texts in `all`. It tries the beginning, both ends and the
+/// end, and otherwise shows the part where `text` starts to differ.
 pub(crate) fn among<'a>(all: impl Iterator<Item = &'a str> + Clone, text: &str, most: usize) -> String {
     if head(text, most) == text {
         return text.to_owned();
     }
-    let (rivals, kept) = (all.filter(|other| *other != text), most.saturating_sub(1));
+    let rivals = all.filter(|other| *other != text);
+    let kept = most.saturating_sub(1);
     let is_distinct = |first: &usize| {
         let differs = |other| {
             head(other, *first) != head(text, *first) || tail(other, kept - first) != tail(text, kept - first)
@@ -53,7 +55,7 @@ fn tail(text: &str, most: usize) -> &str {
     &text[text.len() - bytes(text.chars().rev(), most)..]
 }
 
-/// The length in bytes of the first letters that fit `most` cells.
+/// The length in bytes of the longest prefix of `letters` that is at most `most` cells wide.
 fn bytes(letters: impl Iterator<Item = char>, most: usize) -> usize {
     let mut used = 0;
     let fits = |letter: &char| {

@@ -6,15 +6,15 @@ use ringside_sim::{Act, Event, Trace, What};
 /// Which events to show. A field that is `None` matches every event.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Filter {
-    /// Only those of this node.
+    /// Only events in which this node takes part.
     pub node: Option<NodeId>,
-    /// Only those about this key.
+    /// Only events about this key.
     pub key: Option<Key>,
-    /// Only those of this kind.
+    /// Only events of this topic.
     pub topic: Option<Topic>,
 }
 
-/// A kind of events.
+/// A category of events that the event log can be filtered by.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Topic {
     /// Requests of clients, and their answers.
@@ -31,12 +31,12 @@ pub enum Topic {
     Gossip,
     /// Changes of the members, and the keys that move with them.
     Members,
-    /// Everything else that is done to the cluster: faults and settings.
+    /// Every other action on the cluster: faults and changes of settings.
     Faults,
 }
 
 impl Topic {
-    /// All of them, in the order of the list.
+    /// All topics, in the order in which the page lists them.
     pub const ALL: [Self; 8] = [
         Self::Requests,
         Self::Writes,
@@ -48,7 +48,7 @@ impl Topic {
         Self::Faults,
     ];
 
-    /// Its name on the page.
+    /// The topic's name on the page.
     #[must_use]
     pub const fn name(self) -> &'static str {
         match self {
@@ -63,7 +63,7 @@ impl Topic {
         }
     }
 
-    /// Whether an event is of this kind. An event can be of two: an ack that completes a put also answers its client.
+    /// Whether an event belongs to this topic. An event can belong to two: an ack that completes a put also answers its client.
     fn has(self, trace: &Trace, event: &Event) -> bool {
         self == Self::of(trace, event)
             || self == Self::Requests && !event.answers.is_empty()
@@ -117,7 +117,7 @@ impl Filter {
         self.node.is_none() && self.key.is_none() && self.topic.is_none()
     }
 
-    /// Whether it lets this event of the run through.
+    /// Whether an event of the run matches the filter.
     #[must_use]
     pub fn takes(&self, trace: &Trace, event: &Event) -> bool {
         self.topic.is_none_or(|topic| topic.has(trace, event))
@@ -126,7 +126,8 @@ impl Filter {
     }
 }
 
-/// Whether a node takes part in an event: it asks, is asked, sends, receives, wakes, or something is done to it.
+/// Whether a node takes part in an event: it gets a request, sends or receives a message, has a timer fire, or is the target of
+/// an action. An action that names no node concerns all nodes.
 fn concerns(trace: &Trace, event: &Event, node: NodeId) -> bool {
     let via = |request: &RequestId| trace.op(*request).is_some_and(|op| op.via == node);
     match &event.what {
@@ -150,7 +151,8 @@ fn concerns(trace: &Trace, event: &Event, node: NodeId) -> bool {
     }
 }
 
-/// Whether an event is about a key: it belongs to a request for it, carries its versions, or changed something of it.
+/// Whether an event is about a key: it belongs to a request for the key, its message carries the key, or one of its notes
+/// mentions the key.
 fn is_about(trace: &Trace, event: &Event, key: &Key) -> bool {
     let asks = |request: RequestId| trace.op(request).is_some_and(|op| op.key == *key);
     let itself = match &event.what {
@@ -198,7 +200,7 @@ fn names(note: &Note, key: &Key) -> bool {
     matches!(note, Note::KeysSent { keys, .. } | Note::RangeDropped { keys, .. } if keys.contains(key))
 }
 
-/// The positions of the events that a filter lets through. It grows with the run, so that each event is looked at once.
+/// The positions of the events that match a filter. The list is extended as the run grows, so that each event is checked once.
 #[derive(Clone, Debug, Default)]
 pub struct Sifted {
     filter: Filter,

@@ -25,13 +25,13 @@ pub fn survive(setup: &Setup, ring: &Ring, config: &Config) -> Vec<String> {
     let config = &awaited_on(ring, config);
     let datacenters: Vec<Datacenter<'_>> =
         centres.into_iter().map(|centre| Datacenter::new(ring, config, centre)).collect();
-    // A fallback answers a get without the data.
+    // Fallbacks are not counted for gets, since a fallback answers a get without having the data.
     let for_gets: Vec<Datacenter<'_>> =
         datacenters.iter().map(|datacenter| Datacenter { fallbacks: 0, ..*datacenter }).collect();
-    let gets = |one| {
-        clause(&for_gets, one, config.reads(), |need, copies| gets_need(config.read_repair, need, copies))
+    let gets = |request| {
+        clause(&for_gets, request, config.reads(), |need, copies| gets_need(config.read_repair, need, copies))
     };
-    let puts = |one| clause(&datacenters, one, config.writes(), |need, _| need);
+    let puts = |request| clause(&datacenters, request, config.writes(), |need, _| need);
     let mut sentences = if gets("request") == puts("request") {
         vec![format!("{}.", capital(&gets("request")))]
     } else {
@@ -44,15 +44,15 @@ pub fn survive(setup: &Setup, ring: &Ring, config: &Config) -> Vec<String> {
     sentences
 }
 
-/// A datacenter that holds copies.
+/// A datacenter that holds replicas.
 #[derive(Clone, Copy)]
 struct Datacenter<'a> {
     name: &'a str,
     /// The number of copies of a key that the datacenter is configured to hold.
     copies: u32,
-    /// The number of those copies for which it has no node.
+    /// How many of its `copies` the datacenter cannot hold, because it has too few nodes.
     lacks: u32,
-    /// The number of its nodes that can act as fallbacks for its replicas.
+    /// The number of the datacenter's nodes that can act as fallbacks for its replicas.
     fallbacks: u32,
 }
 
@@ -66,11 +66,13 @@ impl<'a> Datacenter<'a> {
     }
 }
 
-/// The failures that requests at a level survive. `one` is what such a request is called. `needs` says how many copies
-/// must be up, from the answers that the level waits for and the number of copies.
+/// A clause on the failures that requests at `level` survive: of single nodes, and of the whole first datacenter.
+///
+/// `request` names such a request, as in `get`. `needs(answers, copies)` is the number of copies that must be up if the level
+/// waits for `answers` out of `copies`.
 fn clause(
     datacenters: &[Datacenter<'_>],
-    one: &str,
+    request: &str,
     level: Level,
     needs: impl Fn(u32, u32) -> u32,
 ) -> String {
@@ -104,12 +106,13 @@ fn clause(
     };
     let then = match others.iter().find(is_served) {
         Some(other) => format!("clients in {} are still served", other.name),
-        None => format!("no {one} succeeds"),
+        None => format!("no {request} succeeds"),
     };
     format!("{nodes}; with all of {} gone, {then}", gone.name)
 }
 
-/// How many nodes of each datacenter may fail; a single number if it is the same for all.
+/// A clause on how many nodes of each datacenter may fail, with a single number if it is the same for all. `spare(copies)` is the
+/// number of a datacenter's copies that a request can do without.
 fn each_datacenter(datacenters: &[Datacenter<'_>], spare: impl Fn(u32) -> u32) -> String {
     let nodes = |count: u32| plural::count(count, "node");
     let spares: Vec<u32> = datacenters

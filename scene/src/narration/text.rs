@@ -9,7 +9,8 @@ use ringside_sim::trace::OpKind;
 use ringside_sim::vocabulary::level_name;
 use ringside_sim::{Claim, Delay, NodeState, Op, Preset, Recording, Trace, plural};
 
-/// A span as a setting is written: `10 s`. It is no re-export, which cargo-semver-checks would take for a removal.
+/// Formats a span as in the settings: `10 s`. This wraps the function of `ringside_sim`, because cargo-semver-checks would report
+/// a re-export as a removal.
 #[must_use]
 pub fn lasting(span: Span) -> String {
     ringside_sim::vocabulary::lasting(span)
@@ -21,7 +22,10 @@ const MINUTE: u64 = 60 * SECOND;
 const HOUR: u64 = 60 * MINUTE;
 const DAY: u64 = 24 * HOUR;
 
-/// A version's name, as reports have it: `B:4`, after a restart of the node `B′:1`.
+/// The most versions of a key that a sentence names. The page's inspector lists them all.
+pub(crate) const MOST_VERSIONS: usize = 5;
+
+/// A version's name, as reports write it: `B:4`, or `B′:1` after a restart of the node.
 #[must_use]
 pub fn dot(view: &View<'_>, dot: Dot) -> String {
     words::dot(view.setup(), dot)
@@ -43,20 +47,21 @@ pub fn content(content: &Content) -> &str {
     }
 }
 
-/// A key or value inside a sentence. It is quoted if it is empty, or begins or ends with a space, since that could not
-/// be seen; and if it could be taken for a list.
+/// Formats a key or value for use inside a sentence. It is quoted if it is empty, begins or ends with white space, or could be
+/// mistaken for a list.
 #[must_use]
 pub fn typed(text: &str) -> String {
     if text.contains(',') || text.contains(" and ") { format!("“{text}”") } else { visible(text) }
 }
 
-/// A key or value that stands by itself, as on a chip.
+/// Formats a key or value that is shown by itself, outside a sentence. It is quoted if it is empty, or begins or ends with white
+/// space, which could not be seen otherwise.
 pub(crate) fn visible(text: &str) -> String {
     if text.is_empty() || text.trim_ascii() != text { format!("“{text}”") } else { text.to_owned() }
 }
 
-/// Capitalises the first letter. Only ASCII letters change: the Unicode case tables would add as much to the wasm as a
-/// panel of the page does, and no sentence of the page begins with another letter.
+/// Capitalises the first letter if it is ASCII. The Unicode case tables would make the wasm binary noticeably larger, and the
+/// page's sentences all begin with an ASCII letter.
 #[must_use]
 pub fn capital(text: &str) -> String {
     let mut text = text.to_owned();
@@ -70,23 +75,18 @@ pub fn capital(text: &str) -> String {
 /// are many.
 #[must_use]
 pub fn values(view: &View<'_>, siblings: &Siblings) -> String {
-    /// The most versions that a sentence names; the inspector has them all.
-    const MOST: usize = 5;
     let count = siblings.versions().len();
-    if count > MOST {
+    if count > MOST_VERSIONS {
         return format!("{count} versions");
     }
-    let sentences = siblings.versions().iter().map(|version| {
-        let mut sentences = match &version.content {
+    let named = siblings.versions().iter().map(|version| {
+        let content = match &version.content {
             Content::Value(value) => typed(value.as_str()),
             Content::Tombstone => "a tombstone".to_owned(),
         };
-        sentences.push_str(" (");
-        sentences.push_str(&dot(view, version.dot));
-        sentences.push(')');
-        sentences
+        format!("{content} ({})", dot(view, version.dot))
     });
-    list(sentences.collect())
+    list(named.collect())
 }
 
 /// Names of nodes, as in `A, B and C`.
@@ -100,7 +100,7 @@ pub(crate) fn labels(view: &View<'_>, nodes: &[NodeId]) -> String {
     list(nodes.iter().map(|node| view.label(*node).to_owned()).collect())
 }
 
-/// The condition of a node after its name: `is up`, `has left`.
+/// The state of a node as the words that follow its name in a sentence: `is up`, `has left`.
 pub(crate) fn condition(view: &View<'_>, node: NodeId) -> String {
     let verb = match view.state(node) == NodeState::Left {
         true if view.snapshot.is_removed(node) => "has been",
@@ -110,12 +110,12 @@ pub(crate) fn condition(view: &View<'_>, node: NodeId) -> String {
     format!("{verb} {}", view.condition(node))
 }
 
-/// A version's name for a picture.
+/// A version's name for a picture, such as `B:4`, with a long node name shortened.
 pub(crate) fn dot_label(view: &View<'_>, version: Dot) -> String {
     format!("{}:{}", actor_label(view, version.actor), version.counter)
 }
 
-/// An actor, by the label of its node.
+/// The name of an actor (a node in one of its boots) for a picture: the node's short name, with primes for restarts, as in `B′`.
 pub(crate) fn actor_label(view: &View<'_>, actor: ringside_core::Actor) -> String {
     format!("{}{}", view.label(actor.node), words::primes(actor))
 }
@@ -137,15 +137,18 @@ pub fn client_first(name: &str) -> String {
     capital(client(name))
 }
 
-/// A ring position in the scenario's own units; `None` on a ring without a size. A hashed token gets one decimal.
+/// Formats a position of the 64-bit ring in the units of the ring size that the scenario sets; `None` if it sets none. A position
+/// between two units, such as a hashed token, gets one decimal.
 #[must_use]
 pub fn position(ring: &ringside_core::Ring, position: u64) -> Option<String> {
     let options = ring.options();
-    let (size, whole) = (options.size()?, options.to_whole(position));
-    let (size, unit) = (u128::from(size / options.unit()), options.unit());
+    let size = options.size()?;
+    let whole = options.to_whole(position);
+    let size = u128::from(size / options.unit());
+    let unit = options.unit();
     let is_placed =
         options.tokens().map(|(_, at)| at).chain(options.keys().map(|(_, at)| at)).any(|at| at == whole);
-    if position == options.to_ring(whole) && (is_placed || whole % unit == 0) {
+    if position == options.to_ring(whole) && (is_placed || whole.is_multiple_of(unit)) {
         return Some(options.number(whole));
     }
     let rest = position - options.to_ring(whole / unit * unit);
@@ -165,10 +168,10 @@ pub fn list(mut items: Vec<String>) -> String {
     if items.is_empty() {
         return last;
     }
-    let mut sentences = items.join(", ");
-    sentences.push_str(" and ");
-    sentences.push_str(&last);
-    sentences
+    let mut joined = items.join(", ");
+    joined.push_str(" and ");
+    joined.push_str(&last);
+    joined
 }
 
 /// A message's kind in a sentence, without an article: `write`, `ack`, `read`, `reply`, `forwarded request`, …
@@ -193,7 +196,7 @@ pub const fn kind(kind: Kind) -> &'static str {
     }
 }
 
-/// As [`kind`], but a read for a write is a probe.
+/// The name of a message's kind, as [`kind`] gives it. A read that is sent to find a coordinator for a write is called `probe`.
 pub(crate) fn message(trace: &Trace, message: &ringside_core::Message) -> &'static str {
     let is_probe = message.kind() == Kind::Read && crate::facts::probe::write_of(trace, message).is_some();
     if is_probe { "probe" } else { kind(message.kind()) }
@@ -203,19 +206,19 @@ pub(crate) fn message(trace: &Trace, message: &ringside_core::Message) -> &'stat
 #[must_use]
 pub fn exchange(view: &View<'_>, exchange: &Exchange) -> String {
     let known = |lines: &[Known]| list_pulses(view, lines.iter().map(|line| (line.node, line.pulse)));
-    let sentences = |facts: &[Fact]| list_pulses(view, facts.iter().map(|fact| (fact.node, fact.pulse)));
+    let updates = |facts: &[Fact]| list_pulses(view, facts.iter().map(|fact| (fact.node, fact.pulse)));
     match exchange {
         Exchange::Digest { lines, .. } => format!("known state: {}", known(lines)),
         Exchange::Answer { facts, lacks, .. } => {
-            format!("updates: {}; requests updates after {}", sentences(facts), known(lacks))
+            format!("updates: {}; requests updates after {}", updates(facts), known(lacks))
         }
-        Exchange::Update { facts, .. } => format!("updates: {}", sentences(facts)),
+        Exchange::Update { facts, .. } => format!("updates: {}", updates(facts)),
     }
 }
 
 fn list_pulses(view: &View<'_>, pulses: impl Iterator<Item = (NodeId, Pulse)>) -> String {
-    let sentences: Vec<String> = pulses.map(|(node, known)| pulse(view, node, known)).collect();
-    if sentences.is_empty() { "nothing".to_owned() } else { sentences.join(", ") }
+    let names: Vec<String> = pulses.map(|(node, known)| pulse(view, node, known)).collect();
+    if names.is_empty() { "nothing".to_owned() } else { names.join(", ") }
 }
 
 /// A heartbeat, named like the node's versions: `B:12`, after a restart `B′:3`.
@@ -237,7 +240,7 @@ pub fn delay(delay: &Delay) -> String {
     }
 }
 
-/// The store at which a preset of delays was measured.
+/// The production system whose measured latencies a delay preset models.
 const fn measured(preset: Preset) -> &'static str {
     match preset {
         Preset::LnkdSsd => "LinkedIn’s Voldemort on SSDs",
@@ -254,7 +257,7 @@ pub(crate) fn takes(rule: &Delay) -> String {
     delay(rule)
 }
 
-/// A span in the largest unit that it fills, with one decimal or one further unit at most: `22.5 ms`, `3 s`, `3 h 20 min`. A span that
+/// Formats a span in its largest unit, with at most one decimal or one further unit: `22.5 ms`, `3 s`, `3 h 20 min`. A span that
 /// would round to zero is given exactly: `30 µs`.
 #[must_use]
 pub fn rounded(span: Span) -> String {
@@ -263,13 +266,15 @@ pub fn rounded(span: Span) -> String {
     Some(to_multiple(span, step)).filter(|rounded| *rounded > Span::ZERO).unwrap_or(span).to_string()
 }
 
-/// A wait as people say it, to within a twentieth: `3 h` for 3 h 1 min, but `3 h 30 min` for that.
+/// Formats a span as coarsely as an error of 5 % allows: 3 h 1 min becomes `3 h`, but `3 h 30 min` stays as it is.
 pub(crate) fn roughly(span: Span) -> String {
+    /// The result may be off by one part in this many.
+    const TOLERANCE: u64 = 20;
     let micros = span.as_micros();
     let tens = 10_u64.pow(micros.max(10).ilog10() - 1);
     let steps = [DAY, HOUR, 10 * MINUTE, MINUTE, 10 * SECOND, SECOND];
-    let is_near = |step: &u64| to_multiple(span, *step).as_micros().abs_diff(micros) <= micros / 20;
-    let step = steps.into_iter().filter(|_| micros >= MINUTE - MINUTE / 20).find(is_near);
+    let is_near = |step: &u64| to_multiple(span, *step).as_micros().abs_diff(micros) <= micros / TOLERANCE;
+    let step = steps.into_iter().filter(|_| micros >= MINUTE - MINUTE / TOLERANCE).find(is_near);
     rounded(to_multiple(span, step.unwrap_or(tens)))
 }
 
@@ -297,14 +302,14 @@ pub(crate) fn setting(view: &View<'_>) -> String {
     )
 }
 
-/// The width of a text in letters: East Asian characters and emoji count as two, and combining marks as none.
+/// The width of a text in cells, as in a terminal: East Asian characters and emoji count as two, and combining marks as none.
 #[must_use]
 pub fn cells(text: &str) -> usize {
     if text.is_ascii() { text.len() } else { unicode_width::UnicodeWidthStr::width(text) }
 }
 
-/// The last characters of a name, at most `most`, beginning with … if some are left out. Numbered names differ at their
-/// ends.
+/// At most the last `most` characters of a name, beginning with … if some are left out. The end is kept because numbered names
+/// differ only there.
 #[must_use]
 pub fn clipped_before(text: &str, most: usize) -> String {
     let all = text.chars().count();
@@ -326,8 +331,11 @@ pub fn clipped(text: &str, most: usize) -> String {
     kept
 }
 
-/// The most cells of a key or a value that a caption or a label has room for.
+/// The longest key or value in a caption or a label, in characters. Longer ones are shortened.
 pub(crate) const LONGEST: usize = 40;
+
+/// The most characters of an invalid input that an error message repeats.
+pub(crate) const LONGEST_IN_ERROR: usize = 40;
 
 /// A key, short enough for a caption.
 pub(crate) fn brief(text: &str) -> String {
@@ -347,10 +355,14 @@ pub(crate) fn written(trace: &Trace, write: &Op) -> String {
 /// The timestamp of a write, with just enough precision to distinguish it from those of nearby writes of its key. `None`
 /// except under last-write-wins.
 pub(crate) fn timestamp(recording: &Recording, write: &Op) -> Option<String> {
-    let (order, ops) = (recording.write_order(), &recording.trace().ops);
+    /// How many requests on either side of the write count as nearby. It bounds the cost in a long run.
+    const NEAR: usize = 32;
+    let order = recording.write_order();
+    let ops = &recording.trace().ops;
     let own = order.timestamp(write)?.as_micros();
     let at = usize::try_from(write.request.0).ok()?;
-    let near = ops[at.saturating_sub(32)..(at + 32).min(ops.len())].iter().filter(|op| op.key == write.key);
+    let near =
+        ops[at.saturating_sub(NEAR)..(at + NEAR).min(ops.len())].iter().filter(|op| op.key == write.key);
     let others = near.filter_map(|op| Some(order.timestamp(op)?.as_micros())).filter(|other| *other != own);
     let is_enough = |unit: &u64| others.clone().all(|other| other / unit != own / unit);
     let coarse = [MINUTE, SECOND].into_iter().filter(|_| own >= MINUTE);
@@ -359,22 +371,24 @@ pub(crate) fn timestamp(recording: &Recording, write: &Op) -> Option<String> {
     if unit >= 1_000 || micros < 1_000_000 {
         return Some(Time::from_micros(micros).to_string());
     }
-    // In seconds, a time shows no fraction of a millisecond.
+    // `Time` prints 1 s and more without fractions of a millisecond, so a finer timestamp is written in milliseconds.
     let millis = format!("{}.{:03}", micros / 1_000, micros % 1_000);
     Some(format!("{} ms", millis.trim_end_matches('0').trim_end_matches('.')))
 }
 
-/// A request's own level, such as `W = one`; `None` if the cluster's applies.
+/// The consistency level that a request sets for itself, such as `W = one`; `None` if it uses the cluster's level.
 pub(crate) fn own_level(op: &Op) -> Option<String> {
     op.level.map(|level| format!("{} = {}", if op.kind.is_write() { "W" } else { "R" }, level_name(level)))
 }
 
-/// A few nodes by name, or many by their number.
+/// Lists nodes by name, as in `A, B and C`, or gives only their number if there are many: `7 nodes`.
 pub(crate) fn few(view: &View<'_>, some: &[NodeId]) -> String {
-    if some.len() > 4 { counted(some.len(), "node") } else { nodes(view, some) }
+    /// The most nodes that a caption has space to name.
+    const MOST: usize = 4;
+    if some.len() > MOST { counted(some.len(), "node") } else { nodes(view, some) }
 }
 
-/// `2,000`.
+/// Formats a number with commas between groups of three digits: `2,000`.
 #[must_use]
 pub fn grouped(number: usize) -> String {
     if number < 1_000 {

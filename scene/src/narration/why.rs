@@ -11,7 +11,7 @@ use crate::View;
 use crate::narration::narrate;
 use ringside_sim::{Act, Judgement, MessageRecord, Op, What};
 
-/// The most sentences in an answer to a "why".
+/// The most sentences in one explanation.
 pub const MOST: usize = 8;
 
 /// Why the latest event happened. At position 0, the answer is that nothing has happened yet.
@@ -26,7 +26,8 @@ pub fn event(view: &View<'_>) -> Vec<String> {
         }
         return shortened(causes, MOST);
     };
-    // The explanation of the answer covers this event in more detail, unless it is the request itself.
+    // The explanation of the answer below covers the latest event in more detail, so that event is dropped from the causes. It
+    // stays if it is the one in which the client sent the request.
     if op.start_at < view.position {
         causes.pop();
     }
@@ -40,8 +41,8 @@ pub fn answer(view: &View<'_>, op: &Op) -> Vec<String> {
     answer::of(view, op, MOST)
 }
 
-/// Why a property is violated: why the operations of the witness went as they did, and then what the checker says. Where
-/// there is no room for all operations, the first ones are left out.
+/// Why a property is violated: an explanation of each operation that the checker names, and then the checker's own sentence. If
+/// that would exceed [`MOST`] sentences, the earliest operations are left out.
 #[must_use]
 pub fn property(view: &View<'_>, judgement: &Judgement) -> Vec<String> {
     let mut words = vec![judgement.why.clone()];
@@ -58,17 +59,12 @@ pub fn property(view: &View<'_>, judgement: &Judgement) -> Vec<String> {
     words
 }
 
-/// The first cause and the latest ones, `most` in all.
+/// Cuts `causes` down to `most` sentences, by keeping the first cause and the latest ones.
 fn shortened(mut causes: Vec<String>, most: usize) -> Vec<String> {
     if causes.len() > most {
         causes.drain(1..=causes.len() - most);
     }
     causes
-}
-
-/// The event that leads to a position.
-fn happened<'a>(view: &View<'a>, position: u64) -> Option<&'a ringside_sim::Event> {
-    view.trace().events.get(usize::try_from(position).ok()?.checked_sub(1)?)
 }
 
 /// What happened at a position, with its time, as a sentence.
@@ -92,7 +88,8 @@ fn latest_action(view: &View<'_>, position: u64, is: impl Fn(&Act) -> bool) -> O
     u64::try_from(found).ok().map(|found| found + 1)
 }
 
-/// The position of the action that holds a message, if there is one: an action on this message, or on all that match.
+/// The position of the latest action that held a message back, up to `position`: an action on this one message, or else a `hold`
+/// that matches it. `None` if there is neither.
 fn held_since(view: &View<'_>, record: &MessageRecord, position: u64) -> Option<u64> {
     let envelope = &record.envelope;
     let by_number =

@@ -1,4 +1,5 @@
-//! The words for the facts about an answer: the same in every view, caption and comparison.
+//! Phrases about a request's answer: its flaws, why it failed, and why it was stale or fresh. All views, captions and comparisons
+//! share them.
 
 use crate::View;
 use crate::facts::answer::{Failure, Flaw};
@@ -12,6 +13,9 @@ use ringside_core::node::outbox::Refusal;
 use ringside_core::{Level, RequestId, Value};
 use ringside_sim::check::{Removal, Staleness};
 use ringside_sim::{Op, Trace};
+
+/// The most sibling values that a caption has space to name. More are only counted.
+pub(crate) const MOST_VALUES: usize = 3;
 
 impl Flaw {
     pub(crate) const fn word(self) -> &'static str {
@@ -31,9 +35,11 @@ impl Flaw {
 }
 
 impl Failure {
-    /// Such as `only 1 of 2 acks`. With `verb` it is a whole clause, for a caption.
+    /// Why `op` failed, such as `only 1 of 2 acks`. With `verb` the text is a whole clause, for a caption:
+    /// `only 1 of 2 acks arrived`.
     pub(crate) fn clause(self, view: &View<'_>, op: &Op, verb: bool) -> String {
-        // Under a strict quorum, a node that takes a hint acks too.
+        // Under a strict quorum, a node that stores a hint sends an ack that does not count. The text then says "counted", since
+        // more acks than that have arrived.
         let is_uncounted = |node| op.end.as_ref().is_some_and(|end| !end.replies.contains(&node));
         let mut holders = op.hinted.iter().map(|(hint, _)| hint.holder);
         let has_other_acks =
@@ -45,7 +51,7 @@ impl Failure {
         };
         let unit = if op.kind.is_write() { "acks" } else { "replies" };
         let only = |have: u32| if have == 0 { "" } else { "only " };
-        // Without "required", the second number would read as N.
+        // Without the word "required", readers would take `need` for N.
         let available = |have: u32, need: u32| {
             let is = match (verb, have) {
                 (false, _) => "",
@@ -59,17 +65,9 @@ impl Failure {
             Self::Unanswered => "the client got no answer".to_owned(),
             Self::NobodyReplied => "no replica replied in time".to_owned(),
             Self::TooFew { have, need } => {
-                let short = Progress::outline(view, op)
-                    .filter(|_| have > 0 && view.trace().level(view.setup(), op) == Level::EachQuorum)
-                    .map(|progress| progress.datacenters_without_quorum(view.setup()))
-                    .filter(|short| !short.is_empty())
-                    .map(|short| {
-                        format!(
-                            ", too few from {}",
-                            text::list(short.into_iter().map(str::to_owned).collect())
-                        )
-                    });
-                format!("{}{have} of {need} {unit}{arrived}{}", only(have), short.unwrap_or_default())
+                let datacenters =
+                    if have > 0 { too_few_from(view, op).unwrap_or_default() } else { String::new() };
+                format!("{}{have} of {need} {unit}{arrived}{datacenters}", only(have))
             }
             Self::NotRepaired { have, need } => {
                 format!("read repair reached {}{have} of {need} replicas", only(have))
@@ -88,6 +86,17 @@ impl Failure {
     }
 }
 
+/// For a request at `each-quorum`, the datacenters that did not reach their quorum: `, too few from west`. `None` if there are none.
+fn too_few_from(view: &View<'_>, op: &Op) -> Option<String> {
+    let progress = Progress::outline(view, op)?;
+    if view.trace().level(view.setup(), op) != Level::EachQuorum {
+        return None;
+    }
+    let names: Vec<String> =
+        progress.datacenters_without_quorum(view.setup()).into_iter().map(str::to_owned).collect();
+    (!names.is_empty()).then(|| format!(", too few from {}", text::list(names)))
+}
+
 impl Defeat {
     pub(crate) const fn words(self) -> &'static str {
         match self {
@@ -97,7 +106,7 @@ impl Defeat {
         }
     }
 
-    /// Why replicas prefer the `winner`, such as `tea has a later timestamp`.
+    /// Why replicas prefer `winner` to the defeated write, such as `tea has a later timestamp`.
     pub(crate) fn clause(self, winner: &str) -> String {
         match self {
             Self::OlderTimestamp => format!("{winner} has a later timestamp"),
@@ -107,7 +116,7 @@ impl Defeat {
     }
 }
 
-/// Why a get missed `write`, as a clause such as `the quorums did not overlap`. `None` for a cause without words.
+/// Why a get missed `write`, as a clause such as `the quorums did not overlap`. `None` for a cause that has no wording.
 pub(crate) fn stale_cause(view: &View<'_>, write: &Op, cause: Staleness) -> Option<String> {
     let fixed = match cause {
         Staleness::Outranked { winner, .. } => {
@@ -137,15 +146,15 @@ pub(crate) fn stale_cause(view: &View<'_>, write: &Op, cause: Staleness) -> Opti
 }
 
 impl Freshness<'_> {
-    /// The remark on a fresh read of `write` as a clause, such as `the quorums overlap at B`.
+    /// A clause on why a get was not stale with respect to `write`, such as `the quorums overlap at B`.
     pub(crate) fn clause(&self, view: &View<'_>, write: &Op) -> String {
         let kind = write.kind.name();
         match self {
             Self::Concurrent => format!("concurrent with the {kind}"),
             Self::TookEffect => format!("the {kind} timed out, but took effect"),
             Self::Displaced(winner, defeat) => {
-                let (winner, loser) =
-                    (text::written(view.trace(), winner), text::written(view.trace(), write));
+                let winner = text::written(view.trace(), winner);
+                let loser = text::written(view.trace(), write);
                 let how = if *defeat == Defeat::Tie { "in a tie of timestamps" } else { "by its timestamp" };
                 format!("{winner} displaced {loser} {how}")
             }
@@ -167,9 +176,11 @@ impl Mechanism {
 }
 
 impl Harm {
-    /// What the mechanism did, without a full stop: `Read repair discarded milk at B: tea has a later timestamp`.
+    /// How a repair mechanism discarded or resurrected a write, without a full stop:
+    /// `Read repair discarded milk at B: tea has a later timestamp`.
     pub(crate) fn line(&self, view: &View<'_>) -> String {
-        let (mechanism, nodes) = (self.mechanism.name(), text::few(view, &self.nodes));
+        let mechanism = self.mechanism.name();
+        let nodes = text::few(view, &self.nodes);
         let write = written(view, self.write);
         match self.effect {
             Effect::Discarded { winner, defeat, .. } => {
@@ -179,7 +190,7 @@ impl Harm {
         }
     }
 
-    /// Its [`line`](Self::line), and what that means for clients.
+    /// The harm as a caption: its [`line`](Self::line), followed by whether an acknowledged write is lost.
     pub(crate) fn sentence(&self, view: &View<'_>) -> Sentence {
         let write = written(view, self.write);
         let consequence = match self.effect {
@@ -207,7 +218,7 @@ fn written(view: &View<'_>, write: RequestId) -> String {
 
 /// Values in a sentence: `nothing`, `milk and tea`, or their number if they are many.
 pub(crate) fn values(trace: &Trace, values: &[&Value]) -> String {
-    if values.len() > 3 {
+    if values.len() > MOST_VALUES {
         return format!("{} siblings", values.len());
     }
     text::list(values.iter().map(|value| text::value(trace, value.as_str())).collect())

@@ -6,22 +6,25 @@ use crate::narration::{text, wording};
 use ringside_sim::trace::OpKind;
 use ringside_sim::{Op, Recording, Trace};
 
+/// The most characters of a client's name in a list of answers.
+const LONGEST_CLIENT: usize = 24;
+
 /// A request and its answer.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Answer {
-    /// The client.
+    /// The client's name, capitalised and shortened.
     pub client: String,
-    /// Such as `put milk`. It names the key if that is not the one on the stage.
+    /// The request, such as `put milk`. The key is added if it is not the one that the view shows.
     pub request: String,
-    /// Such as `ok`, `milk ✕ stale` or `pending`.
+    /// The answer, such as `ok`, `milk ✕ stale` or `pending`.
     pub result: String,
-    /// Whether it is stale or has failed.
+    /// Whether the answer is stale or the request has failed.
     pub alarm: bool,
 }
 
 impl Scene<'_> {
-    /// The latest requests, at most `most`, the oldest first. Those of workloads are left out.
+    /// The latest requests, at most `most`, the oldest first. The requests of workloads are left out.
     #[must_use]
     pub fn answers(&self, most: usize) -> Vec<Answer> {
         let view = &self.view;
@@ -29,7 +32,7 @@ impl Scene<'_> {
             let ended = op.end_by(view.position).is_some();
             let key = (view.key() != Some(&op.key)).then(|| format!(" ({})", text::brief(op.key.as_str())));
             Answer {
-                client: text::capital(&text::clipped(&op.client, 24)),
+                client: text::capital(&text::clipped(&op.client, LONGEST_CLIENT)),
                 request: request(view.trace(), op) + &key.unwrap_or_default(),
                 result: if ended { result(view.recording, op) } else { "pending".to_owned() },
                 alarm: ended && Flaw::of(view.recording, op).is_some_and(Flaw::is_alarm),
@@ -42,7 +45,7 @@ impl Scene<'_> {
     }
 }
 
-/// `put milk`, `get` or `delete`.
+/// A request without its key: `put milk`, `get` or `delete`.
 pub(crate) fn request(trace: &Trace, op: &Op) -> String {
     match &op.kind {
         OpKind::Put(value) => format!("put {}", text::value(trace, value.as_str())),

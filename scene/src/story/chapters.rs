@@ -1,14 +1,14 @@
-//! The timeline as chapters of equal length: one for each request, fault or mechanism. In linear time a put would be one pixel
-//! wide.
+//! The timeline as chapters of equal length: one for each request, fault or mechanism. On a linear time axis, a put would be one
+//! pixel wide.
 
 use super::waypoints::Waypoint;
-use super::{Beat, Performed, Story, Subject, answers, event};
+use super::{Beat, Performed, Story, Subject, action_at, answers};
 use crate::facts::answer::Flaw;
 use crate::facts::delivery;
 use crate::narration::text;
 use ringside_sim::lesson::Spot;
 use ringside_sim::vocabulary::{SETTINGS, Setting};
-use ringside_sim::{Act, Op, Recording, Trace, What};
+use ringside_sim::{Act, Op, Recording, Trace};
 use std::mem::discriminant;
 use std::ops::Range;
 
@@ -16,9 +16,9 @@ use std::ops::Range;
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Chapter {
-    /// A word or two.
+    /// The chapter's name in a word or two, such as `put milk` or `crash B`.
     pub label: String,
-    /// Whether it has shown a stale answer or a failed request.
+    /// Whether the chapter's request has failed or returned a stale answer by the current position.
     pub alarm: bool,
 }
 
@@ -30,7 +30,7 @@ pub struct Timeline {
     pub count: usize,
     /// The chapters; empty if there are too many to distinguish.
     pub chapters: Vec<Chapter>,
-    /// From 0 to `count`: 1.5 is half of the second chapter.
+    /// The progress of playback in chapters, from 0 to `count`: 1.5 is halfway through the second chapter.
     pub reached: f64,
 }
 
@@ -43,7 +43,8 @@ impl Timeline {
         Self { count, chapters: (0..listed).map(chapter).collect(), reached }
     }
 
-    /// A timeline of stops that are no moments of one run, at the stop with the index `current`.
+    /// A timeline with one chapter for each of `labels`, for a sequence of pictures that do not come from one run. Playback is at
+    /// the end of the chapter with the index `current`.
     #[must_use]
     pub fn of_stops(labels: &[String], current: usize) -> Self {
         let chapter = |at: usize| Chapter { label: labels[at].clone(), alarm: false };
@@ -69,11 +70,11 @@ impl Story {
         let position = here.spot().position;
         let begun = chapters.partition_point(|beats| self.beats[beats.start].position <= here.order().0);
         let reached = begun.checked_sub(1).map_or(0.0, |current| {
-            let (passed, all) = match self.course(recording, &chapters[current]) {
-                Course::Steps(steps) => {
+            let (passed, all) = match self.units(recording, &chapters[current]) {
+                Units::Steps(steps) => {
                     (steps.partition_point(|step| step.order() <= here.order()) as u64, steps.len() as u64)
                 }
-                Course::Events(events) => {
+                Units::Events(events) => {
                     ((position + 1).saturating_sub(events.start), events.end - events.start)
                 }
             };
@@ -88,9 +89,9 @@ impl Story {
         let chapters = self.chapters(recording, origin);
         let current = chapter_at(reached, chapters.len());
         let part = reached - current as f64;
-        match self.course(recording, chapters.get(current)?) {
-            Course::Steps(steps) => steps.get(chapter_at(part * steps.len() as f64, steps.len())).copied(),
-            Course::Events(events) => {
+        match self.units(recording, chapters.get(current)?) {
+            Units::Steps(steps) => steps.get(chapter_at(part * steps.len() as f64, steps.len())).copied(),
+            Units::Events(events) => {
                 let count = (events.end - events.start) as usize;
                 let position = events.start + chapter_at(part * count as f64, count) as u64;
                 Some(Waypoint::at(Spot { position, at: recording.trace().time_of(position) }))
@@ -98,10 +99,11 @@ impl Story {
         }
     }
 
-    /// The positions at which an experiment waits: at most five, of which the last is its end. They are the ends of its chapters, its
-    /// stale or failed answers, and the levels of its Merkle trees.
+    /// The positions at which playback of an experiment pauses: at most five, of which the last is the experiment's end. They are
+    /// its flawed answers, each level of a Merkle tree comparison, and the ends of the chapters that have neither.
     #[must_use]
     pub fn stops(&self, recording: &Recording, experiment: Performed) -> Vec<u64> {
+        /// More pauses than this would make an experiment tedious to step through.
         const MOST: usize = 5;
         let trace = recording.trace();
         let last = self.at(experiment.ends).position;
@@ -116,34 +118,17 @@ impl Story {
             stops.extend(points.into_iter().chain(end).map(Beat::position).filter(|stop| *stop < last));
         }
         stops.push(experiment.ends);
-        // The first stop shows the cause, and the last ones the outcome.
+        // If there are too many stops, keep the first, which shows the cause, and the last ones, which show the outcome.
         stops.drain(1..stops.len().saturating_sub(MOST - 1).max(1));
         stops
     }
 
-    /// The indices of each chapter's beats.
+    /// Groups the beats from position `origin` on into chapters, each a range of indices into `self.beats`.
     fn chapters(&self, recording: &Recording, origin: u64) -> Vec<Range<usize>> {
-        let trace = recording.trace();
         let mut chapters: Vec<Range<usize>> = Vec::new();
-        for (at, beat) in self.beats.iter().enumerate().filter(|(_, beat)| beat.position >= origin.max(1)) {
+        for at in (0..self.beats.len()).filter(|at| self.beats[*at].position >= origin.max(1)) {
             let first = chapters.last().map(|chapter| &self.beats[chapter.start]);
-            let begins = match (beat.subject, action(recording, beat), first) {
-                (.., None) => true,
-                (_, Some(act @ (Act::Set(_) | Act::Link(_))), Some(first)) => {
-                    action(recording, first).is_none_or(|first| discriminant(first) != discriminant(act))
-                }
-                (_, Some(Act::ToMessage { .. }), _) => false,
-                (Subject::Cluster, Some(_), _) => {
-                    !self.beats[at - 1].prepares(trace, beat)
-                        || self.beats[at - 1].subject != Subject::Cluster
-                }
-                (_, Some(_), _) => true,
-                (Subject::Request(_), None, Some(first)) => {
-                    repairs(recording, beat) && !repairs(recording, first)
-                }
-                (Subject::Cluster, None, _) => false,
-                (subject, None, Some(first)) => discriminant(&subject) != discriminant(&first.subject),
-            };
+            let begins = self.begins_chapter(recording, at, first);
             match chapters.last_mut() {
                 Some(chapter) if !begins => chapter.end = at + 1,
                 _ => chapters.push(at..at + 1),
@@ -152,21 +137,44 @@ impl Story {
         chapters
     }
 
-    fn course(&self, recording: &Recording, beats: &Range<usize>) -> Course {
-        let (first, next) = (self.beats[beats.start], self.beats.get(beats.end).map(|next| next.position));
+    /// Whether the beat with the index `at` begins a new chapter. `first` is the first beat of the chapter before it, if there is one.
+    fn begins_chapter(&self, recording: &Recording, at: usize, first: Option<&Beat>) -> bool {
+        let trace = recording.trace();
+        let beat = &self.beats[at];
+        match (beat.subject, action(recording, beat), first) {
+            (.., None) => true,
+            (_, Some(act @ (Act::Set(_) | Act::Link(_))), Some(first)) => {
+                action(recording, first).is_none_or(|first| discriminant(first) != discriminant(act))
+            }
+            (_, Some(Act::ToMessage { .. }), _) => false,
+            (Subject::Cluster, Some(_), _) => {
+                !self.beats[at - 1].prepares(trace, beat) || self.beats[at - 1].subject != Subject::Cluster
+            }
+            (_, Some(_), _) => true,
+            (Subject::Request(_), None, Some(first)) => {
+                repairs(recording, beat) && !repairs(recording, first)
+            }
+            (Subject::Cluster, None, _) => false,
+            (subject, None, Some(first)) => discriminant(&subject) != discriminant(&first.subject),
+        }
+    }
+
+    fn units(&self, recording: &Recording, beats: &Range<usize>) -> Units {
+        let first = self.beats[beats.start];
+        let next = self.beats.get(beats.end).map(|next| next.position);
         let last = self.beats[beats.end - 1].position;
         match first.subject {
             Subject::Request(_) => {
                 let mut steps = self.waypoints(recording, beats.clone());
                 steps.retain(|step| (first.position..next.unwrap_or(u64::MAX)).contains(&step.order().0));
-                Course::Steps(steps)
+                Units::Steps(steps)
             }
-            Subject::Workload => Course::Events(first.position..next.unwrap_or(recording.len() + 1)),
+            Subject::Workload => Units::Events(first.position..next.unwrap_or(recording.len() + 1)),
             Subject::Cluster
             | Subject::Handoff(_)
             | Subject::Exchange(_)
             | Subject::Suspicion(_)
-            | Subject::Rebalance(_) => Course::Events(first.position..last + 1),
+            | Subject::Rebalance(_) => Units::Events(first.position..last + 1),
         }
     }
 
@@ -202,7 +210,7 @@ impl Story {
 }
 
 /// The units that playback advances through within a chapter: the waypoints of a request, or single events.
-enum Course {
+enum Units {
     Steps(Vec<Waypoint>),
     Events(Range<u64>),
 }
@@ -216,8 +224,9 @@ pub(crate) fn request_chapter(trace: &Trace, op: &Op, flaw: Option<Flaw>) -> Cha
     Chapter { label, alarm: flaw.is_some_and(Flaw::is_alarm) }
 }
 
-/// The actions of a chapter, which has several if they happen at one instant.
+/// The label of a chapter of actions, such as `crash B, crash C`. A chapter has several actions if they happen at one instant.
 fn labels(recording: &Recording, beats: &[Beat]) -> String {
+    /// The most actions that a label names. With more, it names the first and counts the rest.
     const NAMED: usize = 3;
     let acts = beats.iter().filter_map(|beat| action(recording, beat)).enumerate();
     let named = acts.filter(|(at, act)| *at == 0 || !matches!(act, Act::ToMessage { .. } | Act::Note));
@@ -230,7 +239,7 @@ fn labels(recording: &Recording, beats: &[Beat]) -> String {
     }
 }
 
-/// An action in a word or two.
+/// The name of an action in a word or two, such as `crash B`.
 #[expect(clippy::wildcard_enum_match_arm, reason = "the other actions go by their key in a file")]
 pub(crate) fn label(recording: &Recording, act: &Act) -> String {
     match act {
@@ -246,7 +255,7 @@ pub(crate) fn label(recording: &Recording, act: &Act) -> String {
         Act::Partition(_) => "split".to_owned(),
         Act::Link(_) => "links".to_owned(),
         Act::Set(change) => {
-            /// The longest label of a change, in letters.
+            /// The longest label for a change of settings, in characters.
             const LETTERS: usize = 24;
             let named = |setting: &Setting| Some(format!("{} = {}", setting.label, setting.value(change)?));
             let all: Vec<String> = SETTINGS.iter().filter_map(named).collect();
@@ -262,12 +271,13 @@ pub(crate) fn label(recording: &Recording, act: &Act) -> String {
 }
 
 fn action<'a>(recording: &'a Recording, beat: &Beat) -> Option<&'a Act> {
-    if let What::Act { act, .. } = &event(recording.trace(), beat.position)?.what { Some(act) } else { None }
+    action_at(recording.trace(), beat.position)
 }
 
-/// Whether a beat comes after the answer to a get that repairs a replica.
+/// Whether a beat belongs to a get's read repair: its subject is a get that repairs a replica and was answered earlier.
 fn repairs(recording: &Recording, beat: &Beat) -> bool {
-    let (Subject::Request(request), trace) = (beat.subject, recording.trace()) else { return false };
+    let Subject::Request(request) = beat.subject else { return false };
+    let trace = recording.trace();
     trace
         .op(request)
         .is_some_and(|op| op.end_by(beat.position - 1).is_some() && !delivery::repairs(trace, op).is_empty())

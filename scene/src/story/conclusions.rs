@@ -16,7 +16,8 @@ use ringside_sim::check::Staleness;
 use ringside_sim::guarantee::{Settings, quorums_overlap};
 use ringside_sim::{Op, OpEnd, OpOutcome};
 
-/// The conclusion that replaces the `usual` caption, from an experiment's last beat on.
+/// The conclusion of the latest experiment, which replaces the `usual` caption, mostly from the experiment's last beat on. `None`
+/// if the usual caption stays.
 pub(crate) fn caption(scene: &Scene<'_>, usual: &Sentence) -> Option<Sentence> {
     let view = &scene.view;
     let experiment = Performed::latest(view.recording, view.position)?;
@@ -60,12 +61,13 @@ fn succeeded<'a>(view: &View<'_>, op: &'a Op) -> Option<&'a OpEnd> {
     op.end_by(view.position).filter(|end| end.outcome == OpOutcome::Ok)
 }
 
-/// Whether the replicas alone could give a request its quorum. An experiment's faults last until its conclusion.
+/// Whether the replicas alone could give a request its quorum. The view's snapshot can decide this, because an experiment's
+/// faults last until its conclusion.
 fn reach(view: &View<'_>, op: &Op) -> Option<Reach> {
     Reach::of(view.snapshot, op, view.trace().level(view.setup(), op))
 }
 
-/// Whether a request's coordinator can reach enough nodes for W, if fallbacks count.
+/// Whether the node that a put was sent to can reach enough nodes for W, if fallbacks count.
 fn has_enough_nodes(view: &View<'_>, put: &Op) -> bool {
     let members = view.snapshot.plan.members().iter().filter(|node| view.snapshot.reachable(put.via, **node));
     members.count() >= view.trace().level(view.setup(), put).of(view.snapshot.replicas()) as usize
@@ -77,7 +79,7 @@ fn lacks_nodes(view: &View<'_>, put: &Op) -> bool {
         && (view.snapshot.config.quorum == Quorum::Strict || !has_enough_nodes(view, put))
 }
 
-/// Whether R + W > N; `None` where levels decide, or a key has fewer than N replicas.
+/// Whether R + W > N; `None` if a named consistency level replaces R or W, or if a key has fewer than N replicas.
 fn overlaps(view: &View<'_>) -> Option<bool> {
     let Config { n, r, w, read_level, write_level, .. } = view.snapshot.config;
     let replicas = view.snapshot.plan.ring().replicas(view.snapshot.replicas());
@@ -85,8 +87,10 @@ fn overlaps(view: &View<'_>) -> Option<bool> {
     counts.then_some(quorums_overlap(n, r, w))
 }
 
+/// The conclusion for a get that missed the put before it.
 fn stale(view: &View<'_>, put: &Op, get: &Op) -> Sentence {
-    let (writer, reader) = (text::client(&put.client), text::client(&get.client));
+    let writer = text::client(&put.client);
+    let reader = text::client(&get.client);
     let found = if Reply::of(get) == Some(Reply::Found(Vec::new())) { "nothing" } else { "an old value" };
     let rest = match view.recording.staleness(put, get) {
         Some(Staleness::Fallback { fallback, .. }) => {
@@ -113,6 +117,7 @@ fn stale(view: &View<'_>, put: &Op, get: &Op) -> Sentence {
     )
 }
 
+/// The conclusion after a stale get: what read repair did, and whether the replicas agree again.
 fn repaired(view: &View<'_>, get: &Op) -> Sentence {
     if let Some(harm) = Harm::of_read_repair(view, get) {
         return harm.sentence(view);
@@ -136,13 +141,15 @@ fn repaired(view: &View<'_>, get: &Op) -> Sentence {
     )
 }
 
-/// `None` unless the get returned the put, and its read repair did no harm.
+/// The conclusion for a get that returned the put before it. `None` if the get did not, or if its read repair discarded or
+/// resurrected a write.
 fn fresh(view: &View<'_>, put: &Op, get: &Op) -> Option<Sentence> {
     let is_returned = writers(view.trace(), get.end.as_ref()?).any(|write| write.request == put.request);
     if !is_returned || Harm::of_read_repair(view, get).is_some() {
         return None;
     }
-    let (writer, reader) = (text::client(&put.client), text::client_first(&get.client));
+    let writer = text::client(&put.client);
+    let reader = text::client_first(&get.client);
     if cause::overlap(put, get).is_empty() {
         return Some(Sentence::new(
             format!("{reader} read {writer}’s put."),
@@ -163,9 +170,10 @@ fn fresh(view: &View<'_>, put: &Op, get: &Op) -> Option<Sentence> {
     Some(Sentence::new(lead, rule))
 }
 
+/// The conclusion for a put that was sent while a replica was down.
 fn crashed(view: &View<'_>, put: &Op, usual: &Sentence) -> Option<Sentence> {
-    let (used, is_short) =
-        (few(view, &fallbacks(view, put)), matches!(reach(view, put), Some(Reach::CutOff | Reach::Down)));
+    let used = few(view, &fallbacks(view, put));
+    let is_short = matches!(reach(view, put), Some(Reach::CutOff | Reach::Down));
     let lead = match put.end_by(view.position)?.outcome {
         OpOutcome::Ok if fallbacks(view, put).is_empty() => "Fault tolerance: the other replicas met W.",
         OpOutcome::Ok if is_short => {
@@ -189,6 +197,7 @@ fn crashed(view: &View<'_>, put: &Op, usual: &Sentence) -> Option<Sentence> {
     Some(Sentence::new(lead, usual.whole()))
 }
 
+/// The conclusion after a restart: which nodes replayed hints to which. `None` if no hint changed a replica.
 fn restarted(view: &View<'_>, experiment: Performed) -> Option<Sentence> {
     let trace = view.trace();
     let merges_hints = |position: &u64| {
@@ -204,14 +213,8 @@ fn restarted(view: &View<'_>, experiment: Performed) -> Option<Sentence> {
         event.notes.iter().find(|note| matches!(note, Note::HintMerged { changed: true, .. }))?;
         Some(&trace.message(super::message_of(event)?).envelope)
     });
-    let (mut holders, mut owners) = (Vec::new(), Vec::new());
-    for envelope in replayed {
-        for (nodes, node) in [(&mut holders, envelope.from), (&mut owners, envelope.to)] {
-            if !nodes.contains(&node) {
-                nodes.push(node);
-            }
-        }
-    }
+    let holders = requests::distinct(replayed.clone().map(|envelope| envelope.from));
+    let owners = requests::distinct(replayed.map(|envelope| envelope.to));
     owners.first()?;
     Some(Sentence::new(
         format!("Hinted handoff delivered the missed writes to {}.", few(view, &owners)),
@@ -219,6 +222,7 @@ fn restarted(view: &View<'_>, experiment: Performed) -> Option<Sentence> {
     ))
 }
 
+/// The conclusion for two puts on different sides of a partition.
 fn split(view: &View<'_>, puts: [&Op; 2]) -> Option<Sentence> {
     let failed: Vec<&Op> = puts.into_iter().filter(|put| succeeded(view, put).is_none()).collect();
     let lands =
@@ -246,7 +250,8 @@ fn split(view: &View<'_>, puts: [&Op; 2]) -> Option<Sentence> {
     Some(Sentence::new(lead, if lands { "A put that timed out may still take effect." } else { "" }))
 }
 
-/// The trade-off that a get shows on the side of the first put, after the other side has written.
+/// The CAP conclusion for a partition with a put on each side, `own` and `other`, and then a get on the side of `own`: the get
+/// either returns an old value or is refused.
 fn cap(view: &View<'_>, [own, other]: [&Op; 2], get: &Op) -> Option<Sentence> {
     let is_apart = view.snapshot.side(get.via) != view.snapshot.side(other.via);
     if succeeded(view, other).is_none() || !is_apart {
@@ -277,7 +282,8 @@ fn cap(view: &View<'_>, [own, other]: [&Op; 2], get: &Op) -> Option<Sentence> {
     Some(Sentence::new(format!("CAP: {side} refuses the get, rather than answer with an old value."), cost))
 }
 
-/// The repair that a get makes after a lost write, while it is in flight and once it has arrived.
+/// The conclusion for a get that repairs a replica which missed a write, both while the repair is in flight and once it has
+/// arrived.
 fn read_repair(view: &View<'_>, get: &Op) -> Option<Sentence> {
     succeeded(view, get)?;
     if let Some(harm) = Harm::of_read_repair(view, get) {
@@ -293,11 +299,13 @@ fn read_repair(view: &View<'_>, get: &Op) -> Option<Sentence> {
         };
         let [only] = held.versions() else { return None };
         let write = view.trace().op(only.request)?;
-        // Timestamps are on the ring. Version vectors are not, unless there are siblings.
+        // The text gives a timestamp, because the Ring view shows those. It gives no version vector, which that view shows only
+        // for siblings.
         let stamp = text::timestamp(view.recording, write).map(|stamp| format!(" @ {stamp}"));
         Some(text::written(view.trace(), write) + &stamp.unwrap_or_default())
     };
-    let (from, to) = (view.name(sent.envelope.from), view.name(sent.envelope.to));
+    let from = view.name(sent.envelope.from);
+    let to = view.name(sent.envelope.to);
     let why = match (version(&reply.envelope.message), version(&sent.envelope.message)) {
         (Some(old), Some(new)) => format!("{to} replied with {old}, and {new} is newer."),
         _ => format!("{to}’s reply lacked a write."),
@@ -322,9 +330,12 @@ fn can_read(view: &View<'_>, op: &Op) -> bool {
     read_level.is_none() && near >= r as usize
 }
 
+/// The conclusion for a get after a partition has healed: how the conflicting writes were reconciled.
 fn healed(view: &View<'_>, get: &Op) -> Option<Sentence> {
-    let (end, Some(Reply::Found(values))) = (succeeded(view, get)?, Reply::of(get)) else { return None };
-    let (order, writers) = (view.recording.write_order(), writers(view.trace(), end));
+    let end = succeeded(view, get)?;
+    let Some(Reply::Found(values)) = Reply::of(get) else { return None };
+    let order = view.recording.write_order();
+    let writers = writers(view.trace(), end);
     let is_timed_out = |op: &Op| op.end.as_ref().is_some_and(|end| end.outcome == OpOutcome::Unknown);
     let are_concurrent =
         writers.clone().all(|one| !writers.clone().any(|other| order.supersedes(one, other)));

@@ -7,13 +7,13 @@ use ringside_sim::{MessageRecord, Trace};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Detail {
-    /// The numbers of tokens and keys on the ring.
+    /// The numeric positions of tokens and keys on the ring.
     Positions,
     Timestamps,
     Vectors,
-    /// Which responses counted.
+    /// The display of which responses counted towards the quorum.
     Tally,
-    /// Responses that did not count.
+    /// Responses that arrive after the client has its answer, and the acks of hints and transfers.
     Late,
     /// Handoff, anti-entropy, transfers and probes.
     Background,
@@ -28,21 +28,24 @@ const NAMES: [(&str, Detail); 6] = [
     ("background", Detail::Background),
 ];
 
-/// A set of details.
+/// The set of details that an author has hidden, with one bit for each [`Detail`].
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Hidden(u8);
 
 impl Hidden {
     pub(crate) const NONE: Self = Self(0);
 
-    /// Reads names that are separated by spaces, commas or, as in a URL, plus signs.
+    /// Parses the value of `hide`: names of details, separated by spaces, commas or, as in a URL, plus signs.
     pub(super) fn parse(list: &str) -> Result<Self, String> {
         let names = list.split(|letter: char| letter.is_whitespace() || matches!(letter, ',' | '+'));
         names.filter(|name| !name.is_empty()).try_fold(Self::NONE, |hidden, name| {
             let found = NAMES.iter().find(|(known, _)| name.eq_ignore_ascii_case(known));
             found.map(|(_, detail)| hidden.with(*detail)).ok_or_else(|| {
                 let all = NAMES.map(|(known, _)| known).join(", ");
-                format!("hide {:?} cannot be hidden; write some of: {all}", text::clipped(name, 40))
+                format!(
+                    "hide {:?} cannot be hidden; write some of: {all}",
+                    text::clipped(name, text::LONGEST_IN_ERROR)
+                )
             })
         })
     }
@@ -55,7 +58,7 @@ impl Hidden {
         self.0 & 1 << detail as u8 != 0
     }
 
-    /// Whether a message is left out.
+    /// Whether a message is left out of the figure, because it belongs to a hidden detail.
     pub(crate) fn hides(self, trace: &Trace, message: &MessageRecord) -> bool {
         let kind = message.envelope.message.kind();
         let is_background_ack = matches!(kind, Kind::HintAck | Kind::TransferAck);

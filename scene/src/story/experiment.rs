@@ -1,12 +1,13 @@
-//! Experiments, and where they lie in a run. Two manual notes enclose each one, so they can be recovered from a link.
+//! Experiments, and where they lie in a run. The player records a manual `Act::Note` before and after each experiment's actions,
+//! so that the experiment can be recognised in a run that is loaded from a URL.
 
 use ringside_sim::{Act, Op, Placed, Recording};
 
-/// An action that gives a view something to show. The player carries it out.
+/// A prepared sequence of actions that demonstrates a mechanism at the press of a button. The player carries it out.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Experiment {
-    /// Writes the key.
+    /// Puts a value for the selected key.
     Put,
     /// Crashes a replica, waits until it is suspected, and writes.
     Crash,
@@ -16,22 +17,22 @@ pub enum Experiment {
     Split,
     /// Heals the network, and reads.
     Heal,
-    /// Has a replica miss writes, and runs anti-entropy.
+    /// Makes a replica miss writes, and runs anti-entropy.
     Repair,
-    /// Has a new node join.
+    /// Adds a new node to the cluster.
     AddNode,
     /// Reads right after a write, with the worst timing.
     Race,
     /// Partitions the network so that a write and a read both count fallbacks, and miss each other.
     Fallback,
-    /// Has a replica miss a write, and reads through another one, which repairs it.
+    /// Makes a replica miss a write, and reads through another replica, which repairs it.
     ReadRepair,
     /// Repeats the scenario on hashed rings with more and more tokens per node.
     Balance,
 }
 
 impl Experiment {
-    /// The label of its button.
+    /// The label of the experiment's button.
     #[must_use]
     pub const fn label(self) -> &'static str {
         match self {
@@ -49,7 +50,7 @@ impl Experiment {
         }
     }
 
-    /// The mechanisms that it shows.
+    /// The name of the mechanism that the experiment demonstrates.
     #[must_use]
     pub const fn mechanisms(self) -> &'static str {
         match self {
@@ -88,13 +89,13 @@ impl Performed {
         })
     }
 
-    /// The position of its first note.
+    /// The position of the `Act::Note` that marks the experiment's start.
     #[must_use]
     pub const fn begins(&self) -> u64 {
         self.begins
     }
 
-    /// The position of its last note.
+    /// The position of the `Act::Note` that marks the experiment's end.
     #[must_use]
     pub const fn ends(&self) -> u64 {
         self.ends
@@ -106,21 +107,22 @@ impl Performed {
         self.kind
     }
 
-    /// Whether the last note among these manual actions opens an experiment that another action interrupted.
+    /// Whether these manual actions end within an experiment, which was then interrupted: its opening `Act::Note` has no closing
+    /// one.
     #[must_use]
     pub fn is_cut_short(acts: &[Placed]) -> bool {
         acts.iter().filter(|placed| placed.act == Act::Note).count() % 2 == 1
     }
 
-    /// The end of the race that is in progress at a position. A race slows links down to get its timing and then restores
-    /// them, which is no part of its story.
+    /// The end of the [`Experiment::Race`] that is in progress at a position, if one is. That experiment slows links down to get
+    /// its timing and then restores them, and callers leave those actions out of the story.
     #[must_use]
     pub fn race_until(recording: &Recording, position: u64) -> Option<u64> {
         let races = |latest: &Self| latest.kind == Experiment::Race && position < latest.ends;
         Self::latest(recording, position).filter(races).map(|race| race.ends)
     }
 
-    /// Its requests.
+    /// The requests that were sent during the experiment, without those of workloads.
     pub(crate) fn ops(self, recording: &Recording) -> Vec<&Op> {
         let ops = &recording.trace().ops;
         let within = ops[ops.partition_point(|op| op.start_at < self.begins)..].iter();
@@ -128,7 +130,7 @@ impl Performed {
     }
 }
 
-/// The experiment that consists of these actions.
+/// Recognises an experiment by the actions between its two notes; `None` if they match none.
 fn kind(placed: &[Placed]) -> Option<Experiment> {
     let acts: Vec<&Act> = placed.iter().map(|placed| &placed.act).collect();
     let is_get = |act: &Act| matches!(act, Act::Operation(operation) if !operation.kind.is_write());
@@ -139,7 +141,7 @@ fn kind(placed: &[Placed]) -> Option<Experiment> {
         [Act::Crash(_), Act::Operation(_)] => Experiment::Crash,
         [Act::Restart(_), ..] => Experiment::Restart,
         [Act::Partition(_), Act::Operation(_), get] if is_get(get) => Experiment::Fallback,
-        // Links of earlier releases end without the get.
+        // The pattern does not require the final get, which URLs from earlier releases lack.
         [Act::Partition(_), Act::Operation(_), Act::Operation(_), ..] => Experiment::Split,
         [Act::Heal, ..] => Experiment::Heal,
         [Act::Operation(_), .., Act::Repair(_)] => Experiment::Repair,

@@ -1,4 +1,5 @@
-//! What a visitor's hand is doing to the ring, in words. The scene's run is a cluster on which that is already done.
+//! Headlines and captions for what the user is doing to the ring with the pointer. The scene's run is a preview, in which the
+//! change is already made.
 
 use super::{Beat, Scene, Subject};
 use crate::View;
@@ -8,7 +9,7 @@ use crate::narration::narrate::Sentence;
 use crate::narration::text;
 use ringside_core::{Key, NodeId, Ring};
 
-/// A change to the ring that is not released yet, or a key that is looked up on it.
+/// A drag on the ring that is still in progress, or the lookup of a key on the ring.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Gesture {
@@ -16,21 +17,21 @@ pub enum Gesture {
     Key(u64),
     /// A node is dragged away from its token.
     Node {
-        /// The node.
+        /// The node that is dragged.
         node: NodeId,
-        /// The token that it had.
+        /// The node's token before the drag.
         from: u64,
-        /// The share of the ring that it had as first replica, out of [`Ring::WHOLE`].
+        /// The share of the ring for which the node was the first replica before the drag, out of [`Ring::WHOLE`].
         share: u128,
     },
-    /// A line is drawn across the ring.
+    /// A line is drawn across the ring, to partition the network.
     Cut,
     /// The selected key was typed, and no request was sent for it since.
     Lookup,
 }
 
 impl Gesture {
-    /// The drag of a node from its first token on `ring`; `None` if it has none.
+    /// The gesture of dragging a node from its first token on `ring`; `None` if the node has no token.
     #[must_use]
     pub fn of_node(ring: &Ring, node: NodeId) -> Option<Self> {
         Some(Self::Node { node, from: ring.tokens_of(node).next()?.position, share: share_of(ring, node) })
@@ -38,7 +39,7 @@ impl Gesture {
 
     pub(crate) fn headline(self, view: &View<'_>) -> [String; 2] {
         match self {
-            Self::Key(_) | Self::Lookup => view.key().map(|key| hashed(view, key)).unwrap_or_default(),
+            Self::Key(_) | Self::Lookup => view.key().map(|key| key_headline(view, key)).unwrap_or_default(),
             Self::Node { node, share, .. } => {
                 let now = percent(share_of(view.snapshot.plan.ring(), node));
                 [format!("{} owns {now} %", view.label(node)), format!("{} % before", percent(share))]
@@ -64,20 +65,20 @@ impl Gesture {
 }
 
 impl Scene<'_> {
-    /// The same moment as the picture of a gesture.
+    /// The same scene, with the headline and caption of a gesture in progress.
     #[must_use]
     pub const fn during(&self, gesture: Gesture) -> Self {
         Self { gesture: Some(gesture), ..*self }
     }
 
-    /// The same moment, with the selected key as its subject.
+    /// The same moment, shown as a lookup of the selected key.
     #[must_use]
     pub const fn about_key(&self) -> Self {
-        let beat = Beat { position: self.view.position, ..Beat::START };
+        let beat = Beat::about(Subject::Cluster, self.view.position);
         Self { beat, exact: false, phase: None, ..self.during(Gesture::Lookup) }
     }
 
-    /// Whether the subject brings a key with it, as a request does and a crash does not.
+    /// Whether the scene's subject determines which key is shown, as a request does and a crash does not.
     #[must_use]
     pub const fn has_own_key(&self) -> bool {
         self.phase.is_some()
@@ -85,7 +86,7 @@ impl Scene<'_> {
     }
 }
 
-/// Where a key lives.
+/// The caption of a key lookup, which names the key's replicas.
 fn lookup(view: &View<'_>, key: &Key) -> Sentence {
     let replicas = view.snapshot.owners(key);
     let name = text::brief(key.as_str());
@@ -114,8 +115,9 @@ fn listed(view: &View<'_>, nodes: &[NodeId]) -> String {
     nodes.iter().map(|node| view.label(*node).to_string()).collect::<Vec<_>>().join(", ")
 }
 
-/// A key's position, and the replicas that follow from it. A question about those hides them.
-fn hashed(view: &View<'_>, key: &Key) -> [String; 2] {
+/// The two headline lines for a key: its hash, and the replicas that follow from it. The second line is empty while the user is
+/// being asked where the key lives.
+fn key_headline(view: &View<'_>, key: &Key) -> [String; 2] {
     /// The most letters of a key that fit the middle of the ring.
     const LETTERS: usize = 12;
     let ring = view.snapshot.plan.ring();
@@ -133,7 +135,7 @@ fn hashed(view: &View<'_>, key: &Key) -> [String; 2] {
     [hash, found]
 }
 
-/// The side of the first node, and the other one.
+/// The two sides of a partition as lists of nodes: the side of node 0, and then all other nodes.
 fn sides(view: &View<'_>) -> [String; 2] {
     let is_first = |node: &NodeId| view.snapshot.side(*node) == view.snapshot.side(NodeId(0));
     let (first, other): (Vec<NodeId>, Vec<NodeId>) = view.setup().nodes().partition(is_first);

@@ -14,25 +14,25 @@ const MOST: usize = 50;
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Holdings {
-    /// Such as `B holds 3 of 4 keys`. The cluster's keys are those that any node holds, also as a hint.
+    /// A heading such as `B holds 3 of 4 keys`. The total counts the keys that any node holds, in its store or as a hint.
     pub title: String,
-    /// Its hints, then its keys in their order.
+    /// The node's hints, then its keys in order.
     pub listed: Vec<Held>,
-    /// How many more there are.
+    /// The number of further hints and keys, which are not listed.
     pub more: usize,
 }
 
-/// A node's copy of one key, or its hint.
+/// A node's copy of one key, or a hint that it keeps for another node.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Held {
     /// The key.
     pub key: String,
-    /// Its value, its siblings, or `deleted`.
+    /// The stored value, the siblings, or `deleted`.
     pub value: String,
-    /// `stale`, `hint for C`, or nothing.
+    /// A remark on the copy: `stale`, `hint for C`, or empty.
     pub note: String,
-    /// Whether it has a version that no stored write supersedes.
+    /// Whether the copy has a version that no stored write supersedes.
     pub is_current: bool,
 }
 
@@ -65,7 +65,7 @@ impl Scene<'_> {
         })
     }
 
-    /// `owner` is the node for which the versions are a hint.
+    /// The list entry for one key. `owner` is the node that the versions are a hint for, or `None` for a node's own copy.
     fn held(&self, key: &Key, versions: &Siblings, owner: Option<NodeId>) -> Held {
         let view = &self.view;
         let newest = newest(view.snapshot, key);

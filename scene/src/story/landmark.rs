@@ -1,4 +1,4 @@
-//! The moment that corresponds to another one, when a story is repeated under other choices.
+//! Finds the corresponding moment in another run of the same scenario, when a figure's reader has changed its settings.
 
 use super::{Beat, Story, Subject};
 use crate::facts::timing;
@@ -8,30 +8,31 @@ use ringside_sim::tuning::Telling;
 use ringside_sim::{Op, Recording};
 use std::mem::{Discriminant, discriminant};
 
-/// A moment, in terms that hold for every [`Telling`] of its story.
+/// A moment, described so that it can be found in every [`Telling`]: every run of the same scenario under other settings.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Landmark(Place);
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 enum Place {
     End,
-    /// The request of this name has its answer, and its last messages have arrived.
+    /// The moment at which the request with this name has its answer, and its last messages have arrived.
     PlayedOut(String),
-    /// The first or the last beat with a subject of this kind, after this many actions and before the next.
+    /// The first or the last beat whose subject is of this `kind`, among those after `actions` actions and before the next
+    /// action.
     Beat {
         actions: usize,
         kind: Discriminant<Subject>,
         is_first: bool,
     },
-    /// This long after an anchor, but before the next action.
+    /// The moment this long after the anchor, or just before the next action if that comes sooner.
     After(Anchor, Span),
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 enum Anchor {
-    /// This many actions have happened.
+    /// The moment at which this many actions have happened.
     Actions(usize),
-    /// The request of this name has its answer.
+    /// The moment at which the request with this name gets its answer.
     Answer(String),
 }
 
@@ -39,7 +40,8 @@ impl Landmark {
     /// The end of the story.
     pub const END: Self = Self(Place::End);
 
-    /// A moment that somebody has chosen. It keeps its distance from the last action or answer before it.
+    /// The landmark for a moment that a user has picked. In other runs it has the same distance in time from the last action or
+    /// answer before it.
     #[must_use]
     pub fn at(telling: &Telling, spot: Spot) -> Self {
         let run = telling.run();
@@ -57,7 +59,8 @@ impl Landmark {
         Self(Place::After(anchor, spot.at.max(since).since(since)))
     }
 
-    /// A moment that was found because it shows the point of the story: the outcome of a request or of another mechanism.
+    /// The landmark for a moment that shows the outcome of a request or of another mechanism. In other runs it is the moment of
+    /// the same outcome, whenever that happens.
     #[must_use]
     pub fn of_point(telling: &Telling, spot: Spot) -> Self {
         let run = telling.run();
@@ -88,7 +91,8 @@ impl Landmark {
         }
     }
 
-    /// Where it is in a telling. If that lacks the mechanism, it is where the mechanism would have had its last chance.
+    /// The landmark's moment in the run `telling`. If its mechanism, such as a handoff, does not occur in that run, this is the
+    /// last moment before the next action.
     #[must_use]
     pub fn find(&self, telling: &Telling) -> Spot {
         let run = telling.run();
@@ -130,7 +134,7 @@ impl Anchor {
     }
 }
 
-/// The requests that every telling has.
+/// The requests that every run of the scenario has, whatever its settings: all but those of workloads.
 fn requests(run: &Recording) -> impl Iterator<Item = &Op> {
     run.trace().requests().iter().filter(|op| !op.is_of_workload())
 }
@@ -139,7 +143,8 @@ fn actions_by(telling: &Telling, position: u64) -> usize {
     telling.actions().partition_point(|action| *action <= position)
 }
 
-/// The position at which this many actions have happened. Nodes that are down from the start are so before the first.
+/// The position at which `actions` actions have happened. For 0 it is the start of the run, after the crashes of the nodes that
+/// begin down.
 fn after_actions(telling: &Telling, actions: usize) -> u64 {
     actions.checked_sub(1).and_then(|last| telling.actions().get(last)).copied().unwrap_or(telling.start())
 }

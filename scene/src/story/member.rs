@@ -1,4 +1,4 @@
-//! The member that a story's gossip is about.
+//! Chooses the cluster member whose heartbeats or membership change the Gossip view follows.
 
 use super::{Beat, Story, Subject};
 use crate::facts::news::{self, News};
@@ -10,7 +10,8 @@ use ringside_sim::{Act, MessageRecord, Recording, Trace, What};
 /// How many of the latest messages are searched for those in flight.
 const IN_FLIGHT: usize = 64;
 
-/// A member, with its request to join or leave if the story is about that rather than about its heartbeats.
+/// The node that the Gossip view follows. `news` is its request to join or leave, if the view follows that instead of its
+/// heartbeats.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct Member {
     pub(crate) node: NodeId,
@@ -18,7 +19,8 @@ pub(crate) struct Member {
 }
 
 impl Member {
-    /// The member that the latest of these beats speaks of. With `only`, other members are passed over.
+    /// The member that the latest of these beats is about, among those that are about one. If `only` is set, beats about other
+    /// nodes are skipped.
     pub(crate) fn latest<'a>(
         trace: &Trace,
         beats: impl DoubleEndedIterator<Item = &'a Beat>,
@@ -28,7 +30,8 @@ impl Member {
         members.find(|member| only.is_none_or(|only| only == member.node))
     }
 
-    /// The member to watch before the story speaks of any: the first that will stop, or the one whose request opens the story.
+    /// The member to follow before any beat is about one: the node whose join opens a scenario of nothing but gossip, or else the
+    /// first node that will crash or pause.
     pub(crate) fn first(recording: &Recording) -> Option<Self> {
         if let Some(Act::Join(node)) = news::only_gossip(recording) {
             return Some(Self { node: *node, news: Some(News::Join(u64::MAX)) });
@@ -42,7 +45,8 @@ impl Member {
         let noted = |wanted: fn(&Note) -> bool| event.notes.iter().any(wanted);
         let act = if let What::Act { act, .. } = &event.what { Some(act) } else { None };
         if let Subject::Suspicion(node) = beat.subject {
-            // That a suspicion rises is no news until a node suspects.
+            // A beat that only waits for the node to be suspected does not count. It counts once an action or an actual
+            // suspicion happens.
             let is_news =
                 !beat.watches || act.is_some() || noted(|note| matches!(note, Note::Suspects { .. }));
             return is_news.then_some(Self { node, news: None });
@@ -55,9 +59,10 @@ impl Member {
 }
 
 impl Story {
-    /// The messages between two positions that tell a node something new about the member that the story speaks of. `None`
-    /// unless gossip is all that the run has to show, and once its request to join or leave has spread. While the Gossip view opens
-    /// with the tables of two nodes, they are the messages of that exchange.
+    /// The gossip messages in flight between two positions that bring a node news of the member that the story is about. While
+    /// the Gossip view shows its opening exchange between two nodes, they are the messages of that exchange.
+    ///
+    /// `None` if the scenario shows more than gossip, or once the member's request to join or leave has spread.
     #[must_use]
     pub fn gossip_between<'a>(
         &self,

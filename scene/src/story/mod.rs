@@ -1,4 +1,5 @@
-//! The story of a run: the few events that are worth a caption, each with its subject.
+//! The story of a run: the few events that are worth a caption. Such an event is a *beat*, and has a *subject*, such as a request
+//! or a hinted handoff. A *position* is a number of events since the start of the run.
 //!
 //! The story follows from the trace alone. The view, the headline, the caption and the pace all follow from the story, so they
 //! agree with each other however a position was reached: by playing, scrubbing, a link or `ringside render`.
@@ -48,31 +49,39 @@ use crate::facts::race::Case;
 use reader::Reader;
 use ringside_core::{Config, Kind, Message, NodeId, Note, RequestId};
 use ringside_sim::availability::Share;
-use ringside_sim::{Event, MessageId, Recording, Trace, What};
+use ringside_sim::{Act, Event, MessageId, Recording, Trace, What};
 use std::cell::RefCell;
 use std::rc::Rc;
 use stills::Stills;
 use violation::Violation;
 
-/// The beats of one run. It grows with the run: see [`Story::extend`].
+/// The beats of one run: the events at which the caption changes. The story grows with the run: see [`Story::extend`].
 #[derive(Debug)]
 pub struct Story {
     beats: Vec<Beat>,
-    /// The number of events that have been read.
+    /// The number of the run's events that the story covers.
     read: u64,
-    /// Where reading resumes, and the number of beats before that. Later beats may depend on events that are not simulated yet.
+    /// The reader's state at the last event whose beat is final, and the number of beats up to there. [`Story::extend`] finds the
+    /// later beats again, since they may depend on events that were not simulated yet.
     resume: (Reader, usize),
-    /// The violation that a counterexample shows. It is known once the run is over.
+    /// The violation that the scenario expects, if the run is a counterexample. It is known once the run is over.
     pub(crate) violation: Option<Violation>,
+    /// The Merkle view's two replicas, as an anti-entropy exchange compared them.
     pub(crate) replicas: Memo<Replicas>,
+    /// The Merkle view's two replicas around a write that changes their hashes.
     pub(crate) rehashed: Memo<Replicas, [u64; 3]>,
+    /// The data that a membership change moves, for the Rebalancing view.
     pub(crate) movement: Memo<Movement>,
+    /// Each node's share of the keys, for the Datacenters view.
     pub(crate) ownership: Memo<Vec<(NodeId, Share)>>,
+    /// The imbalance of hashed rings by tokens per node, keyed by the number of members.
     pub(crate) curve: Memo<Curve, usize>,
+    /// The cluster at the start of a get, for the Quorum view.
     pub(crate) snapshot: Memo<ringside_sim::Snapshot>,
     harm: Memo<Option<Harm>, Beat>,
-    /// By the position of the latest answer, and whether the run is over.
+    /// The result of `Scene::point`, keyed by the position of the latest answer and by whether the view is at the end of the run.
     point: Memo<Vec<RequestId>, (Option<u64>, bool)>,
+    /// The worst-case race of a put and a get, keyed by the settings and the replicas.
     pub(crate) race: Memo<Case, (Config, Vec<NodeId>)>,
     pub(crate) stills: Stills,
 }
@@ -82,7 +91,7 @@ pub struct Story {
 pub struct Beat {
     pub(crate) position: u64,
     pub(crate) subject: Subject,
-    /// The step of the scenario whose `say` is the caption.
+    /// The index of the scenario step whose `say` text is the caption, if there is one.
     pub(crate) say: Option<u32>,
     watches: bool,
 }
@@ -94,10 +103,11 @@ pub(crate) enum Subject {
     Cluster,
     Request(RequestId),
     Workload,
-    /// The hints in this message.
+    /// The hinted handoff that this message carries.
     Handoff(MessageId),
     /// The anti-entropy exchange that this message opens.
     Exchange(MessageId),
+    /// The other nodes' detection that this node has failed, or is back.
     Suspicion(NodeId),
     /// The membership change that begins at this position.
     Rebalance(u64),
@@ -110,7 +120,7 @@ impl Story {
         Self::read(recording, true)
     }
 
-    /// The story without the `say` texts, for a lesson whose stops do the explaining.
+    /// The story without the scenario's `say` texts, for a lesson, which has its own explanations.
     #[must_use]
     pub fn unscripted(recording: &Recording) -> Self {
         Self::read(recording, false)
@@ -149,7 +159,8 @@ impl Story {
         if self.violation.is_none()
             && let Some(violation) = Violation::of_counterexample(recording)
         {
-            (*reader, *certain) = (reader.restarted(recording.setup(), violation.position), 1);
+            *reader = reader.restarted(recording.setup(), violation.position);
+            *certain = 1;
             self.violation = Some(violation);
         }
         self.beats.truncate(*certain);
@@ -170,7 +181,7 @@ impl Story {
         &self.beats
     }
 
-    /// The beats up to a position, at least one, and those after it.
+    /// Splits the beats into those up to and including `position`, of which there is at least one, and those after it.
     #[must_use]
     pub fn around(&self, position: u64) -> (&[Beat], &[Beat]) {
         self.beats.split_at(self.beats.partition_point(|beat| beat.position <= position))
@@ -182,7 +193,7 @@ impl Story {
         self.violation.as_ref().map(|violation| violation.position)
     }
 
-    /// Whether a beat is a stale answer, a failed request or a violation.
+    /// Whether a beat's event is a flawed answer (stale, failed or timed out) or the violation that the scenario expects.
     #[must_use]
     pub fn is_key_moment(&self, recording: &Recording, beat: &Beat) -> bool {
         let op =
@@ -191,8 +202,8 @@ impl Story {
         self.violation() == Some(beat.position) || ends.is_some_and(|op| Flaw::of(recording, op).is_some())
     }
 
-    /// The position that shows what a step of the scenario has led to: the last beat before the next action, and at least the
-    /// end of its request. `None` if the step has not happened.
+    /// The position that shows what a step of the scenario has led to: the last beat before the next action, or the end of the
+    /// step's request if that is later. `None` if the step has not happened.
     #[must_use]
     pub fn outcome_of(&self, recording: &Recording, step: usize) -> Option<u64> {
         let trace = recording.trace();
@@ -207,7 +218,7 @@ impl Story {
         Some(last.max(end))
     }
 
-    /// The beat in force at a position.
+    /// The latest beat at or before a position. Its caption is the one shown there.
     #[must_use]
     pub fn at(&self, position: u64) -> Beat {
         self.around(position).0.last().copied().unwrap_or(Beat::START)
@@ -217,25 +228,30 @@ impl Story {
 impl Beat {
     const START: Self = Self { position: 0, subject: Subject::Cluster, say: None, watches: false };
 
-    /// The position that its event leads to.
+    /// A beat that is not part of the story's list, for a scene whose subject is chosen in another way.
+    const fn about(subject: Subject, position: u64) -> Self {
+        Self { position, subject, ..Self::START }
+    }
+
+    /// The position right after the beat's event.
     #[must_use]
     pub const fn position(&self) -> u64 {
         self.position
     }
 
-    /// Whether the passing of time is itself the story, as while suspicion rises.
+    /// Whether the viewer should see time pass after this beat, as while nodes come to suspect a silent peer or learn of a join.
     #[must_use]
     pub const fn watches(&self) -> bool {
         self.watches
     }
 
-    /// Whether it stands for the many requests of a workload.
+    /// Whether the beat's subject is a workload as a whole, rather than one of its requests.
     #[must_use]
     pub fn is_workload(&self) -> bool {
         self.subject == Subject::Workload
     }
 
-    /// Whether its event compares one level of two Merkle trees.
+    /// Whether the beat's event compares one level of two Merkle trees.
     #[must_use]
     pub fn compares_hashes(&self, trace: &Trace) -> bool {
         let compares = |note: &Note| matches!(note, Note::HashesCompared { .. });
@@ -243,7 +259,8 @@ impl Beat {
             && event(trace, self.position).is_some_and(|event| event.notes.iter().any(compares))
     }
 
-    /// Whether this beat is an action that only prepares `next`, at the same instant. Its caption can be skipped.
+    /// Whether this beat is an action without a `say` text that is followed at the same instant by the action `next`. Its caption
+    /// can then be skipped.
     #[must_use]
     pub fn prepares(&self, trace: &Trace, next: &Self) -> bool {
         let acts = |beat: &Self| {
@@ -255,7 +272,7 @@ impl Beat {
             && trace.time_of(self.position) == trace.time_of(next.position)
     }
 
-    /// Whether a message belongs to its subject.
+    /// Whether a message belongs to the beat's subject, such as its request or its anti-entropy exchange.
     #[must_use]
     pub fn follows(&self, trace: &Trace, id: MessageId) -> bool {
         self.subject.follows(trace, id)
@@ -280,12 +297,19 @@ impl Subject {
     }
 }
 
+/// The action of the event that leads to a position; `None` if that event is not an action.
+fn action_at(trace: &Trace, position: u64) -> Option<&Act> {
+    let What::Act { act, .. } = &event(trace, position)?.what else { return None };
+    Some(act)
+}
+
 /// The message that an event delivers, delays or loses.
 fn message_of(event: &Event) -> Option<MessageId> {
     if let What::Delivered(id) | What::Lost(id, _) | What::Waits(id) = event.what { Some(id) } else { None }
 }
 
-/// The last result of a computation that replays part of the run, so that frames do not repeat it.
+/// A cache of the last result of a costly computation, under the key `K`. It keeps each frame of an animation from repeating the
+/// work.
 #[derive(Debug)]
 pub(crate) struct Memo<T, K = [u64; 2]>(RefCell<Option<(K, Rc<T>)>>);
 

@@ -1,4 +1,5 @@
-//! What a first visit shows: the scenario's last put, a get, and an invitation. The page plays it, and its build draws it in advance.
+//! The introduction that a first-time visitor sees: the scenario's last put, a get, and an invitation to change R. The page plays
+//! it, and the page's build renders it in advance.
 
 use super::path::Phase;
 use super::{Scene, Waypoint, requests};
@@ -11,7 +12,7 @@ use ringside_sim::{Act, Operation, OperationKind, Recording, What};
 /// The time from the answer to the put until the get.
 const PAUSE: Span = Span::from_millis(30);
 
-/// The opening of a run that ends with a put.
+/// The introduction for a first-time visitor, made from a run that ends with a put.
 #[derive(Clone, Debug)]
 pub struct Opening {
     put: Vec<Waypoint>,
@@ -20,7 +21,7 @@ pub struct Opening {
 }
 
 impl Opening {
-    /// `None` unless the run's last request is a write that has ended.
+    /// The opening of a run; `None` unless the run's last request is a write that has ended.
     #[must_use]
     pub fn of(recording: &Recording) -> Option<Self> {
         let put = recording.trace().ops.last().filter(|op| op.kind.is_write())?;
@@ -38,13 +39,14 @@ impl Opening {
         })
     }
 
-    /// The steps of the put.
+    /// The waypoints of the put, one for each of its phases.
     #[must_use]
     pub fn put(&self) -> &[Waypoint] {
         &self.put
     }
 
-    /// The time of the get. It leaves the put room to end on another ring, too.
+    /// The time at which to send the get. It is a little after the put's answer, so that the put has also ended if the run is
+    /// repeated on another ring.
     #[must_use]
     pub const fn get_at(&self) -> Time {
         self.get_at
@@ -56,7 +58,8 @@ impl Opening {
         &self.get
     }
 
-    /// The caption of the first step, which says what the picture is. `None` unless the scene shows that step of the scenario's last request.
+    /// The opening's first caption, which says what the picture shows. `None` unless the scene is at the first phase of the
+    /// request in the scenario's last step.
     #[must_use]
     pub fn introduction(scene: &Scene<'_>) -> Option<Sentence> {
         let view = &scene.view;
@@ -76,7 +79,7 @@ impl Opening {
         ))
     }
 
-    /// The caption of the last step.
+    /// The opening's last caption, which invites the visitor to change a setting.
     #[must_use]
     pub fn invitation() -> Sentence {
         Sentence::new("Your turn: move R to 1.", "Can a get then miss the latest put?")

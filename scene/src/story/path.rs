@@ -14,26 +14,29 @@ use ringside_core::{Kind, NodeId, ReadRepair, Span, Versions};
 use ringside_sim::lesson::Spot;
 use ringside_sim::{Op, OpOutcome, Recording, plural};
 
-/// The phases of a request, in order. The first two are shown before it begins, since its first event already includes the fan-out.
-/// Links hold their numbers.
+/// The most nodes that a line of a path has space to name. More are only counted.
+const MOST_NAMES: usize = 5;
+
+/// The phases of a request, in order. The first two are shown before the request's first event, since that event already includes
+/// the fan-out. Shared URLs store a phase by its number, so the order must not change.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Phase {
     Asks,
-    /// Writes only.
+    /// The key's preference list is looked up. Only writes have this phase.
     Preference,
     FanOut,
-    /// Writes only.
+    /// The coordinator collects acks. Only writes have this phase.
     Acks,
     Answer,
-    /// Reads only.
+    /// Read repair. Only gets have this phase.
     Repair,
 }
 
-/// The path of the request on the stage.
+/// The phases of the request that a scene is about, as a list to show beside the picture.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Path {
-    /// `Write path` or `Read path`.
+    /// The list's heading: `Write path` or `Read path`.
     pub title: &'static str,
     /// A line for each phase. The lines of future phases do not reveal the outcome.
     pub lines: Vec<String>,
@@ -49,7 +52,7 @@ impl Phase {
     }
 }
 
-/// The phases that a request goes through, as far as it is simulated, each with the moment that shows it.
+/// The phases that a request goes through, as far as the run is simulated, each with the moment at which it is shown.
 pub(super) fn phases(recording: &Recording, op: &Op) -> Vec<(Phase, Spot)> {
     let trace = recording.trace();
     let spot = |position| Spot { position, at: trace.time_of(position) };
@@ -66,7 +69,8 @@ pub(super) fn phases(recording: &Recording, op: &Op) -> Vec<(Phase, Spot)> {
         sent.filter(move |sent| wanted(sent.envelope.message.kind()))
             .filter_map(|sent| Some(sent.fate?.position))
     };
-    let (before, writes) = (Spot { position: op.start_at - 1, at: op.start }, op.kind.is_write());
+    let before = Spot { position: op.start_at - 1, at: op.start };
+    let writes = op.kind.is_write();
     let mut phases = vec![(Phase::Asks, before)];
     let Some(end) = &op.end else { return phases };
     let coordinated = op.coordinator.map(|(_, since)| since).filter(|since| *since <= end.position);
@@ -89,14 +93,14 @@ pub(super) fn phases(recording: &Recording, op: &Op) -> Vec<(Phase, Spot)> {
                 .map(|at| (Phase::Repair, spot(at))),
         );
     }
-    // A blocking read repair comes before the answer.
+    // The phases are sorted by their moments, because a blocking read repair comes before the answer.
     let order = |(phase, spot): &(Phase, Spot)| (spot.position, spot.at, *phase);
     ringside_core::order::sort_by(&mut phases, |one, other| order(one).cmp(&order(other)));
     phases
 }
 
 impl Scene<'_> {
-    /// [`Scene::path`], while the picture is about that request.
+    /// Like [`Scene::path`], but `None` unless the picture is currently about that request.
     #[must_use]
     pub fn path_of_subject(&self) -> Option<Path> {
         let is_shown = self.phase.is_some()
@@ -112,7 +116,7 @@ impl Scene<'_> {
         self.view.trace().op(self.phase.map(|(request, _)| request).or_else(latest)?)
     }
 
-    /// The path of the request that the story is about, or was about last. `None` before the first one.
+    /// The path of the request that the story is about, or was last about. `None` before the first request.
     #[must_use]
     pub fn path(&self) -> Option<Path> {
         let view = &self.view;
@@ -135,8 +139,9 @@ impl Scene<'_> {
     }
 }
 
-/// The coordinator, the preference list and the number of answers that it needs.
-fn plan(view: &View<'_>, op: &Op) -> (NodeId, Vec<NodeId>, usize) {
+/// A request's coordinator, its preference list, and the number of answers that it needs. Without a coordinator: the node that
+/// the client asked, an empty list, and 0.
+fn coordination(view: &View<'_>, op: &Op) -> (NodeId, Vec<NodeId>, usize) {
     let progress =
         op.coordinator.and_then(|(_, position)| Progress::outline(&View { position, ..*view }, op));
     progress.map_or((op.via, Vec::new(), 0), |progress| {
@@ -144,9 +149,9 @@ fn plan(view: &View<'_>, op: &Op) -> (NodeId, Vec<NodeId>, usize) {
     })
 }
 
-/// Why a request has this coordinator, as a clause after a colon; empty without one.
-fn why_it(view: &View<'_>, op: &Op) -> String {
-    let (node, replicas, _) = plan(view, op);
+/// Why a request has its coordinator, as a colon and a clause: `: it is a replica`. Empty if there is no reason to give.
+fn why_coordinator(view: &View<'_>, op: &Op) -> String {
+    let (node, replicas, _) = coordination(view, op);
     let is_any = view.recording.ring().any_node_coordinates();
     let why = match (op.kind.is_write(), replicas.contains(&node)) {
         _ if replicas.is_empty() => return String::new(),
@@ -162,19 +167,21 @@ fn why_it(view: &View<'_>, op: &Op) -> String {
     format!(": {why}")
 }
 
+/// The line of one phase in a request's path. Unless the phase `is_reached`, the line does not reveal the outcome.
 fn line(view: &View<'_>, op: &Op, phase: Phase, is_reached: bool) -> String {
-    let (node, replicas, need) = plan(view, op);
-    let (client, coordinator) = (text::client_first(&op.client), view.label(node));
+    let (node, replicas, need) = coordination(view, op);
+    let client = text::client_first(&op.client);
+    let coordinator = view.label(node);
     let flaw = Flaw::of(view.recording, op).filter(|_| is_reached && phase == Phase::Answer);
     match phase {
         Phase::Asks if node == op.via => {
-            format!("{client} asks the coordinator, {coordinator}{}", why_it(view, op))
+            format!("{client} asks the coordinator, {coordinator}{}", why_coordinator(view, op))
         }
         Phase::Asks => {
             format!(
                 "{client} asks {}, which forwards to {coordinator}{}",
                 view.label(op.via),
-                why_it(view, op)
+                why_coordinator(view, op)
             )
         }
         Phase::Preference => format!("Preference list: {}", names(view, &replicas)),
@@ -198,12 +205,12 @@ fn line(view: &View<'_>, op: &Op, phase: Phase, is_reached: bool) -> String {
 }
 
 fn names(view: &View<'_>, nodes: &[NodeId]) -> String {
-    if nodes.len() > 5 { few(view, nodes) } else { text::labels(view, nodes) }
+    if nodes.len() > MOST_NAMES { few(view, nodes) } else { text::labels(view, nodes) }
 }
 
-/// What the coordinator does as it begins, without a subject: `writes, and sends it to B and C`.
+/// What the coordinator does in the fan-out phase, as the words after its name: `writes, and sends it to B and C`.
 fn fans_out(view: &View<'_>, op: &Op, is_reached: bool) -> String {
-    let (node, replicas, _) = plan(view, op);
+    let (node, replicas, _) = coordination(view, op);
     let asked = delivery::fan_out(view, op);
     let others = names(view, &asked);
     let has_copy = delivery::has_own_copy(view.trace(), op);
@@ -226,7 +233,7 @@ fn fans_out(view: &View<'_>, op: &Op, is_reached: bool) -> String {
         && asked.iter().all(|other| replicas.contains(other));
     match (asks_the_replicas, has_copy) {
         _ if asked.is_empty() => "reads its own copy".to_owned(),
-        (true, _) if replicas.len() > 5 => format!("asks the {} replicas", replicas.len()),
+        (true, _) if replicas.len() > MOST_NAMES => format!("asks the {} replicas", replicas.len()),
         (true, _) if replicas.len() > 1 => format!("asks the replicas {}", names(view, &replicas)),
         (_, true) => format!("reads, and asks {others}"),
         (_, false) => format!("asks {others}"),
@@ -235,7 +242,7 @@ fn fans_out(view: &View<'_>, op: &Op, is_reached: bool) -> String {
 
 /// The caption of a phase. `None` for the answer, which the story's own caption covers.
 pub(crate) fn caption(view: &View<'_>, op: &Op, phase: Phase) -> Option<Sentence> {
-    let (node, replicas, _) = plan(view, op);
+    let (node, replicas, _) = coordination(view, op);
     let lead = format!("{}.", line(view, op, phase, true));
     let asks = format!("{}.", requests::asked(view.trace(), op));
     Some(match phase {
@@ -244,7 +251,11 @@ pub(crate) fn caption(view: &View<'_>, op: &Op, phase: Phase) -> Option<Sentence
         }
         Phase::Asks if node == op.via => Sentence::new(
             asks,
-            format!("It asks {}, which coordinates the request{}.", view.name(node), why_it(view, op)),
+            format!(
+                "It asks {}, which coordinates the request{}.",
+                view.name(node),
+                why_coordinator(view, op)
+            ),
         ),
         Phase::Asks if view.recording.ring().any_node_coordinates() && replicas.contains(&node) => {
             Sentence::new(
@@ -262,7 +273,7 @@ pub(crate) fn caption(view: &View<'_>, op: &Op, phase: Phase) -> Option<Sentence
                 "It asks {}, which forwards the request to the coordinator {}{}.",
                 view.name(op.via),
                 view.name(node),
-                why_it(view, op)
+                why_coordinator(view, op)
             ),
         ),
         Phase::Preference => Sentence::new(lead, placement(view, replicas.len())),
@@ -306,14 +317,17 @@ fn placement(view: &View<'_>, n: usize) -> String {
     format!("The key’s hash is a position on the ring. Its N = {n} replicas {rule}.")
 }
 
-/// The headline for the phases before the request begins, shown instead of its quorum.
+/// The two headline lines for the phases before a request's first event. `None` for later phases, whose headline shows the
+/// quorum.
 pub(crate) fn headline(view: &View<'_>, op: &Op, phase: Phase) -> Option<[String; 2]> {
     match phase {
         Phase::Asks => Some([
             format!("{} asks {}", text::client_first(&op.client), view.label(op.via)),
             answers::request(view.trace(), op),
         ]),
-        Phase::Preference => Some(["Preference list".to_owned(), text::labels(view, &plan(view, op).1)]),
+        Phase::Preference => {
+            Some(["Preference list".to_owned(), text::labels(view, &coordination(view, op).1)])
+        }
         Phase::FanOut | Phase::Acks | Phase::Answer | Phase::Repair => None,
     }
 }

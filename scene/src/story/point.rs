@@ -1,4 +1,4 @@
-//! The requests that a scenario is about: its first violation, and the write that this concerns.
+//! The *point* of a scenario: the request that shows its first violation, and the write that the violation concerns.
 
 use super::Scene;
 use crate::View;
@@ -8,11 +8,12 @@ use crate::facts::is_manual;
 use ringside_core::RequestId;
 use ringside_sim::{Op, What};
 
-/// How many actions are searched, however long the run is.
+/// Only this many of the run's first actions are searched, so that the cost does not grow with the run.
 const SEARCHED: usize = 256;
 
 impl Scene<'_> {
-    /// The request that shows the first violation so far, and then the write that it concerns. Empty if there is none.
+    /// The requests that the scenario is about: the one that shows the first violation so far, and then the write that was missed
+    /// or lost. Empty if there is no violation.
     pub(crate) fn point(&self) -> Vec<RequestId> {
         let view = &self.view;
         let latest = answered_steps(view).filter_map(|op| Some(op.end.as_ref()?.position)).max();
@@ -25,13 +26,15 @@ impl Scene<'_> {
     }
 
     fn expected_violation(&self) -> Option<Vec<&Op>> {
+        /// As many requests as the other kinds of point have: a read and a write.
+        const MOST: usize = 2;
         let violation = self.story.violation.as_ref().filter(|it| it.position <= self.view.position)?;
         let ops = violation.judgement.ops.iter().filter_map(|id| self.view.trace().op_named(id));
-        Some(ops.take(2).collect())
+        Some(ops.take(MOST).collect())
     }
 }
 
-/// The requests of the scenario's steps that have ended.
+/// The requests that the scenario's steps have sent and that have ended by the view's position.
 fn answered_steps<'a>(view: &View<'a>) -> impl Iterator<Item = &'a Op> + use<'a> {
     let View { recording, position, .. } = *view;
     let trace = recording.trace();
@@ -48,7 +51,7 @@ fn wrong_read<'a>(view: &View<'a>) -> Option<Vec<&'a Op>> {
     let is_wrong = |op: &&Op| Flaw::of(view.recording, op).is_some_and(|flaw| !flaw.is_failure());
     let get =
         answered_steps(view).filter(is_wrong).min_by_key(|get| get.end.as_ref().map(|end| end.position))?;
-    // A get that goes back in time misses what an earlier one has returned.
+    // A get that returns an older value than an earlier get did has missed the write that the earlier get returned.
     let returned = || {
         let earlier = before(view.trace(), &get.key, get.start_at).find(|op| !op.kind.is_write())?;
         writers(view.trace(), earlier.end.as_ref()?).last()

@@ -11,33 +11,34 @@ use ringside_sim::Setup;
 use ringside_sim::scenario::span;
 use ringside_sim::tuning::Tune;
 
-/// The options that change what a view draws of a moment.
+/// An author's options for how a view draws a scene.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Presentation {
     /// No generated headline, counter, legend or caption: only the picture and the author's own text.
     pub bare: bool,
-    /// Where a sequence diagram begins. By default it shows the whole story, or its most important parts.
+    /// The time at which a sequence diagram begins. By default the diagram shows the whole story, or its most important parts.
     pub from: Option<Time>,
-    /// Whether the scenario's title stands above the picture.
+    /// Whether the scenario's title is drawn above the picture.
     pub heading: bool,
     pub(crate) hidden: Hidden,
-    /// See [`Presentation::about`].
+    /// The node that the Gossip view is about, if the author has chosen one. See [`Presentation::about`].
     pub(crate) member: Option<NodeId>,
-    /// Whether the picture keeps no strip free for callouts. Only a still can do without, since no other callout follows.
+    /// Whether the picture omits the strip that is otherwise reserved for callouts. Only a static figure can, since an animation
+    /// may need the strip for a later callout.
     pub(crate) is_tight: bool,
-    /// See [`Presentation::with_ring_panel`]; in thousandths.
+    /// The share of the width that a panel beside the Ring view takes, in thousandths. See [`Presentation::with_ring_panel`].
     pub(crate) ring_panel: u16,
-    /// See [`Presentation::tuned`].
+    /// The settings that the figure's reader may change. See [`Presentation::tuned`].
     pub(crate) tune: Tune,
-    /// Whether the author's callouts are hidden. Their room stays free, so that the picture keeps its place.
+    /// Whether the author's callouts are hidden. Their space stays reserved, so that the picture does not shift.
     pub(crate) hides_callouts: bool,
-    /// The requests whose captions give their latency, because a reader's choice changes it.
+    /// The kinds of requests whose captions give their latency, because a setting that the reader can change affects it.
     pub(crate) latencies: Latencies,
 }
 
 impl Presentation {
-    /// Sets the option with the name of this attribute.
+    /// Sets the option `name` from the text of an attribute: `bare`, `heading`, `hide` or `from`.
     ///
     /// # Errors
     /// What is wrong with the name or the value. The message begins with the name.
@@ -46,7 +47,10 @@ impl Presentation {
             "" | "true" | "1" => Ok(true),
             "false" | "0" => Ok(false),
             _ if value == name => Ok(true),
-            _ => Err(format!("{name}={:?} is neither true nor false", text::clipped(value, 40))),
+            _ => Err(format!(
+                "{name}={:?} is neither true nor false",
+                text::clipped(value, text::LONGEST_IN_ERROR)
+            )),
         };
         match name {
             "bare" => self.bare = flag()?,
@@ -58,40 +62,46 @@ impl Presentation {
         Ok(())
     }
 
-    /// With the member that the Gossip view is about. An empty name leaves that to the story.
+    /// Chooses the node that the Gossip view is about. With an empty name, the story chooses it.
     ///
     /// # Errors
     /// The cluster has no such node. The message begins with `node`.
     pub fn about(self, setup: &Setup, node: &str) -> Result<Self, String> {
+        /// The most characters of the list of nodes in the error message, since a cluster can be large.
+        const LONGEST_LIST: usize = 120;
         let unknown = || {
-            let names = text::clipped(&setup.names.join(", "), 120);
-            format!("node {:?} is not in this cluster; its nodes are: {names}", text::clipped(node, 40))
+            let names = text::clipped(&setup.names.join(", "), LONGEST_LIST);
+            format!(
+                "node {:?} is not in this cluster; its nodes are: {names}",
+                text::clipped(node, text::LONGEST_IN_ERROR)
+            )
         };
         let member = (!node.is_empty()).then(|| setup.node(node).ok_or_else(unknown)).transpose()?;
         Ok(Self { member, ..self })
     }
 
-    /// For a host that has a panel to the right of the Ring view, but not of other views. `share` is the panel's part of the
-    /// width, from 0 to 0.5. Views that draw a ring then put it where the Ring view has it.
+    /// Tells the views that the host page has a panel to the right of the Ring view, but not of other views. `share` is the
+    /// panel's part of the width, from 0 to 0.5. Other views that draw a ring then put it where the Ring view has it.
     #[must_use]
     pub fn with_ring_panel(self, share: f64) -> Self {
         Self { ring_panel: libm::round(share.clamp(0.0, 0.5) * 1_000.0) as u16, ..self }
     }
 
-    /// For a figure whose reader may change `tune`: what a choice could move keeps its place. If a choice `differs` from the file,
-    /// the author's callouts may no longer be true, and are hidden.
+    /// Marks a figure whose reader may change the settings in `tune`, so that its layout stays the same under every choice. If
+    /// the current choice `differs` from the scenario file, the author's callouts may be false, and are hidden.
     #[must_use]
     pub const fn tuned(self, tune: Tune, differs: bool) -> Self {
         Self { tune, hides_callouts: differs, ..self }
     }
 
-    /// For a figure in which a reader's choice changes the latency of these requests. Their captions give it.
+    /// Makes captions give the latency of the requests that `latencies` selects. This is for a figure in which a reader's choice
+    /// changes it.
     #[must_use]
     pub const fn with_latencies(self, latencies: Latencies) -> Self {
         Self { latencies, ..self }
     }
 
-    /// The Ring view's part of the room that another view has.
+    /// The size that the Ring view gets where another view gets `room`: narrower by the host page's side panel.
     pub(crate) fn ring_room(self, room: Size) -> Size {
         Size { width: room.width * (1.0 - f64::from(self.ring_panel) / 1_000.0), ..room }
     }

@@ -1,4 +1,7 @@
-//! Finds the beats of a run, one event at a time.
+//! Finds the beats of a run (the events that get a caption), one event at a time.
+//!
+//! An *episode* is background work that becomes the story's subject: a hinted handoff, an anti-entropy exchange, or the purge of
+//! a tombstone or an expired hint.
 
 use super::{Beat, Experiment, Performed, Subject, event, message_of};
 use crate::facts::exchange::Exchange;
@@ -10,36 +13,41 @@ use ringside_sim::trace::HintFact;
 use ringside_sim::{Act, Event, MessageId, OpOutcome, Recording, Setup, Trace, What};
 use std::collections::BTreeSet;
 
-/// After this long without a beat, the story turns to what goes on in the background.
+/// After this long without a beat, background activity may become the subject: a workload, a silent node or a range transfer.
 const LULL: Span = Span::from_millis(500);
-/// The most background episodes after one action. Further handoffs and exchanges would only repeat them.
-const EPISODES: u32 = 3;
-/// How many events may pass before the fate of a hint or an exchange is no longer waited for.
-const PATIENCE: u64 = 2_000;
+/// The most episodes of background work (handoffs, exchanges, purges) that are narrated after one action. Further ones would be
+/// repetitive.
+const MAX_EPISODES: u32 = 3;
+/// A beat is final once this many further events are simulated, even if its hint is still in flight or its exchange has not
+/// ended.
+const MAX_LOOKAHEAD: u64 = 2_000;
 
 /// The state that is carried from one event to the next while finding beats.
 #[derive(Clone, Debug)]
 pub(super) struct Reader {
     pub(super) position: u64,
+    /// Whether the `say` texts of the scenario's steps become captions.
     scripted: bool,
     last: Beat,
     /// The position up to which the current handoff or exchange remains the subject.
     busy_until: u64,
-    /// Background episodes since the last action.
+    /// The number of handoffs, exchanges and purges that were narrated since the last action.
     episodes: u32,
-    /// A write that began at the same instant as a request for another key. It is narrated with that request, unless it fails.
+    /// A write that began at the same instant as a request for another key. It gets no further beats of its own unless it fails,
+    /// since the other request's caption covers it.
     companion: Option<RequestId>,
     running: BTreeSet<NodeId>,
-    /// The node whose failure is being detected, and the nodes that suspect it.
+    /// The crashed or paused node whose failure is being detected, and the nodes that suspect it so far.
     silent: Option<(NodeId, BTreeSet<NodeId>)>,
-    /// Whether a suspicion has been narrated since the last fault.
+    /// Whether further suspicions of running nodes are left out of the story. Set by the first suspicion and by a heal; cleared
+    /// by the next fault.
     suspected: bool,
-    /// Whether the visitor's last action was a recovery with hints still to be handed off.
+    /// Whether the last action was a manual restart or heal, and its hinted handoff is still to come.
     awaits_handoff: bool,
     /// The membership change in progress, with the epoch that it leads to.
     change: Option<(Subject, u32)>,
     /// When a workload last sent a request.
-    loaded: Option<Time>,
+    last_workload_request: Option<Time>,
     /// The position of a violation, which is a beat whatever its event is.
     violation: Option<u64>,
 }
@@ -58,7 +66,7 @@ impl Reader {
             suspected: false,
             awaits_handoff: false,
             change: None,
-            loaded: None,
+            last_workload_request: None,
             violation: None,
         }
     }
@@ -68,43 +76,34 @@ impl Reader {
         Self { violation: Some(violation), ..Self::new(setup, self.scripted) }
     }
 
-    /// Whether there is a next event whose beat no later event can change. Hints and exchanges are only narrated if they
-    /// have an effect.
+    /// Whether there is a next event, and simulating further cannot change its beat. Hints and exchanges are narrated only if
+    /// they have an effect, so an event that sends or begins one is uncertain until the result is known.
     pub(super) fn is_certain(&self, recording: &Recording) -> bool {
         let trace = recording.trace();
         let Some(event) = event(trace, self.position + 1) else { return false };
-        self.position + PATIENCE < recording.len()
+        self.position + MAX_LOOKAHEAD < recording.len()
             || sent(trace, event, Kind::Hint).all(|id| trace.message(id).fate.is_some())
                 && Exchange::begun_by(trace, event).all(|exchange| exchange.end(trace).is_some())
     }
 
-    /// Reads one more event.
+    /// Reads one more event, and returns its beat if it is worth a caption.
     pub(super) fn next(&mut self, recording: &Recording) -> Option<Beat> {
         self.position += 1;
         let trace = recording.trace();
         let event = event(trace, self.position)?;
-        let (change, suspicion) = (self.membership(trace, event), self.suspicion(trace, event));
+        let change = self.membership(trace, event);
+        let suspicion = self.suspicion(trace, event);
         let mut say = None;
         let subject = if let What::Act { step, act, request } = &event.what {
-            let steps = &recording.scenario().steps;
-            say = step.filter(|step| {
-                self.scripted && steps.get(*step as usize).is_some_and(|step| step.say.is_some())
-            });
+            say = step.filter(|step| self.has_caption(recording, *step));
             let recovers = step.is_none() && matches!(act, Act::Restart(_) | Act::Heal);
             self.awaits_handoff = recovers && holds_hints(trace, self.position);
-            let times_race = matches!(act, Act::Link(_) | Act::Heal)
+            let sets_up_race = matches!(act, Act::Link(_) | Act::Heal)
                 && Performed::race_until(recording, self.position).is_some();
-            let subject = if times_race { None } else { self.action(trace, event, act, *request) };
+            let subject = if sets_up_race { None } else { self.action(trace, event, act, *request) };
             change.or(subject).or(say.map(|_| self.last.subject))
         } else {
-            let free = self.position > self.busy_until;
-            self.request(trace, event)
-                .or(change)
-                .or_else(|| self.episode(trace, event))
-                .or(suspicion.filter(|_| free))
-                .or_else(|| self.background(trace, event))
-                .or_else(|| self.heartbeats(recording, event))
-                .filter(|subject| !self.distracts(recording, *subject))
+            self.subject_of_other_event(recording, event, change, suspicion)
         };
         let subject = subject.or((self.violation == Some(self.position)).then_some(Subject::Cluster))?;
         self.awaits_handoff &= !matches!(subject, Subject::Handoff(_));
@@ -114,6 +113,31 @@ impl Reader {
             spreads || self.silent.as_ref().is_some_and(|(node, _)| subject == Subject::Suspicion(*node));
         self.last = Beat { position: self.position, subject, say, watches };
         Some(self.last)
+    }
+
+    /// Whether the scenario's step with this index has a `say` text that the story uses as a caption.
+    fn has_caption(&self, recording: &Recording, step: u32) -> bool {
+        self.scripted && recording.scenario().steps.get(step as usize).is_some_and(|step| step.say.is_some())
+    }
+
+    /// The subject of an event that is not an action: the first candidate that applies, in order of importance. `change` and
+    /// `suspicion` are the event's membership change and suspicion, if it has any that are worth a caption.
+    fn subject_of_other_event(
+        &mut self,
+        recording: &Recording,
+        event: &Event,
+        change: Option<Subject>,
+        suspicion: Option<Subject>,
+    ) -> Option<Subject> {
+        let trace = recording.trace();
+        let is_free = self.position > self.busy_until;
+        self.request(trace, event)
+            .or(change)
+            .or_else(|| self.episode(trace, event))
+            .or(suspicion.filter(|_| is_free))
+            .or_else(|| self.background(trace, event))
+            .or_else(|| self.heartbeats(recording, event))
+            .filter(|subject| !self.distracts(recording, *subject))
     }
 
     #[expect(
@@ -171,8 +195,8 @@ impl Reader {
         Some(Subject::Cluster)
     }
 
-    /// A request becomes the subject when it ends, is forwarded, finds its coordinator, stores a hint, repairs a replica, or its
-    /// last write arrives.
+    /// The event's request as the subject, if the event is a milestone of it: the request ends, is forwarded, finds its
+    /// coordinator, stores a hint or repairs a replica, or its last write arrives.
     fn request(&self, trace: &Trace, event: &Event) -> Option<Subject> {
         let op = trace.op(request_of(trace, event)?)?;
         let ends = op.end.as_ref().filter(|end| end.position == self.position);
@@ -181,7 +205,7 @@ impl Reader {
             return None;
         }
         let subject = Subject::Request(op.request);
-        let turns = |note: &Note| {
+        let is_milestone = |note: &Note| {
             matches!(
                 note,
                 Note::Forwards { .. }
@@ -198,10 +222,11 @@ impl Reader {
         let settles = self.last.subject == subject
             && op.end_by(self.position).is_some()
             && arrived == Some(self.position);
-        (ends.is_some() || settles || event.notes.iter().any(turns)).then_some(subject)
+        (ends.is_some() || settles || event.notes.iter().any(is_milestone)).then_some(subject)
     }
 
-    /// A membership change begins, streams keys, or takes effect.
+    /// The membership change as the subject, if in this event it begins, starts to stream keys, completes a node's transfer,
+    /// takes effect or is aborted. Also keeps `self.change` up to date.
     fn membership(&mut self, trace: &Trace, event: &Event) -> Option<Subject> {
         let mut found = None;
         for note in &event.notes {
@@ -231,7 +256,8 @@ impl Reader {
         })
     }
 
-    /// A silent node becomes the subject when the first or last peer suspects it; a running node, when it is suspected or trusted again.
+    /// A suspicion as the subject, if the event has one worth a caption. For a crashed or paused node, those are the first and
+    /// the last peer to suspect it. For a running node, they are the first suspicion after a fault, and its end.
     fn suspicion(&mut self, trace: &Trace, event: &Event) -> Option<Subject> {
         let mut found = None;
         for note in &event.notes {
@@ -245,7 +271,8 @@ impl Reader {
                 Some((silent, observers)) if silent == member => {
                     let woken = if let What::Woke(node, _) = event.what { Some(node) } else { None };
                     observers.extend(woken.or(message_of(event).map(|id| trace.message(id).envelope.to)));
-                    let (first, all) = (observers.len() == 1, self.running.is_subset(observers));
+                    let first = observers.len() == 1;
+                    let all = self.running.is_subset(observers);
                     found = found.or((first || all).then_some(*member));
                     self.silent.take_if(|_| all);
                 }
@@ -257,9 +284,11 @@ impl Reader {
         found.map(Subject::Suspicion)
     }
 
-    /// The next step of a handoff or an exchange, or the beginning of another one.
+    /// The subject, if the event continues the current hinted handoff or anti-entropy exchange, or begins background work that is
+    /// worth a caption.
     fn episode(&mut self, trace: &Trace, event: &Event) -> Option<Subject> {
-        let (subject, arrived) = (self.last.subject, message_of(event));
+        let subject = self.last.subject;
+        let arrived = message_of(event);
         let continues = |id: MessageId| {
             subject == Subject::Handoff(id)
                 || matches!(subject, Subject::Exchange(_)) && subject.follows(trace, id)
@@ -267,8 +296,8 @@ impl Reader {
         if arrived.is_some_and(continues) {
             return Some(subject).filter(|_| !only_asks_for_keys(trace, event));
         }
-        let loaded = self.loaded.is_some_and(|at| event.at.since(at) < LULL);
-        if self.position <= self.busy_until || self.episodes >= EPISODES || loaded {
+        let is_under_load = self.last_workload_request.is_some_and(|at| event.at.since(at) < LULL);
+        if self.position <= self.busy_until || self.episodes >= MAX_EPISODES || is_under_load {
             return None;
         }
         let delivered = |id| Some((id, trace.message(id).fate.filter(|fate| fate.lost.is_none())?.position));
@@ -289,7 +318,8 @@ impl Reader {
         Some(found)
     }
 
-    /// Of the exchanges that an event begins, the first that repairs the most keys, if it repairs at least `least`.
+    /// Picks as the subject the anti-entropy exchange that repairs the most keys among those that an event begins. `None` if it
+    /// repairs fewer than `least`.
     fn exchange(&mut self, trace: &Trace, event: &Event, least: usize) -> Option<Subject> {
         let rank = |exchange: &Exchange| (exchange.repaired.len(), exchange.levels.len());
         let best = Exchange::begun_by(trace, event)
@@ -299,11 +329,11 @@ impl Reader {
         Some(Subject::Exchange(best.root))
     }
 
-    /// After a lull, the story turns to a running workload or to the silence of a node.
+    /// A running workload, or else the silence of a stopped node, as the new subject once there has been no beat for [`LULL`].
     fn background(&mut self, trace: &Trace, event: &Event) -> Option<Subject> {
         let asked = matches!(event.what, What::Asked(..));
         if asked {
-            self.loaded = Some(event.at);
+            self.last_workload_request = Some(event.at);
         }
         if !self.is_lull(trace, event) || self.position <= self.busy_until {
             return None;
@@ -312,7 +342,7 @@ impl Reader {
             _ if asked && self.change.is_none() => Subject::Workload,
             Some((node, _))
                 if matches!(event.what, What::Woke(_, Wake::Gossip))
-                    && self.loaded.is_none_or(|at| event.at.since(at) > LULL) =>
+                    && self.last_workload_request.is_none_or(|at| event.at.since(at) > LULL) =>
             {
                 Subject::Suspicion(*node)
             }
@@ -321,7 +351,8 @@ impl Reader {
         (subject != self.last.subject).then_some(subject)
     }
 
-    /// A story of nothing but gossip opens with the heartbeats of the node that is going to stop.
+    /// The first subject of a scenario that shows nothing but gossip: the node that is going to crash or pause, so that its
+    /// heartbeats are seen before they stop.
     fn heartbeats(&self, recording: &Recording, event: &Event) -> Option<Subject> {
         if self.last != Beat::START || !matches!(event.what, What::Woke(_, Wake::Gossip)) {
             return None;
@@ -330,8 +361,8 @@ impl Reader {
         Some(Subject::Suspicion(*node))
     }
 
-    /// Whether a subject is the silence of a node while the visitor waits for something else: a handoff, or what moves to a
-    /// node that was added.
+    /// Whether `subject` is a suspicion that would distract from what the user is waiting for: a hinted handoff, or the transfer
+    /// to a node that was just added.
     fn distracts(&self, recording: &Recording, subject: Subject) -> bool {
         let adds = |latest: Performed| latest.kind == Experiment::AddNode && self.position <= latest.ends;
         matches!(subject, Subject::Suspicion(_))
@@ -361,7 +392,8 @@ fn holds_hints(trace: &Trace, position: u64) -> bool {
     !held.is_empty()
 }
 
-/// Whether an event answers the key lists of an exchange without sending any version. A beat there would repeat the lowest level.
+/// Whether an event answers the key list of an anti-entropy exchange without sending any version. A beat for it would show the
+/// lowest level of the Merkle trees a second time.
 fn only_asks_for_keys(trace: &Trace, event: &Event) -> bool {
     let comparison = |id: MessageId| {
         if let Message::Merkle { comparison, .. } = &trace.message(id).envelope.message {

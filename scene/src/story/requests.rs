@@ -18,20 +18,21 @@ use ringside_sim::trace::OpKind;
 use ringside_sim::vocabulary::level_name;
 use ringside_sim::{Fate, Op, OpEnd, OpOutcome, Trace};
 
-/// The caption, with the request's latency if that is among `latencies`.
+/// The caption of a request at the view's position. It gives the request's latency if `latencies` selects this kind of request.
 pub(crate) fn caption(view: &View<'_>, op: &Op, latencies: Latencies) -> Sentence {
     let after =
         latencies.notable(op).map(|took| format!(" after {}", text::rounded(took))).unwrap_or_default();
     let usual = progress(view, op, &after);
-    let Sentence { lead, rest } = beside_failures(view, op, &after, &usual).unwrap_or(usual);
+    let Sentence { lead, rest } = with_other_failures(view, op, &after, &usual).unwrap_or(usual);
     let detour = view.recording.passed_over(op).map(|down| {
         format!("{} is down, so {} asks {}.", view.name(down), text::client(&op.client), view.name(op.via))
     });
     Sentence::new(lead, detour.unwrap_or_default()).and(&rest)
 }
 
-/// The caption of a success while the latest request of another client has failed; `None` otherwise.
-fn beside_failures(view: &View<'_>, op: &Op, after: &str, usual: &Sentence) -> Option<Sentence> {
+/// The caption of a successful request that also mentions other clients whose latest requests have failed. `None` if there are no
+/// such clients, or if `op` has not succeeded.
+fn with_other_failures(view: &View<'_>, op: &Op, after: &str, usual: &Sentence) -> Option<Sentence> {
     /// The most clients whose failures one sentence names.
     const NAMED: usize = 3;
     op.end_by(view.position).filter(|end| end.outcome == OpOutcome::Ok)?;
@@ -50,7 +51,7 @@ fn beside_failures(view: &View<'_>, op: &Op, after: &str, usual: &Sentence) -> O
         Reply::Found(values) if is_plain && values.len() <= 1 => {
             format!("returned {}", wording::values(view.trace(), &values))
         }
-        // The usual caption has a warning of its own, which must stay.
+        // The usual caption reports a flaw, siblings or a discarded write. That must stay, so the failures are appended to it.
         Reply::Written(_) | Reply::Found(_) | Reply::Failed | Reply::TimedOut => {
             return Some(usual.clone().and(&format!("{}.", text::capital(&failed))));
         }
@@ -73,7 +74,8 @@ fn cause_of_failure(view: &View<'_>, op: &Op) -> Option<String> {
     })
 }
 
-/// `after` is empty, or gives the latency of a success: ` after 84 ms`.
+/// The caption for the state of a request: pending, failed, timed out or successful. `after` is empty, or gives the latency of a
+/// success: ` after 84 ms`.
 fn progress(view: &View<'_>, op: &Op, after: &str) -> Sentence {
     let Some((end, reply)) = op.end_by(view.position).zip(Reply::of(op)) else { return pending(view, op) };
     let kind = op.kind.name();
@@ -90,9 +92,10 @@ fn progress(view: &View<'_>, op: &Op, after: &str) -> Sentence {
     }
 }
 
-/// `Alice puts cart = milk with W = one`, without a full stop.
+/// What a client asks for, without a full stop: `Alice puts cart = milk with W = one`.
 pub(crate) fn asked(trace: &Trace, op: &Op) -> String {
-    let (client, key) = (text::client_first(&op.client), text::brief(op.key.as_str()));
+    let client = text::client_first(&op.client);
+    let key = text::brief(op.key.as_str());
     let level = text::own_level(op).map(|level| format!(" with {level}")).unwrap_or_default();
     match &op.kind {
         OpKind::Put(value) => format!("{client} puts {key} = {}{level}", text::value(trace, value.as_str())),
@@ -111,8 +114,8 @@ fn pending(view: &View<'_>, op: &Op) -> Sentence {
         let rest = forwarding(view, op).unwrap_or_else(|| format!("{} {does}.", view.name(op.via)));
         return Sentence::new(lead, rest);
     };
-    let (others, kept) =
-        (delivery::fan_out(view, op), discarded(view, op).unwrap_or_else(|| hints(view, op)));
+    let others = delivery::fan_out(view, op);
+    let kept = discarded(view, op).unwrap_or_else(|| hints(view, op));
     let fallback = progress.slots.iter().find_map(|slot| Some((slot.fallback?, slot.node)));
     let coordinator = view.name(progress.coordinator);
     let mut further = delivery::receivers(delivery::sent(view, op, Kind::Read));
@@ -153,7 +156,8 @@ fn forwarding(view: &View<'_>, op: &Op) -> Option<String> {
     })
 }
 
-/// Whether a write went from a node that is not a replica to one that is, for its version vector.
+/// Whether a write had to be forwarded to `to` because only a replica can give it a version vector, and the node that the client
+/// asked is not one.
 fn needs_a_replica(view: &View<'_>, op: &Op, to: NodeId) -> bool {
     let replicas = view.snapshot.owners(&op.key);
     op.kind.is_write()
@@ -169,17 +173,20 @@ pub(crate) fn discards<'a>(view: &View<'a>, op: &'a Op) -> Vec<Discard<'a>> {
     discards
 }
 
-/// The write that the coordinator kept and sent, if it discarded this one.
+/// The winning write that the coordinator sent to the replicas instead, if it discarded `op` under last-write-wins.
 fn sent_instead<'a>(view: &View<'a>, op: &'a Op) -> Option<&'a Op> {
     delivery::discards(view.recording, op).first()?.kept
 }
 
-/// `B discarded tea: its timestamp, 5 ms, is older than that of milk, 501 ms.`
+/// A sentence on the nodes that have discarded a write under last-write-wins, such as
+/// `B discarded tea: its timestamp, 5 ms, is older than that of milk, 501 ms.` `None` if no node has.
 fn discarded(view: &View<'_>, op: &Op) -> Option<String> {
-    let (discards, trace) = (discards(view, op), view.trace());
-    let (first, nodes): (_, Vec<NodeId>) =
-        (discards.first()?, discards.iter().map(|discard| discard.node).collect());
-    let (own, stamp) = (text::written(trace, op), text::timestamp(view.recording, op)?);
+    let discards = discards(view, op);
+    let trace = view.trace();
+    let first = discards.first()?;
+    let nodes: Vec<NodeId> = discards.iter().map(|discard| discard.node).collect();
+    let own = text::written(trace, op);
+    let stamp = text::timestamp(view.recording, op)?;
     let other = first
         .kept
         .and_then(|kept| Some((text::written(trace, kept), text::timestamp(view.recording, kept)?)));
@@ -196,6 +203,7 @@ fn discarded(view: &View<'_>, op: &Op) -> Option<String> {
     Some(format!("{} discarded {own}: {why}.", text::few(view, &nodes)))
 }
 
+/// The caption of a successful write. `others` are the siblings that its answer returned, and `after` is empty or its latency.
 fn written(view: &View<'_>, op: &Op, end: &OpEnd, others: &[&Value], after: &str) -> Sentence {
     // A write that is answered at once had no earlier caption, so this one must also say what was asked.
     let lead = if end.position == op.start_at && view.position == op.start_at && after.is_empty() {
@@ -209,13 +217,16 @@ fn written(view: &View<'_>, op: &Op, end: &OpEnd, others: &[&Value], after: &str
     let siblings = match others.len() {
         0 => String::new(),
         1 => format!("Its answer returned the sibling {}.", wording::values(view.trace(), others)),
-        2 | 3 => format!("Its answer returned the siblings {}.", wording::values(view.trace(), others)),
+        2..=wording::MOST_VALUES => {
+            format!("Its answer returned the siblings {}.", wording::values(view.trace(), others))
+        }
         many => format!("Its answer returned {many} siblings."),
     };
-    // A hint that does not count, named alone, would seem to have met the quorum.
+    // Under a strict quorum a hint does not count. The caption first names the acks that met W, or the hint would seem to have
+    // met it.
     let mut hints = hints(view, op);
     if !hints.is_empty() && view.snapshot.config.quorum == Quorum::Strict && !is_level_any(view, op) {
-        hints = format!("{} {hints}", met(view, op, end));
+        hints = format!("{} {hints}", quorum_met(view, op, end));
     }
     let trouble = Sentence::new(&lead, hints).and(&missed(view, op)).and(&siblings);
     if !trouble.rest.is_empty() {
@@ -238,7 +249,7 @@ fn written(view: &View<'_>, op: &Op, end: &OpEnd, others: &[&Value], after: &str
         );
     }
     let flying = receivers(view, op, Kind::Write, |fate| fate.is_none());
-    // The picture has the line of a forwarded write to the end, so the last caption still explains it.
+    // The picture keeps the arrow of a forwarded write until the end, so the last caption still explains the forwarding.
     if let Some((coordinator, _)) = op.coordinator
         && flying.is_empty()
         && needs_a_replica(view, op, coordinator)
@@ -256,13 +267,18 @@ fn written(view: &View<'_>, op: &Op, end: &OpEnd, others: &[&Value], after: &str
             format!("It has not reached {}{}.", text::few(view, flying), if may_arrive { " yet" } else { "" })
         }
     };
-    Sentence::new(lead, met(view, op, end)).and(&others)
+    Sentence::new(lead, quorum_met(view, op, end)).and(&others)
 }
 
+/// The caption of a successful get that returned `values`. `after` is empty or its latency.
 fn read(view: &View<'_>, op: &Op, end: &OpEnd, values: &[&Value], after: &str) -> Sentence {
-    let (flaw, found) = (Flaw::of(view.recording, op), wording::values(view.trace(), values));
-    let found =
-        if (2..=3).contains(&values.len()) { format!("{} siblings: {found}", values.len()) } else { found };
+    let flaw = Flaw::of(view.recording, op);
+    let found = wording::values(view.trace(), values);
+    let found = if (2..=wording::MOST_VALUES).contains(&values.len()) {
+        format!("{} siblings: {found}", values.len())
+    } else {
+        found
+    };
     let found = found + after;
     let missed = answer::missed(view.recording, op).first().copied();
     let cause = missed.and_then(|write| view.recording.staleness(write, op));
@@ -303,15 +319,17 @@ fn read(view: &View<'_>, op: &Op, end: &OpEnd, values: &[&Value], after: &str) -
         ([], nodes) => format!("Read repair updated {}.", text::few(view, nodes)),
         (nodes, _) => format!("Read repair sends the newest version to {}.", text::few(view, nodes)),
     };
-    Sentence::new(lead, met(view, op, end)).and(&repair)
+    Sentence::new(lead, quorum_met(view, op, end)).and(&repair)
 }
 
-/// What last-write-wins has cost a get that is not stale: the latest acknowledged write that its value replaced unseen.
+/// For a get that is not stale, a sentence on the latest acknowledged write that last-write-wins discarded in favour of the
+/// returned value, whose writer had not seen it. `None` if there is no such write.
 pub(crate) fn overwritten(view: &View<'_>, get: &Op) -> Option<String> {
     let end = get.end_by(view.position).filter(|_| !get.kind.is_write())?;
     let winner =
         answer::writers(view.trace(), end).next().filter(|_| Flaw::of(view.recording, get).is_none())?;
-    let (order, (all, _)) = (view.recording.write_order(), writes::of_key(view, &get.key, View::RECENT));
+    let order = view.recording.write_order();
+    let (all, _) = writes::of_key(view, &get.key, View::RECENT);
     let lost = all.iter().rfind(|write| {
         matches!(write.fate, writes::Fate::Overwritten | writes::Fate::Discarded(_))
             && order.outranks(winner, write.op)
@@ -322,7 +340,8 @@ pub(crate) fn overwritten(view: &View<'_>, get: &Op) -> Option<String> {
     Some(format!("Last-write-wins discards {lost}, which the writer of {kept} had not seen."))
 }
 
-/// What a get without read repair has left: the replicas that it heard from and that still lack what it returned.
+/// With read repair off, a sentence that names the replicas that replied to a get and still hold an older value than it returned.
+/// `None` if there are none.
 pub(crate) fn unrepaired(view: &View<'_>, get: &Op) -> Option<String> {
     let is_off = view.snapshot.config.read_repair == ReadRepair::Off;
     let end = get
@@ -352,13 +371,13 @@ pub(crate) fn repaired(view: &View<'_>, op: &Op) -> Vec<NodeId> {
     nodes
 }
 
-/// Whether a write is satisfied by a hint under a strict quorum too.
+/// Whether a write is at level `any`, where a hint counts as an ack even under a strict quorum.
 fn is_level_any(view: &View<'_>, op: &Op) -> bool {
     view.trace().level(view.setup(), op) == Level::Any
 }
 
-/// `B and C acked, which meets W = 2.`
-fn met(view: &View<'_>, op: &Op, end: &OpEnd) -> String {
+/// A sentence on the nodes that met a request's quorum: `B and C acked, which meets W = 2.`
+fn quorum_met(view: &View<'_>, op: &Op, end: &OpEnd) -> String {
     if op.kind.is_write() && view.has_single_copies() {
         return format!("{} stored it.", text::few(view, &end.replies));
     }
@@ -373,7 +392,8 @@ fn met(view: &View<'_>, op: &Op, end: &OpEnd) -> String {
         | Level::LocalOne
         | Level::LocalQuorum
         | Level::EachQuorum) => {
-            // The tally and an author's switch may spell the level in the author's way, such as `QUORUM`.
+            // The author may have renamed the level, say to `QUORUM`. The caption uses that name too, to match the picture and
+            // its controls.
             Some(label::level(view, named))
                 .filter(|word| !word.is_empty())
                 .unwrap_or_else(|| level_name(named))
@@ -382,26 +402,22 @@ fn met(view: &View<'_>, op: &Op, end: &OpEnd) -> String {
     format!("{} {did}, which meets {letter} = {level}.", text::few(view, &end.replies))
 }
 
-/// The receivers of the request's messages of one kind whose fate at the view's position `wanted` accepts.
+/// The receivers of the request's messages of one kind, filtered by `wanted`. It is given each message's fate as of the view's
+/// position: `None` while the message is in flight.
 fn receivers(view: &View<'_>, op: &Op, kind: Kind, wanted: fn(Option<Fate>) -> bool) -> Vec<NodeId> {
     let sent = delivery::sent(view, op, kind);
     delivery::receivers(sent.filter(|sent| wanted(sent.fate.filter(|fate| fate.position <= view.position))))
 }
 
+/// A sentence on the hints that were stored for a write so far: `E stores it as a hint for C.` Empty if there are none.
 fn hints(view: &View<'_>, op: &Op) -> String {
     if sent_instead(view, op).is_some() {
         return String::new();
     }
     let stored = op.hinted.iter().filter(|(_, since)| *since <= view.position);
-    let (mut holders, mut owners) = (Vec::new(), Vec::new());
-    for (hint, _) in stored {
-        // A coordinator may hold hints for several replicas.
-        for (nodes, node) in [(&mut holders, hint.holder), (&mut owners, hint.owner)] {
-            if !nodes.contains(&node) {
-                nodes.push(node);
-            }
-        }
-    }
+    // A coordinator may hold hints for several replicas, so nodes can repeat.
+    let holders = distinct(stored.clone().map(|(hint, _)| hint.holder));
+    let owners = distinct(stored.map(|(hint, _)| hint.owner));
     let stores = match (holders.len(), owners.len()) {
         (0, _) => return String::new(),
         (1, 1) => "stores it as a hint",
@@ -411,7 +427,7 @@ fn hints(view: &View<'_>, op: &Op) -> String {
     format!("{} {stores} for {}.", text::few(view, &holders), text::few(view, &owners))
 }
 
-/// The replicas for which a write is neither stored nor in flight.
+/// The replicas that a write has missed: no message to them is in flight or has arrived, and no node keeps a hint for them.
 fn unreached(view: &View<'_>, op: &Op) -> Vec<NodeId> {
     let Some(progress) = Progress::outline(view, op).filter(|_| op.kind.is_write()) else {
         return Vec::new();
@@ -429,6 +445,7 @@ fn unreached(view: &View<'_>, op: &Op) -> Vec<NodeId> {
     replicas.filter(|node| *node != progress.coordinator && !reaches(*node) && !hinted(*node)).collect()
 }
 
+/// A sentence that names the replicas that a write has missed; empty if there are none.
 fn missed(view: &View<'_>, op: &Op) -> String {
     let nodes = unreached(view, op);
     if nodes.is_empty() {
@@ -440,4 +457,15 @@ fn missed(view: &View<'_>, op: &Op) -> String {
         None => String::new(),
     };
     format!("{} missed it{more}.", text::few(view, &nodes))
+}
+
+/// The nodes without repetitions, in the order of their first appearance.
+pub(super) fn distinct(nodes: impl Iterator<Item = NodeId>) -> Vec<NodeId> {
+    let mut distinct = Vec::new();
+    for node in nodes {
+        if !distinct.contains(&node) {
+            distinct.push(node);
+        }
+    }
+    distinct
 }

@@ -10,30 +10,30 @@ use ringside_sim::challenge::{Attempt, Challenge, Need, Standing};
 use ringside_sim::{Claim, Expected, Op, OpOutcome, Recording, Verdict};
 use std::ops::RangeInclusive;
 
-/// A requirement, under the reader's settings.
+/// One requirement of a challenge, and whether the reader's settings meet it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Requirement {
-    /// The author's text, in inline Markdown.
+    /// The author's wording of the requirement, in inline Markdown.
     pub text: String,
-    /// Whether it is met.
+    /// Whether the requirement is met.
     pub is_met: bool,
-    /// Why, as plain text.
+    /// Why the requirement is met or not, as plain text.
     pub why: String,
-    /// The positions that lead up to its failure; `None` if the run shows none.
+    /// The positions to replay to show how the requirement fails; `None` if the run shows no failure.
     pub failure: Option<RangeInclusive<u64>>,
-    /// Whether there is something to watch: its failure in this run, or else a counterexample that is yet to be searched.
+    /// Whether a failure can be shown: one in this run, or else a counterexample that still has to be searched for.
     pub can_be_watched: bool,
 }
 
 impl Requirement {
-    /// All requirements of a challenge, as an attempt meets them.
+    /// All requirements of a challenge, each with its result in `attempt`.
     #[must_use]
     pub fn all(challenge: &Challenge, attempt: &Attempt) -> Vec<Self> {
         Self::in_story("this story", challenge, attempt)
     }
 
-    /// As [`Requirement::all`], for a reader who is watching another run than the attempt's.
+    /// Like [`Requirement::all`], but worded for a reader who is watching a run other than the attempt's.
     #[must_use]
     pub fn beside_another_story(challenge: &Challenge, attempt: &Attempt) -> Vec<Self> {
         Self::in_story("the original story", challenge, attempt)
@@ -42,12 +42,14 @@ impl Requirement {
     fn in_story(story: &str, challenge: &Challenge, attempt: &Attempt) -> Vec<Self> {
         let run = &attempt.run;
         let of = |(index, need): (usize, &Need)| {
-            let (standing, guarantee) = (&attempt.needs[index], attempt.guarantees[index].as_ref());
+            let standing = &attempt.needs[index];
+            let guarantee = attempt.guarantees[index].as_ref();
             let (why, failure) = match standing {
                 Standing::Guaranteed(_, why) if let Some(guarantee) = guarantee => {
                     (format!("{}: {why}.", text::capital(&guarantee.to_string())), None)
                 }
-                // The checker counts no write as lost that a later one has overwritten, but a reader may.
+                // The text does not add that the requirement held: the checker does not count an overwritten write as lost, but
+                // a reader may.
                 Standing::NotGuaranteed(why) if run.setup().config.versions == Versions::LastWriteWins => {
                     (format!("Not guaranteed: {why}."), None)
                 }
@@ -67,7 +69,8 @@ impl Requirement {
     }
 }
 
-/// The positions up to `end`, from before the first request that has a part in it, or else from before the last action.
+/// The positions to replay for a failure at `end`. They begin just before the request `first`, or else just before the last
+/// action up to `end`.
 fn lead_up(run: &Recording, first: Option<&Op>, end: u64) -> RangeInclusive<u64> {
     let action = || run.trace().acts.iter().copied().rfind(|position| *position <= end);
     first.map(|op| op.start_at).or_else(action).unwrap_or(0).min(end).saturating_sub(1)..=end
@@ -77,7 +80,8 @@ fn ending_at(run: &Recording, position: u64) -> Option<&Op> {
     run.trace().requests().iter().find(|op| op.end.as_ref().is_some_and(|end| end.position == position))
 }
 
-/// A sentence about a failed expectation, if there is a plainer one than the checker's, and the positions that show it.
+/// Describes an expectation that had failed when it was checked at position `checked`. Returns a sentence, if there is a plainer
+/// one than the checker's, and the positions that show the failure.
 fn failure(
     run: &Recording,
     expected: &Expected,
@@ -92,40 +96,42 @@ fn failure(
                 Some(lead_up(run, Some(op), end.position)),
             )
         }
-        Expected::Claim { claim, verdict: Verdict::Holds } => {
-            match Violation::find(run, &[*claim], checked) {
-                Some(found) => {
-                    let own = look(run, found.position, |view| of_violation(view, &found));
-                    let first = found.judgement.ops.first().and_then(|id| run.trace().op_named(id));
-                    // Unrelated requests on the way would make the reader wait.
-                    let is_direct = |first: &&Op| {
-                        let is_between = |op: &&Op| (first.start_at..found.position).contains(&op.start_at);
-                        run.trace()
-                            .requests()
-                            .iter()
-                            .filter(is_between)
-                            .all(|op| found.judgement.ops.contains(&op.id))
-                    };
-                    let first = first.filter(is_direct);
-                    (own.or(Some(found.judgement.why)), Some(lead_up(run, first, found.position)))
-                }
-                None => {
-                    let unchecked = run.judge(checked).into_iter().find(|it| it.claim == *claim);
-                    (unchecked.map(|it| format!("This run cannot show it. {}", it.why)), None)
-                }
-            }
-        }
+        Expected::Claim { claim, verdict: Verdict::Holds } => failed_property(run, *claim, checked),
         Expected::Claim { .. } => (None, None),
         Expected::Stored { .. } | Expected::Hints(_) => (None, Some(lead_up(run, None, checked))),
     }
 }
 
+/// As [`failure`], for a property that was expected to hold.
+fn failed_property(
+    run: &Recording,
+    claim: Claim,
+    checked: u64,
+) -> (Option<String>, Option<RangeInclusive<u64>>) {
+    let Some(found) = Violation::find(run, &[claim], checked) else {
+        let unchecked = run.judge(checked).into_iter().find(|it| it.claim == claim);
+        return (unchecked.map(|it| format!("This run cannot show it. {}", it.why)), None);
+    };
+    let own = look(run, found.position, |view| of_violation(view, &found));
+    let first = found.judgement.ops.first().and_then(|id| run.trace().op_named(id));
+    // The replay begins at the first request that the checker names only if no unrelated request follows it, since the reader
+    // would have to wait through those.
+    let is_direct = |first: &&Op| {
+        let is_between = |op: &&Op| (first.start_at..found.position).contains(&op.start_at);
+        run.trace().requests().iter().filter(is_between).all(|op| found.judgement.ops.contains(&op.id))
+    };
+    let first = first.filter(is_direct);
+    (own.or(Some(found.judgement.why)), Some(lead_up(run, first, found.position)))
+}
+
+/// Calls `look` with the view of a run at a position, with nothing selected.
 fn look<T>(recording: &Recording, position: u64, look: impl FnOnce(&View<'_>) -> T) -> T {
-    let (snapshot, selection) = (&recording.snapshot(position), &Selection::default());
+    let snapshot = &recording.snapshot(position);
+    let selection = &Selection::default();
     look(&View { recording, snapshot, position, now: recording.trace().time_of(position), selection })
 }
 
-/// Such as `Bob's put`.
+/// A request by its client and kind: `Bob's put`.
 fn whose(op: &Op) -> String {
     format!("{}'s {}", text::client_first(&op.client), op.kind.name())
 }
@@ -159,7 +165,8 @@ fn of_request(view: &View<'_>, op: &Op, expected: &Expected) -> Option<String> {
 }
 
 fn of_violation(view: &View<'_>, Violation { judgement, position }: &Violation) -> Option<String> {
-    let (run, trace) = (view.recording, view.trace());
+    let run = view.recording;
+    let trace = view.trace();
     if judgement.claim == Claim::NoLostWrites {
         let lost = trace.op_named(judgement.ops.first()?)?;
         let kept = newest(view.snapshot, &lost.key);
@@ -170,7 +177,10 @@ fn of_violation(view: &View<'_>, Violation { judgement, position }: &Violation) 
         return Some(format!("{} was acknowledged, and then lost{}.", whose(lost), because(cause)));
     }
     let get = ending_at(run, *position).filter(|op| judgement.ops.contains(&op.id))?;
-    let (Reply::Found(found), Flaw::Stale) = (Reply::of(get)?, Flaw::of(run, get)?) else { return None };
+    let Reply::Found(found) = Reply::of(get)? else { return None };
+    if Flaw::of(run, get) != Some(Flaw::Stale) {
+        return None;
+    }
     let cause = answer::missed(run, get)
         .first()
         .and_then(|write| wording::stale_cause(view, write, run.staleness(write, get)?));

@@ -2,7 +2,7 @@
 
 use super::path::Phase;
 use super::reader::request_of;
-use super::{Beat, Gesture, Presentation, Story, Subject, Waypoint, message_of};
+use super::{Beat, Gesture, Presentation, Story, Subject, Waypoint, action_at, message_of};
 use crate::facts::client::is_outdated;
 use crate::facts::event;
 use crate::facts::exchange::Exchange;
@@ -11,9 +11,9 @@ use crate::facts::timing::Period;
 use crate::{Selection, View};
 use ringside_core::{Key, Kind, Message, RequestId};
 use ringside_sim::lesson::{Spot, Stop};
-use ringside_sim::{Act, Event, Op, What};
+use ringside_sim::{Act, Event, Op};
 
-/// A view of a run together with its subject. [`Story::show`] makes one.
+/// One moment of a run, with the subject that its picture and caption are about. [`Story::show`] makes one.
 #[derive(Clone, Copy, Debug)]
 pub struct Scene<'a> {
     pub(crate) view: View<'a>,
@@ -21,72 +21,62 @@ pub struct Scene<'a> {
     pub(crate) beat: Beat,
     /// Whether the caption describes the last event, even if that event is not a beat.
     pub(crate) exact: bool,
-    /// The phase of a request that a step has led to.
+    /// The request and its phase, if the user has stepped to a waypoint of a request's path.
     pub(crate) phase: Option<(RequestId, Phase)>,
     pub(crate) presentation: Presentation,
-    /// Its side in a comparison, 0 for the left. A side leaves out the explanations beside a picture.
+    /// The scene's side in a comparison of two runs, 0 for the left. Views leave out their explanatory panels in a comparison.
     pub(crate) side: Option<usize>,
-    /// In a comparison whose sides differ only in time: what both draw to one scale. Otherwise empty.
+    /// In a comparison whose runs differ only in timing, the periods that both sequence diagrams draw to the same time scale.
+    /// Otherwise empty.
     pub(crate) periods: &'a [Period],
     pub(crate) gesture: Option<Gesture>,
-    /// See [`Scene::with_keys`].
+    /// Further keys to draw on the ring. See [`Scene::with_keys`].
     pub(crate) keys: &'a [Key],
-    /// See [`Scene::with_every_message`].
+    /// Whether to draw messages that the story does not mention. See [`Scene::with_every_message`].
     pub(crate) has_every_message: bool,
-    /// See [`Scene::in_motion`].
+    /// Whether the scene is a frame of playback. See [`Scene::in_motion`].
     pub(crate) is_in_motion: bool,
 }
 
 impl Story {
-    /// Looks at a moment of the story's run. With `exact`, as after a single step, the subject is that of the last event
-    /// instead of the last beat. A selected request takes precedence over both.
+    /// Calls `look` with the scene at the view's moment. With `exact`, as after a single step, the subject is that of the last
+    /// event instead of the last beat. A selected request takes precedence over both.
     pub fn show<T>(&self, view: &View<'_>, exact: bool, look: impl FnOnce(&Scene<'_>) -> T) -> T {
         let (beat, exact, selection) = self.focus(view, exact);
-        let (view, presentation) = (View { selection: &selection, ..*view }, Presentation::default());
-        look(&Scene {
-            view,
-            story: self,
-            beat,
-            exact,
-            phase: None,
-            presentation,
-            side: None,
-            periods: &[],
-            gesture: None,
-            keys: &[],
-            has_every_message: false,
-            is_in_motion: false,
-        })
+        look(&Scene { exact, ..Scene::new(View { selection: &selection, ..*view }, self, beat) })
     }
 
-    /// The beat of a moment, whether it stands for a single event, and the selection. This is separate from [`Story::show`],
-    /// which is generic and so is compiled once for each caller.
+    /// What a scene at the view's moment is about: its beat, whether the caption describes just the last event, and the selected
+    /// key and request. This is separate from [`Story::show`], which is generic and so is compiled once for each caller.
     fn focus(&self, view: &View<'_>, exact: bool) -> (Beat, bool, Selection) {
         let mut beat = self.at(view.position);
-        let here = |subject| Beat { position: view.position, subject, say: None, watches: false };
+
         if exact
             && beat.position != view.position
             && let Some(event) = event(view.trace(), view.position)
         {
-            beat = here(subject_of(view, event, beat.subject));
+            beat = Beat::about(subject_of(view, event, beat.subject), view.position);
         }
         let mut exact = exact;
-        let taught = stop_at(view).is_some();
-        // A lesson's text refers to the latest request, and its question may depend on which nodes took part in that request.
-        // But over a later crash or partition, that request's lines would seem to get through.
-        let cuts_off = matches!(action_at(view, beat.position), Some(Act::Crash(_) | Act::Partition(_)));
-        let latest = taught
+        let is_lesson_stop = stop_at(view).is_some();
+        // At a lesson's stop the latest request is the subject: the text refers to it, and a question may depend on which nodes
+        // took part. After a crash or partition it is not, since the request's arrows would seem to pass through that fault.
+        let cuts_off =
+            matches!(action_at(view.trace(), beat.position), Some(Act::Crash(_) | Act::Partition(_)));
+        let shows_latest = is_lesson_stop
             && (matches!(beat.subject, Subject::Request(_))
                 || view.selection.quiz && beat.subject == Subject::Cluster && !cuts_off);
-        if let Some(op) = view.op().filter(|op| latest || view.selection.request == Some(op.request))
+        if let Some(op) = view.op().filter(|op| shows_latest || view.selection.request == Some(op.request))
             && beat.subject != Subject::Request(op.request)
         {
-            (beat, exact) = (here(Subject::Request(op.request)), false);
+            beat = Beat::about(Subject::Request(op.request), view.position);
+            exact = false;
         }
         let op = if let Subject::Request(request) = beat.subject { view.trace().op(request) } else { None };
         let own = op.map(|op| &op.key).or_else(|| hinted_key(view, beat.subject));
         let mut selection = view.selection.clone();
-        selection.key = own.filter(|_| selection.key.is_none() && !taught).or_else(|| view.key()).cloned();
+        selection.key =
+            own.filter(|_| selection.key.is_none() && !is_lesson_stop).or_else(|| view.key()).cloned();
         selection.request = op.or_else(|| view.op()).map(|op| op.request);
         (beat, exact, selection)
     }
@@ -99,20 +89,7 @@ impl Story {
             return self.show(view, false, look);
         };
         let (beat, selection) = self.focus_on_phase(view, op, phase);
-        look(&Scene {
-            view: View { selection: &selection, ..*view },
-            story: self,
-            beat,
-            exact: false,
-            phase: step.phase,
-            presentation: Presentation::default(),
-            side: None,
-            periods: &[],
-            gesture: None,
-            keys: &[],
-            has_every_message: false,
-            is_in_motion: false,
-        })
+        look(&Scene { phase: step.phase, ..Scene::new(View { selection: &selection, ..*view }, self, beat) })
     }
 
     fn focus_on_phase(&self, view: &View<'_>, op: &Op, phase: Phase) -> (Beat, Selection) {
@@ -123,39 +100,60 @@ impl Story {
             asked: view.selection.asked || phase == Phase::Asks,
             ..view.selection.clone()
         };
-        // The author's text for the step is shown at the fan-out, the first phase after the request has begun.
+        // The `say` text of the scenario step that sent the request is shown at the fan-out, the first phase after the request
+        // has begun.
         let say = self.at(op.start_at).say.filter(|_| phase == Phase::FanOut);
         let subject = if early { Subject::Cluster } else { Subject::Request(op.request) };
-        (Beat { position: view.position, subject, say, watches: false }, selection)
+        (Beat { say, ..Beat::about(subject, view.position) }, selection)
     }
 }
 
 impl<'a> Scene<'a> {
+    /// The scene of a beat, with the default presentation.
+    fn new(view: View<'a>, story: &'a Story, beat: Beat) -> Self {
+        Self {
+            view,
+            story,
+            beat,
+            exact: false,
+            phase: None,
+            presentation: Presentation::default(),
+            side: None,
+            periods: &[],
+            gesture: None,
+            keys: &[],
+            has_every_message: false,
+            is_in_motion: false,
+        }
+    }
+
     /// The run at this moment, with the subject's request and key selected.
     #[must_use]
     pub const fn view(&self) -> &View<'a> {
         &self.view
     }
 
-    /// The same moment, with these keys on the ring besides the one that it is about.
+    /// The same scene, with these keys drawn on the ring besides the selected key.
     #[must_use]
     pub const fn with_keys(&self, keys: &'a [Key]) -> Self {
         Self { keys, ..*self }
     }
 
-    /// The same moment, also with the acks and repairs in flight that its story does not mention.
+    /// The same scene, also showing the acks and repairs in flight that the story does not mention.
     #[must_use]
     pub const fn with_every_message(&self) -> Self {
         Self { has_every_message: true, ..*self }
     }
 
-    /// The same moment as a frame of playback, in which gossip moves. At rest it would only be specks.
+    /// The same scene as a frame of playback, which also shows gossip messages. In a static picture they would only be
+    /// unexplained dots.
     #[must_use]
     pub const fn in_motion(&self) -> Self {
         Self { is_in_motion: true, ..*self }
     }
 
-    /// Whether the picture has the gossip, and the fading losses, that its caption does not mention.
+    /// Whether the picture also draws minor messages that the caption does not mention: gossip and other background traffic, and
+    /// lost messages as they fade.
     pub(crate) const fn has_specks(&self) -> bool {
         self.is_in_motion || self.exact || self.has_every_message
     }
@@ -166,19 +164,20 @@ impl<'a> Scene<'a> {
         self.beat
     }
 
-    /// A number that identifies the step along a request's path, if a step has led here.
+    /// The number of the request's phase that the scene shows; `None` unless the user has stepped to a waypoint of a request's
+    /// path.
     #[must_use]
     pub fn step(&self) -> Option<u8> {
         self.phase.map(|(_, phase)| phase as u8)
     }
 
-    /// The current subject, or else the latest earlier one, that `wanted` accepts.
+    /// The first result of `wanted` for the current subject and then for those of earlier beats, the latest first.
     pub(crate) fn latest<T>(&self, wanted: impl Fn(Subject) -> Option<T>) -> Option<T> {
         let earlier = self.story.around(self.view.position).0;
         earlier.iter().chain([&self.beat]).rev().find_map(|beat| wanted(beat.subject))
     }
 
-    /// The harm that the beat's handoff, exchange or membership change has done by then.
+    /// The write that the beat's handoff, exchange or membership change has discarded or resurrected, up to the beat's position.
     pub(crate) fn harm(&self) -> Option<Harm> {
         let then = View { position: self.beat.position, ..self.view };
         let find = || match self.beat.subject {
@@ -192,38 +191,29 @@ impl<'a> Scene<'a> {
         self.story.harm.get(self.beat, find).as_ref().clone()
     }
 
-    /// The same moment with its latest request as the subject, in a figure with a control whose story has only gone on to
-    /// suspect the nodes that are down. The reader's choice is about that request. `None` at any other moment.
+    /// The same moment with the latest request as the subject, for a figure whose reader can change settings: the choice is about
+    /// that request. `None` unless the story has merely moved on from the request to suspecting nodes that are down.
     pub(crate) fn back_at_request(&self) -> Option<Self> {
         let is_aftermath =
             !self.presentation.tune.is_empty() && matches!(self.beat.subject, Subject::Suspicion(_));
         let op = self.view.op().filter(|op| is_aftermath && !op.is_of_workload() && !op.is_preloaded())?;
-        let beat = Beat {
-            position: self.view.position,
-            subject: Subject::Request(op.request),
-            say: None,
-            watches: false,
-        };
+        let beat = Beat::about(Subject::Request(op.request), self.view.position);
         (!is_outdated(&self.view, op)).then_some(Self { beat, ..*self })
     }
 
-    /// Whether a view adds its explanation, such as the rule for comparing vectors.
+    /// Whether a view adds its explanatory panel, such as the rule for comparing version vectors.
     pub(crate) const fn explains(&self) -> bool {
         self.side.is_none() && !self.presentation.bare
     }
 
     /// The action of the beat's event, if that event is an action.
     pub(crate) fn action(&self) -> Option<&'a Act> {
-        action_at(&self.view, self.beat.position)
+        action_at(self.view.trace(), self.beat.position)
     }
 }
 
-fn action_at<'a>(view: &View<'a>, position: u64) -> Option<&'a Act> {
-    let What::Act { act, .. } = &event(view.trace(), position)?.what else { return None };
-    Some(act)
-}
-
-/// The subject of an event that is no beat. Gossip is part of a suspicion and of a membership change.
+/// The subject of an event that is not a beat. If the `current` subject is a suspicion or a membership change, unrelated events
+/// such as gossip keep it.
 fn subject_of(view: &View<'_>, event: &Event, current: Subject) -> Subject {
     let trace = view.trace();
     if let Some(request) = request_of(trace, event) {
@@ -249,7 +239,7 @@ fn hinted_key<'a>(view: &View<'a>, subject: Subject) -> Option<&'a Key> {
     hints.iter().find(|(key, _)| Some(key) == shown).or(hints.first()).map(|(key, _)| key)
 }
 
-/// The stop of a lesson at exactly this moment.
+/// The lesson's stop (a pause with a text or a question) at exactly the view's moment, if there is one.
 pub(crate) fn stop_at<'a>(view: &View<'a>) -> Option<&'a Stop> {
     let lesson = view.recording.scenario().lesson.as_ref()?;
     let here = Some(Spot { position: view.position, at: view.now });

@@ -1,4 +1,5 @@
-//! The still layer that each view drew last. The frames until the next event draw over it, and do not draw it again.
+//! A cache of each view's *still layer*: the part of its picture that does not move between two events. Animation frames draw
+//! over the cached layer.
 
 use super::path::Phase;
 use super::{Beat, Gesture, Presentation, Scene};
@@ -9,23 +10,23 @@ use ringside_core::{Config, Key, RequestId};
 use std::cell::RefCell;
 use std::rc::Rc;
 
-/// A still layer, and the marks of its callouts.
+/// The part of a view's picture that does not move between two events, and the drawn callouts of the scenario's author.
 #[derive(Clone, Debug)]
 pub(crate) struct Still {
     pub(crate) canvas: Rc<Canvas>,
     pub(crate) callouts: Rc<[Mark]>,
-    /// The middles of what the callouts point at.
+    /// The centres of the things that the callouts point at.
     pub(crate) subjects: Vec<Point>,
 }
 
-/// All that a still layer depends on, besides its run.
+/// The cache key of a still layer: everything that the layer depends on, besides its run.
 #[derive(Debug, PartialEq)]
 pub(crate) struct Stamp {
     view: &'static str,
     side: Option<usize>,
     size: Size,
     position: u64,
-    /// The length of the run so far: a sequence diagram shows what is to come.
+    /// The length of the run so far. It matters because a sequence diagram also shows events after `position`.
     events: u64,
     beat: Beat,
     exact: bool,
@@ -34,13 +35,13 @@ pub(crate) struct Stamp {
     phase: Option<(RequestId, Phase)>,
     presentation: Presentation,
     selection: Selection,
-    /// The settings, which a slider previews before they are part of the run.
+    /// The settings. They can differ at one position, because a slider previews a change before it is part of the run.
     config: Config,
-    /// The indices of the callouts that are due.
+    /// The indices of the author's callouts that are to be shown at this moment.
     callouts: Vec<usize>,
 }
 
-/// One still layer for each view and side.
+/// The last still layer of each view, kept separately for each side of a comparison.
 #[derive(Debug, Default)]
 pub(crate) struct Stills(RefCell<Vec<(Stamp, Still)>>);
 
@@ -70,8 +71,9 @@ impl Stills {
         self.0.borrow().iter().find(|(known, _)| known == stamp).map(|(_, still)| still.clone())
     }
 
-    /// The callouts of the last still of the same workload, if their subjects have not moved. A workload changes the picture in every
-    /// frame, and callouts that jumped along could not be read.
+    /// The callouts of this view's cached layer, for reuse while the same workload runs and the things they point at have not
+    /// moved. A workload changes the picture in every frame, and callouts that were placed again each time would jump too much to
+    /// be read.
     pub(crate) fn callouts_of_workload(&self, stamp: &Stamp, subjects: &[Point]) -> Option<Rc<[Mark]>> {
         let all = self.0.borrow();
         let (known, still) =

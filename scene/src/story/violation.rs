@@ -6,7 +6,7 @@ use ringside_sim::check::{Claim, Verdict};
 use ringside_sim::scenario::Expected;
 use ringside_sim::{Judgement, Op, Recording};
 
-/// The longest run in which a story marks a violation.
+/// The longest run, in events, that is searched for a violation. The search runs the checkers many times.
 const MAX_EVENTS: u64 = 20_000;
 
 /// A violated property, and the position that shows it.
@@ -35,25 +35,32 @@ impl Scene<'_> {
 }
 
 impl Violation {
-    /// The violation in a counterexample: a finished run whose scenario expects one. `None` for a lesson, which explains its own.
+    /// The violation in a counterexample: a finished run whose scenario expects one. `None` for a lesson, which explains the
+    /// violation itself.
     pub(crate) fn of_counterexample(recording: &Recording) -> Option<Self> {
         let is_searched =
             recording.finished() && recording.len() <= MAX_EVENTS && recording.scenario().lesson.is_none();
         is_searched.then(|| Self::find(recording, &expected(recording), recording.len()))?
     }
 
-    /// The first read up to position `end` that shows a violation of one of these properties, or else the event that causes it.
+    /// Finds the first event up to position `end` at which one of `claims` is violated. If that event is not a get's answer, the
+    /// violation is placed at the next answer to a get of the same key, if there is one, since that shows it to a client.
     pub(crate) fn find(recording: &Recording, claims: &[Claim], end: u64) -> Option<Self> {
         let violation_at = |position| {
             let mut results = recording.judge(position).into_iter();
             results.find(|result| result.verdict == Verdict::Broken && claims.contains(&result.claim))
         };
         claims.first()?;
-        let (mut judgement, mut before, mut after) = (violation_at(end)?, 0, end);
+        let mut judgement = violation_at(end)?;
+        let mut before = 0;
+        let mut after = end;
         while after - before > 1 {
             let middle = u64::midpoint(before, after);
             match violation_at(middle) {
-                Some(earlier) => (judgement, after) = (earlier, middle),
+                Some(earlier) => {
+                    judgement = earlier;
+                    after = middle;
+                }
                 None => before = middle,
             }
         }

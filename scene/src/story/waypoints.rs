@@ -1,4 +1,4 @@
-//! The stops when stepping through the story: each phase of a request, and every other beat.
+//! The waypoints at which stepping through the story stops: each phase of a request, and each beat that is not such a phase.
 
 use super::path::{self, Phase};
 use super::{Beat, Story, Subject};
@@ -8,10 +8,11 @@ use ringside_sim::{Op, Recording};
 
 /// How many beats on either side of the current position are searched for the next step.
 const NEAR: usize = 32;
-/// More than a request has phases, so that the last digit of a [`Story::phase_number`] is its phase.
+/// A [`Story::phase_number`] modulo this is the phase, so this must exceed the number of phases of a request.
 const PHASES: u32 = 10;
 
-/// A place in a story. Several may share a moment, since one event can take a request through several phases.
+/// A place at which stepping through a story stops. Several may share a moment, since one event can take a request through
+/// several phases.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Waypoint {
     spot: Spot,
@@ -31,31 +32,32 @@ impl Waypoint {
         self.spot
     }
 
-    /// The position at which what it shows has begun. The first steps of a request are shown before its first event.
+    /// The position of the event that the waypoint belongs to. For the first phases of a request, which are shown before its
+    /// first event, this is one more than the position of [`Waypoint::spot`].
     #[must_use]
     pub fn begun(&self) -> u64 {
         self.order().0
     }
 
-    /// A waypoint for each phase of a request, as far as that is simulated.
+    /// A waypoint for each phase of a request, as far as the run is simulated.
     #[must_use]
     pub fn of_path(recording: &Recording, op: &Op) -> Vec<Self> {
         let phases = path::phases(recording, op).into_iter();
         phases.map(|(phase, spot)| Self { spot, phase: Some((op.request, phase)) }).collect()
     }
 
-    /// The first of `steps` that comes after it.
+    /// The first of `steps` that comes after this waypoint.
     #[must_use]
     pub fn next_among(self, steps: &[Self]) -> Option<Self> {
         steps.iter().copied().find(|step| step.order() > self.order())
     }
 
-    /// Whether it shows all that has happened at its moment.
+    /// Whether the waypoint shows all that has happened by its moment, rather than a phase before a request's answer.
     fn shows_outcome(&self) -> bool {
         self.phase.is_none_or(|(_, phase)| phase >= Phase::Answer)
     }
 
-    /// Its place in the order of the story. Phases that are shown before a request's first event belong to that event.
+    /// The waypoint's sort key within the story. Phases that are shown before a request's first event sort with that event.
     pub(super) fn order(&self) -> (u64, Time, u8) {
         let early = self.phase.is_some_and(|(_, phase)| phase.precedes_request());
         (
@@ -67,7 +69,8 @@ impl Waypoint {
 }
 
 impl Story {
-    /// The next step from a place, forward or back, as far as the run is simulated. It also stops at `stops`.
+    /// The next waypoint after `from`, or the previous one, as far as the run is simulated. The moments in `stops` count as
+    /// further waypoints.
     #[must_use]
     pub fn step(
         &self,
@@ -86,12 +89,14 @@ impl Story {
         if forward {
             return all.filter(|to| to.order() > from.order()).min_by_key(Waypoint::order);
         }
-        // If `from` already shows a request's answer, do not step back to the same moment as a phase.
+        // A `from` without a phase already shows the outcome at its moment. A waypoint that shows the same would be a step
+        // without effect, so it is skipped.
         let is_shown = |to: &Waypoint| from.phase.is_none() && to.spot == from.spot && to.shows_outcome();
         all.filter(|to| to.order() < from.order() && !is_shown(to)).max_by_key(Waypoint::order)
     }
 
-    /// The number by which a link names a step along a request's path, among those at its position; `None` for any other waypoint.
+    /// The number by which a shared URL identifies a request's phase among the waypoints at one position. `None` for a waypoint
+    /// that is not a phase of a request.
     #[must_use]
     pub fn phase_number(&self, recording: &Recording, step: Waypoint) -> Option<u32> {
         let (_, phase) = step.phase?;
@@ -108,7 +113,7 @@ impl Story {
         self.in_phase(recording, position, number % PHASES).nth((number / PHASES) as usize)
     }
 
-    /// Concurrent requests can be in the same phase at one position.
+    /// The waypoints at `position` that show a request in `phase`. There can be several, since requests run concurrently.
     fn in_phase(&self, recording: &Recording, position: u64, phase: u32) -> impl Iterator<Item = Waypoint> {
         let is_it = move |step: &Waypoint| {
             step.spot.position == position && step.phase.is_some_and(|(_, its)| its as u32 == phase)

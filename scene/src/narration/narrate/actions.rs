@@ -8,7 +8,7 @@ use ringside_sim::{
     Act, Deed, LinkChange, Matcher, MessageId, MessageRecord, NetworkChange, Ratio, What, Workload, plural,
 };
 
-/// The remark on what a skewed or drifting wall clock affects.
+/// The remark that follows the news of a skewed or drifting wall clock.
 const CLOCK: &str = "Only last-write-wins looks at wall clocks; timeouts do not.";
 
 pub(super) fn action(view: &View<'_>, act: &Act) -> Sentence {
@@ -72,7 +72,7 @@ pub(super) fn action(view: &View<'_>, act: &Act) -> Sentence {
         Act::Drift { node, millionths } => drift(view, *node, *millionths),
         Act::Set(change) => settings::set(change),
         Act::Repair(node) => repair(view, *node),
-        // Membership actions are narrated by their results: see `members`.
+        // `members::action` narrates membership actions, since it needs the event's notes.
         Act::Join(_) | Act::Leave(_) | Act::Abort(_) | Act::Replace { .. } | Act::Remove(_) => {
             Sentence::default()
         }
@@ -81,7 +81,7 @@ pub(super) fn action(view: &View<'_>, act: &Act) -> Sentence {
     }
 }
 
-/// Whether the node was down before this action.
+/// Whether the node was crashed before the action at the view's position.
 fn is_down(view: &View<'_>, node: NodeId) -> bool {
     let before = view.trace().acts().take_while(|(position, _)| *position < view.position);
     let state = before.filter_map(|(_, event)| {
@@ -93,13 +93,13 @@ fn is_down(view: &View<'_>, node: NodeId) -> bool {
     state.last().unwrap_or(false)
 }
 
-/// Whether this action has released any message.
+/// Whether the action at the view's position has released any held message.
 fn releases(view: &View<'_>) -> bool {
-    let here = |record: &MessageRecord| {
+    let is_released = |record: &MessageRecord| {
         let ways = record.earlier.iter().map(|(travel, _)| travel).chain(&record.travel);
         record.sent_at < view.position && ways.into_iter().any(|travel| travel.from_at == view.position)
     };
-    view.trace().messages.iter().any(here)
+    view.trace().messages.iter().any(is_released)
 }
 
 /// Narrates a replay. The messages that were sent again are taken from the event, not from the action.
@@ -218,19 +218,20 @@ fn repair(view: &View<'_>, node: NodeId) -> Sentence {
     )
 }
 
-/// An action on one message, by its number. It has no effect on a message that is not in flight.
+/// Narrates an action on the single message `id`. Such an action has no effect if the message is not in flight.
 fn one_message(view: &View<'_>, id: MessageId, deed: Deed) -> Sentence {
     let records = &view.trace().messages;
-    let there = |record: &&MessageRecord| {
+    let is_in_flight = |record: &&MessageRecord| {
         record.sent_at < view.position && record.fate.is_none_or(|fate| fate.position >= view.position)
     };
-    let Some(record) = records.get(id.0 as usize).filter(there) else {
+    let Some(record) = records.get(id.0 as usize).filter(is_in_flight) else {
         return Sentence::new(
             format!("Message {} is not in flight: nothing happens.", id.0),
             "It has arrived, or was lost, or is not sent yet.",
         );
     };
-    let (from, to) = (view.name(record.envelope.from), view.name(record.envelope.to));
+    let from = view.name(record.envelope.from);
+    let to = view.name(record.envelope.to);
     let the = format!("The {} from {from} to {to}", text::message(view.trace(), &record.envelope.message));
     match deed {
         Deed::Deliver => Sentence::new(
@@ -250,17 +251,16 @@ fn one_message(view: &View<'_>, id: MessageId, deed: Deed) -> Sentence {
     }
 }
 
-/// Announces what will happen to the next `count` messages.
+/// Announces what will happen to the next `count` messages that match. `fate` follows "will", as in `be lost`.
 fn next(view: &View<'_>, matcher: &Matcher, count: u32, fate: &str, rest: &str) -> Sentence {
-    let (number, which) = match count {
-        1 => (String::new(), matching(view, matcher, 1)),
-        count => (format!(" {count}"), matching(view, matcher, count)),
-    };
+    let number = if count == 1 { String::new() } else { format!(" {count}") };
+    let which = matching(view, matcher, count);
     Sentence::new(format!("The next{number} {which} will {fate}."), rest)
 }
 
 fn workload(load: &Workload) -> Sentence {
-    let (rate, keys) = (super::count(load.rate, "request"), super::count(load.keys, "key"));
+    let rate = super::count(load.rate, "request");
+    let keys = super::count(load.keys, "key");
     let clients = match load.clients {
         1 => "A client begins".to_owned(),
         many => format!("{many} clients begin"),
@@ -320,7 +320,7 @@ fn link(view: &View<'_>, change: &LinkChange) -> Sentence {
     Sentence { lead, rest: rest.to_owned() }
 }
 
-/// `write from A to C`, or `writes` for more than one.
+/// Describes the messages that `matcher` selects, in the singular or plural according to `count`: `write from A to C`, `writes`.
 fn matching(view: &View<'_>, matcher: &Matcher, count: u32) -> String {
     let one = matcher.kind.map_or("message", text::kind);
     let mut words = plural::noun(count, one);

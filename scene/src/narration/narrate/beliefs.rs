@@ -6,7 +6,7 @@ use crate::narration::text;
 use ringside_core::{Detector, Exchange, NodeId, Note};
 use ringside_sim::Event;
 
-/// A node was woken because another one has been silent for too long.
+/// Narrates the failure detector's timer: `node` suspects a peer whose heartbeats have stopped.
 pub(super) fn silence(view: &View<'_>, event: &Event, node: NodeId) -> Sentence {
     let suspects: Vec<NodeId> = event.notes.iter().filter_map(suspected).collect();
     let lead = format!("{} suspects {}.", view.name(node), text::nodes(view, &suspects));
@@ -25,7 +25,8 @@ pub(super) fn silence(view: &View<'_>, event: &Event, node: NodeId) -> Sentence 
     Sentence::new(&lead, format!("{} {own}", why.as_deref().unwrap_or_default()))
 }
 
-/// Another node has not responded to a request within half the timeout, or within all of it.
+/// Narrates the timer for a request that `by` has not responded to: `node` pings it after half the timeout, and avoids it after
+/// the full timeout.
 pub(super) fn unanswered(view: &View<'_>, event: &Event, node: NodeId, by: NodeId) -> Sentence {
     let avoided = changed(view, event, node);
     if avoided.is_empty() {
@@ -36,7 +37,7 @@ pub(super) fn unanswered(view: &View<'_>, event: &Event, node: NodeId, by: NodeI
     Sentence { lead: avoided, rest: rest.to_owned() }
 }
 
-/// A round of gossip begins.
+/// Narrates the start of a node's gossip round.
 pub(super) fn round(view: &View<'_>, event: &Event, node: NodeId) -> Sentence {
     let to: Vec<NodeId> = event.sent.iter().map(|id| view.trace().message(*id).envelope.to).collect();
     let name = view.name(node);
@@ -44,13 +45,13 @@ pub(super) fn round(view: &View<'_>, event: &Event, node: NodeId) -> Sentence {
         return Sentence::new(format!("{name} increments its heartbeat."), "It has no peer to gossip with.");
     }
     let lead = format!("{name} gossips with {}.", text::nodes(view, &to));
-    let down = to.len() > 1;
+    let contacts_suspect = to.len() > 1;
     let rest = "It increments its heartbeat and sends a summary of what it knows of each node.";
     let asks = " One round in ten also contacts a suspected node, in case it is back.";
-    Sentence::new(&lead, format!("{rest}{}", if down { asks } else { "" }))
+    Sentence::new(&lead, format!("{rest}{}", if contacts_suspect { asks } else { "" }))
 }
 
-/// One of the three messages of an exchange arrives.
+/// Narrates the arrival of one of the three messages of a gossip exchange: the digest, the answer or the update.
 pub(super) fn gossip(
     view: &View<'_>,
     event: &Event,
@@ -60,7 +61,7 @@ pub(super) fn gossip(
     let learned = event.notes.iter().find_map(|note| {
         if let Note::Learned { advanced, members } = note { Some((advanced, members)) } else { None }
     });
-    let mut sentences = match learned {
+    let mut lead = match learned {
         None => format!("{to} learns nothing new from {from}."),
         Some((advanced, members)) if members.is_empty() => {
             format!("{to} learns newer heartbeats of {} from {from}.", text::nodes(view, advanced))
@@ -71,16 +72,16 @@ pub(super) fn gossip(
     };
     let rest = match exchange {
         Exchange::Digest { .. } => {
-            sentences = format!("{to} compares gossip state with {from}.");
+            lead = format!("{to} compares gossip state with {from}.");
             "It replies with the updates the peer lacks, and requests those it lacks itself."
         }
         Exchange::Answer { .. } if !event.sent.is_empty() => "It sends back the updates the peer lacks.",
         Exchange::Answer { .. } | Exchange::Update { .. } => "Both are now in sync.",
     };
-    Sentence { lead: sentences, rest: rest.to_owned() }
+    Sentence { lead, rest: rest.to_owned() }
 }
 
-/// The beliefs that changed during another event at `node`; empty if none did.
+/// Sentences on the peers that `node` begins or ceases to suspect or avoid in this event; empty if there are none.
 pub(super) fn changed(view: &View<'_>, event: &Event, node: NodeId) -> String {
     let me = view.name(node);
     let mut sentences = Vec::new();
@@ -94,10 +95,10 @@ pub(super) fn changed(view: &View<'_>, event: &Event, node: NodeId) -> String {
         let who = text::nodes(view, &avoided);
         sentences.push(format!("{me} gets no answer from {who} and uses other nodes until it responds."));
     }
-    let client_result =
+    let heard_again =
         named(|note| if let Note::HeardAgain { member, .. } = note { Some(*member) } else { None });
-    if !client_result.is_empty() {
-        sentences.push(format!("{me} gets a response from {} again.", text::nodes(view, &client_result)));
+    if !heard_again.is_empty() {
+        sentences.push(format!("{me} gets a response from {} again.", text::nodes(view, &heard_again)));
     }
     let trusted = |wanted: bool| {
         let member = |note: &Note| {
@@ -106,7 +107,8 @@ pub(super) fn changed(view: &View<'_>, event: &Event, node: NodeId) -> String {
         };
         event.notes.iter().filter_map(member).collect::<Vec<NodeId>>()
     };
-    let (back, restarted) = (trusted(false), trusted(true));
+    let back = trusted(false);
+    let restarted = trusted(true);
     if !back.is_empty() {
         let who = text::nodes(view, &back);
         sentences.push(format!("{me} receives a new heartbeat and marks {who} up again."));

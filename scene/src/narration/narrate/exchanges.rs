@@ -7,7 +7,7 @@ use ringside_core::node::anti_entropy::{Comparison, ExchangeId};
 use ringside_core::{NodeId, Note};
 use ringside_sim::Event;
 
-/// A node's anti-entropy timer fires: it begins an exchange, or has no peer to compare with.
+/// Narrates a node's anti-entropy timer: the node begins an exchange, or has no peer to compare with.
 pub(super) fn due(view: &View<'_>, event: &Event, node: NodeId) -> Sentence {
     let begins = event.notes.iter().find_map(|note| {
         let Note::ExchangeBegins { with, .. } = note else { return None };
@@ -30,7 +30,8 @@ pub(super) fn delivered(
     exchange: ExchangeId,
     comparison: &Comparison,
 ) -> Sentence {
-    let (from, to) = (view.name(from), view.name(to));
+    let from = view.name(from);
+    let to = view.name(to);
     let sentence = match comparison {
         Comparison::Root(_) | Comparison::Children { .. } => {
             hashes(event, from, to, view.snapshot.plan.ring().merkle().depth())
@@ -103,7 +104,7 @@ fn keys(event: &Event, from: &str, to: &str) -> Sentence {
     Sentence { lead, rest }.and(&matching)
 }
 
-/// The keys that are sent, as a list; `None` if no key is.
+/// The keys whose versions are sent in this event, as a list for a sentence; `None` if there are none.
 fn sent(event: &Event) -> Option<String> {
     let mut keys = event.notes.iter().filter_map(|note| {
         let Note::KeysSent { keys, .. } = note else { return None };
@@ -114,11 +115,13 @@ fn sent(event: &Event) -> Option<String> {
     Some(named(all.map(|key| text::typed(key.as_str())).collect()))
 }
 
-/// A list that names at most three keys.
+/// Lists the first few keys and counts the rest: `a, b, c and 2 more keys`.
 fn named(mut keys: Vec<String>) -> String {
-    let more = keys.len().saturating_sub(3) as u32;
+    /// The most keys that a sentence names, so that it stays short.
+    const MOST: usize = 3;
+    let more = keys.len().saturating_sub(MOST) as u32;
     if more > 0 {
-        keys.truncate(3);
+        keys.truncate(MOST);
         keys.push(count(more, "more key"));
     }
     text::list(keys)

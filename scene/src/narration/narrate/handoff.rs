@@ -6,7 +6,7 @@ use crate::narration::text;
 use ringside_core::{Key, NodeId, Note, RequestId, Siblings};
 use ringside_sim::{Event, MessageRecord};
 
-/// A node was woken halfway through a request's timeout.
+/// Narrates the timer that fires halfway through a write's timeout, when the coordinator turns to fallbacks for silent replicas.
 pub(super) fn half_timeout(view: &View<'_>, event: &Event, node: NodeId, request: RequestId) -> Sentence {
     let name = view.name(node);
     let of = view.trace().op(request).map_or("the request".to_owned(), requests::named);
@@ -27,7 +27,8 @@ pub(super) fn half_timeout(view: &View<'_>, event: &Event, node: NodeId, request
     Sentence::new(lead, rest).and(&result.unwrap_or_default())
 }
 
-/// The hints that a coordinator stored in this event for replicas without a fallback; empty if there are none.
+/// A sentence on the hints that the coordinator `node` stored in this event for replicas without a fallback; empty if there are
+/// none.
 pub(super) fn kept_by_coordinator(view: &View<'_>, event: &Event, node: NodeId, of: RequestId) -> String {
     let has_fallback = |replica: NodeId| {
         event.notes.iter().any(|note| {
@@ -42,11 +43,12 @@ pub(super) fn kept_by_coordinator(view: &View<'_>, event: &Event, node: NodeId, 
     if owners.is_empty() {
         return String::new();
     }
-    let (name, owners) = (view.name(node), text::nodes(view, &owners));
+    let name = view.name(node);
+    let owners = text::nodes(view, &owners);
     format!("{name} itself stores a hint for {owners}, which does not count as an ack.")
 }
 
-/// A fallback keeps a write for its owner; `None` if this event stored no hint for a request.
+/// Narrates how the fallback `to` stores a write as a hint for its owner; `None` if this event stored no hint for a request.
 pub(super) fn kept(
     view: &View<'_>,
     event: &Event,
@@ -64,9 +66,10 @@ pub(super) fn kept(
     Some(Sentence { lead, rest })
 }
 
-/// Hints reach their owner.
-pub(super) fn home(view: &View<'_>, event: &Event, record: &MessageRecord) -> Sentence {
-    let (from, to) = (view.name(record.envelope.from), view.name(record.envelope.to));
+/// Narrates the arrival of hints at their owner.
+pub(super) fn delivered(view: &View<'_>, event: &Event, record: &MessageRecord) -> Sentence {
+    let from = view.name(record.envelope.from);
+    let to = view.name(record.envelope.to);
     let merged = event.notes.iter().filter_map(|note| {
         if let Note::HintMerged { key, changed, .. } = note { Some((key, *changed)) } else { None }
     });
@@ -82,9 +85,10 @@ pub(super) fn home(view: &View<'_>, event: &Event, record: &MessageRecord) -> Se
     Sentence { lead, rest }
 }
 
-/// The owner's acknowledgement reaches the holder.
+/// Narrates the arrival of the owner's ack at the node that holds the hints.
 pub(super) fn acknowledged(view: &View<'_>, event: &Event, record: &MessageRecord) -> Sentence {
-    let (from, to) = (view.name(record.envelope.from), view.name(record.envelope.to));
+    let from = view.name(record.envelope.from);
+    let to = view.name(record.envelope.to);
     let delivered =
         event.notes.iter().filter(|note| matches!(note, Note::HintDelivered { .. })).count() as u32;
     let they = if delivered == 1 {
@@ -100,9 +104,9 @@ pub(super) fn acknowledged(view: &View<'_>, event: &Event, record: &MessageRecor
     Sentence { lead: format!("{to} deletes {} for {from}.", count(delivered, "hint")), rest }
 }
 
-/// A node's handoff timer fires: it sends its hints to `owner`, or keeps them because `owner` is suspected.
+/// Narrates a node's handoff timer: the node sends its hints to `owner`, or keeps them because `owner` is suspected.
 pub(super) fn sends(view: &View<'_>, event: &Event, node: NodeId, owner: NodeId) -> Sentence {
-    let words = more(view, event, node);
+    let words = changes(view, event, node);
     if words.is_empty() {
         let lead = format!("{} checks its hints for {}.", view.name(node), view.name(owner));
         let rest = format!("{} is suspected, so they stay.", view.name(owner));
@@ -111,9 +115,9 @@ pub(super) fn sends(view: &View<'_>, event: &Event, node: NodeId, owner: NodeId)
     Sentence { lead: words, rest: String::new() }
 }
 
-/// A node's hint expiry timer fires at the end of a hint window.
+/// Narrates the timer that fires when a hint has been kept for the whole hint window.
 pub(super) fn expires(view: &View<'_>, event: &Event, node: NodeId) -> Sentence {
-    let words = more(view, event, node);
+    let words = changes(view, event, node);
     if words.is_empty() {
         return Sentence::new(format!("{} finds no expired hints.", view.name(node)), "");
     }
@@ -126,8 +130,8 @@ pub(super) fn expires(view: &View<'_>, event: &Event, node: NodeId) -> Sentence 
     Sentence { lead: words, rest: rest.to_owned() }
 }
 
-/// What else happened to hints in this event, at `node`; empty if nothing did.
-pub(super) fn more(view: &View<'_>, event: &Event, node: NodeId) -> String {
+/// Sentences on the hints that `node` sends, loses, restores, redirects or lets expire in this event; empty if there are none.
+pub(super) fn changes(view: &View<'_>, event: &Event, node: NodeId) -> String {
     let me = view.name(node);
     let words = event.notes.iter().filter_map(|note| {
         if let Note::HintsSent { owner, hints, failures } = note {

@@ -10,7 +10,7 @@ use ringside_sim::warnings::waits::Waits;
 use ringside_sim::{Act, Event, MessageRecord, NodeSnapshot};
 use std::collections::BTreeSet;
 
-/// An operator has asked for a change of the members.
+/// Narrates an operator's membership action: a join, leave, replacement, removal or abort.
 pub(super) fn action(view: &View<'_>, event: &Event, act: &Act) -> Sentence {
     let refused =
         event.notes.iter().find_map(|note| if let Note::Refused { why } = note { Some(*why) } else { None });
@@ -30,7 +30,8 @@ pub(super) fn action(view: &View<'_>, event: &Event, act: &Act) -> Sentence {
         );
     }
     if let Act::Replace { dead, new } = act {
-        let (dead, new) = (view.name(*dead), view.name(*new));
+        let dead = view.name(*dead);
+        let new = view.name(*new);
         return Sentence::new(
             format!("{new} will replace {dead}."),
             format!("It will copy from the other owners, since {dead} cannot hand anything over."),
@@ -50,10 +51,11 @@ pub(super) fn action(view: &View<'_>, event: &Event, act: &Act) -> Sentence {
     )
 }
 
-/// A message that carries keys to another owner has arrived.
+/// Narrates the arrival of a message of a range transfer, or of its ack.
 pub(super) fn transfer(view: &View<'_>, event: &Event, record: &MessageRecord) -> Sentence {
     let envelope = &record.envelope;
-    let (from, to) = (view.name(envelope.from), view.name(envelope.to));
+    let from = view.name(envelope.from);
+    let to = view.name(envelope.to);
     let Message::Transfer(transfer) = &envelope.message else {
         return Sentence::new(format!("{to} knows that {from} received the transfer."), "");
     };
@@ -67,41 +69,44 @@ pub(super) fn transfer(view: &View<'_>, event: &Event, record: &MessageRecord) -
                 0 => "That node has no more to send.".to_owned(),
                 left => format!("That node has {left} more to send."),
             };
-            let lead = format!("{to} receives {} from {from}.", number(keys.len()));
+            let lead = format!("{to} receives {} from {from}.", key_count(keys.len()));
             Sentence { lead, rest }.and(&news(view, event, envelope.to))
         }
         Transfer::Owed { keys, .. } => Sentence::new(
-            format!("{from} forwards to {to} what it has merged in the meantime: {}.", number(keys.len())),
+            format!("{from} forwards to {to} what it has merged in the meantime: {}.", key_count(keys.len())),
             format!("{to} merges and acknowledges it; only then may {from} drop it."),
         ),
     }
 }
 
-/// The membership news that `node` learns or acts on during this event; empty if there is none.
+/// Sentences on the membership changes that `node` learns of or acts on during this event; empty if there are none.
 pub(super) fn news(view: &View<'_>, event: &Event, node: NodeId) -> String {
     let me = view.name(node);
-    let wording = |note: &Note| {
-        let wording = if let Note::ChangeBegun { change, moves, .. } = note {
-            format!("{me} adds to the plan: {}. {}", change_of(view, change), moving(view, moves))
-        } else if let Note::ChangeHeard { change, .. } = note {
-            format!("{me} learns that {}, and lets the ranges move.", change_of(view, change))
-        } else if let Note::ChangeAborted { change } = note {
-            format!("{me} learns that this change is cancelled: {}.", change_of(view, change))
-        } else if let Note::Switched { epoch, change } = note {
-            let epoch = epoch.to_string();
-            format!("{me} switches to the ring of epoch {epoch}, since {}.", change_of(view, change))
-        } else if let Note::Complete { .. } = note {
-            format!("{me} has received all its new ranges.")
-        } else if let Note::RangeDropped { keys, .. } = note {
-            format!("{me} drops {} that others own now.", number(keys.len()))
-        } else if let Note::Refused { why } = note {
-            format!("{me} rejects the action. {}", unwilling(*why))
-        } else {
-            return None;
-        };
-        Some(wording)
+    let sentences = event.notes.iter().filter_map(|note| news_of_note(view, note, me));
+    sentences.collect::<Vec<String>>().join(" ")
+}
+
+/// The sentence for a note of the node named `me`; `None` unless the note is about membership.
+fn news_of_note(view: &View<'_>, note: &Note, me: &str) -> Option<String> {
+    let sentence = if let Note::ChangeBegun { change, moves, .. } = note {
+        format!("{me} adds to the plan: {}. {}", change_of(view, change), moving(view, moves))
+    } else if let Note::ChangeHeard { change, .. } = note {
+        format!("{me} learns that {}, and lets the ranges move.", change_of(view, change))
+    } else if let Note::ChangeAborted { change } = note {
+        format!("{me} learns that this change is cancelled: {}.", change_of(view, change))
+    } else if let Note::Switched { epoch, change } = note {
+        let epoch = epoch.to_string();
+        format!("{me} switches to the ring of epoch {epoch}, since {}.", change_of(view, change))
+    } else if let Note::Complete { .. } = note {
+        format!("{me} has received all its new ranges.")
+    } else if let Note::RangeDropped { keys, .. } = note {
+        format!("{me} drops {} that others own now.", key_count(keys.len()))
+    } else if let Note::Refused { why } = note {
+        format!("{me} rejects the action. {}", unwilling(*why))
+    } else {
+        return None;
     };
-    event.notes.iter().filter_map(wording).collect::<Vec<String>>().join(" ")
+    Some(sentence)
 }
 
 /// What a joining or leaving node waits for, as a sentence that begins with "It". `None` for any other node.
@@ -134,7 +139,7 @@ fn moving(view: &View<'_>, moves: &[Move]) -> String {
     }
 }
 
-fn number(keys: usize) -> String {
+fn key_count(keys: usize) -> String {
     if keys == 0 { "no keys".to_owned() } else { count(keys, "key") }
 }
 

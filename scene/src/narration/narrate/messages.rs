@@ -12,7 +12,8 @@ use ringside_sim::{Event, Loss, MessageRecord, Op};
 
 pub(super) fn delivered(view: &View<'_>, event: &Event, record: &MessageRecord) -> Sentence {
     let envelope = &record.envelope;
-    let (from, to) = (view.name(envelope.from), view.name(envelope.to));
+    let from = view.name(envelope.from);
+    let to = view.name(envelope.to);
     let op = envelope.message.request().and_then(|request| view.trace().op(request));
     if let Some(why) = ignored(view, event) {
         let kind = text::message(view.trace(), &envelope.message);
@@ -28,7 +29,7 @@ pub(super) fn delivered(view: &View<'_>, event: &Event, record: &MessageRecord) 
                 "Its own version wins under last-write-wins; it still sends an ack.",
             )
         }
-        Message::Hint { .. } => handoff::home(view, event, record),
+        Message::Hint { .. } => handoff::delivered(view, event, record),
         Message::HintAck { .. } => handoff::acknowledged(view, event, record),
         Message::Write { key, versions, .. } => {
             write(view, event, (from, to), &text::typed(key.as_str()), versions)
@@ -118,10 +119,11 @@ fn read(view: &View<'_>, event: &Event, (from, to): (&str, &str), key: &str) -> 
     Sentence { lead: format!("{to} looks up {key}."), rest }
 }
 
-/// An ack or a reply reaches the coordinator.
+/// Narrates the arrival of an ack or a read reply at the coordinator.
 fn answer(view: &View<'_>, event: &Event, record: &MessageRecord, op: Option<&Op>) -> Sentence {
     let envelope = &record.envelope;
-    let (from, to) = (view.name(envelope.from), view.name(envelope.to));
+    let from = view.name(envelope.from);
+    let to = view.name(envelope.to);
     let (what, brings) = if let Message::ReadReply { versions, .. } = &envelope.message {
         ("answer", format!(": {}", text::values(view, versions)))
     } else {
@@ -155,7 +157,7 @@ fn answer(view: &View<'_>, event: &Event, record: &MessageRecord, op: Option<&Op
     sentence.and(&finished(view, event, op)).and(&repairs(view, event))
 }
 
-/// Why an answer does not count, if the event says so.
+/// Why an ack or a read reply does not count towards the quorum; `None` if the event's notes give no reason.
 fn not_counted(event: &Event) -> Option<String> {
     if event.notes.iter().any(|note| matches!(note, Note::ExtraAck { .. })) {
         let why =
@@ -184,6 +186,7 @@ fn late(view: &View<'_>, op: Option<&Op>) -> String {
     }
 }
 
+/// A sentence for the event in which the last node that was asked answers `op`; empty for any other event.
 fn finished(view: &View<'_>, event: &Event, op: Option<&Op>) -> String {
     let all =
         event.notes.iter().any(|note| matches!(note, Note::Finished { silent, .. } if silent.is_empty()));
@@ -191,7 +194,7 @@ fn finished(view: &View<'_>, event: &Event, op: Option<&Op>) -> String {
         Some(op) if op.kind.is_write() && discards(view.recording, op).is_empty() => {
             let slots = Progress::outline(view, op).map_or_else(Vec::new, |progress| progress.slots);
             if slots.iter().any(|slot| slot.fallback.is_some()) {
-                return handed_in(view, &slots);
+                return last_ack_with_hints(view, &slots);
             }
             format!(
                 "All {} of {} have the write.",
@@ -206,7 +209,7 @@ fn finished(view: &View<'_>, event: &Event, op: Option<&Op>) -> String {
 }
 
 /// Narrates the last ack of a write for which fallbacks hold hints: which replicas have the write, and who holds each hint.
-fn handed_in(view: &View<'_>, slots: &[Slot]) -> String {
+fn last_ack_with_hints(view: &View<'_>, slots: &[Slot]) -> String {
     let kept = slots.iter().filter_map(|slot| {
         Some(format!("{} keeps a hint for {}", view.name(slot.fallback?), view.name(slot.node)))
     });
@@ -249,7 +252,8 @@ fn ignored(view: &View<'_>, event: &Event) -> Option<String> {
 
 pub(super) fn waits(view: &View<'_>, record: &MessageRecord) -> Sentence {
     let envelope = &record.envelope;
-    let (from, to) = (view.name(envelope.from), view.name(envelope.to));
+    let from = view.name(envelope.from);
+    let to = view.name(envelope.to);
     let kind = text::message(view.trace(), &envelope.message);
     Sentence::new(
         format!("The {kind} from {from} to {to} arrives and waits."),
@@ -259,7 +263,8 @@ pub(super) fn waits(view: &View<'_>, record: &MessageRecord) -> Sentence {
 
 pub(super) fn lost(view: &View<'_>, record: &MessageRecord, loss: Loss) -> Sentence {
     let envelope = &record.envelope;
-    let (from, to) = (view.name(envelope.from), view.name(envelope.to));
+    let from = view.name(envelope.from);
+    let to = view.name(envelope.to);
     let why = match loss {
         Loss::Chance => "The network drops some messages at random.".to_owned(),
         Loss::Cut => format!("{from} cannot reach {to} at the moment."),
@@ -268,7 +273,8 @@ pub(super) fn lost(view: &View<'_>, record: &MessageRecord, loss: Loss) -> Sente
         Loss::Corrupted => format!("{to} discarded it: bad checksum."),
     };
     let then = match envelope.message.kind() {
-        // A sender that is down waits for nothing, and any other reply to a probe will do.
+        // No consequence is named if the sender is down, since it waits for nothing, or for a probe, since any other replica's
+        // reply will do.
         _ if !view.is_up(envelope.from) || is_probe(view.trace(), record) => String::new(),
         Kind::Write => format!(" {from} will wait for an ack that never comes."),
         Kind::WriteAck => format!(" {from} has the write, but {to} does not know that."),
@@ -286,11 +292,11 @@ pub(super) fn lost(view: &View<'_>, record: &MessageRecord, loss: Loss) -> Sente
         }
         Kind::Merkle => " The comparison ends here; the next one starts over.".to_owned(),
     };
-    // The other copy of a duplicated message may still arrive.
+    // The loss of a duplicate need not have those consequences, since the other copy may still arrive.
     let then = if record.copy_of.is_some() { " It was a duplicate.".to_owned() } else { then };
     let kind = text::message(view.trace(), &envelope.message);
     if envelope.message.kind() == Kind::Hint {
-        // Only the message is lost: the sender keeps the hints.
+        // "The hint is lost" would mislead: only the message is lost, and the sender keeps its hints.
         return Sentence::new(format!("{from}'s hint does not reach {to}."), format!("{why}{then}"));
     }
     Sentence::new(format!("The {} from {from} to {to} is lost.", kind), format!("{why}{then}"))

@@ -10,7 +10,8 @@ use ringside_core::node::note::Ignored;
 use ringside_core::{Kind, Message, NodeId, Note, RequestId};
 use ringside_sim::{Event, MessageRecord, Op};
 
-/// What a node does that has just been asked for a write; `None` unless it sends probes.
+/// The sentence for a node that has just received a write and probes the replicas for a coordinator. `None` if it sends no
+/// probes.
 pub(super) fn sent(view: &View<'_>, event: &Event, op: &Op) -> Option<String> {
     let probed = asked_in(view.trace(), event, op);
     (op.kind.is_write() && !probed.is_empty()).then(|| {
@@ -23,7 +24,7 @@ pub(super) fn sent(view: &View<'_>, event: &Event, op: &Op) -> Option<String> {
     })
 }
 
-/// A probe or its reply arrives. `None` for any other message, and for a refusal to serve the key.
+/// Narrates the arrival of a probe or of its reply. `None` for any other message, and for a reply that refuses to serve the key.
 pub(super) fn delivered(view: &View<'_>, event: &Event, record: &MessageRecord) -> Option<Sentence> {
     let content = &record.envelope.message;
     let write = named(
@@ -51,7 +52,8 @@ pub(super) fn delivered(view: &View<'_>, event: &Event, record: &MessageRecord) 
     })
 }
 
-/// A timer of a request expires; `None` unless the node was still waiting for a reply to its probes.
+/// Narrates a request's timer at a node that is still waiting for a reply to its probes. `None` if the request already had a
+/// coordinator.
 pub(super) fn unanswered(
     view: &View<'_>,
     event: &Event,

@@ -50,7 +50,7 @@ pub(super) fn asked(
     sentence.and(&rest)
 }
 
-/// A node that was paused takes a request that has waited for it.
+/// Narrates how a resumed node processes a request that was queued while it was paused.
 pub(super) fn took(view: &View<'_>, event: &Event, node: NodeId, request: RequestId) -> Sentence {
     let Some(op) = view.trace().op(request) else { return Sentence::default() };
     let lead = format!("{} processes {}, which was queued.", view.name(node), named(op));
@@ -80,6 +80,7 @@ pub(super) fn taken(view: &View<'_>, event: &Event, node: NodeId, op: &Op) -> St
     sentences
 }
 
+/// Sentences on how `node` starts to coordinate `op`: the replicas, the fallbacks, its own part in the quorum, and whom it asks.
 fn begins(view: &View<'_>, event: &Event, node: NodeId, op: &Op, preference: &[NodeId], need: u32) -> String {
     let name = view.name(node);
     let others = event.sent.iter().map(|id| &view.trace().message(*id).envelope);
@@ -140,12 +141,14 @@ fn refused_at_once(event: &Event) -> bool {
     event.notes.iter().any(refused)
 }
 
-/// The fallbacks and the replicas that they replace, as ` E stands in for D, which A believes down.`
+/// Names each fallback that `node` picks in this event and the replica that it replaces: ` E stands in for D, which A suspects.`
+/// Each sentence begins with a space.
 fn fallbacks(view: &View<'_>, event: &Event, node: NodeId) -> String {
     let mut sentences = String::new();
     for note in &event.notes {
         let Note::StandsIn { fallback, owner, counts, believed_up, .. } = note else { continue };
-        let (fallback, owner) = (view.name(*fallback), view.name(*owner));
+        let fallback = view.name(*fallback);
+        let owner = view.name(*owner);
         let how = if *counts { " stands in for " } else { " keeps the write for " };
         let why = if *believed_up { String::new() } else { format!(", which {} suspects", view.name(node)) };
         sentences.push_str(&format!(" {fallback}{how}{owner}{why}."));
@@ -153,7 +156,7 @@ fn fallbacks(view: &View<'_>, event: &Event, node: NodeId) -> String {
     sentences
 }
 
-/// `the first of 2 acks it needs`, `the only ack it needs`.
+/// The coordinator's own share of a quorum of `need`: `the first of 2 acks it needs`, `the only ack it needs`.
 fn first_of(need: u32, what: &str) -> String {
     if need == 1 {
         format!("the only {what} it needs")
@@ -178,18 +181,17 @@ pub(super) fn client_result(view: &View<'_>, event: &Event, op: &Op) -> Option<S
         Outcome::Stored(_) => format!("{client} receives “ok”."),
         Outcome::Found(found) if found.values().next().is_none() => format!("{client} receives “not found”."),
         Outcome::Found(found) => {
-            /// The most siblings that the sentence names; the inspector has them all.
-            const MOST: usize = 5;
             let values: Vec<String> = found.values().map(|value| format!("“{}”", value.as_str())).collect();
             match values.len() {
-                many if many > MOST => format!("{client} gets {many} siblings."),
+                many if many > text::MOST_VERSIONS => format!("{client} gets {many} siblings."),
                 _ => format!("{client} gets {}.", text::list(values)),
             }
         }
         Outcome::Refused(refusal) => format!("{client} receives “failed”: {}.", refused(view, op, *refusal)),
         Outcome::TimedOut { have, need } => timed_out(op, *have, *need),
         Outcome::NotRepaired { have, need } => {
-            let (replicas, verb) = (count(*need, "replica"), if *have == 1 { "has" } else { "have" });
+            let replicas = count(*need, "replica");
+            let verb = if *have == 1 { "has" } else { "have" };
             format!(
                 "{client} receives “failed”: only {have} of the {replicas} that must hold the result {verb} it."
             )
@@ -251,9 +253,10 @@ pub(super) fn timeout(view: &View<'_>, event: &Event, node: NodeId, request: Req
     Sentence { lead, rest: why }.and(fallbacks(view, event, node).trim_start()).and(&repairs(view, event))
 }
 
-/// Half of the time that a get had left has passed, and it still lacks answers.
+/// Narrates the timer of a get that still lacks answers after half of its remaining time, and so asks further replicas.
 pub(super) fn half_timeout(view: &View<'_>, event: &Event, node: NodeId, get: &Op) -> Sentence {
-    let (name, further) = (view.name(node), asked_in(view.trace(), event, get));
+    let name = view.name(node);
+    let further = asked_in(view.trace(), event, get);
     if further.is_empty() {
         return Sentence::new(
             format!("{name} still waits for answers to {}.", named(get)),
@@ -265,7 +268,8 @@ pub(super) fn half_timeout(view: &View<'_>, event: &Event, node: NodeId, get: &O
     Sentence::new(lead, format!("{rest}{}", fallbacks(view, event, node)))
 }
 
-/// The replica that a get asks in this event in place of one that has declined, as a sentence; empty if there is none.
+/// A sentence that names the replica that a get asks in this event, after another has declined to serve the key. Empty if it asks
+/// none.
 pub(super) fn asks_instead(view: &View<'_>, event: &Event, node: NodeId, get: &Op) -> String {
     let further = asked_in(view.trace(), event, get);
     if further.is_empty() {
@@ -274,8 +278,9 @@ pub(super) fn asks_instead(view: &View<'_>, event: &Event, node: NodeId, get: &O
     format!("{} asks {} instead.", view.name(node), text::nodes(view, &further))
 }
 
-/// The first declined request that a node sends on in this event, now that gossip has brought the new ring; empty if there is none.
-pub(super) fn sent_on(view: &View<'_>, event: &Event) -> String {
+/// A sentence about a request that replicas had declined, and that its coordinator sends again in this event because gossip has
+/// brought the new ring. Only the first such request is named. Empty if there is none.
+pub(super) fn resent(view: &View<'_>, event: &Event) -> String {
     let sent = || event.sent.iter().map(|id| &view.trace().message(*id).envelope);
     let is_asking = |envelope: &&Envelope| matches!(envelope.message.kind(), Kind::Read | Kind::Write);
     let Some(op) =
@@ -299,7 +304,7 @@ pub(super) fn repairs(view: &View<'_>, event: &Event) -> String {
     if lagging.is_empty() {
         return String::new();
     }
-    // The past tense stays true if a write has reached the replica since its reply.
+    // The sentence is in the past tense, because a write may have reached the replica since its reply.
     format!("{} returned stale data: read repair begins.", text::nodes(view, &lagging))
 }
 

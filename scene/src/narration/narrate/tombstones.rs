@@ -7,7 +7,7 @@ use ringside_core::node::tombstones::Tombstone;
 use ringside_core::{Key, NodeId, Note};
 use ringside_sim::Event;
 
-/// A node looks at the tombstones that are due.
+/// Narrates a node's collection timer: the node purges the tombstones that are due, or asks the other members whether it may.
 pub(super) fn due(view: &View<'_>, event: &Event, node: NodeId) -> Sentence {
     let name = view.name(node);
     let forgotten: Vec<String> = collected(event).map(|key| text::typed(key.as_str())).collect();

@@ -13,30 +13,30 @@ use ringside_sim::trace::OpKind;
 use ringside_sim::vocabulary::level_name;
 use ringside_sim::{MessageRecord, NodeState, Op, OpEnd, OpOutcome, What, plural};
 
-/// At most `most` sentences: the causes, and then the outcome.
+/// Explains the answer to `op` in at most `most` sentences: the causes, and then the outcome.
 pub(super) fn of(view: &View<'_>, op: &Op, most: usize) -> Vec<String> {
     let end = op.end_by(view.position);
-    // Later events had no part in the answer.
+    // The request is explained as of its answer, since later events had no part in it.
     let then = View { position: end.map_or(view.position, |end| end.position), ..*view };
     let Some(progress) = Progress::of(&then, op).filter(|progress| !progress.slots.is_empty()) else {
-        return nobody(&then, op, end);
+        return without_coordinator(&then, op, end);
     };
     let mut outcome = match end {
-        None => vec![so_far(&then, op, &progress)],
-        Some(end) if end.outcome == OpOutcome::Ok => vec![enough(&then, op, &progress)],
-        Some(end) => short(&then, op, &progress, end),
+        None => vec![still_waiting(&then, op, &progress)],
+        Some(end) if end.outcome == OpOutcome::Ok => vec![quorum_met(&then, op, &progress)],
+        Some(end) => why_failed(&then, op, &progress, end),
     };
     let mut causes = Vec::new();
     if let Some(end) = end.filter(|end| end.outcome == OpOutcome::Ok && op.kind == OpKind::Get) {
         let returned = end.returned.clone().unwrap_or_default();
-        outcome.push(chosen(&then, &progress, &returned));
+        outcome.push(result_of_get(&then, &progress, &returned));
         causes.extend(missed::of(&then, op, &progress));
     }
     if let Some(end) = end.filter(|end| end.refused().is_some()) {
         causes.extend(believed_down(view, &progress, end));
     } else if end.is_none_or(|end| end.outcome != OpOutcome::Ok) {
-        let silent = progress.slots.iter().filter(|slot| !came(slot));
-        causes.extend(silent.map(|slot| absent(&then, op, &progress, slot.answerer())));
+        let silent = progress.slots.iter().filter(|slot| !has_answered(slot));
+        causes.extend(silent.map(|slot| why_no_answer(&then, op, &progress, slot.answerer())));
     } else if op.kind.is_write() {
         outcome.extend(not_waited_for(&then, &progress));
     }
@@ -46,16 +46,17 @@ pub(super) fn of(view: &View<'_>, op: &Op, most: usize) -> Vec<String> {
     [causes, outcome].concat()
 }
 
-const fn counted(slot: &Slot) -> bool {
+const fn is_counted(slot: &Slot) -> bool {
     matches!(slot.answer, Answered::Counted(..))
 }
 
-/// Whether the slot's answer has arrived, in time to count or late.
-const fn came(slot: &Slot) -> bool {
+/// Whether the answer of this replica, or of its fallback, has arrived, even if too late to count.
+const fn has_answered(slot: &Slot) -> bool {
     matches!(slot.answer, Answered::Counted(..) | Answered::Late(_))
 }
 
-/// `W = 2`, by the number that the request began with, or `W = each-quorum`.
+/// The quorum setting of a request: `W = 2`, with the `need` that the request began with, or a named level such as
+/// `W = each-quorum`.
 fn setting(view: &View<'_>, op: &Op, need: u32) -> String {
     let of = if op.kind.is_write() { "W" } else { "R" };
     let level = view.trace().level(view.setup(), op);
@@ -66,37 +67,39 @@ fn setting(view: &View<'_>, op: &Op, need: u32) -> String {
     }
 }
 
-/// `2 acks`, `1 answer`.
+/// A number of responses to `op`: `2 acks` for a write, `1 answer` for a get.
 pub(super) fn answers(op: &Op, number: u32) -> String {
     plural::count(number, if op.kind.is_write() { "ack" } else { "answer" })
 }
 
-/// The names of the nodes that answered; the coordinator's is followed by `itself`.
+/// The names of the nodes whose answers counted. The coordinator's name is followed by `itself`.
 fn responders(view: &View<'_>, op: &Op, progress: &Progress) -> String {
     let name = |node: NodeId| {
         let own = if node == progress.coordinator { " itself" } else { "" };
         format!("{}{own}", view.name(node))
     };
-    // A pending owner can count, although it has no slot.
+    // A pending owner's answer can count, but `progress` does not list that node. So a finished request uses its recorded
+    // replies.
     let counted = op.end_by(view.position).map_or_else(|| progress.counted(), |end| end.replies.clone());
     text::list(counted.into_iter().map(name).collect())
 }
 
-fn enough(view: &View<'_>, op: &Op, progress: &Progress) -> String {
+fn quorum_met(view: &View<'_>, op: &Op, progress: &Progress) -> String {
     let name = view.name(progress.coordinator);
-    let (needs, responders) = (answers(op, progress.need), responders(view, op, progress));
+    let needs = answers(op, progress.need);
+    let responders = responders(view, op, progress);
     let had = if progress.need == 1 { ", and had it from " } else { ", and had them from " };
     let needed = format!("{name} decided, as the coordinator. It needed {needs}{had}{responders}.");
     format!("{}: {needed}", setting(view, op, progress.need))
 }
 
-fn so_far(view: &View<'_>, op: &Op, progress: &Progress) -> String {
+fn still_waiting(view: &View<'_>, op: &Op, progress: &Progress) -> String {
     let name = view.name(progress.coordinator);
     let needs = answers(op, progress.need);
     format!("{}: {name} needs {needs}, and has {} so far.", setting(view, op, progress.need), progress.have())
 }
 
-/// The nodes that the coordinator did not ask, since it believed them down.
+/// A sentence that names the replicas that the coordinator suspected when it refused the request; `None` if it suspected none.
 fn believed_down(view: &View<'_>, progress: &Progress, end: &OpEnd) -> Option<String> {
     let then = view.recording.snapshot(end.position);
     let coordinator = then.nodes.get(progress.coordinator.index())?;
@@ -107,8 +110,8 @@ fn believed_down(view: &View<'_>, progress: &Progress, end: &OpEnd) -> Option<St
     (!down.is_empty()).then(|| format!("{} {were} suspected.", text::nodes(view, &down)))
 }
 
-/// The datacenters that supplied too few answers to a request that needed answers from each.
-fn missing(view: &View<'_>, op: &Op, progress: &Progress) -> Vec<String> {
+/// For a request at `each-quorum`, one sentence for each datacenter from which too few answers came.
+fn datacenters_without_quorum(view: &View<'_>, op: &Op, progress: &Progress) -> Vec<String> {
     let level = view.trace().level(view.setup(), op);
     let centres =
         view.setup().centres.iter().filter(|centre| centre.copies > 0 && level == Level::EachQuorum);
@@ -122,13 +125,14 @@ fn missing(view: &View<'_>, op: &Op, progress: &Progress) -> Vec<String> {
 }
 
 /// Explains a request that failed or timed out because too few answers arrived.
-fn short(view: &View<'_>, op: &Op, progress: &Progress, end: &OpEnd) -> Vec<String> {
+fn why_failed(view: &View<'_>, op: &Op, progress: &Progress, end: &OpEnd) -> Vec<String> {
     let name = view.name(progress.coordinator);
     let limit = view.snapshot.config.timeout.to_string();
-    let (needs, have) = (answers(op, progress.need), progress.have().to_string());
-    if let Some(there) = end.refused() {
+    let needs = answers(op, progress.need);
+    let have = progress.have().to_string();
+    if let Some(available) = end.refused() {
         let setting = setting(view, op, progress.need);
-        return vec![format!("{setting}: {name} refused it at once, since it could count on {there}.")];
+        return vec![format!("{setting}: {name} refused it at once, since it could count on {available}.")];
     }
     let mut sentences = vec![if progress.crashed {
         format!("{name} coordinated the request, and crashed before it could answer.")
@@ -137,17 +141,19 @@ fn short(view: &View<'_>, op: &Op, progress: &Progress, end: &OpEnd) -> Vec<Stri
     {
         format!("{name} coordinated the request, but {}.", failure.clause(view, op, true))
     } else {
-        let so_many = format!("{}: {name} needed {needs}, and had {have}", setting(view, op, progress.need));
-        format!("{so_many} when its timeout of {limit} expired.")
+        let shortfall =
+            format!("{}: {name} needed {needs}, and had {have}", setting(view, op, progress.need));
+        format!("{shortfall} when its timeout of {limit} expired.")
     }];
-    sentences.extend(missing(view, op, progress));
+    sentences.extend(datacenters_without_quorum(view, op, progress));
     sentences.extend(wording::no_fallback(view, op));
     if end.outcome == OpOutcome::Unknown {
         let discards = discards(view.recording, op);
-        // If the coordinator sends the winner instead, no node ever has the write.
+        // `kept` is set if the coordinator discarded this write and sent the winning one instead. No node ever has this write
+        // then.
         let has_kept =
             |node: &NodeId| !discards.iter().any(|discard| discard.node == *node || discard.kept.is_some());
-        let acked = progress.slots.iter().filter(|slot| came(slot)).map(Slot::answerer);
+        let acked = progress.slots.iter().filter(|slot| has_answered(slot)).map(Slot::answerer);
         let stored: Vec<NodeId> = acked.filter(has_kept).collect();
         sentences.push(if stored.is_empty() {
             "The outcome is unknown, not failed: an unacknowledged write may still have landed.".to_owned()
@@ -159,9 +165,9 @@ fn short(view: &View<'_>, op: &Op, progress: &Progress, end: &OpEnd) -> Vec<Stri
     sentences
 }
 
-/// The result of a get, and the nodes whose answers it is made of.
-fn chosen(view: &View<'_>, progress: &Progress, returned: &Siblings) -> String {
-    let held = |slot: &&Slot| counted(slot) && slot.versions.as_ref().is_some_and(|held| !held.is_empty());
+/// A sentence on the result of a get, and how it follows from the versions in the replies that counted.
+fn result_of_get(view: &View<'_>, progress: &Progress, returned: &Siblings) -> String {
+    let held = |slot: &&Slot| is_counted(slot) && slot.versions.as_ref().is_some_and(|held| !held.is_empty());
     let from: Vec<NodeId> = progress.slots.iter().filter(held).map(Slot::answerer).collect();
     let values = text::values(view, returned);
     match (from.len(), returned.versions().len()) {
@@ -181,11 +187,12 @@ fn chosen(view: &View<'_>, progress: &Progress, returned: &Siblings) -> String {
 }
 
 fn are_concurrent(view: &View<'_>, versions: &Siblings) -> bool {
-    let (order, writes) = (view.recording.write_order(), || made(view.trace(), versions));
+    let order = view.recording.write_order();
+    let writes = || made(view.trace(), versions);
     writes().all(|one| !writes().any(|other| order.supersedes(one, other)))
 }
 
-/// The fallbacks, the replicas they stood in for, and why.
+/// One sentence for each fallback of a request: the replica that it replaced, and why.
 fn fallback_causes(view: &View<'_>, op: &Op) -> Vec<String> {
     let until = usize::try_from(view.position).unwrap_or(usize::MAX).min(view.trace().events.len());
     let from = op.coordinator.map_or(op.start_at, |(_, since)| since).saturating_sub(1);
@@ -194,7 +201,8 @@ fn fallback_causes(view: &View<'_>, op: &Op) -> Vec<String> {
         events.into_iter().flatten().flat_map(|event| event.notes.iter().map(|note| (&event.what, note)));
     let sentences = notes.filter_map(|(what, note)| {
         let Note::StandsIn { request, fallback, owner, believed_up, .. } = note else { return None };
-        let (fallback, owner) = (view.name(*fallback), view.name(*owner));
+        let fallback = view.name(*fallback);
+        let owner = view.name(*owner);
         let why = if !*believed_up {
             format!("{owner} was suspected.")
         } else if matches!(what, What::Woke(_, Wake::TimeLimit(_))) {
@@ -211,17 +219,17 @@ fn fallback_causes(view: &View<'_>, op: &Op) -> Vec<String> {
 
 fn not_waited_for(view: &View<'_>, progress: &Progress) -> Option<String> {
     let late: Vec<NodeId> =
-        progress.slots.iter().filter(|slot| !counted(slot)).map(|slot| slot.node).collect();
+        progress.slots.iter().filter(|slot| !is_counted(slot)).map(|slot| slot.node).collect();
     let verb = if late.len() == 1 { " was" } else { " were" };
     (!late.is_empty()).then(|| format!("{}{verb} not waited for.", text::nodes(view, &late)))
 }
 
-/// Why a node has not answered by now.
-pub(super) fn absent(view: &View<'_>, op: &Op, progress: &Progress, node: NodeId) -> String {
+/// A sentence on why no answer from `node` has counted for `op` by the view's position.
+pub(super) fn why_no_answer(view: &View<'_>, op: &Op, progress: &Progress, node: NodeId) -> String {
     let name = view.name(node);
-    let there = (progress.coordinator, node);
+    let outbound = (progress.coordinator, node);
     let kind = if op.kind.is_write() { Kind::Write } else { Kind::Read };
-    let Some(asked) = sent(view, op, kind, there).last() else {
+    let Some(asked) = sent(view, op, kind, outbound).last() else {
         return if node == progress.coordinator {
             format!("{name} itself had no answer to give.")
         } else {
@@ -252,7 +260,7 @@ fn has_arrived(view: &View<'_>, message: &MessageRecord) -> bool {
 }
 
 /// Whether the read to `node`, or its reply, is still in flight.
-pub(super) fn on_its_way(view: &View<'_>, op: &Op, (coordinator, node): (NodeId, NodeId)) -> bool {
+pub(super) fn is_in_flight(view: &View<'_>, op: &Op, (coordinator, node): (NodeId, NodeId)) -> bool {
     let reads = sent(view, op, Kind::Read, (coordinator, node));
     reads.chain(sent(view, op, Kind::ReadReply, (node, coordinator))).any(|record| {
         let over = record.fate.is_some_and(|fate| fate.position <= view.position);
@@ -260,14 +268,15 @@ pub(super) fn on_its_way(view: &View<'_>, op: &Op, (coordinator, node): (NodeId,
     })
 }
 
-/// The messages of a request of one kind on one link that had been sent by now.
+/// The request's messages of this kind from `from` to `to` that were sent up to the view's position.
 pub(super) fn sent<'a>(
     view: &View<'a>,
     op: &Op,
     kind: Kind,
     (from, to): (NodeId, NodeId),
 ) -> impl Iterator<Item = &'a MessageRecord> {
-    let (request, until) = (op.request, view.position);
+    let request = op.request;
+    let until = view.position;
     let first = view.trace().messages.partition_point(|record| record.sent_at < op.start_at);
     view.trace().messages[first..].iter().take_while(move |record| record.sent_at <= until).filter(
         move |record| {
@@ -279,10 +288,11 @@ pub(super) fn sent<'a>(
     )
 }
 
-/// The state of a message at a position, as the end of a sentence: `the write to C was held back`.
+/// The state of a message at a position, as a clause: `the write from A to C was held back`.
 pub(super) fn state(view: &View<'_>, record: &MessageRecord, position: u64) -> String {
     let kind = text::message(view.trace(), &record.envelope.message);
-    let (from, to) = (view.name(record.envelope.from), view.name(record.envelope.to));
+    let from = view.name(record.envelope.from);
+    let to = view.name(record.envelope.to);
     let what = format!("the {kind} from {from} to {to}");
     match record.fate.filter(|fate| fate.position <= position) {
         Some(fate) => match fate.lost {
@@ -298,8 +308,8 @@ pub(super) fn state(view: &View<'_>, record: &MessageRecord, position: u64) -> S
     }
 }
 
-/// No coordinator ever took charge of the request.
-fn nobody(view: &View<'_>, op: &Op, end: Option<&OpEnd>) -> Vec<String> {
+/// Explains a request that no node has begun to coordinate.
+fn without_coordinator(view: &View<'_>, op: &Op, end: Option<&OpEnd>) -> Vec<String> {
     let via = view.name(op.via);
     let mut sentences = Vec::new();
     let mut forwards = view.trace().messages.iter().filter(|record| record.sent_at <= view.position);

@@ -1,30 +1,35 @@
 //! The causal chain of an event: a message, its sender, and the request or timer that caused it, back to an action of a client,
 //! the scenario or the user.
 
-use super::{aside, at, happened, held_since, latest_action};
+use super::{aside, at, held_since, latest_action};
 use crate::View;
+use crate::facts::event;
 use crate::narration::text;
 use ringside_core::{NodeId, RequestId, Wake};
 use ringside_sim::{Act, Loss, MessageId, MessageRecord, What};
 
-/// The maximum number of links that are narrated; earlier ones are left out.
-const LINKS: usize = 6;
+/// The most causes that are narrated before the event itself; earlier ones are left out.
+const MOST_CAUSES: usize = 6;
 
 /// The causes of the event that leads to `position`, from the first one to that event itself.
 pub(super) fn causes(view: &View<'_>, position: u64) -> Vec<String> {
     let mut sentences = Vec::new();
     let mut next = Some(position);
-    for _ in 0..=LINKS {
-        let Some((here, event)) = next.and_then(|here| Some((here, happened(view, here)?))) else { break };
+    for _ in 0..=MOST_CAUSES {
+        let Some((here, event)) = next.and_then(|here| Some((here, event(view.trace(), here)?))) else {
+            break;
+        };
         sentences.push(format!("{}{}", at(view, here), origin(view, &event.what)));
-        next = link(view, here, &mut sentences);
+        next = cause_of(view, here, &mut sentences);
     }
     sentences.reverse();
     sentences
 }
 
-/// A remark on what began a chain. A step of the scenario gets none, since the user may never have seen its file. Nor does
-/// an action in a run without steps, which may be repeating the steps of a challenge.
+/// A remark on where an event came from: a manual action, or a workload. Empty otherwise.
+///
+/// A scenario's step gets no remark, since the user may never have seen the file. Nor does an action in a run without steps,
+/// which may be repeating the steps of a challenge.
 fn origin(view: &View<'_>, what: &What) -> &'static str {
     if matches!(what, What::Act { step: None, .. }) && !view.recording.scenario().steps.is_empty() {
         " It was a manual action."
@@ -35,9 +40,10 @@ fn origin(view: &View<'_>, what: &What) -> &'static str {
     }
 }
 
-/// Narrates what led to an event, and returns the position of the event that caused it, if there is one.
-fn link(view: &View<'_>, position: u64, sentences: &mut Vec<String>) -> Option<u64> {
-    let event = happened(view, position)?;
+/// Appends to `sentences` what led to the event at `position`, and returns the position of the event that caused it, if there is
+/// one.
+fn cause_of(view: &View<'_>, position: u64, sentences: &mut Vec<String>) -> Option<u64> {
+    let event = event(view.trace(), position)?;
     match &event.what {
         What::Delivered(id) | What::Waits(id) => {
             sentences.extend(delay(view, *id, position));
@@ -66,8 +72,10 @@ fn started(view: &View<'_>, request: RequestId) -> Option<u64> {
     view.trace().op(request).map(|op| op.start_at)
 }
 
+/// Appends to `sentences` why a timer fired. For a request's timer, returns the position at which its coordinator took it on.
 fn woke(view: &View<'_>, node: NodeId, wake: Wake, sentences: &mut Vec<String>) -> Option<u64> {
-    let (config, name) = (&view.snapshot.config, view.name(node));
+    let config = &view.snapshot.config;
+    let name = view.name(node);
     let every = |what: &str, interval: Option<ringside_core::Span>| {
         let often = interval.map_or_else(String::new, |interval| format!(" every {interval}"));
         format!("Each node {what}{often}.")
@@ -110,7 +118,7 @@ fn coordinated(view: &View<'_>, request: RequestId) -> Option<u64> {
     op.coordinator.map(|(_, since)| since)
 }
 
-/// An action that delayed a message, or delivered it early.
+/// A sentence on the action that held a message back or delivered it early; `None` if no action did.
 fn delay(view: &View<'_>, id: MessageId, position: u64) -> Option<String> {
     let record = view.trace().message(id);
     let manual =
@@ -122,13 +130,15 @@ fn delay(view: &View<'_>, id: MessageId, position: u64) -> Option<String> {
     let waited = (travel.from > record.sent).then(|| travel.from.to_string())?;
     let since = held_since(view, record, travel.from_at);
     let why = since.map_or_else(String::new, |since| aside(view, since));
-    let (kind, to) = (text::message(view.trace(), &record.envelope.message), view.name(record.envelope.to));
+    let kind = text::message(view.trace(), &record.envelope.message);
+    let to = view.name(record.envelope.to);
     Some(format!("The {kind} to {to} was held back until {waited}{why}."))
 }
 
 /// A clause, without its article, that says that a message was lost and why: `write from A to C was lost …`.
 pub(super) fn lost(view: &View<'_>, record: &MessageRecord, loss: Loss, position: u64) -> String {
-    let (from, to) = (record.envelope.from, record.envelope.to);
+    let from = record.envelope.from;
+    let to = record.envelope.to;
     let act = match loss {
         Loss::Chance => None,
         Loss::Cut => latest_action(view, position, |act| {
@@ -143,8 +153,9 @@ pub(super) fn lost(view: &View<'_>, record: &MessageRecord, loss: Loss, position
         }),
         Loss::Corrupted => latest_action(view, position, |act| matches!(act, Act::Corrupt { .. })),
     };
-    let (kind, from, to) =
-        (text::message(view.trace(), &record.envelope.message), view.name(from), view.name(to));
+    let kind = text::message(view.trace(), &record.envelope.message);
+    let from = view.name(from);
+    let to = view.name(to);
     let why = match (loss, act) {
         (_, Some(act)) => aside(view, act),
         (Loss::Chance, None) => " to random packet loss".to_owned(),

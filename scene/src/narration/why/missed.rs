@@ -1,6 +1,6 @@
 //! Why a get did not return an acknowledged write. The checkers decide which write that is.
 
-use super::answer::{absent, answers, on_its_way, sent, state};
+use super::answer::{answers, is_in_flight, sent, state, why_no_answer};
 use super::aside;
 use crate::View;
 use crate::facts::answer::{counterpart, missed};
@@ -8,14 +8,15 @@ use crate::facts::cause::Freshness;
 use crate::facts::delivery::discards;
 use crate::facts::progress::Progress;
 use crate::facts::writes::{Defeat, includes, made};
-use crate::narration::{text, wording};
+use crate::narration::{first_change, text, wording};
 use ringside_core::{Kind, NodeId};
 use ringside_sim::check::Staleness;
 use ringside_sim::guarantee::quorums_overlap;
 use ringside_sim::trace::OpKind;
 use ringside_sim::{Op, Snapshot};
 
-/// The write that a get missed, the nodes that had it, and why that did not help. Empty if there is no such write.
+/// Sentences on the acknowledged write that a get missed: which nodes had it, and why the get still did not see it. Empty if
+/// there is no such write.
 pub(super) fn of<'a>(view: &View<'a>, get: &'a Op, read: &Progress) -> Vec<String> {
     let Some(write) = missed(view.recording, get).first().copied() else {
         return displaced(view, get).into_iter().collect();
@@ -25,22 +26,23 @@ pub(super) fn of<'a>(view: &View<'a>, get: &'a Op, read: &Progress) -> Vec<Strin
         view.setup().nodes().filter(|node| holds(view, &began, *node, write)).collect();
     let mut sentences = vec![whereabouts(view, write, get, &holders)];
     let lacking = read.counted().into_iter().filter(|node| !holders.contains(node));
-    sentences.extend(lacking.filter_map(|node| lacked(view, write, node, get.start_at)));
-    sentences.extend(uncounted(view, get, read, &holders));
+    sentences.extend(lacking.filter_map(|node| why_lacking(view, write, node, get.start_at)));
+    sentences.extend(why_uncounted(view, get, read, &holders));
     match view.recording.staleness(write, get) {
         Some(cause @ (Staleness::Outranked { .. } | Staleness::Merged | Staleness::Resurrected { .. })) => {
             let clause = wording::stale_cause(view, write, cause);
             sentences.extend(clause.map(|clause| format!("The get missed it, since {clause}.")));
         }
         Some(Staleness::NoOverlap { .. }) if !holders.is_empty() => {
-            sentences.extend(too_few(view, write, read));
+            sentences.extend(no_overlap(view, write, read));
         }
         Some(_) | None => {}
     }
     sentences
 }
 
-/// A get that is not stale may still lack an acknowledged write, if a concurrent one has won over it.
+/// A sentence for a get that is not stale, but lacks an acknowledged write because a concurrent write won over it. `None` for any
+/// other get.
 fn displaced<'a>(view: &View<'a>, get: &'a Op) -> Option<String> {
     let write = counterpart(view, get)?;
     let Freshness::Displaced(winner, defeat) = Freshness::of(view, write, get)? else { return None };
@@ -48,7 +50,7 @@ fn displaced<'a>(view: &View<'a>, get: &'a Op) -> Option<String> {
     Some(format!("{} was acknowledged, but a concurrent write displaced it: {why}.", named(view, write)))
 }
 
-/// `The put of milk`, `The delete`.
+/// A write as the subject of a sentence: `The put of milk`, `The delete`.
 fn named(view: &View<'_>, write: &Op) -> String {
     let OpKind::Put(value) = &write.kind else { return "The delete".to_owned() };
     format!("The put of {}", text::value(view.trace(), value.as_str()))
@@ -78,7 +80,7 @@ fn whereabouts(view: &View<'_>, write: &Op, get: &Op, holders: &[NodeId]) -> Str
 }
 
 /// Why a node lacked a write when a get began: the write had not arrived, was dropped on arrival, or was removed since.
-fn lacked(view: &View<'_>, write: &Op, node: NodeId, began: u64) -> Option<String> {
+fn why_lacking(view: &View<'_>, write: &Op, node: NodeId, began: u64) -> Option<String> {
     let name = view.name(node);
     let (coordinator, _) = write.coordinator?;
     let discards = discards(view.recording, write);
@@ -106,34 +108,36 @@ fn lacked(view: &View<'_>, write: &Op, node: NodeId, began: u64) -> Option<Strin
         };
         return Some(format!("{name} did not have it: {why}."));
     }
-    // The node had it at one position and lacks it at the other, so a binary search finds an event that removed it.
-    let (mut had, mut lacks) = (came, began);
-    while had + 1 < lacks {
-        let middle = had.midpoint(lacks);
-        *(if holds(middle) { &mut had } else { &mut lacks }) = middle;
-    }
-    Some(format!("{name} did not have it any more{}.", aside(view, lacks)))
+    // The node had the write when it arrived and lacked it when the get began, so a binary search finds an event that removed
+    // it.
+    let removed = first_change(came, began, |position| !holds(position));
+    Some(format!("{name} did not have it any more{}.", aside(view, removed)))
 }
 
-/// Why the nodes that had the write did not count for the get.
-fn uncounted(view: &View<'_>, get: &Op, read: &Progress, holders: &[NodeId]) -> Vec<String> {
+/// Why the `holders`, the nodes that had the missed write, did not count towards the get's quorum.
+fn why_uncounted(view: &View<'_>, get: &Op, read: &Progress, holders: &[NodeId]) -> Vec<String> {
+    /// The most silent holders that get a sentence each, since an explanation has only a few sentences.
+    const MOST_SILENT: usize = 2;
     let others = holders.iter().filter(|node| !read.counted().contains(node));
     let (slow, silent): (Vec<NodeId>, Vec<NodeId>) =
-        others.partition(|node| on_its_way(view, get, (read.coordinator, **node)));
+        others.partition(|node| is_in_flight(view, get, (read.coordinator, **node)));
     let mut sentences = Vec::new();
     if !slow.is_empty() {
-        let (who, enough) = (text::nodes(view, &slow), answers(get, read.need));
+        let who = text::nodes(view, &slow);
+        let enough = answers(get, read.need);
         let were = if slow.len() == 1 { "was" } else { "were" };
         sentences.push(format!("{who} {were} asked, too, but {enough} came sooner, and that was enough."));
     }
-    sentences.extend(silent.iter().take(2).map(|node| absent(view, get, read, *node)));
+    sentences.extend(silent.iter().take(MOST_SILENT).map(|node| why_no_answer(view, get, read, *node)));
     sentences
 }
 
-/// Says that the two requests waited for too few replicas to be sure of a common one, if they did.
-fn too_few(view: &View<'_>, write: &Op, read: &Progress) -> Option<String> {
+/// The sentence that R + W ≤ N for this write and this read; `None` if their quorums had to overlap.
+fn no_overlap(view: &View<'_>, write: &Op, read: &Progress) -> Option<String> {
     let written = Progress::outline(view, write).filter(|_| !write.is_preloaded())?;
-    let (r, w, n) = (read.need, written.need, read.slots.len() as u32);
+    let r = read.need;
+    let w = written.need;
+    let n = read.slots.len() as u32;
     (!quorums_overlap(n, r, w)).then(|| {
         format!("R + W = {r} + {w} is not more than N = {n}: a get may miss every node that has it.")
     })
