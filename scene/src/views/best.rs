@@ -13,8 +13,8 @@ use ringside_sim::lesson::{Spot, Stop, Way};
 use ringside_sim::{Act, Op};
 
 impl Scene<'_> {
-    /// The view that shows the subject best. At a lesson stop, this is the view that the stop requests, or else the view for
-    /// the result of the step.
+    /// The view that shows the scene's subject best. At a lesson stop, this is the view that the stop requests, or else the
+    /// view for the result of the step.
     #[must_use]
     pub fn best_view(&self) -> StageView {
         let view = &self.view;
@@ -23,23 +23,20 @@ impl Scene<'_> {
             Some(_) => return StageView::RING,
             None => {}
         }
-        if let Some(asked) = asked_view(view).filter(|asked| asked.empty(self).is_none()) {
-            return asked;
+        if let Some(requested) = requested_view(view).filter(|requested| requested.empty(self).is_none()) {
+            return requested;
         }
         let lesson = view.recording.scenario().lesson.as_ref();
-        let asks =
-            |stop: &Stop, wanted: fn(&Way) -> bool| stop.task.as_ref().is_some_and(|task| wanted(&task.way));
-        if lesson.is_some_and(|lesson| {
-            lesson.stops.iter().any(|stop| asks(stop, |way| matches!(way, Way::Vnodes(_))))
-        }) {
+        let is_about_vnodes = |stop: &Stop| has_task(stop, |way| matches!(way, Way::Vnodes(_)));
+        if lesson.is_some_and(|lesson| lesson.stops.iter().any(is_about_vnodes)) {
             return StageView::REBALANCING;
         }
         let home = StageView::home(view.setup());
         let stop = stop_at(view);
         match self.beat.subject {
             _ if self.phase.is_some_and(|(_, phase)| phase != Phase::Answer) => home,
-            _ if stop.is_some_and(|stop| asks(stop, |way| matches!(way, Way::Select(_)))) => home,
-            Subject::Cluster if lesson.is_none() && self.spreads_request() => StageView::GOSSIP,
+            _ if stop.is_some_and(|stop| has_task(stop, |way| matches!(way, Way::Select(_)))) => home,
+            Subject::Cluster if lesson.is_none() && self.spreads_join() => StageView::GOSSIP,
             Subject::Cluster if self.ends_suspicion() => StageView::GOSSIP,
             Subject::Cluster if lesson.is_some() && only_gossip(view.recording).is_some() => {
                 StageView::GOSSIP
@@ -47,11 +44,11 @@ impl Scene<'_> {
             Subject::Exchange(_) => StageView::MERKLE,
             Subject::Suspicion(_) => StageView::GOSSIP,
             Subject::Rebalance(_) => StageView::REBALANCING,
-            Subject::Workload if stop.is_some() && changes_members(view) => StageView::REBALANCING,
-            Subject::Workload if stop.is_some() && measures(view) => StageView::CHARTS,
+            Subject::Workload if stop.is_some() && has_join_or_leave(view) => StageView::REBALANCING,
+            Subject::Workload if stop.is_some() && workload_reads(view) => StageView::CHARTS,
             // The Versions view would give away the answer to the current quiz question.
             _ if view.selection.quiz => home,
-            // A lesson may have turned to another key, which has no versions yet.
+            // A lesson may have selected another key than the request's, and that key has no versions yet.
             Subject::Request(_) if view.op().is_some_and(|op| view.key() != Some(&op.key)) => home,
             Subject::Request(_) if view.op().is_some_and(|op| read_siblings(view, op)) => StageView::VERSIONS,
             Subject::Request(_) if read_hides_loss(view) => StageView::VERSIONS,
@@ -63,24 +60,29 @@ impl Scene<'_> {
         }
     }
 
-    /// Whether a lesson resumes the node whose silence it was just about.
+    /// Whether the current step of a lesson resumes the node whose suspicion was the previous subject.
     fn ends_suspicion(&self) -> bool {
         let Some(Act::Resume(node)) = self.action() else { return false };
         let before = self.story.at(self.beat.position.saturating_sub(1));
         self.view.recording.scenario().lesson.is_some() && before.subject == Subject::Suspicion(*node)
     }
 
-    /// Whether the beat is a manual request to join, which gossip now spreads.
-    fn spreads_request(&self) -> bool {
+    /// Whether the current action is a join from the user's latest "add a node" experiment, which gossip is still spreading.
+    fn spreads_join(&self) -> bool {
         let adds = |latest: Performed| latest.kind == Experiment::AddNode && self.view.position < latest.ends;
         matches!(self.action(), Some(Act::Join(_)))
             && Performed::latest(self.view.recording, self.view.position).is_some_and(adds)
     }
 }
 
+/// Whether a lesson stop has a task, and `is_wanted` accepts the way in which the task is solved.
+fn has_task(stop: &Stop, is_wanted: fn(&Way) -> bool) -> bool {
+    stop.task.as_ref().is_some_and(|task| is_wanted(&task.way))
+}
+
 /// The view that the current lesson stop requests. It applies until simulated time advances, so it survives a change of
 /// settings at the stop. A lesson begins in the view of its first stop.
-fn asked_view(view: &View<'_>) -> Option<StageView> {
+fn requested_view(view: &View<'_>) -> Option<StageView> {
     if view.position == 0 && view.now == Time::ZERO {
         return StageView::named(view.recording.file().view_at(0)?);
     }
@@ -91,6 +93,7 @@ fn asked_view(view: &View<'_>) -> Option<StageView> {
     )
 }
 
+/// Whether `op` is a get that has returned more than one value.
 fn read_siblings(view: &View<'_>, op: &Op) -> bool {
     let returned = op.end_by(view.position).and_then(|end| end.returned.as_ref());
     !op.kind.is_write() && returned.is_some_and(|found| found.values().count() > 1)
@@ -122,19 +125,22 @@ fn read_truncated(view: &View<'_>) -> bool {
         && view.op().is_some_and(|op| !op.kind.is_write() && op.end_by(view.position).is_some())
 }
 
-/// Whether the key has concurrent or lost versions.
+/// Whether the selected key has concurrent or lost versions, or version vectors that misstate its history.
 fn has_conflict(view: &View<'_>) -> bool {
     let Some(versions) = view.key().map(|key| Versions::of(view, key)) else { return false };
     let count = |standing| versions.shown.iter().filter(|version| version.standing == standing).count();
     count(Standing::Tip) > 1 || count(Standing::Lost) > 0 || versions.err()
 }
 
-/// Whether the latest workload reads as well as writes. One that only writes merely fills the store.
-fn measures(view: &View<'_>) -> bool {
-    view.begun().iter().rev().take(64).any(|op| op.is_of_workload() && !op.kind.is_write())
+/// Whether a workload has recently sent a get. A workload that only writes merely fills the store, and needs no charts.
+fn workload_reads(view: &View<'_>) -> bool {
+    /// How many of the latest requests are searched: enough to find a get in a mixed workload, and cheap in every frame.
+    const RECENT_REQUESTS: usize = 64;
+    view.begun().iter().rev().take(RECENT_REQUESTS).any(|op| op.is_of_workload() && !op.kind.is_write())
 }
 
-/// Whether a node joins or leaves in the scenario. Its workload is then only the background.
-fn changes_members(view: &View<'_>) -> bool {
+/// Whether a node joins or leaves in the scenario. If so, the membership change is the subject, and a workload is only
+/// background traffic.
+fn has_join_or_leave(view: &View<'_>) -> bool {
     view.recording.scenario().steps.iter().any(|step| matches!(step.act, Act::Join(_) | Act::Leave(_)))
 }

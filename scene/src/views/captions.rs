@@ -1,4 +1,6 @@
 //! The caption and the headline of a scene. Captions are short, since playback waits until each has been read.
+//!
+//! A *beat* is an event at which the caption changes. A `say` text is a caption that the scenario's author wrote for a step.
 
 use super::{gossip, merkle, rebalancing};
 use crate::View;
@@ -14,6 +16,9 @@ use ringside_sim::challenge::Tunable;
 use ringside_sim::tuning::Knob;
 use ringside_sim::{Act, MessageId, NodeState, Op, What};
 
+/// The most crashed nodes whose names fit into a headline.
+const MOST_NAMED_DOWN: usize = 3;
+
 impl Scene<'_> {
     /// What is happening, in a sentence or two.
     #[must_use]
@@ -27,15 +32,15 @@ impl Scene<'_> {
         if self.exact {
             return narrate::sentence(&self.view);
         }
-        let stepped = self.stepped().filter(|_| self.beat.say.is_none());
-        if let Some(caption) = stepped.and_then(|(op, phase)| path::caption(&self.view, op, phase)) {
+        let stepped_request = self.stepped_request().filter(|_| self.beat.say.is_none());
+        if let Some(caption) = stepped_request.and_then(|(op, phase)| path::caption(&self.view, op, phase)) {
             return caption;
         }
         let usual = self.beat_caption();
         match self.violation() {
             Some(Violation { judgement, .. }) => Sentence::new(
                 format!("✕ Violated: {}.", text::property(judgement.claim)),
-                if self.is_read() { usual.whole() } else { judgement.why.clone() },
+                if self.is_completed_get() { usual.whole() } else { judgement.why.clone() },
             ),
             None => conclusions::caption(self, &usual).unwrap_or(usual),
         }
@@ -48,12 +53,13 @@ impl Scene<'_> {
         Styled::caption(&caption.lead, &caption.rest, &said)
     }
 
-    /// The `say` text of the latest step, if that has one, without its Markdown.
+    /// The caption that the author wrote for the latest step (its `say` text), without Markdown; `None` if the step has none.
     #[must_use]
     pub fn said(&self) -> Option<String> {
         self.latest_says().as_ref().map(Styled::text)
     }
 
+    /// The author's caption for the latest step that has run, with its Markdown styles.
     pub(crate) fn latest_says(&self) -> Option<Styled> {
         let acts = &self.view.trace().acts;
         let latest = acts[..acts.partition_point(|position| *position <= self.view.position)].last()?;
@@ -61,6 +67,7 @@ impl Scene<'_> {
         self.step_says(step?)
     }
 
+    /// The author's caption for the current beat, with its Markdown styles.
     fn beat_says(&self) -> Option<Styled> {
         self.step_says(self.beat.say?)
     }
@@ -69,7 +76,8 @@ impl Scene<'_> {
         Some(Styled::parse(self.view.recording.scenario().steps.get(step as usize)?.say.as_deref()?.trim()))
     }
 
-    /// Whether all that a reader's choice can show is where the key lives.
+    /// Whether the scene only shows which nodes are a key's replicas: the reader has a control that changes the replicas, and
+    /// the run has no request and no current fault.
     fn is_about_placement(&self) -> bool {
         self.presentation.tune.moves_replicas()
             && self.beat.subject == Subject::Cluster
@@ -78,7 +86,7 @@ impl Scene<'_> {
             && self.view.trace().requests().is_empty()
     }
 
-    /// Whether a lesson's stop speaks of a key before any request or fault.
+    /// Whether the current lesson stop mentions the selected key before any request or fault.
     fn introduces_key(&self) -> bool {
         let view = &self.view;
         self.beat.subject == Subject::Cluster
@@ -87,11 +95,13 @@ impl Scene<'_> {
             && stop_at(view).zip(view.key()).is_some_and(|(stop, key)| stop.quotes(key))
     }
 
-    fn stepped(&self) -> Option<(&Op, Phase)> {
+    /// The request that the user is stepping through, and the phase that it has reached.
+    fn stepped_request(&self) -> Option<(&Op, Phase)> {
         self.phase.and_then(|(request, phase)| Some((self.view.trace().op(request)?, phase)))
     }
 
-    /// The violation that this beat shows.
+    /// The property violation that occurs at the current event. While the user steps through a request, only its answer shows
+    /// the violation.
     fn violation(&self) -> Option<&Violation> {
         let is_shown = self.phase.is_none_or(|(_, phase)| phase == Phase::Answer);
         self.story.violation.as_ref().filter(|violation| is_shown && violation.position == self.beat.position)
@@ -99,19 +109,22 @@ impl Scene<'_> {
 
     /// The violation that the headline names; `None` for a completed get, which shows its own verdict instead.
     pub(crate) fn headline_violation(&self) -> Option<&Violation> {
-        self.violation().filter(|_| !self.is_read())
+        self.violation().filter(|_| !self.is_completed_get())
     }
 
-    /// Whether the beat is about a completed get.
-    fn is_read(&self) -> bool {
+    /// Whether the scene's subject is a get that has completed.
+    fn is_completed_get(&self) -> bool {
         matches!(self.beat.subject, Subject::Request(_))
             && self.view.op().is_some_and(|op| !op.kind.is_write() && op.end_by(self.beat.position).is_some())
     }
 
+    /// The caption of the current beat: the author's text, or else a generated sentence about the beat's subject.
     fn beat_caption(&self) -> Sentence {
         if let Some(said) = self.beat_says() {
-            let (said, has_strong) = (said.text(), said.has_strong());
-            // A bold first sentence would hide what the author has made bold.
+            let has_strong = said.has_strong();
+            let said = said.text();
+            // The lead, normally the first sentence, is drawn in bold. If the author has made some words bold, the lead stays
+            // empty so that those words stand out.
             let (lead, rest) =
                 said.split_at(if has_strong { 0 } else { said.find(". ").map_or(said.len(), |at| at + 1) });
             return Sentence::new(lead, rest.strip_prefix(' ').unwrap_or(rest));
@@ -119,18 +132,8 @@ impl Scene<'_> {
         let then = View { position: self.beat.position, ..self.view };
         let caption = match self.beat.subject {
             Subject::Request(_) if matches!(self.action(), Some(Act::Release(_))) => None,
-            Subject::Request(request) => then.trace().op(request).map(|op| {
-                let usual = requests::caption(&then, op, self.presentation.latencies);
-                let is_chosen = |tunable| self.presentation.tune.has(Knob::Setting(tunable));
-                let loss = is_chosen(Tunable::Versions).then(|| requests::overwritten(&then, op)).flatten();
-                let left =
-                    || is_chosen(Tunable::ReadRepair).then(|| requests::unrepaired(&self.view, op)).flatten();
-                match loss.or_else(left) {
-                    Some(cost) => Sentence::new(usual.lead, cost),
-                    None => usual,
-                }
-            }),
-            Subject::Handoff(id) => handoff(&then, id),
+            Subject::Request(request) => then.trace().op(request).map(|op| self.request_caption(&then, op)),
+            Subject::Handoff(id) => handoff_caption(&then, id),
             Subject::Exchange(_) => merkle::caption(self),
             Subject::Suspicion(_) => gossip::caption(self),
             Subject::Rebalance(_) => rebalancing::caption(self),
@@ -142,26 +145,41 @@ impl Scene<'_> {
                 Some(Sentence::new(Gesture::Lookup.caption(&self.view).lead, ""))
             }
             Subject::Cluster => {
-                self.action().and_then(|act| fault(&then, act)).or_else(|| more_replicas(&then))
+                self.action().and_then(|act| fault_caption(&then, act)).or_else(|| raised_n_caption(&then))
             }
         };
         let caption = caption.unwrap_or_else(|| narrate::sentence(&then));
         match self.harm().map(|harm| harm.sentence(&then).whole()) {
-            // The rest of a rebalancing's caption may report another loss.
+            // A rebalancing's caption may already report another loss, so the harm is appended and replaces nothing.
             Some(harm) if matches!(self.beat.subject, Subject::Rebalance(_)) => caption.and(&harm),
             Some(harm) => Sentence::new(caption.lead, harm),
             None => caption,
         }
     }
 
-    /// The subject in a few words, and a line below them. `None` for a request, whose quorum is the headline.
+    /// The caption of a request, as seen at the beat's position (`then`). If the reader can change the versioning or read
+    /// repair, the second sentence names the cost of the chosen setting: an overwritten write, or a replica left stale.
+    fn request_caption(&self, then: &View<'_>, op: &Op) -> Sentence {
+        let usual = requests::caption(then, op, self.presentation.latencies);
+        let is_chosen = |tunable| self.presentation.tune.has(Knob::Setting(tunable));
+        let overwritten = is_chosen(Tunable::Versions).then(|| requests::overwritten(then, op)).flatten();
+        let unrepaired =
+            || is_chosen(Tunable::ReadRepair).then(|| requests::unrepaired(&self.view, op)).flatten();
+        match overwritten.or_else(unrepaired) {
+            Some(cost) => Sentence::new(usual.lead, cost),
+            None => usual,
+        }
+    }
+
+    /// The headline of the scene: a heading of a few words, and a subheading. `None` for a request, since the picture shows the
+    /// request's quorum in place of a headline.
     pub(crate) fn headline(&self) -> Option<[String; 2]> {
         let view = &self.view;
         let looks_up = || (self.is_about_placement() || self.introduces_key()).then_some(Gesture::Lookup);
         if let Some(gesture) = self.gesture.or_else(looks_up) {
             return Some(gesture.headline(view));
         }
-        if let Some((op, phase)) = self.stepped().filter(|(_, phase)| *phase != Phase::Answer) {
+        if let Some((op, phase)) = self.stepped_request().filter(|(_, phase)| *phase != Phase::Answer) {
             return path::headline(view, op, phase);
         }
         if let Some(violation) = self.headline_violation() {
@@ -181,7 +199,7 @@ impl Scene<'_> {
             (Subject::Exchange(id), _) => ("Anti-entropy".to_owned(), ends(id, "and")),
             (Subject::Suspicion(_), _) => return gossip::headline(self),
             (Subject::Rebalance(_), _) => return Some(rebalancing::headline(self)),
-            (_, Some(Act::Crash(_))) if (2..=3).contains(&down().count()) => {
+            (_, Some(Act::Crash(_))) if (2..=MOST_NAMED_DOWN).contains(&down().count()) => {
                 let names = down().map(|node| view.label(node).to_string()).collect();
                 (format!("{} are down", text::list(names)), String::new())
             }
@@ -210,7 +228,7 @@ impl Scene<'_> {
 }
 
 /// Captions for the most common faults and for joins, shorter than their lines in the event log.
-fn fault(view: &View<'_>, act: &Act) -> Option<Sentence> {
+fn fault_caption(view: &View<'_>, act: &Act) -> Option<Sentence> {
     if let Act::Crash(node) = act {
         return Some(Sentence::new(format!("{} crashes.", view.name(*node)), "The others do not know yet."));
     }
@@ -230,7 +248,7 @@ fn fault(view: &View<'_>, act: &Act) -> Option<Sentence> {
 }
 
 /// The caption for the start or the end of raising N. A higher N takes effect only when the new replicas have their copies.
-fn more_replicas(view: &View<'_>) -> Option<Sentence> {
+fn raised_n_caption(view: &View<'_>) -> Option<Sentence> {
     event(view.trace(), view.position)?.notes.iter().rev().find_map(|note| {
         if let Note::Switched { change: Change::Replicas(n), .. } = note {
             return Some(Sentence::new(
@@ -246,7 +264,8 @@ fn more_replicas(view: &View<'_>) -> Option<Sentence> {
     })
 }
 
-fn handoff(view: &View<'_>, id: MessageId) -> Option<Sentence> {
+/// The caption of a message that replays hints: while it is in flight, or once it has arrived or been lost.
+fn handoff_caption(view: &View<'_>, id: MessageId) -> Option<Sentence> {
     let message = view.trace().message(id);
     let Message::Hint { hints, .. } = &message.envelope.message else { return None };
     let holder = view.name(message.envelope.from);

@@ -1,6 +1,7 @@
-//! Which moment of a run a view shows in a figure. `figure::moment_for` finds it.
+//! Which moment of a run a view shows in a figure by default. `figure::moment_for` looks the moment up.
 
-/// The moment that a view prefers when it is not the best view of the run's main moment.
+/// The moment of a run at which a view is most informative. A figure uses this moment unless the view is already the best one
+/// for the run's main moment.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Highlight {
     /// The run's main moment: the view has no preference of its own.
@@ -13,6 +14,7 @@ pub(crate) enum Highlight {
     Rebalancing,
     /// A violation, or else the last write of the key.
     LastWrite,
+    /// The answer to the last request.
     LastAnswer,
     /// The answer to the last get, or else the last answer.
     LastRead,

@@ -1,4 +1,6 @@
-//! Draws the layers of a view, and its callouts.
+//! Draws the three layers of a view (base, still and moving), and its callouts: the author's notes that point into the picture.
+//!
+//! A view may keep a strip at its bottom free for the callouts.
 
 use super::StageView;
 use super::callouts::{self, Placed};
@@ -11,7 +13,7 @@ use crate::story::{Presentation, Scene};
 use std::rc::Rc;
 
 impl StageView {
-    /// The part of a size, from its top left corner, in which the view itself is laid out. The rest is for callouts.
+    /// The size in which the view itself is laid out, at the top left of `size`. The strip below is kept free for callouts.
     #[must_use]
     pub fn inner(self, scene: &Scene<'_>, size: Size) -> Size {
         if scene.presentation.is_tight {
@@ -21,7 +23,7 @@ impl StageView {
         }
     }
 
-    /// The lowest layer: changes only with the ring and the state of its nodes.
+    /// The lowest layer, which changes only with the ring and the state of its nodes.
     #[must_use]
     pub fn base(self, scene: &Scene<'_>, size: Size) -> Vec<Mark> {
         let mut canvas = scene.presentation.canvas(self.inner(scene, size));
@@ -29,20 +31,20 @@ impl StageView {
         canvas.into_layer().marks
     }
 
-    /// The middle layer: changes with the position and the selection.
+    /// The middle layer, which changes with the position in the run and with the selection.
     #[must_use]
     pub fn still(self, scene: &Scene<'_>, size: Size) -> Layer {
-        self.draw_and_keep(scene, size).canvas.layer()
+        self.draw_and_cache(scene, size).canvas.layer()
     }
 
-    /// The top layer, with the callouts: changes with every moment.
+    /// The top layer, which has the callouts and changes in every frame.
     #[must_use]
     pub fn moving(self, scene: &Scene<'_>, size: Size) -> Layer {
         if self.0.moving.is_none() && callouts::wanted(scene).is_empty() {
             return Layer::default();
         }
-        let kept = scene.story.stills.find(&self.stamp(scene, size));
-        let still = kept.unwrap_or_else(|| self.draw_and_keep(scene, size));
+        let cached = scene.story.stills.find(&self.stamp(scene, size));
+        let still = cached.unwrap_or_else(|| self.draw_and_cache(scene, size));
         let mut canvas = Canvas::above(still.canvas);
         if let Some(draw) = self.0.moving {
             draw(scene, &mut canvas);
@@ -52,7 +54,7 @@ impl StageView {
         layer
     }
 
-    /// All layers at exactly this size.
+    /// The marks of all three layers, laid out for `size` and not scaled.
     #[must_use]
     pub fn marks(self, scene: &Scene<'_>, size: Size) -> Vec<Mark> {
         [self.base(scene, size), self.still(scene, size).marks, self.moving(scene, size).marks].concat()
@@ -64,23 +66,25 @@ impl StageView {
         canvas
     }
 
-    /// Draws the still layer, and places the callouts from it.
-    fn draw_and_keep(self, scene: &Scene<'_>, size: Size) -> Still {
+    /// Draws the still layer, places the callouts around its content, and caches both for the following frames.
+    fn draw_and_cache(self, scene: &Scene<'_>, size: Size) -> Still {
         let mut canvas = self.draw_still(scene, size);
         let stamp = self.stamp(scene, size);
         let subjects = callouts::subjects(scene, &canvas);
-        let kept = scene.story.stills.callouts_of_workload(&stamp, &subjects);
-        let callouts = kept.unwrap_or_else(|| callouts::place(scene, &mut canvas, size).marks.into());
+        let cached = scene.story.stills.callouts_of_workload(&stamp, &subjects);
+        let callouts = cached.unwrap_or_else(|| callouts::place(scene, &mut canvas, size).marks.into());
         let still = Still { canvas: Rc::new(canvas), callouts, subjects };
         scene.story.stills.keep(stamp, still.clone());
         still
     }
 
+    /// The cache key of the still layer.
     fn stamp(self, scene: &Scene<'_>, size: Size) -> Stamp {
         let due = callouts::due(&scene.view).into_iter().map(|(index, _)| index);
         Stamp::new(self.name(), scene, size, due.collect())
     }
 
+    /// The callouts as they would be placed in a picture of this size.
     fn callouts(self, scene: &Scene<'_>, size: Size) -> Placed {
         if callouts::wanted(scene).is_empty() {
             return Placed::default();
@@ -88,15 +92,17 @@ impl StageView {
         callouts::place(scene, &mut self.draw_still(scene, size), size)
     }
 
-    /// The scene for a still in a room: without the strip for callouts, unless they need it.
+    /// The scene as a static figure of size `room` shows it: without the strip for callouts, unless the callouts need that
+    /// strip.
     pub(crate) fn for_still<'a>(self, scene: &Scene<'a>, room: Size) -> Scene<'a> {
         let (size, _) = self.laid_out(room);
         scene.presented(Presentation { is_tight: !self.needs_strip(scene, size), ..scene.presentation })
     }
 
-    /// Whether the callouts of a picture at exactly this size have clearly better places with the strip below it.
+    /// Whether a picture of this size needs the strip at its bottom: without the strip, fewer callouts fit, or their places are
+    /// clearly worse.
     pub(crate) fn needs_strip(self, scene: &Scene<'_>, size: Size) -> bool {
-        /// How much longer a leader may get, in pixels.
+        /// The extra placement cost that is accepted to save the strip, in pixels of the lines from callouts to their targets.
         const SLACK: f64 = 60.0;
         let tight = scene.presented(Presentation { is_tight: true, ..scene.presentation });
         let with = self.callouts(scene, size);
@@ -104,7 +110,7 @@ impl StageView {
         without.drawn.len() < with.drawn.len() || without.cost > with.cost + SLACK
     }
 
-    /// What its picture at exactly this size leaves out: parts of the story, and callouts that are due.
+    /// What the view's picture leaves out at this size: parts of the story, and callouts that found no place.
     pub(crate) fn omitted(self, scene: &Scene<'_>, size: Size) -> Vec<String> {
         let drawn = self.callouts(scene, size).drawn;
         let missing = callouts::wanted(scene).into_iter().filter(|(index, _)| !drawn.contains(index));

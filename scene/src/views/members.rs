@@ -1,4 +1,7 @@
-//! The Members view: every node's belief about every other, as the inspector's table.
+//! The Members view: every node's belief about every other node.
+//!
+//! The view is the inspector's table, centred and scaled as a whole to the available space. A cluster with too many nodes for a
+//! table is drawn as a bitmap instead.
 
 use super::{Row, gossip};
 use crate::Size;
@@ -9,7 +12,7 @@ use crate::inspect::{matrix, table};
 use crate::story::Scene;
 use crate::views::highlight::Highlight;
 
-/// The most by which the table is enlarged to fill its room.
+/// The largest factor by which the table is enlarged to fill the available space.
 const LARGEST_SCALE: f64 = 1.4;
 
 pub(super) const ROW: Row = Row {

@@ -1,4 +1,7 @@
 //! The views of a run: a module for each, and one table that lists them for the page, embeds and `ringside render`.
+//!
+//! Two terms recur in these modules. A *room* is the space that is available for a drawing, in pixels. A *board* is one of a
+//! few fixed sizes at which some views are laid out; the drawing is then scaled into its room as a whole.
 
 mod best;
 mod callouts;
@@ -33,81 +36,89 @@ use ring::grips::Grips;
 use ringside_core::NodeId;
 use ringside_sim::Setup;
 
-/// The least scale at which the smallest letters are 9 pixels high.
-const LEGIBLE: f64 = 0.9;
-/// The minimum size of a layout for low rooms.
-const LOW: Size = Size { width: 300.0, height: 180.0 };
+/// The smallest legible scale: it shrinks the smallest font from 10 to 9 pixels.
+const LEGIBLE_SCALE: f64 = 0.9;
+/// The minimum size of the compact layout that some views have for spaces of little height.
+const LOW_LAYOUT: Size = Size { width: 300.0, height: 180.0 };
+/// Below this height, a narrow view uses its compact layout, since the usual one would be scaled down until it is illegible.
+const LOW_LAYOUT_BELOW: f64 = 260.0;
 
-/// A view that can fill the stage, an embed or a picture.
+/// A view of a run, such as the ring or the sequence diagram. It can fill the page's main area (the stage), an embed or a
+/// figure.
 #[derive(Clone, Copy, Debug)]
 pub struct StageView(&'static Row);
 
-/// A node in a drawing: its centre and its radius.
+/// The circle that represents a node in a drawing: the node, the centre and the radius.
 type Disc = (NodeId, Point, f64);
 
 /// Draws one layer of a view, at the size of the canvas.
 type Draw = fn(&Scene<'_>, &mut Canvas);
 
-/// Everything that differs between views. Each layer is painted again only when it can have changed.
+/// The definition of one view: its properties, and the functions that draw and describe it. A view has three layers (`base`,
+/// `still` and `moving`), so that each is painted again only when it can have changed.
 #[derive(Debug)]
 struct Row {
-    /// In URLs, attributes and options.
+    /// The view's name in URLs, attributes and options.
     name: &'static str,
-    /// On its tab.
+    /// The text on the view's tab.
     title: &'static str,
-    /// The default size of its figure.
+    /// The default size of a figure of the view.
     size: Size,
-    /// The fixed boards that the view is drawn on; `None` if it adapts to its room.
+    /// The fixed sizes at which the view is laid out; `None` if its layout adapts to any size.
     boards: Option<Boards>,
-    /// The moment of a run that its figure shows by default.
+    /// The moment of a run that a figure of the view shows by default.
     highlight: Highlight,
-    /// Whether a client's request can be followed in it.
+    /// Whether a client's request can be followed in the view.
     shows_requests: bool,
-    /// Whether it states the consistency levels itself, so that a player does not repeat them.
+    /// Whether the view states the consistency levels itself, so that a player does not repeat them.
     shows_levels: bool,
-    /// Whether the stage has a tab for it while another view is open.
+    /// Whether the page shows a tab for the view even while another view is open.
     has_tab: fn(&Setup) -> bool,
-    /// A fixed caption for comparisons, for a view that does not show the story.
+    /// The two sentences of a fixed caption for side-by-side comparisons. Only a view that does not show the run's events has
+    /// one.
     compared: Option<[&'static str; 2]>,
-    /// Whether it has a layout for a low room, such as one side of a comparison on a phone.
+    /// Whether the view has a compact layout for a space of little height, such as one side of a comparison on a phone.
     has_low_layout: bool,
-    /// The area in pixels that it leaves free for callouts.
+    /// The area, in square pixels, that the view's layout leaves free for callouts.
     spare: fn(Size) -> f64,
-    /// Why there is nothing to draw, as a clause.
+    /// Why the view has nothing to draw, as a clause; `None` if it has something.
     empty: fn(&Scene<'_>) -> Option<&'static str>,
-    /// An experiment that would give it something to show.
+    /// An experiment that the page offers to the user, because it would give the view something to show.
     offer: fn(&Scene<'_>) -> Option<Experiment>,
-    /// What changes only with the ring and the condition of its nodes. The still layer must reserve its space.
+    /// Draws the lowest layer, which changes only with the ring and the state of its nodes. The `still` layer must reserve the
+    /// space that these marks take.
     base: Draw,
-    /// What changes with the position and the selection. Callouts are placed from this layer alone, so it has the pins, and
-    /// reserves the space in which something moves.
+    /// Draws the middle layer, which changes with the position in the run and with the selection. Callouts are placed from this
+    /// layer alone, so it must pin their targets, and reserve the space in which the top layer draws.
     still: Draw,
-    /// What changes with every moment. Its canvas knows the space and the texts of the still layer.
+    /// Draws the top layer, which changes in every frame. The canvas knows the taken space and the texts of the `still` layer.
     moving: Option<Draw>,
-    /// Where the page puts its controls for the nodes. It draws and pins nothing.
+    /// The circles of the nodes, over which the page puts its controls. The function only computes the layout.
     discs: fn(&Scene<'_>, Size) -> Vec<Disc>,
-    /// The keys and nodes that can be dragged in it; `None` if it shows no positions.
+    /// The keys and nodes that can be dragged in the view; `None` if the view shows no ring positions.
     grips: fn(&Scene<'_>, Size) -> Option<Grips>,
     /// The view's own caption, used when the story is about something that the view does not show.
     caption: fn(&Scene<'_>) -> Option<Sentence>,
-    /// Its text alternative, in sentences.
+    /// The view's text alternative, in sentences.
     describe: fn(&Scene<'_>) -> Vec<String>,
-    /// The parts of the story that have no room, such as `2 earlier requests`.
+    /// The parts of the story that do not fit into a picture of this size, such as `2 earlier requests`.
     omitted: fn(&Scene<'_>, Size) -> Vec<String>,
 }
 
-/// The boards of a view. A figure has all of them, and its style sheet shows the one that fits.
+/// The fixed sizes (boards) at which a view is laid out. A figure contains a drawing for each, and its style sheet shows the
+/// one that fits.
 #[derive(Debug)]
 pub(crate) struct Boards {
-    /// The CSS classes of its figure.
+    /// The CSS classes of a figure of the view.
     pub(crate) class: &'static str,
+    /// Chooses the board for the available space.
     pub(crate) for_room: fn(Size) -> &'static Board,
-    /// Its boards in addition to [`Board::ALL`].
+    /// The boards that the view has in addition to [`Board::ALL`].
     pub(crate) further: &'static [Board],
 }
 
 impl Row {
-    /// The defaults of a row.
+    /// The default for each field that a view's definition leaves out.
     const BLANK: Self = Self {
         name: "",
         title: "",
@@ -138,9 +149,10 @@ impl StageView {
     pub const RING: Self = Self(&ring::ROW);
     /// The worst case for N, R and W.
     pub const QUORUM: Self = Self(&quorum::ROW);
-    /// The worst case for N, R and W on the ring: the page's answer to a moved slider. It is not among [`StageView::ALL`].
+    /// The worst case for N, R and W, drawn on the ring. The page shows it when the user moves a slider for N, R or W. It is
+    /// not among [`StageView::ALL`].
     pub const WHAT_IF: Self = Self(&quorum::what_if::ROW);
-    /// The quorums of the story's own latest put and get.
+    /// The quorums of the latest put and get of the run.
     pub const OVERLAP: Self = Self(&quorum::overlap::ROW);
     /// Datacenters, racks and clients.
     pub const DATACENTERS: Self = Self(&datacenters::ROW);
@@ -196,55 +208,58 @@ impl StageView {
         if setup.centres.is_empty() { Self::RING } else { Self::DATACENTERS }
     }
 
-    /// The view that answers a moved slider: the worst case on the ring or, with datacenters, the Quorum view.
+    /// The view that the page shows when the user moves a slider for N, R or W: the worst case on the ring or, with
+    /// datacenters, the Quorum view.
     #[must_use]
     pub const fn worst_case(setup: &Setup) -> Self {
         if setup.centres.is_empty() { Self::WHAT_IF } else { Self::QUORUM }
     }
 
-    /// The view that stands for it in links and in scenario files: itself, if it is among [`StageView::ALL`].
+    /// The view that links and scenario files name in place of this one: the Quorum view for [`StageView::WHAT_IF`], and
+    /// otherwise the view itself.
     #[must_use]
     pub fn shared(self) -> Self {
         if self == Self::WHAT_IF { Self::QUORUM } else { self }
     }
 
-    /// Its name in URLs, attributes and options.
+    /// The view's name in URLs, attributes and options.
     #[must_use]
     pub const fn name(self) -> &'static str {
         self.0.name
     }
 
-    /// Its name on the page.
+    /// The view's name on the page.
     #[must_use]
     pub const fn title(self) -> &'static str {
         self.0.title
     }
 
-    /// The default size of its picture.
+    /// The default size of the view's picture.
     #[must_use]
     pub const fn size(self) -> Size {
         self.0.size
     }
 
-    /// The fixed board on which it is drawn in a room; `None` for a view that adapts to its room.
+    /// The fixed size (board) at which the view is laid out for the available space `room`; `None` if its layout adapts to any
+    /// size.
     #[must_use]
     pub fn board(self, room: Size) -> Option<&'static Board> {
         self.boards().map(|boards| (boards.for_room)(room))
     }
 
-    /// The CSS classes of its figure.
+    /// The CSS classes of a figure of the view.
     #[must_use]
     pub fn class(self) -> &'static str {
         self.boards().map_or("figure", |boards| boards.class)
     }
 
-    /// Whether a client's request can be followed in it.
+    /// Whether a client's request can be followed in the view.
     #[must_use]
     pub const fn shows_requests(self) -> bool {
         self.0.shows_requests
     }
 
-    /// Whether the stage offers it for this cluster. Some views belong to the inspector instead.
+    /// Whether the page's main area has a tab for the view with this cluster. Some views belong to the inspector instead.
     #[must_use]
     pub fn has_tab(self, setup: &Setup) -> bool {
         (self.0.has_tab)(setup)
@@ -262,27 +277,29 @@ impl StageView {
         self.0.shows_levels
     }
 
-    /// Its own caption for a comparison, if it has one.
+    /// The view's fixed caption for a side-by-side comparison, if it has one.
     pub(crate) fn compared_caption(self) -> Option<Sentence> {
         self.0.compared.map(|[lead, rest]| Sentence::new(lead, rest))
     }
 
-    /// The size at which to lay out the view for a room, and the transform from that drawing to the room.
+    /// The size at which to lay out the view for the available space `room`, and the transform that scales the drawing into
+    /// that space.
     #[must_use]
     pub fn fit(self, room: Size) -> (Size, Fit) {
         if let Some(board) = self.board(room) {
             return (board.size, Fit::of(board, room));
         }
         let fit = Fit::new(room);
-        let room = at_least_a_speck(room);
-        let times = |width: f64, height: f64| (room.width / width).min(room.height / height);
-        let least = match is_narrow(room) {
-            // Scaled down to such a height, the usual layout would be illegible.
-            true if self.0.has_low_layout && room.height < 260.0 => times(360.0, LOW.height),
-            true => times(360.0, 330.0),
-            false => times(620.0, 330.0),
+        let room = never_empty(room);
+        let scale_for = |width: f64, height: f64| (room.width / width).min(room.height / height);
+        let fitting = match is_narrow(room) {
+            true if self.0.has_low_layout && room.height < LOW_LAYOUT_BELOW => {
+                scale_for(360.0, LOW_LAYOUT.height)
+            }
+            true => scale_for(360.0, 330.0),
+            false => scale_for(620.0, 330.0),
         };
-        let scale = least.clamp(0.01, slide_scale(room));
+        let scale = fitting.clamp(0.01, slide_scale(room));
         (room.before_scaling(scale), Fit { scale, corner: Point::default(), ..fit })
     }
 
@@ -308,7 +325,7 @@ impl StageView {
         (self.0.grips)(scene, self.inner(scene, size))
     }
 
-    /// The picture for a room, and its size.
+    /// Draws the view into the available space `room`, and returns the marks and the size of the picture.
     ///
     /// # Errors
     /// Why there is nothing to draw at this moment.
@@ -319,27 +336,30 @@ impl StageView {
         let (size, scale) = self.laid_out(room);
         let mut marks = self.marks(scene, size);
         crate::draw::parts::enlarge(&mut marks, scale);
-        Ok((marks, at_least_a_speck(room)))
+        Ok((marks, never_empty(room)))
     }
 
-    /// The size of its layout for a room, and the factor by which that is scaled to fill the room.
+    /// The size at which the view is laid out for the available space `room`, and the factor that scales the layout to fill
+    /// that space.
     pub(crate) fn laid_out(self, room: Size) -> (Size, f64) {
-        let room = at_least_a_speck(room);
-        // Fitting a fixed board would leave the sides of a slide empty, so the view is laid out for the whole room.
+        let room = never_empty(room);
+        // Scaling a drawing of a fixed size would leave the sides of a slide empty, so even a view that has fixed sizes is laid
+        // out for the whole space.
         let scale = if self.0.boards.is_some() {
-            slide_scale(room).min(room.width / LOW.width).min(room.height / LOW.height)
+            slide_scale(room).min(room.width / LOW_LAYOUT.width).min(room.height / LOW_LAYOUT.height)
         } else {
             self.fit(room).1.scale
         };
         (room.before_scaling(scale), scale)
     }
 
-    /// The scale factor for one side of a comparison, whose room is small. `None` if the view would be illegible there.
+    /// The scale factor for one side of a comparison, which has only the small space `room`. `None` if the view would be
+    /// illegible in that space.
     pub(crate) fn scale_in_panel(self, room: Size) -> Option<f64> {
-        let least = if self.0.has_low_layout { LOW } else { Size { width: 320.0, height: 320.0 } };
+        let least = if self.0.has_low_layout { LOW_LAYOUT } else { Size { width: 320.0, height: 320.0 } };
         let most = (room.width / least.width).min(room.height / least.height);
-        let usual = if self.0.boards.is_some() { 1.0 } else { self.fit(room).1.scale.max(LEGIBLE) };
-        (self.0.has_low_layout || most >= LEGIBLE).then_some(usual.min(most))
+        let usual = if self.0.boards.is_some() { 1.0 } else { self.fit(room).1.scale.max(LEGIBLE_SCALE) };
+        (self.0.has_low_layout || most >= LEGIBLE_SCALE).then_some(usual.min(most))
     }
 
     /// The view's caption: the story's caption, unless the story is about something that this view does not show.
@@ -354,7 +374,7 @@ impl StageView {
         }
     }
 
-    /// Its text alternative: what the picture shows, with the same numbers.
+    /// The view's text alternative: what the picture shows, with the same numbers.
     #[must_use]
     pub fn describe(self, scene: &Scene<'_>) -> Vec<String> {
         let callouts =
@@ -377,12 +397,13 @@ impl PartialEq for StageView {
 
 impl Eq for StageView {}
 
-/// The scale that makes letters of 10 pixels, the smallest that a view has, 20 pixels high on a slide of 1920 × 1080.
+/// The factor by which a drawing is enlarged in a large space, at least 1. On a slide of 1920 × 1080 pixels it is 2, which
+/// makes the smallest font 20 pixels high.
 pub(crate) fn slide_scale(room: Size) -> f64 {
     (room.width / 960.0).min(room.height / 540.0).max(1.0)
 }
 
-/// Clamps a room to at least 8 × 8 pixels, since a hidden element has a size of zero.
-const fn at_least_a_speck(room: Size) -> Size {
+/// Enlarges a size to at least 8 × 8 pixels, since a hidden element has a size of zero.
+const fn never_empty(room: Size) -> Size {
     Size { width: room.width.max(8.0), height: room.height.max(8.0) }
 }

@@ -3,7 +3,8 @@
 use crate::draw::geometry::Segment;
 use crate::draw::mark::Point;
 
-/// A line along which keys are dragged. It runs from left to right, and has equal parts, such as the leaves of a Merkle tree.
+/// A horizontal line along which keys are dragged. The line is divided into `parts` equal parts, such as the leaves of a Merkle
+/// tree.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(crate) struct Rail {
     pub(crate) line: Segment,
@@ -11,7 +12,8 @@ pub(crate) struct Rail {
 }
 
 impl Rail {
-    /// The place of a position in this part. It keeps clear of the part's ends, so that it is never taken for the next one's.
+    /// The point for a ring position that lies in part number `part`. The point keeps clear of both ends of the part, so that
+    /// it never seems to belong to a neighbouring part.
     pub(crate) fn at(self, position: u64, part: u32) -> Point {
         const INSET: f64 = 7.0;
         let pitch = self.line.length() / f64::from(self.parts);
@@ -21,7 +23,7 @@ impl Rail {
         self.line.from.moved(pitch * f64::from(part) + inset + (pitch - inset * 2.0) * within, 0.0)
     }
 
-    /// The part of a whole turn, from 0 to 1, at which a point is level with it.
+    /// The ring position for a point's x coordinate, as a fraction of the whole ring from 0 to 1.
     pub(crate) fn turn(self, at: Point) -> f64 {
         ((at.x - self.line.from.x) / self.line.length()).clamp(0.0, 1.0)
     }

@@ -1,4 +1,6 @@
 //! The layout of views that have a ring and a bar for each node: side by side, or stacked on a phone.
+//!
+//! A [`Dial`] is the geometry of a ring with the places of its nodes, and a *disc* is the circle that represents a node.
 
 use super::ring::dial::Dial;
 use crate::draw::board::Fit;
@@ -13,26 +15,30 @@ use crate::views::ring::node;
 use crate::{Size, View};
 use ringside_core::NodeId;
 
-/// The most discs that are drawn on a ring. Of more nodes, every second or third gets one.
+/// The most node circles that are drawn on a ring. In a larger cluster, only every second, third, … node is drawn.
 const MOST_DISCS: u32 = 200;
-/// The least and the greatest width of the bars beside a ring, and the margin to their right.
+/// The minimum width of the bar chart beside a ring.
 const NARROWEST_BARS: f64 = 250.0;
+/// The maximum width of the bar chart beside a ring.
 const WIDEST_BARS: f64 = 370.0;
+/// The margin on either side of the bar chart.
 const GUTTER: f64 = 16.0;
 
-/// A ring, and the room for its bars.
+/// The geometry of a ring, and the rectangle for the bar chart that goes with it.
 pub(super) struct Split {
     pub(super) dial: Dial,
     pub(super) bars: Rect,
 }
 
 impl Split {
-    /// Divides a drawing. The ring keeps `margin` pixels free around itself; on a phone, the bars get `below` pixels.
+    /// Divides a drawing between the ring and the bars. The ring keeps `margin` pixels free around itself. On a phone, the bars
+    /// get a height of `below` pixels under the ring.
     pub(super) fn new(scene: &Scene<'_>, size: Size, margin: f64, below: f64) -> Self {
         Self::in_place(scene, size, margin).unwrap_or_else(|| Self::divided(&scene.view, size, margin, below))
     }
 
-    /// Leaves the ring where the Ring view has it; `None` if the bars do not fit beside it.
+    /// The layout that keeps the ring where the Ring view draws it, so that switching views moves no node. `None` if the bars
+    /// do not fit beside that ring.
     fn in_place(scene: &Scene<'_>, size: Size, margin: f64) -> Option<Self> {
         let ring = ring_in_place(scene, size)?;
         let left = ring.centre.x + ring.radius + margin + GUTTER;
@@ -44,9 +50,11 @@ impl Split {
         })
     }
 
+    /// The layout that moves and shrinks the ring to make space for the bars.
     fn divided(view: &View<'_>, size: Size, margin: f64, below: f64) -> Self {
         let Size { width, height } = size;
-        // The ring lies in `room`, to the right of `inset`.
+        // Centres a ring in an area of size `room` at the drawing's top left, leaving out the first `inset` pixels of its
+        // width.
         let ring = |room: Size, inset: f64| {
             let centre = Point::new(inset.midpoint(room.width), room.height / 2.0);
             let half = (room.width - inset).min(room.height) / 2.0;
@@ -68,14 +76,15 @@ impl Split {
     }
 }
 
-/// The circle of the Ring view, whose board is scaled into the same room. `None` on a phone, where labels need more of the width.
+/// The circle that the Ring view would draw in a space of this size. `None` on a phone, where labels need more of the width.
 fn ring_in_place(scene: &Scene<'_>, size: Size) -> Option<Circle> {
     let fit = Fit::new(scene.presentation.ring_room(size));
     let on_board = Dial::circle(&scene.view, fit.board.size);
     (!is_narrow(size)).then(|| Circle::new(fit.place(on_board.centre), on_board.radius * fit.scale))
 }
 
-/// A ring without bars: where the Ring view has it or, on a phone, in the middle with at most `part` of the width as its radius.
+/// The geometry of a ring without bars: where the Ring view draws it or, on a phone, centred with a radius of at most the
+/// fraction `part` of the width.
 pub(super) fn ring_alone(scene: &Scene<'_>, size: Size, part: f64) -> Dial {
     let in_the_middle = || Circle::new(size.centre(), (size.height * 0.36).min(size.width * part));
     let ring = ring_in_place(scene, size).unwrap_or_else(in_the_middle);
@@ -85,21 +94,23 @@ pub(super) fn ring_alone(scene: &Scene<'_>, size: Size, part: f64) -> Dial {
 /// Draws the nodes on a ring.
 pub(super) fn discs(view: &View<'_>, dial: &Dial, canvas: &mut Canvas) {
     for (node, at, radius) in dial.discs().into_iter().step_by(dial.nodes.div_ceil(MOST_DISCS) as usize) {
-        // Among the discs of all tokens, a long name would cover its neighbours. The bars name the colours then.
+        // If every token has a circle, a long name would cover the neighbouring circles, so the name gets no extra width. The
+        // labels of the bars then say which colour is which node.
         let width = if dial.further().next().is_some() { 0.0 } else { node::room_for_tag(dial, node) };
         node::labelled_disc(view, node, Circle::new(at, radius), width, canvas);
     }
 }
 
-/// The place of the disc before a bar, from `at` on, in a row of this height.
+/// The circle for the node to the left of a bar. Its left edge is at `at`, and `row` is the height of the bar's row.
 pub(super) fn bar_disc(at: Point, row: f64) -> Circle {
     let radius = (row * 0.42).clamp(LETTERED.min(row * 0.48), 13.0);
     Circle::new(at.moved(radius, 0.0), radius)
 }
 
-/// Draws the node that a bar belongs to, from `at` on, in a row of this height. Returns where the bar begins.
+/// Draws the circle and the name of the node that a bar belongs to, rightwards from `at`, in a row of height `row`. Returns the
+/// point at which the rest of the row begins.
 pub(super) fn bar_label(view: &View<'_>, node: NodeId, at: Point, row: f64, canvas: &mut Canvas) -> Point {
-    /// No panel has room for more bars.
+    /// How many nodes' names are measured. No chart has space for more bars.
     const MOST_BARS: usize = 24;
     const WIDEST_NAME: f64 = 76.0;
     let disc = bar_disc(at, row);
@@ -108,7 +119,8 @@ pub(super) fn bar_label(view: &View<'_>, node: NodeId, at: Point, row: f64, canv
         node::disc(view, node, disc, canvas);
         return at.moved(disc.radius * 2.0 + 9.0, 0.0);
     }
-    // The disc gives the bar's colour, and a figure's reader selects it to crash the node.
+    // The name does not fit into the circle. The circle is drawn anyway: it shows the node's colour, and the reader of a figure
+    // clicks it to crash the node.
     node::unnamed_disc(view, node, disc, canvas);
     let at = at.moved(disc.radius * 2.0 + 4.0, 0.0);
     let lettering = left(11.5).bold();

@@ -1,4 +1,5 @@
-//! Latency and staleness: measured over the run so far, beside the predictions of the WARS model.
+//! Latency and staleness: measured over the run so far, beside the predictions of the WARS model, which samples the delays of a
+//! write, its ack, a read and its response.
 
 use crate::draw::canvas::Canvas;
 use crate::draw::mark::{Ink, Lettering, Mark, Point, Stroke};
@@ -12,11 +13,11 @@ use std::cell::RefCell;
 
 /// The percentiles that are reported, in thousandths.
 pub const PERCENTILES: [u32; 4] = [500, 900, 990, 999];
-/// Upper bounds of the groups of gets, in µs: the time from the last acknowledged put of the key to the start of the
-/// get.
+/// Gets are grouped by the time from the last acknowledged put of their key to their own start. These are the upper bounds of
+/// the groups, in µs.
 pub const SINCE: [u64; 4] = [1_000, 10_000, 100_000, u64::MAX];
 /// How many writes of a key before a get are searched for the last acknowledged one.
-const LOOKED_AT: usize = 64;
+const SEARCHED_WRITES: usize = 64;
 /// The number of trials in a prediction: enough for its 99.9th percentile.
 pub const TRIALS: u32 = 20_000;
 /// The number of equal steps into which a prediction divides the probabilities from 0 to 1.
@@ -33,23 +34,23 @@ pub struct Measured {
     pub gaps: Vec<(u64, bool)>,
 }
 
-/// The model's predictions: each list ascending, in µs, at even steps of probability from 0 to 1.
+/// The model's predictions. Each list has the quantiles of a time, in µs, at even steps of probability from 0 to 1.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Predicted {
     /// How long a put takes.
     pub puts: Vec<f64>,
     /// How long a get takes.
     pub gets: Vec<f64>,
-    /// How long after a put a get is fresh.
+    /// How long after a put's acknowledgement a get must begin in order to see that put.
     pub waits: Vec<f64>,
 }
 
 /// A group of gets that began about equally long after a put.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Fresh {
-    /// How many gets.
+    /// The number of gets in the group.
     pub gets: usize,
-    /// How many of those gets saw the put.
+    /// The number of gets in the group that saw the put.
     pub fresh: usize,
     /// The share of fresh gets that the model predicts, 0 to 1; `None` without a prediction.
     pub predicted: Option<f64>,
@@ -63,34 +64,15 @@ impl Measured {
         let mut measured = Self::default();
         let ended = |op: &&Op| op.end_by(view.position).is_some_and(|end| end.outcome == OpOutcome::Ok);
         let begun = view.begun();
-        let numbers = |act: &Act| {
-            matches!(act, Act::Set(to) if to.n.or(to.r).or(to.w).is_some())
-                || matches!(act, Act::Set(to) if to.read_level.or(to.write_level).is_some())
-                || matches!(act, Act::Network(to) if to.delay.is_some())
-        };
-        let sets = view.trace().acts().take_while(|(position, _)| *position <= view.position);
-        let sets = sets.filter(|(_, event)| matches!(&event.what, What::Act { act, .. } if numbers(act)));
-        let since = sets.last().map_or(0, |(position, _)| position);
-        let counts = |op: &Op| op.start_at > since;
-        for (at, op) in begun.iter().enumerate().filter(|(_, op)| counts(op) && ended(op)) {
+        let since = last_change_of_settings(view);
+        for (at, op) in begun.iter().enumerate().filter(|(_, op)| op.start_at > since && ended(op)) {
             let Some(end) = &op.end else { continue };
             let took = end.at.since(op.start).as_micros();
             if op.kind.is_write() {
                 measured.puts.push(took);
-                continue;
-            }
-            measured.gets.push(took);
-            let acknowledged =
-                |write: &&Op| write.end_by(op.start_at).is_some_and(|end| end.outcome == OpOutcome::Ok);
-            let writes =
-                begun[..at].iter().rev().filter(|write| write.kind.is_write() && write.key == op.key);
-            let last = writes.take(LOOKED_AT).filter(acknowledged);
-            let last = last.max_by_key(|write| write.end.as_ref().map(|end| end.position));
-            if let Some(((write, (dot, _)), returned)) =
-                last.and_then(|write| Some((write, write.dot?))).zip(end.returned.as_ref())
-                && let Some(before) = &write.end
-            {
-                measured.gaps.push((op.start.since(before.at).as_micros(), returned.clock().covers(dot)));
+            } else {
+                measured.gets.push(took);
+                measured.gaps.extend(gap_after_write(op, &begun[..at]));
             }
         }
         measured.puts.sort_unstable();
@@ -106,17 +88,44 @@ impl Measured {
             let within: Vec<(u64, bool)> =
                 self.gaps.iter().filter(|(gap, _)| (from..to).contains(gap)).copied().collect();
             from = to;
-            let told = predicted.filter(|_| !within.is_empty()).map(|predicted| {
+            let expected = predicted.filter(|_| !within.is_empty()).map(|predicted| {
                 let each = within.iter().map(|(gap, _)| predicted.fresh_after(*gap)).sum::<f64>();
                 each / within.len() as f64
             });
             Fresh {
                 gets: within.len(),
                 fresh: within.iter().filter(|(_, fresh)| *fresh).count(),
-                predicted: told,
+                predicted: expected,
             }
         })
     }
+}
+
+/// The position of the last action so far that changed N, R, W, a consistency level or the network's delays; 0 if none has.
+fn last_change_of_settings(view: &View<'_>) -> u64 {
+    let changes_model = |act: &Act| {
+        matches!(act, Act::Set(to) if to.n.or(to.r).or(to.w).is_some())
+            || matches!(act, Act::Set(to) if to.read_level.or(to.write_level).is_some())
+            || matches!(act, Act::Network(to) if to.delay.is_some())
+    };
+    let acts = view.trace().acts().take_while(|(position, _)| *position <= view.position);
+    let changes =
+        acts.filter(|(_, event)| matches!(&event.what, What::Act { act, .. } if changes_model(act)));
+    changes.last().map_or(0, |(position, _)| position)
+}
+
+/// The time in µs from the last acknowledged write of a get's key to the start of the get, and whether the get saw that write.
+/// `earlier` are the requests that began before the get. `None` if there is no such write.
+fn gap_after_write(get: &Op, earlier: &[Op]) -> Option<(u64, bool)> {
+    let acknowledged =
+        |write: &&Op| write.end_by(get.start_at).is_some_and(|end| end.outcome == OpOutcome::Ok);
+    let writes = earlier.iter().rev().filter(|write| write.kind.is_write() && write.key == get.key);
+    let candidates = writes.take(SEARCHED_WRITES).filter(acknowledged);
+    let write = candidates.max_by_key(|write| write.end.as_ref().map(|end| end.position))?;
+    let (dot, _) = write.dot?;
+    let returned = get.end.as_ref()?.returned.as_ref()?;
+    let acknowledged_at = write.end.as_ref()?.at;
+    Some((get.start.since(acknowledged_at).as_micros(), returned.clock().covers(dot)))
 }
 
 /// The input for the prediction model: a scenario without steps, with the network as it is at the view's position.
@@ -133,8 +142,8 @@ pub fn unpredictable(setup: &Setup) -> Option<&'static str> {
     (setup.centres.len() > 1).then_some("the model has only one datacenter")
 }
 
-/// As [`unpredictable`], of a whole run. In the model a get counts the fastest replies, so it is quicker than one that asks only
-/// the replicas that it needs.
+/// Why the model does not apply to a run: a reason of [`unpredictable`], or that the run's gets ask only as many replicas as
+/// they need. In the model a get asks all replicas and counts the fastest replies, which is quicker.
 #[must_use]
 pub fn unpredictable_run(recording: &Recording) -> Option<&'static str> {
     let asks_fewer = recording.ring().reads_only_needed().then_some("the model’s gets ask all replicas");
@@ -158,7 +167,7 @@ pub fn micros(waits: &Waits, thousandths: u32) -> f64 {
 }
 
 impl Predicted {
-    /// Runs the model. That takes longer than a frame.
+    /// Runs the model, which takes longer than one animation frame.
     #[must_use]
     pub fn of(model: Model) -> Self {
         let prediction = Prediction::of(model, TRIALS, 0);
@@ -190,7 +199,8 @@ pub fn percentile(sorted: &[u64], thousandths: u32) -> Option<Span> {
     sorted.get(rank - 1).map(|micros| Span::from_micros(*micros))
 }
 
-/// The percentile of a list at even steps of probability; `None` if it is infinite.
+/// A percentile from a list of quantiles at even steps of probability, as in [`Predicted`]; `None` if the percentile is
+/// infinite.
 #[must_use]
 pub fn predicted_percentile(steps: &[f64], thousandths: u32) -> Option<Span> {
     let last = steps.len().checked_sub(1)?;
@@ -251,22 +261,31 @@ fn predicted(model: Model) -> Predicted {
     })
 }
 
-/// The share of requests answered within each time: a solid line as measured, a dashed one as predicted.
+/// Draws a latency chart: the share of requests answered within each time, as a solid line for `measured` and a dashed line for
+/// `predicted`.
 #[must_use]
 pub fn latencies(title: &str, measured: &[u64], predicted: &[f64], size: Size) -> Vec<Mark> {
+    /// The percentile, in thousandths, that sets the length of the time axis, so that a few outliers do not squeeze the curve.
+    const AXIS_PERCENTILE: u32 = 995;
+    /// The shortest time axis, in µs.
+    const SHORTEST_AXIS: u64 = 1_000;
+    /// The measured curve is thinned to about this many steps, since finer steps could not be seen.
+    const MOST_STEPS: usize = 200;
     let mut marks = Vec::new();
     let top = 22.0;
     let bottom = size.height - 22.0;
-    let longest = percentile(measured, 995).map_or(0, Span::as_micros);
-    let longest = longest.max(predicted_percentile(predicted, 995).map_or(0, Span::as_micros)).max(1_000);
+    let longest = percentile(measured, AXIS_PERCENTILE).map_or(0, Span::as_micros);
+    let longest = longest
+        .max(predicted_percentile(predicted, AXIS_PERCENTILE).map_or(0, Span::as_micros))
+        .max(SHORTEST_AXIS);
     let scale = Scale::new(Time::ZERO, Time::from_micros(longest + longest / 10), 44.0, size.width - 20.0);
     let small = Lettering::plain(12.0);
     marks.push(Mark::text(Point::new(scale.left, 9.0), title, left(small.size).bold(), Ink::Text));
     let y = |part: f64| bottom + (top - bottom) * part;
-    for (part, told) in [(0.0, "0 %"), (0.5, "50 %"), (0.9, "90 %"), (1.0, "")] {
+    for (part, label) in [(0.0, "0 %"), (0.5, "50 %"), (0.9, "90 %"), (1.0, "")] {
         let [from, to] = [scale.left, scale.right].map(|x| Point::new(x, y(part)));
         marks.push(Mark::line(from, to).line_of(Ink::Hair, 1.0));
-        marks.push(Mark::text(from.moved(-6.0, 0.0), told, right(small.size), Ink::Muted));
+        marks.push(Mark::text(from.moved(-6.0, 0.0), label, right(small.size), Ink::Muted));
     }
     for tick in scale.ticks(72.0) {
         let at = Point::new(scale.x(tick), bottom);
@@ -283,8 +302,7 @@ pub fn latencies(title: &str, measured: &[u64], predicted: &[f64], size: Size) -
     }
     if !measured.is_empty() {
         let all = measured.len() as f64;
-        // No more steps than there are pixels.
-        let every = measured.len().div_ceil(200).max(1);
+        let every = measured.len().div_ceil(MOST_STEPS).max(1);
         let mut points = vec![Point::new(within(measured[0] as f64), y(0.0))];
         for (at, micros) in
             measured.iter().enumerate().filter(|(at, _)| at % every == 0 || at + 1 == measured.len())

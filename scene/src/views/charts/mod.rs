@@ -1,4 +1,8 @@
-//! The Charts view: latency and staleness, measured and predicted.
+//! The Charts view: the latency of puts and gets, measured in the run and predicted by the model.
+//!
+//! The chart for puts is above the chart for gets, with a legend below both. The charts stretch to the available space; a
+//! narrow one gets fewer ticks on the time axis, and a wrapped legend. The staleness curves and the table of all R and W are
+//! not part of the view, but belong to the same predictions.
 
 pub mod latency;
 pub mod quorum_table;

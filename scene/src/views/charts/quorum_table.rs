@@ -16,11 +16,12 @@ pub struct Figures {
     puts: Vec<f64>,
     /// The median time of a get, in µs, by the number of replies that it waits for.
     gets: Vec<f64>,
-    /// The share of gets that miss the put before them, 0 to 1: for R = 1 by W, then for R = 2, and so on.
+    /// The share of gets that miss the preceding put, from 0 to 1, for each R and W. The value for R and W has the index `(R -
+    /// 1) * N + (W - 1)`.
     missed: Vec<f64>,
 }
 
-/// The table for these settings and this many members.
+/// The table of all R and W for a cluster's settings and its number of members.
 #[derive(Clone, Copy, Debug)]
 pub struct QuorumTable<'a> {
     config: &'a Config,
@@ -50,8 +51,8 @@ impl<'a> QuorumTable<'a> {
         Self { config, members, figures, has_slow_replicas: false }
     }
 
-    /// The table for a network whose [delays bring in fallbacks](ringside_sim::guarantee::Settings::delays_bring_in_fallbacks),
-    /// if `are_slow`. The model has none, so it cannot say how often overlapping quorums then miss a put.
+    /// Sets whether the network's [delays bring in fallbacks](ringside_sim::guarantee::Settings::delays_bring_in_fallbacks). If
+    /// they do, a get can miss a put although R + W > N. The model has no fallbacks, so the table cannot say how often.
     #[must_use]
     pub const fn with_slow_replicas(self, are_slow: bool) -> Self {
         Self { has_slow_replicas: are_slow, ..self }
@@ -93,10 +94,11 @@ impl<'a> QuorumTable<'a> {
         self.spare_replicas(w)
     }
 
+    /// How many replicas may be down for a request that needs `need` responses, in words.
     fn spare_replicas(&self, need: u32) -> String {
-        // No fallback replaces a replica whose failure is not detected.
-        let is_blind = has_fallbacks(self.config, self.members) && !notices_failures(self.config);
-        let spare = if is_blind { 0 } else { self.replicas().saturating_sub(need) };
+        // A fallback replaces only a replica whose failure is detected, so without failure detection no replica may be down.
+        let misses_failures = has_fallbacks(self.config, self.members) && !notices_failures(self.config);
+        let spare = if misses_failures { 0 } else { self.replicas().saturating_sub(need) };
         match spare {
             0 if self.replicas() == 1 => "must be up".to_owned(),
             0 => "all must be up".to_owned(),
@@ -136,7 +138,7 @@ impl<'a> QuorumTable<'a> {
         Some((share * 1_000.0 + 0.5) as u32)
     }
 
-    /// The full name of a cell.
+    /// The cell for `r` and `w` as a full sentence, such as `R = 1, W = 2: 3 % of gets are stale`.
     #[must_use]
     pub fn name(&self, r: u32, w: u32) -> String {
         let words = match self.missed(r, w) {
@@ -148,15 +150,15 @@ impl<'a> QuorumTable<'a> {
         format!("R = {r}, W = {w}: {words}")
     }
 
-    /// For each replica of a key, whether it acked the put and whether it answered the get, if they share as few
-    /// replicas as they can.
+    /// For each replica of a key, whether it acked the put and whether it answered the get, in the worst case: the two quorums
+    /// share as few replicas as possible.
     pub fn parts(&self, r: u32, w: u32) -> impl Iterator<Item = (bool, bool)> + use<> {
         let replicas = self.replicas();
         (0..replicas).map(move |at| (at < w, at + r >= replicas))
     }
 
-    /// The consequences of the settings in force, to stand after `R = 1, W = 2: `. `None` if a key has fewer replicas than
-    /// R or W.
+    /// The latency and the staleness for the current R and W, as a sentence to follow `R = 1, W = 2: `. `None` if a key has
+    /// fewer replicas than R or W.
     #[must_use]
     pub fn sentence(&self) -> Option<String> {
         let r = self.config.r;
@@ -190,7 +192,7 @@ pub fn question(delays: Delays) -> Scenario {
     Scenario { setup, ..Scenario::default() }
 }
 
-/// The assumptions behind the figures: `Median latency at 1 ms to 4 ms a hop, with no failures.`
+/// The assumptions behind the predictions, such as `Median latency at 1 ms to 4 ms a hop, with no failures.`
 #[must_use]
 pub fn conditions(delays: &Delays) -> String {
     let delay = delays.write;
@@ -206,19 +208,20 @@ pub fn conditions(delays: &Delays) -> String {
 }
 
 const AT_ONCE: &str = "at once";
+/// A shorter latency, in µs, is called [`AT_ONCE`], since `text::rounded` cannot distinguish it from zero.
+const SHORTEST_MICROS: f64 = 50.0;
 
-/// The placeholder for a figure that is not computed yet.
+/// The placeholder for a prediction that is not computed yet.
 fn unknown() -> String {
     "…".to_owned()
 }
 
-/// The median for a request that needs `need` answers.
+/// The median latency, in words, of a request that needs `need` responses.
 fn takes(medians: &[f64], need: u32) -> String {
     match medians.get((need as usize).wrapping_sub(1)) {
         None => unknown(),
         Some(micros) if !micros.is_finite() => "more than 1 h".to_owned(),
-        // Too short for `rounded` to distinguish from zero.
-        Some(micros) if *micros < 50.0 => AT_ONCE.to_owned(),
+        Some(micros) if *micros < SHORTEST_MICROS => AT_ONCE.to_owned(),
         Some(micros) => text::rounded(Span::from_micros(*micros as u64)),
     }
 }

@@ -9,14 +9,14 @@ use crate::draw::scale::Scale;
 use ringside_core::{Span, Time};
 use ringside_sim::predict::Prediction;
 
-/// A curve.
+/// One prediction's curve in a panel.
 #[derive(Clone, Copy, Debug)]
 pub struct Curve<'a> {
-    /// The prediction it shows.
+    /// The prediction that the curve shows.
     pub prediction: &'a Prediction,
-    /// Its name, such as `R = 2, W = 1`.
+    /// The curve's name in the legend, such as `R = 2, W = 1`.
     pub name: &'a str,
-    /// Whether its line is dashed.
+    /// Whether the curve is dashed.
     pub dashed: bool,
 }
 
@@ -27,9 +27,9 @@ pub struct Panel<'a> {
     pub title: &'a str,
     /// The curves, which the legend names in this order.
     pub curves: &'a [Curve<'a>],
-    /// The last moment shown; the first is that of the acknowledgement.
+    /// The end of the time axis, which begins at the acknowledgement of the write.
     pub until: Span,
-    /// The least percentage shown, below 100; anything less lies on the lower edge.
+    /// The percentage at the bottom of the vertical axis, below 100. A lower probability is drawn on the bottom edge.
     pub from_percent: u32,
 }
 
@@ -40,9 +40,9 @@ const BOTTOM: f64 = 44.0;
 const RIGHT: f64 = 24.0;
 /// The distance between the points of a curve, in pixels.
 const STEP: f64 = 2.0;
-const LETTERS: f64 = 12.0;
+const FONT_SIZE: f64 = 12.0;
 
-/// The panel, its top left corner at `at`.
+/// Draws a panel with its top left corner at `at`.
 #[must_use]
 pub fn panel(panel: &Panel<'_>, at: Point, size: Size) -> Vec<Mark> {
     let plot = Plot {
@@ -51,7 +51,7 @@ pub fn panel(panel: &Panel<'_>, at: Point, size: Size) -> Vec<Mark> {
         bottom: at.y + size.height - BOTTOM,
         from: f64::from(panel.from_percent.min(99)) / 100.0,
     };
-    let title = Lettering::plain(LETTERS + 2.0).bold().anchor(Anchor::Start);
+    let title = Lettering::plain(FONT_SIZE + 2.0).bold().anchor(Anchor::Start);
     let mut marks = vec![Mark::text(Point::new(plot.scale.left, at.y + 14.0), panel.title, title, Ink::Text)];
     plot.axes(panel, &mut marks);
     for (row, curve) in (1..).zip(panel.curves.iter().rev()) {
@@ -61,10 +61,12 @@ pub fn panel(panel: &Panel<'_>, at: Point, size: Size) -> Vec<Mark> {
     marks
 }
 
+/// The axes of a panel: time to the right, and probability upwards.
 struct Plot {
     scale: Scale,
     top: f64,
     bottom: f64,
+    /// The probability at the bottom edge.
     from: f64,
 }
 
@@ -75,7 +77,7 @@ impl Plot {
     }
 
     fn axes(&self, panel: &Panel<'_>, marks: &mut Vec<Mark>) {
-        let letters = Lettering::plain(LETTERS);
+        let letters = Lettering::plain(FONT_SIZE);
         let Scale { left, right, .. } = self.scale;
         for percent in (panel.from_percent.div_ceil(10) * 10..=100).step_by(10) {
             let y = self.y(f64::from(percent) / 100.0);
@@ -108,7 +110,7 @@ impl Plot {
 
     /// Draws a row of the legend in the lower right corner, which rising curves leave free. Rows count upwards.
     fn legend(&self, curve: &Curve<'_>, row: f64, marks: &mut Vec<Mark>) {
-        let letters = Lettering::plain(LETTERS).anchor(Anchor::Start).halo();
+        let letters = Lettering::plain(FONT_SIZE).anchor(Anchor::Start).halo();
         let at = Point::new(self.scale.right - 130.0, self.bottom - 18.0 * row);
         marks.push(Mark::line(at, at.moved(28.0, 0.0)).stroke(stroke(curve)));
         marks.push(Mark::text(at.moved(36.0, 0.0), curve.name, letters, Ink::Text));

@@ -1,10 +1,11 @@
-//! An arrow for each message about the member, and on the latest what it says: a chip in flight, and a label once it has arrived.
+//! The arrows of the Gossip view: one for each message about the watched member. The latest arrow also shows the message's
+//! content: in a chip (a small box) while it is in flight, and as plain text once it has arrived.
 //!
-//! A message takes a thousandth of the time between rounds, so its arrow stays after it has arrived.
+//! A message takes about a thousandth of the time between gossip rounds, so its arrow stays after it has arrived.
 
 use super::layout::Layout;
 use super::suspicion::Suspicion;
-use super::{FEW, words};
+use super::{MOST_LISTED, words};
 use crate::draw::canvas::Canvas;
 use crate::draw::chip::{Chip, Finish};
 use crate::draw::geometry::Rect;
@@ -16,24 +17,26 @@ use crate::views::ring::messages::Course;
 use crate::{Size, View};
 use ringside_sim::MessageRecord;
 
-/// The parts of its course at which a chip sets out and comes to rest.
+/// Where a message's chip starts and where it stops, as fractions of the arrow's length.
 const CHIP_PATH: [f64; 2] = [0.2, 0.66];
-/// The most earlier arrows of heartbeats.
-const EARLIER: usize = 3;
-/// How much paler than the latest an earlier arrow is at once, and the opacity at which it disappears.
+/// How many arrows of earlier heartbeat messages are drawn at most.
+const MOST_EARLIER: usize = 3;
+/// How much opacity an arrow loses as soon as a later message follows it.
 const FADED: f64 = 0.3;
+/// An arrow is not drawn once its opacity has fallen to this value.
 const FAINTEST: f64 = 0.15;
-/// The lines of an arrow that matters now, and of any other.
+/// The stroke of a current message's arrow.
 const STRONG: Stroke = Stroke::solid(Ink::Text, 2.0);
+/// The stroke of an earlier or lost message's arrow.
 const PALE: Stroke = Stroke::solid(Ink::Muted, 1.5);
 /// The length of an arrow's head.
-const HEAD: f64 = 10.0;
-/// The room that a chip keeps from the headline and from the discs.
-const CLEAR: f64 = 4.0;
+const HEAD_LENGTH: f64 = 10.0;
+/// The distance that chips and arrows keep from the headline and from the circles of the nodes.
+const CLEARANCE: f64 = 4.0;
 /// How far each of two opposite arrows lies from the line between their nodes.
 const LANE: f64 = 7.0;
-/// The part of a round for which an exchange before the swap stays visible.
-const GLIMPSE: f64 = 0.4;
+/// The fraction of a gossip round for which an exchange stays visible, before the opening shows one exchange in full.
+const EXCHANGE_VISIBLE: f64 = 0.4;
 
 pub(super) struct Arrows<'a> {
     pub(super) view: &'a View<'a>,
@@ -41,11 +44,12 @@ pub(super) struct Arrows<'a> {
 }
 
 impl Arrows<'_> {
-    pub(super) fn draw(&self, found: &Suspicion, reports: &[Report<'_>], canvas: &mut Canvas) {
+    /// Draws an arrow for each of the latest `reports`, and the content of the last one.
+    pub(super) fn draw(&self, beliefs: &Suspicion, reports: &[Report<'_>], canvas: &mut Canvas) {
         let Some((latest, earlier)) = reports.split_last() else { return };
-        let most = if latest.counter.is_some() { EARLIER } else { FEW };
+        let most = if latest.counter.is_some() { MOST_EARLIER } else { MOST_LISTED };
         for report in earlier.iter().rev().take(most) {
-            // The arrows of a request stay, and show the way that it has come.
+            // The arrows of a join or leave request do not fade, so they show the path along which the request has spread.
             let opacity = if report.counter.is_some() { self.freshness(report.message) - FADED } else { 1.0 };
             self.draw_pale(report.message, opacity, canvas);
         }
@@ -53,11 +57,11 @@ impl Arrows<'_> {
         let is_over = self.freshness(message) == 0.0;
         self.draw_arrow(message, self.course(message), if is_over { PALE } else { STRONG }, 1.0, canvas);
         if !is_over && !self.is_lost(message) {
-            self.draw_chip(found, latest, canvas);
+            self.draw_chip(beliefs, latest, canvas);
         }
     }
 
-    /// Draws the latest message of a swap in each direction, side by side.
+    /// Draws the latest message in each direction of the exchange that the opening shows, as two parallel arrows.
     pub(super) fn draw_swap(&self, swap: &Swap<'_>, canvas: &mut Canvas) {
         let sent = swap.messages.iter().filter(|message| message.sent_at <= self.view.position);
         for message in sent.rev().take(2) {
@@ -72,12 +76,12 @@ impl Arrows<'_> {
     /// Draws a fading arrow for each exchange that has just begun, so that no counter changes without a visible cause.
     pub(super) fn draw_recent_exchanges(&self, canvas: &mut Canvas) {
         let latest = sent_by(self.view.trace(), self.view.position).iter().rev();
-        for digest in latest.filter(|message| is_digest(message)).take(EARLIER) {
-            self.draw_pale(digest, 1.0 - (1.0 - self.freshness(digest)) / GLIMPSE, canvas);
+        for digest in latest.filter(|message| is_digest(message)).take(MOST_EARLIER) {
+            self.draw_pale(digest, 1.0 - (1.0 - self.freshness(digest)) / EXCHANGE_VISIBLE, canvas);
         }
     }
 
-    /// 1 for a message that has just been sent, and 0 after a round.
+    /// How recent a message is: 1 when it has just been sent, falling to 0 after one gossip round.
     fn freshness(&self, message: &MessageRecord) -> f64 {
         let round = self.view.snapshot.config.gossip.map_or(1, |round| round.as_micros().max(1));
         (1.0 - self.view.now.since(message.sent).as_micros() as f64 / round as f64).max(0.0)
@@ -87,7 +91,7 @@ impl Arrows<'_> {
         message.fate.is_some_and(|fate| fate.lost.is_some() && fate.position <= self.view.position)
     }
 
-    /// How far the chip of a message has come on its course, and whether the message is still on its way.
+    /// The position of a message's chip as a fraction of the arrow's length, and whether the message is still in flight.
     fn progress(&self, message: &MessageRecord) -> (f64, bool) {
         let [start, rest] = CHIP_PATH;
         match Stand::of(self.view, message) {
@@ -112,8 +116,8 @@ impl Arrows<'_> {
         canvas: &mut Canvas,
     ) {
         let (part, is_in_flight) = self.progress(message);
-        let shaft = course.until((1.0 - HEAD * 0.6 / course.from.distance(course.to)).max(0.0));
-        let head = |ink| arrowhead(course.control, course.to, HEAD, ink).faded(opacity);
+        let shaft = course.until((1.0 - HEAD_LENGTH * 0.6 / course.from.distance(course.to)).max(0.0));
+        let head = |ink| arrowhead(course.control, course.to, HEAD_LENGTH, ink).faded(opacity);
         if self.is_lost(message) {
             canvas.underlay([course.until(part).mark().stroke(PALE).faded(opacity)]);
             canvas.underlay(cross(course.at(part), 4.0, Ink::Muted, opacity));
@@ -126,14 +130,14 @@ impl Arrows<'_> {
         }
     }
 
-    fn draw_chip(&self, found: &Suspicion, report: &Report<'_>, canvas: &mut Canvas) {
-        let words = match (report.counter, found.news) {
-            (Some(counter), _) => words::counter(self.view, found.member, counter),
+    fn draw_chip(&self, beliefs: &Suspicion, report: &Report<'_>, canvas: &mut Canvas) {
+        let words = match (report.counter, beliefs.news) {
+            (Some(counter), _) => words::counter(self.view, beliefs.member, counter),
             (None, Some(News::Leave(_))) => self.view.word("leave"),
             (None, _) => self.view.word("join"),
         };
-        let Some(form) = self.layout.form.filter(|_| !words.is_empty()) else { return };
-        let chip = Chip::new(&words, form.counter - 1.0);
+        let Some(style) = self.layout.style.filter(|_| !words.is_empty()) else { return };
+        let chip = Chip::new(&words, style.counter - 1.0);
         let (part, is_in_flight) = self.progress(report.message);
         let at = self.clear_of_the_ring(self.course(report.message).at(part), chip.size);
         if canvas.hides_a_text(Rect::new(at, chip.size)) {
@@ -142,7 +146,7 @@ impl Arrows<'_> {
         if is_in_flight {
             canvas.draw_all(chip.marks(at, if report.is_news { Finish::Filled } else { Finish::Outlined }));
         } else {
-            // A chip would seem to be still on its way.
+            // The message has arrived, so its content is plain text. A chip would suggest that it is still in flight.
             canvas.text(at, &words, chip.lettering, if report.is_news { Ink::Text } else { Ink::Muted });
         }
     }
@@ -160,30 +164,32 @@ impl Arrows<'_> {
         let outwards = if off.abs() < 1.0 { 1.0 } else { off.signum() };
         let middle = self.layout.middle();
         let needed = reach(middle, normal) + if middle.width > 0.0 { dial.disc } else { 0.0 };
-        // Between neighbours it bends inwards, where a chip has room.
+        // An arrow between neighbouring nodes bends towards the centre of the ring, so that its chip fits.
         let wanted = off.abs().min(dial.orbit * 0.72).max(needed);
-        // The middle of a curve lies half as far out as its control point.
+        // The midpoint of a quadratic curve moves half as far as its control point, hence the factor 2.
         let bend = (wanted - off.abs()) * outwards * 2.0;
         let control = start.towards(end, 0.5).moved(normal.x * bend, normal.y * bend);
-        let trim = |at: Point| at.towards(control, (dial.disc + CLEAR) / at.distance(control).max(1.0));
+        let trim = |at: Point| at.towards(control, (dial.disc + CLEARANCE) / at.distance(control).max(1.0));
         Course { from: trim(start), control, to: trim(end) }
     }
 
-    /// The place of a chip, moved along the radius until it covers neither the discs nor the headline.
+    /// Moves the centre `at` of a chip towards or away from the ring's centre, until the chip covers neither the nodes nor the
+    /// headline.
     fn clear_of_the_ring(&self, at: Point, chip: Size) -> Point {
         let dial = &self.layout.dial;
         let distance = at.distance(dial.centre).max(1.0);
         let out = Point::new((at.x - dial.centre.x) / distance, (at.y - dial.centre.y) / distance);
-        let most = dial.orbit - dial.disc - CLEAR - reach(chip, out);
+        let most = dial.orbit - dial.disc - CLEARANCE - reach(chip, out);
         let middle = self.layout.middle();
-        let exit = |own: f64, other: f64, share: f64| (own.midpoint(other) + CLEAR) / share.abs().max(1e-6);
+        let exit =
+            |own: f64, other: f64, share: f64| (own.midpoint(other) + CLEARANCE) / share.abs().max(1e-6);
         let least = exit(middle.width, chip.width, out.x).min(exit(middle.height, chip.height, out.y));
         let least = if middle.width > 0.0 { least } else { 0.0 };
         dial.centre.towards(at, distance.max(least).min(most) / distance)
     }
 }
 
-/// How far a box extends from its centre in a direction, which has the length 1.
+/// How far a box extends from its centre along the unit vector `direction`.
 fn reach(size: Size, direction: Point) -> f64 {
     (size.width * direction.x.abs()).midpoint(size.height * direction.y.abs())
 }

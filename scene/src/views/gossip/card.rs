@@ -1,4 +1,5 @@
-//! The card beside a node: the member's counter as that node knows it, how long it has stood still, and the verdict.
+//! The card beside a node in the Gossip view. It shows the watched member's heartbeat counter as that node knows it, the time
+//! since the counter last rose, and the node's suspicion: as a bar, or in words once the node considers the member down.
 
 use super::suspicion::{Observer, Suspicion};
 use super::words;
@@ -11,28 +12,34 @@ use crate::narration::label;
 use crate::{Size, View};
 use ringside_core::Span;
 
-/// A card has room for a counter of this many characters after the name, as in `C: 100`.
-const DIGITS: usize = 5;
-/// The least room between two things on a line.
+/// How many characters fit on a card after the member's name: the `: 100` of `C: 100`.
+const COUNTER_CHARACTERS: usize = 5;
+/// The minimum space between two items on a line.
 const GAP: f64 = 5.0;
-/// The middles of the counter's line and of the suspicion's, as parts of a card's height.
+/// The vertical centre of the counter's line, as a fraction of the card's height.
 const COUNTER_LINE: f64 = 0.32;
+/// The vertical centre of the suspicion's line, as a fraction of the card's height.
 const SUSPICION_LINE: f64 = 0.72;
 
-/// The measures of a card.
+/// A second and a minute, in µs.
+const SECOND: u64 = 1_000_000;
+const MINUTE: u64 = 60 * SECOND;
+
+/// The font sizes and the dimensions of a card.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub(super) struct Form {
-    /// The font sizes of the counter, and of the other texts.
+pub(super) struct CardStyle {
+    /// The font size of the counter.
     pub(super) counter: f64,
+    /// The font size of the other texts.
     pub(super) small: f64,
     padding: f64,
-    /// The width for the age of the counter. Without any, the counter also lacks the member's name.
+    /// The width for the time since the counter last rose. If it is 0, the card also omits the member's name.
     age: f64,
     height: f64,
 }
 
-impl Form {
-    /// The fullest first.
+impl CardStyle {
+    /// All styles, from the largest and most detailed to the smallest.
     pub(super) const ALL: [Self; 3] = [
         Self { counter: 15.0, small: 12.5, padding: 9.0, age: 58.0, height: 52.0 },
         Self { counter: 12.5, small: 11.0, padding: 5.0, age: 22.0, height: 38.0 },
@@ -42,8 +49,12 @@ impl Form {
     /// The size of a card, whichever member it is about.
     pub(super) fn size(self, view: &View<'_>) -> Size {
         let name = if self.has_name() { view.recording.labels().longest_label() } else { 0 };
-        let counter = self.lettering().width("0") * (name + DIGITS) as f64;
+        let counter = self.lettering().width("0") * (name + COUNTER_CHARACTERS) as f64;
         Size::new(counter + self.age + self.padding * 2.0, self.height)
+    }
+
+    fn is_largest(self) -> bool {
+        self == Self::ALL[0]
     }
 
     const fn has_name(self) -> bool {
@@ -57,25 +68,26 @@ impl Form {
 
 pub(super) struct Card<'a> {
     pub(super) view: &'a View<'a>,
-    pub(super) found: &'a Suspicion,
+    pub(super) beliefs: &'a Suspicion,
     pub(super) observer: &'a Observer,
-    pub(super) form: Form,
-    /// Whether the latest arrow has just raised its counter.
+    pub(super) style: CardStyle,
+    /// Whether the latest message has just raised the counter on this card.
     pub(super) is_fresh: bool,
 }
 
 impl Card<'_> {
     pub(super) fn draw(&self, rect: Rect, canvas: &mut Canvas) {
         let (rim, width) = if self.observer.up { (Ink::Hair, 1.3) } else { (Ink::Text, 1.8) };
-        let inner = rect.padded(-self.form.padding, 0.0);
+        let inner = rect.padded(-self.style.padding, 0.0);
         let line = |part: f64| Point::new(inner.left(), rect.top() + rect.size.height * part);
         let counter = if self.observer.silence.is_some() { COUNTER_LINE } else { 0.5 };
-        // Without its second line the card ends below the counter, which so keeps its place.
-        let height = rect.size.height * if self.found.is_topical { 1.0 } else { counter * 2.0 };
+        // A card without the suspicion's line is cut off below the counter, so the counter does not move when that line
+        // appears.
+        let height = rect.size.height * if self.beliefs.shows_suspicion { 1.0 } else { counter * 2.0 };
         let card = Rect::from_corner(rect.corner(), Size { height, ..rect.size });
         canvas.draw(card.plaque().fill(Ink::Ground).line_of(rim, width));
         self.draw_counter(line(counter), inner.size.width, canvas);
-        if !self.found.is_topical {
+        if !self.beliefs.shows_suspicion {
             return;
         }
         let verdict = (!self.observer.up).then(|| self.verdict().whole_within(inner.size.width)).flatten();
@@ -87,21 +99,21 @@ impl Card<'_> {
 
     fn draw_counter(&self, at: Point, width: f64, canvas: &mut Canvas) {
         let pulse = self.observer.counter;
-        let named = self.form.has_name().then(|| words::counter(self.view, self.found.member, pulse));
+        let named = self.style.has_name().then(|| words::counter(self.view, self.beliefs.member, pulse));
         let forms = named.into_iter().chain([pulse.heartbeat.to_string()]);
-        let Some(counter) = Label::of_forms(forms, self.form.lettering(), Ink::Text).whole_within(width)
+        let Some(counter) = Label::of_forms(forms, self.style.lettering(), Ink::Text).whole_within(width)
         else {
             return;
         };
-        let age = self.age().filter(|_| self.form.has_name());
+        let age = self.age().filter(|_| self.style.has_name());
         let age = age.and_then(|age| age.whole_within(width - counter.width() - GAP));
         canvas.draw(counter.at(at));
         canvas.draw_all(age.map(|age| age.at(at.moved(width, 0.0))));
     }
 
-    /// How long the counter has stood still.
+    /// The label for the time since the counter last rose, or `new` if it has just risen.
     fn age(&self) -> Option<Label> {
-        let lettering = right(self.form.small);
+        let lettering = right(self.style.small);
         if self.is_fresh {
             return Some(
                 Label::new(self.view.word("new"), lettering.bold(), Ink::Text).down_to(SMALLEST_TEXT),
@@ -109,48 +121,48 @@ impl Card<'_> {
         }
         let (silent, _) = self.observer.silence?;
         let round = self.view.snapshot.config.gossip?.as_micros();
-        // A time that changed in every frame could not be read.
-        let unit =
-            if silent.as_micros() >= 120_000_000 { round.max(60_000_000) } else { round.clamp(1, 1_000_000) };
+        // The time is rounded down to a coarse unit, since digits that changed in every frame could not be read.
+        let unit = if silent.as_micros() >= 2 * MINUTE { round.max(MINUTE) } else { round.clamp(1, SECOND) };
         let whole = Some(silent.as_micros() / unit * unit).filter(|whole| *whole > 0)?;
         let time = Span::from_micros(whole).to_string();
-        // The form is chosen by the card, not by the time, so that it does not change as the digits do.
-        let long = (self.form == Form::ALL[0]).then(|| self.view.say("for {time}", &[&time]));
+        // Only the largest cards say "for {time}". Choosing by the card's style keeps the wording from changing with the
+        // digits.
+        let long = (self.style.is_largest()).then(|| self.view.say("for {time}", &[&time]));
         Some(Label::of_forms(long.into_iter().chain([time]), lettering, Ink::Muted))
     }
 
-    /// Whom the node suspects: every such member if there is room, or else the one that the card is about.
+    /// The label that says whom the node suspects: all suspected members if their names fit, or else only the watched member.
     fn verdict(&self) -> Label {
         let view = self.view;
-        let name = view.label(self.found.member);
+        let name = view.label(self.beliefs.member);
         let forms = if view.has_word_like("suspects {node}", "{node} is down") {
-            let all = Some(self.observer.suspected(view)).filter(|all| all.contains(&self.found.member));
+            let all = Some(self.observer.suspected(view)).filter(|all| all.contains(&self.beliefs.member));
             let lists = all.map(|all| label::nodes(view, &all)).into_iter().chain([name.to_owned()]);
             lists.map(|list| view.say("suspects {node}", &[&list])).chain([view.word("suspects")]).collect()
         } else {
             vec![view.say("{node} is down", &[name]), view.word("down")]
         };
-        Label::of_forms(forms, left(self.form.small).bold(), Ink::Text).down_to(self.form.small - 1.0)
+        Label::of_forms(forms, left(self.style.small).bold(), Ink::Text).down_to(self.style.small - 1.0)
     }
 
-    /// The suspicion as a bar, which is full at the threshold.
+    /// Draws the node's suspicion as a bar, which is full at the failure detector's threshold.
     fn draw_bar(&self, at: Point, width: f64, canvas: &mut Canvas) {
-        /// The part of a card's width for phi.
-        const PHI: f64 = 0.42;
+        /// The fraction of the card's inner width that is kept for the value of phi.
+        const PHI_WIDTH: f64 = 0.42;
         let Some(share) = self.observer.share() else { return };
-        let phi = self.observer.phi().filter(|_| self.form == Form::ALL[0]);
+        let phi = self.observer.phi().filter(|_| self.style.is_largest());
         let phi = phi.map(|phi| self.view.say("phi {phi}", &[&phi])).filter(|phi| !phi.is_empty());
         let phi = phi.and_then(|phi| {
-            let label = Label::new(phi, right(self.form.small), Ink::Muted).down_to(SMALLEST_TEXT);
-            label.whole_within(width * PHI - GAP)
+            let label = Label::new(phi, right(self.style.small), Ink::Muted).down_to(SMALLEST_TEXT);
+            label.whole_within(width * PHI_WIDTH - GAP)
         });
-        let length = if phi.is_some() { width * (1.0 - PHI) } else { width };
-        draw_bar(at, Size::new(length, self.form.height * 0.16), share, canvas);
+        let length = if phi.is_some() { width * (1.0 - PHI_WIDTH) } else { width };
+        draw_bar(at, Size::new(length, self.style.height * 0.16), share, canvas);
         canvas.draw_all(phi.map(|phi| phi.at(at.moved(width, 0.0))));
     }
 }
 
-/// Draws a bar from the middle of its left end, with this share of it filled.
+/// Draws a progress bar of which the fraction `share` is filled. `from` is the middle of the bar's left end.
 pub(super) fn draw_bar(from: Point, size: Size, share: f64, canvas: &mut Canvas) {
     canvas.draw(bar(from, size.width, size.height).fill(Ink::Hair));
     let ink = if share < 1.0 { Ink::Muted } else { Ink::Text };

@@ -1,5 +1,11 @@
-//! The Gossip view: what each node knows of one member, and the messages that carry it. A story of nothing but gossip opens with
-//! the whole tables of two nodes.
+//! The Gossip view: what each node knows about one node, called *the member*, and the gossip messages that carry that
+//! knowledge: the member's heartbeat counter, or its request to join or leave.
+//!
+//! The nodes are on a ring, with a card beside each, arrows between them, a headline in the middle and a legend at the bottom.
+//! When space is short, the ring shrinks and the headline moves above it. Next the cards lose detail, and finally each card is
+//! replaced by a short bar.
+//!
+//! A scenario that shows only gossip opens with the whole tables of heartbeat counters of two nodes instead (see `opening`).
 
 pub mod rumour;
 
@@ -14,7 +20,10 @@ mod table;
 mod tests;
 mod words;
 
-use super::{Experiment, Row};
+use super::{Disc, Experiment, Row};
+use crate::Size;
+use crate::draw::canvas::Canvas;
+use crate::story::Scene;
 use crate::views::highlight::Highlight;
 use layout::Layout;
 use opening::Opening;
@@ -22,43 +31,62 @@ use picture::Picture;
 use suspicion::Suspicion;
 pub(super) use words::{caption, headline};
 
+/// Why the Gossip and Members views are empty in a cluster without gossip.
 pub(super) const OFF: &str = "gossip is off, so nodes have no beliefs about each other";
 
-/// The most nodes whose every message is drawn, and whose beliefs are all put into words.
-const FEW: usize = 12;
+/// The limit on the nodes that a text alternative lists, and on the earlier arrows that are drawn for a join or leave.
+const MOST_LISTED: usize = 12;
 
 pub(super) const ROW: Row = Row {
     name: "gossip",
     title: "Gossip",
     highlight: Highlight::Suspicion,
     shows_requests: false,
-    // It is drawn even if every node is down, since a reader restarts them in it.
-    empty: |scene| match scene.view.snapshot.config.gossip {
-        None => Some(OFF),
-        Some(_) => (scene.view.setup().names.len() < 2).then_some("no other node is running to gossip with"),
-    },
-    offer: |scene| {
-        Suspicion::of(scene)
-            .filter(|found| {
-                scene.view.runs(found.member) && found.suspects == 0 && !found.observers.is_empty()
-            })
-            .map(|_| Experiment::Crash)
-    },
-    still: |scene, canvas| match Opening::of(scene) {
-        Some(opening) => opening.still(canvas),
-        None => Picture::of(scene, canvas.size()).iter().for_each(|picture| picture.still(canvas)),
-    },
-    moving: Some(|scene, canvas| match Opening::of(scene) {
-        Some(opening) => opening.moving(canvas),
-        None => Picture::of(scene, canvas.size()).iter().for_each(|picture| picture.moving(canvas)),
-    }),
-    discs: |scene, size| {
-        Opening::of(scene)
-            .map_or_else(|| Layout::of(scene, size), |opening| opening.layout(size))
-            .dial
-            .discs()
-    },
+    empty,
+    offer,
+    still,
+    moving: Some(moving),
+    discs,
     caption,
     describe: words::describe,
     ..Row::BLANK
 };
+
+/// Why there is nothing to draw. The view is drawn even if every node is down, since a reader restarts nodes by clicking them.
+fn empty(scene: &Scene<'_>) -> Option<&'static str> {
+    match scene.view.snapshot.config.gossip {
+        None => Some(OFF),
+        Some(_) => (scene.view.setup().names.len() < 2).then_some("no other node is running to gossip with"),
+    }
+}
+
+/// Offers to crash a node while the member is running and none of the nodes that watch it suspects it.
+fn offer(scene: &Scene<'_>) -> Option<Experiment> {
+    let beliefs = Suspicion::of(scene)?;
+    let is_trusted = beliefs.suspects == 0 && !beliefs.observers.is_empty();
+    (scene.view.runs(beliefs.member) && is_trusted).then_some(Experiment::Crash)
+}
+
+fn still(scene: &Scene<'_>, canvas: &mut Canvas) {
+    if let Some(opening) = Opening::of(scene) {
+        opening.still(canvas);
+    } else if let Some(picture) = Picture::of(scene, canvas.size()) {
+        picture.still(canvas);
+    }
+}
+
+fn moving(scene: &Scene<'_>, canvas: &mut Canvas) {
+    if let Some(opening) = Opening::of(scene) {
+        opening.moving(canvas);
+    } else if let Some(picture) = Picture::of(scene, canvas.size()) {
+        picture.moving(canvas);
+    }
+}
+
+fn discs(scene: &Scene<'_>, size: Size) -> Vec<Disc> {
+    let layout = match Opening::of(scene) {
+        Some(opening) => opening.layout(size),
+        None => Layout::of(scene, size),
+    };
+    layout.dial.discs()
+}

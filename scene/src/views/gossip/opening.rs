@@ -1,11 +1,11 @@
-//! The opening of a story of nothing but gossip: two nodes swap their whole tables, before the view follows one counter.
+//! The opening of a scenario that shows only gossip: two nodes exchange their whole tables of heartbeat counters. Afterwards
+//! the view follows the counter of one node.
 
 use super::arrows::Arrows;
 use super::layout::Layout;
 use super::table::{self, Table};
 use crate::draw::canvas::Canvas;
 use crate::draw::geometry::Circle;
-use crate::draw::mark::Ink;
 use crate::draw::parts::headline;
 use crate::facts::swap::Swap;
 use crate::narration::text;
@@ -13,8 +13,8 @@ use crate::story::Scene;
 use crate::views::ring::node;
 use crate::{Size, View};
 
-/// The longest names that fit into the headline.
-const LETTERS: usize = 4;
+/// The most characters of a node's name in the headline. If a name is longer, the headline says "Two nodes".
+const LONGEST_NAME: usize = 4;
 
 pub(super) struct Opening<'a> {
     scene: &'a Scene<'a>,
@@ -22,7 +22,8 @@ pub(super) struct Opening<'a> {
 }
 
 impl<'a> Opening<'a> {
-    /// `None` once the next exchange has begun, and if the author names a member to follow.
+    /// The opening, while it lasts. `None` if the scenario has none, once the next gossip exchange has begun, or if the author
+    /// names a node to follow.
     pub(super) fn of(scene: &'a Scene<'a>) -> Option<Self> {
         let swap = Swap::opening(scene.view.recording)?;
         (scene.view.position < swap.until && scene.presentation.member.is_none())
@@ -37,25 +38,25 @@ impl<'a> Opening<'a> {
         let view = self.view();
         let layout = self.layout(canvas.size());
         let dial = &layout.dial;
-        let ring = Circle::new(dial.centre, dial.orbit);
-        canvas.underlay([ring.mark().line_of(Ink::Hair, 3.0)]);
+        layout.draw_ring(canvas);
         for (node, at, radius) in dial.discs() {
             let takes_part = self.swap.between.contains(&node);
-            // A disc that is smaller than those of the tables could lose its letters.
-            let small = node::small_radius(view, dial, node).max(table::DISC).min(radius);
+            // A node's circle is at least as large as the circles in the tables, since its name might not fit into a smaller
+            // one.
+            let small = node::small_radius(view, dial, node).max(table::DISC_RADIUS).min(radius);
             let radius = if takes_part { radius } else { small };
             node::labelled_disc(view, node, Circle::new(at, radius), node::room_for_tag(dial, node), canvas);
         }
         for (table, room) in self.tables().iter().zip(layout.slots()) {
             table.draw(view, *room, canvas);
         }
-        let [heading, below] = self.words();
-        // The rule may answer an open question.
+        let [heading, below] = self.headline_texts();
+        // The subheading states the merge rule, which could give away the answer to the current quiz question.
         let below = if view.selection.quiz && self.has_begun() { String::new() } else { below };
         headline(canvas, layout.headline, &[heading, below]);
         let placer = canvas.placer();
-        placer.take_band(ring, 0.0);
-        layout.slots().iter().chain([&layout.headline]).for_each(|rect| placer.take(*rect));
+        placer.take_band(layout.ring(), 0.0);
+        layout.reserve_slots_and_headline(placer);
     }
 
     pub(super) fn moving(&self, canvas: &mut Canvas) {
@@ -70,7 +71,7 @@ impl<'a> Opening<'a> {
 
     pub(super) fn describe(&self) -> Vec<String> {
         let view = self.view();
-        let [heading, below] = self.words();
+        let [heading, below] = self.headline_texts();
         let mut lines =
             vec![if self.has_begun() { format!("{heading}.") } else { format!("{heading} {below}.") }];
         for table in self.tables() {
@@ -101,13 +102,13 @@ impl<'a> Opening<'a> {
         [0, 1].map(|side| Table::of(self.view(), &self.swap, side))
     }
 
-    /// A heading, and the line below it.
-    fn words(&self) -> [String; 2] {
+    /// The heading and the subheading.
+    fn headline_texts(&self) -> [String; 2] {
         if !self.has_begun() {
             return ["Each node has a table", "of heartbeat counters"].map(str::to_owned);
         }
         let names = self.swap.between.map(|node| self.view().name(node));
-        let are_brief = names.iter().all(|name| text::cells(name) <= LETTERS);
+        let are_brief = names.iter().all(|name| text::cells(name) <= LONGEST_NAME);
         let both = if are_brief { names.join(" and ") } else { "Two nodes".to_owned() };
         [format!("{both} swap tables"), "each keeps the higher counters".to_owned()]
     }

@@ -1,15 +1,15 @@
-//! The nodes, each with what it knows of the member, and the gossip between them.
+//! The main picture of the Gossip view: the nodes, what each knows about the watched member, and the gossip between them.
 //!
-//! Suspicion rises between events, and beliefs follow it. So only the nodes are still.
+//! Suspicion rises between events, and a node's belief can change with it. So the cards and the headline are on the moving
+//! layer, which is drawn in every frame.
 
 use super::arrows::Arrows;
-use super::card::{Card, Form, draw_bar};
+use super::card::{Card, CardStyle, draw_bar};
 use super::layout::Layout;
 use super::suspicion::{Observer, Suspicion};
 use super::words::threshold;
 use crate::draw::canvas::Canvas;
 use crate::draw::chip::{Chip, Finish};
-use crate::draw::geometry::Circle;
 use crate::draw::label::Label;
 use crate::draw::mark::{Ink, Lettering, Mark, Point};
 use crate::draw::parts::{SMALLEST_TEXT, headline, left};
@@ -22,63 +22,67 @@ use crate::{Size, View};
 use ringside_core::NodeId;
 use ringside_sim::NodeState;
 
-/// The sample of a bar in the key.
-const SAMPLE: Size = Size::new(26.0, 7.0);
-/// The length of the bar of a node without a card.
+/// The size of the sample bar in the legend.
+const LEGEND_BAR: Size = Size::new(26.0, 7.0);
+/// The length of the radial bar that replaces a node's card when no cards fit.
 const SPOKE: f64 = 18.0;
 
 pub(super) struct Picture<'a> {
     view: &'a View<'a>,
-    found: Suspicion,
+    beliefs: Suspicion,
     layout: Layout,
 }
 
 impl<'a> Picture<'a> {
     pub(super) fn of(scene: &'a Scene<'a>, size: Size) -> Option<Self> {
-        Some(Self { view: &scene.view, found: Suspicion::of(scene)?, layout: Layout::of(scene, size) })
+        Some(Self { view: &scene.view, beliefs: Suspicion::of(scene)?, layout: Layout::of(scene, size) })
     }
 
     pub(super) fn still(&self, canvas: &mut Canvas) {
         let dial = &self.layout.dial;
-        let ring = Circle::new(dial.centre, dial.orbit);
-        canvas.underlay([ring.mark().line_of(Ink::Hair, 3.0)]);
+        let ring = self.layout.ring();
+        self.layout.draw_ring(canvas);
         reach::draw_walls(self.view, dial, canvas);
         split::discs(self.view, dial, canvas);
-        if let Some(form) = self.layout.form {
-            let is_observer = |node: &NodeId| self.found.observers.iter().any(|other| other.node == *node);
+        if let Some(style) = self.layout.style {
+            let is_observer = |node: &NodeId| self.beliefs.observers.iter().any(|other| other.node == *node);
             let others = self.view.setup().nodes().filter(|node| !is_observer(node));
-            others.for_each(|node| self.draw_condition(node, form, canvas));
+            others.for_each(|node| self.draw_condition(node, style, canvas));
         }
-        self.draw_key(canvas);
+        self.draw_legend(canvas);
         let placer = canvas.placer();
-        placer.take_band(if self.layout.form.is_some() { ring } else { ring.grown(dial.disc + SPOKE) }, 0.0);
-        self.layout.slots().iter().chain([&self.layout.headline]).for_each(|rect| placer.take(*rect));
+        placer.take_band(if self.layout.style.is_some() { ring } else { ring.grown(dial.disc + SPOKE) }, 0.0);
+        self.layout.reserve_slots_and_headline(placer);
     }
 
     pub(super) fn moving(&self, canvas: &mut Canvas) {
-        let Self { view, found, layout } = self;
-        headline(canvas, layout.headline, &found.headline(view));
-        let reports = found.reports(view);
-        for observer in found.observers.iter().filter(|observer| observer.is_aware || found.news.is_some()) {
-            match layout.form {
+        let Self { view, beliefs, layout } = self;
+        headline(canvas, layout.headline, &beliefs.headline(view));
+        let reports = beliefs.reports(view);
+        for observer in
+            beliefs.observers.iter().filter(|observer| observer.is_aware || beliefs.news.is_some())
+        {
+            match layout.style {
                 None => self.draw_spoke(observer, canvas),
-                Some(form) if found.news.is_some() => self.draw_knowledge(observer, form, canvas),
-                Some(form) => {
+                Some(style) if beliefs.news.is_some() => self.draw_knowledge(observer, style, canvas),
+                Some(style) => {
                     let is_fresh = reports.last().is_some_and(|latest| self.has_raised(latest, observer));
-                    let card = Card { view, found, observer, form, is_fresh };
+                    let card = Card { view, beliefs, observer, style, is_fresh };
                     card.draw(layout.slots()[observer.node.index()], canvas);
                 }
             }
         }
-        // The labels of links lie where the still layer keeps callouts out, so the links get a canvas of their own.
+        // The labels of network links belong inside the ring, which the still layer has reserved to keep callouts out. So the
+        // links are drawn on a separate canvas without that reservation.
         let mut links = canvas.part(canvas.size());
         layout.dial.reserve(links.placer());
-        layout.slots().iter().chain([&layout.headline]).for_each(|rect| links.placer().take(*rect));
+        layout.reserve_slots_and_headline(links.placer());
         reach::draw_links(view, &layout.dial, &mut links);
         canvas.paste(links, 1.0, Point::default());
-        Arrows { view, layout }.draw(found, &reports, canvas);
+        Arrows { view, layout }.draw(beliefs, &reports, canvas);
     }
 
+    /// Whether a message has arrived at the observer and raised its counter for the member.
     fn has_raised(&self, report: &Report<'_>, observer: &Observer) -> bool {
         report.is_news
             && !is_digest(report.message)
@@ -89,20 +93,21 @@ impl<'a> Picture<'a> {
                 .is_some_and(|fate| fate.lost.is_none() && fate.position <= self.view.position)
     }
 
-    /// Writes beside a node without a card its condition and, if it is the member, its own counter.
-    fn draw_condition(&self, node: NodeId, form: Form, canvas: &mut Canvas) {
+    /// Labels a node that is not an observer, and so has no card: with its state unless it is up, and with its own heartbeat
+    /// counter if it is the watched member.
+    fn draw_condition(&self, node: NodeId, style: CardStyle, canvas: &mut Canvas) {
         let view = self.view;
-        let is_watched = node == self.found.member && self.found.news.is_none();
+        let is_watched = node == self.beliefs.member && self.beliefs.news.is_none();
         let counter = counter_at(&view.snapshot.nodes[node.index()], node)
             .filter(|_| is_watched && view.state(node) != NodeState::Left)
             .map(|pulse| pulse.heartbeat.to_string());
-        let lettering = Lettering::plain(form.small + 1.0).halo();
+        let lettering = Lettering::plain(style.small + 1.0).halo();
         let counter = counter.map(|number| {
             Label::new(view.say("heartbeat {n}", &[&number]), lettering.bold(), Ink::Text).or(number)
         });
         let condition = (view.state(node) != NodeState::Up)
             .then(|| Label::new(view.word(view.condition(node)), lettering, Ink::Muted));
-        let width = form.size(view).width;
+        let width = style.size(view).width;
         let labels = counter.into_iter().chain(condition);
         let lines: Vec<_> =
             labels.filter_map(|label| label.down_to(SMALLEST_TEXT).whole_within(width)).collect();
@@ -116,52 +121,60 @@ impl<'a> Picture<'a> {
         }
     }
 
-    /// Says beside a node whether it has the news.
-    fn draw_knowledge(&self, observer: &Observer, form: Form, canvas: &mut Canvas) {
+    /// Draws beside a node whether it knows of the member's request to join or leave.
+    fn draw_knowledge(&self, observer: &Observer, style: CardStyle, canvas: &mut Canvas) {
         let words = ["not yet", "knows"].map(|label| self.view.word(label));
-        let width = form.size(self.view).width;
+        let width = style.size(self.view).width;
         let fits = |size: &f64| words.iter().all(|words| Chip::new(words, *size).size.width <= width);
-        let Some(size) = [form.small, SMALLEST_TEXT].into_iter().find(fits) else {
+        let Some(size) = [style.small, SMALLEST_TEXT].into_iter().find(fits) else {
             return self.draw_spoke(observer, canvas);
         };
-        let chip = Chip::new(&words[usize::from(observer.knows)], size);
+        let chip = Chip::new(&words[usize::from(observer.knows_request)], size);
         let rect = self.layout.beside(observer.node, chip.size).filter(|_| !chip.text.is_empty());
         canvas.draw_all(
-            rect.into_iter().flat_map(|rect| chip.marks(rect.centre, Finish::current(observer.knows))),
+            rect.into_iter()
+                .flat_map(|rect| chip.marks(rect.centre, Finish::current(observer.knows_request))),
         );
     }
 
-    /// Draws a bar that points away from the ring, where a card has no room. It is full if the node suspects, or has the news.
+    /// Draws a bar that points outwards from a node, in place of a card that does not fit. The bar is full if the node suspects
+    /// the member, or knows of its request to join or leave.
     fn draw_spoke(&self, observer: &Observer, canvas: &mut Canvas) {
         let dial = &self.layout.dial;
-        let share =
-            if self.found.news.is_some() { Some(f64::from(observer.knows)) } else { observer.share() };
+        let share = if self.beliefs.news.is_some() {
+            Some(f64::from(observer.knows_request))
+        } else {
+            observer.share()
+        };
         let Some(share) = share else { return };
         let at = |part: f64| {
             dial.node(observer.node).polar(dial.disc + 3.0 + SPOKE * part, dial.direction(observer.node))
         };
-        let width = dial.disc.min(SAMPLE.height);
+        let width = dial.disc.min(LEGEND_BAR.height);
         canvas.draw(Mark::line(at(0.0), at(1.0)).line_of(Ink::Hair, width));
         let ink = if share < 1.0 { Ink::Muted } else { Ink::Text };
         canvas.draw_all((share > 0.0).then(|| Mark::line(at(0.0), at(share)).line_of(ink, width)));
     }
 
-    /// Says what the bars measure.
-    fn draw_key(&self, canvas: &mut Canvas) {
+    /// Draws the legend, which says what the suspicion bars measure.
+    fn draw_legend(&self, canvas: &mut Canvas) {
         let view = self.view;
-        let first =
-            self.found.observers.first().filter(|_| self.found.news.is_none() && self.found.is_topical);
+        let first = self
+            .beliefs
+            .observers
+            .first()
+            .filter(|_| self.beliefs.news.is_none() && self.beliefs.shows_suspicion);
         let Some((observer, threshold)) = first.zip(threshold(view)) else { return };
         let title =
             if observer.phi().is_some() { "Suspicion of {node} (phi)" } else { "Suspicion of {node}" };
-        let title = view.say(title, &[view.label(self.found.member)]);
-        let start = self.layout.key.midline().from;
-        let indent = SAMPLE.width + 7.0;
+        let title = view.say(title, &[view.label(self.beliefs.member)]);
+        let start = self.layout.legend.midline().from;
+        let indent = LEGEND_BAR.width + 7.0;
         let label =
             Label::new(label::joined([title.clone(), threshold], ", "), left(12.0), Ink::Muted).or(title);
-        let text = label.down_to(SMALLEST_TEXT).whole_within(self.layout.key.size.width - indent);
+        let text = label.down_to(SMALLEST_TEXT).whole_within(self.layout.legend.size.width - indent);
         if let Some(text) = text.filter(|text| !text.words.is_empty()) {
-            draw_bar(start, SAMPLE, 0.6, canvas);
+            draw_bar(start, LEGEND_BAR, 0.6, canvas);
             canvas.draw(text.at(start.moved(indent, 0.0)));
         }
     }

@@ -11,17 +11,17 @@ use ringside_sim::trace::MessageRecord;
 /// A heartbeat of a member.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Rumour {
-    /// The member.
+    /// The node whose heartbeat this is.
     pub of: NodeId,
-    /// Which of its heartbeats.
+    /// The heartbeat's counter, with the boot of the node in which it was counted.
     pub pulse: Pulse,
-    /// The first message that carried it.
+    /// The first message that carried the heartbeat.
     first: MessageId,
 }
 
 /// How many messages, from the first that carried a heartbeat, are searched for its spread. Even in the largest clusters,
 /// every node has received the heartbeat by then.
-const MOST: usize = 50_000;
+const SEARCHED_MESSAGES: usize = 50_000;
 
 /// A node that has received the heartbeat.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -38,21 +38,22 @@ impl Rumour {
     /// The latest heartbeat that a member has sent to another node; `None` if it has sent none.
     #[must_use]
     pub fn newest(view: &View<'_>, of: NodeId) -> Option<Self> {
-        let mut wording = sent(view).iter().enumerate().rev().filter_map(|(number, message)| {
+        let mut heartbeats = sent(view).iter().enumerate().rev().filter_map(|(number, message)| {
             let own = (message.envelope.from == of).then(|| counter_in(message, of));
             Some((own??, MessageId(u32::try_from(number).ok()?)))
         });
-        let (pulse, last) = wording.next()?;
-        let same = wording.take_while(|(earlier, _)| *earlier == pulse);
+        let (pulse, last) = heartbeats.next()?;
+        let same = heartbeats.take_while(|(earlier, _)| *earlier == pulse);
         Some(Self { of, pulse, first: same.last().map_or(last, |(_, first)| first) })
     }
 
-    /// The nodes that have received it by the view's position, the earliest first, without the member itself.
+    /// The nodes that have received the heartbeat by the view's position, the earliest first, without the node that sent it
+    /// out.
     #[must_use]
     pub fn heard(&self, view: &View<'_>) -> Vec<Heard> {
         let mut heard: Vec<Heard> = Vec::new();
         let first = usize::try_from(self.first.0).unwrap_or(usize::MAX);
-        let later = sent(view).iter().skip(first).take(MOST);
+        let later = sent(view).iter().skip(first).take(SEARCHED_MESSAGES);
         for message in later.filter(|message| message.envelope.to != self.of) {
             let Some(fate) = message.fate.filter(|fate| fate.lost.is_none()) else { continue };
             let node = message.envelope.to;
@@ -75,7 +76,7 @@ impl Rumour {
         heard
     }
 
-    /// When each node received it, as a label for the node.
+    /// A label for each node that has received the heartbeat, such as `received after 2 s`.
     #[must_use]
     pub fn beside(&self, view: &View<'_>) -> Vec<(NodeId, String)> {
         let Some(began) = self.began(view) else { return Vec::new() };
@@ -83,7 +84,7 @@ impl Rumour {
         self.heard(view).into_iter().map(words).collect()
     }
 
-    /// When the member first sent it; `None` if it has not done so at this position, or in this run.
+    /// When the heartbeat was first sent; `None` if it has not been sent by the view's position, or belongs to another run.
     fn began(&self, view: &View<'_>) -> Option<Time> {
         let message = sent(view).get(usize::try_from(self.first.0).ok()?)?;
         let first = message.envelope.from == self.of && counter_in(message, self.of) == Some(self.pulse);
@@ -99,20 +100,20 @@ impl Rumour {
         let Some(began) = self.began(view) else {
             return vec![format!("{name} has not gossiped its heartbeat {number} yet in this run.")];
         };
-        let mut wording = vec![format!("Heartbeat {number} of {name}, sent at {began}.")];
+        let mut sentences = vec![format!("Heartbeat {number} of {name}, sent at {began}.")];
         let after = |heard: &Heard| format!("{} after {}", view.name(heard.node), heard.at.since(began));
         if !heard.is_empty() {
-            wording.push(format!("Received by {}.", text::list(heard.iter().map(after).collect())));
+            sentences.push(format!("Received by {}.", text::list(heard.iter().map(after).collect())));
         }
         let has = |node: &NodeId| heard.iter().any(|heard| heard.node == *node);
         let without = |node: &NodeId| *node != self.of && view.is_up(*node) && !has(node);
         let lacking: Vec<NodeId> = view.setup().nodes().filter(without).collect();
-        wording.push(match lacking.len() {
+        sentences.push(match lacking.len() {
             0 => "All live nodes have received it.".to_owned(),
             1 => format!("{} has not received it yet.", text::nodes(view, &lacking)),
             _ => format!("{} have not received it yet.", text::nodes(view, &lacking)),
         });
-        wording
+        sentences
     }
 }
 

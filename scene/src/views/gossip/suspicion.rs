@@ -7,36 +7,42 @@ use crate::story::{Scene, Subject};
 use ringside_core::{Detector, NodeId, Pulse, Span};
 use ringside_sim::NodeSnapshot;
 
+/// The member that the Gossip view watches, and what each other running node (an observer) believes about it.
 pub(super) struct Suspicion {
     pub(super) member: NodeId,
     pub(super) observers: Vec<Observer>,
     /// How many observers consider the member down.
     pub(super) suspects: usize,
-    /// Its request to join or leave, if the story is about that rather than about its heartbeats.
+    /// The member's request to join or leave, if the view follows that request instead of the member's heartbeats.
     pub(super) news: Option<News>,
-    /// Whether the story has come to failure detection. A story of nothing but gossip shows only counters until its first fault.
-    pub(super) is_topical: bool,
+    /// Whether the view shows failure detection. A scenario that is only about gossip shows just the counters until its first
+    /// fault.
+    pub(super) shows_suspicion: bool,
 }
 
-/// The state of one node's failure detector.
+/// What one node knows and believes about the watched member.
 pub(super) struct Observer {
     pub(super) node: NodeId,
-    /// Whether it has heard of the member at all. Otherwise it has no belief.
+    /// Whether the node has heard of the member at all. If not, the node has no belief about the member.
     pub(super) is_aware: bool,
+    /// Whether the node considers the member up.
     pub(super) up: bool,
-    /// Whether it has the news.
-    pub(super) knows: bool,
-    /// The highest heartbeat counter of the member that has reached it.
+    /// Whether the node knows of the member's request to join or leave.
+    pub(super) knows_request: bool,
+    /// The member's highest heartbeat counter that has reached the node.
     pub(super) counter: Pulse,
-    /// The time since that counter rose, and the silence at which the member is suspected.
+    /// The time since the node last saw the member's counter rise, and the time after which the node suspects the member.
     pub(super) silence: Option<(Span, Span)>,
     /// The suspicion level phi, in thousandths; `None` unless the detector is phi accrual.
     phi: Option<u64>,
 }
 
 impl Suspicion {
-    /// The beliefs about the member that the author names, is being suspected or is selected, else about the one that the
-    /// story last spoke of or will speak of, else about the first member.
+    /// Chooses the member to watch, and collects the beliefs about it; `None` if gossip is off.
+    ///
+    /// The member is the first of these that exists: the node that the author names, the node whose suspicion is the current
+    /// subject, the selected node, the node that the story last mentioned or will mention first, and the cluster's first
+    /// member.
     pub(super) fn of(scene: &Scene<'_>) -> Option<Self> {
         let view = &scene.view;
         let snapshot = view.snapshot;
@@ -51,30 +57,16 @@ impl Suspicion {
         let member =
             narrated.map(|member| member.node).or(selected).or(snapshot.plan.members().first().copied())?;
         let news = narrated.and_then(|member| member.news);
-        let accrues = matches!(snapshot.config.failure_detector, Detector::Phi { .. });
-        let observe = |node: &NodeSnapshot| {
-            let detector = &node.mind.as_ref().filter(|_| node.id != member && view.is_up(node.id))?.detector;
-            Some(Observer {
-                node: node.id,
-                is_aware: node.members.get(member).is_some(),
-                up: detector.believes_up(view.now, member),
-                knows: news.is_some_and(|news| news.is_known(member, node)),
-                counter: counter_at(node, member)?,
-                silence: detector
-                    .heard(member)
-                    .map(|heard| view.now.since(heard))
-                    .zip(detector.limit(member)),
-                phi: detector.phi_thousandths(view.now, member).filter(|_| accrues),
-            })
-        };
-        let observers: Vec<Observer> = snapshot.nodes.iter().filter_map(observe).collect();
+        let observers: Vec<Observer> =
+            snapshot.nodes.iter().filter_map(|node| Observer::of(view, node, member, news)).collect();
         let suspects = observers.iter().filter(|observer| !observer.up).count();
-        let is_topical =
+        let shows_suspicion =
             suspects > 0 || first_fault(view.recording).is_none_or(|fault| fault <= view.position);
-        Some(Self { member, observers, suspects, news, is_topical })
+        Some(Self { member, observers, suspects, news, shows_suspicion })
     }
 
-    /// The messages about the member that are worth an arrow, the latest last.
+    /// The messages about the member that may be drawn as arrows, in order: those that spread its request to join or leave, or
+    /// else those that carried its counter in the last round.
     pub(super) fn reports<'a>(&self, view: &View<'a>) -> Vec<Report<'a>> {
         match self.news {
             Some(news) => Report::of_news(view, self.member, news),
@@ -84,12 +76,28 @@ impl Suspicion {
 }
 
 impl Observer {
+    /// What `node` believes about `member`; `None` if the node is the member itself, is not up, or has no counter for the member.
+    fn of(view: &View<'_>, node: &NodeSnapshot, member: NodeId, news: Option<News>) -> Option<Self> {
+        let detector = &node.mind.as_ref().filter(|_| node.id != member && view.is_up(node.id))?.detector;
+        let is_phi_accrual = matches!(view.snapshot.config.failure_detector, Detector::Phi { .. });
+        Some(Self {
+            node: node.id,
+            is_aware: node.members.get(member).is_some(),
+            up: detector.believes_up(view.now, member),
+            knows_request: news.is_some_and(|news| news.is_known(member, node)),
+            counter: counter_at(node, member)?,
+            silence: detector.heard(member).map(|heard| view.now.since(heard)).zip(detector.limit(member)),
+            phi: detector.phi_thousandths(view.now, member).filter(|_| is_phi_accrual),
+        })
+    }
+
     /// Phi with one decimal. It is rounded down, so that it never shows the threshold too early.
     pub(super) fn phi(&self) -> Option<String> {
         self.phi.map(|phi| format!("{}.{}", phi / 1_000, phi % 1_000 / 100))
     }
 
-    /// How far its suspicion has risen: 1 at the threshold, and beyond it.
+    /// The node's suspicion as a fraction of the threshold: 0 just after a heartbeat, and 1 once the node considers the member
+    /// down.
     pub(super) fn share(&self) -> Option<f64> {
         let (silent, limit) = self.silence?;
         Some(if self.up {
@@ -99,7 +107,7 @@ impl Observer {
         })
     }
 
-    /// All members that it considers down.
+    /// All members that the node considers down.
     pub(super) fn suspected(&self, view: &View<'_>) -> Vec<NodeId> {
         let minds = view.snapshot.nodes[self.node.index()].mind.iter();
         let suspected = minds.flat_map(|mind| mind.detector.suspected(view.now));

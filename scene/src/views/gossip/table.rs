@@ -14,12 +14,15 @@ use ringside_core::NodeId;
 
 const TITLE: Lettering = Lettering::plain(12.5).bold();
 /// The font size of a counter.
-const COUNTER: f64 = 13.5;
-/// The usual width of a column, the space at each side of the columns, and the largest disc above one.
+const COUNTER_FONT_SIZE: f64 = 13.5;
+/// The minimum width that a table asks for each column.
 const COLUMN: f64 = 25.0;
+/// The space to the left and to the right of the columns.
 const PADDING: f64 = 5.0;
-pub(super) const DISC: f64 = 10.0;
-/// The distances from the top to the title, the discs, the counters, and the counters after the exchange.
+/// The largest radius of the node's circle at the top of a column.
+pub(super) const DISC_RADIUS: f64 = 10.0;
+/// The distances from the table's top to its four lines: the title, the nodes' circles, the counters before the exchange, and
+/// the counters after it.
 const TITLE_LINE: f64 = 13.0;
 const DISC_LINE: f64 = 35.0;
 const FIRST_LINE: f64 = 57.0;
@@ -37,12 +40,13 @@ pub(super) struct Table {
 pub(super) struct Column {
     pub(super) member: NodeId,
     pub(super) counter: u32,
-    /// The counter before the exchange; `None` until the node has adopted the higher ones.
+    /// The counter before the exchange; `None` until the table's node has merged its peer's counters.
     pub(super) before: Option<u32>,
 }
 
 impl Table {
-    /// The table of one side of an exchange, at the view's position.
+    /// The table of one node of an exchange, at the view's position. `side` is 0 for the node that began the exchange, and 1
+    /// for its peer.
     pub(super) fn of(view: &View<'_>, swap: &Swap<'_>, side: usize) -> Self {
         let node = swap.between[side];
         let has_merged = swap.merged_at[side] <= view.position;
@@ -55,14 +59,14 @@ impl Table {
         Self { node, columns: swap.counters.iter().map(column).collect() }
     }
 
-    /// The room that a table needs once it has both lines.
+    /// The size that a table needs once it shows the counters both before and after the exchange.
     pub(super) fn size(view: &View<'_>, swap: &Swap<'_>) -> Size {
         let members = swap.counters.iter().map(|(member, _)| *member);
-        let column = node::column_width(view, members, DISC).max(COLUMN);
+        let column = node::column_width(view, members, DISC_RADIUS).max(COLUMN);
         Size::new(column * swap.counters.len() as f64 + PADDING * 2.0, SECOND_LINE + FOOT)
     }
 
-    /// Draws it from the top of its room. The columns shrink to the room's width.
+    /// Draws the table at the top of the rectangle `room`. The columns shrink to fit the rectangle's width.
     pub(super) fn draw(&self, view: &View<'_>, room: Rect, canvas: &mut Canvas) {
         let has_merged = self.columns.iter().any(|column| column.before.is_some());
         let height = if has_merged { SECOND_LINE } else { FIRST_LINE } + FOOT;
@@ -78,7 +82,7 @@ impl Table {
         let pitch = width / self.columns.len() as f64;
         for (index, column) in (0..).zip(&self.columns) {
             let top = room.corner().moved(PADDING + pitch * (f64::from(index) + 0.5), 0.0);
-            let disc = Circle::new(top.moved(0.0, DISC_LINE), DISC.min(pitch / 2.0 - 0.5));
+            let disc = Circle::new(top.moved(0.0, DISC_LINE), DISC_RADIUS.min(pitch / 2.0 - 0.5));
             node::small_disc(view, column.member, disc, pitch, canvas);
             column.draw(top, canvas);
         }
@@ -86,9 +90,10 @@ impl Table {
 }
 
 impl Column {
-    /// Draws its counters below the middle of its top. One that the exchange has raised is filled.
+    /// Draws the column's counters below `top`, the middle of its upper edge. A counter that the exchange has raised is drawn
+    /// in a filled box.
     fn draw(&self, top: Point, canvas: &mut Canvas) {
-        let lettering = Lettering::plain(COUNTER).mono();
+        let lettering = Lettering::plain(COUNTER_FONT_SIZE).mono();
         let first = top.moved(0.0, FIRST_LINE);
         let second = top.moved(0.0, SECOND_LINE);
         let counter = self.counter.to_string();
@@ -99,7 +104,7 @@ impl Column {
         if before == self.counter {
             return canvas.draw(Mark::text(second, counter, lettering, Ink::Text));
         }
-        let chip = Chip::new(&counter, COUNTER);
+        let chip = Chip::new(&counter, COUNTER_FONT_SIZE);
         let tip = second.moved(0.0, -chip.size.height / 2.0 - 1.5);
         let tail = tip.moved(0.0, -ARROW);
         canvas.draw(Mark::line(tail, tail.towards(tip, 0.6)).line_of(Ink::Text, 1.3));

@@ -1,6 +1,6 @@
 //! The headline, the caption and the text alternative of the Gossip view.
 
-use super::FEW;
+use super::MOST_LISTED;
 use super::opening::Opening;
 use super::suspicion::{Observer, Suspicion};
 use crate::View;
@@ -12,7 +12,8 @@ use ringside_core::{Actor, Detector, NodeId, Pulse};
 use ringside_sim::NodeState;
 
 impl Suspicion {
-    /// How many observers have the news, and the news as the object of "know". `None` before the member has asked.
+    /// How many observers know of the member's join or leave, and the words that follow "know" in a sentence, such as `that C
+    /// wants to join`. `None` if the view follows no such request, or the member has not made it yet.
     fn spread(&self, view: &View<'_>, name: &str) -> Option<(usize, String)> {
         let is_member = view.snapshot.plan.has(self.member);
         let news = match self.news.filter(|_| !view.has_not_joined(self.member))? {
@@ -21,10 +22,10 @@ impl Suspicion {
             News::Leave(_) if is_member => format!("that {name} wants to leave"),
             News::Leave(_) => format!("of {name}’s leave"),
         };
-        Some((self.observers.iter().filter(|observer| observer.knows).count(), news))
+        Some((self.observers.iter().filter(|observer| observer.knows_request).count(), news))
     }
 
-    /// The state of affairs, for a reader who does not see the counters.
+    /// A heading and a subheading that do not refer to the counters, for the other views and for the text alternative.
     fn summary(&self, view: &View<'_>) -> [String; 2] {
         let name = view.label(self.member);
         if let Some((know, news)) = self.spread(view, name) {
@@ -41,7 +42,8 @@ impl Suspicion {
         [format!("{} of {} suspect {name}", self.suspects, self.observers.len()), format!("{name} {truth}")]
     }
 
-    /// What stands among the counters. An open question leaves out the line that explains them.
+    /// The heading and the subheading of the Gossip view itself. During a quiz question, the subheading that explains the
+    /// counters is left out, since it could give away the answer.
     pub(super) fn headline(&self, view: &View<'_>) -> [String; 2] {
         let name = view.label(self.member);
         let [count, truth] = self.summary(view);
@@ -60,7 +62,7 @@ impl Suspicion {
     }
 }
 
-/// A heartbeat counter, such as `C: 43`. After a restart it counts from 0 again, and the name has a prime.
+/// A heartbeat counter, such as `C: 43`. After a restart the counter begins at 0 again, and the node's name gets a prime mark.
 pub(super) fn counter(view: &View<'_>, member: NodeId, pulse: Pulse) -> String {
     format!("{}: {}", text::actor_label(view, Actor { node: member, boot: pulse.boot }), pulse.heartbeat)
 }
@@ -71,28 +73,32 @@ pub(crate) fn headline(scene: &Scene<'_>) -> Option<[String; 2]> {
 
 pub(crate) fn caption(scene: &Scene<'_>) -> Option<Sentence> {
     let view = &scene.view;
-    let found = Suspicion::of(scene)?;
-    let name = view.name(found.member);
-    if let Some((know, news)) = found.spread(view, name) {
-        let lead = format!("Gossip: {know} of {} know {news}.", text::counted(found.observers.len(), "node"));
-        let arrows =
-            if found.observers.len() <= FEW { "An arrow shows where a node got the news." } else { "" };
+    let beliefs = Suspicion::of(scene)?;
+    let name = view.name(beliefs.member);
+    if let Some((know, news)) = beliefs.spread(view, name) {
+        let lead =
+            format!("Gossip: {know} of {} know {news}.", text::counted(beliefs.observers.len(), "node"));
+        let arrows = if beliefs.observers.len() <= MOST_LISTED {
+            "An arrow shows where a node got the news."
+        } else {
+            ""
+        };
         return Some(Sentence::new(lead, rounds(view)).and(arrows));
     }
-    if !found.is_topical {
+    if !beliefs.shows_suspicion {
         return Some(Sentence::new("Gossip spreads the heartbeat counters.", rounds(view)));
     }
     let is_cut_off =
-        found.observers.iter().all(|observer| !view.snapshot.passes(found.member, observer.node));
+        beliefs.observers.iter().all(|observer| !view.snapshot.passes(beliefs.member, observer.node));
     let all_run = view.setup().nodes().all(|node| view.runs(node));
-    let (lead, rest) = match (found.suspects, view.runs(found.member)) {
+    let (lead, rest) = match (beliefs.suspects, view.runs(beliefs.member)) {
         _ if view.snapshot.config.failure_detector == Detector::Off => {
             ("The failure detector is off.".to_owned(), "Every node counts as up.")
         }
-        _ if view.state(found.member) == NodeState::Left => {
-            (format!("{name} {}.", text::condition(view, found.member)), "")
+        _ if view.state(beliefs.member) == NodeState::Left => {
+            (format!("{name} {}.", text::condition(view, beliefs.member)), "")
         }
-        _ if found.observers.is_empty() => (format!("No node is left to watch {name}’s heartbeats."), ""),
+        _ if beliefs.observers.is_empty() => (format!("No node is left to watch {name}’s heartbeats."), ""),
         (0, true) if is_cut_off => {
             (format!("No node suspects {name}."), "But its heartbeats cannot get through.")
         }
@@ -105,7 +111,7 @@ pub(crate) fn caption(scene: &Scene<'_>) -> Option<Sentence> {
             format!("{name} is suspected, although it is running."),
             "Its heartbeats have not arrived in time.",
         ),
-        (all, false) if all == found.observers.len() => {
+        (all, false) if all == beliefs.observers.len() => {
             let crashed: Vec<NodeId> =
                 view.setup().nodes().filter(|node| view.state(*node) == NodeState::Down).collect();
             let several = (crashed.len() > 1).then(|| format!("{} have crashed.", text::few(view, &crashed)));
@@ -117,7 +123,7 @@ pub(crate) fn caption(scene: &Scene<'_>) -> Option<Sentence> {
     Some(Sentence::new(lead, rest))
 }
 
-/// What a node does in each round, as a sentence.
+/// The sentence that says with how many peers a node gossips in each round.
 fn rounds(view: &View<'_>) -> String {
     let peers = match Fanout::of(view) {
         Fanout::Exactly(1) => "a random peer".to_owned(),
@@ -132,23 +138,25 @@ pub(super) fn describe(scene: &Scene<'_>) -> Vec<String> {
         return opening.describe();
     }
     let view = &scene.view;
-    let Some(found) = Suspicion::of(scene) else { return Vec::new() };
-    let member = view.name(found.member);
-    let separator = if found.spread(view, member).is_some() { " " } else { ". " };
-    let mut lines = vec![format!("{}.", found.summary(view).join(separator))];
-    if let Some(news) = found.news {
-        let told = news.told(view.trace(), found.member, view.position).into_iter().take(FEW);
+    let Some(beliefs) = Suspicion::of(scene) else { return Vec::new() };
+    let member = view.name(beliefs.member);
+    let separator = if beliefs.spread(view, member).is_some() { " " } else { ". " };
+    let mut lines = vec![format!("{}.", beliefs.summary(view).join(separator))];
+    if let Some(news) = beliefs.news {
+        let told = news.told(view.trace(), beliefs.member, view.position).into_iter().take(MOST_LISTED);
         let ends = told.map(|message| [message.envelope.from, message.envelope.to].map(|end| view.name(end)));
         lines.extend(ends.map(|[from, to]| format!("{from} told {to}.")));
         return lines;
     }
-    let observers = || found.observers.iter().take(FEW);
-    lines.extend(observers().filter(|_| found.is_topical).map(|observer| belief(view, observer, member)));
+    let observers = || beliefs.observers.iter().take(MOST_LISTED);
+    lines.extend(
+        observers().filter(|_| beliefs.shows_suspicion).map(|observer| belief(view, observer, member)),
+    );
     let counter = |observer: &Observer| {
         format!("At {}, the counter of {member} is {}.", view.name(observer.node), observer.counter.heartbeat)
     };
     lines.extend(observers().filter(|observer| observer.is_aware).map(counter));
-    let threshold = threshold(view).filter(|_| found.is_topical);
+    let threshold = threshold(view).filter(|_| beliefs.shows_suspicion);
     lines.extend(threshold.map(|threshold| format!("{}.", text::capital(&threshold))));
     lines
 }
@@ -165,7 +173,7 @@ fn belief(view: &View<'_>, observer: &Observer, member: &str) -> String {
     format!("{}.", facts.into_iter().flatten().collect::<Vec<_>>().join(", "))
 }
 
-/// Where a node begins to suspect; `None` without a failure detector.
+/// The phi threshold or the timeout at which a node suspects another, in words; `None` without a failure detector.
 pub(super) fn threshold(view: &View<'_>) -> Option<String> {
     match view.snapshot.config.failure_detector {
         Detector::Phi { thousandths } => {

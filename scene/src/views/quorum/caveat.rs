@@ -8,23 +8,26 @@ use ringside_sim::vocabulary::level_name;
 use ringside_sim::{Act, OperationKind};
 use std::fmt;
 
+/// The most consistency levels that a caveat lists. More would make its sentence too long.
+const MOST_NAMED_LEVELS: usize = 2;
+
 pub(super) enum Caveat {
-    /// The settings let it break a fresh read without any fault.
+    /// A risk that can cause a stale read under the current settings, even without any fault.
     Obstacle(Risk),
-    /// The exceptions of `fresh-reads`.
+    /// The guarantee for the property `fresh-reads`, whose exceptions are the faults that can still cause a stale read.
     Exceptions(Guarantee),
     /// The per-request consistency levels that the story uses.
-    Levels(Vec<Asked>),
+    Levels(Vec<RequestLevel>),
 }
 
 /// The consistency level that a request asks for.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum Asked {
+pub(super) enum RequestLevel {
     Read(Level),
     Write(Level),
 }
 
-impl fmt::Display for Asked {
+impl fmt::Display for RequestLevel {
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
         match *self {
             Self::Read(level) => write!(formatter, "R = {}", level_name(level)),
@@ -34,7 +37,8 @@ impl fmt::Display for Asked {
 }
 
 impl Caveat {
-    /// The per-request consistency levels in the story that require other responses than the cluster's levels do.
+    /// The caveat for the scenario's requests whose own consistency level needs other responses than the cluster's default
+    /// level does; `None` if there are no such requests.
     pub(super) fn of_levels(view: &View<'_>) -> Option<Self> {
         let config = &view.snapshot.config;
         let n = view.snapshot.replicas();
@@ -47,10 +51,10 @@ impl Caveat {
             let Act::Operation(operation) = act else { continue };
             let other = match operation.kind {
                 OperationKind::GetAt { level } => {
-                    differs(level, config.reads()).then_some(Asked::Read(level))
+                    differs(level, config.reads()).then_some(RequestLevel::Read(level))
                 }
                 OperationKind::PutAt { level, .. } | OperationKind::DeleteAt { level, .. } => {
-                    differs(level, config.writes()).then_some(Asked::Write(level))
+                    differs(level, config.writes()).then_some(RequestLevel::Write(level))
                 }
                 OperationKind::Get | OperationKind::Put { .. } | OperationKind::Delete { .. } => None,
             };
@@ -70,19 +74,19 @@ impl Caveat {
                 format!("It can also break if {}", guarantee.unless().unwrap_or_default())
             }
             Self::Levels(own) => {
-                let r = Asked::Read(view.snapshot.config.reads());
-                let w = Asked::Write(view.snapshot.config.writes());
-                let own = if own.len() > 2 {
+                let r = RequestLevel::Read(view.snapshot.config.reads());
+                let w = RequestLevel::Write(view.snapshot.config.writes());
+                let own = if own.len() > MOST_NAMED_LEVELS {
                     "other levels".to_owned()
                 } else {
-                    text::list(own.iter().map(Asked::to_string).collect())
+                    text::list(own.iter().map(RequestLevel::to_string).collect())
                 };
                 format!("This assumes {r} and {w}, but the story uses {own}")
             }
         }
     }
 
-    /// Its short name, for the one-line list in a low picture.
+    /// The caveat's short name, for a picture that has only one line for all caveats; `None` if that line omits it.
     pub(super) fn noun(&self) -> Option<&'static str> {
         match self {
             Self::Obstacle(risk) => Some(match risk.threat {
@@ -93,7 +97,7 @@ impl Caveat {
                 Threat::LateWrite => "late writes",
                 Threat::PrunedCounter | _ => "reused counters",
             }),
-            // The caption says that no node fails, which leaves the clocks.
+            // The caption already says that no node fails, so wrong clocks are the only exception worth naming.
             Self::Exceptions(guarantee) => {
                 guarantee.exceptions().any(|risk| risk.threat == Threat::WrongClock).then_some("clocks")
             }

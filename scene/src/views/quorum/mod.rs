@@ -1,5 +1,12 @@
-//! The Quorum view: the worst case for the settings in force. It shows a [`Race`] on a copy of the key's replicas, so it
-//! depends on the settings and the members, and not on what has happened in the run.
+//! The Quorum view: whether a get can be stale with the current N, R and W, in the worst order of messages. It shows a [`Race`]
+//! between a put and a get on a copy of the key's replicas, so it depends on the settings and the members, and not on what has
+//! happened in the run.
+//!
+//! The verdict, its reason and its caveats are at the top. Below them the replicas form a row, with a frame around each quorum,
+//! the writer above and the reader below. A small ring on the left shows how the replicas were chosen.
+//!
+//! In a narrow space, that ring becomes a line at the bottom. In a low space it is dropped first; then the notes below the
+//! replicas go, and the reason and the caveats are cut to one line.
 
 mod caveat;
 pub(super) mod overlap;
@@ -21,7 +28,7 @@ use crate::views::ring::chips::Chips;
 use crate::{Size, View};
 use caveat::Caveat;
 use picture::{Discs, Quorums, Replica};
-use request::{Deed, Request};
+use request::{Action, Request};
 use ringside_core::{Key, Level, NodeId};
 use ringside_sim::Claim;
 use ringside_sim::guarantee::Settings;
@@ -29,6 +36,9 @@ use ringside_sim::race::Race;
 use ringside_sim::vocabulary::level_name;
 use std::rc::Rc;
 use successors::Successors;
+
+/// The caption's advice if R or W exceeds the number of replicas.
+const UNAVAILABLE_ADVICE: &str = "Add a node, or lower R and W.";
 
 pub(super) const ROW: Row = Row {
     name: "quorum",
@@ -52,9 +62,9 @@ fn draw(scene: &Scene<'_>, canvas: &mut Canvas) {
     let size = canvas.size();
     let successors = Successors::of(scene, key(view), size);
     let room = successors.as_ref().map_or(Rect::new(size.centre(), size), Successors::rest);
-    let parts = Parts::of(view);
+    let roles = Roles::of(view);
     let mut quorums = canvas.part(room.size);
-    picture::draw(view, &Case::of(scene).quorums(view, &parts, room.size), &mut quorums);
+    picture::draw(view, &Case::of(scene).quorums(view, &roles, room.size), &mut quorums);
     canvas.paste(quorums, 1.0, room.corner());
     if let Some(successors) = successors {
         successors.draw(canvas);
@@ -72,16 +82,17 @@ fn key(view: &View<'_>) -> Key {
     view.key().or(requested).or(preloaded).cloned().unwrap_or_else(|| Key::new("cart"))
 }
 
-/// The clients and values of the race: the story's, or else stand-ins.
-struct Parts {
+/// The names of the clients and the values in the race. They are taken from the scenario's own put and get, or else are
+/// defaults.
+struct Roles {
     writer: String,
     reader: String,
-    /// `None` if the story's put is the key's first.
+    /// The value before the put; `None` if the scenario's put is the first write of the key.
     old: Option<String>,
     new: String,
 }
 
-impl Parts {
+impl Roles {
     fn of(view: &View<'_>) -> Self {
         let Cast { writer, reader, old, new } = Cast::of(view.recording, &key(view));
         let other_than = |taken: Option<&str>, [one, other]: [&'static str; 2]| {
@@ -106,12 +117,13 @@ impl Parts {
         Some(text::visible(&shorten::value(view.trace(), value, letters)))
     }
 
+    /// The text for the box that shows a value, cut to `letters` characters; `nothing` if there is no value.
     fn chip(&self, view: &View<'_>, age: Age, letters: usize) -> String {
         self.value(view, age, letters).unwrap_or_else(|| view.word("nothing"))
     }
 }
 
-/// The value from before the put, or the put's own.
+/// Which value a replica holds: the one from before the put, or the one that the put writes.
 #[derive(Clone, Copy)]
 enum Age {
     Old,
@@ -140,44 +152,50 @@ impl Case {
         if self.result == Outcome::Stale { Age::Old } else { Age::New }
     }
 
-    fn replica(&self, view: &View<'_>, parts: &Parts, node: NodeId) -> Replica {
+    /// The box with the value that a replica holds when the get begins.
+    fn held_value(&self, view: &View<'_>, roles: &Roles, node: NodeId) -> Chips {
         let is_reached = self.reached.contains(&node);
-        let value = parts.chip(view, if is_reached { Age::New } else { Age::Old }, text::LONGEST);
+        let value = roles.chip(view, if is_reached { Age::New } else { Age::Old }, text::LONGEST);
+        Chips::of_value(value, is_reached)
+    }
+
+    fn replica(&self, view: &View<'_>, roles: &Roles, node: NodeId) -> Replica {
+        let is_reached = self.reached.contains(&node);
         Replica {
             node,
-            chips: Chips::of_value(value, is_reached),
+            chips: self.held_value(view, roles, node),
             notes: Vec::from_iter((!is_reached).then(|| view.word("not yet"))),
             is_in_both: self.in_both().contains(&node),
         }
     }
 
-    fn quorums<'a>(&self, view: &View<'_>, parts: &'a Parts, room: Size) -> Quorums<'a> {
+    fn quorums<'a>(&self, view: &View<'_>, roles: &'a Roles, room: Size) -> Quorums<'a> {
         let config = &view.snapshot.config;
         let put = Request {
             nodes: self.written.clone(),
             level: config.writes(),
-            deed: Deed::puts(view, &label::client(view, &parts.writer), &parts.new, room),
+            action: Action::puts(view, &label::client(view, &roles.writer), &roles.new, room),
             verdict: request::succeeded(&view.word("ok")),
             is_alarm: false,
-            client: &parts.writer,
+            client: &roles.writer,
             id: None,
         };
         let is_stale = self.result == Outcome::Stale;
-        let returned = parts.chip(view, self.returned(), request::letters(room));
+        let returned = roles.chip(view, self.returned(), request::value_characters(room));
         let get = Request {
             nodes: self.read.clone(),
             level: config.reads(),
-            deed: Deed::gets(view, &label::client(view, &parts.reader), returned),
+            action: Action::gets(view, &label::client(view, &roles.reader), returned),
             verdict: if is_stale { label::marked(view, Flaw::Stale) } else { String::new() },
             is_alarm: is_stale,
-            client: &parts.reader,
+            client: &roles.reader,
             id: None,
         };
         let succeeds = self.result != Outcome::Unavailable;
         let is_alarm = self.result != Outcome::Fresh;
         let caveats = self.caveats(view);
         let quorums = Quorums {
-            replicas: self.replicas.iter().map(|node| self.replica(view, parts, *node)).collect(),
+            replicas: self.replicas.iter().map(|node| self.replica(view, roles, *node)).collect(),
             put: succeeds.then_some(put),
             get: succeeds.then_some(get),
             discs: Discs::AllUp,
@@ -190,7 +208,8 @@ impl Case {
         if !picture::is_low(room) {
             return quorums;
         }
-        // A low picture has room for one line, and prefers the caveats.
+        // A picture of little height has only one line below its heading. That line lists the caveats if there are any, and
+        // otherwise gives the reason.
         let nouns: Vec<&str> = caveats.iter().filter_map(Caveat::noun).collect();
         if nouns.is_empty() {
             Quorums { reason: self.reason(view), caveats: Vec::new(), ..quorums }
@@ -225,7 +244,7 @@ impl Case {
         }
     }
 
-    /// The reason and, if that compares R + W with N, what follows for the overlap.
+    /// The reason for the outcome. If R and W are numbers, a second clause says whether the quorums overlap.
     fn whole_reason(&self, view: &View<'_>) -> String {
         let reason = self.reason(view);
         match self.result {
@@ -235,7 +254,7 @@ impl Case {
         }
     }
 
-    /// What the picture assumes.
+    /// The reasons why real requests can have another outcome than the picture shows.
     fn caveats(&self, view: &View<'_>) -> Vec<Caveat> {
         let mut caveats = Vec::from_iter(Caveat::of_levels(view));
         if self.result == Outcome::Fresh {
@@ -246,7 +265,8 @@ impl Case {
         caveats
     }
 
-    /// Whether one partition can demonstrate the fallback caveat: each side needs a replica, and enough nodes for its quorum.
+    /// Whether one network partition can demonstrate a stale read through fallbacks although the quorums overlap. Each side of
+    /// the partition needs a replica, and enough nodes for its quorum.
     fn shows_fallback(&self, view: &View<'_>) -> bool {
         let config = &view.snapshot.config;
         let members = view.snapshot.plan.members().len();
@@ -259,7 +279,7 @@ impl Case {
     }
 
     fn caption(&self, view: &View<'_>) -> Sentence {
-        let Parts { writer, reader, .. } = Parts::of(view);
+        let Roles { writer, reader, .. } = Roles::of(view);
         let writer = text::client(&writer);
         let reader = text::client(&reader);
         let happens = match self.result {
@@ -277,13 +297,14 @@ impl Case {
                     text::few(view, &self.in_both())
                 )
             }
-            Outcome::Unavailable => "Add a node, or lower R and W.".to_owned(),
+            Outcome::Unavailable => UNAVAILABLE_ADVICE.to_owned(),
         };
         self.with_caveats(view, Sentence::new("The worst case while no node fails.", happens))
     }
 
+    /// Appends the caveats to a caption.
     fn with_caveats(&self, view: &View<'_>, sentence: Sentence) -> Sentence {
-        // The picture lists the exceptions.
+        // The exceptions of the guarantee are left out of the caption, since the picture lists them.
         self.caveats(view)
             .iter()
             .filter(|caveat| !matches!(caveat, Caveat::Exceptions(_)))
@@ -294,12 +315,12 @@ impl Case {
         let quorum = |name: &str, nodes: &[NodeId]| format!("{name}: {}.", text::nodes(view, nodes));
         let mut lines = vec![format!("{}: {}.", self.headline(), self.whole_reason(view))];
         if self.result != Outcome::Unavailable {
-            let parts = Parts::of(view);
-            let value = |age| parts.value(view, age, text::LONGEST).unwrap_or_else(|| "nothing".to_owned());
+            let roles = Roles::of(view);
+            let value = |age| roles.value(view, age, text::LONGEST).unwrap_or_else(|| "nothing".to_owned());
             let new = value(Age::New);
             let got = value(self.returned());
-            let writer = text::client_first(&parts.writer);
-            let reader = text::client(&parts.reader);
+            let writer = text::client_first(&roles.writer);
+            let reader = text::client(&roles.reader);
             let gets = format!("{writer} puts {new}, and {reader} gets {got}.");
             lines.extend([quorum("Written", &self.written), quorum("Read", &self.read), gets]);
         }

@@ -1,7 +1,10 @@
-//! The Overlap view: the Quorum view's drawing for the story's own latest put and get.
+//! The Overlap view: the quorums of the run's latest put and get, and the value that each replica had.
+//!
+//! The layout is that of the Quorum view, without its ring: a heading above a row of replicas, with a frame around each quorum.
+//! In a low space the notes below the replicas are dropped, and in a narrow one their values become dots.
 
 use super::picture::{self, Discs, Quorums, Replica};
-use super::request::{self, Deed, Request};
+use super::request::{self, Action, Request};
 use crate::draw::canvas::Canvas;
 use crate::facts::answer::Flaw;
 use crate::facts::progress::{Answered as Response, Progress, Slot};
@@ -36,32 +39,40 @@ pub(in crate::views) const ROW: Row = Row {
     ..Row::BLANK
 };
 
-/// A request, and how far it has come.
-struct Asked<'a> {
+/// A request, and the responses that it has received.
+struct Tracked<'a> {
     op: &'a Op,
     progress: Option<Progress>,
 }
 
-/// The put and the get: the view's request and, if that is a get, the write that it is compared with.
+/// The put and the get to draw. One is the scene's current request. If that request is a get, the put is the write that its
+/// result is compared with.
 fn requests<'a>(view: &View<'a>) -> [Option<&'a Op>; 2] {
     let Some(part) = Part::of(view) else { return [None, None] };
     [part.put.filter(|put| !put.is_preloaded()), part.get]
 }
 
-fn counted(asked: Option<&Asked<'_>>) -> Vec<NodeId> {
-    asked.and_then(|asked| asked.progress.as_ref()).map(Progress::counted).unwrap_or_default()
+/// The nodes whose responses have counted towards a request's quorum.
+fn counted(tracked: Option<&Tracked<'_>>) -> Vec<NodeId> {
+    tracked.and_then(|tracked| tracked.progress.as_ref()).map(Progress::counted).unwrap_or_default()
 }
 
-fn slots<'p>(asked: Option<&'p Asked<'_>>) -> &'p [Slot] {
-    asked.and_then(|asked| asked.progress.as_ref()).map_or(&[], |progress| &progress.slots)
+/// The state of each replica that a request has asked; empty without a request.
+fn slots<'p>(tracked: Option<&'p Tracked<'_>>) -> &'p [Slot] {
+    tracked.and_then(|tracked| tracked.progress.as_ref()).map_or(&[], |progress| &progress.slots)
+}
+
+/// The heading that the Ring view gives the current request, in its preferred wording.
+fn heading(view: &View<'_>) -> Option<String> {
+    Verdict::of(view)?.heading.into_iter().next()
 }
 
 fn draw(scene: &Scene<'_>, canvas: &mut Canvas) {
     let view = &scene.view;
-    let asked = requests(view).map(|op| op.map(|op| Asked { op, progress: Progress::of(view, op) }));
-    let [put, get] = asked.each_ref().map(Option::as_ref);
-    let Some(last) = get.or(put).map(|asked| asked.op) else { return };
-    // Later crashes and repairs would hide what the get found.
+    let tracked = requests(view).map(|op| op.map(|op| Tracked { op, progress: Progress::of(view, op) }));
+    let [put, get] = tracked.each_ref().map(Option::as_ref);
+    let Some(last) = get.or(put).map(|tracked| tracked.op) else { return };
+    // The nodes are drawn as they were when the get began, since later crashes and repairs would hide what the get found.
     let position = get.map_or(view.position, |get| get.op.start_at);
     let snapshot = scene.story.snapshot.get([position, 0], || view.recording.snapshot(position));
     let then = View { snapshot: &snapshot, position, ..*view };
@@ -79,8 +90,7 @@ fn draw(scene: &Scene<'_>, canvas: &mut Canvas) {
         is_in_both: written.contains(node) && read.contains(node),
     };
     let is_alarm = verdict::flaw(view, last).is_some_and(Flaw::is_alarm);
-    let heading =
-        Verdict::of(view).and_then(|verdict| verdict.heading.into_iter().next()).unwrap_or_default();
+    let heading = heading(view).unwrap_or_default();
     let quorums = Quorums {
         replicas: nodes.iter().zip(holdings(&then, &nodes, last, [put, get])).map(replica).collect(),
         put: put.map(|put| request(view, put.op, written.clone(), canvas.size())),
@@ -98,7 +108,7 @@ fn draw(scene: &Scene<'_>, canvas: &mut Canvas) {
 fn request<'a>(view: &View<'_>, op: &'a Op, nodes: Vec<NodeId>, room: Size) -> Request<'a> {
     let client = label::client(view, &op.client);
     let key = text::brief(op.key.as_str());
-    let answer = Answered::of(view, op, request::letters(room));
+    let answer = Answered::of(view, op, request::value_characters(room));
     let flaw = answer.as_ref().and_then(|answer| answer.flaw);
     let is_alarm = flaw.is_some_and(Flaw::is_alarm);
     let mut verdict = match &answer {
@@ -109,22 +119,27 @@ fn request<'a>(view: &View<'_>, op: &'a Op, nodes: Vec<NodeId>, room: Size) -> R
     if op.kind.is_write() && !is_alarm {
         verdict = request::succeeded(&verdict);
     }
-    let deed = match (&op.kind, answer.filter(|answer| !answer.words.is_empty())) {
-        (OpKind::Put(value), _) => Deed::puts(view, &client, value.as_str(), room),
-        (OpKind::Delete, _) => Deed::of_words(&view.say("{client} deletes {key}", &[&client, &key])),
-        (OpKind::Get, None) => Deed::of_words(&view.say("{client} reads {key}", &[&client, &key])),
+    let action = match (&op.kind, answer.filter(|answer| !answer.words.is_empty())) {
+        (OpKind::Put(value), _) => Action::puts(view, &client, value.as_str(), room),
+        (OpKind::Delete, _) => Action::of_words(&view.say("{client} deletes {key}", &[&client, &key])),
+        (OpKind::Get, None) => Action::of_words(&view.say("{client} reads {key}", &[&client, &key])),
         (OpKind::Get, Some(answer)) => {
-            // The value has its own chip.
+            // The returned value is drawn in its own box, so the verdict only names the flaw, if there is one.
             verdict = flaw.map(|flaw| label::marked(view, flaw)).unwrap_or_default();
-            Deed::gets(view, &client, answer.words)
+            Action::gets(view, &client, answer.words)
         }
     };
     let level = view.trace().level(view.setup(), op);
-    Request { nodes, level, deed, verdict, is_alarm, client: &op.client, id: Some(op.request) }
+    Request { nodes, level, action, verdict, is_alarm, client: &op.client, id: Some(op.request) }
 }
 
-/// What each node replied to the get, or else what it held.
-fn holdings(then: &View<'_>, nodes: &[NodeId], last: &Op, [put, get]: [Option<&Asked<'_>>; 2]) -> Vec<Chips> {
+/// The versions to draw at each node: those that it replied to the get, or else those that it held in its store or in a hint.
+fn holdings(
+    then: &View<'_>,
+    nodes: &[NodeId],
+    last: &Op,
+    [put, get]: [Option<&Tracked<'_>>; 2],
+) -> Vec<Chips> {
     let held = |node: &NodeId| {
         let reply =
             slots(get).iter().find(|slot| slot.answerer() == *node).and_then(|slot| slot.versions.clone());
@@ -144,17 +159,17 @@ fn holdings(then: &View<'_>, nodes: &[NodeId], last: &Op, [put, get]: [Option<&A
     held.iter().map(|held| Chips::of(then, held, &newest)).collect()
 }
 
-/// The words below a node: its condition, and why it is or is not in a quorum.
-fn notes(then: &View<'_>, node: NodeId, [put, get]: [Option<&Asked<'_>>; 2]) -> Vec<String> {
+/// The notes below a node: whose fallback it is, and its state or another reason why it is missing from a quorum.
+fn notes(then: &View<'_>, node: NodeId, [put, get]: [Option<&Tracked<'_>>; 2]) -> Vec<String> {
     let mut notes = Vec::new();
     let owner = slots(get).iter().chain(slots(put)).find(|slot| slot.fallback == Some(node));
     notes.extend(owner.map(|slot| then.say("fallback for {node}", &[then.label(slot.node)])));
-    let missed = |put: &Asked<'_>| {
+    let missed = |put: &Tracked<'_>| {
         spells::downtimes(then.trace()).iter().any(|downtime| {
             downtime.node == node && downtime.outage == Outage::Down && downtime.covers(put.op.start_at)
         })
     };
-    let is_across = |asked: &Asked<'_>| then.snapshot.side(asked.op.via) != then.snapshot.side(node);
+    let is_across = |tracked: &Tracked<'_>| then.snapshot.side(tracked.op.via) != then.snapshot.side(node);
     if then.state(node) != NodeState::Up {
         notes.push(then.word(then.condition(node)));
     } else if get.or(put).is_some_and(is_across) {
@@ -173,10 +188,9 @@ fn notes(then: &View<'_>, node: NodeId, [put, get]: [Option<&Asked<'_>>; 2]) -> 
 fn describe(scene: &Scene<'_>) -> Vec<String> {
     let view = &scene.view;
     let cause = Some(verdict::cause(view)).filter(|cause| !cause.is_empty());
-    let heading = Verdict::of(view).and_then(|verdict| verdict.heading.into_iter().next());
-    let mut lines = vec![format!("{}.", label::joined(heading.into_iter().chain(cause), ": "))];
+    let mut lines = vec![format!("{}.", label::joined(heading(view).into_iter().chain(cause), ": "))];
     for op in requests(view).into_iter().flatten() {
-        let nodes = counted(Some(&Asked { op, progress: Progress::outline(view, op) }));
+        let nodes = counted(Some(&Tracked { op, progress: Progress::outline(view, op) }));
         let nodes = if nodes.is_empty() { "no node".to_owned() } else { text::nodes(view, &nodes) };
         lines.push(crate::views::ring::told(view, op));
         lines.push(format!("{}: {nodes}.", if op.kind.is_write() { "Written" } else { "Read" }));

@@ -1,4 +1,5 @@
-//! The drawing of two quorums: a headline with its reasons, above a [`Row`] of replicas. It is scaled to its room as a whole.
+//! The drawing of a write quorum and a read quorum: a heading with its reasons, above a [`Row`] of replicas. The drawing is
+//! scaled as a whole to the available space.
 
 use super::request::Request;
 use super::row::{CHIP_SIZE, Heights, Row};
@@ -14,32 +15,36 @@ use ringside_core::NodeId;
 const SMALL: Lettering = Lettering::plain(12.0);
 /// The height of a line below the headline.
 const LINE: f64 = 16.0;
-/// The space beside those lines, on both sides together.
+/// The sum of the left and right margins of the lines below the heading.
 const LINE_MARGINS: f64 = 8.0;
-/// The space beside the row of replicas, on both sides together.
+/// The sum of the left and right margins of the row of replicas.
 const ROW_MARGINS: f64 = 24.0;
 /// The largest factor by which the drawing is enlarged.
 const LARGEST_SCALE: f64 = 1.35;
-/// The least scale at which the full heights are legible.
+/// The smallest scale at which the layout [`Heights::FULL`] is legible.
 const LEAST_SCALE: f64 = 0.83;
+/// Below this height, the drawing uses its compact layout.
+const COMPACT_BELOW: f64 = 295.0;
+/// The same limit for a bare picture, which needs no height for a heading.
+const BARE_COMPACT_BELOW: f64 = 235.0;
 
-/// What is drawn.
+/// The content of the drawing: the replicas, the two requests, and the texts above them.
 pub(super) struct Quorums<'a> {
-    /// Ordered so that each quorum is contiguous.
+    /// The replicas, ordered so that each quorum is contiguous.
     pub(super) replicas: Vec<Replica>,
     pub(super) put: Option<Request<'a>>,
     pub(super) get: Option<Request<'a>>,
     pub(super) discs: Discs,
-    /// A label above everything else, which a bare picture keeps.
+    /// A small label above the heading, such as `worst case`. Even a bare picture, which has no heading, shows this label.
     pub(super) tag: String,
     pub(super) heading: String,
     pub(super) is_alarm: bool,
-    /// The lines below the heading.
+    /// The reason for the outcome, written below the heading and above the caveats.
     pub(super) reason: String,
     pub(super) caveats: Vec<String>,
 }
 
-/// The condition in which nodes are drawn.
+/// Whether all nodes are drawn as running, or each in its actual state.
 #[derive(Clone, Copy)]
 pub(super) enum Discs {
     AllUp,
@@ -49,21 +54,21 @@ pub(super) enum Discs {
 pub(super) struct Replica {
     pub(super) node: NodeId,
     pub(super) chips: Chips,
-    /// The words below its chip.
+    /// The notes below the replica's value, such as `not yet`.
     pub(super) notes: Vec<String>,
     pub(super) is_in_both: bool,
 }
 
-/// Whether a room gets the compact layout, which has one line below the headline.
+/// Whether the available space is so low that it gets the compact layout, which has one line below the heading.
 pub(super) fn is_low(room: Size) -> bool {
-    room.height < 295.0
+    room.height < COMPACT_BELOW
 }
 
 /// The texts above the replicas.
 struct Head {
-    /// Above the heading; empty if the heading includes it.
+    /// The small label above the heading; empty if the compact layout has appended it to the heading.
     tag: String,
-    /// `None` in a bare picture.
+    /// The heading; `None` in a bare picture, which has no generated explanations.
     heading: Option<Label>,
     /// The height of the heading's row.
     heading_height: f64,
@@ -76,7 +81,7 @@ struct Head {
 impl Head {
     fn new(quorums: &Quorums<'_>, canvas: &Canvas) -> Self {
         let room = canvas.size();
-        let is_low = if canvas.is_bare() { room.height < 235.0 } else { is_low(room) };
+        let is_low = if canvas.is_bare() { room.height < BARE_COMPACT_BELOW } else { is_low(room) };
         let least_width = if is_low { 340.0 } else { 350.0 };
         if canvas.is_bare() {
             let tag = quorums.tag.clone();
@@ -137,7 +142,7 @@ impl Head {
 pub(super) fn draw(view: &View<'_>, quorums: &Quorums<'_>, canvas: &mut Canvas) {
     let room = canvas.size();
     let head = Head::new(quorums, canvas);
-    // Many lines may leave the full heights too little room to be legible.
+    // With many lines of caveats, the full layout would have to shrink until it is illegible, so the compact one is used.
     let is_cramped = room.height < (head.height() + Heights::FULL.whole) * LEAST_SCALE;
     let heights = if head.is_low || is_cramped { &Heights::LOW } else { &Heights::FULL };
     let height = head.height() + heights.whole;
@@ -145,7 +150,7 @@ pub(super) fn draw(view: &View<'_>, quorums: &Quorums<'_>, canvas: &mut Canvas) 
     let chip_width = |replica: &Replica| replica.chips.row(view, CHIP_SIZE, room.width).width();
     let widest_chip = quorums.replicas.iter().map(chip_width).fold(0.0, f64::max);
     let count = quorums.replicas.len() as f64;
-    // The drawing is enlarged only as far as its chips stay whole.
+    // The drawing is enlarged only as far as the replicas' values still fit side by side without being cut.
     let largest = (room.width / ((widest_chip + 6.0) * count + ROW_MARGINS)).clamp(1.0, LARGEST_SCALE);
     let scale = (room.height / height).min(room.width / head.width).min(largest);
     let width = room.width / scale;

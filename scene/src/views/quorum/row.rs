@@ -1,4 +1,5 @@
-//! Replicas in a row, with a frame around those that were written and one around those that were read.
+//! Replicas in a row, with one frame around the write quorum and one around the read quorum. Below each replica, a chip (a
+//! small box) shows the value that it holds.
 
 use super::picture::{Discs, Quorums, Replica};
 use super::request::Request;
@@ -12,28 +13,32 @@ use crate::narration::label;
 use crate::views::ring::node;
 use std::ops::Range;
 
-/// The font size of a chip that has room.
+/// The font size of a replica's value, unless the value must shrink to fit.
 pub(super) const CHIP_SIZE: f64 = 11.0;
-/// The smallest distance between replicas at which they get chips and notes instead of dots.
-const WORDY: f64 = 46.0;
-/// How far below the middle of a disc its notes are.
-const NOTES: [f64; 2] = [58.0, 73.0];
+/// The smallest distance between replicas at which their values and notes are written out. Closer replicas get only a dot.
+const LEAST_PITCH_FOR_TEXT: f64 = 46.0;
+/// The distances from the centre of a replica's circle down to its two lines of notes.
+const NOTE_OFFSETS: [f64; 2] = [58.0, 73.0];
 /// The space between an arrow and a frame.
 const ARROW_GAP: f64 = 3.0;
 /// The space between a frame's side and its label.
 const LABEL_INDENT: f64 = 6.0;
 
-/// The vertical layout of the row, from its top.
+/// The vertical layout of the row of replicas. Positions are y coordinates from the row's top.
 pub(super) struct Heights {
     pub(super) whole: f64,
+    /// The position of the writer's line.
     put: f64,
-    /// From the upper to the lower edge of each frame.
+    /// The upper and lower edges of the write quorum's frame.
     written: Range<f64>,
+    /// The upper and lower edges of the read quorum's frame.
     read: Range<f64>,
+    /// The position of the centres of the replicas' circles.
     discs: f64,
     largest_radius: f64,
-    /// How far below the middle of a disc its chip is.
+    /// The distance from the centre of a replica's circle down to its value.
     chip: f64,
+    /// The position of the reader's line.
     get: f64,
     has_notes: bool,
 }
@@ -50,7 +55,7 @@ impl Heights {
         get: 258.0,
         has_notes: true,
     };
-    /// For one side of a comparison on a phone.
+    /// The compact layout without notes, as for one side of a comparison on a phone.
     pub(super) const LOW: Self = Self {
         whole: 146.0,
         put: 8.0,
@@ -63,7 +68,8 @@ impl Heights {
         has_notes: false,
     };
 
-    /// The distance of a frame's label from its edge: half of the strip that only this frame has.
+    /// The distance of a frame's label from the frame's top or bottom edge. The two frames are offset vertically, and each
+    /// label is centred in the strip where its frame sticks out.
     const fn inset(&self) -> f64 {
         (self.read.start - self.written.start) / 2.0
     }
@@ -87,7 +93,7 @@ pub(super) struct Row<'a> {
     pub(super) chip_size: f64,
 }
 
-/// A line below a replica's chip.
+/// A line of text below a replica's value.
 #[derive(Clone)]
 struct Note {
     words: String,
@@ -114,7 +120,7 @@ impl Row<'_> {
         (self.width - self.pitch * self.quorums.replicas.len() as f64) / 2.0 + self.pitch * column as f64
     }
 
-    /// The frame around a request's quorum; `None` if no node has counted.
+    /// The frame around a request's quorum; `None` if no response has counted towards the quorum.
     fn frame(&self, request: &Request<'_>, quorum: Quorum) -> Option<Rect> {
         let first = self.quorums.replicas.iter().position(|replica| request.nodes.contains(&replica.node))?;
         let edges = match quorum {
@@ -157,7 +163,8 @@ impl Row<'_> {
         request.draw_line(at(client), canvas);
     }
 
-    /// Names a quorum in the corner that only its frame has.
+    /// Labels a quorum's frame in the corner that the other frame does not cover: top left for the write, and bottom right for
+    /// the read.
     fn frame_label(&self, request: &Request<'_>, quorum: Quorum, frame: Rect, canvas: &mut Canvas) {
         let level = label::level(self.view, request.level);
         let label = |whole: &'static str, letter: &str, anchor: Anchor| {
@@ -184,14 +191,14 @@ impl Row<'_> {
             Discs::AsInTheRun => node::labelled_disc(self.view, replica.node, circle, width, canvas),
         }
         let below = at.moved(0.0, self.heights.chip);
-        if self.pitch < WORDY {
+        if self.pitch < LEAST_PITCH_FOR_TEXT {
             return canvas.draw_all(replica.chips.dot(self.view).at(below));
         }
         canvas.draw_all(replica.chips.row(self.view, self.chip_size, self.pitch - 4.0).at(below));
         if !self.heights.has_notes {
             return;
         }
-        for (down, note) in NOTES.into_iter().zip(self.notes(replica)) {
+        for (down, note) in NOTE_OFFSETS.into_iter().zip(self.notes(replica)) {
             let label = Label::new(note.words, note.lettering, note.ink).down_to(self.smallest_text);
             let rect = canvas.label(&label, at.moved(0.0, down), self.note_width());
             if let Some(pinned) = note.pinned {
@@ -220,9 +227,9 @@ impl Row<'_> {
             });
         }
         notes.retain(|note| !note.words.is_empty());
-        // Of three notes, the datacenter matters least.
-        notes.drain(..notes.len().saturating_sub(NOTES.len()));
-        // It also gives its line to a note that needs two.
+        // Only two notes fit, so the first ones are dropped: the datacenter matters least.
+        notes.drain(..notes.len().saturating_sub(NOTE_OFFSETS.len()));
+        // The datacenter is also dropped if the other note needs both lines.
         if let [Note { pinned: Some(Pinned::Datacenter(_)), .. }, other] = &notes[..]
             && Lettering::plain(self.smallest_text).width(&other.words) > self.note_width()
         {

@@ -1,4 +1,4 @@
-//! Where the replicas of the Quorum view come from: the key, and the nodes that follow it on the ring.
+//! The small ring in the Quorum view that shows how the replicas are chosen: the key, and the nodes that follow it clockwise.
 
 use crate::draw::canvas::{Canvas, Pinned};
 use crate::draw::geometry::{Circle, Rect};
@@ -13,76 +13,86 @@ use ringside_core::{Key, NodeId};
 use std::f64::consts::TAU;
 
 /// The most nodes that are drawn.
-const MOST: u32 = 9;
+const MOST_NODES: u32 = 9;
 /// The width of the ring beside the quorums.
-const BESIDE: f64 = 190.0;
-/// The height of the unrolled ring below the quorums.
-const BELOW: f64 = 28.0;
-/// The width of the ring's line.
+const RING_WIDTH: f64 = 190.0;
+/// The height of the ring when it is unrolled into a line below the quorums.
+const LINE_HEIGHT: f64 = 28.0;
+/// The stroke width of the ring.
 const TRACK: f64 = 3.0;
+/// A lower drawing needs all its height for the quorums, and gets no ring.
+const LEAST_HEIGHT: f64 = 325.0;
+/// A narrower drawing has no space for the ring beside the quorums, and gets the unrolled ring.
+const LEAST_WIDTH_FOR_ROUND: f64 = 660.0;
 const SMALL: Lettering = Lettering::plain(12.0);
 
-/// The nodes that follow a key, and the room for them.
+/// The nodes that follow a key on the ring.
 pub(super) struct Successors<'a> {
     view: &'a View<'a>,
     key: Key,
     nodes: Vec<NodeId>,
+    /// The size of the whole view, including the quorums.
     room: Size,
 }
 
 impl<'a> Successors<'a> {
-    /// `None` in a low room, and where racks or datacenters skip nodes.
+    /// `None` if the scene omits explanations, if the drawing is too low or has too many replicas, or if racks or datacenters
+    /// make the replicas differ from the key's successors.
     pub(super) fn of(scene: &'a Scene<'a>, key: Key, room: Size) -> Option<Self> {
         let view = &scene.view;
         let is_plain = view.setup().zones.is_empty() && view.setup().centres.is_empty();
-        if !scene.explains() || !is_plain || view.snapshot.replicas() > MOST || room.height < 325.0 {
+        if !scene.explains()
+            || !is_plain
+            || view.snapshot.replicas() > MOST_NODES
+            || room.height < LEAST_HEIGHT
+        {
             return None;
         }
         let ring = view.snapshot.plan.ring();
-        let nodes = ring.preference(&key, MOST.min(ring.members().len() as u32));
+        let nodes = ring.preference(&key, MOST_NODES.min(ring.members().len() as u32));
         Some(Self { view, key, nodes, room })
     }
 
     fn is_round(&self) -> bool {
-        self.room.width >= 660.0
+        self.room.width >= LEAST_WIDTH_FOR_ROUND
     }
 
-    /// The room that is left for the quorums.
+    /// The rectangle that is left for the quorums.
     pub(super) fn rest(&self) -> Rect {
         let Size { width, height } = self.room;
         if self.is_round() {
-            Rect::from_corner(Point::new(BESIDE, 0.0), Size::new(width - BESIDE, height))
+            Rect::from_corner(Point::new(RING_WIDTH, 0.0), Size::new(width - RING_WIDTH, height))
         } else {
-            Rect::from_corner(Point::default(), Size::new(width, height - BELOW))
+            Rect::from_corner(Point::default(), Size::new(width, height - LINE_HEIGHT))
         }
     }
 
     pub(super) fn draw(&self, canvas: &mut Canvas) {
-        if self.is_round() { self.round(canvas) } else { self.unrolled(canvas) }
+        if self.is_round() { self.draw_round(canvas) } else { self.draw_unrolled(canvas) }
     }
 
-    fn round(&self, canvas: &mut Canvas) {
+    fn draw_round(&self, canvas: &mut Canvas) {
         const RADIUS: f64 = 62.0;
-        let centre = Point::new(BESIDE / 2.0 + 8.0, self.room.height / 2.0);
+        let centre = Point::new(RING_WIDTH / 2.0 + 8.0, self.room.height / 2.0);
         let replicas = self.view.snapshot.replicas();
         // The key lies half a step before its first replica.
         let angle = |rank: f64| (rank - 0.5).max(0.0) * TAU / self.nodes.len() as f64;
         canvas.draw(Mark::circle(centre, RADIUS).line_of(Ink::Hair, TRACK));
         canvas.draw(Mark::arc(centre, RADIUS, 0.0, angle(replicas.into())).line_of(Ink::Text, TRACK));
-        self.discs(|rank| centre.polar(RADIUS, angle(rank)), 14.0, canvas);
+        self.draw_nodes(|rank| centre.polar(RADIUS, angle(rank)), 14.0, canvas);
 
         let name = Label::new(text::visible(self.key.as_str()), SMALL.mono().bold(), Ink::Text);
-        canvas.label(&name, centre.moved(0.0, -RADIUS - 22.0), BESIDE - 20.0);
+        canvas.label(&name, centre.moved(0.0, -RADIUS - 22.0), RING_WIDTH - 20.0);
         let ring = self.view.snapshot.plan.ring();
         let noun = if ring.tokens().len() > ring.members().len() { "distinct node" } else { "node" };
         let rule = format!("Replicas: the next {} clockwise", text::counted(replicas as usize, noun));
-        for (row, line) in (0..).zip(wrapped(&rule, SMALL, BESIDE - 30.0)) {
+        for (row, line) in (0..).zip(wrapped(&rule, SMALL, RING_WIDTH - 30.0)) {
             canvas.text(centre.moved(0.0, RADIUS + 30.0 + 15.0 * f64::from(row)), line, SMALL, Ink::Muted);
         }
     }
 
-    /// The ring as a line.
-    fn unrolled(&self, canvas: &mut Canvas) {
+    /// Draws the ring as a horizontal line at the bottom.
+    fn draw_unrolled(&self, canvas: &mut Canvas) {
         /// The space between the words and the line.
         const GAP: f64 = 10.0;
         const RADIUS: f64 = 11.0;
@@ -92,18 +102,19 @@ impl<'a> Successors<'a> {
         let widest = node::column_width(self.view, self.nodes.iter().copied(), RADIUS).max(USUAL_PITCH);
         let pitch = ((self.room.width - SMALL.width(&words) - 24.0) / steps).min(widest);
         let left = (self.room.width - pitch * steps + SMALL.width(&words) + GAP) / 2.0;
-        let place = |rank: f64| Point::new(left + pitch * rank, self.room.height - BELOW / 2.0);
+        let place = |rank: f64| Point::new(left + pitch * rank, self.room.height - LINE_HEIGHT / 2.0);
         canvas.draw_all([
             Mark::line(place(0.0), place(steps - 0.1)).line_of(Ink::Hair, TRACK),
             arrowhead(place(0.0), place(steps), 9.0, Ink::Hair),
             Mark::line(place(0.0), place(self.view.snapshot.replicas().into())).line_of(Ink::Text, TRACK),
         ]);
         canvas.text(place(0.0).moved(-GAP - SMALL.width(&words) / 2.0, 0.0), words, SMALL, Ink::Muted);
-        self.discs(place, RADIUS, canvas);
+        self.draw_nodes(place, RADIUS, canvas);
     }
 
-    /// Draws a dot for the key at rank 0, then the replicas in colour and the other nodes in grey.
-    fn discs(&self, place: impl Fn(f64) -> Point, radius: f64, canvas: &mut Canvas) {
+    /// Draws the replicas in colour, the other nodes in grey, and a dot for the key. `place` gives the point for a rank: 0 for
+    /// the key, 1 for its first successor, and so on.
+    fn draw_nodes(&self, place: impl Fn(f64) -> Point, radius: f64, canvas: &mut Canvas) {
         let view = self.view;
         let pitch = place(1.0).distance(place(2.0));
         for (rank, node) in (1..).zip(self.nodes.iter().copied()) {

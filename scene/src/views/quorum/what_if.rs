@@ -1,6 +1,9 @@
-//! The worst case on the ring, in a frame that marks it as hypothetical.
+//! The What-if view: the worst case for N, R and W, drawn on the ring inside a dashed frame that marks it as hypothetical.
+//!
+//! The layout is that of the Ring view: the verdict and a table of both quorums inside the ring, and a card for the writer and
+//! the reader outside it. When space is short, the heading and the cards use shorter wordings.
 
-use super::{Age, Parts, key};
+use super::{Age, Roles, UNAVAILABLE_ADVICE, key};
 use crate::draw::canvas::Canvas;
 use crate::draw::geometry::{Circle, Rect};
 use crate::draw::mark::{Ink, Stroke};
@@ -11,7 +14,6 @@ use crate::narration::{label, text};
 use crate::story::Scene;
 use crate::views::Row;
 use crate::views::ring::cards::{self, Client, Form, Line};
-use crate::views::ring::chips::Chips;
 use crate::views::ring::dial::Dial;
 use crate::views::ring::middle::{Middle, Surroundings};
 use crate::views::ring::tally::{self, Table};
@@ -25,15 +27,18 @@ pub(in crate::views) const ROW: Row = Row {
     has_tab: |_| false,
     size: ring::ROW.size,
     boards: ring::ROW.boards,
-    still: |scene, canvas| supposing(scene, |supposed| draw(supposed, &Case::of(scene), canvas)),
+    still: |scene, canvas| {
+        with_hypothetical_scene(scene, |hypothetical| draw(hypothetical, &Case::of(scene), canvas));
+    },
     caption: |scene| Some(caption(&scene.view, &Case::of(scene))),
     ..super::ROW
 };
 
-/// Looks at the ring as if every replica of the settings had its copy, and no request had been made.
-fn supposing(scene: &Scene<'_>, look: impl FnOnce(&Scene<'_>)) {
+/// Calls `look` with a copy of the scene in which all N replicas of the current settings already have their data, and only the
+/// key is selected.
+fn with_hypothetical_scene(scene: &Scene<'_>, look: impl FnOnce(&Scene<'_>)) {
     let mut snapshot = scene.view.snapshot.clone();
-    // Without gossip, a higher N does not wait for transfers.
+    // Turning gossip off in the copy makes a raised N apply at once, without waiting for the transfer of data.
     snapshot.config.gossip = None;
     let selection = Selection { key: Some(key(&scene.view)), ..Selection::default() };
     look(&Scene { view: View { snapshot: &snapshot, selection: &selection, ..scene.view }, ..*scene });
@@ -42,11 +47,11 @@ fn supposing(scene: &Scene<'_>, look: impl FnOnce(&Scene<'_>)) {
 fn draw(scene: &Scene<'_>, case: &Case, canvas: &mut Canvas) {
     let view = &scene.view;
     let dial = Dial::of(scene, canvas.size());
-    let parts = Parts::of(view);
+    let roles = Roles::of(view);
     canvas.underlay(dial.band(view));
     walk::pale_rest(view, &dial, canvas);
     layers::reserve(view, &dial, canvas);
-    let middle = middle(view, case, &parts);
+    let middle = middle(view, case, &roles);
     middle.draw(view, &dial, &middle, &Surroundings::default(), canvas);
 
     let mut values = Vec::new();
@@ -58,17 +63,13 @@ fn draw(scene: &Scene<'_>, case: &Case, canvas: &mut Canvas) {
             node::running_disc(view, node, circle, node::room_for_tag(&dial, node), canvas);
         }
         if is_replica {
-            let has_put = case.reached.contains(&node);
-            let chips = Chips::of_value(
-                parts.chip(view, if has_put { Age::New } else { Age::Old }, text::LONGEST),
-                has_put,
-            );
+            let chips = case.held_value(view, &roles, node);
             values.push(node::label(view, &dial, node, radius, Some(&chips), None));
         }
     }
     places::further_tokens(view, &dial, canvas);
     layers::key_and_walk(view, &dial, canvas);
-    if let Some([writer, reader]) = racing_clients(view, case, &parts) {
+    if let Some([writer, reader]) = racing_clients(view, case, &roles) {
         let kept_free = labels::usual_places(&dial, canvas.placer(), &case.replicas, dial.small * 4.0);
         cards::draw(&dial, &reader, Some(&writer), &kept_free, canvas);
     }
@@ -77,7 +78,8 @@ fn draw(scene: &Scene<'_>, case: &Case, canvas: &mut Canvas) {
     canvas.underlay([frame.plaque().stroke(Stroke::dashed(Ink::Muted, 1.2))]);
 }
 
-fn middle(view: &View<'_>, case: &Case, parts: &Parts) -> Middle {
+/// The content inside the ring: the verdict, the table of the replicas in each quorum, and the reason.
+fn middle(view: &View<'_>, case: &Case, roles: &Roles) -> Middle {
     let config = &view.snapshot.config;
     let columns = view.snapshot.owners(&key(view));
     let row = |request: String, kind, letter: &str, level: Level, counted: &[NodeId]| tally::Row {
@@ -89,7 +91,7 @@ fn middle(view: &View<'_>, case: &Case, parts: &Parts) -> Middle {
         cells: columns.iter().map(|node| counted.contains(node).then_some(Response::Counted)).collect(),
         pins: Vec::new(),
     };
-    let put = view.say("put {value}", &[&parts.chip(view, Age::New, clients::LETTERS)]);
+    let put = view.say("put {value}", &[&roles.chip(view, Age::New, clients::LETTERS)]);
     let rows = vec![
         row(put, "put", "W", config.writes(), &case.written),
         row(view.word("get"), "get", "R", config.reads(), &case.read),
@@ -109,11 +111,11 @@ fn middle(view: &View<'_>, case: &Case, parts: &Parts) -> Middle {
     }
 }
 
-/// The writer at the put's coordinator, and the reader at the get's. `None` if their requests fail.
-fn racing_clients(view: &View<'_>, case: &Case, parts: &Parts) -> Option<[Client; 2]> {
+/// The cards of the writer, at the put's coordinator, and of the reader, at the get's coordinator. `None` if the requests fail.
+fn racing_clients(view: &View<'_>, case: &Case, roles: &Roles) -> Option<[Client; 2]> {
     let key = text::typed(&text::clipped(key(view).as_str(), clients::LETTERS));
-    let new = text::typed(&parts.chip(view, Age::New, clients::LETTERS));
-    let got = parts.chip(view, case.returned(), clients::LETTERS);
+    let new = text::typed(&roles.chip(view, Age::New, clients::LETTERS));
+    let got = roles.chip(view, case.returned(), clients::LETTERS);
     let is_stale = case.result == Outcome::Stale;
     let client = |name: &str, via: NodeId, cards: [Vec<Line>; 3], is_alarm: bool| Client {
         name: name.to_owned(),
@@ -146,15 +148,15 @@ fn racing_clients(view: &View<'_>, case: &Case, parts: &Parts) -> Option<[Client
         [vec![get(), answer()], vec![Line::Request(view.word("get")), answer()], vec![answer()]]
     };
     let [writer, reader] = case.coordinators.filter(|_| case.result != Outcome::Unavailable)?;
-    Some([client(&parts.writer, writer, puts, false), client(&parts.reader, reader, gets, is_stale)])
+    Some([client(&roles.writer, writer, puts, false), client(&roles.reader, reader, gets, is_stale)])
 }
 
-/// The condition of the verdict, and what happens.
+/// The caption: the assumptions of the worst case, and which replicas the put has not reached yet.
 fn caption(view: &View<'_>, case: &Case) -> Sentence {
     let lacking: Vec<NodeId> =
         case.replicas.iter().copied().filter(|node| !case.reached.contains(node)).collect();
     let happens = match case.result {
-        Outcome::Unavailable => "Add a node, or lower R and W.".to_owned(),
+        Outcome::Unavailable => UNAVAILABLE_ADVICE.to_owned(),
         Outcome::Fresh | Outcome::Stale if lacking.is_empty() => {
             "The put has reached every replica.".to_owned()
         }

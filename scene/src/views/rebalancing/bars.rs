@@ -21,19 +21,22 @@ use ringside_sim::tuning::Knob;
 const LOWEST_ROW: f64 = 12.0;
 const TALLEST_ROW: f64 = 38.0;
 const MOST_ROWS: usize = 16;
-/// A lower room gets smaller letters.
-const LOW: f64 = 170.0;
+/// A full bar stands for at least this percentage of the fair share, which leaves space for uneven shares on a fixed scale.
+const FULL_BAR_PERCENT: usize = 250;
+/// A chart that is lower than this gets a smaller font.
+const SMALL_FONT_BELOW: f64 = 170.0;
 
 pub(super) struct Bars {
     measure: Measure,
-    /// Its title, in a long and a short form.
+    /// The chart's title, in a long and a short wording.
     titles: [&'static str; 2],
-    /// What follows the title.
+    /// A suffix for the title, such as `, before cleanup`.
     note: String,
     loads: Vec<Load>,
-    /// The least number that a full bar stands for.
-    least_scale: usize,
-    /// The share that each member would have on an even ring, in per cent, if that is the aim.
+    /// The minimum value of a bar of full length. A larger value of any bar raises the scale.
+    least_full_bar: usize,
+    /// The share that each member would have on an even ring, in per cent; `None` if the bars count keys, or the shares are
+    /// meant to differ.
     fair: Option<f64>,
 }
 
@@ -44,11 +47,11 @@ enum Measure {
     Share,
 }
 
-/// The rows that fit a room.
+/// The layout of the bars that fit into the chart's rectangle.
 struct Rows<'a> {
     loads: &'a [Load],
     /// The font size of the title.
-    letters: f64,
+    font_size: f64,
     title: Point,
     /// The top left corner of the first row.
     corner: Point,
@@ -56,7 +59,7 @@ struct Rows<'a> {
 }
 
 impl Measure {
-    /// The number of a bar.
+    /// The text beside a bar: its value, such as `12`, or the change of its value, such as `12 → 9`.
     fn words(self, before: usize, now: usize) -> String {
         let numbers =
             if before == now { grouped(now) } else { format!("{} → {}", grouped(before), grouped(now)) };
@@ -77,27 +80,28 @@ impl Bars {
         let note = if movement.is_some_and(awaits_cleanup) {
             ", before cleanup".to_owned()
         } else {
-            spread(view, &loads).unwrap_or_default()
+            max_over_min(view, &loads).unwrap_or_default()
         };
-        // No choice of a reader gives a node more than all keys.
-        let least_scale = if scene.presentation.tune.is_empty() { 1 } else { all_keys(view).max(1) };
+        // If the figure has controls, a full bar stands for all keys. No setting gives a node more, so the scale stays fixed as
+        // the reader tries settings.
+        let least_full_bar = if scene.presentation.tune.is_empty() { 1 } else { all_keys(view).max(1) };
         Self {
             measure: Measure::Keys,
             titles: ["Keys per node", "Keys"],
             note,
             loads,
-            least_scale,
+            least_full_bar,
             fair: None,
         }
     }
 
-    /// A bar for each node's share of the ring as first replica. Shares keep one scale, so that the largest is seen to shrink with
-    /// more tokens.
+    /// A bar for each node's share of the ring as first replica. The scale stays fixed as the reader adds tokens, so that the
+    /// largest bar visibly shrinks.
     pub(super) fn of_shares(scene: &Scene<'_>, movement: Option<&Movement>) -> Self {
         let view = &scene.view;
         let ring = view.snapshot.plan.ring();
         let loads = shares(view, movement);
-        // The largest share that a reader's choice can lead to.
+        // The largest share, in per cent, that the figure's controls can give a node.
         let chosen = if scene.presentation.tune.has(Knob::Tokens) {
             100
         } else if tunes_tokens(scene) {
@@ -113,24 +117,24 @@ impl Bars {
         // An author who gives the nodes different numbers of tokens wants different shares.
         let fair =
             ring.options().vnodes().next().is_none().then(|| 100.0 / ring.members().len().max(1) as f64);
-        let least_scale = (250 / loads.len().max(1)).clamp(1, 100).max(chosen);
-        Self { measure: Measure::Share, titles, note: String::new(), loads, least_scale, fair }
+        let least_full_bar = (FULL_BAR_PERCENT / loads.len().max(1)).clamp(1, 100).max(chosen);
+        Self { measure: Measure::Share, titles, note: String::new(), loads, least_full_bar, fair }
     }
 
     fn rows(&self, room: Rect) -> Rows<'_> {
-        let letters = if room.size.height < LOW { 12.5 } else { 15.0 };
-        let head = if room.size.height < LOW { 20.0 } else { 30.0 };
-        let foot = if self.fair.is_some() { letters * 1.6 } else { 0.0 };
+        let font_size = if room.size.height < SMALL_FONT_BELOW { 12.5 } else { 15.0 };
+        let head = if room.size.height < SMALL_FONT_BELOW { 20.0 } else { 30.0 };
+        let foot = if self.fair.is_some() { font_size * 1.6 } else { 0.0 };
         let free = room.size.height - head - foot;
         let fitting = ((free / LOWEST_ROW) as usize).min(MOST_ROWS);
-        // If not all nodes fit, keep the newest: a membership change is about those.
+        // If not all nodes fit, the newest are kept, since a membership change is usually about them.
         let loads = &self.loads[self.loads.len().saturating_sub(fitting)..];
         let height = (free / loads.len().max(1) as f64).min(TALLEST_ROW);
         let top = room.corner().moved(0.0, (free - height * loads.len() as f64) / 2.0);
-        Rows { loads, letters, title: top.moved(0.0, 9.0), corner: top.moved(0.0, head), height }
+        Rows { loads, font_size, title: top.moved(0.0, 9.0), corner: top.moved(0.0, head), height }
     }
 
-    /// The places of the nodes before their bars.
+    /// The circle of each node, to the left of its bar.
     pub(super) fn discs(&self, room: Rect) -> Vec<Disc> {
         let rows = self.rows(room);
         let discs = rows.all().map(|(load, at)| (load.node, bar_disc(at, rows.height)));
@@ -145,17 +149,19 @@ impl Bars {
             self.note.clone()
         };
         let titles = self.titles.map(|title| format!("{title}{note}"));
-        let title = Label::of_forms(titles, left(rows.letters).bold(), Ink::Text);
+        let title = Label::of_forms(titles, left(rows.font_size).bold(), Ink::Text);
         canvas.comment(title.within(room.size.width + 12.0).at(rows.title));
 
-        let most = rows.loads.iter().map(|load| load.before.max(load.now)).fold(self.least_scale, usize::max);
-        let numbers = right((rows.letters - 1.5).min(rows.height));
+        let most =
+            rows.loads.iter().map(|load| load.before.max(load.now)).fold(self.least_full_bar, usize::max);
+        let numbers = right((rows.font_size - 1.5).min(rows.height));
         let has_changed = rows.loads.iter().any(|load| load.before != load.now);
         let widest = numbers.width(&self.measure.words(if has_changed { most - 1 } else { most }, most));
         let end = room.right() - 4.0;
         let mut start = end;
         for (Load { node, before, now }, at) in rows.all() {
-            // On a fixed scale, numbers after the bars would be far from most of them.
+            // The numbers are to the left of the bars. With a fixed scale most bars are short, and a column of numbers on the
+            // right would be far from them.
             let number = bar_label(view, node, at, rows.height, canvas).moved(widest - 2.0, 0.0);
             canvas.text(number, self.measure.words(before, now), numbers, Ink::Text);
             let from = number.moved(8.0, 0.0);
@@ -166,7 +172,7 @@ impl Bars {
             if before > now {
                 canvas.draw(sized(before).stroke(Stroke::dashed(Ink::Muted, 1.0)));
             }
-            // What a node has gained is paler than what it had.
+            // The part of a bar that the node has gained in the change is paler than the rest.
             if (1..now).contains(&before) {
                 canvas.draw(sized(now).fill(Ink::Answer(node)).faded(0.45));
             }
@@ -179,7 +185,7 @@ impl Bars {
 }
 
 impl Rows<'_> {
-    /// Each load, with the middle of its row's left end.
+    /// The value of each row, with the middle of the row's left edge.
     fn all(&self) -> impl Iterator<Item = (Load, Point)> {
         (0..)
             .zip(self.loads)
@@ -191,11 +197,11 @@ impl Rows<'_> {
         let top = Point::new(x, self.corner.y);
         let bottom = top.moved(0.0, self.height * self.loads.len() as f64 + 2.0);
         canvas.draw(Mark::line(top, bottom).stroke(Stroke::dashed(Ink::Text, 1.3)));
-        let lettering = Lettering::plain(self.letters - 1.5);
+        let lettering = Lettering::plain(self.font_size - 1.5);
         if let Some(word) =
             Label::new(view.word("fair share"), lettering, Ink::Muted).whole_within(room.size.width)
         {
-            let rect = lettering.rect(bottom.moved(0.0, self.letters * 0.65), &word.words);
+            let rect = lettering.rect(bottom.moved(0.0, self.font_size * 0.65), &word.words);
             canvas.draw(word.at(rect.kept_within(room).centre));
         }
     }
@@ -208,16 +214,17 @@ fn all_keys(view: &View<'_>) -> usize {
     keys.len()
 }
 
-/// The largest share, in per cent, that a node has with few hashed tokens. With more, shares are far nearer to the fair one.
+/// The largest share, in per cent, that any node gets with 1 to 8 hashed tokens per node. More tokens are not tried, since they
+/// give far more even shares.
 fn largest_share(file: &ScenarioFile) -> usize {
-    const FEW: u32 = 8;
+    const FEW_TOKENS: u32 = 8;
     let largest =
         |vnodes| file.with_vnodes(vnodes).ring().balance().shares().iter().map(|(_, share)| *share).max();
-    (1..=FEW).filter_map(largest).max().map_or(100, percent)
+    (1..=FEW_TOKENS).filter_map(largest).max().map_or(100, percent)
 }
 
 /// The ratio of the most to the fewest keys per member, as a suffix for the title; `None` while a change is pending.
-fn spread(view: &View<'_>, loads: &[Load]) -> Option<String> {
+fn max_over_min(view: &View<'_>, loads: &[Load]) -> Option<String> {
     let keys = || loads.iter().filter(|load| view.snapshot.plan.has(load.node)).map(|load| load.now);
     let least = keys().min().filter(|_| view.snapshot.plan.pending().is_none())?;
     let tenths = (keys().max()? * 10 + least / 2).checked_div(least)?;

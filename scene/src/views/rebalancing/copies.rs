@@ -1,5 +1,6 @@
 //! The copies of sampled keys as dots around a ring, and the same membership change under `hash mod nodes`.
 
+use super::divisors;
 use crate::draw::canvas::Canvas;
 use crate::draw::geometry::Rect;
 use crate::draw::label::Label;
@@ -13,26 +14,28 @@ use crate::{Size, View};
 use ringside_core::{Change, NodeId};
 
 /// The most copies of a key that are drawn.
-const ROWS: usize = 5;
+const MOST_COPIES: usize = 5;
 
-/// A narrower ring gets smaller letters.
-const NARROW: f64 = 260.0;
+/// If each of the two rings has less width than this, their texts get a smaller font.
+const SMALL_FONT_BELOW: f64 = 260.0;
 
-/// The band around a dial in which the dots lie.
+/// The circular band outside the ring in which the dots of keys are drawn.
 #[derive(Clone, Copy)]
 pub(super) struct Belt {
+    /// The inner radius.
     pub(super) inner: f64,
+    /// The distance from the inner to the outer radius.
     pub(super) depth: f64,
 }
 
 /// The dot of one copy.
 #[derive(Clone, Copy)]
 enum Dot {
-    /// Small and grey.
+    /// A copy that stays on its node: a small grey dot.
     Stays,
-    /// Large and hollow, in the colour of its new node.
+    /// A copy that has yet to reach this new node: a large hollow dot in the node's colour.
     Moves(NodeId),
-    /// Large and filled.
+    /// A copy that has reached this new node: a large filled dot in the node's colour.
     Moved(NodeId),
 }
 
@@ -40,7 +43,7 @@ impl Belt {
     pub(super) fn around(dial: &Dial) -> Self {
         let gap = if dial.is_seated() { dial.disc } else { 4.0 };
         let inner = dial.band_outer + gap;
-        // A ring as large as in the Ring view leaves less room above it.
+        // The band is limited to the space above the ring, which is small if the ring is as large as in the Ring view.
         let free = (dial.centre.y - inner - 2.0).max(dial.band_outer * 0.1);
         Self { inner, depth: (dial.band_outer * 0.2).min(free) }
     }
@@ -49,15 +52,17 @@ impl Belt {
         self.inner + self.depth
     }
 
-    /// The sampled keys that it has room for.
+    /// The sampled keys to draw: all of them, or every second one around a small ring.
     fn samples(self, movement: &Movement) -> impl Iterator<Item = &Sample> {
-        movement.samples.iter().step_by(if self.inner < 80.0 { 2 } else { 1 })
+        /// In a band with a smaller inner radius, the dots of all samples would crowd each other.
+        const RADIUS_FOR_ALL: f64 = 80.0;
+        movement.samples.iter().step_by(if self.inner < RADIUS_FOR_ALL { 2 } else { 1 })
     }
 
-    /// Draws the dots of one key, outwards from `centre` in this direction.
+    /// Draws one dot for each copy of a key, across the band, in the direction `angle` from the ring's `centre`.
     fn draw(self, centre: Point, angle: f64, dots: impl ExactSizeIterator<Item = Dot>, canvas: &mut Canvas) {
-        let step = self.depth / dots.len().clamp(3, ROWS) as f64;
-        for (row, dot) in (0..).zip(dots).take(ROWS) {
+        let step = self.depth / dots.len().clamp(3, MOST_COPIES) as f64;
+        for (row, dot) in (0..).zip(dots).take(MOST_COPIES) {
             let at = centre.polar(self.inner + step * (f64::from(row) + 0.5), angle);
             let large = Mark::circle(at, (step * 0.47).clamp(2.3, 5.0));
             canvas.draw(match dot {
@@ -69,7 +74,7 @@ impl Belt {
     }
 }
 
-pub(super) fn on_ring(view: &View<'_>, dial: &Dial, movement: &Movement, canvas: &mut Canvas) {
+pub(super) fn draw_on_ring(view: &View<'_>, dial: &Dial, movement: &Movement, canvas: &mut Canvas) {
     let belt = Belt::around(dial);
     let is_done = movement.phase(view) == Phase::Done;
     for sample in belt.samples(movement) {
@@ -88,8 +93,15 @@ pub(super) fn on_ring(view: &View<'_>, dial: &Dial, movement: &Movement, canvas:
     }
 }
 
-/// Draws the same copies around `centre` as `hash mod nodes` would move them, a title above both rings, and a legend.
-pub(super) fn beside(view: &View<'_>, dial: &Dial, movement: &Movement, centre: Point, canvas: &mut Canvas) {
+/// Draws a second ring of dots around `centre`, which shows the copies that `hash mod nodes` would move. Also draws a title
+/// above each of the two rings, and a legend below them.
+pub(super) fn draw_modulo_ring(
+    view: &View<'_>,
+    dial: &Dial,
+    movement: &Movement,
+    centre: Point,
+    canvas: &mut Canvas,
+) {
     let Some(shares) = movement.shares() else { return };
     let belt = Belt::around(dial);
     for sample in belt.samples(movement) {
@@ -97,16 +109,16 @@ pub(super) fn beside(view: &View<'_>, dial: &Dial, movement: &Movement, centre: 
         belt.draw(centre, dial.angle(view.position_of(&sample.key)), dots, canvas);
     }
     let width = centre.x - dial.centre.x;
-    let letters = if width < NARROW { 12.0 } else { 15.0 };
+    let font_size = if width < SMALL_FONT_BELOW { 12.0 } else { 15.0 };
     let [ring, modulo] = match movement.phase(view) {
         _ if !movement.stranded.is_empty() => ["reassigned", "would be"],
         Phase::Done => ["moved", "would move"],
         Phase::Pending | Phase::Aborted => ["moves", "would move"],
     };
     let mut title = |centre: Point, name: &str, share: String| {
-        let above = centre.moved(0.0, -belt.outer() - letters);
-        canvas.text(above.moved(0.0, -letters * 1.35), name, Lettering::plain(letters), Ink::Text);
-        canvas.text(above, share, Lettering::plain(letters + 2.0).bold(), Ink::Text);
+        let above = centre.moved(0.0, -belt.outer() - font_size);
+        canvas.text(above.moved(0.0, -font_size * 1.35), name, Lettering::plain(font_size), Ink::Text);
+        canvas.text(above, share, Lettering::plain(font_size + 2.0).bold(), Ink::Text);
     };
     title(dial.centre, &capital(movement.method()), format!("{} % {ring}", shares.ring));
     title(centre, "hash mod nodes", format!("{} % {modulo}", shares.modulo));
@@ -121,7 +133,7 @@ pub(super) fn beside(view: &View<'_>, dial: &Dial, movement: &Movement, centre: 
     } else {
         "Large dots get a new node, and have its colour."
     };
-    let small = Lettering::plain(if width < NARROW { 11.0 } else { 12.5 });
+    let small = Lettering::plain(if width < SMALL_FONT_BELOW { 11.0 } else { 12.5 });
     let legend =
         [Label::of_forms(dots_legend(movement), small, Ink::Muted), Label::new(large, small, Ink::Muted)];
     for (row, line) in (1..).zip(legend) {
@@ -131,7 +143,6 @@ pub(super) fn beside(view: &View<'_>, dial: &Dial, movement: &Movement, centre: 
 }
 
 fn modulo_headline(view: &View<'_>, movement: &Movement) -> [String; 2] {
-    let before = movement.modulo.before.members().len();
     let after = movement.modulo.after.members().len();
     let effect = match &movement.change {
         Some(Change::Replace { dead, new }) => {
@@ -140,17 +151,17 @@ fn modulo_headline(view: &View<'_>, movement: &Movement) -> [String; 2] {
         _ if after <= movement.modulo.n as usize => "all nodes store all keys".to_owned(),
         _ => "all keys are assigned again".to_owned(),
     };
-    [format!("mod {before} → mod {after}"), effect]
+    [divisors(movement), effect]
 }
 
-/// What the dots of a key are, in several forms, the longest first.
+/// The legend that explains the dots of a key, in one or more wordings, the longest first.
 fn dots_legend(movement: &Movement) -> Vec<String> {
     let n = movement.total.div_ceil(movement.keys.max(1));
     if n == 1 {
         return vec!["A dot is a key, at the position of its hash.".to_owned()];
     }
-    if n > ROWS {
-        return vec![format!("A key’s position is its hash. Dots show {ROWS} of its {n} copies.")];
+    if n > MOST_COPIES {
+        return vec![format!("A key’s position is its hash. Dots show {MOST_COPIES} of its {n} copies.")];
     }
     let place = match movement.strategy {
         Strategy::NextNodes => format!("on the next {n} nodes clockwise"),

@@ -1,4 +1,5 @@
-//! The balance of this ring, on the curve of all hashed rings.
+//! A chart of the largest node's share of the ring, by the number of tokens per node. A curve shows random hashed rings, and a
+//! dot shows the cluster's own ring.
 
 use crate::draw::canvas::Canvas;
 use crate::draw::geometry::{Circle, Rect};
@@ -13,19 +14,19 @@ use crate::{Size, View};
 use std::rc::Rc;
 
 const SMALL: Lettering = Lettering::plain(11.0);
-/// A lower chart gets a smaller title and shorter words.
-const LOW: f64 = 200.0;
+/// A chart that is lower than this gets a smaller title and a shorter label.
+const COMPACT_BELOW: f64 = 200.0;
 
 fn curve(scene: &Scene<'_>, balance: Balance) -> Rc<Curve> {
     scene.story.curve.get(balance.members, || Curve::of(balance.members))
 }
 
-/// A multiple of the fair share, in per cent of the ring.
+/// Converts a multiple of the fair share to a percentage of the ring.
 fn percent(times: f64, balance: Balance) -> u64 {
     libm::round(times * 100.0 / balance.members as f64) as u64
 }
 
-/// The sentence about the largest share.
+/// The sentence that names the node with the largest share, and compares that share with the fair one.
 pub(super) fn largest(view: &View<'_>, balance: Balance) -> String {
     let name = view.name(balance.node);
     let fair = percent(1.0, balance);
@@ -59,18 +60,21 @@ pub(super) fn caption(scene: &Scene<'_>, balance: Balance) -> Sentence {
     )
 }
 
-/// Whether the fullest node's share of all copies is nearer to the fair one than the largest share as first replica.
+/// Whether replication improves the balance: the fullest node's share of all stored copies is smaller than the largest share of
+/// the ring as first replica.
 fn copies_even_it_out(view: &View<'_>, balance: Balance) -> bool {
     let copies =
         || view.snapshot.plan.members().iter().map(|node| view.snapshot.nodes[node.index()].store.len());
-    let (fullest, all) = (copies().max().unwrap_or(0), copies().sum::<usize>());
+    let fullest = copies().max().unwrap_or(0);
+    let all = copies().sum::<usize>();
     !view.has_single_copies() && ((fullest * balance.members) as f64) < balance.largest * all as f64
 }
 
-/// The axes: doublings of the tokens to the right, and the largest share upwards from the fair one.
+/// The axes of the chart. The x axis has the tokens per node on a logarithmic scale, and the y axis has the largest share,
+/// starting at the fair share.
 struct Plot {
     rect: Rect,
-    /// The largest share at the top, as a multiple of the fair share.
+    /// The value at the top of the y axis, as a multiple of the fair share.
     most: f64,
 }
 
@@ -94,15 +98,18 @@ impl Plot {
     }
 
     fn draw_axes(&self, balance: Balance, canvas: &mut Canvas) {
-        /// The least distance between two numbers above each other.
-        const APART: f64 = 14.0;
+        /// The minimum distance between two labels of the y axis.
+        const LABEL_SPACING: f64 = 14.0;
+        /// In a narrower chart, the x axis has space for only every second label.
+        const WIDTH_FOR_ALL_LABELS: f64 = 290.0;
         let Size { width, height } = canvas.size();
-        for times in (1..=self.most as u32).step_by((self.most * APART / self.rect.size.height) as usize + 1)
+        for times in
+            (1..=self.most as u32).step_by((self.most * LABEL_SPACING / self.rect.size.height) as usize + 1)
         {
             let at = self.at(0.0, times.into()).moved(-9.0, 0.0);
             canvas.text(at, format!("{} %", percent(times.into(), balance)), right(SMALL.size), Ink::Muted);
         }
-        for doubling in (0..=DOUBLINGS).step_by(if width < 290.0 { 2 } else { 1 }) {
+        for doubling in (0..=DOUBLINGS).step_by(if width < WIDTH_FOR_ALL_LABELS { 2 } else { 1 }) {
             canvas.text(
                 self.at(doubling.into(), 1.0).moved(0.0, 14.0),
                 (1 << doubling).to_string(),
@@ -125,7 +132,8 @@ impl Plot {
 pub(super) fn draw(scene: &Scene<'_>, balance: Balance, canvas: &mut Canvas) {
     let Size { width, height } = canvas.size();
     let titles = ["Largest share as first replica", "Largest share"];
-    let title = Label::of_forms(titles, left(if height < LOW { 12.5 } else { 15.0 }).bold(), Ink::Text);
+    let title =
+        Label::of_forms(titles, left(if height < COMPACT_BELOW { 12.5 } else { 15.0 }).bold(), Ink::Text);
     canvas.label(&title, Point::new(0.0, 9.0), width);
 
     let curve = curve(scene, balance);
@@ -137,7 +145,7 @@ pub(super) fn draw(scene: &Scene<'_>, balance: Balance, canvas: &mut Canvas) {
     plot.draw_axes(balance, canvas);
 
     let dot = Circle::new(plot.at(libm::log2(balance.tokens as f64), balance.largest), 5.5);
-    let words = match (balance.is_placed, height < LOW) {
+    let words = match (balance.is_placed, height < COMPACT_BELOW) {
         (true, true) => "placed",
         (true, false) => "placed by hand",
         (false, _) => "this ring",

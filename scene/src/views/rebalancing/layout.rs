@@ -1,6 +1,7 @@
-//! The places of the ring, the bars, the table and the curve.
+//! The layout of the Rebalancing view: the ring, the headline, the bars, the comparison with `hash mod nodes`, and the balance
+//! chart.
 
-use super::{balance, has_keys, is_about_shares, is_loaded, movement, table, tunes_tokens};
+use super::{balance, has_keys, has_many_keys, is_about_shares, movement, table, tunes_tokens};
 use crate::draw::geometry::Rect;
 use crate::draw::mark::Point;
 use crate::draw::parts::is_narrow;
@@ -12,23 +13,26 @@ use crate::views::ring::places;
 use crate::views::split::{self, Split};
 use crate::{Size, View};
 
-/// The least height for the curve of all rings, or for the ring of `hash mod nodes`.
-const TALL: f64 = 320.0;
+/// The minimum height of a drawing that has the balance chart, or a comparison with `hash mod nodes`.
+const HEIGHT_FOR_EXPLANATIONS: f64 = 320.0;
 /// Below this height, the headline is beside the ring rather than inside it.
-const LOW: f64 = 240.0;
+const HEADLINE_BESIDE_BELOW: f64 = 240.0;
 /// The least width for two rings with the bars beside them.
-const WIDE: f64 = 700.0;
+const WIDTH_FOR_TWO_RINGS: f64 = 700.0;
 
 pub(super) struct Layout {
+    /// The geometry of the ring, with the places of its nodes.
     pub(super) dial: Dial,
-    /// The room for the bars; `None` for a ring with placed keys and no workload, whose keys are labelled individually.
+    /// The rectangle for the bars; `None` if the view has the table, or only labels the few keys that the scenario places on
+    /// the ring.
     pub(super) bars: Option<Rect>,
-    /// The room for the headline, if the ring is too small to hold it.
-    pub(super) aside: Option<Rect>,
-    /// The centre of the ring of `hash mod nodes`.
-    pub(super) twin: Option<Point>,
+    /// The rectangle for the headline beside the ring; `None` if the headline is inside the ring.
+    pub(super) headline: Option<Rect>,
+    /// The centre of the second ring, which shows the same change under `hash mod nodes`.
+    pub(super) modulo_centre: Option<Point>,
+    /// The rectangle for the chart of the balance by the number of tokens.
     pub(super) curve: Option<Rect>,
-    /// The room for the table of keys under both methods.
+    /// The rectangle for the table that compares each key's move on the ring and under `hash mod nodes`.
     pub(super) table: Option<Rect>,
 }
 
@@ -39,8 +43,8 @@ impl Layout {
             return layout;
         }
         let shows_tokens = tunes_tokens(scene) || is_about_shares(scene);
-        let has_bars = places::placed(view).next().is_none() || is_loaded(view) || shows_tokens;
-        let layout = match (size.height < LOW, has_bars) {
+        let has_bars = places::placed(view).next().is_none() || has_many_keys(view) || shows_tokens;
+        let layout = match (size.height < HEADLINE_BESIDE_BELOW, has_bars) {
             (true, true) => Self::low_with_bars(view, size),
             (true, false) => Self::low(view, size),
             (false, true) => Self::with_bars(scene, size),
@@ -54,17 +58,18 @@ impl Layout {
     }
 
     const fn of(dial: Dial) -> Self {
-        Self { dial, bars: None, aside: None, twin: None, curve: None, table: None }
+        Self { dial, bars: None, headline: None, modulo_centre: None, curve: None, table: None }
     }
 
     /// The ring, with the table beside it or, on a phone, below it. `None` if there is no table.
     fn with_table(scene: &Scene<'_>, size: Size) -> Option<Self> {
-        /// The room for the names of keys: beside the ring, and above and below it.
+        /// The margins around the ring for the names of keys: the width on either side, and the height above and below.
         const NAMES: Size = Size::new(68.0, 36.0);
         const GUTTER: f64 = 10.0;
         const LARGEST_RING: f64 = 215.0;
         let view = &scene.view;
-        let movement = movement(scene).filter(|_| scene.explains() && size.height >= TALL)?;
+        let movement =
+            movement(scene).filter(|_| scene.explains() && size.height >= HEIGHT_FOR_EXPLANATIONS)?;
         let wanted = table::size(view, &movement, size)?;
         let (ring, table) = if is_narrow(size) {
             let ring =
@@ -80,13 +85,15 @@ impl Layout {
             .min(ring.size.height / 2.0 - NAMES.height)
             .min(LARGEST_RING);
         let dial = Dial::around(view, Size::new(ring.right(), ring.bottom()), ring.centre, radius);
-        // Discs of a fixed size do not shrink as a reader drags one towards another.
+        // Nodes that are drawn at their tokens get a fixed radius, so that they do not shrink as a reader drags one towards
+        // another.
         let dial =
             if dial.is_seated() { dial.with_discs_of((radius * 0.09).max(11.0)) } else { dial.inset() };
         Some(Self { table: Some(table), ..Self::of(dial) })
     }
 
-    /// A ring in the left part of a low drawing. Returns it with the room beside it.
+    /// Lays out a ring in the left fraction `part` of a low drawing, and also returns the rectangle to its right. `radius` is a
+    /// fraction of the shorter side of the ring's area.
     fn ring_on_the_left(view: &View<'_>, size: Size, part: f64, radius: f64) -> (Self, Rect) {
         let room = Size::new(size.width * part, size.height);
         let dial = Dial::around(view, room, room.centre(), room.height.min(room.width) * radius);
@@ -100,36 +107,37 @@ impl Layout {
 
     fn low(view: &View<'_>, size: Size) -> Self {
         let (ring, beside) = Self::ring_on_the_left(view, size, 0.72, 0.37);
-        Self { aside: Some(Self::headline_in(beside, beside.centre.y)), ..ring }
+        Self { headline: Some(Self::headline_in(beside, beside.centre.y)), ..ring }
     }
 
     fn low_with_bars(view: &View<'_>, size: Size) -> Self {
-        const HEAD: f64 = 34.0;
+        const HEADLINE_HEIGHT: f64 = 34.0;
         let (ring, beside) =
             Self::ring_on_the_left(view, size, 0.48, if has_keys(view) { 0.33 } else { 0.4 });
-        let bars = Size::new(beside.size.width - 4.0, size.height - HEAD);
+        let bars = Size::new(beside.size.width - 4.0, size.height - HEADLINE_HEIGHT);
         Self {
-            bars: Some(Rect::from_corner(beside.corner().moved(0.0, HEAD), bars)),
-            aside: Some(Self::headline_in(beside, 16.0)),
+            bars: Some(Rect::from_corner(beside.corner().moved(0.0, HEADLINE_HEIGHT), bars)),
+            headline: Some(Self::headline_in(beside, 16.0)),
             ..ring
         }
     }
 
     fn with_bars(scene: &Scene<'_>, size: Size) -> Self {
         let view = &scene.view;
-        let explains = scene.explains() && size.height >= TALL;
+        let explains = scene.explains() && size.height >= HEIGHT_FOR_EXPLANATIONS;
         let moved = movement(scene);
         let compares = |moved: &Movement| moved.shares().is_some() && moved.phase(view) != Phase::Aborted;
-        // Beside a membership change, the curve is there only for the slider of hashed rings.
+        // After a membership change, the balance chart only accompanies the slider for hashed tokens. So it needs a ring of
+        // hashed tokens, and a wide drawing.
         let suits = |balance: Balance| moved.is_none() || !is_narrow(size) && !balance.is_placed;
         let has_curve = explains
-            && is_loaded(view)
+            && has_many_keys(view)
             && scene.presentation.tune.is_empty()
             && balance(scene).is_some_and(suits);
         let layout = if explains && moved.as_deref().is_some_and(compares) {
             Self::two_rings(view, size)
         } else {
-            // The margin is for keys, as dots or with labels.
+            // A ring with keys needs a wider margin for their dots or labels.
             let margin = if has_keys(view) { 72.0 } else { 42.0 };
             let Split { dial, bars } = Split::new(
                 scene,
@@ -142,7 +150,8 @@ impl Layout {
         if has_curve { layout.with_curve(size) } else { layout }
     }
 
-    /// Gives a part of the bars' room to the curve: beside them on a phone, else below them.
+    /// Divides the bars' rectangle between the bars and the balance chart, which goes beside the bars on a phone and otherwise
+    /// below them.
     fn with_curve(self, size: Size) -> Self {
         let Some(room) = self.bars else { return self };
         let Size { width, height } = room.size;
@@ -164,10 +173,10 @@ impl Layout {
         }
     }
 
-    /// The ring, a second one of the same size, and the bars.
+    /// The layout with the ring, a second ring of the same size for `hash mod nodes`, and the bars.
     fn two_rings(view: &View<'_>, size: Size) -> Self {
         let Size { width, height } = size;
-        let (rings, bars) = if width < WIDE {
+        let (rings, bars) = if width < WIDTH_FOR_TWO_RINGS {
             let bars = Size::new(width.min(460.0) - 24.0, (height * 0.3).min(130.0));
             let corner = Point::new((width - bars.width) / 2.0, height - bars.height);
             (Size::new(width, corner.y), Rect::from_corner(corner, bars))
@@ -177,12 +186,12 @@ impl Layout {
             (Size::new(corner.x - 14.0, height), Rect::from_corner(corner, bars))
         };
         let room = Size::new(rings.width / 2.0, rings.height);
-        // The titles stand above the rings, and the legend below.
+        // The radius leaves space for the titles above the rings and for the legend below them.
         let outer = (room.width / 2.0 - 3.0).min(room.height / 2.0 - 42.0);
         let centre = room.centre().moved(0.0, 4.0);
         Self {
             bars: Some(bars),
-            twin: Some(centre.moved(room.width, 0.0)),
+            modulo_centre: Some(centre.moved(room.width, 0.0)),
             ..Self::of(Dial::around(view, room, centre, (outer - 5.0) / 1.36))
         }
     }

@@ -1,4 +1,13 @@
 //! The Rebalancing view: how keys are spread over the nodes, and which of them a membership change moves.
+//!
+//! The ring is on the left, with its keys as labels or dots, and a bar for each node is on the right; on a phone the bars are
+//! below the ring. Depending on the scenario, the view adds a comparison with `hash mod nodes` (a table for a few keys, or a
+//! second ring for many), and a chart of the balance by the number of tokens.
+//!
+//! When height is short, the comparison and the chart are dropped first. Then the headline moves from inside the ring to its
+//! side, and the bars of the oldest nodes are left out.
+//!
+//! A *placed* key or token has a ring position that the scenario's author chose, instead of a hashed one.
 
 mod bars;
 mod copies;
@@ -50,17 +59,18 @@ fn movement(scene: &Scene<'_>) -> Option<Rc<Movement>> {
     Some(scene.story.movement.get([begun, 0], || Movement::of(scene.view.recording, begun)))
 }
 
-/// Whether the story stores many keys, so that it is about their numbers rather than about single ones.
-fn is_loaded(view: &View<'_>) -> bool {
+/// Whether the scenario has filler keys or a workload, so that the view counts keys instead of following single ones.
+fn has_many_keys(view: &View<'_>) -> bool {
     view.recording.file().filler() > 0 || actions(view.recording).any(|act| matches!(act, Act::Workload(_)))
 }
 
-/// Whether the reader chooses the tokens per node, so that the picture is about the nodes' shares of the ring.
+/// Whether the figure has a control for the number of tokens per node. If so, the picture is about the nodes' shares of the
+/// ring.
 fn tunes_tokens(scene: &Scene<'_>) -> bool {
     scene.presentation.tune.has(Knob::Vnodes)
 }
 
-/// Whether a node joins or leaves at some point of the story.
+/// Whether a node joins, leaves, is removed or is replaced at any point of the scenario.
 fn changes_members(view: &View<'_>) -> bool {
     actions(view.recording)
         .any(|act| matches!(act, Act::Join(_) | Act::Leave(_) | Act::Remove(_) | Act::Replace { .. }))
@@ -70,26 +80,28 @@ fn has_keys(view: &View<'_>) -> bool {
     !view.trace().ops.is_empty() || places::placed(view).next().is_some()
 }
 
-/// Whether the picture is about the nodes' shares of the ring. It is unless there are keys to count, or to follow as they move.
+/// Whether the bars show each node's share of the ring instead of its number of keys. They do unless there are keys to count,
+/// or keys to follow as they move.
 fn is_about_shares(scene: &Scene<'_>) -> bool {
     let view = &scene.view;
     if let Some(movement) = movement(scene) {
         return movement.keys == 0;
     }
-    let has_keys_to_count = is_loaded(view) || view.recording.file().data().len() > NAMED;
+    let has_keys_to_count = has_many_keys(view) || view.recording.file().data().len() > NAMED;
     tunes_tokens(scene) || !(has_keys_to_count || has_keys(view) && changes_members(view))
 }
 
-/// The balance of the ring, if the curve of all rings applies to it. Racks and datacenters balance replicas by other rules.
+/// How evenly the ring is divided, if that can be compared with random hashed rings. `None` if the picture follows single keys,
+/// or if racks or datacenters place replicas by other rules.
 fn balance(scene: &Scene<'_>) -> Option<Balance> {
     let view = &scene.view;
     let setup = scene.view.setup();
     let applies =
-        (is_loaded(view) || is_about_shares(scene)) && setup.centres.is_empty() && setup.zones.is_empty();
+        (has_many_keys(view) || is_about_shares(scene)) && setup.centres.is_empty() && setup.zones.is_empty();
     applies.then(|| Balance::of(view.snapshot.plan.ring()))?
 }
 
-/// The keys of a node, or its share of the ring in per cent, before a membership change and now.
+/// The value of a node's bar before a membership change and now: a number of keys, or a share of the ring in per cent.
 #[derive(Clone, Copy)]
 struct Load {
     node: NodeId,
@@ -102,7 +114,7 @@ fn loads(view: &View<'_>, movement: Option<&Movement>) -> Vec<Load> {
     let is_done = movement.is_some_and(|movement| movement.phase(view) == Phase::Done);
     let load = |node: &ringside_sim::NodeSnapshot| {
         let before = movement.map_or(node.store.len(), |movement| movement.before[node.id.index()]);
-        // What remains on the disk of a node that has left is no part of the cluster.
+        // Keys that remain on the disk of a node that has left do not count.
         let now = if is_done && !view.snapshot.plan.has(node.id) { 0 } else { node.store.len() };
         (view.snapshot.plan.has(node.id) || node.state.is_moving() || before > 0).then_some(Load {
             node: node.id,
@@ -113,7 +125,7 @@ fn loads(view: &View<'_>, movement: Option<&Movement>) -> Vec<Load> {
     view.snapshot.nodes.iter().filter_map(load).collect()
 }
 
-/// The share of each node that is a member, is joining, or was a member before the change.
+/// The share of the ring, in per cent, of each node that is a member, is joining, or was a member before the change.
 fn shares(view: &View<'_>, movement: Option<&Movement>) -> Vec<Load> {
     let balance = view.snapshot.plan.ring().balance();
     let share = |node: NodeId| {
@@ -126,9 +138,16 @@ fn shares(view: &View<'_>, movement: Option<&Movement>) -> Vec<Load> {
 }
 
 pub(super) fn headline(scene: &Scene<'_>) -> [String; 2] {
-    summary(scene, |view, nodes| if nodes.len() > 4 { few(view, nodes) } else { labels(view, nodes) })
+    /// The most nodes that a headline lists in full.
+    const MOST_LISTED: usize = 4;
+    summary(
+        scene,
+        |view, nodes| if nodes.len() > MOST_LISTED { few(view, nodes) } else { labels(view, nodes) },
+    )
 }
 
+/// A heading and a subheading for the latest membership change, or for the ring if there has been none. `names` formats a list
+/// of nodes.
 fn summary(scene: &Scene<'_>, names: fn(&View<'_>, &[NodeId]) -> String) -> [String; 2] {
     let view = &scene.view;
     let Some(movement) = movement(scene) else {
@@ -168,6 +187,12 @@ fn summary(scene: &Scene<'_>, names: fn(&View<'_>, &[NodeId]) -> String) -> [Str
     }
 }
 
+/// How a membership change alters the divisor of `hash mod nodes`, such as `mod 4 → mod 5`.
+fn divisors(movement: &Movement) -> String {
+    let modulo = &movement.modulo;
+    format!("mod {} → mod {}", modulo.before.members().len(), modulo.after.members().len())
+}
+
 /// The tokens of each node, such as `4 hashed tokens`.
 fn tokens(balance: Balance) -> String {
     counted(balance.tokens, if balance.is_placed { "placed token" } else { "hashed token" })
@@ -186,10 +211,10 @@ pub(super) fn caption(scene: &Scene<'_>) -> Option<Sentence> {
     let view = &scene.view;
     let Some(movement) = movement(scene) else {
         if let Some(balance) = balance(scene) {
-            return Some(if is_loaded(view) && !tunes_tokens(scene) {
+            return Some(if has_many_keys(view) && !tunes_tokens(scene) {
                 curve::caption(scene, balance)
             } else {
-                // On one ring, more tokens need not even anything out.
+                // The caption states only the facts: on one particular ring, more tokens do not always give more even shares.
                 Sentence::new(format!("Each node has {}.", tokens(balance)), curve::largest(view, balance))
             });
         }
@@ -252,7 +277,8 @@ pub(super) fn caption(scene: &Scene<'_>) -> Option<Sentence> {
     })
 }
 
-/// Why a node that has joined got no copy of the view's key; `None` if any copy moved.
+/// Why a node that has joined got no copy of the selected key. `None` if any copy moved, or if the picture is not about that
+/// one key.
 fn why_nothing_moved(view: &View<'_>, movement: &Movement) -> Option<String> {
     let Some(Change::Join(new)) = &movement.change else { return None };
     // With enough keys, the caption compares the change with `hash mod nodes` instead.
@@ -264,7 +290,7 @@ fn why_nothing_moved(view: &View<'_>, movement: &Movement) -> Option<String> {
     Some(format!("{key} lies outside {joiner}’s ranges, and stays on {}.", few(view, &replicas)))
 }
 
-/// The caption of a change that has taken effect.
+/// The caption of a membership change that has taken effect. `named` is the result of [`moved_keys`].
 fn outcome(movement: &Movement, heading: &str, named: Option<(String, String)>) -> Sentence {
     let moved = match (named, movement.shares()) {
         (Some((keys, way)), _) if movement.total <= movement.keys => format!("{keys} moved{way}"),
@@ -301,10 +327,13 @@ fn outcome(movement: &Movement, heading: &str, named: Option<(String, String)>) 
     Sentence::new(format!("{heading}, and {moved}."), rest)
 }
 
-/// The keys that move, if they are few, and `, from C to E` if they all go one way.
+/// The names of the keys that move, and a suffix such as `, from C to E`, which is empty unless all move between the same two
+/// nodes. `None` if no key moves, or too many to name.
 fn moved_keys(view: &View<'_>, movement: &Movement) -> Option<(String, String)> {
-    let keys =
-        Some(movement.moved()).filter(|keys| movement.keys <= NAMED && (1..=5).contains(&keys.len()))?;
+    /// The most keys that a caption lists.
+    const MOST_LISTED: usize = 5;
+    let keys = Some(movement.moved())
+        .filter(|keys| movement.keys <= NAMED && (1..=MOST_LISTED).contains(&keys.len()))?;
     let mut moves = movement.named.iter().filter(|(key, _)| keys.contains(&key)).flat_map(|(_, moves)| moves);
     let first = moves.next()?;
     let way = match first.from.filter(|_| moves.all(|other| (other.from, other.to) == (first.from, first.to)))
@@ -315,14 +344,14 @@ fn moved_keys(view: &View<'_>, movement: &Movement) -> Option<(String, String)> 
     Some((text::list(keys.into_iter().map(key_name).collect()), way))
 }
 
-/// A key that is a number is called a key, since `200 moved` would read as a count.
+/// A key's name for a caption. A numeric name gets the prefix `key`, since `200 moved` would read as a count.
 fn key_name(key: &Key) -> String {
     let name = text::brief(key.as_str());
     if name.bytes().all(|byte| byte.is_ascii_digit()) { format!("key {name}") } else { name }
 }
 
 fn describe(scene: &Scene<'_>) -> Vec<String> {
-    /// The most nodes that get a line.
+    /// The most nodes that get a sentence in the text alternative.
     const DESCRIBED: usize = 24;
     let view = &scene.view;
     let movement = movement(scene);

@@ -1,4 +1,5 @@
-//! The words on the ring beside the table: the names of keys, and the owners between which a range moves.
+//! The labels of the ring when the view has its table of keys: the names of the keys, and the previous and new owner of each
+//! range that moves.
 
 use crate::draw::canvas::{Canvas, Pinned};
 use crate::draw::geometry::{Circle, Rect};
@@ -12,12 +13,13 @@ use crate::{Size, View};
 use ringside_core::Move;
 use std::f64::consts::PI;
 
-/// The space between the discs and the names, in which a key's dot goes while a disc covers its position.
+/// The space between the nodes' circles and the names of keys. A key's dot moves into this space while a node covers the key's
+/// position.
 const GAP: f64 = 9.0;
-/// The most ranges that get words.
+/// If more ranges than this move, none is labelled.
 const MOST_RANGES: usize = 4;
 
-/// Draws the keys. Their names stand on a circle that no disc reaches, so a dragged node moves none of them.
+/// Draws a dot and a name for each key. The names lie on a circle outside all nodes, so dragging a node moves no name.
 pub(super) fn keys(view: &View<'_>, dial: &Dial, listed: &[Reassignment], canvas: &mut Canvas) {
     let plain = Lettering::plain(dial.small - 0.5).mono();
     let clear = GAP + if dial.is_seated() { dial.orbit + dial.disc } else { dial.band_outer };
@@ -47,7 +49,8 @@ pub(super) fn keys(view: &View<'_>, dial: &Dial, listed: &[Reassignment], canvas
     places::keys(view, dial, &crowded, canvas);
 }
 
-/// Writes `C → F` at each range that moves, inside the ring and as near to its middle as there is room.
+/// Labels each range that moves with its owners, such as `C → F`. The label is inside the ring, at the free place nearest to
+/// the middle of the range.
 pub(super) fn ranges(view: &View<'_>, dial: &Dial, ranges: &[Move], canvas: &mut Canvas) {
     for range in ranges.iter().filter(|_| ranges.len() <= MOST_RANGES) {
         let Some(from) = range.from else { continue };
@@ -65,7 +68,7 @@ pub(super) fn ranges(view: &View<'_>, dial: &Dial, ranges: &[Move], canvas: &mut
     }
 }
 
-/// A box that adjoins a point, in a direction.
+/// A rectangle of this size that touches the point `at`, and lies in the direction `angle` from it.
 fn beyond(at: Point, angle: f64, size: Size) -> Rect {
     let out = Point::default().polar(1.0, angle);
     // Unless the direction is nearly along an axis, the box touches the point with its corner.

@@ -1,4 +1,5 @@
-//! Keys as dots around the ring, beside the load of each node.
+//! Draws the three layers of the Rebalancing view: the ring with its keys, the charts beside it, and the batches of keys in
+//! flight.
 
 use super::bars::Bars;
 use super::layout::Layout;
@@ -23,29 +24,35 @@ use ringside_sim::MessageRecord;
 use std::f64::consts::TAU;
 use std::rc::Rc;
 
-/// The most ranges that are tinted, and the most batches of keys that are drawn in flight.
+/// The most moving ranges that are tinted.
 const MOST_RANGES: usize = 400;
+/// The most batches of keys that are drawn in flight.
 const MOST_BATCHES: usize = 12;
 /// The opacity of the ranges that a membership change leaves alone.
 const PALE: f64 = 0.3;
+/// The minimum width inside the ring for the heading with its subheading.
+const WIDTH_FOR_SUBHEADING: f64 = 100.0;
+/// The minimum width inside the ring for the heading alone.
+const WIDTH_FOR_HEADING: f64 = 50.0;
 
 /// The keys that get labels.
 struct Labelled<'a> {
     keys: Vec<Named<'a>>,
-    /// Whether every key is among them.
+    /// Whether every key gets a label. If not, keys are also drawn as dots.
     are_all: bool,
 }
 
-/// The ownership band. It is pale where the still layer marks the ranges that move.
+/// Draws the ring's band, coloured by the owner of each range. The band is pale if the still layer highlights the ranges that
+/// move.
 pub(super) fn base(scene: &Scene<'_>, canvas: &mut Canvas) {
     let band = Layout::new(scene, canvas.size()).dial.band(&scene.view);
-    let is_pale = effective(scene)
+    let is_pale = unaborted_movement(scene)
         .is_some_and(|movement| names_all_keys(&movement) && movement.ranges.len() <= MOST_RANGES);
     canvas.draw_all(band.into_iter().map(|mark| if is_pale { mark.faded(PALE) } else { mark }));
 }
 
 /// The latest membership change, unless it was aborted.
-fn effective(scene: &Scene<'_>) -> Option<Rc<Movement>> {
+fn unaborted_movement(scene: &Scene<'_>) -> Option<Rc<Movement>> {
     movement(scene).filter(|movement| movement.phase(&scene.view) != Phase::Aborted)
 }
 
@@ -53,16 +60,17 @@ const fn names_all_keys(movement: &Movement) -> bool {
     movement.named.len() >= movement.keys
 }
 
-/// The discs that stand for the nodes.
+/// The circles that represent the nodes: those beside the bars, or else those on the ring.
 pub(super) fn discs(scene: &Scene<'_>, size: Size) -> Vec<Disc> {
     let layout = Layout::new(scene, size);
     discs_at_bars(scene, &layout).unwrap_or_else(|| layout.dial.discs())
 }
 
-/// The discs of the bars, if they alone stand for the nodes. Where tokens have no discs, others inside the ring would look like tokens.
+/// The nodes' circles beside the bars, if the ring is to have none. That is so when the picture is about shares and the nodes
+/// are not drawn at their tokens, since circles inside the ring would be mistaken for tokens. `None` also if a node has no bar.
 fn discs_at_bars(scene: &Scene<'_>, layout: &Layout) -> Option<Vec<Disc>> {
     let room = layout.bars.filter(|_| !layout.dial.is_seated() && is_about_shares(scene))?;
-    let discs = Bars::of_shares(scene, effective(scene).as_deref()).discs(room);
+    let discs = Bars::of_shares(scene, unaborted_movement(scene).as_deref()).discs(room);
     Some(discs).filter(|discs| discs.len() == scene.view.setup().names.len())
 }
 
@@ -72,23 +80,26 @@ pub(super) fn still(scene: &Scene<'_>, canvas: &mut Canvas) {
     layout.dial.bare = scene.presentation.bare;
     layout.dial.hidden = scene.presentation.hidden;
     let dial = &layout.dial;
-    let movement = effective(scene);
+    let movement = unaborted_movement(scene);
     let movement = movement.as_deref();
     let labelled = labelled(view, dial, movement);
     match movement {
         Some(movement) if labelled.are_all => mark_ranges(view, dial, movement, canvas),
         Some(movement) => {
-            copies::on_ring(view, dial, movement, canvas);
-            layout.twin.into_iter().for_each(|centre| copies::beside(view, dial, movement, centre, canvas));
+            copies::draw_on_ring(view, dial, movement, canvas);
+            layout
+                .modulo_centre
+                .into_iter()
+                .for_each(|centre| copies::draw_modulo_ring(view, dial, movement, centre, canvas));
         }
         None if labelled.are_all => {}
-        None => dots(view, dial, canvas),
+        None => draw_key_dots(view, dial, canvas),
     }
     if discs_at_bars(scene, &layout).is_none() {
         split::discs(view, dial, canvas);
         places::further_tokens(view, dial, canvas);
     } else if labelled.keys.is_empty() {
-        beads(view, dial, canvas);
+        draw_small_tokens(view, dial, canvas);
     }
     draw_headline(scene, &layout, canvas);
     draw_charts(scene, &layout, movement, canvas);
@@ -106,7 +117,7 @@ pub(super) fn still(scene: &Scene<'_>, canvas: &mut Canvas) {
     batches(view).for_each(|batch| canvas.placer().take_mark(&course(dial, batch).mark()));
 }
 
-/// Draws the bars and the curve. The labels of keys come later, and keep clear of them.
+/// Draws the bars and the balance chart. The labels of keys are placed afterwards, and avoid both.
 fn draw_charts(scene: &Scene<'_>, layout: &Layout, movement: Option<&Movement>, canvas: &mut Canvas) {
     let curve = layout.curve.zip(balance(scene));
     if let Some(room) = layout.bars {
@@ -124,62 +135,67 @@ fn draw_charts(scene: &Scene<'_>, layout: &Layout, movement: Option<&Movement>, 
 
 fn draw_headline(scene: &Scene<'_>, layout: &Layout, canvas: &mut Canvas) {
     let [heading, below] = super::headline(scene);
-    if let Some(room) = layout.aside {
+    if let Some(room) = layout.headline {
         return headline(canvas, room, &[heading, below]);
     }
-    // The numbers of tokens stand inside the ring.
+    // The headline must leave space for the tokens' positions, which are written inside the ring if the scenario sets its size.
     let dial = &layout.dial;
     let has_numbers = dial.is_seated() && scene.view.snapshot.plan.ring().options().size().is_some();
     let numbers = if has_numbers { dial.small * 2.2 } else { 0.0 };
     let overhangs = scene.view.setup().nodes().map(|node| dial.overhang(&scene.view, node, dial.disc));
     let beside = overhangs.fold(numbers, f64::max);
     let room = Rect::square(dial.centre, (dial.orbit - dial.disc - beside) * 1.9);
-    // A small ring has room for the heading alone, or for nothing. The caption says the rest.
-    if room.size.width >= 100.0 {
+    // A small ring has space only for the heading, or for no text. The caption gives the same facts.
+    if room.size.width >= WIDTH_FOR_SUBHEADING {
         headline(canvas, room, &[heading, below]);
-    } else if room.size.width >= 50.0 && layout.twin.is_none() {
+    } else if room.size.width >= WIDTH_FOR_HEADING && layout.modulo_centre.is_none() {
         headline(canvas, room, &[heading, String::new()]);
     }
 }
 
+/// The keys that get labels. A label names the key's holders or, if the membership change moves the key, its moves.
 fn labelled<'a>(view: &View<'a>, dial: &Dial, movement: Option<&'a Movement>) -> Labelled<'a> {
-    let stays = |key: &'a Key| {
-        let matters = movement.is_none_or(|movement| movement.stranded.contains(key));
-        Named { key, notes: places::holders(view, dial, key), matters }
-    };
-    let Some(movement) = movement else {
-        let mut keys: Vec<&Key> = places::placed(view).collect();
-        let placed = keys.len();
-        for (key, _) in view.snapshot.nodes.iter().flat_map(|node| node.store.iter().take(placed + NAMED + 1))
-        {
-            if keys.len() <= placed + NAMED && !keys.contains(&key) {
-                keys.push(key);
-            }
+    let Some(movement) = movement else { return labelled_without_change(view, dial) };
+    let named = |(key, moves): &'a (Key, Vec<Move>)| {
+        if moves.is_empty() {
+            Named { key, notes: places::holders(view, dial, key), matters: movement.stranded.contains(key) }
+        } else {
+            moving_key(view, dial, key, moves)
         }
-        let are_all = keys.len() == placed || keys.len() <= NAMED;
-        keys.truncate(if are_all { keys.len() } else { placed });
-        return Labelled { keys: keys.into_iter().map(stays).collect(), are_all };
     };
-    let moves = |(key, moves): &'a (Key, Vec<Move>)| {
-        let way = |moved: &Move| {
-            format!(
-                "{}→ {}",
-                moved.from.map_or_else(String::new, |from| format!("{} ", view.label(from))),
-                view.label(moved.to)
-            )
-        };
-        let ways = moves.iter().map(way).collect::<Vec<_>>().join(", ");
-        let short =
-            format!("→ {}", moves.iter().map(|moved| view.label(moved.to)).collect::<Vec<_>>().join(", "));
-        let notes = [ways, short]
-            .map(|words| Row::text(words, Lettering::plain(dial.small).bold(), Ink::Text))
-            .into();
-        if moves.is_empty() { stays(key) } else { Named { key, notes, matters: true } }
-    };
-    Labelled { keys: movement.named.iter().map(moves).collect(), are_all: names_all_keys(movement) }
+    Labelled { keys: movement.named.iter().map(named).collect(), are_all: names_all_keys(movement) }
 }
 
-/// Tints the ranges that move in the colour of their new owners. Those whose first replica changes get the band at full strength.
+/// The keys that get labels if no membership change is shown: those that the scenario places, and all others if they are few.
+fn labelled_without_change<'a>(view: &View<'a>, dial: &Dial) -> Labelled<'a> {
+    let mut keys: Vec<&Key> = places::placed(view).collect();
+    let placed = keys.len();
+    for (key, _) in view.snapshot.nodes.iter().flat_map(|node| node.store.iter().take(placed + NAMED + 1)) {
+        if keys.len() <= placed + NAMED && !keys.contains(&key) {
+            keys.push(key);
+        }
+    }
+    let are_all = keys.len() == placed || keys.len() <= NAMED;
+    keys.truncate(if are_all { keys.len() } else { placed });
+    let named = |key: &'a Key| Named { key, notes: places::holders(view, dial, key), matters: true };
+    Labelled { keys: keys.into_iter().map(named).collect(), are_all }
+}
+
+/// The label of a key that moves, with a long note such as `C → F` and a short one such as `→ F`.
+fn moving_key<'a>(view: &View<'_>, dial: &Dial, key: &'a Key, moves: &[Move]) -> Named<'a> {
+    let from_and_to = |moved: &Move| {
+        let from = moved.from.map_or_else(String::new, |from| format!("{} ", view.label(from)));
+        format!("{from}→ {}", view.label(moved.to))
+    };
+    let long = moves.iter().map(from_and_to).collect::<Vec<_>>().join(", ");
+    let short =
+        format!("→ {}", moves.iter().map(|moved| view.label(moved.to)).collect::<Vec<_>>().join(", "));
+    let notes = [long, short].map(|words| Row::text(words, Lettering::plain(dial.small).bold(), Ink::Text));
+    Named { key, notes: notes.into(), matters: true }
+}
+
+/// Tints each range that moves in the colour of its new owner. If the range's first replica changes, its part of the pale band
+/// is also drawn again in full colour.
 fn mark_ranges(view: &View<'_>, dial: &Dial, movement: &Movement, canvas: &mut Canvas) {
     let spread = (dial.band_outer * 0.05).max(6.0);
     let ranges = || movement.ranges.iter().take(MOST_RANGES);
@@ -196,12 +212,12 @@ fn mark_ranges(view: &View<'_>, dial: &Dial, movement: &Movement, canvas: &mut C
     }
 }
 
-/// Draws tokens that have no room for their node's name as small discs, while those can be told apart.
-fn beads(view: &View<'_>, dial: &Dial, canvas: &mut Canvas) {
-    /// The least length of the ring for each token.
-    const APART: f64 = 9.0;
+/// Draws each token as a small circle without a name, unless there are too many tokens to tell apart.
+fn draw_small_tokens(view: &View<'_>, dial: &Dial, canvas: &mut Canvas) {
+    /// The minimum circumference per token, in pixels.
+    const TOKEN_SPACING: f64 = 9.0;
     let tokens = view.snapshot.plan.ring().tokens();
-    if tokens.len() as f64 * APART <= dial.band_outer * TAU {
+    if tokens.len() as f64 * TOKEN_SPACING <= dial.band_outer * TAU {
         let radius = (dial.band_outer - dial.band_inner) / 2.0 + 1.5;
         let bead =
             |token: &Token| Mark::circle(dial.on_band(token.position), radius).fill(Ink::Node(token.node));
@@ -210,7 +226,7 @@ fn beads(view: &View<'_>, dial: &Dial, canvas: &mut Canvas) {
 }
 
 /// Draws keys as dots, each in the colour of its first replica.
-fn dots(view: &View<'_>, dial: &Dial, canvas: &mut Canvas) {
+fn draw_key_dots(view: &View<'_>, dial: &Dial, canvas: &mut Canvas) {
     let belt = copies::Belt::around(dial);
     let radius = (dial.band_outer * 0.012).max(1.3);
     let place = |key: &Key| {
@@ -223,7 +239,8 @@ fn dots(view: &View<'_>, dial: &Dial, canvas: &mut Canvas) {
     let ring = view.snapshot.plan.ring();
     for node in &view.snapshot.nodes {
         let sample = node.store.iter().take(node.store.len().div_ceil(every)).map(|(key, _)| key);
-        // The owner of a position is no replica if its datacenter has none.
+        // The first replica is looked up, since the node that owns the key's position is not a replica if its datacenter keeps
+        // no copies.
         let first = sample.filter(|key| ring.first_three(view.position_of(key)).first() == Some(&node.id));
         canvas.draw_all(first.map(|key| Mark::circle(place(key), radius).fill(Ink::Node(node.id))));
     }

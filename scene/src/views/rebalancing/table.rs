@@ -1,5 +1,6 @@
-//! A few keys, one by one: where the ring moves them, and where `hash mod nodes` would.
+//! The table that compares, for each of a few keys, where the ring moves it and where `hash mod nodes` would.
 
+use super::divisors;
 use crate::draw::canvas::Canvas;
 use crate::draw::geometry::{Circle, Rect};
 use crate::draw::label::Label;
@@ -14,19 +15,18 @@ use crate::views::ring::node;
 use crate::{Size, View};
 use ringside_core::NodeId;
 
-/// The heights of the headings, of the totals, and at most of a row.
-const HEAD: f64 = 40.0;
-const FOOT: f64 = 32.0;
+const HEADER_HEIGHT: f64 = 40.0;
+const TOTALS_HEIGHT: f64 = 32.0;
 const TALLEST_ROW: f64 = 33.0;
-/// The widths of the columns after the names, as multiples of the font size.
-const HASH: f64 = 3.4;
-const RING: f64 = 8.2;
-const MODULO: f64 = 10.0;
-/// On a phone: the height of the table, which has a column for each key.
-const STRIP: f64 = 98.0;
-/// The columns have no room for a node with a wider name.
+/// The widths of the three columns after the keys' names, as multiples of the font size.
+const HASH_COLUMN: f64 = 3.4;
+const RING_COLUMN: f64 = 8.2;
+const MODULO_COLUMN: f64 = 10.0;
+/// The height of the table on a phone, where it has a column instead of a row for each key.
+const PHONE_HEIGHT: f64 = 98.0;
+/// The maximum width of a node's name. If any name is wider, the table is left out.
 const WIDEST_TAG: f64 = 36.0;
-/// The opacity of the disc of a node that keeps its key.
+/// The opacity of a node's circle if the key stays on that node.
 const PALE: f64 = 0.3;
 
 /// The size of the table in a drawing of this size; `None` if there is none.
@@ -39,19 +39,22 @@ pub(super) fn size(view: &View<'_>, movement: &Movement, drawing: Size) -> Optio
         return None;
     }
     if is_narrow(drawing) {
-        return Some(Size::new(drawing.width - 16.0, STRIP));
+        return Some(Size::new(drawing.width - 16.0, PHONE_HEIGHT));
     }
     let font = font(drawing);
     let names =
         movement.listed.iter().map(|row| left(font).mono().width(row.key.as_str())).fold(0.0, f64::max);
-    let columns = font * (HASH + RING + MODULO);
+    let columns = font * (HASH_COLUMN + RING_COLUMN + MODULO_COLUMN);
     let width = (names + columns).min(drawing.width * 0.52).max(columns + font * 3.0);
-    let height = (HEAD + TALLEST_ROW * movement.listed.len() as f64 + FOOT).min(drawing.height - 8.0);
+    let height = (HEADER_HEIGHT + TALLEST_ROW * movement.listed.len() as f64 + TOTALS_HEIGHT)
+        .min(drawing.height - 8.0);
     Some(Size::new(width, height))
 }
 
 fn font(drawing: Size) -> f64 {
-    if drawing.width < 860.0 || drawing.height < 440.0 { 12.0 } else { 14.0 }
+    /// The smallest drawing that has space for the table in the larger font.
+    const LARGE: Size = Size::new(860.0, 440.0);
+    if drawing.width < LARGE.width || drawing.height < LARGE.height { 12.0 } else { 14.0 }
 }
 
 pub(super) fn draw(scene: &Scene<'_>, movement: &Movement, room: Rect, canvas: &mut Canvas) {
@@ -67,38 +70,34 @@ struct Table<'a> {
     has_hashes: bool,
 }
 
-/// A key's node under one method, before and after the change.
+/// A key's node before and after the membership change, either on the ring or under `hash mod nodes`.
 #[derive(Clone, Copy)]
 struct Cell {
     nodes: [NodeId; 2],
+    /// The key's hash modulo the number of nodes, before and after the change; `None` if the cell does not show it.
     remainders: Option<[usize; 2]>,
 }
 
 impl Table<'_> {
-    fn divisors(&self) -> String {
-        let modulo = &self.movement.modulo;
-        format!("mod {} → mod {}", modulo.before.members().len(), modulo.after.members().len())
-    }
-
     fn total_by_modulo(&self) -> String {
         format!("{} would move", self.movement.listed_moves_by_modulo())
     }
 
-    /// A row for each key.
+    /// Draws the table with a row for each key.
     fn draw_rows(&self, canvas: &mut Canvas) {
         let Self { movement, room, .. } = *self;
         let font = font(canvas.size());
         let bold = Lettering::plain(font).bold();
-        let row = (room.size.height - HEAD - FOOT) / movement.listed.len() as f64;
+        let row = (room.size.height - HEADER_HEIGHT - TOTALS_HEIGHT) / movement.listed.len() as f64;
         let radius = (row * 0.38).clamp(LETTERED, font * 0.85);
-        let modulo = room.right() - font * MODULO / 2.0;
-        let ring = room.right() - font * (MODULO + RING / 2.0);
-        let hash = room.right() - font * (MODULO + RING);
+        let modulo = room.right() - font * MODULO_COLUMN / 2.0;
+        let ring = room.right() - font * (MODULO_COLUMN + RING_COLUMN / 2.0);
+        let hash = room.right() - font * (MODULO_COLUMN + RING_COLUMN);
 
         let head = |x: f64, line: f64| Point::new(x, room.top() + font * (0.7 + 1.3 * line));
         canvas.text(head(ring, 0.0), "on the ring", bold, Ink::Text);
         canvas.text(head(modulo, 0.0), "hash mod nodes", bold, Ink::Text);
-        canvas.text(head(modulo, 1.0), self.divisors(), Lettering::plain(font - 1.0), Ink::Muted);
+        canvas.text(head(modulo, 1.0), divisors(movement), Lettering::plain(font - 1.0), Ink::Muted);
         if self.has_hashes {
             canvas.text(head(hash, 1.0), "hash", right(font - 1.0), Ink::Muted);
         }
@@ -108,7 +107,7 @@ impl Table<'_> {
             .map(|row| right(font).mono().width(&row.hash.to_string()))
             .fold(0.0, f64::max);
         for (index, listed) in (0..).zip(&movement.listed) {
-            let at = |x: f64| Point::new(x, room.top() + HEAD + row * (f64::from(index) + 0.5));
+            let at = |x: f64| Point::new(x, room.top() + HEADER_HEIGHT + row * (f64::from(index) + 0.5));
             let name = Label::new(listed.key.as_str(), left(font).mono(), Ink::Text).down_to(SMALLEST_TEXT);
             canvas.label(&name, at(room.left()), hash - widest - font * 0.6 - room.left());
             if self.has_hashes {
@@ -127,9 +126,9 @@ impl Table<'_> {
             );
         }
 
-        let rule = Point::new(room.left(), room.bottom() - FOOT + 4.0);
+        let rule = Point::new(room.left(), room.bottom() - TOTALS_HEIGHT + 4.0);
         canvas.draw(Mark::line(rule, rule.moved(room.size.width, 0.0)).line_of(Ink::Hair, 1.2));
-        let foot = |x: f64| Point::new(x, room.bottom() - FOOT * 0.36);
+        let foot = |x: f64| Point::new(x, room.bottom() - TOTALS_HEIGHT * 0.36);
         let moving = movement.listed.iter().filter(|listed| listed.moves_on_the_ring()).count();
         let total = bold.sized(font + 1.5);
         canvas.text(
@@ -141,7 +140,7 @@ impl Table<'_> {
         canvas.text(foot(modulo), self.total_by_modulo(), total, Ink::Text);
     }
 
-    /// Draws `C → F` or `C stays` around the middle of a circle, with discs of its size.
+    /// Draws `C → F` or `C stays`. The circle `middle` gives the centre of the cell, and the radius for the nodes' circles.
     fn draw_cell(&self, cell: Cell, middle: Circle, canvas: &mut Canvas) {
         let Circle { centre, radius } = middle;
         let [from, to] = cell.nodes;
@@ -168,16 +167,18 @@ impl Table<'_> {
         number(canvas, 1, 1.0);
     }
 
-    /// A column for each key, under `hash mod nodes` alone: the ring above shows the other method.
+    /// Draws the table for a phone, with a column for each key. It shows only `hash mod nodes`, since the ring above it shows
+    /// the moves on the ring.
     fn draw_columns(&self, canvas: &mut Canvas) {
         const TITLE: f64 = 12.5;
-        /// How far the middles of the lines are below the top.
+        /// The distances from the table's top to its lines: the title, the keys' names, their hashes, and their nodes before
+        /// and after the change.
         const LINES: [f64; 5] = [9.0, 27.0, 39.5, 57.0, 84.0];
         let Self { movement, room, .. } = *self;
         let [title, names, hashes, before, after] = LINES.map(|down| room.top() + down);
         canvas.text(
             Point::new(room.left(), title),
-            format!("hash {}", self.divisors()),
+            format!("hash {}", divisors(movement)),
             left(TITLE).bold(),
             Ink::Text,
         );
@@ -186,7 +187,7 @@ impl Table<'_> {
         let pitch = room.size.width / movement.listed.len() as f64;
         let small = Lettering::plain(SMALLEST_TEXT).mono();
         let mut line = |y: f64, words: fn(&Reassignment) -> String, ink: Ink| {
-            // A line in which one text does not fit is left out.
+            // The whole line is left out if the text of any key is too wide for its column.
             if movement.listed.iter().all(|listed| small.width(&words(listed)) <= pitch - 3.0) {
                 for (index, listed) in (0..).zip(&movement.listed) {
                     canvas.text(

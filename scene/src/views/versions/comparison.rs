@@ -1,4 +1,4 @@
-//! Two version vectors, compared entry by entry.
+//! The table that compares two version vectors entry by entry, to show whether one version supersedes the other.
 
 use super::history::Versions;
 use super::history::card::Card;
@@ -21,10 +21,10 @@ const RULE: f64 = 7.0;
 const ACTORS: f64 = 25.0;
 const VECTORS: [f64; 2] = [46.0, 88.0];
 const CONCLUSION: f64 = 116.0;
-/// The most entries that have room for their words.
-const MOST: usize = 4;
-/// The longest value that can name its row.
-const LETTERS: usize = 11;
+/// The most vector entries whose labels fit side by side. Longer vectors get no table.
+const MOST_ENTRIES: usize = 4;
+/// The most characters of a value or a writer that is used as the name of a row.
+const LONGEST_NAME: usize = 11;
 
 pub(super) struct Comparison {
     /// The names of the earlier and the later version.
@@ -35,11 +35,13 @@ pub(super) struct Comparison {
 }
 
 impl Comparison {
-    /// The size of its drawing.
+    /// The size of the table.
     pub(super) const SIZE: Size = Size::new(340.0, 130.0);
 
-    /// The latest two current versions, or else the current one and the latest that it superseded. `None` unless comparing
-    /// entries gives the true relation, which it may not with a dot after a gap, a truncated vector or timestamps.
+    /// Compares the two latest current versions, or else the only current version and the latest one that it superseded.
+    ///
+    /// `None` if there are too many entries, or if comparing the entries would not give the true causal relation. That can
+    /// happen with a dot that does not directly follow its context, with a truncated vector, or under last-write-wins.
     pub(super) fn of(
         view: &View<'_>,
         versions: &Versions,
@@ -68,15 +70,16 @@ impl Comparison {
                 .then(|| format!("{}’s", op.client))
         };
         let are_names = |names: &[String; 2]| {
-            names[0] != names[1] && names.iter().all(|name| text::cells(name) <= LETTERS)
+            names[0] != names[1] && names.iter().all(|name| text::cells(name) <= LONGEST_NAME)
         };
-        // Concurrent writes have no first and second, so a version goes by its value, its writer or its dot.
+        // Concurrent writes cannot be called "first" and "second". So the rows are named by their values if these are short and
+        // distinct, else by their writers, else by their dots.
         let values = Some([earlier, later].map(value))
             .filter(are_names)
             .or_else(|| Some([writer(earlier)?, writer(later)?]).filter(are_names))
             .unwrap_or_else(|| [earlier, later].map(|at| text::dot_label(view, versions.shown[at].dot)));
         let is_true = is_ahead(1) && is_ahead(0) == sibling.is_some();
-        (is_true && entries.len() <= MOST).then_some(Self {
+        (is_true && entries.len() <= MOST_ENTRIES).then_some(Self {
             values,
             entries,
             are_concurrent: sibling.is_some(),

@@ -22,7 +22,7 @@ use ringside_core::{NodeId, Span};
 use ringside_sim::Op;
 
 impl Versions {
-    /// Each version in a sentence.
+    /// A sentence for each version: its value, its dot, its parents, its fate and the nodes that hold it.
     pub fn sentences<'a>(&'a self, view: &'a View<'_>) -> impl Iterator<Item = String> + 'a {
         self.shown.iter().zip(self.writes(view)).map(|(version, write)| {
             let stamp = text::timestamp(view.recording, write.op).map(|stamp| format!(", timestamp {stamp}"));
@@ -58,6 +58,11 @@ impl Versions {
     }
 }
 
+/// A number of nodes, such as `3 nodes`, for a caption that has no space for their names.
+fn node_count(view: &View<'_>, nodes: &[NodeId]) -> String {
+    view.count(nodes.len(), label::NODES)
+}
+
 impl Version {
     fn is_of(&self, op: &Op) -> bool {
         op.id == self.op && op.dot.is_some_and(|(dot, _)| dot == self.dot)
@@ -65,7 +70,7 @@ impl Version {
 }
 
 impl Write<'_> {
-    /// Its client and its coordinator, such as `Alice, via A`.
+    /// The write's client and coordinator, such as `Alice, via A`.
     fn writer(&self, view: &View<'_>) -> String {
         let node = self.op.dot.map_or("", |(dot, _)| view.label(dot.actor.node));
         match Client::of(&self.op.client) {
@@ -76,9 +81,10 @@ impl Write<'_> {
         }
     }
 
-    /// How far its coordinator's clock was off, such as `clock +5 min`; `None` if it was right.
-    fn clock(&self, view: &View<'_>) -> Option<String> {
-        /// A smaller offset, in µs, is not worth a line.
+    /// The offset of the coordinator's wall clock at this write, such as `clock +5 min`; `None` if the clock was right to
+    /// within 1 ms.
+    fn clock_offset_label(&self, view: &View<'_>) -> Option<String> {
+        /// The smallest offset that is shown, in µs.
         const LEAST: u64 = 1_000;
         let offset = self.clock_offset(view.trace())?;
         let amount = u64::try_from(offset.unsigned_abs()).ok().filter(|amount| *amount >= LEAST)?;
@@ -116,8 +122,13 @@ impl Write<'_> {
         }
     }
 
-    /// The caption at this write's box in the graph: its fate, and the nodes that hold it.
-    pub(super) fn below(&self, view: &View<'_>, names: fn(&View<'_>, &[NodeId]) -> String) -> Option<String> {
+    /// The caption for this write's version in the history: its fate, and the nodes that hold it, formatted by `names`. `None`
+    /// for a superseded version that no node holds.
+    pub(super) fn caption(
+        &self,
+        view: &View<'_>,
+        names: fn(&View<'_>, &[NodeId]) -> String,
+    ) -> Option<String> {
         let place = self.where_it_is(view, names);
         let is_held = self.held_by.len() + self.hinted_by.len() > 0;
         Some(match self.fate {

@@ -1,4 +1,10 @@
-//! The Versions view: the writes of one key, with their version vectors.
+//! The Versions view: the writes of one key, with their version vectors, and which write had seen which.
+//!
+//! The history is a tree that grows downwards, below a headline. To its left, a ring shows the versions that each node holds.
+//! Below the tree, a table compares two version vectors.
+//!
+//! When space is short, the ring is dropped first, and then the table, unless it explains a conflict. A history that does not
+//! fit as a tree becomes a compact graph of boxes, which leaves out the oldest superseded versions if it must.
 
 mod comparison;
 pub mod history;
@@ -27,34 +33,41 @@ pub(super) const ROW: Row = Row {
     highlight: Highlight::LastWrite,
     has_low_layout: true,
     empty: |scene| (!is_written(&scene.view)).then_some("nothing has been written yet"),
-    offer: |scene| match history(scene) {
-        None => Some(Experiment::Put),
-        Some((_, writes)) => {
-            (current(&writes) < 2 && !scene.view.snapshot.needs_healing()).then_some(Experiment::Split)
-        }
-    },
+    offer,
     still: picture::draw,
     moving: Some(|scene, canvas| canvas.draw_motion(scene.view.now)),
-    caption: |scene| {
-        let (_, writes) = history(scene).filter(|_| !matches!(scene.beat.subject, Subject::Request(_)))?;
-        let [heading, below] = summary(scene, &writes);
-        Some(Sentence::new(format!("The key {heading}."), format!("{}.", text::capital(&below))))
-    },
-    describe: |scene| {
-        let wording = |(versions, writes): (Versions, Vec<Write<'_>>)| {
-            let cards = Card::all(&scene.view, &versions, &writes, ROW.size.width, scene.presentation.hidden);
-            let compared =
-                Comparison::of(&scene.view, &versions, &writes, &cards).map(|compared| compared.conclusion());
-            let tree = Tree::of(&scene.view, &writes, ROW.size.width, scene.presentation.hidden);
-            let forks = tree.iter().flat_map(Tree::forks);
-            let clients = forks.flat_map(|fork| waiting::describe(&scene.view, fork, &writes));
-            let sentences = versions.sentences(&scene.view).chain(counter(scene, &versions));
-            sentences.chain(compared).chain(clients).collect()
-        };
-        history(scene).map(wording).unwrap_or_default()
-    },
+    caption,
+    describe,
     ..Row::BLANK
 };
+
+/// Offers a put if the key has no version, and a network partition if it has no siblings and the network is healthy.
+fn offer(scene: &Scene<'_>) -> Option<Experiment> {
+    let Some((_, writes)) = history(scene) else { return Some(Experiment::Put) };
+    (count_current(&writes) < 2 && !scene.view.snapshot.needs_healing()).then_some(Experiment::Split)
+}
+
+/// A summary of the key's versions; `None` while the subject is a request, which keeps its own caption.
+fn caption(scene: &Scene<'_>) -> Option<Sentence> {
+    let (_, writes) = history(scene).filter(|_| !matches!(scene.beat.subject, Subject::Request(_)))?;
+    let [heading, below] = summary(scene, &writes);
+    Some(Sentence::new(format!("The key {heading}."), format!("{}.", text::capital(&below))))
+}
+
+fn describe(scene: &Scene<'_>) -> Vec<String> {
+    let Some((versions, writes)) = history(scene) else { return Vec::new() };
+    let view = &scene.view;
+    let cards = Card::all(view, &versions, &writes, ROW.size.width, scene.presentation.hidden);
+    let tree = Tree::of(view, &writes, ROW.size.width, scene.presentation.hidden);
+
+    let mut lines: Vec<String> = versions.sentences(view).collect();
+    lines.extend(counter_note(scene, &versions));
+    lines.extend(Comparison::of(view, &versions, &writes, &cards).map(|compared| compared.conclusion()));
+    for fork in tree.iter().flat_map(Tree::forks) {
+        lines.extend(waiting::describe(view, fork, &writes));
+    }
+    lines
+}
 
 /// The graph of the key's versions, and the write of each.
 fn history<'a>(scene: &Scene<'a>) -> Option<(Versions, Vec<Write<'a>>)> {
@@ -67,7 +80,7 @@ fn is_written(view: &crate::View<'_>) -> bool {
     crate::facts::versions::writes(view).rev().any(|op| Some(&op.key) == key)
 }
 
-fn current(writes: &[Write<'_>]) -> usize {
+fn count_current(writes: &[Write<'_>]) -> usize {
     writes.iter().filter(|write| write.fate.is_current()).count()
 }
 
@@ -101,8 +114,9 @@ fn summary(scene: &Scene<'_>, writes: &[Write<'_>]) -> [String; 2] {
     [format!("{} has {has}", text::brief(key.as_str())), why]
 }
 
-/// Explains a counter that is higher than the number of the key's writes.
-fn counter(scene: &Scene<'_>, versions: &Versions) -> Option<String> {
+/// A sentence that explains a version's counter if it is higher than the number of the key's writes: a node counts its writes
+/// of all keys. `None` if no such counter is shown.
+fn counter_note(scene: &Scene<'_>, versions: &Versions) -> Option<String> {
     let is_hidden = scene.presentation.hidden.has(Detail::Vectors);
     if is_hidden || scene.view.snapshot.config.versions == ringside_core::Versions::LastWriteWins {
         return None;

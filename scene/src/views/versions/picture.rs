@@ -1,12 +1,13 @@
-//! The parts of the Versions view, and which of them have room: the history, the ring beside it, and a table below it.
+//! Lays out the Versions view, and decides which parts fit: the history of the key, the ring beside it, and below it the table
+//! that compares two version vectors.
 
 use super::comparison::Comparison;
 use super::history::Versions;
-use super::history::card::{Card, Form};
+use super::history::card::{BoxStyle, Card};
 use super::history::graph::{Graph, LEAST_SPACING, USUAL_SPACING};
 use super::history::tree::{Fit, Tree};
 use super::replicas::Replicas;
-use super::{counter, history, summary, waiting};
+use super::{counter_note, history, summary, waiting};
 use crate::Size;
 use crate::draw::canvas::Canvas;
 use crate::draw::geometry::Rect;
@@ -17,19 +18,22 @@ use crate::facts::writes::Write;
 use crate::narration::text;
 use crate::story::Scene;
 
-/// The height of a note.
-const NOTE: f64 = 16.0;
+/// The height of one line of the notes below the history.
+const NOTE_HEIGHT: f64 = 16.0;
 /// The least space above and below the history.
 const MARGIN: f64 = 6.0;
 /// The smallest scale of the compact graph before versions are left out.
 const LEAST_SCALE: f64 = 0.9;
-/// The scales that are tried.
+/// The scales that are tried for the compact graph, the largest first.
 const SCALES: [f64; 6] = [1.5, 1.35, 1.2, 1.1, 1.0, LEAST_SCALE];
-/// The least width of a picture with a ring, and the ring's part of it.
-const RING_FROM: f64 = 700.0;
-const RING_PART: f64 = 0.5;
-/// The least height of a picture with a table.
-const TABLE_FROM: f64 = 330.0;
+/// The minimum width of a picture that has the ring.
+const WIDTH_FOR_RING: f64 = 700.0;
+/// The fraction of the picture's width that the ring gets.
+const RING_FRACTION: f64 = 0.5;
+/// The minimum height of a picture that has the table of two version vectors.
+const HEIGHT_FOR_TABLE: f64 = 330.0;
+/// A history of at most this many writes is short enough to share the space with the table even if it has no conflict.
+const FEW_WRITES: usize = 4;
 
 struct Picture<'a> {
     scene: &'a Scene<'a>,
@@ -53,50 +57,55 @@ pub(super) fn draw(scene: &Scene<'_>, canvas: &mut Canvas) {
 }
 
 fn has_room_for_table(scene: &Scene<'_>, size: Size) -> bool {
-    scene.explains() && size.width >= Comparison::SIZE.width && size.height >= TABLE_FROM
+    scene.explains() && size.width >= Comparison::SIZE.width && size.height >= HEIGHT_FOR_TABLE
 }
 
 impl Picture<'_> {
-    /// Draws the history as a tree, beside the ring if there is room. `None` if the tree does not fit.
+    /// Draws the history as a tree, with the ring of nodes beside it if both fit. Returns `None` if the tree does not fit.
     fn draw_tree(&self, canvas: &mut Canvas) -> Option<()> {
         let scene = self.scene;
         let size = canvas.size();
         let tree = Tree::of(&scene.view, &self.writes, size.width, scene.presentation.hidden)?;
         let notes = self.notes(&self.versions, &tree.cards[..tree.written]);
         let whole = Rect::new(size.centre(), size);
-        let ring = Size { width: size.width * RING_PART, ..size };
+        let ring = Size { width: size.width * RING_FRACTION, ..size };
         let beside = Rect::between(Point::new(ring.width, 0.0), Point::new(size.width, size.height));
-        let with_ring = (scene.explains() && size.width >= RING_FROM)
+        let with_ring = (scene.explains() && size.width >= WIDTH_FOR_RING)
             .then(|| Replicas::of(scene, &self.writes[0].op.key, &tree, ring))
             .flatten()
-            .and_then(|replicas| Some((Some(replicas), beside, self.fit(&tree, beside, &notes)?)));
-        let (replicas, column, fit) =
-            with_ring.or_else(|| Some((None, whole, self.fit(&tree, whole, &notes)?)))?;
+            .and_then(|replicas| Some((replicas, self.fit(&tree, beside, &notes)?)));
+        let column = if with_ring.is_some() { beside } else { whole };
+        let (replicas, fit) = with_ring.unzip();
+        let fit = fit.or_else(|| self.fit(&tree, whole, &notes))?;
 
         let shows_holders = replicas.is_some_and(|replicas| replicas.draw(&self.writes, &tree.cards, canvas));
         tree.draw(fit, shows_holders, canvas);
         let missed = tree.forks().find_map(|fork| waiting::headline(&scene.view, fork, &self.writes));
         self.draw_headline(&missed.unwrap_or_else(|| summary(scene, &self.writes)), column, canvas);
-        let end = column.bottom() - MARGIN - NOTE * notes.len() as f64;
+        let end = column.bottom() - MARGIN - NOTE_HEIGHT * notes.len() as f64;
         draw_notes(&notes, column, end, canvas);
         let free = end + MARGIN - tree.bottom(fit) - Comparison::SIZE.height;
-        // A table of two vectors would tell only half of a merge, and would distract from a client that has missed a write.
+        // The table compares only two vectors, so it is left out after a merge, which has several parents. It is also left out
+        // while a waiting client has missed a write, since it would distract from that client.
         let has_merged = tree.ends_in_merge() && tree.written == tree.cards.len();
         if free >= 0.0 && !has_merged && tree.forks().all(|fork| fork.unseen.is_none()) {
-            self.draw_table(column, tree.bottom(fit) + free.min(NOTE * 2.0), canvas);
+            self.draw_table(column, tree.bottom(fit) + free.min(NOTE_HEIGHT * 2.0), canvas);
         }
         Some(())
     }
 
-    /// The measures of a tree in a column. It leaves room for the table if it can. Otherwise the table appears only where
-    /// versions are still to come, and a conflict without room for its table needs the compact graph.
+    /// The scale and spacing of the tree in the rectangle `column`; `None` if the tree or a note does not fit.
+    ///
+    /// If possible, space is left below the tree for the table of two vectors. Otherwise the table can only use the space of
+    /// versions that are not written yet. A finished history with a conflict needs its table, so it then gets `None`, and is
+    /// drawn as the compact graph.
     fn fit(&self, tree: &Tree<'_>, column: Rect, notes: &[String]) -> Option<Fit> {
         if notes.iter().any(|note| note_label(note, column).whole_within(column.size.width - 8.0).is_none()) {
             return None;
         }
         let above = |table: f64| {
-            let end = column.bottom() - MARGIN - NOTE * notes.len() as f64 - table;
-            let top = Point::new(column.left(), self.head(column));
+            let end = column.bottom() - MARGIN - NOTE_HEIGHT * notes.len() as f64 - table;
+            let top = Point::new(column.left(), self.headline_height(column));
             tree.fit(Rect::from_corner(top, Size::new(column.size.width, (end - top.y).max(1.0))))
         };
         let may_compare = has_room_for_table(self.scene, column.size)
@@ -108,24 +117,25 @@ impl Picture<'_> {
         with_table.or_else(|| above(0.0).filter(|_| !needs_table))
     }
 
-    /// Draws the history as the compact graph, without the oldest versions if it must.
+    /// Draws the history as the compact graph. If the graph is too tall, the oldest superseded versions are left out.
     fn draw_compact(&self, canvas: &mut Canvas) {
         let size = canvas.size();
         let whole = Rect::new(size.centre(), size);
-        // The table takes the place of versions, which only a conflict is worth.
-        let has_table = self.compared.as_ref().is_some_and(|it| it.are_concurrent || self.writes.len() <= 4);
+        // The table of two vectors takes space away from versions, so a long history gets the table only to explain a conflict.
+        let has_table =
+            self.compared.as_ref().is_some_and(|it| it.are_concurrent || self.writes.len() <= FEW_WRITES);
         let end = size.height - if has_table { Comparison::SIZE.height } else { 0.0 };
-        let head = self.head(whole);
+        let head = self.headline_height(whole);
         let mut versions = self.versions.clone();
         let mut cards =
             Card::all(&self.scene.view, &versions, &self.writes, size.width, self.scene.presentation.hidden);
         let widest = cards
             .iter()
-            .map(|card| card.width(Form::Stacked).max(card.holders_width) + 12.0)
+            .map(|card| card.width(BoxStyle::Stacked).max(card.holders_width) + 12.0)
             .fold(330.0, f64::max);
         let largest = (size.width / widest).max(1.0);
         let room = |versions: &Versions, cards: &[Card]| {
-            (end - head - MARGIN - NOTE * self.notes(versions, cards).len() as f64).max(1.0)
+            (end - head - MARGIN - NOTE_HEIGHT * self.notes(versions, cards).len() as f64).max(1.0)
         };
         let needed = |versions: &Versions, cards: &[Card], scale: f64| {
             // The graph is enlarged only as far as that leaves generous spacing between its rows.
@@ -153,8 +163,7 @@ impl Picture<'_> {
         }
     }
 
-    /// The height of the headline.
-    fn head(&self, column: Rect) -> f64 {
+    fn headline_height(&self, column: Rect) -> f64 {
         match column.size.height {
             _ if self.scene.presentation.bare => MARGIN,
             ..260.0 => 34.0,
@@ -164,7 +173,8 @@ impl Picture<'_> {
     }
 
     fn draw_headline(&self, words: &[String; 2], column: Rect, canvas: &mut Canvas) {
-        let top = Rect::from_corner(column.corner(), Size::new(column.size.width, self.head(column)));
+        let top =
+            Rect::from_corner(column.corner(), Size::new(column.size.width, self.headline_height(column)));
         headline(canvas, top.padded(-10.0, 0.0), words);
     }
 
@@ -175,12 +185,12 @@ impl Picture<'_> {
         canvas.paste(part, 1.0, Point::new(column.centre.x - Comparison::SIZE.width / 2.0, top));
     }
 
-    /// The lines below the history.
+    /// The notes below the history, which explain unusual notation and count the versions that are left out.
     fn notes(&self, versions: &Versions, cards: &[Card]) -> Vec<String> {
         let dot = cards.iter().rev().find_map(|card| card.vector.dot.as_ref());
         let notes = [
             dot.map(|dot| format!("+ {dot}: its context lacks that node’s previous write.")),
-            counter(self.scene, &self.versions),
+            counter_note(self.scene, &self.versions),
             (cards.iter().any(|card| card.vector.has_forgotten()))
                 .then(|| "Struck out: seen, but the replicas cannot tell.".to_owned()),
             (versions.earlier > 0)
@@ -197,7 +207,7 @@ fn note_label(note: &str, column: Rect) -> Label {
 
 fn draw_notes(notes: &[String], column: Rect, top: f64, canvas: &mut Canvas) {
     for (row, note) in (0..).zip(notes) {
-        let at = Point::new(column.centre.x, top + 10.0 + NOTE * f64::from(row));
+        let at = Point::new(column.centre.x, top + 10.0 + NOTE_HEIGHT * f64::from(row));
         canvas.label(&note_label(note, column), at, column.size.width - 8.0);
     }
 }

@@ -1,4 +1,4 @@
-//! The ring beside a history: what each node holds of the key, and the request that is changing that.
+//! The ring beside the history of a key: the versions that each node holds, and the current request for the key.
 
 use super::history::card::Card;
 use super::history::tree::Tree;
@@ -23,16 +23,19 @@ use ringside_core::{Key, NodeId, Time, Versions};
 use ringside_sim::Op;
 use std::rc::Rc;
 
-/// The most nodes, and the most characters of a key or a value, for which a ring has room.
+/// A cluster with more nodes gets no ring.
 const MOST_NODES: usize = 8;
-const LETTERS: usize = 12;
-/// The font size of a value, and the height of its line.
-const VALUE: f64 = 13.0;
-const LINE: f64 = 24.0;
+/// The most characters of the key or of a value. With a longer one, the ring is left out.
+const LONGEST_TEXT: usize = 12;
+const VALUE_FONT_SIZE: f64 = 13.0;
+/// The height of one value in the list beside a node.
+const VALUE_LINE: f64 = 24.0;
 const NOTE: Lettering = Lettering::plain(12.0);
-/// The least radius of the ring, and the room that its discs and their labels need above and below it.
-const SMALLEST: f64 = 84.0;
-const ENDS: f64 = 76.0;
+const SMALLEST_RADIUS: f64 = 84.0;
+/// The space above and below the ring for the nodes' circles and their labels.
+const VERTICAL_MARGIN: f64 = 76.0;
+/// How many directions from a node are tried for its values: up to a right angle on either side of the preferred one.
+const DIRECTIONS: usize = 13;
 
 pub(super) struct Replicas<'a> {
     view: &'a View<'a>,
@@ -45,20 +48,24 @@ pub(super) struct Replicas<'a> {
 struct Flights(Vec<(Course, Time, Time)>);
 
 impl<'a> Replicas<'a> {
-    /// The ring for a room at the left of the canvas; `None` if the nodes or their values would not fit.
+    /// Lays out the ring in an area of size `room` at the left of the canvas; `None` if the nodes or their values would not
+    /// fit.
     pub(super) fn of(scene: &'a Scene<'a>, key: &Key, tree: &Tree<'_>, room: Size) -> Option<Self> {
         let view = &scene.view;
         let words = tree.cards.iter().map(|card| card.value.as_str()).chain([key.as_str()]);
-        let is_brief = words.map(text::cells).all(|letters| letters <= LETTERS);
-        let widest =
-            tree.cards.iter().map(|card| Chip::new(&card.value, VALUE).size.width).fold(64.0, f64::max);
-        let radius = (room.width / 2.0 - widest - 26.0).min(room.height / 2.0 - ENDS);
-        let fits = is_brief && view.setup().names.len() <= MOST_NODES && radius >= SMALLEST;
+        let is_brief = words.map(text::cells).all(|letters| letters <= LONGEST_TEXT);
+        let widest = tree
+            .cards
+            .iter()
+            .map(|card| Chip::new(&card.value, VALUE_FONT_SIZE).size.width)
+            .fold(64.0, f64::max);
+        let radius = (room.width / 2.0 - widest - 26.0).min(room.height / 2.0 - VERTICAL_MARGIN);
+        let fits = is_brief && view.setup().names.len() <= MOST_NODES && radius >= SMALLEST_RADIUS;
         let dial = || Dial::around(view, room, room.centre(), radius).without_further_tokens();
         fits.then(|| Self { view, dial: dial(), hidden: scene.presentation.hidden })
     }
 
-    /// Draws it, and returns whether every copy of the key has found a place.
+    /// Draws the ring, and returns whether the versions of every node have found a place.
     pub(super) fn draw(&self, writes: &[Write<'_>], cards: &[Card], canvas: &mut Canvas) -> bool {
         let Self { view, dial, .. } = self;
         let key = &writes[0].op.key;
@@ -88,7 +95,8 @@ impl<'a> Replicas<'a> {
         !placed.contains(&false)
     }
 
-    /// Draws the versions that a node holds, and the vector of a single one. Returns whether they had room.
+    /// Draws the versions that a node holds beside it. A note below them says `hint`, or gives the vector if there is only one
+    /// version. Returns whether the versions fit.
     fn draw_copies(&self, node: NodeId, writes: &[Write<'_>], cards: &[Card], canvas: &mut Canvas) -> bool {
         let has = |write: &Write<'_>| write.held_by.contains(&node) || write.hinted_by.contains(&node);
         let held: Vec<_> = writes.iter().zip(cards).filter(|(write, _)| has(write)).collect();
@@ -99,13 +107,14 @@ impl<'a> Replicas<'a> {
             [(_, only)] => Some((only.vector.text(), NOTE.mono())),
             _ => None,
         };
-        let chips = || held.iter().map(|(_, card)| Chip::new(&card.value, VALUE));
+        let chips = || held.iter().map(|(_, card)| Chip::new(&card.value, VALUE_FONT_SIZE));
         let width = chips().map(|chip| chip.size.width).fold(0.0, f64::max);
-        let height = LINE * held.len() as f64;
+        let height = VALUE_LINE * held.len() as f64;
         let disc = Circle::new(self.dial.node(node), self.dial.disc + 6.0);
         let placer = canvas.placer();
-        let find =
-            |size| placer.first_free(placer.around(disc, self.dial.label_direction(node), size).take(13));
+        let find = |size| {
+            placer.first_free(placer.around(disc, self.dial.label_direction(node), size).take(DIRECTIONS))
+        };
         let noted = note.and_then(|(words, lettering)| {
             let size = Size::new(width.max(lettering.width(&words)), height + lettering.size + 4.0);
             let rect = find(size)?;
@@ -116,19 +125,19 @@ impl<'a> Replicas<'a> {
             return false;
         };
         for (row, (chip, (write, _))) in (0..).zip(chips().zip(&held)) {
-            let at = Point::new(rect.centre.x, rect.top() + LINE * (f64::from(row) + 0.5));
+            let at = Point::new(rect.centre.x, rect.top() + VALUE_LINE * (f64::from(row) + 0.5));
             let finish =
                 if is_hint(write) { Finish::Hatched } else { Finish::current(write.fate.is_current()) };
             let is_tombstone = write.op.kind == ringside_sim::trace::OpKind::Delete;
-            // A tombstone is not set like a value, which leaves room for its cross.
-            let word = Chip { lettering: Lettering::plain(VALUE - 1.0), ..chip };
+            // A tombstone's text uses a smaller, proportional font, which leaves space in its box for the cross.
+            let word = Chip { lettering: Lettering::plain(VALUE_FONT_SIZE - 1.0), ..chip };
             canvas.draw_all(if is_tombstone { word.tombstone(at, finish) } else { chip.marks(at, finish) });
         }
         canvas.draw_all(note);
         true
     }
 
-    /// Draws in the middle the client, its request and the answer, with an arrow between it and the node that it asked.
+    /// Draws the client, its request and the answer inside the ring, with an arrow between the client and its coordinator.
     fn draw_request(&self, op: &Op, canvas: &mut Canvas) {
         let Self { view, dial, .. } = self;
         let width = dial.orbit * 1.2;
@@ -138,8 +147,13 @@ impl<'a> Replicas<'a> {
             canvas.draw_all(label.whole_within(width).map(|text| text.at(at)));
         };
         write(label::client(view, &op.client), Lettering::plain(15.0).bold(), Ink::Text, line(-0.9));
-        write(clients::asked(view, op, LETTERS), Lettering::plain(VALUE).mono(), Ink::Text, line(0.0));
-        let answer = Answered::of(view, op, LETTERS);
+        write(
+            clients::asked(view, op, LONGEST_TEXT),
+            Lettering::plain(VALUE_FONT_SIZE).mono(),
+            Ink::Text,
+            line(0.0),
+        );
+        let answer = Answered::of(view, op, LONGEST_TEXT);
         let found =
             op.end_by(view.position).and_then(|end| end.returned.as_ref()).filter(|_| !op.kind.is_write());
         let values: Vec<String> = found
@@ -147,13 +161,13 @@ impl<'a> Replicas<'a> {
             .flat_map(|found| found.versions())
             .map(|it| content_text(view, &it.content))
             .collect();
-        let chips: Vec<Chip<'_>> = values.iter().map(|value| Chip::new(value, VALUE)).collect();
+        let chips: Vec<Chip<'_>> = values.iter().map(|value| Chip::new(value, VALUE_FONT_SIZE)).collect();
         let whole = chips.iter().map(|chip| chip.size.width + 4.0).sum::<f64>() - 4.0;
         let has_chips =
             found.is_some_and(|found| found.values().count() == chips.len().max(1)) && whole <= width;
         match &answer {
             Some(answer) if answer.flaw.is_some() || !op.kind.is_write() && !has_chips => {
-                write(answer.whole(view), Lettering::plain(VALUE).bold(), answer.ink(), line(1.1));
+                write(answer.whole(view), Lettering::plain(VALUE_FONT_SIZE).bold(), answer.ink(), line(1.1));
             }
             _ if let Some(context) = self.context(op) => write(context, NOTE.bold(), Ink::Text, line(0.95)),
             _ => {
@@ -170,7 +184,8 @@ impl<'a> Replicas<'a> {
         canvas.underlay(arrow(from, to, Ink::Text));
     }
 
-    /// The clock that a write carries, such as `with [A:1]`; `None` if it has none, or if timestamps decide.
+    /// The label for the version vector that a write carries as its context, such as `with [A:1]`. `None` if the context is
+    /// empty or hidden, or under last-write-wins.
     fn context(&self, write: &Op) -> Option<String> {
         let view = self.view;
         let has_clocks = view.snapshot.config.versions != Versions::LastWriteWins;

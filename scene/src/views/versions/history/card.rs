@@ -1,7 +1,7 @@
-//! What is written of one version, and its box in the compact graph.
+//! The texts that describe one version (a [`Card`]), and the version's box in the compact graph.
 
 use super::vector::Vector;
-use super::{Version, Versions};
+use super::{Version, Versions, node_count};
 use crate::View;
 use crate::draw::canvas::{Canvas, Pinned};
 use crate::draw::geometry::Rect;
@@ -15,53 +15,61 @@ use ringside_core::{NodeId, RequestId};
 const VALUE: Lettering = left(13.0).mono().bold();
 pub(super) const HOLDERS: Lettering = Lettering::plain(11.5);
 /// The height of a box with one line.
-const BOX: f64 = 22.0;
+const BOX_HEIGHT: f64 = 22.0;
 /// The height of a further line in a box or below it.
 pub(super) const LINE: f64 = 15.0;
-/// The room between boxes.
+/// The space between boxes.
 pub(super) const GAP: f64 = 12.0;
-/// The room in a box before its words, which holds the coordinator's dot.
-const BEFORE: f64 = 20.0;
-/// The room in a box after its words.
-const AFTER: f64 = 7.0;
-/// The room between a value and the vector beside it.
-const BETWEEN: f64 = 8.0;
+/// The space in a box to the left of its text, which holds a small circle in the coordinator's colour.
+const LEFT_PADDING: f64 = 20.0;
+/// The space in a box to the right of its text.
+const RIGHT_PADDING: f64 = 7.0;
+/// The space between a value and the vector beside it.
+const VECTOR_GAP: f64 = 8.0;
+/// The widest vector with full node names, as a fraction of the graph's width. It leaves space for two boxes in a row.
+const WIDEST_VECTOR: f64 = 0.45;
+/// The widest caption, as a fraction of the graph's width. A wider one is replaced by a shorter wording.
+const WIDEST_CAPTION: f64 = 0.9;
+/// The most characters of a node's full name in a caption. If any name is longer, captions use the short labels.
+const LONGEST_NAME: usize = 12;
 
 /// The content of a version's box and its caption.
 pub(crate) struct Card {
     pub(crate) value: String,
     pub(crate) vector: Vector,
+    /// The caption: the version's fate, and the nodes that hold it.
     pub(super) holders: Option<String>,
     pub(crate) fate: Fate,
     pub(super) is_lost: bool,
     pub(super) request: RequestId,
     coordinator: NodeId,
-    // A graph is laid out many times to find what fits, so the widths are kept.
+    // The widths of the texts are cached, since a graph is laid out many times to find what fits.
     value_width: f64,
     vector_width: f64,
     pub(crate) holders_width: f64,
 }
 
-/// Where a box has its vector.
+/// Where a version's box shows the version vector.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Form {
-    /// After the value.
+pub(crate) enum BoxStyle {
+    /// The vector follows the value on the same line.
     OneLine,
-    /// Below the value.
+    /// The vector is on a second line, below the value.
     Stacked,
 }
 
-impl Form {
+impl BoxStyle {
     pub(super) const fn height(self) -> f64 {
         match self {
-            Self::OneLine => BOX,
-            Self::Stacked => BOX + LINE,
+            Self::OneLine => BOX_HEIGHT,
+            Self::Stacked => BOX_HEIGHT + LINE,
         }
     }
 }
 
 impl Card {
-    /// A card for each version. Nodes are shown by their short labels if full names would not leave room for two boxes in a row.
+    /// A card for each version, for a graph of this `width`. Nodes are shown by their short labels if full names would not
+    /// leave space for two boxes in a row.
     pub(crate) fn all(
         view: &View<'_>,
         versions: &Versions,
@@ -70,32 +78,33 @@ impl Card {
         hidden: Hidden,
     ) -> Vec<Self> {
         let mut vectors = Vector::all(view, &versions.shown, text::dot);
-        let shortened = vectors.iter().any(|vector| vector.width() > width * 0.45);
+        let shortened = vectors.iter().any(|vector| vector.width() > width * WIDEST_VECTOR);
         if shortened {
             vectors = Vector::all(view, &versions.shown, text::dot_label);
         }
-        let names = if shortened || view.recording.labels().longest_name() > 12 {
+        let names = if shortened || view.recording.labels().longest_name() > LONGEST_NAME {
             label::nodes
         } else {
             label::names
         };
-        let letters = (((width - GAP - BEFORE - AFTER) / VALUE.width("m")) as usize).clamp(2, text::LONGEST);
+        let letters = (((width - GAP - LEFT_PADDING - RIGHT_PADDING) / VALUE.width("m")) as usize)
+            .clamp(2, text::LONGEST);
         let card = |((version, write), vector): ((&Version, &Write<'_>), Vector)| {
             let value = match &version.value {
                 Some(value) => text::visible(&shorten::value(view.trace(), value, letters)),
                 None => view.word("deleted"),
             };
-            // A box has no room for its writer, but a wrong clock is the reason for its fate.
-            let clock = write.clock(view).filter(|_| !hidden.has(Detail::Timestamps));
+            // A box does not name its writer. But a wrong wall clock explains the version's fate, so the caption then names the
+            // coordinator and its clock offset.
+            let clock = write.clock_offset_label(view).filter(|_| !hidden.has(Detail::Timestamps));
             let coordinator = view.label(version.dot.actor.node);
             let clock =
                 clock.map(|clock| label::joined([view.say("via {node}", &[coordinator]), clock], ", "));
-            let counted = |view: &View<'_>, nodes: &[NodeId]| view.count(nodes.len(), label::NODES);
             let with_clock =
                 |fate: Option<String>| label::joined(clock.clone().into_iter().chain(fate), "; ");
-            let shortest = write.below(view, counted);
-            let forms = [with_clock(write.below(view, names)), with_clock(shortest.clone())];
-            let fitting = forms.into_iter().find(|words| HOLDERS.width(words) <= width * 0.9);
+            let shortest = write.caption(view, node_count);
+            let forms = [with_clock(write.caption(view, names)), with_clock(shortest.clone())];
+            let fitting = forms.into_iter().find(|words| HOLDERS.width(words) <= width * WIDEST_CAPTION);
             let holders = fitting.or(shortest).filter(|words| !words.is_empty());
             Self {
                 value_width: VALUE.width(&value),
@@ -119,17 +128,22 @@ impl Card {
             .collect()
     }
 
-    pub(crate) fn width(&self, form: Form) -> f64 {
-        let words = match form {
-            Form::OneLine => self.value_width + BETWEEN + self.vector_width,
-            Form::Stacked => self.value_width.max(self.vector_width),
+    pub(crate) fn width(&self, style: BoxStyle) -> f64 {
+        let words = match style {
+            BoxStyle::OneLine => self.value_width + VECTOR_GAP + self.vector_width,
+            BoxStyle::Stacked => self.value_width.max(self.vector_width),
         };
-        BEFORE + AFTER + words
+        LEFT_PADDING + RIGHT_PADDING + words
     }
 
     /// Whether this version is neither current nor lost, so that a graph that is too tall may omit it.
     pub(crate) const fn is_past(&self) -> bool {
         !self.fate.is_current() && !self.is_lost
+    }
+
+    /// Whether the value is struck out: the version is a lost write, and has not become current again.
+    pub(super) const fn is_struck_out(&self) -> bool {
+        self.is_lost && !self.fate.is_current()
     }
 
     const fn outline(&self) -> Stroke {
@@ -144,25 +158,25 @@ impl Card {
     }
 
     /// Draws the box, without its caption.
-    pub(super) fn draw(&self, rect: Rect, form: Form, canvas: &mut Canvas) {
+    pub(super) fn draw(&self, rect: Rect, style: BoxStyle, canvas: &mut Canvas) {
         let ink = if self.fate.is_current() { Ink::Text } else { Ink::Muted };
         canvas.draw(rect.plaque().fill(Ink::Ground).stroke(self.outline()));
-        let start = rect.corner().moved(BEFORE, BOX / 2.0);
+        let start = rect.corner().moved(LEFT_PADDING, BOX_HEIGHT / 2.0);
         let end = start.moved(self.value_width, 0.0);
         let dot = Mark::circle(start.moved(-9.5, 0.0), 4.5);
         canvas.draw(dot.fill(Ink::Node(self.coordinator)).line_of(Ink::Rim, 1.0));
         canvas.text(start, &self.value, VALUE, ink);
-        if self.is_lost && !self.fate.is_current() {
+        if self.is_struck_out() {
             canvas.draw(Mark::line(start, end).line_of(Ink::Muted, 1.4));
         }
-        let vector = match form {
-            Form::OneLine => end.moved(BETWEEN, 0.0),
-            Form::Stacked => start.moved(0.0, LINE),
+        let vector = match style {
+            BoxStyle::OneLine => end.moved(VECTOR_GAP, 0.0),
+            BoxStyle::Stacked => start.moved(0.0, LINE),
         };
-        self.vector.draw(vector, ink, rect.size.width - BEFORE - AFTER, canvas);
+        self.vector.draw(vector, ink, rect.size.width - LEFT_PADDING - RIGHT_PADDING, canvas);
 
         canvas.pin(Pinned::Request(self.request), rect);
-        // Arrows meet a box in its middle, so a callout points at one of its corners.
+        // Arrows meet a box near the middle of its top edge, so a callout points at one of the top corners.
         for x in [rect.left() + 2.0, rect.right() - 2.0] {
             canvas.pin(Pinned::Request(self.request), Rect::point(Point::new(x, rect.top() + 1.0)));
         }

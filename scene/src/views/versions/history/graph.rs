@@ -1,6 +1,6 @@
 //! The compact graph, for a history that is too large for a tree: a row or more for each generation, and a box for each version.
 
-use super::card::{Card, Form, GAP, HOLDERS, LINE};
+use super::card::{BoxStyle, Card, GAP, HOLDERS, LINE};
 use super::{Version, Versions};
 use crate::draw::canvas::Canvas;
 use crate::draw::geometry::Rect;
@@ -11,16 +11,16 @@ use crate::story::detail::Hidden;
 use crate::{Size, View};
 use ringside_core::order::by_number;
 
-// The room between rows.
+// The minimum, usual and maximum space between rows.
 pub(crate) const LEAST_SPACING: f64 = 11.0;
 pub(crate) const USUAL_SPACING: f64 = 28.0;
 const MOST_SPACING: f64 = 72.0;
-/// The room above the first row and below the last.
+/// The space above the first row and below the last.
 const MARGIN: f64 = 2.0;
 /// The length of an arrow's last piece, which its head covers.
 const NECK: f64 = 6.0;
 
-/// The boxes in rows, for one width.
+/// The layout of the versions' boxes in rows, for a given width.
 pub(crate) struct Graph<'a> {
     versions: &'a [Version],
     cards: &'a [Card],
@@ -30,8 +30,8 @@ pub(crate) struct Graph<'a> {
 
 struct Row {
     cells: Vec<Cell>,
-    form: Form,
-    /// Whether it needs a line below the boxes for the holders of its versions.
+    style: BoxStyle,
+    /// Whether the row has a line of captions below its boxes. If not, a single box has its caption beside it.
     captioned: bool,
 }
 
@@ -50,7 +50,7 @@ struct Place {
     rect: Rect,
 }
 
-/// The graph, `width` pixels wide and as high as it needs to be.
+/// Draws the graph of a key's versions, `width` pixels wide and as high as necessary. Returns the marks and their size.
 #[must_use]
 pub fn graph(view: &View<'_>, versions: &Versions, width: f64) -> (Vec<Mark>, Size) {
     let writes = versions.writes(view);
@@ -63,7 +63,7 @@ pub fn graph(view: &View<'_>, versions: &Versions, width: f64) -> (Vec<Mark>, Si
 
 impl Row {
     fn height(&self) -> f64 {
-        self.form.height() + if self.captioned { LINE } else { 0.0 }
+        self.style.height() + if self.captioned { LINE } else { 0.0 }
     }
 }
 
@@ -73,56 +73,63 @@ impl<'a> Graph<'a> {
         for generation in 0..=versions.iter().map(|version| version.generation).max().unwrap_or(0) {
             let members: Vec<usize> =
                 (0..versions.len()).filter(|at| versions[*at].generation == generation).collect();
-            let form =
-                if graph.span(&members, Form::OneLine) > width { Form::Stacked } else { Form::OneLine };
+            let style = if graph.span(&members, BoxStyle::OneLine) > width {
+                BoxStyle::Stacked
+            } else {
+                BoxStyle::OneLine
+            };
             let fits = |rows: &usize| {
-                members.chunks(members.len().div_ceil(*rows)).all(|row| graph.span(row, form) <= width)
+                members.chunks(members.len().div_ceil(*rows)).all(|row| graph.span(row, style) <= width)
             };
             let each = (1..=members.len()).find(fits).map_or(1, |rows| members.len().div_ceil(rows));
             for members in members.chunks(each) {
-                graph.rows.push(graph.row(members, form));
+                graph.rows.push(graph.row(members, style));
             }
         }
         graph
     }
 
-    /// The width that a box takes with the words below it.
-    fn slot(&self, version: usize, form: Form) -> f64 {
-        self.cards[version].width(form).max(self.cards[version].holders_width)
+    /// The width of a version's box or of its caption, whichever is wider.
+    fn slot_width(&self, version: usize, style: BoxStyle) -> f64 {
+        self.cards[version].width(style).max(self.cards[version].holders_width)
     }
 
-    fn span(&self, members: &[usize], form: Form) -> f64 {
-        members.iter().map(|version| self.slot(*version, form) + GAP).sum()
+    fn span(&self, members: &[usize], style: BoxStyle) -> f64 {
+        members.iter().map(|version| self.slot_width(*version, style) + GAP).sum()
     }
 
-    fn row(&self, members: &[usize], form: Form) -> Row {
-        let span = self.span(members, form).min(self.width);
+    fn row(&self, members: &[usize], style: BoxStyle) -> Row {
+        let span = self.span(members, style).min(self.width);
         let mut x = (self.width - span + GAP) / 2.0;
         let mut cells = Vec::new();
         for version in members.iter().copied() {
-            let slot = self.slot(version, form).min(self.width - GAP).max(30.0);
-            let width = if members.len() == 1 { self.cards[version].width(form).min(slot) } else { slot };
-            cells.push(Cell { version, left: x + (slot - width) / 2.0, width });
-            x += slot + GAP;
+            let slot_width = self.slot_width(version, style).min(self.width - GAP).max(30.0);
+            let width = if members.len() == 1 {
+                self.cards[version].width(style).min(slot_width)
+            } else {
+                slot_width
+            };
+            cells.push(Cell { version, left: x + (slot_width - width) / 2.0, width });
+            x += slot_width + GAP;
         }
-        // The holders of a single version stand beside it if they can.
+        // A row with a single version has the caption beside the box if it fits, and needs no line for captions.
         let captioned = match cells[..] {
             [only] => self.cards[only.version].holders_width > (only.left - GAP).max(0.0),
             _ => members.iter().any(|version| self.cards[*version].holders.is_some()),
         };
-        Row { cells, form, captioned }
+        Row { cells, style, captioned }
     }
 
-    /// Its height with this much room between rows.
+    /// The graph's height with `spacing` pixels between rows.
     pub(crate) fn height(&self, spacing: f64) -> f64 {
         self.top(self.rows.len(), spacing) - spacing + MARGIN
     }
 
-    /// The room between rows at which the graph fills `height`, within its limits.
+    /// The space between rows at which the graph fills `height`, clamped to the minimum and maximum spacing.
     pub(crate) fn spacing(&self, height: f64) -> f64 {
         let spare = height - self.height(0.0);
         let gaps = (self.rows.len().max(2) - 1) as f64;
-        // Beyond the usual spacing, it leaves a margin above and below.
+        // The rows spread beyond the usual spacing only as far as one more gap remains, for a margin above and below the graph.
         (spare / gaps).clamp(LEAST_SPACING, (spare / (gaps + 1.0)).clamp(USUAL_SPACING, MOST_SPACING))
     }
 
@@ -136,7 +143,7 @@ impl<'a> Graph<'a> {
         for (index, row) in self.rows.iter().enumerate() {
             for cell in &row.cells {
                 let corner = Point::new(cell.left, self.top(index, spacing));
-                let rect = Rect::from_corner(corner, Size::new(cell.width, row.form.height()));
+                let rect = Rect::from_corner(corner, Size::new(cell.width, row.style.height()));
                 places[cell.version] = Place { row: index, rect };
             }
         }
@@ -151,14 +158,15 @@ impl<'a> Graph<'a> {
         }
         for (card, place) in self.cards.iter().zip(places) {
             let row = &self.rows[place.row];
-            card.draw(place.rect, row.form, canvas);
+            card.draw(place.rect, row.style, canvas);
             if let Some(holders) = &card.holders {
                 self.caption(holders, row, place.rect, canvas);
             }
         }
     }
 
-    /// The way from a version to just above a later row, through the gaps in the rows between.
+    /// The points of an arrow from a parent's box down to the row of its child, through the gaps in the rows between.
+    /// [`arrows`] adds the last segment.
     fn route(&self, card: &Card, from: Place, to: Place, spacing: f64) -> Vec<Point> {
         let mut x = from.rect.centre.x;
         let below_row = from.rect.top() + self.rows[from.row].height();
@@ -172,7 +180,7 @@ impl<'a> Graph<'a> {
         points
     }
 
-    /// The x nearest to `x` at which an arrow can pass through a row. It avoids the boxes and their captions.
+    /// The x coordinate nearest to `x` at which an arrow can pass through a row without crossing a box or a caption.
     fn passage(&self, row: &Row, x: f64) -> f64 {
         let sides = |Cell { version, left, width }: &Cell| {
             let caption = self.cards[*version].holders_width;
@@ -205,7 +213,8 @@ impl<'a> Graph<'a> {
     }
 }
 
-/// Ends routes with arrows at the top of a box: side by side, without crossing.
+/// Draws each route as an arrow that ends at the top of the box `rect`. The arrowheads are side by side, ordered so that the
+/// arrows do not cross.
 pub(super) fn arrows(mut routes: Vec<Vec<Point>>, rect: Rect, canvas: &mut Canvas) {
     by_number(&mut routes, |route| route[route.len() - 1].x as u64);
     let apart = rect.size.width / (routes.len() + 1) as f64;

@@ -1,11 +1,12 @@
-//! A short history in full: each version as a chip below its writer and above its vector, with a row for each generation.
+//! A short history drawn as a tree, with a row for each generation. Each version is a chip (a small box with its value), with
+//! its writer above and its version vector below.
 //!
-//! Versions that are still to come have their places too, so the tree grows without anything moving. A client whose write will
-//! fork the history waits at that place, with the clock that it holds.
+//! Versions that are not written yet have their places too, so the tree grows without anything moving. A client whose write
+//! will create a sibling waits at that version's place, with the version vector that it holds.
 
 use super::card::{Card, GAP, HOLDERS, LINE};
 use super::graph::arrows;
-use super::{Version, Versions};
+use super::{Version, Versions, node_count};
 use crate::draw::canvas::{Canvas, Pinned};
 use crate::draw::chip::{Chip, Finish};
 use crate::draw::geometry::Rect;
@@ -18,18 +19,18 @@ use crate::narration::label;
 use crate::story::detail::{Detail, Hidden};
 use crate::views::versions::waiting;
 use crate::{Size, View};
-use ringside_core::NodeId;
 
-/// The most versions of a tree.
-const MOST: usize = 8;
+/// A history with more versions is drawn as the compact graph.
+const MOST_VERSIONS_IN_TREE: usize = 8;
 const WRITER: Lettering = Lettering::plain(12.0);
-/// The font size of a value, and the heights of its line and of the vector's.
-const VALUE: f64 = 14.0;
+const VALUE_FONT_SIZE: f64 = 14.0;
+/// The height of the line with a version's value.
 const VALUE_LINE: f64 = 26.0;
+/// The height of the line with a version's vector.
 const VECTOR_LINE: f64 = 21.0;
-/// The least and the most room between rows. It holds the arrows, and the note below a version.
+/// The minimum and maximum space between rows, which holds the arrows and the note below each version.
 const SPACING: [f64; 2] = [32.0, 44.0];
-/// The distance between siblings, unless they need more.
+/// The horizontal distance between the centres of siblings, unless their texts need more.
 const PITCH: f64 = 180.0;
 /// The scales that are tried, each with the least spacing at which it does not look crowded.
 const SCALES: [(f64, f64); 4] = [(1.3, SPACING[1]), (1.15, 40.0), (1.0, SPACING[0]), (0.9, SPACING[0])];
@@ -43,11 +44,11 @@ pub(crate) struct Tree<'a> {
     heads: Vec<Vec<String>>,
     /// How many of the versions have been written.
     pub(crate) written: usize,
-    /// The clients that wait, each with the index of its version.
+    /// The clients whose future write will create a sibling, each with the index of that future version.
     waiting: Vec<(usize, Fork<'a>)>,
 }
 
-/// The measures of a tree in a room.
+/// How a tree fits into the rectangle `room`: its scale, and the space between its rows.
 #[derive(Clone, Copy)]
 pub(crate) struct Fit {
     room: Rect,
@@ -56,17 +57,20 @@ pub(crate) struct Fit {
 }
 
 impl<'a> Tree<'a> {
-    /// The tree of a key whose writes so far are these; `None` if it would have too many versions.
+    /// The tree of a key's writes `so_far`, with places for its future writes. `None` if there are no writes so far, or too
+    /// many.
     pub(crate) fn of(view: &'a View<'a>, so_far: &[Write<'a>], width: f64, hidden: Hidden) -> Option<Self> {
-        let to_come = writes::to_come(view, &so_far.first()?.op.key, MOST.checked_sub(so_far.len())?);
+        let to_come =
+            writes::to_come(view, &so_far.first()?.op.key, MOST_VERSIONS_IN_TREE.checked_sub(so_far.len())?);
         let writes = [so_far, &to_come].concat();
         let versions = Versions::by_descent(view, &writes, 0);
         let at_the_end = View { position: view.recording.len(), ..*view };
         let cards = Card::all(&at_the_end, &versions, &writes, width, hidden);
-        let has_clocks =
-            !hidden.has(Detail::Timestamps) && writes.iter().any(|write| write.clock(view).is_some());
+        let has_clocks = !hidden.has(Detail::Timestamps)
+            && writes.iter().any(|write| write.clock_offset_label(view).is_some());
         let head = |write: &Write<'_>| {
-            let clock = || write.clock(view).unwrap_or_else(|| view.say("clock {offset}", &["±0"]));
+            let clock =
+                || write.clock_offset_label(view).unwrap_or_else(|| view.say("clock {offset}", &["±0"]));
             let lines = [write.writer(view)].into_iter().chain(has_clocks.then(clock));
             lines.filter(|line| !line.is_empty()).collect()
         };
@@ -77,12 +81,12 @@ impl<'a> Tree<'a> {
         Some(Self { view, versions: versions.shown, writes, cards, heads, written, waiting })
     }
 
-    /// The writes of the clients that wait, the earliest first.
+    /// The future writes that will create siblings and whose clients are drawn waiting, the earliest first.
     pub(crate) fn forks(&self) -> impl Iterator<Item = &Fork<'a>> {
         self.waiting.iter().map(|(_, fork)| fork)
     }
 
-    /// Its largest size in a room; `None` if it does not fit.
+    /// The largest scale at which the tree fits into the rectangle `room`, with its spacing; `None` if the tree does not fit.
     pub(crate) fn fit(&self, room: Rect) -> Option<Fit> {
         let rows = self.rows() as f64;
         SCALES.into_iter().find_map(|(scale, least)| {
@@ -99,14 +103,15 @@ impl<'a> Tree<'a> {
         })
     }
 
-    /// Where the versions that have been written and the waiting clients end, on the canvas.
+    /// The y coordinate on the canvas below the lowest written version or waiting client.
     pub(crate) fn bottom(&self, fit: Fit) -> f64 {
         let drawn = (0..self.written).chain(self.waiting.iter().map(|(at, _)| *at));
         let lowest = drawn.map(|at| self.place(at, fit).bottom()).fold(0.0, f64::max);
         fit.room.top() + (lowest + LINE) * fit.scale
     }
 
-    /// Draws it. If a ring `shows_holders`, a note says only what has become of a version.
+    /// Draws the tree. `shows_holders` says that the ring beside the tree shows which nodes hold each version; ordinary current
+    /// and superseded versions then get no note.
     pub(crate) fn draw(&self, fit: Fit, shows_holders: bool, canvas: &mut Canvas) {
         let mut part = canvas.part(fit.room.size.before_scaling(fit.scale));
         let draw_arrows = |at: usize, part: &mut Canvas| {
@@ -155,8 +160,8 @@ impl<'a> Tree<'a> {
     }
 
     fn chip(&self, at: usize) -> Chip<'_> {
-        let chip = Chip::new(&self.cards[at].value, VALUE);
-        let cross = if self.versions[at].value.is_none() { Chip::cross_width(VALUE) } else { 0.0 };
+        let chip = Chip::new(&self.cards[at].value, VALUE_FONT_SIZE);
+        let cross = if self.versions[at].value.is_none() { Chip::cross_width(VALUE_FONT_SIZE) } else { 0.0 };
         Chip { size: Size { width: chip.size.width + cross, ..chip.size }, ..chip }
     }
 
@@ -165,7 +170,7 @@ impl<'a> Tree<'a> {
         heads.fold(self.chip(at).size.width.max(self.cards[at].vector.width()), f64::max)
     }
 
-    /// The width that a version has for itself in its row.
+    /// The width of the column that version number `at` gets in its row.
     fn column(&self, at: usize, fit: Fit) -> f64 {
         let row = self.row(self.versions[at].generation);
         let share = fit.room.size.width / fit.scale / row.clone().count() as f64;
@@ -183,14 +188,16 @@ impl<'a> Tree<'a> {
         let size = fit.room.size.before_scaling(fit.scale);
         let pitch = self.row_height() + fit.spacing;
         let margin = (size.height - pitch * self.rows() as f64 + fit.spacing - LINE) / 2.0;
-        // A tall tree stays near the top, so that a table fits where its last row is still to come.
+        // A tree of more than two rows is aligned to the top instead of centred. Until its last row is written, the table that
+        // compares two vectors can then use the space at the bottom.
         let margin = if self.rows() > 2 { margin.min(GAP / 2.0) } else { margin };
         let y = margin + pitch * generation as f64 + self.row_height() / 2.0;
         let centre = Point::new(size.width / 2.0 + offset * self.column(at, fit), y);
         Rect::new(centre, Size::new(self.width(at), self.row_height()))
     }
 
-    /// The way from a version to just above a later row, past the rows between.
+    /// The points of an arrow from version number `from` down to the row of version number `to`, passing beside the versions in
+    /// the rows between.
     fn route(&self, from: usize, to: usize, fit: Fit, shows_holders: bool) -> Vec<Point> {
         let start = self.place(from, fit);
         let goal = self.place(to, fit).centre.x;
@@ -215,15 +222,15 @@ impl<'a> Tree<'a> {
         points
     }
 
-    /// The fate of a version, and the nodes that hold it.
+    /// The note below version number `at`: its fate, and the nodes that hold it. `None` for a future version, and for an
+    /// ordinary version if the ring already `shows_holders`.
     fn note(&self, at: usize, shows_holders: bool) -> Option<Label> {
         let write = &self.writes[at];
         if at >= self.written || shows_holders && matches!(write.fate, Fate::Current | Fate::Superseded) {
             return None;
         }
-        let counted = |view: &View<'_>, nodes: &[NodeId]| view.count(nodes.len(), label::NODES);
-        let named = write.below(self.view, label::nodes).filter(|words| !words.is_empty())?;
-        let forms = [named].into_iter().chain(write.below(self.view, counted));
+        let named = write.caption(self.view, label::nodes).filter(|words| !words.is_empty())?;
+        let forms = [named].into_iter().chain(write.caption(self.view, node_count));
         Some(Label::of_forms(forms, HOLDERS, Ink::Muted).down_to(SMALLEST_TEXT + 1.0))
     }
 
@@ -240,7 +247,7 @@ impl<'a> Tree<'a> {
             Some(_) => chip.marks(rect.centre, finish),
             None => chip.tombstone(rect.centre, finish),
         });
-        if card.is_lost && !card.fate.is_current() {
+        if card.is_struck_out() {
             canvas.draw(rect.padded(-3.0, 0.0).midline().mark().line_of(Ink::Muted, 1.4));
         }
         let width = card.vector.width();
@@ -248,7 +255,8 @@ impl<'a> Tree<'a> {
         card.vector.draw(start, Ink::Text, width, canvas);
 
         canvas.pin(Pinned::Request(card.request), rect);
-        // Words stand above and below a chip, so a callout points at one of its ends.
+        // The writer is above the value's box and the vector is below it, so a callout points at the left or right end of the
+        // box.
         let ends = rect.midline();
         [ends.from, ends.to]
             .into_iter()

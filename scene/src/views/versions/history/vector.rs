@@ -16,15 +16,15 @@ pub(super) const LETTERING: Lettering = left(12.5).mono();
 /// A version's vector: `[A:2, B:1]` if its dot directly follows its context. That notation implies that the writer saw every
 /// earlier write of the key by these nodes, so a dot after a gap is written separately: `[B:1] + A:2`.
 pub(crate) struct Vector {
-    /// Each entry, and whether the replicas have forgotten it.
+    /// The text of each entry, such as `A:2`, and whether the replicas' vectors have lost that entry, as by truncation.
     entries: Vec<(String, bool)>,
-    /// The dot, if it is written separately.
+    /// The version's dot (its coordinator and counter), if it is written after the vector instead of inside it.
     pub(crate) dot: Option<String>,
     /// The write's timestamp under last-write-wins, where it decides conflicts and is shown instead of the vector. Empty if
     /// neither is shown.
     timestamp: Option<String>,
     counters: VersionVector,
-    /// The entry that the write has raised.
+    /// The text of the entry that this write incremented, which is underlined.
     raised: String,
 }
 
@@ -36,34 +36,37 @@ impl Vector {
     ) -> Vec<Self> {
         let key = versions.last().and_then(|last| writes(view).rfind(|op| last.is_of(op))).map(|op| &op.key);
         let writes: Vec<&Op> = writes(view).filter(|op| Some(&op.key) == key).collect();
-        let vector = |version: &Version| {
-            let dot = version.dot;
-            let own = writes.iter().rev().find(|op| version.is_of(op));
-            if let Some(stamp) = own.and_then(|op| text::timestamp(view.recording, op)) {
-                return Self::of_timestamp(format!("@ {stamp}"));
-            }
-            let mut seen = own
-                .and_then(|op| op.carried.as_ref())
-                .map(|context| context.vector().clone())
-                .unwrap_or_default();
-            // A node counts its writes of all keys, so a gap in the numbers need not be one in this key's history.
-            // A context covers a prefix of each node's writes, so the latest ones decide.
-            let dots = writes.iter().rev().filter_map(|op| op.dot).map(|(other, _)| other);
-            let earlier = dots.filter(|other| other.actor == dot.actor && other.counter < dot.counter);
-            let apart = seen.covers(dot) || earlier.take(MOST_VERSIONS).any(|other| !seen.covers(other));
-            if !apart {
-                seen.add(dot);
-            }
-            let forgotten =
-                |entry: Dot| entry != dot && version.forgotten.contains(&(entry.actor.node, entry.counter));
-            let entries = seen.iter().map(|entry| (name(view, entry), forgotten(entry))).collect();
-            let raised = name(view, dot);
-            Self { entries, dot: apart.then(|| raised.clone()), timestamp: None, counters: seen, raised }
-        };
-        versions.iter().map(vector).collect()
+        versions.iter().map(|version| Self::of(view, version, &writes, name)).collect()
     }
 
-    /// Without what an author hides.
+    /// The vector of one version. `writes` are all writes of its key so far, and `name` formats an entry.
+    fn of(view: &View<'_>, version: &Version, writes: &[&Op], name: fn(&View<'_>, Dot) -> String) -> Self {
+        let dot = version.dot;
+        let own = writes.iter().rev().find(|op| version.is_of(op));
+        if let Some(stamp) = own.and_then(|op| text::timestamp(view.recording, op)) {
+            return Self::of_timestamp(format!("@ {stamp}"));
+        }
+        let mut seen = own
+            .and_then(|op| op.carried.as_ref())
+            .map(|context| context.vector().clone())
+            .unwrap_or_default();
+        // A node counts its writes of all keys, so a gap in the counters does not show that the writer missed a write of this
+        // key. Instead, the node's earlier writes of the key are looked up in the context. Checking the latest of them is
+        // enough, since a context that covers one write of a node also covers all earlier ones.
+        let dots = writes.iter().rev().filter_map(|op| op.dot).map(|(other, _)| other);
+        let earlier = dots.filter(|other| other.actor == dot.actor && other.counter < dot.counter);
+        let is_separate = seen.covers(dot) || earlier.take(MOST_VERSIONS).any(|other| !seen.covers(other));
+        if !is_separate {
+            seen.add(dot);
+        }
+        let forgotten =
+            |entry: Dot| entry != dot && version.forgotten.contains(&(entry.actor.node, entry.counter));
+        let entries = seen.iter().map(|entry| (name(view, entry), forgotten(entry))).collect();
+        let raised = name(view, dot);
+        Self { entries, dot: is_separate.then(|| raised.clone()), timestamp: None, counters: seen, raised }
+    }
+
+    /// The vector or timestamp itself, or an empty text if the author hides that detail.
     pub(super) fn without(self, hidden: Hidden) -> Self {
         let detail = if self.timestamp.is_some() { Detail::Timestamps } else { Detail::Vectors };
         if hidden.has(detail) { Self::of_timestamp(String::new()) } else { self }
@@ -87,7 +90,8 @@ impl Vector {
         self.pieces(self.entries.len()).into_iter().map(|(piece, _)| piece).collect()
     }
 
-    /// Its counters, if they alone say what the version supersedes.
+    /// The plain version vector, if its counters alone say what the version supersedes. `None` with a separate dot, a timestamp
+    /// or a lost entry.
     pub(crate) fn textbook(&self) -> Option<&VersionVector> {
         (self.dot.is_none() && self.timestamp.is_none() && !self.has_forgotten()).then_some(&self.counters)
     }
@@ -96,7 +100,8 @@ impl Vector {
         self.entries.iter().any(|(_, forgotten)| *forgotten)
     }
 
-    /// Its text with the first `shown` entries, split where a forgotten entry begins or ends.
+    /// The vector's text with its first `shown` entries, in pieces. Each entry that the replicas have lost is a piece of its
+    /// own, paired with `true`.
     fn pieces(&self, shown: usize) -> Vec<(String, bool)> {
         if let Some(timestamp) = &self.timestamp {
             return vec![(timestamp.clone(), false)];
@@ -119,7 +124,8 @@ impl Vector {
         pieces
     }
 
-    /// Draws as many entries as fit a width. Forgotten ones are struck out, and the raised one is underlined.
+    /// Draws as many entries as fit into `width`. Entries that the replicas have lost are struck out, and the entry that the
+    /// write incremented is underlined.
     pub(crate) fn draw(&self, mut at: Point, ink: Ink, width: f64, canvas: &mut Canvas) {
         let fits = |shown: &usize| {
             self.pieces(*shown).iter().map(|(piece, _)| LETTERING.width(piece)).sum::<f64>() <= width + 0.5
@@ -133,7 +139,8 @@ impl Vector {
         }
     }
 
-    /// The line below the raised entry, if that is in this piece of its text.
+    /// The underline for the entry that the write incremented; `None` if `piece`, which is drawn at `at`, does not contain that
+    /// entry.
     fn underline(&self, piece: &str, at: Point) -> Option<Mark> {
         let is_whole = |start: &usize| {
             piece[..*start].ends_with(['[', ' '])
