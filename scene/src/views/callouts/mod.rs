@@ -1,7 +1,11 @@
-//! An author's callouts: boxes in the free space of any view, each with a line to its subject.
+//! Callouts: notes by a figure's author, drawn as boxes in the free space of any view. A *leader* line connects
+//! each box to its subject.
 //!
-//! A view pins whatever a callout could point at to its canvas. The callouts are placed from those pins, and from the space that
-//! the canvas has collected.
+//! While drawing, a view records a *pin* on its canvas for everything that a callout could point at, and the canvas records the
+//! space that is taken. `placing` then puts each box in free space near its pin, wrapping the text to another width if that helps.
+//!
+//! If a view has little spare area, a strip below it is kept free for the callouts. A callout that still has no place is left out,
+//! and a notice counts the missing ones.
 
 mod placing;
 
@@ -18,22 +22,22 @@ use ringside_sim::Op;
 use ringside_sim::look::{Callout, Side, Target};
 use ringside_sim::scenario::When;
 
-/// The distance between lines of text, as a multiple of its size.
+/// The line height of a callout's text, as a multiple of the font size.
 const LINE: f64 = 1.28;
 /// The space between a text and its box: at the sides, and above and below.
 const PADDING: Size = Size::new(7.0, 4.5);
-/// The width of a box's outline, and of its leader.
+/// The line width of a callout's outline, and of the line to its subject.
 const OUTLINE: f64 = 1.1;
-/// The widths at which a text may be wrapped, as multiples of its size, the preferred one first.
+/// The widths at which a callout's text may be wrapped, as multiples of the font size, the preferred one first.
 const WIDTHS: [f64; 5] = [14.0, 10.0, USUAL_WIDTH, 6.5, 34.0];
-/// The width that is always tried, even if it breaks a text badly.
+/// The wrapping width that is always tried, even if it gives bad line breaks, as a multiple of the font size.
 const USUAL_WIDTH: f64 = 21.0;
-/// The space around a box, when the room for all boxes is estimated.
+/// The pixels added to the width and height of each callout when estimating the space that all callouts need.
 const GAP: f64 = 14.0;
 /// The largest share of a picture's height that is kept free for callouts.
-const MOST: f64 = 0.4;
+const MOST_STRIP_SHARE: f64 = 0.4;
 
-/// Whether a callout with this target points at something.
+/// Whether the pinned thing `what` is the one that a callout's `target` names.
 fn points_at(view: &View<'_>, target: &Target, what: &Pinned) -> bool {
     match (what, target) {
         (Pinned::Node(node), Target::Node(name)) => view.name(*node) == name,
@@ -55,12 +59,12 @@ fn all<'a>(view: &View<'a>) -> &'a [Callout] {
     &view.recording.file().look().callouts
 }
 
-/// Whether a callout that is due points at a request.
+/// Whether a currently visible callout points at the request `op`.
 pub(super) fn is_about(view: &View<'_>, op: &Op) -> bool {
     due(view).iter().any(|(_, callout)| matches!(&callout.target, Target::Op(id) if *id == op.id))
 }
 
-/// The time of a moment, once it has come.
+/// The simulated time that `when` refers to; `None` if the view has not reached it yet.
 fn passed(view: &View<'_>, when: &When) -> Option<Time> {
     match when {
         When::At(at) => Some(*at).filter(|at| *at <= view.now),
@@ -68,17 +72,18 @@ fn passed(view: &View<'_>, when: &When) -> Option<Time> {
     }
 }
 
-/// The moment at which a callout has appeared, if it has a `from`.
+/// The time at which a callout appeared; `None` if it has no `from`, or that time has not come yet.
 fn beginning(view: &View<'_>, callout: &Callout) -> Option<Time> {
     passed(view, callout.from.as_ref()?)
 }
 
-/// The moments at which the callouts that are due have appeared.
+/// The times at which the currently visible callouts appeared. Callouts without a `from` are skipped.
 pub(super) fn beginnings(view: &View<'_>) -> Vec<Time> {
     due(view).into_iter().filter_map(|(_, callout)| beginning(view, callout)).collect()
 }
 
-/// The moments in the whole run at which callouts about nodes and clients begin, in order, each with the width of its box.
+/// For each callout about a node or a client, anywhere in the run: the time at which it appears and the width of
+/// its box, in chronological order.
 pub(super) fn moments(view: &View<'_>, picture: Size) -> Vec<(Time, f64)> {
     let end = View { position: view.recording.len(), now: view.recording.ended(), ..*view };
     let on_lanes =
@@ -91,7 +96,8 @@ pub(super) fn moments(view: &View<'_>, picture: Size) -> Vec<(Time, f64)> {
     moments
 }
 
-/// The callouts that are due at this moment on either side of a comparison, with their indices.
+/// The callouts whose `from` has passed and whose `until` has not, with their indices in the file. Callouts for
+/// both sides of a comparison are included.
 pub(super) fn due<'a>(view: &View<'a>) -> Vec<(usize, &'a Callout)> {
     let has_come = |when: &When| passed(view, when).is_some();
     let is_due =
@@ -99,8 +105,9 @@ pub(super) fn due<'a>(view: &View<'a>) -> Vec<(usize, &'a Callout)> {
     all(view).iter().enumerate().filter(|(_, callout)| is_due(callout)).collect()
 }
 
-/// The size that a view has for its own drawing. A strip below it stays free for the callouts that its `spare` area, in
-/// pixels, does not hold. The strip holds any single callout, so that the picture does not jump when one follows another.
+/// The size that is left for a view's own drawing after a strip below it is reserved for callouts. `spare` is the area, in square
+/// pixels, that the view leaves free anyway; the strip takes the callouts that exceed it. The strip is high enough for any single
+/// callout of the run, so that the picture does not jump when one callout follows another.
 pub(super) fn room(view: &View<'_>, size: Size, spare: f64) -> Size {
     let with_gap = |callout: &Callout| {
         let note = Note::wrapped(&Styled::parse(&callout.text), size, USUAL_WIDTH);
@@ -110,10 +117,10 @@ pub(super) fn room(view: &View<'_>, size: Size, spare: f64) -> Size {
     let together: Vec<Size> = due(view).iter().map(|(index, _)| boxes[*index]).collect();
     let strip = |boxes: &[Size]| strip_height(boxes, size.width, spare);
     let needed = boxes.chunks(1).map(strip).fold(strip(&together), f64::max);
-    Size { height: size.height - needed.min(size.height * MOST), ..size }
+    Size { height: size.height - needed.min(size.height * MOST_STRIP_SHARE), ..size }
 }
 
-/// The height of the rows of boxes that the `spare` area does not hold.
+/// The height of the strip for the callout boxes that exceed the `spare` area, if they are packed into rows of this `width`.
 fn strip_height(boxes: &[Size], width: f64, mut spare: f64) -> f64 {
     let overflows = |size: &&Size| {
         spare -= size.width * size.height;
@@ -131,7 +138,8 @@ fn strip_height(boxes: &[Size], width: f64, mut spare: f64) -> f64 {
     above + row.height
 }
 
-/// The callouts that a scene should have, with their indices.
+/// The callouts to draw in a scene, with their indices: the current ones for the scene's side of a comparison,
+/// unless callouts are hidden.
 pub(super) fn wanted<'a>(scene: &Scene<'a>) -> Vec<(usize, &'a Callout)> {
     let other = if scene.side == Some(1) { Side::Left } else { Side::Right };
     let mut due = due(&scene.view);
@@ -152,11 +160,11 @@ pub(super) fn describe(view: &View<'_>, callout: &Callout) -> String {
     format!("{subject}: {}", crate::narration::markdown::plain(&callout.text).replace('\n', " "))
 }
 
-/// The text of a callout in one shape.
+/// The text of a callout, wrapped at one width.
 struct Note {
     lines: Vec<String>,
     lettering: Lettering,
-    /// The size of its box.
+    /// The size of the box around the text.
     size: Size,
 }
 
@@ -165,14 +173,14 @@ impl Note {
         Lettering::plain((picture.width / 66.0).clamp(12.0, 15.0))
     }
 
-    /// One of the [`WIDTHS`], in pixels.
-    fn width(picture: Size, letters: f64) -> f64 {
-        (letters * Self::lettering(picture).size).min(picture.width * 0.85)
+    /// Converts a wrapping width from multiples of the font size to pixels, limited so that the box fits the picture.
+    fn width(picture: Size, ems: f64) -> f64 {
+        (ems * Self::lettering(picture).size).min(picture.width * 0.85)
     }
 
-    fn wrapped(text: &Styled, picture: Size, letters: f64) -> Self {
+    fn wrapped(text: &Styled, picture: Size, ems: f64) -> Self {
         let lettering = Self::lettering(picture);
-        let balanced = |paragraph: &Styled| paragraph.balanced(lettering, Self::width(picture, letters));
+        let balanced = |paragraph: &Styled| paragraph.balanced(lettering, Self::width(picture, ems));
         let lines: Vec<String> = text.paragraphs().iter().flat_map(balanced).collect();
         let widest = lines.iter().map(|line| lettering.width(line)).fold(0.0, f64::max);
         let height = lines.len() as f64 * lettering.size * LINE;
@@ -183,13 +191,13 @@ impl Note {
         }
     }
 
-    /// The shapes that a text may have, the preferred one first.
+    /// The ways to wrap a callout's text, the preferred one first.
     fn shapes(text: &Styled, picture: Size) -> Vec<Self> {
-        let suits = |letters: &f64| {
-            let width = Self::width(picture, *letters);
+        let suits = |ems: &f64| {
+            let width = Self::width(picture, *ems);
             width == Self::width(picture, USUAL_WIDTH) || text.breaks_well(Self::lettering(picture), width)
         };
-        let wrapped = WIDTHS.into_iter().filter(suits).map(|letters| Self::wrapped(text, picture, letters));
+        let wrapped = WIDTHS.into_iter().filter(suits).map(|ems| Self::wrapped(text, picture, ems));
         let mut shapes: Vec<Self> = wrapped.collect();
         shapes.dedup_by_key(|note| note.lines.len());
         shapes

@@ -1,17 +1,18 @@
-//! The delay in force between each pair of datacenters.
+//! Labels for the current network delay between each pair of datacenters.
 
 use crate::View;
 use ringside_core::NodeId;
 use ringside_sim::Delay;
 use std::collections::BTreeMap;
 
-/// The most delays that are listed for one direction.
+/// The most distinct delays that are listed for one direction. If there are more, the label says "various delays".
 const MAX_LISTED: usize = 2;
 
 /// The delays between pairs of datacenters, which are identified by their index in the setup.
 pub(super) struct PairDelays<'a> {
     view: View<'a>,
-    /// For each direction: how many links have a delay of their own, and the first few distinct ones.
+    /// For each (sending, receiving) pair of datacenters: how many links override the default delay, and the first
+    /// few distinct overrides.
     overrides: BTreeMap<(usize, usize), (usize, Vec<Delay>)>,
 }
 
@@ -35,7 +36,8 @@ impl<'a> PairDelays<'a> {
         Self { view: *view, overrides }
     }
 
-    /// The labels below a datacenter: the delay to the next one and, if any link overrides the delay, to each later one.
+    /// The labels for the gap below the datacenter with index `upper`: the delay to the next datacenter and, if any link overrides
+    /// the default delay, to each later one.
     pub(super) fn below(&self, upper: usize) -> impl Iterator<Item = String> {
         let count = if self.overrides.is_empty() {
             usize::from(self.view.setup().between.is_some())
@@ -58,6 +60,7 @@ impl<'a> PairDelays<'a> {
         })
     }
 
+    /// The label for the delays from one datacenter to another, given their indices.
     fn one_way(&self, from: usize, to: usize) -> String {
         let setup = self.view.setup();
         let (links, mut delays) = self.overrides.get(&(from, to)).cloned().unwrap_or_default();

@@ -1,7 +1,8 @@
-//! The Datacenters view: a box for each datacenter with its racks and nodes, and each client with its last answer.
+//! The Datacenters view: a box for each datacenter with its racks and nodes, and each client with its last request and answer.
 //!
-//! The boxes are stacked, with the clients beside them or, on a narrow picture, above them. When room is short, it drops the notes
-//! below the nodes, then the tallies, the names of racks and the chips, and last the clients that asked longest ago.
+//! The boxes are stacked vertically. The clients are to their left or, on a narrow picture, above each box. When space is short, the
+//! view first drops the notes below the nodes. Then it drops the clients' tallies of responses, the names of racks and the nodes'
+//! values, and last the clients whose requests are oldest.
 
 mod delays;
 pub mod sites;
@@ -46,8 +47,8 @@ pub(super) const ROW: Row = Row {
     ..Row::BLANK
 };
 
-/// Each node's ownership share, cached per ring. Empty if the cluster is too large to draw every node, and while the picture is
-/// about a request. A figure with a control is about its requests to the end.
+/// Each node's share of the key space, cached per ring. Empty if the cluster is too large to draw every node, and while the picture
+/// shows a request. A figure with controls keeps showing its requests once the first one has begun.
 fn ownership(scene: &Scene<'_>) -> Rc<Vec<(NodeId, Share)>> {
     let setup = scene.view.setup();
     let snapshot = scene.view.snapshot;
@@ -57,7 +58,7 @@ fn ownership(scene: &Scene<'_>) -> Rc<Vec<(NodeId, Share)>> {
             scene.phase.is_some() || !scene.presentation.tune.is_empty() && !scene.view.begun().is_empty()
         }
     };
-    if setup.names.len() > sites::MOST || is_about_requests {
+    if setup.names.len() > sites::MOST_NODES || is_about_requests {
         return Rc::default();
     }
     let ring = [snapshot.plan.log().len() as u64, snapshot.replicas().into()];

@@ -1,20 +1,20 @@
-//! Draws the cluster's topology: datacenters as boxes, their racks, the nodes with their data, the messages, and the clients at
-//! the edge.
+//! Draws the cluster's topology: datacenters as boxes, their racks, the nodes with their data, the messages, and the clients beside
+//! or above the boxes. In this module a *site* is a datacenter, and the [`Floor`] is the layout of the whole picture.
 
 mod boxes;
-mod cast;
 mod clients;
 mod flight;
 mod floor;
 mod handles;
 mod lines;
 mod nodes;
+mod roster;
 mod routes;
-mod stands;
+mod slots;
 mod tally;
 
 pub(super) use flight::draw as draw_moving;
-pub(super) use floor::MOST;
+pub(super) use floor::MOST_NODES;
 pub use floor::{Floor, Frame, Rack, Site};
 pub use handles::{Does, Handle, handles, of_node};
 
@@ -25,7 +25,7 @@ use crate::{Size, View};
 use ringside_core::NodeId;
 use ringside_sim::availability::Share;
 
-/// The whole picture.
+/// The marks of the whole picture: the [`still`] layer, and the [`moving`] layer over it.
 #[must_use]
 pub fn marks(view: &View<'_>, size: Size) -> Vec<Mark> {
     let floor = Floor::new(view, size);
@@ -46,7 +46,7 @@ pub fn moving(view: &View<'_>, floor: &Floor<'_>) -> Layer {
     Canvas::layer_over(floor.size, still, |canvas| draw_moving(view, floor, &staging, canvas))
 }
 
-/// Draws the [`still`] layer, with these ownership shares below their nodes.
+/// Draws the [`still`] layer. Each node listed in `ownership` gets a note with its share of the key space.
 pub(super) fn draw_still<'a>(
     view: &View<'a>,
     floor: &Floor<'a>,
@@ -61,7 +61,8 @@ pub(super) fn draw_still<'a>(
     nodes::draw(view, floor, &followed, ownership, canvas);
 }
 
-/// Keeps callouts off what lies over the still layer: a player's buttons, and the lines of messages in flight.
+/// Reserves the space of what is later drawn over the still layer, so that callouts avoid it: the player's buttons
+/// and the lines of messages.
 pub(super) fn reserve<'a>(view: &View<'a>, floor: &Floor<'a>, staging: &Staging<'a>, canvas: &mut Canvas) {
     for handle in handles(view, floor).iter().filter(|handle| handle.has_word) {
         canvas.placer().take(handle.frame.rect());
@@ -73,11 +74,11 @@ pub(super) fn reserve<'a>(view: &View<'a>, floor: &Floor<'a>, staging: &Staging<
 
 /// The nodes that are drawn, each with its centre and its radius.
 pub(super) fn discs(view: &View<'_>, floor: &Floor<'_>) -> Vec<(NodeId, Point, f64)> {
-    let parties = nodes::Parties::of(view);
-    floor.places().map(|(node, at)| (node, at, parties.radius(view, floor, node))).collect()
+    let holders = nodes::KeyHolders::of(view);
+    floor.places().map(|(node, at)| (node, at, holders.radius(view, floor, node))).collect()
 }
 
-/// How many clients that have made a request have no room.
+/// How many clients that have made a request are left out for lack of space.
 pub(super) const fn omitted_clients(floor: &Floor<'_>) -> usize {
     floor.omitted_clients
 }

@@ -1,4 +1,5 @@
-//! The latest anti-entropy exchange in numbers, for programs. The view itself shows the exchange that is being narrated.
+//! Statistics of the latest anti-entropy exchange, for programs that use this crate. The Merkle trees view may show another
+//! exchange: the one that the story's captions describe.
 
 use super::{Exchange, Replicas};
 use crate::draw::canvas::Canvas;
@@ -9,27 +10,28 @@ use ringside_core::node::anti_entropy::{Comparison, ExchangeId};
 use ringside_core::{Key, Message, NodeId, Note, Ring};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// Differing buckets beyond these are counted, not drawn.
+/// A limit on the differing buckets (leaves) that a caller draws; the rest are only counted. This crate's own
+/// drawing does not use it.
 pub const MOST_BUCKETS: usize = 6;
 
 /// The progress of an exchange at the view's position.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Compared {
-    /// The node that began it, and its peer.
+    /// The node that began the exchange, and its peer.
     pub between: [NodeId; 2],
-    /// Whether it has ended.
+    /// Whether the exchange has ended.
     pub ended: bool,
-    /// Hashes compared.
+    /// How many hashes have been compared.
     pub hashes: u32,
     /// How many hashes were equal and how many differed, for each level from the root on.
     pub levels: Vec<(u32, u32)>,
-    /// Keys compared.
+    /// How many keys have been compared.
     pub keys_compared: u32,
     /// Keys whose versions were sent, either way.
     pub sent: BTreeSet<Key>,
     /// The deepest level exchanged so far, and the indices of the tree nodes that differ on it.
     pub differing: (u32, BTreeSet<u32>),
-    /// The buckets that differ, with the keys that were named in them.
+    /// The buckets (leaves) that differ, each with its keys that the exchange's messages have named.
     pub buckets: BTreeMap<u32, BTreeSet<Key>>,
     /// How many keys the two nodes share. Without Merkle trees, all of these would have to be compared.
     pub shared: usize,
@@ -65,7 +67,7 @@ impl Compared {
             buckets: BTreeMap::new(),
             shared: shared(view, [exchange.by.node, with]),
         };
-        // Events before the exchange say nothing about it, and a run may be long by then.
+        // Start at the exchange's first event: earlier events say nothing about it, and a long run has many.
         for note in events[at..].iter().flat_map(|event| &event.notes) {
             compared.note(exchange, note);
         }
@@ -123,13 +125,14 @@ impl Compared {
         }
     }
 
+    /// Records each of these keys in its bucket.
     fn name<'a>(&mut self, ring: &Ring, keys: impl Iterator<Item = &'a Key>) {
         for key in keys {
             self.buckets.entry(u32::from(ring.leaf(key))).or_default().insert(key.clone());
         }
     }
 
-    /// The two nodes and the cost, in sentences.
+    /// Sentences that name the two nodes, and say how many hashes and keys the exchange has compared and copied.
     #[must_use]
     pub fn told(&self, view: &View<'_>) -> Vec<String> {
         let [one, other] = self.between.map(|node| view.name(node));

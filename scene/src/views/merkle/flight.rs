@@ -1,4 +1,5 @@
-//! The oldest message of an exchange that is in flight, at the tree level of its content.
+//! Draws the oldest message in flight of an anti-entropy exchange, as a chip that moves between the trees at the
+//! level of the hashes that it carries.
 
 use super::grid::Grid;
 use super::mirror::Mirror;
@@ -15,28 +16,29 @@ use crate::{Size, View};
 use ringside_core::Message;
 use ringside_core::node::anti_entropy::Comparison;
 
+/// A message in flight, drawn as a chip: a small box with a text such as `4 hashes`.
 pub(super) struct Flight {
     words: String,
-    /// The font size of its chip.
-    letters: f64,
+    /// The font size of the chip's text.
+    font_size: f64,
     way: Way,
 }
 
 enum Way {
-    /// Along an arrow between the trees, of which it has passed a part.
+    /// The message moves along an arrow between the trees, and has covered the fraction `part` of its way.
     Between { arrow: Segment, part: f64 },
-    /// Where there is no room between the trees, it stands still and names its receiver.
+    /// The message stays at one point and names its receiver, because the picture is too narrow for an arrow.
     Standing(Point),
 }
 
-/// The oldest message in flight.
+/// The contents and the progress of an exchange's oldest message in flight.
 struct Oldest {
     words: String,
-    /// The level of its hashes; `None` if it has keys.
+    /// The tree level of the hashes in the message; `None` if it carries keys or versions.
     depth: Option<u32>,
-    /// The side that has sent it.
+    /// The side that sent the message: 0 for the node that began the exchange, 1 for its peer.
     sender: usize,
-    /// How much of its way it has come, from 0 to 1.
+    /// The fraction of its way that the message has covered, from 0 to 1.
     part: f64,
 }
 
@@ -59,49 +61,50 @@ impl Oldest {
         Some(Self { words, depth, sender, part })
     }
 
-    /// Its flight along a line that leads from the first side to the second.
-    fn along(self, line: Segment, letters: f64) -> Flight {
+    /// Puts the message on `line`, which leads from side 0 to side 1. The line is reversed if side 1 is the sender.
+    fn along(self, line: Segment, font_size: f64) -> Flight {
         let arrow = if self.sender == 0 { line } else { line.reversed() };
-        Flight { words: self.words, letters, way: Way::Between { arrow, part: self.part } }
+        Flight { words: self.words, font_size, way: Way::Between { arrow, part: self.part } }
     }
 }
 
 impl Flight {
-    /// Between two large trees.
+    /// The exchange's oldest message in flight, positioned between two large trees.
     pub(super) fn on_grid(view: &View<'_>, exchange: &Exchange, grid: &Grid) -> Option<Self> {
         let oldest = Oldest::of(view, exchange)?;
         let at = oldest.depth.map_or_else(|| grid.foot(), |depth| grid.middle(depth as usize));
         Some(oldest.along(Rect::new(at, Size::new(grid.between, 0.0)).midline(), grid.small().size))
     }
 
-    /// Beside two small trees.
+    /// The exchange's oldest message in flight, positioned to the right of two small trees.
     pub(super) fn in_mirror(view: &View<'_>, exchange: &Exchange, mirror: &Mirror) -> Option<Self> {
         let oldest = Oldest::of(view, exchange)?;
-        let letters = mirror.letters - 1.0;
+        let font_size = mirror.font_size - 1.0;
         if let Some(lane) = mirror.lane(oldest.depth.unwrap_or(view.snapshot.plan.ring().merkle().depth())) {
-            return Some(oldest.along(lane, letters));
+            return Some(oldest.along(lane, font_size));
         }
         let receiver = text::clipped(view.label(exchange.between[1 - oldest.sender]), 3);
         let words = format!("{} → {receiver}", oldest.words);
-        let x = mirror.ends()[1] - Chip::new(&words, letters).size.width / 2.0;
+        let x = mirror.edges_without_messages()[1] - Chip::new(&words, font_size).size.width / 2.0;
         let at = Point::new(x, mirror.hash(Hash { side: 1, depth: 0, index: 0 }).centre.y);
-        Some(Self { words, letters, way: Way::Standing(at) })
+        Some(Self { words, font_size, way: Way::Standing(at) })
     }
 
     fn chip(&self) -> Chip<'_> {
-        Chip::new(&self.words, self.letters)
+        Chip::new(&self.words, self.font_size)
     }
 
-    /// The way of its chip's middle.
+    /// The segment along which the centre of the message's chip moves.
     fn travel(&self) -> Segment {
-        /// A wide chip moves this far to each side, even if it then reaches beyond its arrow.
+        /// The minimum distance that the chip moves to each side of the arrow's centre, even if a wide chip then
+        /// extends beyond the arrow.
         const LEAST: f64 = 18.0;
         match self.way {
             Way::Standing(at) => Segment::new(at, at),
             Way::Between { arrow, .. } => {
                 let size = self.chip().size;
                 let is_upright = (arrow.to.x - arrow.from.x).abs() < 1.0;
-                // On its way up or down, it leaves the arrow's head free.
+                // On a vertical arrow the chip stops earlier, so that it does not cover the arrowhead.
                 let extent = if is_upright { size.height * 2.0 } else { size.width };
                 let part = ((arrow.length() - extent) / 2.0).max(LEAST) / arrow.length();
                 Segment::new(arrow.at(0.5 - part), arrow.at(0.5 + part))
@@ -109,7 +112,7 @@ impl Flight {
         }
     }
 
-    /// All that its chip passes over.
+    /// The rectangle that the message's chip sweeps during its flight.
     pub(super) fn track(&self) -> Rect {
         let half = self.chip().size.centre();
         Rect::between(self.travel().from, self.travel().to).padded(half.x, half.y)

@@ -1,6 +1,6 @@
 //! Two large Merkle trees side by side. Whenever hashes arrive, each tree expands one more level below the hashes that differ.
 
-use super::picture::{EMPTY, Picture, short};
+use super::picture::{Picture, digits_or_empty, short};
 use super::values;
 use crate::Size;
 use crate::draw::canvas::{Canvas, Pinned};
@@ -12,22 +12,23 @@ use crate::draw::parts::{SMALLEST_TEXT, bar};
 use crate::facts::difference::Difference;
 use crate::facts::exchange::Hash;
 
-/// The width that an opened path needs, and the greatest width of one hash's children.
+/// The width in pixels that one expanded path from the root to a leaf needs. It limits how many paths a tree expands.
 const PATH: f64 = 90.0;
+/// The maximum width of the row of one hash's children, in pixels.
 const WIDEST_ROW: f64 = 320.0;
-/// The least width of a cell that shows digits of its hash.
+/// The minimum width in pixels at which a hash's cell shows digits of the hash.
 const LETTERED_CELL: f64 = 17.0;
 
 /// A hash that differs, and whose children are drawn.
 #[derive(Clone, Copy)]
 struct Opened {
-    /// Its index, from the left of its whole level.
+    /// The hash's index within its tree level, counted from the left.
     index: u32,
-    /// The middle of its lower edge.
+    /// The centre of the lower edge of the hash's box.
     foot: Point,
 }
 
-/// One side's tree.
+/// The Merkle tree of one of the two nodes.
 struct Tree<'a> {
     picture: &'a Picture<'a>,
     side: usize,
@@ -41,7 +42,7 @@ pub(super) fn draw(picture: &Picture<'_>, canvas: &mut Canvas) {
         picture.draw_root(side, canvas);
         for (column, bucket) in buckets.iter().enumerate() {
             let at = grid.column(side, grid.depth, column, buckets.len());
-            canvas.draw(Mark::line(bucket.foot, at.moved(0.0, grid.letters * 1.7)).line_of(Ink::Text, 1.5));
+            canvas.draw(Mark::line(bucket.foot, at.moved(0.0, grid.font_size * 1.7)).line_of(Ink::Text, 1.5));
             tree.draw_bucket(bucket.index, at, grid.tree / buckets.len() as f64, canvas);
         }
     }
@@ -51,10 +52,11 @@ pub(super) fn draw(picture: &Picture<'_>, canvas: &mut Canvas) {
 }
 
 impl Tree<'_> {
-    /// Draws the opened levels. Returns the differing buckets that have room below.
+    /// Draws the levels that the exchange has expanded, or a shaded triangle if the roots are not known to differ. Returns the
+    /// differing leaves whose keys are to be drawn.
     fn draw_levels(&self, canvas: &mut Canvas) -> Vec<Opened> {
         let Picture { exchange, grid, .. } = self.picture;
-        let root = Opened { index: 0, foot: grid.root(self.side).moved(0.0, grid.letters) };
+        let root = Opened { index: 0, foot: grid.root(self.side).moved(0.0, grid.font_size) };
         if exchange.levels.first().is_some_and(|root| root.different > 0) {
             return (1..=grid.depth)
                 .fold(vec![root], |parents, depth| self.draw_level(depth, &parents, canvas));
@@ -63,17 +65,17 @@ impl Tree<'_> {
         let corners = [root.foot, foot.moved(grid.tree * 0.45, 0.0), foot.moved(-grid.tree * 0.45, 0.0)];
         canvas.draw(Mark::polygon(&corners).fill(Ink::Shade));
         let middle = foot.moved(0.0, -grid.step / 2.0);
-        canvas.comment(Mark::text(middle, "not opened", Lettering::plain(grid.letters), Ink::Muted));
+        canvas.comment(Mark::text(middle, "not opened", Lettering::plain(grid.font_size), Ink::Muted));
         Vec::new()
     }
 
-    /// Draws the children of some hashes. Returns those that differ and have room to be opened.
+    /// Draws the children of `parents` at one level. Returns the children that differ, as many as there is width to expand.
     fn draw_level(&self, depth: usize, parents: &[Opened], canvas: &mut Canvas) -> Vec<Opened> {
         let Picture { exchange, replicas, grid, .. } = self.picture;
         let children = replicas.shape.width();
         let most_paths = ((grid.tree / PATH) as usize).max(2);
         let width = (grid.tree / parents.len().max(1) as f64 * 0.92).min(WIDEST_ROW);
-        let size = Size::new(width / f64::from(children), grid.letters * 1.44);
+        let size = Size::new(width / f64::from(children), grid.font_size * 1.44);
         let mut opened = Vec::new();
         for (column, parent) in parents.iter().enumerate() {
             let row = Rect::new(grid.column(self.side, depth, column, parents.len()), Size { width, ..size });
@@ -83,7 +85,7 @@ impl Tree<'_> {
                 let index = parent.index * children + child;
                 let cell = Rect::from_corner(top_left.moved(size.width * f64::from(child), 0.0), size);
                 self.draw_cell(depth as u32, index, cell, canvas);
-                // Each of the remaining parents keeps room for one path.
+                // Expand this child only if one path is still left for each of the remaining parents.
                 if exchange.differs(depth as u32, index)
                     && opened.len() + parents.len() - column <= most_paths
                 {
@@ -110,36 +112,37 @@ impl Tree<'_> {
         canvas.draw(shape);
         if width >= LETTERED_CELL {
             let hash = replicas.hash(Hash { side: self.side, depth, index });
-            let digits = if hash == 0 { EMPTY.to_owned() } else { short(hash)[..2].to_owned() };
+            let digits = digits_or_empty(hash, 2);
             canvas.text(cell.centre, digits, Lettering::plain(SMALLEST_TEXT).mono(), ink);
         }
     }
 
-    /// Draws what is below a bucket that differs: its hash, its key, and the value on this side.
+    /// Draws the details below a differing leaf (bucket): its hash, its first differing key, and this node's value for that key.
     fn draw_bucket(&self, bucket: u32, at: Point, width: f64, canvas: &mut Canvas) {
         let Picture { view, exchange, replicas, grid } = self.picture;
         let hash =
             short(replicas.hash(Hash { side: self.side, depth: replicas.shape.depth(), index: bucket }));
-        // The hash is the one that was compared, while the value below it is the repaired one.
+        // After a repair the hash is marked "was", because it is the one that was compared, while the value below
+        // it is the repaired one.
         let is_outdated =
             exchange.repaired_on(self.side).any(|key| replicas.keys_of(bucket).any(|own| own == key));
         let was = is_outdated.then(|| view.say("was {hash}", &[&hash]));
         let lettering = grid.small().mono();
         let hash = Label::of_forms(was.into_iter().chain([hash]), lettering, Ink::Muted);
-        canvas.label(&hash, at.moved(0.0, grid.letters * 2.3), width.max(lettering.width("was 0000")));
+        canvas.label(&hash, at.moved(0.0, grid.font_size * 2.3), width.max(lettering.width("was 0000")));
 
         let Some(sides) = Difference::in_leaf(view, replicas, bucket) else { return };
         let difference = &sides[self.side];
         let name = Label::new(difference.key.as_str(), grid.mono().bold(), Ink::Text);
-        let name = canvas.label(&name, at.moved(0.0, grid.letters * 3.6), width - 6.0);
+        let name = canvas.label(&name, at.moved(0.0, grid.font_size * 3.6), width - 6.0);
         canvas.pin(Pinned::Key(difference.key.clone()), name);
 
         let at = at.moved(0.0, grid.values);
-        let letters = grid.mono().size;
-        if let Some(words) = values::held(view, difference, letters, width - 4.0) {
-            canvas.draw_all(Chip::new(&words, letters).marks(at, Finish::current(difference.is_current)));
+        let font_size = grid.mono().size;
+        if let Some(words) = values::held(view, difference, font_size, width - 4.0) {
+            canvas.draw_all(Chip::new(&words, font_size).marks(at, Finish::current(difference.is_current)));
         }
         let was = values::replaced(view, difference, grid.small(), width - 4.0);
-        canvas.draw_all(was.map(|was| was.at(at.moved(0.0, grid.letters * 1.55))));
+        canvas.draw_all(was.map(|was| was.at(at.moved(0.0, grid.font_size * 1.55))));
     }
 }

@@ -1,4 +1,5 @@
-//! The leaves between two small Merkle trees: each one's range and keys, and the track along which a reader drags a key.
+//! Draws the leaves between two small Merkle trees: each leaf's range of ring positions and its keys, and the track along which a
+//! reader can drag a key to another leaf.
 
 use super::mirror::Mirror;
 use super::small_trees::Trees;
@@ -17,25 +18,25 @@ use ringside_core::order::by_number;
 
 pub(super) fn draw(trees: &Trees<'_>, canvas: &mut Canvas) {
     let Trees { view, replicas, mirror, presentation, .. } = *trees;
-    let dragged = mirror.dragged(view);
+    let draggable = mirror.draggable(view);
     let ranges = ranges(trees).filter(|_| !presentation.hidden.has(Detail::Positions));
     for leaf in 0..replicas.shape.leaves() {
         let rect = mirror.leaf(leaf);
         let plaque = rect.plaque().fill(Ink::Shade);
         let is_on_path = |side| trees.is_on_path(Hash { side, depth: replicas.shape.depth(), index: leaf });
         canvas.draw(if is_on_path(0) || is_on_path(1) { plaque.line_of(Ink::Text, 1.6) } else { plaque });
-        let top = Point::new(rect.centre.x, rect.top() + mirror.letters * 0.85);
+        let top = Point::new(rect.centre.x, rect.top() + mirror.font_size * 0.85);
         if let Some(ranges) = &ranges {
             canvas.text(top, &ranges[leaf as usize], range_lettering(mirror), Ink::Muted);
         }
         let first = top.moved(0.0, 1.0 + mirror.line_height() * if ranges.is_some() { 1.0 } else { 0.5 });
         let mut keys: Vec<&Key> = replicas.keys_of(leaf).collect();
-        // A dragged key comes last, next to its grip, and so moves no other name.
-        by_number(&mut keys, |key| dragged.contains(key).into());
+        // A draggable key is listed last, next to its handle on the track, so that dragging it does not shift the other names.
+        by_number(&mut keys, |key| draggable.contains(key).into());
         draw_keys(trees, keys, first, rect, canvas);
         canvas.placer().take(rect);
     }
-    if !dragged.is_empty() {
+    if !draggable.is_empty() {
         canvas.draw(mirror.rail().line.mark().line_of(Ink::Muted, 1.5));
         canvas.draw_all(
             dots(view, mirror).map(|(_, dot)| dot.mark().fill(Ink::Text).line_of(Ink::Ground, 1.5)),
@@ -43,20 +44,20 @@ pub(super) fn draw(trees: &Trees<'_>, canvas: &mut Canvas) {
     }
 }
 
-/// The keys that the story writes, each with its dot on the track.
+/// The keys that a reader can drag, each with its dot on the track along the leaves.
 pub(super) fn dots<'a>(view: &'a View<'a>, mirror: &'a Mirror) -> impl Iterator<Item = (&'a Key, Circle)> {
     let ring = view.snapshot.plan.ring();
     let dot = move |key| {
-        Circle::new(mirror.rail().at(ring.position(key), ring.leaf(key).into()), mirror.letters * 0.48)
+        Circle::new(mirror.rail().at(ring.position(key), ring.leaf(key).into()), mirror.font_size * 0.48)
     };
-    mirror.dragged(view).into_iter().map(move |key| (key, dot(key)))
+    mirror.draggable(view).into_iter().map(move |key| (key, dot(key)))
 }
 
 fn range_lettering(mirror: &Mirror) -> Lettering {
-    Lettering::plain((mirror.letters - 2.0).max(SMALLEST_TEXT))
+    Lettering::plain((mirror.font_size - 2.0).max(SMALLEST_TEXT))
 }
 
-/// The range of each leaf; `None` unless all have one, and room for it.
+/// The text for each leaf's range of ring positions; `None` unless every leaf has a range and its text fits.
 fn ranges(trees: &Trees<'_>) -> Option<Vec<String>> {
     let words = |leaf: u32| {
         let [first, last] = range_of(trees.view.snapshot.plan.ring(), leaf)?;
@@ -67,11 +68,14 @@ fn ranges(trees: &Trees<'_>) -> Option<Vec<String>> {
     (0..trees.replicas.shape.leaves()).map(words).collect()
 }
 
-/// Lists keys in a leaf, from the middle of the first line on. Those that differ are bold, and the last to be merely counted.
+/// Lists a leaf's keys in its box; `first` is the centre of the first line. Keys that differ are bold. Keys that do not fit are only
+/// counted, and those that differ are the last to be left out.
 fn draw_keys(trees: &Trees<'_>, mut keys: Vec<&Key>, first: Point, leaf: Rect, canvas: &mut Canvas) {
+    /// A leaf with more keys than this for each of its lines is crowded.
+    const CROWDED: usize = 3;
     let Trees { view, replicas, mirror, .. } = *trees;
     let width = leaf.size.width - 3.0;
-    let lettering = Lettering::plain(mirror.letters - 1.0).mono();
+    let lettering = Lettering::plain(mirror.font_size - 1.0).mono();
     let name = |key: &Key| {
         let lettering = if replicas.differs(key) { lettering.bold() } else { lettering };
         Label::new(text::visible(key.as_str()), lettering, Ink::Text)
@@ -79,13 +83,13 @@ fn draw_keys(trees: &Trees<'_>, mut keys: Vec<&Key>, first: Point, leaf: Rect, c
             .whole_within(width)
     };
     let all = keys.clone();
-    // A few names would say nothing about a crowd.
-    let is_crowd = all.len() > mirror.lines * 3;
-    keys.retain(|key| (!is_crowd || replicas.differs(key)) && name(key).is_some());
+    // In a crowded leaf a few arbitrary names would tell the reader nothing, so only the keys that differ are named.
+    let is_crowded = all.len() > mirror.lines * CROWDED;
+    keys.retain(|key| (!is_crowded || replicas.differs(key)) && name(key).is_some());
     let pitch = keys.iter().map(|key| lettering.width(key.as_str())).fold(lettering.width("+99"), f64::max)
-        + mirror.letters * 0.6;
+        + mirror.font_size * 0.6;
     let columns = all.len().div_ceil(mirror.lines).min((width / pitch) as usize).max(1);
-    let columns = if is_crowd || keys.is_empty() { 1 } else { columns };
+    let columns = if is_crowded || keys.is_empty() { 1 } else { columns };
     if keys.len() + usize::from(keys.len() < all.len()) > columns * mirror.lines {
         by_number(&mut keys, |key| (!replicas.differs(key)).into());
         keys.truncate(columns * mirror.lines - 1);

@@ -1,4 +1,5 @@
-//! The layout of two small Merkle trees: the second is upside down below the first, and their leaves share the keys between them.
+//! The layout of two small Merkle trees. The second tree is upside down below the first, and one row of boxes
+//! between them lists the keys of each leaf.
 
 use crate::draw::geometry::{Rect, Segment};
 use crate::draw::mark::Point;
@@ -13,35 +14,36 @@ use ringside_sim::tuning::Knob;
 
 /// The most leaves of a tree that is drawn whole.
 const MOST_LEAVES: u32 = 16;
-/// The greatest width of a leaf, and the greatest distance between levels.
+/// The maximum width of a leaf, in pixels.
 const WIDEST_LEAF: f64 = 150.0;
+/// The maximum distance between two levels of a tree, in pixels.
 const TALLEST_LEVEL: f64 = 64.0;
-/// A lower drawing gets smaller letters, and one line below the trees.
+/// A picture lower than this, in pixels, uses smaller text and has only one line of text below the trees.
 const LOW: f64 = 440.0;
 /// The most lines of keys in a leaf.
 const MOST_LINES: usize = 5;
 /// The free space at the edges of the drawing.
 const EDGE: f64 = 6.0;
-/// The width of the lane for messages, to the right of the trees. A phone has none.
-const LANE: f64 = 92.0;
-/// Trees of this width need no more.
+/// The width of the column for messages in flight, to the right of the trees. A narrow picture has no such column.
+const MESSAGE_COLUMN: f64 = 92.0;
+/// The width in pixels up to which the trees grow at the expense of being centred in the picture.
 const ROOMY: f64 = 700.0;
 
-/// All lengths are in pixels.
+/// The layout of two small Merkle trees, mirrored around the row of their leaves' keys. All lengths are in pixels.
 pub(super) struct Mirror {
     pub(super) size: Size,
     shape: Shape,
     /// The usual font size.
-    pub(super) letters: f64,
-    /// The keys of all leaves.
+    pub(super) font_size: f64,
+    /// The rectangle of the row between the trees, which lists the keys of all leaves.
     keys: Rect,
-    /// The lines of keys in a leaf.
+    /// The number of lines for keys in each leaf's box.
     pub(super) lines: usize,
     /// Whether a reader may drag keys along the leaves.
     pub(super) has_track: bool,
     /// The distance between levels.
     step: f64,
-    /// The room for the lines of text below the trees.
+    /// The rectangle for the text below the trees.
     pub(super) footer: Rect,
 }
 
@@ -52,27 +54,28 @@ pub(super) const fn is_small(shape: Shape) -> bool {
 impl Mirror {
     pub(super) fn new(view: &View<'_>, replicas: &Replicas, size: Size, presentation: Presentation) -> Self {
         let shape = replicas.shape;
-        let letters = if is_narrow(size) || size.height < LOW { 11.5 } else { 13.5 };
-        let lane = if is_narrow(size) { 0.0 } else { LANE };
-        // The trees stay in the middle if they can spare the room.
+        let font_size = if is_narrow(size) || size.height < LOW { 11.5 } else { 13.5 };
+        let lane = if is_narrow(size) { 0.0 } else { MESSAGE_COLUMN };
+        // The trees are centred, with a margin on the left that matches the message column on the right, unless
+        // they need that width.
         let width = (size.width - (lane + EDGE) * 2.0).max((size.width - lane - EDGE * 2.0).min(ROOMY));
         let width = width.min(WIDEST_LEAF * f64::from(shape.leaves()).max(3.0));
         let left = ((size.width - width) / 2.0).min(size.width - lane - width - EDGE);
-        let footer = if size.height < LOW { letters * 1.7 } else { letters * 3.4 };
+        let footer = if size.height < LOW { font_size * 1.7 } else { font_size * 3.4 };
         let footer = if presentation.bare { 0.0 } else { footer };
         let nowhere = Rect::point(Point::default());
         let has_track = presentation.tune.has(Knob::Keys);
         let mut mirror =
-            Self { size, shape, letters, keys: nowhere, lines: 0, has_track, step: 0.0, footer: nowhere };
+            Self { size, shape, font_size, keys: nowhere, lines: 0, has_track, step: 0.0, footer: nowhere };
 
         let levels = f64::from(shape.depth() * 2);
         let free = size.height - footer - (EDGE + mirror.hash_height() + mirror.value_height()) * 2.0;
         let spare = free - mirror.keys_height() - mirror.hash_height() * 1.3 * levels;
-        mirror.lines = lines_wanted(replicas, &mirror.dragged(view))
+        mirror.lines = lines_wanted(replicas, &mirror.draggable(view))
             .min((spare / mirror.line_height()) as usize)
             .clamp(1, MOST_LINES);
         let between_levels = free - mirror.keys_height();
-        mirror.step = (between_levels / levels).clamp(letters, TALLEST_LEVEL);
+        mirror.step = (between_levels / levels).clamp(font_size, TALLEST_LEVEL);
         let middle = Point::new(left + width / 2.0, (size.height - footer) / 2.0);
         mirror.keys = Rect::new(middle, Size::new(width, mirror.keys_height()));
         let top = size.height - footer - (between_levels - mirror.step * levels).max(0.0) / 2.0;
@@ -81,8 +84,10 @@ impl Mirror {
         mirror
     }
 
-    /// The keys on the track: those that the latest requests write, except a workload's.
-    pub(super) fn dragged<'a>(&self, view: &View<'a>) -> Vec<&'a Key> {
+    /// The keys that a reader can drag between leaves: those written by the latest requests, except a workload's. Empty if the
+    /// figure does not allow dragging.
+    pub(super) fn draggable<'a>(&self, view: &View<'a>) -> Vec<&'a Key> {
+        /// How many of the latest requests are searched for written keys. The limit bounds the work on a long run.
         const SEARCHED: usize = 64;
         let requests = view.trace().requests().iter().rev().take(if self.has_track { SEARCHED } else { 0 });
         let writes = requests.filter(|op| op.kind.is_write() && !op.is_of_workload());
@@ -93,21 +98,21 @@ impl Mirror {
     }
 
     pub(super) const fn line_height(&self) -> f64 {
-        self.letters * 1.15
+        self.font_size * 1.15
     }
 
     const fn hash_height(&self) -> f64 {
-        self.letters * 1.5
+        self.font_size * 1.5
     }
 
     /// The height of the row of values between a tree and the keys.
     const fn value_height(&self) -> f64 {
-        self.letters * if self.size.height < LOW { 2.3 } else { 2.9 }
+        self.font_size * if self.size.height < LOW { 2.3 } else { 2.9 }
     }
 
-    /// A leaf has its range, its keys, and the track.
+    /// The height of a leaf's box: one line for its range, the lines for its keys, and the track for dragging keys if there is one.
     fn keys_height(&self) -> f64 {
-        self.line_height() * (self.lines + 1) as f64 + self.letters * if self.has_track { 1.6 } else { 0.8 }
+        self.line_height() * (self.lines + 1) as f64 + self.font_size * if self.has_track { 1.6 } else { 0.8 }
     }
 
     /// The width available to each hash at this depth.
@@ -115,7 +120,7 @@ impl Mirror {
         self.keys.size.width / f64::from(self.shape.width().pow(depth))
     }
 
-    /// The y coordinate that lies this far from the keys, towards a side's root.
+    /// The y coordinate at `distance` from the row of keys: above it for side 0, and below it for side 1.
     fn away(&self, side: usize, distance: f64) -> f64 {
         if side == 0 { self.keys.top() - distance } else { self.keys.bottom() + distance }
     }
@@ -128,7 +133,10 @@ impl Mirror {
             + self.step * f64::from(self.shape.depth() - depth);
         let centre =
             Point::new(self.keys.left() + pitch * (f64::from(index) + 0.5), self.away(side, distance));
-        Rect::new(centre, Size::new((pitch - 3.0).min(self.letters * 3.7), self.hash_height().min(self.step)))
+        Rect::new(
+            centre,
+            Size::new((pitch - 3.0).min(self.font_size * 3.7), self.hash_height().min(self.step)),
+        )
     }
 
     /// The box of a leaf's keys.
@@ -138,7 +146,7 @@ impl Mirror {
         Rect::new(centre, Size::new(pitch - (pitch * 0.05).max(2.0), self.keys.size.height))
     }
 
-    /// The y coordinate of a side's values.
+    /// The y coordinate of the row of values between one side's tree and the keys.
     pub(super) fn values(&self, side: usize) -> f64 {
         self.away(side, self.value_height() / 2.0)
     }
@@ -148,11 +156,11 @@ impl Mirror {
         [EDGE, self.size.width - EDGE]
     }
 
-    /// The left and the right end of the room beside the lane for messages.
-    pub(super) const fn ends(&self) -> [f64; 2] {
+    /// The left and the right end of the drawing, without the column for messages in flight if there is one.
+    pub(super) const fn edges_without_messages(&self) -> [f64; 2] {
         [
             EDGE,
-            if self.size.width - self.keys.right() > LANE {
+            if self.size.width - self.keys.right() > MESSAGE_COLUMN {
                 self.keys.right()
             } else {
                 self.size.width - EDGE
@@ -160,23 +168,25 @@ impl Mirror {
         ]
     }
 
+    /// The track along the bottom of the leaves on which a reader drags keys.
     pub(super) fn rail(&self) -> Rail {
-        let from = Point::new(self.keys.left(), self.keys.bottom() - self.letters * 0.65);
+        let from = Point::new(self.keys.left(), self.keys.bottom() - self.font_size * 0.65);
         Rail { line: Segment::new(from, from.moved(self.keys.size.width, 0.0)), parts: self.shape.leaves() }
     }
 
-    /// The way of a message from the first tree to the second, between their hashes at a depth; `None` on a phone.
+    /// The vertical line along which a message travels from the upper tree to the lower one, between their hashes
+    /// at `depth`. `None` on a narrow picture.
     pub(super) fn lane(&self, depth: u32) -> Option<Segment> {
-        let x = self.keys.right() + LANE / 2.0 + EDGE / 2.0;
+        let x = self.keys.right() + MESSAGE_COLUMN / 2.0 + EDGE / 2.0;
         let [from, to] = [0, 1].map(|side| Point::new(x, self.hash(Hash { side, depth, index: 0 }).centre.y));
         (!is_narrow(self.size)).then_some(Segment::new(from, to))
     }
 }
 
-/// The lines that the fullest leaf needs, wherever a reader takes the `dragged` keys.
-fn lines_wanted(replicas: &Replicas, dragged: &[&Key]) -> usize {
+/// The number of lines that the leaf with the most keys needs, even if a reader drags all the `draggable` keys into it.
+fn lines_wanted(replicas: &Replicas, draggable: &[&Key]) -> usize {
     let leaves = replicas.shared.chunk_by(|one, next| one.0 == next.0);
     let others =
-        leaves.map(|keys| keys.iter().filter(|(_, key)| !dragged.contains(&key)).take(MOST_LINES).count());
-    others.max().unwrap_or(0) + dragged.len()
+        leaves.map(|keys| keys.iter().filter(|(_, key)| !draggable.contains(&key)).take(MOST_LINES).count());
+    others.max().unwrap_or(0) + draggable.len()
 }

@@ -1,4 +1,13 @@
-//! The Merkle trees view: one anti-entropy exchange, level by level, and the write that it repairs.
+//! The Merkle trees view: one anti-entropy exchange between two nodes, level by level, and the write that the exchange repairs.
+//!
+//! Small trees are drawn whole, one above the other and mirrored, with the keys of each leaf between them
+//! (`small_trees`, laid out by `mirror`). Large trees stand side by side, and are expanded only below the hashes
+//! that differ (`large_trees`, laid out by `grid`).
+//!
+//! When space is short, the view drops the explanation of how a parent's hash is computed, and uses smaller text and shorter labels.
+//! Keys that do not fit are only counted, and large trees expand fewer paths.
+//!
+//! A *side* is 0 for the node that began the exchange, and 1 for its peer. A *chip* is a small box that shows a value or a message.
 
 pub mod exchange;
 mod flight;
@@ -59,7 +68,8 @@ fn still(scene: &Scene<'_>, canvas: &mut Canvas) {
     if let Some(flight) = flight(scene, &exchange, canvas.size()) {
         canvas.placer().take(flight.track());
     }
-    // Small trees show their rule themselves.
+    // Large trees leave a strip below them for explaining how a parent's hash is computed. Small trees explain
+    // that in their own footer.
     let room = if is_small(replicas.shape) { canvas.size() } else { rule::room(scene, canvas.size()) };
     draw_trees(&scene.view, &exchange, &replicas, scene.presentation, room, canvas);
     rule::draw(&scene.view, &exchange, &replicas, room.height, canvas);
@@ -99,7 +109,8 @@ fn flight(scene: &Scene<'_>, exchange: &Exchange, size: Size) -> Option<Flight> 
     }
 }
 
-/// The keys that the story writes, along the leaves of small trees.
+/// The drag handles with which a reader moves the written keys between the leaves of small trees; `None` if the
+/// figure does not allow that.
 fn grips(scene: &Scene<'_>, size: Size) -> Option<Grips> {
     let view = &scene.view;
     let (_, replicas) = is_small(view.snapshot.plan.ring().merkle()).then(|| shown(scene))??;
@@ -107,11 +118,13 @@ fn grips(scene: &Scene<'_>, size: Size) -> Option<Grips> {
     mirror.has_track.then(|| Grips::on_rail(view, mirror.rail(), leaves::dots(view, &mirror)))
 }
 
+/// The first message of the latest exchange that the story has a caption for.
 fn narrated(scene: &Scene<'_>) -> Option<ringside_sim::MessageId> {
     scene.latest(|subject| if let Subject::Exchange(root) = subject { Some(root) } else { None })
 }
 
-/// The exchange that is drawn, with its replicas.
+/// The exchange to draw, with the trees and stores of its two nodes: the next exchange if it will repair the
+/// current write, or else the latest one.
 fn shown(scene: &Scene<'_>) -> Option<(Exchange, Rc<Replicas>)> {
     write::before_exchange(scene).or_else(|| {
         let exchange = latest(scene)?;
@@ -120,9 +133,9 @@ fn shown(scene: &Scene<'_>) -> Option<(Exchange, Rc<Replicas>)> {
     })
 }
 
-/// The exchange that was last narrated or, if none was, a recent routine one.
+/// The latest exchange that the story has a caption for or, if there is none, the most recent background exchange.
 fn latest(scene: &Scene<'_>) -> Option<Exchange> {
-    /// How many messages are searched for a routine exchange.
+    /// How many of the latest messages are searched for a background exchange. The limit bounds the work on a long run.
     const RECENT: usize = 5_000;
     let root = narrated(scene).or_else(|| Exchange::last_root(&scene.view, RECENT, |_| true))?;
     Some(Exchange::of(scene.view.trace(), root, scene.view.position))
@@ -140,10 +153,18 @@ pub(super) fn caption(scene: &Scene<'_>) -> Option<Sentence> {
         return Some(Sentence::new(format!("{effect}."), rule::sentence(&replicas)));
     }
     let exchange = latest(scene)?;
+    let (lead, rest) = progress(scene, &exchange);
+    let harm = Harm::of_exchange(view, &exchange).map(|harm| harm.sentence(view).whole());
+    Some(Sentence::new(lead, harm.or_else(|| path(view, &exchange)).unwrap_or_else(|| rest.to_owned())))
+}
+
+/// The caption for the current step of an exchange: its main sentence, and a second sentence that may be empty.
+fn progress(scene: &Scene<'_>, exchange: &Exchange) -> (String, &'static str) {
+    let view = &scene.view;
     let [one, other] = exchange.between.map(|node| view.name(node));
     let sent = counted(exchange.sent.len(), "key");
     let over = exchange.in_flight.is_empty();
-    let (lead, rest) = match (exchange.levels.last(), exchange.sender()) {
+    match (exchange.levels.last(), exchange.sender()) {
         _ if exchange.lost => {
             (format!("The exchange between {one} and {other} broke off."), "A message was lost.")
         }
@@ -153,8 +174,8 @@ pub(super) fn caption(scene: &Scene<'_>) -> Option<Sentence> {
         (None, _) => (format!("Anti-entropy: {one} sends {other} its root hash."), ""),
         (_, Some(side)) => {
             let (from, to) = if side == 0 { (one, other) } else { (other, one) };
-            let replicas = replicas(scene, &exchange);
-            let skips = (1..exchange.levels.len()).any(|depth| replicas.skipped(&exchange, depth) > 0);
+            let replicas = replicas(scene, exchange);
+            let skips = (1..exchange.levels.len()).any(|depth| replicas.skipped(exchange, depth) > 0);
             let only = if exchange.sent.len() < replicas.keys[side] { "only " } else { "" };
             let rest = if over && skips { "Subtrees with equal hashes were never opened." } else { "" };
             (
@@ -189,12 +210,11 @@ pub(super) fn caption(scene: &Scene<'_>) -> Option<Sentence> {
                 rest,
             )
         }
-    };
-    let harm = Harm::of_exchange(view, &exchange).map(|harm| harm.sentence(view).whole());
-    Some(Sentence::new(lead, harm.or_else(|| path(view, &exchange)).unwrap_or_else(|| rest.to_owned())))
+    }
 }
 
-/// Where a finished exchange has found the one key that it sent, if that leaf is a range of positions.
+/// A sentence that names the leaf in which a finished exchange found its key. `None` unless the exchange sent exactly one key, and
+/// that leaf covers a range of ring positions.
 fn path(view: &View<'_>, exchange: &Exchange) -> Option<String> {
     let ring = view.snapshot.plan.ring();
     let is_one = exchange.sent.len() == 1 && exchange.in_flight.is_empty() && !exchange.lost;
@@ -204,6 +224,8 @@ fn path(view: &View<'_>, exchange: &Exchange) -> Option<String> {
 }
 
 fn describe(scene: &Scene<'_>, exchange: &Exchange, replicas: &Replicas) -> Vec<String> {
+    /// The most keys that the description lists by name, for one leaf or as sent. A longer list is tiresome to listen to.
+    const MOST_NAMED: usize = 8;
     let view = &scene.view;
     let tree = |side: usize| {
         let name = view.name(exchange.between[side]);
@@ -224,14 +246,18 @@ fn describe(scene: &Scene<'_>, exchange: &Exchange, replicas: &Replicas) -> Vec<
     }
     for leaf in (0..replicas.shape.leaves()).take_while(|_| is_small(replicas.shape)) {
         let keys: Vec<String> = replicas.keys_of(leaf).map(|key| text::brief(key.as_str())).collect();
-        let keys = if (1..=8).contains(&keys.len()) { text::list(keys) } else { counted(keys.len(), "key") };
+        let keys = if (1..=MOST_NAMED).contains(&keys.len()) {
+            text::list(keys)
+        } else {
+            counted(keys.len(), "key")
+        };
         lines.push(format!("Leaf {} has {keys}.", leaf + 1));
     }
     if replicas.written.is_some() {
         lines.push(format!("{}.", write::effect(exchange, replicas, |node| view.name(node))));
         return lines;
     }
-    for (key, (side, _)) in exchange.sent.iter().take(8) {
+    for (key, (side, _)) in exchange.sent.iter().take(MOST_NAMED) {
         lines.push(format!("{} sent {}.", view.name(exchange.between[*side]), text::brief(key.as_str())));
     }
     lines.extend(replicas.have_converged().then(|| "After the repair, the root hashes match.".to_owned()));

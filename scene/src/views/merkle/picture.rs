@@ -1,4 +1,4 @@
-//! What large and small Merkle trees share, and the words between two large ones.
+//! The texts that large and small Merkle trees share, and the roots, counts and cost summary of two large trees.
 
 use super::grid::Grid;
 use crate::Size;
@@ -12,12 +12,14 @@ use crate::facts::exchange::{Exchange, Hash, Replicas};
 use crate::narration::text::counted;
 use crate::views::ring::node;
 
-/// Stands for the hash of a subtree without keys.
-pub(super) const EMPTY: &str = "–";
-/// A narrower tree gets shorter words.
+/// The text shown in place of the hash of a subtree without keys.
+const EMPTY: &str = "–";
+/// The number of hex digits in the text of [`short`].
+pub(super) const SHORT_DIGITS: usize = 4;
+/// A tree narrower than this, in pixels, gets shorter labels.
 const NARROW_TREE: f64 = 280.0;
 
-/// An exchange on a grid. A *side* is 0 for the node that began it, and 1 for its peer.
+/// An exchange between two large trees, with its layout. A *side* is 0 for the node that began the exchange, and 1 for its peer.
 pub(super) struct Picture<'a> {
     pub(super) view: &'a View<'a>,
     pub(super) exchange: &'a Exchange,
@@ -30,7 +32,19 @@ pub(super) fn short(hash: u128) -> String {
     format!("{:04x}", (hash >> 112) as u16)
 }
 
-/// What the exchange has cost and, once it is over, how that compares with a list of all keys.
+/// The first `digits` hex digits of a hash, at most [`SHORT_DIGITS`], or a dash for the hash of a subtree without keys.
+pub(super) fn digits_or_empty(hash: u128, digits: usize) -> String {
+    if hash == 0 { EMPTY.to_owned() } else { short(hash)[..digits].to_owned() }
+}
+
+/// How many of the shared keys one side holds, including those that it has gained through the exchange.
+pub(super) fn keys_held(exchange: &Exchange, replicas: &Replicas, side: usize) -> usize {
+    let gained = exchange.repaired_on(side).filter(|key| replicas.stores[side].get(key).is_none());
+    replicas.keys[side] + gained.count()
+}
+
+/// The cost summary in two parts: how many hashes were compared and keys sent and, once the exchange is over, how that compares with
+/// checking every key. The second part may be empty.
 pub(super) fn cost(exchange: &Exchange, replicas: &Replicas) -> [String; 2] {
     let compared: usize = exchange.levels.iter().map(|level| level.compared).sum();
     let hashes = counted(compared, "hash");
@@ -51,7 +65,7 @@ pub(super) fn cost(exchange: &Exchange, replicas: &Replicas) -> [String; 2] {
 }
 
 impl Picture<'_> {
-    /// Between the trees: how many hashes differ, on each level compared so far.
+    /// Writes between the trees how many hashes differ, for each level compared so far.
     pub(super) fn draw_counts(&self, canvas: &mut Canvas) {
         let Self { exchange, replicas, grid, .. } = self;
         for (depth, level) in exchange.levels.iter().enumerate() {
@@ -65,13 +79,13 @@ impl Picture<'_> {
                 0 => [format!("{count} {verb}"), String::new()],
                 skipped => [format!("{count} {verb}"), format!("{} skipped", counted(skipped, "key"))],
             };
-            let up = if second.is_empty() { 0.0 } else { grid.letters * 0.62 };
+            let up = if second.is_empty() { 0.0 } else { grid.font_size * 0.62 };
             canvas.comment(Mark::text(grid.middle(depth).moved(0.0, -up), first, grid.bold(), Ink::Text));
             canvas.comment(Mark::text(grid.middle(depth).moved(0.0, up), second, grid.small(), Ink::Muted));
         }
     }
 
-    /// Between the trees: the keys that were sent, and which way.
+    /// Once no message is in flight, writes between the trees how many keys were sent, with an arrow for each direction.
     pub(super) fn draw_sent(&self, canvas: &mut Canvas) {
         let Self { exchange, grid, .. } = self;
         if exchange.sent.is_empty() || !exchange.in_flight.is_empty() {
@@ -83,7 +97,7 @@ impl Picture<'_> {
             canvas.draw_all(arrow(foot.moved(-reach, 0.0), foot.moved(reach, 0.0), Ink::Text));
         }
         let keys = counted(exchange.sent.len(), "key");
-        canvas.comment(Mark::text(foot.moved(0.0, -grid.letters), keys, grid.bold(), Ink::Text));
+        canvas.comment(Mark::text(foot.moved(0.0, -grid.font_size), keys, grid.bold(), Ink::Text));
     }
 
     /// Draws the cost summary, with its first line at `y`.
@@ -92,24 +106,24 @@ impl Picture<'_> {
         let [spent, saved] = cost(self.exchange, self.replicas);
         let lines = if is_narrow(grid.size) { vec![spent, saved] } else { vec![format!("{spent} {saved}")] };
         for (line, words) in (0..).zip(lines) {
-            let at = Point::new(grid.size.width / 2.0, y + grid.letters * 1.3 * f64::from(line));
-            canvas.comment(Mark::text(at, words, Lettering::plain(grid.letters + 1.5).bold(), Ink::Text));
+            let at = Point::new(grid.size.width / 2.0, y + grid.font_size * 1.3 * f64::from(line));
+            canvas.comment(Mark::text(at, words, Lettering::plain(grid.font_size + 1.5).bold(), Ink::Text));
         }
     }
 
-    /// Draws the root of a tree, with its node above it.
+    /// Draws the root hash of one side's tree and, above it, the node that the tree belongs to.
     pub(super) fn draw_root(&self, side: usize, canvas: &mut Canvas) {
         let Self { view, exchange, replicas, grid } = self;
         let node = exchange.between[side];
-        let letters = grid.letters;
-        let lettering = left(letters - 0.5);
+        let font_size = grid.font_size;
+        let lettering = left(font_size - 0.5);
         let at = grid.root(side);
-        let disc = Circle::new(grid.above(at), letters * 1.3);
+        let disc = Circle::new(grid.above(at), font_size * 1.3);
         node::disc(view, node, disc, canvas);
         if !node::is_named(view, node, disc.radius) {
             let name =
-                view.name_within(node, ((grid.tree / 2.0 - letters * 2.0) / lettering.width("0")) as usize);
-            canvas.text(disc.centre.moved(-letters * 1.7, 0.0), name, right(lettering.size), Ink::Text);
+                view.name_within(node, ((grid.tree / 2.0 - font_size * 2.0) / lettering.width("0")) as usize);
+            canvas.text(disc.centre.moved(-font_size * 1.7, 0.0), name, right(lettering.size), Ink::Text);
         }
         if exchange.repaired_on(side).next().is_some() {
             let hash = short(replicas.latest(Hash { side, depth: 0, index: 0 }));
@@ -118,17 +132,15 @@ impl Picture<'_> {
             let room = if grid.tree < NARROW_TREE {
                 lettering.width("→ 0000")
             } else {
-                grid.tree / 2.0 - letters * 2.8
+                grid.tree / 2.0 - font_size * 2.8
             };
-            canvas.label(&now, at.moved(letters * 2.8, 0.0), room);
+            canvas.label(&now, at.moved(font_size * 2.8, 0.0), room);
         }
-        let gained =
-            exchange.repaired_on(side).filter(|key| replicas.stores[side].get(key).is_none()).count();
-        let keys =
-            counted(replicas.keys[side] + gained, if grid.tree < NARROW_TREE { "key" } else { "shared key" });
-        let beside = node::half_width(view, node, disc.radius) + letters * 0.3;
+        let noun = if grid.tree < NARROW_TREE { "key" } else { "shared key" };
+        let keys = counted(keys_held(exchange, replicas, side), noun);
+        let beside = node::half_width(view, node, disc.radius) + font_size * 0.3;
         canvas.comment(Mark::text(disc.centre.moved(beside, 0.0), keys, lettering, Ink::Muted));
-        let plaque = Rect::new(at, Size::new(letters * 4.8, letters * 2.0)).plaque();
+        let plaque = Rect::new(at, Size::new(font_size * 4.8, font_size * 2.0)).plaque();
         canvas.draw(plaque.fill(Ink::Node(node)).line_of(Ink::Rim, 1.0));
         canvas.text(at, short(replicas.roots[side]), grid.bold().mono(), Ink::OnNode(node));
     }

@@ -1,6 +1,7 @@
-//! The rule of a Merkle tree, shown once below two large ones: the first root, and the hashes of its children.
+//! A strip below two large trees that explains the rule of a Merkle tree: a parent's hash is computed from its children's hashes.
+//! The example is the first tree's root.
 
-use super::picture::{EMPTY, short};
+use super::picture::{SHORT_DIGITS, digits_or_empty, short};
 use crate::draw::canvas::Canvas;
 use crate::draw::geometry::Rect;
 use crate::draw::mark::{Ink, Lettering, Point};
@@ -9,16 +10,20 @@ use crate::facts::exchange::{Exchange, Hash, Replicas};
 use crate::story::Scene;
 use crate::{Size, View};
 
+/// The height of the strip with the explanation, in pixels.
 const HEIGHT: f64 = 46.0;
-/// The most children that are shown.
-const MOST: u32 = 3;
-/// The box of a hash, and the distance from one child to the next.
+/// The minimum height of a picture that shows the explanation. In a lower one the trees need all the height.
+const LEAST_PICTURE_HEIGHT: f64 = 325.0;
+/// The most child hashes that the example shows. The rest are counted.
+const MOST_CHILDREN: u32 = 3;
+/// The size of the box around a hash.
 const HASH: Size = Size::new(42.0, 20.0);
+/// The distance between the centres of two child hashes, in pixels.
 const PITCH: f64 = 46.0;
 
-/// The room that the rule leaves for the trees.
+/// The size that is left for the trees above the explanation of parent hashes; the whole `size` if that explanation is not shown.
 pub(super) fn room(scene: &Scene<'_>, size: Size) -> Size {
-    let fits = scene.explains() && size.height >= 325.0;
+    let fits = scene.explains() && size.height >= LEAST_PICTURE_HEIGHT;
     Size { height: size.height - if fits { HEIGHT } else { 0.0 }, ..size }
 }
 
@@ -26,13 +31,13 @@ pub(super) fn sentence(replicas: &Replicas) -> String {
     format!("A parent’s hash comes from its {} children’s.", replicas.shape.width())
 }
 
-/// Draws the rule below `top`, if the canvas goes on there.
+/// Draws the explanation of how a parent's hash is computed, below the y coordinate `top`. Draws nothing if the canvas ends there.
 pub(super) fn draw(view: &View<'_>, exchange: &Exchange, replicas: &Replicas, top: f64, canvas: &mut Canvas) {
     let size = canvas.size();
     if top >= size.height {
         return;
     }
-    // The consequence may answer an open question.
+    // The second sentence is left out on a narrow picture, and during a quiz question, whose answer it could give away.
     let why = if is_narrow(size) || view.selection.quiz {
         ""
     } else {
@@ -47,7 +52,7 @@ pub(super) fn draw(view: &View<'_>, exchange: &Exchange, replicas: &Replicas, to
 
     let node = exchange.between[0];
     let mono = Lettering::plain(12.0).mono();
-    let shown = replicas.shape.width().min(MOST);
+    let shown = replicas.shape.width().min(MOST_CHILDREN);
     let more = replicas.shape.width() - shown;
     let width = 34.0 + PITCH * f64::from(shown) + if more > 0 { 24.0 } else { 0.0 };
     let root = Point::new((size.width - width) / 2.0, top + 34.0);
@@ -56,9 +61,7 @@ pub(super) fn draw(view: &View<'_>, exchange: &Exchange, replicas: &Replicas, to
     canvas.draw_all(arrow(root.moved(55.0, 0.0), root.moved(25.0, 0.0), Ink::Text));
     let child = |index: u32| root.moved(80.0 + PITCH * f64::from(index), 0.0);
     for index in 0..shown {
-        let words = Some(replicas.hash(Hash { side: 0, depth: 1, index }))
-            .filter(|hash| *hash != 0)
-            .map_or(EMPTY.to_owned(), short);
+        let words = digits_or_empty(replicas.hash(Hash { side: 0, depth: 1, index }), SHORT_DIGITS);
         canvas.draw(Rect::new(child(index), HASH).plaque().fill(Ink::Ground).line_of(Ink::Text, 1.0));
         canvas.text(child(index), words, mono, Ink::Text);
     }

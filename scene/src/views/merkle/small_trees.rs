@@ -1,7 +1,7 @@
 //! Two small Merkle trees, drawn whole: every hash, and between them the keys of each leaf.
 
 use super::mirror::Mirror;
-use super::picture::{EMPTY, cost, short};
+use super::picture::{SHORT_DIGITS, cost, digits_or_empty, keys_held};
 use super::{leaves, rule, values, write};
 use crate::View;
 use crate::draw::canvas::Canvas;
@@ -14,10 +14,10 @@ use crate::narration::text::counted;
 use crate::story::Presentation;
 use crate::views::ring::node;
 
-/// The space between a hash and the words beside it.
+/// The space between a hash's box and the text beside it, in pixels.
 const GAP: f64 = 6.0;
 
-/// An exchange in its layout. A *side* is 0 for the node that began it, and 1 for its peer.
+/// An exchange between two small trees, with its layout. A *side* is 0 for the node that began the exchange, and 1 for its peer.
 pub(super) struct Trees<'a> {
     pub(super) view: &'a View<'a>,
     pub(super) exchange: &'a Exchange,
@@ -26,7 +26,7 @@ pub(super) struct Trees<'a> {
     pub(super) presentation: Presentation,
 }
 
-/// What the exchange has found out about a hash, or what the write before the exchange has done to it.
+/// The state of a hash: the result of comparing it in the exchange, or that the write before the exchange has changed it.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Finding {
     Changed,
@@ -87,7 +87,7 @@ impl Trees<'_> {
         matches!(self.finding(hash), Finding::Differs | Finding::Changed)
     }
 
-    /// Draws the line from a hash to its parent and, from a leaf, the one to its keys.
+    /// Draws the line from a hash to its parent and, for a leaf's hash, the line to the box with the leaf's keys.
     fn draw_lines(&self, hash: Hash, canvas: &mut Canvas) {
         let edge = |rect: Rect, towards: Rect| rect.nearest(Point::new(rect.centre.x, towards.centre.y));
         let own = self.mirror.hash(hash);
@@ -106,12 +106,9 @@ impl Trees<'_> {
     /// Draws a hash: filled if it has changed or was found to differ, and faint unless it was compared.
     fn draw_hash(&self, hash: Hash, canvas: &mut Canvas) {
         let rect = self.mirror.hash(hash);
-        let lettering = Lettering::plain(self.mirror.letters - 1.0).mono();
-        let digits = (((rect.size.width - 3.0) / lettering.width("0")) as usize).clamp(2, 4);
-        let words = match self.replicas.latest(hash) {
-            0 => EMPTY.to_owned(),
-            latest => short(latest)[..digits].to_owned(),
-        };
+        let lettering = Lettering::plain(self.mirror.font_size - 1.0).mono();
+        let digits = (((rect.size.width - 3.0) / lettering.width("0")) as usize).clamp(2, SHORT_DIGITS);
+        let words = digits_or_empty(self.replicas.latest(hash), digits);
         let node = self.exchange.between[hash.side];
         let (plaque, lettering, ink) = match self.finding(hash) {
             Finding::Changed | Finding::Differs => (
@@ -131,35 +128,33 @@ impl Trees<'_> {
         canvas.placer().take(rect);
     }
 
-    /// Draws a side's node to the left of its root, with the number of its keys.
+    /// Draws a node's disc to the left of its tree's root, with the number of shared keys that the node holds.
     fn draw_node(&self, side: usize, canvas: &mut Canvas) {
         let Self { view, exchange, replicas, mirror, .. } = *self;
         let node = exchange.between[side];
         let root = mirror.hash(Hash { side, depth: 0, index: 0 });
-        let radius = mirror.letters * 1.05;
+        let radius = mirror.font_size * 1.05;
         let half = node::half_width(view, node, radius);
         let disc = Circle::new(Point::new(root.left() - GAP - half, root.centre.y), radius);
         node::disc(view, node, disc, canvas);
-        let lettering = right(mirror.letters - 0.5);
+        let lettering = right(mirror.font_size - 0.5);
         let mut end = disc.centre.moved(-half - GAP, 0.0);
         if !node::is_named(view, node, radius) {
             let name = Label::new(view.name(node), lettering.bold(), Ink::Text).or(view.label(node));
             end.x = canvas.label(&name, end, end.x - GAP).left() - GAP;
         }
-        let gained =
-            exchange.repaired_on(side).filter(|key| replicas.stores[side].get(key).is_none()).count();
-        let forms = ["shared key", "key"].map(|noun| counted(replicas.keys[side] + gained, noun));
+        let held = keys_held(exchange, replicas, side);
+        let forms = ["shared key", "key"].map(|noun| counted(held, noun));
         if let Some(keys) = Label::of_forms(forms, lettering, Ink::Muted).whole_within(end.x - GAP) {
             canvas.comment(keys.at(end));
         }
     }
 
-    /// Beside a hash that a repair or a write has changed: what it was before.
+    /// Writes the previous value, such as `was 3fa2`, beside a hash that a repair or a write has changed.
     fn draw_earlier(&self, hash: Hash, canvas: &mut Canvas) {
         if self.replicas.has_changed(hash) {
-            let earlier = self.replicas.hash(hash);
-            let words = if earlier == 0 { EMPTY.to_owned() } else { short(earlier) };
-            let lettering = Lettering::plain((self.mirror.letters - 2.0).max(SMALLEST_TEXT));
+            let words = digits_or_empty(self.replicas.hash(hash), SHORT_DIGITS);
+            let lettering = Lettering::plain((self.mirror.font_size - 2.0).max(SMALLEST_TEXT));
             self.draw_beside(
                 hash,
                 &Label::new(self.view.say("was {hash}", &[&words]), lettering, Ink::Muted),
@@ -168,23 +163,23 @@ impl Trees<'_> {
         }
     }
 
-    /// Beside a hash at which the descent ends: the keys that it spares.
+    /// Beside a hash that matches, writes how many keys below it the exchange does not need to compare.
     fn draw_match(&self, hash: Hash, canvas: &mut Canvas) {
         let keys = self.replicas.keys_below(hash);
         if self.finding(hash) == Finding::Matches && keys > 0 {
             let forms = [format!("match: {} skipped", counted(keys, "key")), "match".to_owned()];
             self.draw_beside(
                 hash,
-                &Label::of_forms(forms, Lettering::plain(self.mirror.letters - 1.0), Ink::Muted),
+                &Label::of_forms(forms, Lettering::plain(self.mirror.font_size - 1.0), Ink::Muted),
                 canvas,
             );
         }
     }
 
-    /// Draws a label to the right or the left of a hash, if it has room there and is nearer to no other.
+    /// Draws a label to the right or the left of a hash, if the space is free and the label would not be nearer to another hash.
     fn draw_beside(&self, hash: Hash, label: &Label, canvas: &mut Canvas) {
         let own = self.mirror.hash(hash);
-        // The line to its parent leaves on the inner side.
+        // Prefer the side that faces away from the parent, since the line to the parent leaves on the other side.
         let is_left =
             self.parent(hash).is_some_and(|parent| self.mirror.hash(parent).centre.x > own.centre.x);
         let sides = if is_left { [-1.0, 1.0] } else { [1.0, -1.0] };
@@ -199,7 +194,7 @@ impl Trees<'_> {
         });
     }
 
-    /// Beside the first root: how the roots compare.
+    /// Writes whether the two roots match or differ, to the right of the upper tree's root.
     fn draw_verdict(&self, canvas: &mut Canvas) {
         let root = Hash { side: 0, depth: 0, index: 0 };
         let verb = match self.finding(root) {
@@ -214,15 +209,16 @@ impl Trees<'_> {
         let start =
             Point::new(earlier.map(Rect::right).fold(rect.right(), f64::max) + GAP * 1.5, rect.centre.y);
         let verdict =
-            Label::new(format!("Roots {verb}"), left(self.mirror.letters + 1.0).bold(), Ink::Text).or(verb);
+            Label::new(format!("Roots {verb}"), left(self.mirror.font_size + 1.0).bold(), Ink::Text).or(verb);
         canvas.draw_all(
             verdict.whole_within(self.mirror.size.width - GAP - start.x).map(|text| text.at(start)),
         );
     }
 
-    /// The cost of the exchange or the effect of the write and, if there is room, the rule of a Merkle tree.
+    /// Writes the footer: the cost of the exchange or the effect of the write and, if there is space, how a
+    /// parent's hash is computed.
     fn draw_footer(&self, canvas: &mut Canvas) {
-        let Mirror { footer, letters, .. } = *self.mirror;
+        let Mirror { footer, font_size, .. } = *self.mirror;
         let forms = if self.replicas.written.is_some() {
             let effect = write::effect(self.exchange, self.replicas, |node| self.view.label(node));
             [effect, format!("{} changed", write::changed_hashes(self.replicas))]
@@ -230,14 +226,15 @@ impl Trees<'_> {
             let [spent, saved] = cost(self.exchange, self.replicas);
             [format!("{spent} {saved}").trim_end().to_owned(), spent.trim_end_matches([',', ':']).to_owned()]
         };
-        let summary = Label::of_forms(forms, Lettering::plain(letters + 1.0).bold(), Ink::Text)
+        let summary = Label::of_forms(forms, Lettering::plain(font_size + 1.0).bold(), Ink::Text)
             .down_to(SMALLEST_TEXT + 0.5);
-        let first = Point::new(footer.centre.x, footer.top() + letters * 0.85);
+        let first = Point::new(footer.centre.x, footer.top() + font_size * 0.85);
         canvas.draw_all(summary.whole_within(footer.size.width).map(|text| text.at(first)));
-        if footer.size.height > letters * 3.0 {
-            let rule = Label::new(rule::sentence(self.replicas), Lettering::plain(letters - 1.0), Ink::Muted);
+        if footer.size.height > font_size * 3.0 {
+            let rule =
+                Label::new(rule::sentence(self.replicas), Lettering::plain(font_size - 1.0), Ink::Muted);
             canvas.draw_all(
-                rule.whole_within(footer.size.width).map(|text| text.at(first.moved(0.0, letters * 1.5))),
+                rule.whole_within(footer.size.width).map(|text| text.at(first.moved(0.0, font_size * 1.5))),
             );
         }
     }

@@ -1,4 +1,4 @@
-//! The values of a key in which two replicas differ.
+//! Draws the values that the two replicas hold for a key on which they differ. Each value is in a *chip*, a small box.
 
 use super::small_trees::Trees;
 use crate::Size;
@@ -13,21 +13,22 @@ use crate::facts::difference::Difference;
 use crate::narration::{shorten, text};
 use ringside_core::{Content, Siblings};
 
-/// The space between a chip and the words beside it.
+/// The space between a value chip and the text beside it, in pixels.
 const GAP: f64 = 5.0;
-/// A value that would be cut to fewer letters is left out.
+/// The fewest characters to which a value is shortened. If even those do not fit, the value is left out.
 const FEWEST_LETTERS: usize = 4;
 
-/// Draws the values of each leaf with a differing key, between its keys and its hash in each tree.
+/// For each leaf of two small trees that has a differing key, draws each node's value between the leaf's keys and
+/// that node's leaf hash.
 pub(super) fn draw_between(trees: &Trees<'_>, canvas: &mut Canvas) {
     let Trees { view, exchange, replicas, mirror, .. } = *trees;
     let of_leaf = |leaf| Some((mirror.leaf(leaf).centre.x, Difference::in_leaf(view, replicas, leaf)?));
     let all: Vec<_> = (0..replicas.shape.leaves()).filter_map(of_leaf).collect();
-    // The values may use the lane of the messages while that is empty.
+    // While no message is in flight, the values may extend into the column that is reserved for messages.
     let is_quiet = replicas.written.is_some() || exchange.in_flight.is_empty();
-    let [left, right] = if is_quiet { mirror.edges() } else { mirror.ends() };
+    let [left, right] = if is_quiet { mirror.edges() } else { mirror.edges_without_messages() };
     for (index, (x, sides)) in all.iter().enumerate() {
-        // Neighbours share the room between them.
+        // Two neighbouring values split the space between them equally.
         let left = index.checked_sub(1).map_or(left, |before| all[before].0.midpoint(*x) + 1.0);
         let right = all.get(index + 1).map_or(right, |(next, _)| next.midpoint(*x) - 1.0);
         for (side, difference) in sides.iter().enumerate() {
@@ -38,22 +39,24 @@ pub(super) fn draw_between(trees: &Trees<'_>, canvas: &mut Canvas) {
     }
 }
 
-/// Draws a chip as near to `at` as its room allows. The key goes before it, and the replaced value after it, if they fit.
+/// Draws one node's value as a chip, as near to `at` as `room` allows. The key's name goes before the chip and the
+/// replaced value after it, if they fit.
 fn draw_row(trees: &Trees<'_>, difference: &Difference<'_>, at: Point, room: Rect, canvas: &mut Canvas) {
-    let letters = trees.mirror.letters - 1.0;
+    let font_size = trees.mirror.font_size - 1.0;
     let extent = |text: &Option<Text>| text.as_ref().map_or(0.0, |text| text.width() + GAP);
     let name = Label::new(
         text::visible(difference.key.as_str()),
-        Lettering::plain(letters).mono().bold(),
+        Lettering::plain(font_size).mono().bold(),
         Ink::Text,
     );
     let name = name.whole_within(room.size.width * 0.6);
-    // A name that its leaf lists gives way to the values. Without any other, they would seem to be those of another key.
+    // If the key's name fits into its leaf's box, the values get the whole width. Otherwise space is kept for the name, since
+    // without it the values would seem to belong to another key of the leaf.
     let is_listed = extent(&name) <= trees.mirror.leaf(0).size.width;
     let width = room.size.width - if is_listed { 0.0 } else { extent(&name) };
-    let Some(words) = held(trees.view, difference, letters, width) else { return };
-    let chip = Chip::new(&words, letters);
-    let was = replaced(trees.view, difference, Lettering::plain(letters), width - chip.size.width - GAP);
+    let Some(words) = held(trees.view, difference, font_size, width) else { return };
+    let chip = Chip::new(&words, font_size);
+    let was = replaced(trees.view, difference, Lettering::plain(font_size), width - chip.size.width - GAP);
     let name =
         name.filter(|name| name.width() + GAP + chip.size.width + extent(&was) <= room.size.width + 1e-6);
     let bounds = |[before, after]: &[Option<Text>; 2]| {
@@ -61,7 +64,8 @@ fn draw_row(trees: &Trees<'_>, difference: &Difference<'_>, at: Point, room: Rec
         Rect::new(at.moved((extent(after) - extent(before)) / 2.0, 0.0), size)
     };
 
-    // At an edge, a chip does without such a name rather than leave its leaf.
+    // If the row would stick out of its space, drop a name that the leaf already lists, rather than move the chip
+    // away from its leaf.
     let whole = [name, was.clone()];
     let shorter = [[None, was.clone()], [was, None]].into_iter().filter(|_| is_listed);
     let stays = |texts: &[Option<Text>; 2]| {
@@ -81,14 +85,22 @@ fn draw_row(trees: &Trees<'_>, difference: &Difference<'_>, at: Point, room: Rec
     }
 }
 
-/// The words for a chip of at most this width: the side's value, and as `+2` the leaf's other differing keys.
-pub(super) fn held(view: &View<'_>, difference: &Difference<'_>, letters: f64, width: f64) -> Option<String> {
+/// The text for a value chip of at most this width: the node's value, followed by `+2` if two more keys of the
+/// leaf differ. `None` if it does not fit.
+pub(super) fn held(
+    view: &View<'_>,
+    difference: &Difference<'_>,
+    font_size: f64,
+    width: f64,
+) -> Option<String> {
     let more = if difference.others > 0 { format!(" +{}", difference.others) } else { String::new() };
-    let cells = (width - Chip::new(&more, letters).size.width) / Lettering::plain(letters).mono().width("0");
+    let cells =
+        (width - Chip::new(&more, font_size).size.width) / Lettering::plain(font_size).mono().width("0");
     Some(value(view, &difference.held, cells as usize)? + &more)
 }
 
-/// `was milk`, if the side was repaired and that fits a width whole.
+/// A text such as `was milk` with the value that a node had before a repair or a write. `None` if the value is unchanged, or the
+/// text does not fit `width`.
 pub(super) fn replaced(
     view: &View<'_>,
     difference: &Difference<'_>,
@@ -104,7 +116,8 @@ pub(super) fn replaced(
     Label::new(words, lettering, Ink::Muted).down_to(SMALLEST_TEXT).whole_within(width)
 }
 
-/// Some versions in at most this many cells. Only a value is cut.
+/// The text for a node's versions of a key, in at most `cells` character cells. A value is shortened to fit, but a word such as
+/// `deleted` is not; `None` if the text is too long.
 fn value(view: &View<'_>, versions: &Siblings, cells: usize) -> Option<String> {
     let whole = match versions.versions() {
         [] => view.word("missing"),

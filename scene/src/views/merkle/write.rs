@@ -1,4 +1,5 @@
-//! The write before an exchange. Small trees show the hashes that it changes, which are those that the exchange will follow.
+//! The write that comes before an anti-entropy exchange. Small trees highlight the hashes that the write changes, which are the ones
+//! that the exchange will later find to differ.
 
 use super::mirror::is_small;
 use crate::facts::exchange::{Exchange, Replicas};
@@ -7,10 +8,11 @@ use crate::story::{Scene, Subject};
 use ringside_core::NodeId;
 use std::rc::Rc;
 
-/// How many beats are searched for the next exchange.
+/// How many of the story's upcoming captions are searched for the next exchange.
 const AHEAD: usize = 32;
 
-/// If the story is about a write whose key the next exchange will send: that exchange, and its replicas around the write.
+/// If the scene shows a write whose key the next exchange will send: that exchange, and the trees of its two nodes
+/// before and after the write.
 pub(super) fn before_exchange(scene: &Scene<'_>) -> Option<(Exchange, Rc<Replicas>)> {
     let view = &scene.view;
     let trace = view.trace();
@@ -37,7 +39,7 @@ pub(super) fn changed_hashes(replicas: &Replicas) -> String {
     format!("{} of {all} hashes", shape.depth() + 1)
 }
 
-/// `The write changed 4 of 15 hashes at A`, without a full stop.
+/// Describes the effect of a write on the trees, without a full stop: `The write changed 4 of 15 hashes at A`.
 pub(super) fn effect<'a>(
     exchange: &Exchange,
     replicas: &Replicas,

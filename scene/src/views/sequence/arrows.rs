@@ -1,4 +1,4 @@
-//! The arrows of an episode, with the values and words on them.
+//! The arrows of an episode and their labels. A label has words and *chips*, which are small boxes that each show one value.
 
 use super::episodes::{Party, Tick};
 use crate::View;
@@ -19,8 +19,10 @@ use ringside_core::{Content, Message, NodeId, Note, Siblings};
 use ringside_sim::trace::OpKind;
 use ringside_sim::{Act, MessageId, MessageRecord, Op, What};
 
-/// The lane that the clients of all workloads share.
+/// The name of the lane that the clients of all workloads share.
 pub(super) const WORKLOAD: &str = "workload";
+/// The most value chips in a label. More siblings would make the arrow too long, so they are only counted.
+const MOST_CHIPS: usize = 2;
 
 #[derive(Clone)]
 pub(super) struct Arrow<'a> {
@@ -31,7 +33,7 @@ pub(super) struct Arrow<'a> {
     pub(super) start: Tick,
     pub(super) end: Tick,
     pub(super) label: Label,
-    /// Whether it stands for a whole exchange, handoff or transfer.
+    /// Whether the arrow summarises the messages of an anti-entropy exchange, a handoff or a transfer.
     pub(super) is_folded: bool,
 }
 
@@ -40,7 +42,7 @@ pub(super) enum Role<'a> {
     Request,
     Answer(&'a Op),
     Message(&'a MessageRecord),
-    /// What a node does to its own copy. It has a label, but no line.
+    /// An event within one node, such as a discarded write or a wiped disk. It is drawn as a label without a line.
     Local,
     /// The coordinator counts its own copy towards the quorum.
     Counted,
@@ -49,17 +51,17 @@ pub(super) enum Role<'a> {
 /// What is written on an arrow.
 #[derive(Clone, Default)]
 pub(super) struct Label {
-    /// Its chips; it may have none.
+    /// The values that are drawn as chips; there may be none.
     pub(super) values: Holding,
-    /// The timestamp of its one chip, under last-write-wins.
+    /// The timestamp of the label's only value, under last-write-wins.
     pub(super) timestamp: Option<String>,
-    /// Its words, beside the chips; they may be empty.
+    /// The text beside the value chips; it may be empty.
     pub(super) words: String,
-    /// Fewer words, for when the usual ones would cover an arrow.
+    /// A shorter text, used if `words` would cover an arrow.
     pub(super) terse: Option<String>,
     pub(super) tone: Tone,
-    /// The text of the one chip that stands for more than two siblings.
-    pub(super) crowd: Option<String>,
+    /// The text of the single chip, such as `3 siblings`, that replaces the value chips if there are more than two.
+    pub(super) sibling_count: Option<String>,
 }
 
 /// The kind of text in a label, which decides its style.
@@ -68,40 +70,40 @@ pub(super) enum Tone {
     #[default]
     Plain,
     Ack,
-    /// The name of a mechanism.
+    /// The name of a mechanism, such as `read repair`.
     Mechanism,
-    /// Why the replicas will drop the chip's version.
-    Behind,
-    /// Why a write is lost.
+    /// The reason why a version is stale or will be discarded.
+    Stale,
+    /// The reason why a write is lost, which is drawn as an alarm.
     Alarm,
 }
 
-/// The most letters of a value or key.
+/// The number of characters to which values and keys are shortened.
 #[derive(Clone, Copy)]
-pub(super) struct Letters {
-    /// In the requests and answers of clients.
+pub(super) struct CharLimits {
+    /// The limit in the requests and answers of clients.
     pub(super) clients: usize,
-    /// On the chips between the nodes.
+    /// The limit on the value chips of messages between nodes.
     pub(super) nodes: usize,
 }
 
-/// How much the labels say.
+/// The level of detail of labels: how long values may be, and which details the figure hides.
 #[derive(Clone, Copy)]
 pub(super) struct Wording {
-    pub(super) letters: Letters,
+    pub(super) max_chars: CharLimits,
     pub(super) hidden: Hidden,
 }
 
 /// Makes the labels of one episode.
 pub(super) struct Labeller<'v, 'a> {
     view: &'v View<'a>,
-    letters: Letters,
+    max_chars: CharLimits,
     hidden: Hidden,
     /// The newest versions, against which the replies to a get are checked for staleness.
     newest: Option<Siblings>,
 }
 
-/// The arrows of some messages, and of the request that they belong to.
+/// The arrows of `messages` and, if they belong to the request `op`, of that request, its local events and its answer.
 pub(super) fn of<'a>(
     view: &View<'a>,
     op: Option<&'a Op>,
@@ -118,28 +120,33 @@ pub(super) fn of<'a>(
         arrows.extend(labeller.local(op));
         arrows.extend(labeller.answer(op));
     }
-    // Show each version's timestamp only once, which keeps the diagram narrow.
-    let (mut stamped, mut chips): (_, Vec<_>) =
-        (Vec::new(), arrows.iter_mut().filter(|arrow| arrow.label.timestamp.is_some()).collect());
-    by_number(&mut chips, |arrow| arrow.start.0);
-    for Arrow { label, role, .. } in chips {
-        if matches!(role, Role::Message(message) if !arrives(message)) {
-            label.timestamp = None;
-            continue;
-        }
-        let chip = (label.values.versions[0].0.clone(), label.timestamp.clone());
-        label.timestamp.take_if(|_| stamped.contains(&chip));
-        stamped.push(chip);
-    }
+    remove_repeated_timestamps(&mut arrows);
     for Arrow { label, .. } in &mut arrows {
         let siblings = label.values.versions.len();
-        label.crowd = (siblings > 2).then(|| view.say_number("{n} siblings", siblings));
+        label.sibling_count = (siblings > MOST_CHIPS).then(|| view.say_number("{n} siblings", siblings));
     }
     arrows
 }
 
-/// The label for the event at a position, if it wipes a disk, restores an old snapshot, expires hints or collects the tombstone
-/// of the view's key.
+/// Keeps each version's timestamp only on the first arrow that shows the version and is not lost. This keeps the diagram narrow.
+fn remove_repeated_timestamps(arrows: &mut [Arrow<'_>]) {
+    let mut with_timestamp: Vec<_> =
+        arrows.iter_mut().filter(|arrow| arrow.label.timestamp.is_some()).collect();
+    by_number(&mut with_timestamp, |arrow| arrow.start.0);
+    let mut seen = Vec::new();
+    for Arrow { label, role, .. } in with_timestamp {
+        if matches!(role, Role::Message(message) if was_lost(message)) {
+            label.timestamp = None;
+            continue;
+        }
+        let chip = (label.values.versions[0].0.clone(), label.timestamp.clone());
+        label.timestamp.take_if(|_| seen.contains(&chip));
+        seen.push(chip);
+    }
+}
+
+/// The label for the event at a trace position, if that event wipes a disk, restores an old snapshot, expires hints or collects the
+/// tombstone of the view's key.
 pub(super) fn loss<'a>(view: &View<'a>, position: u64) -> Option<Arrow<'a>> {
     let event = event(view.trace(), position)?;
     let expired = event.notes.iter().filter(|note| matches!(note, Note::HintExpired { .. })).count();
@@ -164,10 +171,10 @@ pub(super) fn loss<'a>(view: &View<'a>, position: u64) -> Option<Arrow<'a>> {
     Some(Arrow::local(Thing::Node(node), node, position, Label::words(words, Tone::Mechanism)))
 }
 
-/// The coordinator's own ack or reply, if that counts.
+/// The marker for the coordinator's own ack or reply, if that counts towards the quorum.
 fn own_response<'a>(view: &View<'a>, op: &Op) -> Option<Arrow<'a>> {
     let (node, since) = op.coordinator?;
-    // A coordinator that is no replica may become a fallback later.
+    // A coordinator that is not a replica may still count later, when it stores a hint as a fallback node.
     let mut moments = [since].into_iter().chain(op.hinted.iter().map(|(_, stored)| *stored));
     let counted = moments.find(|position| is_counted(view.trace(), *position, op.request, node))?;
     Some(Arrow {
@@ -176,15 +183,16 @@ fn own_response<'a>(view: &View<'a>, op: &Op) -> Option<Arrow<'a>> {
     })
 }
 
-fn arrives(message: &MessageRecord) -> bool {
-    message.fate.is_none_or(|fate| fate.lost.is_none())
+/// Whether a message is lost anywhere in the recorded run, even after the view's position.
+pub(super) fn was_lost(message: &MessageRecord) -> bool {
+    message.fate.is_some_and(|fate| fate.lost.is_some())
 }
 
 fn client(op: &Op) -> Party<'_> {
     Party::Client(if op.is_of_workload() { WORKLOAD } else { &op.client })
 }
 
-/// All replies to a get, merged with the last write that succeeded before it.
+/// The newest versions that a get could return: all its replies, merged with the last write that succeeded before the get.
 fn newest(view: &View<'_>, get: &Op) -> Siblings {
     let trace = view.trace();
     let written = last_write(trace, get).and_then(|write| write.end.as_ref()?.returned.as_ref());
@@ -192,7 +200,8 @@ fn newest(view: &View<'_>, get: &Op) -> Siblings {
         let Message::ReadReply { versions, .. } = &trace.message(*id).envelope.message else { return None };
         Some(versions)
     });
-    let (rules, mut newest) = (Rules::of(&view.snapshot.config), Siblings::new());
+    let rules = Rules::of(&view.snapshot.config);
+    let mut newest = Siblings::new();
     for versions in replies.chain(&get.own).chain(written) {
         rules.merge(&mut newest, versions);
     }
@@ -200,13 +209,14 @@ fn newest(view: &View<'_>, get: &Op) -> Siblings {
 }
 
 impl Arrow<'_> {
-    /// A label on a node's lane.
+    /// An arrow of zero length: only a label on a node's lane.
     const fn local(thing: Thing, node: NodeId, position: u64, label: Label) -> Self {
-        let (lane, at) = (Party::Node(node), Tick::at(position));
+        let lane = Party::Node(node);
+        let at = Tick::at(position);
         Self { thing, role: Role::Local, from: lane, to: lane, start: at, end: at, label, is_folded: false }
     }
 
-    /// Whether it is the label of a [`loss`].
+    /// Whether the arrow is the label of a data loss; see [`loss`].
     pub(super) const fn is_loss(&self) -> bool {
         matches!(self.thing, Thing::Node(_))
     }
@@ -227,31 +237,33 @@ impl Label {
 }
 
 impl<'v, 'a> Labeller<'v, 'a> {
-    pub(super) const fn new(view: &'v View<'a>, Wording { letters, hidden }: Wording) -> Self {
-        Self { view, letters, hidden, newest: None }
+    pub(super) const fn new(view: &'v View<'a>, Wording { max_chars, hidden }: Wording) -> Self {
+        Self { view, max_chars, hidden, newest: None }
     }
 
     fn timestamp(&self, write: &Op) -> Option<String> {
         text::timestamp(self.view.recording, write).filter(|_| !self.hidden.has(Detail::Timestamps))
     }
 
-    fn value(&self, value: &str, letters: usize) -> String {
-        text::visible(&shorten::value(self.view.trace(), value, letters))
+    fn value(&self, value: &str, max_chars: usize) -> String {
+        text::visible(&shorten::value(self.view.trace(), value, max_chars))
     }
 
     fn request(&self, op: &'a Op) -> Arrow<'a> {
-        let (view, letters) = (self.view, self.letters.clients);
-        let key = text::visible(&text::clipped(op.key.as_str(), letters));
+        let view = self.view;
+        let max_chars = self.max_chars.clients;
+        let key = text::visible(&text::clipped(op.key.as_str(), max_chars));
         let mut words = match &op.kind {
             OpKind::Put(value) => {
-                view.say("put {key} = {value}", &[&key, &self.value(value.as_str(), letters)])
+                view.say("put {key} = {value}", &[&key, &self.value(value.as_str(), max_chars)])
             }
             OpKind::Get => view.say("get {key}", &[&key]),
             OpKind::Delete => view.say("delete {key}", &[&key]),
         };
         words.extend(label::own_level(view, op).map(|level| format!(" ({level})")));
-        let (thing, at, label) =
-            (Thing::Request(op.request), Tick::at(op.start_at), Label::words(words, Tone::Plain));
+        let thing = Thing::Request(op.request);
+        let at = Tick::at(op.start_at);
+        let label = Label::words(words, Tone::Plain);
         Arrow {
             thing,
             role: Role::Request,
@@ -265,11 +277,13 @@ impl<'v, 'a> Labeller<'v, 'a> {
     }
 
     fn answer(&self, op: &'a Op) -> Option<Arrow<'a>> {
-        let (view, end) = (self.view, op.end.as_ref()?);
+        let view = self.view;
+        let end = op.end.as_ref()?;
         let (values, words) = match Reply::of(op)? {
             Reply::Failed => (Vec::new(), Some("failed")),
             Reply::TimedOut => (Vec::new(), Some("timeout")),
-            // An author can hide that label, for a store whose puts return nothing.
+            // A figure's author can hide the "ok, returns" label to depict a store whose puts return nothing. The
+            // answer is then a plain "ok".
             Reply::Written(others)
                 if others.is_empty() || view.say("ok, returns {value}", &[""]).is_empty() =>
             {
@@ -282,7 +296,7 @@ impl<'v, 'a> Labeller<'v, 'a> {
         let words = words.map(|label| view.word(label)).unwrap_or_default();
         let versions = values
             .iter()
-            .map(|value| (self.value(value.as_str(), self.letters.clients), !view.selection.quiz))
+            .map(|value| (self.value(value.as_str(), self.max_chars.clients), !view.selection.quiz))
             .collect();
         let values = Holding { versions, behind: view.selection.quiz, ..Holding::default() };
         // A client that gives up, or whose node is down, receives no answer.
@@ -290,8 +304,8 @@ impl<'v, 'a> Labeller<'v, 'a> {
             event(view.trace(), end.position)?.answers.iter().any(|(request, _)| *request == op.request);
         let from =
             if heard { Party::Node(op.coordinator.map_or(op.via, |(node, _)| node)) } else { client(op) };
-        let (at, label) =
-            (Tick::ending(end.position, op.start_at), Label { values, ..Label::words(words, Tone::Plain) });
+        let at = Tick::ending(end.position, op.start_at);
+        let label = Label { values, ..Label::words(words, Tone::Plain) };
         Some(Arrow {
             thing: Thing::Request(op.request),
             role: Role::Answer(op),
@@ -304,10 +318,10 @@ impl<'v, 'a> Labeller<'v, 'a> {
         })
     }
 
-    /// The chips of versions that are written.
+    /// A label with one value chip for each version, all drawn as up to date.
     pub(super) fn written(&self, versions: &Siblings) -> Label {
         let chip = |content: &Content| match content {
-            Content::Value(value) => (self.value(value.as_str(), self.letters.nodes), true),
+            Content::Value(value) => (self.value(value.as_str(), self.max_chars.nodes), true),
             Content::Tombstone => (self.view.word("deleted"), true),
         };
         let first = versions.versions().first().and_then(|version| self.view.trace().op(version.request));
@@ -316,10 +330,10 @@ impl<'v, 'a> Labeller<'v, 'a> {
         Label { values: Holding { versions, ..Holding::default() }, timestamp, ..Label::default() }
     }
 
-    /// The chip of one write.
+    /// A label with the value chip of one write. The chip is drawn as stale unless `is_kept`.
     fn own(&self, write: &Op, is_kept: bool) -> Label {
         let value = if let OpKind::Put(value) = &write.kind {
-            self.value(value.as_str(), self.letters.nodes)
+            self.value(value.as_str(), self.max_chars.nodes)
         } else {
             self.view.word("deleted")
         };
@@ -327,9 +341,12 @@ impl<'v, 'a> Labeller<'v, 'a> {
         Label { values, timestamp: self.timestamp(write), ..Label::default() }
     }
 
-    /// The chips of what a replica holds, with a word if none of it is among the newest versions.
+    /// A label with the versions that a replica returns to a get. If none of them is among the newest versions, the label adds
+    /// "stale" or the reason why they lost.
     fn read(&self, held: &Siblings) -> Label {
-        let (view, newest, mut label) = (self.view, self.newest.as_ref().unwrap_or(held), self.written(held));
+        let view = self.view;
+        let newest = self.newest.as_ref().unwrap_or(held);
+        let mut label = self.written(held);
         for ((_, fresh), version) in label.values.versions.iter_mut().zip(held.versions()) {
             *fresh = newest.versions().iter().any(|other| other.request == version.request)
                 && !view.selection.quiz;
@@ -346,27 +363,28 @@ impl<'v, 'a> Labeller<'v, 'a> {
         if !label.values.behind || !lacks || view.selection.quiz {
             return label;
         }
-        // After the chip "nothing", the word would read as "nothing stale".
+        // An empty reply gets no word "stale", because together with its chip that would read "nothing stale".
         if held.versions().is_empty() {
-            return label.with(String::new(), Tone::Behind);
+            return label.with(String::new(), Tone::Stale);
         }
         let [loser, winner] =
             [held, newest].map(|versions| view.trace().op(versions.versions().first()?.request));
         let defeat = loser
             .zip(winner)
             .and_then(|(loser, winner)| Defeat::undeserved(&view.recording.write_order(), loser, winner));
-        label.with(view.word(defeat.map_or("stale", Defeat::words)), Tone::Behind)
+        label.with(view.word(defeat.map_or("stale", Defeat::words)), Tone::Stale)
     }
 
     /// Labels for events without a message: the coordinator's own stale copy, its repair and its hints, and writes that nodes discard.
     fn local(&self, op: &'a Op) -> Vec<Arrow<'a>> {
-        let (view, Some((coordinator, since))) = (self.view, op.coordinator) else { return Vec::new() };
+        let view = self.view;
+        let Some((coordinator, since)) = op.coordinator else { return Vec::new() };
         let at = |node, position, label| Arrow::local(Thing::Request(op.request), node, position, label);
         let mut arrows = Vec::new();
-        if let Some(own) = op.own.as_ref().map(|own| self.read(own)).filter(|own| own.tone == Tone::Behind) {
+        if let Some(own) = op.own.as_ref().map(|own| self.read(own)).filter(|own| own.tone == Tone::Stale) {
             let is_empty = op.own.as_ref().is_some_and(Siblings::is_empty);
             let words = if own.timestamp.is_some() || is_empty { "own copy" } else { "stale copy" };
-            arrows.push(at(coordinator, since, own.with(view.word(words), Tone::Behind)));
+            arrows.push(at(coordinator, since, own.with(view.word(words), Tone::Stale)));
             let repair = repairs(view.trace(), op).into_iter().find(|(repaired, _)| *repaired == coordinator);
             arrows.extend(repair.map(|(_, position)| {
                 at(coordinator, position, Label::words(view.word("read repair"), Tone::Mechanism))
@@ -390,18 +408,19 @@ impl<'v, 'a> Labeller<'v, 'a> {
                 .any(|lost| lost.request == op.request)
         };
         let (sign, tone) =
-            if !discards.is_empty() && is_lost() { ("✕ ", Tone::Alarm) } else { ("", Tone::Behind) };
+            if !discards.is_empty() && is_lost() { ("✕ ", Tone::Alarm) } else { ("", Tone::Stale) };
         for (index, discard) in discards.iter().enumerate() {
             let chip = if discard.node == coordinator { self.own(op, false) } else { Label::default() };
             let said = |reason: &str| sign.to_owned() + &view.say("discarded: {reason}", &[reason]);
-            // The first discard always gives the reason.
+            // Only later discards may be shortened, so the reason appears at least once.
             let terse = (index > 0).then(|| said(""));
             let label = Label { terse, ..chip.with(said(&view.word(discard.defeat.words())), tone) };
             arrows.push(at(discard.node, discard.position, label));
         }
+        // If no message shows the write's timestamp, show it on the coordinator's lane.
         let mut sent = op.sent.iter().map(|id| view.trace().message(*id));
         let is_sent = sent.any(|sent| {
-            sent.sent_at == since && arrives(sent) && carried(&sent.envelope.message, &op.key).is_some()
+            sent.sent_at == since && !was_lost(sent) && carried(&sent.envelope.message, &op.key).is_some()
         });
         if !is_sent && discards.is_empty() {
             arrows.extend(
@@ -414,11 +433,14 @@ impl<'v, 'a> Labeller<'v, 'a> {
     }
 
     fn hint_for(&self, owner: NodeId) -> String {
-        self.view.say("hint for {node}", &[self.view.name_within(owner, 12)])
+        /// A longer node name is shortened, since the label lengthens its arrow.
+        const LONGEST_NAME: usize = 12;
+        self.view.say("hint for {node}", &[self.view.name_within(owner, LONGEST_NAME)])
     }
 
     fn message(&self, id: MessageId) -> Arrow<'a> {
-        let (view, record) = (self.view, self.view.trace().message(id));
+        let view = self.view;
+        let record = self.view.trace().message(id);
         let content = &record.envelope.message;
         let plain = |label| Label::words(view.word(label), Tone::Plain);
         let count = |number, noun| Label::words(view.count(number, noun), Tone::Plain);
@@ -429,7 +451,7 @@ impl<'v, 'a> Labeller<'v, 'a> {
                 label.values.hint_for.push(*owner);
                 label
             }
-            // One word names the whole fan of probes.
+            // A write's probes are sent together, so only the first one is labelled.
             _ if let Some(write) = probe::write_of(view.trace(), content) => {
                 if write.sent.first() == Some(&id) { plain("probe") } else { Label::default() }
             }
@@ -466,7 +488,8 @@ impl<'v, 'a> Labeller<'v, 'a> {
                 plain(text::kind(content.kind()))
             }
         };
-        let (from, to) = (Party::Node(record.envelope.from), Party::Node(record.envelope.to));
+        let from = Party::Node(record.envelope.from);
+        let to = Party::Node(record.envelope.to);
         let start = Tick::at(record.sent_at);
         let end = Tick::ending(record.fate.map_or(0, |fate| fate.position), record.sent_at);
         Arrow {

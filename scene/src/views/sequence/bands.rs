@@ -11,10 +11,11 @@ use ringside_sim::{Act, What};
 #[derive(Clone)]
 pub(super) struct Band {
     pub(super) nodes: Vec<NodeId>,
-    /// The position at which it begins.
+    /// The trace position at which the fault begins.
     pub(super) from: u64,
+    /// The trace position at which the fault ends; `None` if it lasts.
     pub(super) to: Option<u64>,
-    /// Its label, and shorter ones for where that does not fit.
+    /// Alternative labels for the band, longest first. The first that fits is drawn.
     pub(super) words: Vec<String>,
     pub(super) fault: Fault,
 }
@@ -28,9 +29,24 @@ pub(super) enum Fault {
     Timing,
 }
 
-/// The crashes, pauses, partitions, slow nodes and wrong clocks of a run, in the order in which they begin. Each side of a partition but the
-/// largest has a band.
+/// The bands for the crashes, pauses, partitions, slow nodes and clock skews of a run, in the order in which they begin.
 pub(super) fn bands(view: &View<'_>) -> Vec<Band> {
+    let mut bands = partitions(view);
+    bands.extend(spells::of_nodes(view.trace()).into_iter().map(|Spell { node, what, from, to }| Band {
+        nodes: vec![node],
+        from: from.0,
+        to: to.map(|to| to.0),
+        words: vec![view.word(what)],
+        fault: Fault::Outage,
+    }));
+    bands.extend(slow_nodes(view));
+    bands.extend(corrected_clocks(view));
+    by_number(&mut bands, |band| band.from);
+    bands
+}
+
+/// A band for each side of each partition, except the largest side.
+fn partitions(view: &View<'_>) -> Vec<Band> {
     let mut bands: Vec<Band> = Vec::new();
     for (from, event) in view.trace().acts() {
         let What::Act { act: act @ (Act::Partition(_) | Act::Heal), .. } = &event.what else { continue };
@@ -45,36 +61,35 @@ pub(super) fn bands(view: &View<'_>) -> Vec<Band> {
         for side in &sides {
             let others = sides.iter().filter(|other| *other != side).flatten().chain(&largest);
             let others: Vec<NodeId> = others.copied().collect();
-            let datacenter = others.first().and_then(|node| view.setup().centre(*node)).filter(|centre| {
-                view.setup()
-                    .nodes()
-                    .all(|node| others.contains(&node) == (view.setup().centre(node) == Some(*centre)))
-            });
-            let others = if let Some(datacenter) = datacenter {
-                datacenter.to_owned()
-            } else if others.len() > 4 {
-                view.count(others.len(), label::NODES)
-            } else {
-                label::names(view, &others)
-            };
             let words = vec![
-                view.say("partitioned from {nodes}", &[&others]),
+                view.say("partitioned from {nodes}", &[&name_of_group(view, &others)]),
                 view.word("partitioned"),
                 view.word("split"),
             ];
             bands.push(Band { nodes: side.clone(), from, to: None, words, fault: Fault::Partition });
         }
     }
-    bands.extend(spells::of_nodes(view.trace()).into_iter().map(|Spell { node, what, from, to }| {
-        let (to, words) = (to.map(|to| to.0), vec![view.word(what)]);
-        Band { nodes: vec![node], from: from.0, to, words, fault: Fault::Outage }
-    }));
-    bands.extend(slow_nodes(view));
-    bands.extend(corrected_clocks(view));
-    by_number(&mut bands, |band| band.from);
     bands
 }
 
+/// Names a group of nodes: by their datacenter if they are exactly its nodes, or else by their names or their number.
+fn name_of_group(view: &View<'_>, nodes: &[NodeId]) -> String {
+    /// A longer list of names would rarely fit on a band.
+    const MOST_NAMED: usize = 4;
+    let setup = view.setup();
+    let datacenter = nodes.first().and_then(|node| setup.centre(*node)).filter(|datacenter| {
+        setup.nodes().all(|node| nodes.contains(&node) == (setup.centre(node) == Some(*datacenter)))
+    });
+    if let Some(datacenter) = datacenter {
+        datacenter.to_owned()
+    } else if nodes.len() > MOST_NAMED {
+        view.count(nodes.len(), label::NODES)
+    } else {
+        label::names(view, nodes)
+    }
+}
+
+/// The bands for the times during which a node is slowed down.
 fn slow_nodes(view: &View<'_>) -> Vec<Band> {
     let mut bands: Vec<Band> = Vec::new();
     for (from, event) in view.trace().acts() {
@@ -92,9 +107,11 @@ fn slow_nodes(view: &View<'_>) -> Vec<Band> {
     bands
 }
 
-/// The clocks that are wrong for a while. One that stays wrong is noted at the name of its lane.
+/// The bands for clock skews that a later step changes or corrects. A skew that lasts has no band: it is written
+/// next to the node's name.
 fn corrected_clocks(view: &View<'_>) -> Vec<Band> {
     let mut bands = Vec::new();
+    // Each node whose clock is skewed, with the trace position at which the skew began and the offset in microseconds.
     let mut wrong: Vec<(NodeId, u64, i64)> = Vec::new();
     for (position, event) in view.trace().acts() {
         let What::Act { act: Act::Skew { node, by }, .. } = event.what else { continue };

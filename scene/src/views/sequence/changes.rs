@@ -1,4 +1,5 @@
-//! Changes of settings, which explain why equal requests end differently.
+//! Changes of settings during a run. The diagram marks each with a labelled vertical bar, which explains why equal requests before
+//! and after the change end differently.
 
 use super::episodes::Tick;
 use super::labels::{LINE, Style};
@@ -8,18 +9,18 @@ use ringside_core::{Config, Detector, Tombstones};
 use ringside_sim::vocabulary::{SETTINGS, Setting, lasting};
 use ringside_sim::{Act, ConfigChange, What, look};
 
-/// The most lines of a label.
+/// The most lines in the label of a change. If more settings change, the last line counts the rest.
 const LINES: usize = 3;
 
 /// The settings that differ between two neighbouring episodes of a diagram.
 pub(super) struct Change {
-    /// The last step between them that sets something.
+    /// The tick of the last step between the two episodes that changes a setting.
     pub(super) tick: Tick,
-    /// Its label, such as `W = 1`.
+    /// The lines of the label, such as `W = 1`.
     pub(super) lines: Vec<String>,
 }
 
-/// The settings of a run, each with the position from which they are in force.
+/// Each configuration that a run has had, with the trace position from which it applies.
 pub(super) struct History(Vec<(u64, Config)>);
 
 impl Change {
@@ -32,7 +33,7 @@ impl Change {
         Size::new(width, self.lines.len() as f64 * style.size * LINE)
     }
 
-    /// The room that its label needs on each side of its bar.
+    /// The width in pixels that the label needs on each side of the change's vertical bar.
     pub(super) fn reach(&self, style: Style) -> f64 {
         self.label_size(style).width / 2.0 + 6.0
     }
@@ -42,7 +43,8 @@ impl History {
     pub(super) fn of(view: &View<'_>) -> Self {
         let mut configs = vec![(0, view.setup().config.clone())];
         for (position, event) in view.trace().acts() {
-            if let (What::Act { act: Act::Set(change), .. }, Some((_, last))) = (&event.what, configs.last())
+            if let What::Act { act: Act::Set(change), .. } = &event.what
+                && let Some((_, last)) = configs.last()
             {
                 configs.push((position, change.apply(last)));
             }
@@ -50,7 +52,8 @@ impl History {
         Self(configs)
     }
 
-    /// The net change from one position to a later one. A moved slider sets many values, and a comparison repeats its own.
+    /// The net change of the settings between two trace positions. Single steps are not shown, because dragging a slider sets many
+    /// values in a row, and the second run of a comparison repeats its own settings in every such step.
     pub(super) fn between(&self, view: &View<'_>, earlier: u64, later: u64) -> Option<Change> {
         let in_force = |position: u64| &self.0[self.0.partition_point(|(from, _)| *from <= position) - 1];
         let (since, before) = in_force(earlier);
@@ -69,10 +72,11 @@ impl History {
     }
 }
 
-/// `None` if the setting stays as it is, or the author hides the label.
+/// The label line for one setting, such as `W = 1`. `None` if `change` leaves the setting alone, or the figure's
+/// author hides the label.
 fn line(view: &View<'_>, setting: &Setting, change: &ConfigChange) -> Option<String> {
     let shown = setting.value(change)?;
-    // The page adds a warning to some keywords, so the file's spelling comes first.
+    // Look up the value as a scenario file spells it first, because the web page's wording adds a warning to some keywords.
     let value = word(view, setting.written(change)?.trim_matches('"'))
         .or_else(|| word(view, &shown))
         .or_else(|| quantity(view, &setting.only(change)))
@@ -82,7 +86,7 @@ fn line(view: &View<'_>, setting: &Setting, change: &ConfigChange) -> Option<Str
         .filter(|line| !line.is_empty() && !name.is_empty())
 }
 
-/// The value of a change of one setting, if it has both a number and words.
+/// The new value of a single changed setting that holds a duration or a limit, such as `every 5s`; `None` for other settings.
 fn quantity(view: &View<'_>, change: &ConfigChange) -> Option<String> {
     if let Some(every) = change.anti_entropy.or(change.gossip).flatten() {
         Some(view.say("every {time}", &[&lasting(every)]))
@@ -95,7 +99,8 @@ fn quantity(view: &View<'_>, change: &ConfigChange) -> Option<String> {
     }
 }
 
-/// The author's text for a name or a keyword; `None` for what is no label, such as a number or N.
+/// A setting's name or keyword as the figure's author words it. `None` for a text that authors cannot replace,
+/// such as a number or `N`.
 fn word(view: &View<'_>, english: &str) -> Option<String> {
     look::labels().find(|label| *label == english).map(|label| view.word(label))
 }

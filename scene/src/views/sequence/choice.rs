@@ -1,6 +1,7 @@
-//! The order in which episodes get room in a diagram: the current one, the first violation and its causes, then their neighbours.
+//! Ranks the episodes for a diagram that cannot show them all: the current episode, the first violation and its
+//! causes, then their neighbours.
 
-use super::diagram::Brief;
+use super::diagram::Options;
 use super::episodes::{Episode, Topic};
 use crate::View;
 use crate::facts;
@@ -8,48 +9,59 @@ use crate::facts::answer::last_write;
 use crate::views::callouts;
 use ringside_sim::Op;
 
-/// The most losses of data that are shown even if they do not fit. The usual three replicas collect a tombstone one by one.
+/// The most data losses that are shown even if they do not fit. With the usual three replicas, collecting one
+/// tombstone is three losses.
 const NEEDED_LOSSES: usize = 3;
 
-/// Indices of episodes.
+/// The episodes by importance, as indices into the list of episodes.
 pub(super) struct Order {
-    /// Those that are shown even if they do not fit.
+    /// The episodes that are shown even if they do not fit.
     pub(super) needed: Vec<usize>,
     /// The losses of data and the repair that have caused a violation, which would otherwise seem to come from nowhere. They are
     /// shown even if they do not fit, unless the picture is too low to stack their labels.
     pub(super) causes: Vec<usize>,
-    /// Groups of further ones, the most important first. Within a group, none is shown after the first that does not fit.
+    /// Groups of optional episodes, the most important group first. Each group stops at its first episode that does not fit.
     pub(super) wanted: Vec<Vec<usize>>,
 }
 
 impl Order {
-    /// `anchor` is the current episode.
-    pub(super) fn of<'a>(view: &View<'a>, episodes: &[Episode<'a>], anchor: usize, brief: Brief<'_>) -> Self {
-        let Brief { point, is_tuned, .. } = brief;
+    /// Ranks `episodes`. `anchor` is the index of the current episode.
+    pub(super) fn of<'a>(
+        view: &View<'a>,
+        episodes: &[Episode<'a>],
+        anchor: usize,
+        options: Options<'_>,
+    ) -> Self {
+        let Options { violation, is_tuned, .. } = options;
         let index = |request| episodes.iter().position(|episode| episode.topic == Topic::Request(request));
         let Some(current) = episodes.get(anchor) else {
             return Self { needed: Vec::new(), causes: Vec::new(), wanted: Vec::new() };
         };
-        let point: Vec<usize> = point.iter().copied().filter_map(index).collect();
+        let violation: Vec<usize> = violation.iter().copied().filter_map(index).collect();
         let get = current.op(view).filter(|op| !op.kind.is_write() && !op.is_of_workload());
         let read = get.and_then(|get| index(last_write(view.trace(), get)?.request));
 
-        // While a story plays, or the visitor acts, the picture follows that. At its end, it shows what the story was about.
+        // During playback, or after a manual action, the diagram follows the current episode. Once the scenario's last episode has
+        // ended, the diagram shows the violation instead.
         let is_over = anchor + 1 == episodes.len() && current.has_ended(view) && !is_manual(view, current);
-        // Without a violation, a story that ends in a get is about the write that this reads, and about how that write got there.
-        let is_about_read = point.is_empty() && is_over && is_tuned;
-        let point =
-            if is_about_read { read.into_iter().flat_map(|write| [write, anchor]).collect() } else { point };
-        let causes = causes(view, episodes, &point);
+        // A figure with controls may have no violation under the chosen settings. If it ends in a get, that get and the write that
+        // it reads take the place of the violation.
+        let is_about_read = violation.is_empty() && is_over && is_tuned;
+        let violation = if is_about_read {
+            read.into_iter().flat_map(|write| [write, anchor]).collect()
+        } else {
+            violation
+        };
+        let causes = causes(view, episodes, &violation);
         let losses = causes.iter().copied().filter(|index| matches!(episodes[*index].topic, Topic::Loss(_)));
         let repairs = causes.iter().copied().filter(|index| episodes[*index].is_background(view));
-        let shows_point = !point.is_empty() && (is_over || point.contains(&anchor));
+        let shows_violation = !violation.is_empty() && (is_over || violation.contains(&anchor));
         let first_causes =
-            losses.take(NEEDED_LOSSES).chain(repairs.take(1)).filter(|_| shows_point).collect();
-        let (needed, mut wanted) = match point.first() {
-            Some(_) if shows_point => (point.clone(), Vec::new()),
+            losses.take(NEEDED_LOSSES).chain(repairs.take(1)).filter(|_| shows_violation).collect();
+        let (needed, mut wanted) = match violation.first() {
+            Some(_) if shows_violation => (violation.clone(), Vec::new()),
             _ if is_manual(view, current) => (vec![anchor], Vec::new()),
-            _ => (vec![anchor], vec![point.clone()]),
+            _ => (vec![anchor], vec![violation.clone()]),
         };
         let has_callout =
             |index: &usize| episodes[*index].op(view).is_some_and(|op| callouts::is_about(view, op));
@@ -68,13 +80,13 @@ impl Order {
     }
 }
 
-/// The losses, repairs and writes of the same key between the episodes of a violation, the latest first.
-fn causes<'a>(view: &View<'a>, episodes: &[Episode<'a>], point: &[usize]) -> Vec<usize> {
-    let Some(key) = point.first().and_then(|index| episodes[*index].op(view)).map(|op| &op.key) else {
+/// The possible causes of a violation, latest first: the data losses, repairs and writes of its key that lie between its episodes.
+fn causes<'a>(view: &View<'a>, episodes: &[Episode<'a>], violation: &[usize]) -> Vec<usize> {
+    let Some(key) = violation.first().and_then(|index| episodes[*index].op(view)).map(|op| &op.key) else {
         return Vec::new();
     };
-    let first = point.iter().min().copied().unwrap_or(0);
-    let last = point.iter().max().copied().unwrap_or(0);
+    let first = violation.iter().min().copied().unwrap_or(0);
+    let last = violation.iter().max().copied().unwrap_or(0);
     let is_cause = |index: &usize| match episodes[*index].op(view) {
         Some(Op { kind, key: written, .. }) => kind.is_write() && written == key,
         None => episodes[*index].concerns(view, key),
@@ -82,7 +94,7 @@ fn causes<'a>(view: &View<'a>, episodes: &[Episode<'a>], point: &[usize]) -> Vec
     (first + 1..last).rev().filter(is_cause).collect()
 }
 
-/// Whether a visitor's action, and no step of the scenario, came last before an episode.
+/// Whether the last action up to the start of an episode was a manual one, rather than a step of the scenario.
 fn is_manual(view: &View<'_>, episode: &Episode<'_>) -> bool {
     let acts = &view.trace().acts;
     let latest = acts[..acts.partition_point(|act| *act <= episode.start)].last();

@@ -1,6 +1,6 @@
-//! Chooses the episodes that fit a room, and lays them out.
+//! Chooses the episodes (requests, handoffs and the like) that fit into a picture of a given size, and lays them out.
 
-use super::arrows::{Arrow, Letters, Tone, Wording};
+use super::arrows::{Arrow, CharLimits, Tone, Wording};
 use super::axis::Axis;
 use super::bands::{Band, bands};
 use super::changes::{Change, History};
@@ -20,41 +20,53 @@ use ringside_sim::Op;
 use ringside_sim::trace::OpKind;
 use std::ops::Range;
 
-/// The height of the line that says what is left out, in pixels.
+/// The height of the "Not shown" line at the top of the diagram, in pixels.
 const HEAD: f64 = 15.0;
-/// The most bands that are drawn: the latest ones.
+/// The most faults that are drawn as bands. The latest ones are kept.
 const BANDS: usize = 16;
-/// The character limits for values: `SHORT` is always allowed, and those in `LONGER` are tried first.
-const SHORT: Letters = Letters { clients: 16, nodes: 16 };
-const LONGER: [Letters; 4] = [
-    Letters { clients: text::LONGEST, nodes: text::LONGEST },
-    Letters { clients: text::LONGEST, nodes: 24 },
-    Letters { clients: text::LONGEST, ..SHORT },
-    Letters { clients: 24, ..SHORT },
+/// How many of the latest requests are checked for long values and keys. The limit bounds the work on a long run.
+const SEARCHED: usize = 64;
+/// Below this height in pixels, a picture cannot stack labels, and uses [`Style::FLAT`].
+const FLAT_BELOW: f64 = 240.0;
+/// Below this width in pixels, a picture prefers more episodes to larger text.
+const SMALL_TEXT_BELOW: f64 = 860.0;
+/// The fraction of its width that a callout needs on the axis. The rest of its box may overlap the neighbouring columns.
+const CALLOUT_SHARE: f64 = 0.7;
+/// The character limits for values and keys that apply if none of [`LONGER`] fits.
+const SHORT: CharLimits = CharLimits { clients: 16, nodes: 16 };
+/// More generous character limits, in the order in which they are tried.
+const LONGER: [CharLimits; 4] = [
+    CharLimits { clients: text::LONGEST, nodes: text::LONGEST },
+    CharLimits { clients: text::LONGEST, nodes: 24 },
+    CharLimits { clients: text::LONGEST, ..SHORT },
+    CharLimits { clients: 24, ..SHORT },
 ];
 
-/// The part of a story to show, if the whole does not fit.
+/// The part of a run to show, if the whole run does not fit.
 #[derive(Clone, Copy)]
 pub(super) enum Window {
-    /// This topic or else the latest episode, and what [`Order`] puts next.
+    /// The episode with this topic (by default, the latest episode), and then others in the [`Order`] of their importance.
     Latest(Option<Topic>),
-    /// Like `Latest`, but without the other handoffs. That leaves room for the writes that explain what this one destroyed.
+    /// Like `Latest`, for a hinted handoff that did harm. Other handoffs are left out, to make space for the
+    /// writes that explain the harm.
     Handoff(Topic),
-    /// The first episodes that begin between two moments.
+    /// The episodes that begin between two times, as many as fit from the first one on.
     Between(Time, Time),
 }
 
-/// What a diagram is to show of its run.
+/// The options that decide which parts of a run a diagram shows.
 #[derive(Clone, Copy)]
-pub(super) struct Brief<'s> {
+pub(super) struct Options<'s> {
     pub(super) window: Window,
+    /// The events at which the story's caption changes. Background episodes are found through them.
     pub(super) beats: &'s [Beat],
-    /// The requests of the first violation.
-    pub(super) point: &'s [RequestId],
-    /// The requests that are drawn to scale, in place of all else.
+    /// The requests that show the run's first violation, such as a stale get and the write that it missed.
+    pub(super) violation: &'s [RequestId],
+    /// Groups of requests to draw to scale, for comparing latencies. If there are any, no other episode is drawn.
     pub(super) periods: &'s [Period],
     pub(super) hidden: Hidden,
-    /// Whether a reader compares the story under several choices, and so needs the same requests in each picture.
+    /// Whether the figure has controls that rerun the story with other settings. The diagram should then show the
+    /// same requests in every run.
     pub(super) is_tuned: bool,
 }
 
@@ -63,11 +75,11 @@ pub(super) struct Diagram<'a> {
     pub(super) style: Style,
     pub(super) lanes: Lanes<'a>,
     pub(super) axis: Axis,
-    /// In the order of their episodes.
+    /// The arrows, grouped by episode, with the earliest episode first.
     pub(super) arrows: Vec<Arrow<'a>>,
     pub(super) bands: Vec<Band>,
     pub(super) changes: Vec<Change>,
-    /// What is left out, such as `2 earlier requests`.
+    /// Phrases for what the diagram leaves out, such as `2 earlier requests`.
     pub(super) omitted: Vec<String>,
     pub(super) hidden: Hidden,
 }
@@ -79,42 +91,44 @@ struct Source<'v, 'a> {
     episodes: Vec<Episode<'a>>,
     bands: Vec<Band>,
     settings: History,
-    /// The positions that may be shown.
+    /// The range of trace positions that the diagram may show.
     limits: Range<u64>,
     wording: Wording,
-    /// The moments at which callouts begin, each with the width of its box.
+    /// The times at which callouts appear, each with the width of the callout's box.
     callouts: Vec<(Time, f64)>,
 }
 
-/// One way to draw some episodes.
+/// A candidate layout: which episodes to draw, and how compactly.
 #[derive(Clone)]
 struct Plan {
-    /// Their indices, in order.
+    /// The indices of the episodes to draw, in ascending order.
     shown: Vec<usize>,
     style: Style,
+    /// Whether each handoff, exchange or transfer is reduced to one arrow per pair of nodes.
     folds: bool,
-    /// Whether it leaves out the acks, so that the cause of a violation has room.
+    /// Whether acks are left out, to make space for the cause of a violation.
     drops_acks: bool,
 }
 
 impl<'a> Diagram<'a> {
-    /// Lays out the diagram. Long values are cut only as far as that makes room for more of the story.
-    pub(super) fn new(view: &View<'a>, size: Size, brief: Brief<'_>) -> Self {
-        let short = Self::with_letters(view, size, brief, SHORT);
+    /// Lays out the diagram. Long values are shortened only if that lets more arrows fit.
+    pub(super) fn new(view: &View<'a>, size: Size, options: Options<'_>) -> Self {
+        let short = Self::with_char_limits(view, size, options, SHORT);
         let is_long = |op: &Op| {
             let value = if let OpKind::Put(value) = &op.kind { value.as_str() } else { "" };
             [value, op.key.as_str()].iter().any(|words| words.len() > SHORT.nodes)
         };
-        if !view.trace().ops.iter().rev().take(64).any(is_long) {
+        if !view.trace().ops.iter().rev().take(SEARCHED).any(is_long) {
             return short;
         }
-        let mut longer = LONGER.iter().map(|letters| Self::with_letters(view, size, brief, *letters));
+        let mut longer =
+            LONGER.iter().map(|max_chars| Self::with_char_limits(view, size, options, *max_chars));
         longer.find(|long| long.fits() && long.arrows.len() >= short.arrows.len()).unwrap_or(short)
     }
 
-    fn with_letters(view: &View<'a>, size: Size, brief: Brief<'_>, letters: Letters) -> Self {
+    fn with_char_limits(view: &View<'a>, size: Size, options: Options<'_>, max_chars: CharLimits) -> Self {
         let trace = view.trace();
-        let (topic, position, limits) = match brief.window {
+        let (topic, position, limits) = match options.window {
             Window::Latest(None) => (None, view.position, 0..u64::MAX),
             Window::Latest(Some(topic)) | Window::Handoff(topic) => {
                 (Some(topic), topic.start(trace), 0..u64::MAX)
@@ -125,18 +139,19 @@ impl<'a> Diagram<'a> {
                 (None, first, first..last + 1)
             }
         };
-        let scaled: Vec<Topic> = brief
+        let scaled: Vec<Topic> = options
             .periods
             .iter()
             .flat_map(|period| &period.requests)
             .map(|request| Topic::Request(*request))
             .collect();
-        let point = brief.point.iter().map(|request| Topic::Request(*request));
-        let wanted: Vec<Topic> = topic.into_iter().chain(point).chain(scaled.iter().copied()).collect();
-        let mut episodes = episodes::near(view, brief.beats, position, &wanted);
+        let violation = options.violation.iter().map(|request| Topic::Request(*request));
+        let wanted: Vec<Topic> = topic.into_iter().chain(violation).chain(scaled.iter().copied()).collect();
+        let mut episodes = episodes::near(view, options.beats, position, &wanted);
         episodes.retain(|episode| {
-            let is_other_handoff = matches!((brief.window, episode.topic), (Window::Handoff(shown), Topic::Round(_)) if shown != episode.topic);
-            let is_hidden = brief.hidden.has(Detail::Background) && episode.is_background(view);
+            let is_other_handoff = matches!(episode.topic, Topic::Round(_))
+                && matches!(options.window, Window::Handoff(shown) if shown != episode.topic);
+            let is_hidden = options.hidden.has(Detail::Background) && episode.is_background(view);
             limits.contains(&episode.start) && !is_other_handoff && !is_hidden
         });
         let latest = episodes.partition_point(|episode| episode.start <= position).saturating_sub(1);
@@ -148,12 +163,12 @@ impl<'a> Diagram<'a> {
             bands: bands(view),
             settings: History::of(view),
             limits,
-            wording: Wording { letters, hidden: brief.hidden },
+            wording: Wording { max_chars, hidden: options.hidden },
             callouts: callouts::moments(view, size),
         };
-        if scaled.is_empty() || matches!(brief.window, Window::Between(..)) {
+        if scaled.is_empty() || matches!(options.window, Window::Between(..)) {
             let mut diagram =
-                source.lay_out(&source.choose(&Order::of(view, &source.episodes, anchor, brief)));
+                source.lay_out(&source.choose(&Order::of(view, &source.episodes, anchor, options)));
             diagram.axis.spread(diagram.lanes.room());
             return diagram;
         }
@@ -165,11 +180,12 @@ impl<'a> Diagram<'a> {
             folds: false,
             drops_acks: false,
         });
-        diagram.axis.draw_to_scale(brief.periods, &diagram.arrows, diagram.style, diagram.lanes.room());
+        diagram.axis.draw_to_scale(options.periods, &diagram.arrows, diagram.style, diagram.lanes.room());
         diagram
     }
 
-    /// Wordings of what is left out, after `lead`, longest first. Empty if the diagram is complete.
+    /// Alternative texts that list what the diagram leaves out, longest first. Each starts with `lead`. Empty if
+    /// nothing is left out.
     pub(super) fn omissions(&self, lead: &str) -> Vec<String> {
         let line = |listed: usize| {
             let more = if listed < self.omitted.len() { " and more" } else { "" };
@@ -192,43 +208,35 @@ impl Plan {
 }
 
 impl<'a> Source<'_, 'a> {
-    /// The largest and the smallest text for the room.
+    /// The styles with the largest and the smallest text that suit the picture's size.
     fn styles(&self) -> [Style; 2] {
         match is_narrow(self.size) {
-            _ if self.size.height < 240.0 => [Style::FLAT; 2],
+            _ if self.size.height < FLAT_BELOW => [Style::FLAT; 2],
             true => [Style::PHONE; 2],
             false => [Style::ROOMY, Style::TIGHT],
         }
     }
 
-    /// Chooses all episodes if they fit, folded and in small text if necessary, and otherwise as many as fit, in their order.
+    /// Chooses the episodes to draw, and their style. All episodes are drawn if they fit, folded and in small text if necessary.
+    /// Otherwise as many as fit are drawn, the most important first.
     fn choose(&self, order: &Order) -> Plan {
         let [large, small] = self.styles();
-        let style = if self.size.width < 860.0 { small } else { large };
-        let fits = |plan: &Plan| self.lay_out(plan).fits();
+        let style = if self.size.width < SMALL_TEXT_BELOW { small } else { large };
         let mut plan = Plan { shown: Vec::new(), style, folds: true, drops_acks: false };
         let causes = order.causes.iter().filter(|_| style != Style::FLAT);
         order.needed.iter().chain(causes).for_each(|index| plan.add(*index));
         let needed = plan.shown.len();
         let has_cause = plan.shown.iter().any(|index| self.episodes[*index].op(self.view).is_none());
-        plan.drops_acks = has_cause && plan.shown.len() > 1 && !fits(&Plan { style: small, ..plan.clone() });
-        for group in &order.wanted {
-            for index in group {
-                let mut longer = plan.clone();
-                longer.add(*index);
-                if longer.shown.len() > plan.shown.len() && !fits(&longer) {
-                    break;
-                }
-                plan = longer;
-            }
-        }
+        plan.drops_acks =
+            has_cause && plan.shown.len() > 1 && !self.fits(&Plan { style: small, ..plan.clone() });
+        let plan = self.fill(plan, &order.wanted);
         let all = Plan { shown: (0..self.episodes.len()).collect(), ..plan };
         let mut better = Vec::new();
         if plan.shown == all.shown {
             let ways = [(large, false), (style, false), (large, true)];
             better.extend(ways.map(|(style, folds)| Plan { style, folds, ..all.clone() }));
         } else if style != small && all.shown.len() <= plan.shown.len() * 2 {
-            // Small text cannot double the number of episodes that fit.
+            // Try all episodes in small text, but only if at least half of them fit already: small text never saves more than that.
             better.push(Plan { style: small, ..all });
         }
         if better.is_empty() && plan.shown.len() > needed {
@@ -236,21 +244,41 @@ impl<'a> Source<'_, 'a> {
         }
         let smallest = Plan { style: small, ..plan.clone() };
         better.push(plan);
-        // A box may reach a little over its neighbours.
         let has_room_for_callouts = |plan: &&Plan| {
             let mut diagram = self.lay_out(plan);
-            diagram.fits() && diagram.axis.width(0.7) <= diagram.lanes.right - diagram.lanes.left
+            diagram.fits() && diagram.axis.width(CALLOUT_SHARE) <= diagram.lanes.right - diagram.lanes.left
         };
         let is_whole = smallest.shown.len() == self.episodes.len();
         let found = better
             .iter()
             .find(has_room_for_callouts)
-            .or_else(|| better.iter().find(|plan| !is_whole && fits(plan)));
+            .or_else(|| better.iter().find(|plan| !is_whole && self.fits(plan)));
         found.cloned().unwrap_or(smallest)
     }
 
+    /// Adds episodes to a plan, group by group. Each group stops at its first episode that does not fit.
+    fn fill(&self, mut plan: Plan, groups: &[Vec<usize>]) -> Plan {
+        for group in groups {
+            for index in group {
+                let mut longer = plan.clone();
+                longer.add(*index);
+                if longer.shown.len() > plan.shown.len() && !self.fits(&longer) {
+                    break;
+                }
+                plan = longer;
+            }
+        }
+        plan
+    }
+
+    fn fits(&self, plan: &Plan) -> bool {
+        self.lay_out(plan).fits()
+    }
+
     fn lay_out(&self, plan: &Plan) -> Diagram<'a> {
-        let (view, size, style) = (self.view, self.size, plan.style);
+        let view = self.view;
+        let size = self.size;
+        let style = plan.style;
         let shown: &[&Episode<'a>] =
             &plan.shown.iter().map(|index| &self.episodes[*index]).collect::<Vec<_>>();
         let mut arrows: Vec<Arrow<'a>> = Vec::new();
@@ -273,19 +301,10 @@ impl<'a> Source<'_, 'a> {
         arrows.retain(|arrow| lanes.y(arrow.from).and(lanes.y(arrow.to)).is_some());
         let mut omitted = self.omitted(plan, &lanes, all - arrows.len());
         omitted.extend((acks > 0).then(|| text::counted(acks, "ack")));
-        // Show faults from the first episode to the last arrow, and beyond those where the diagram reaches an end of the story.
-        let first =
-            shown.first().filter(|_| plan.shown[0] > 0).map_or(self.limits.start, |first| first.start);
-        let is_cut_short = plan.shown.last().is_some_and(|last| last + 1 < self.episodes.len());
-        let last = arrows.iter().map(|arrow| arrow.end.position()).max().filter(|_| is_cut_short);
-        let within = first..last.map_or(self.limits.end, |last| last + 1);
-        let meets = |band: &&Band| band.from < within.end && band.to.is_none_or(|to| to > first);
-        let has_lane = |band: &&Band| band.nodes.iter().any(|node| lanes.y(Party::Node(*node)).is_some());
-        let mut bands: Vec<Band> =
-            self.bands.iter().rev().filter(meets).filter(has_lane).take(BANDS).cloned().collect();
+        let within = self.shown_positions(plan, &arrows);
+        let bands = self.bands_within(&within, &lanes);
         let mut ends = Vec::new();
-        for band in &mut bands {
-            band.to = band.to.filter(|to| within.contains(to));
+        for band in &bands {
             let from = Some(band.from).filter(|from| within.contains(from));
             ends.extend(from.or(band.to).map(|from| (Tick::at(from), Tick::at(band.to.unwrap_or(from)))));
         }
@@ -301,9 +320,30 @@ impl<'a> Source<'_, 'a> {
         Diagram { size, style, lanes, axis, arrows, bands, changes, omitted, hidden: self.wording.hidden }
     }
 
-    /// What a diagram leaves out, if `dropped` of its arrows have no lanes.
+    /// The trace positions whose faults and callouts are drawn: from the plan's first episode to its last arrow. If no episode is
+    /// left out at one end, the range extends to the diagram's limit at that end.
+    fn shown_positions(&self, plan: &Plan, arrows: &[Arrow<'_>]) -> Range<u64> {
+        let first = plan.shown.first().filter(|first| **first > 0);
+        let start = first.map_or(self.limits.start, |first| self.episodes[*first].start);
+        let is_cut_short = plan.shown.last().is_some_and(|last| last + 1 < self.episodes.len());
+        let last = arrows.iter().map(|arrow| arrow.end.position()).max().filter(|_| is_cut_short);
+        start..last.map_or(self.limits.end, |last| last + 1)
+    }
+
+    /// The latest faults that overlap a range of trace positions and affect a node with a lane. A fault that ends after the
+    /// range is returned without an end.
+    fn bands_within(&self, within: &Range<u64>, lanes: &Lanes<'_>) -> Vec<Band> {
+        let overlaps = |band: &&Band| band.from < within.end && band.to.is_none_or(|to| to > within.start);
+        let has_lane = |band: &&Band| band.nodes.iter().any(|node| lanes.y(Party::Node(*node)).is_some());
+        let latest = self.bands.iter().rev().filter(overlaps).filter(has_lane).take(BANDS);
+        latest.map(|band| Band { to: band.to.filter(|to| within.contains(to)), ..band.clone() }).collect()
+    }
+
+    /// Phrases for what a plan leaves out, such as `2 earlier requests`. `dropped` counts the arrows whose sender
+    /// or receiver has no lane.
     fn omitted(&self, plan: &Plan, lanes: &Lanes<'_>, dropped: usize) -> Vec<String> {
-        let (view, ops) = (self.view, self.view.trace().requests());
+        let view = self.view;
+        let ops = self.view.trace().requests();
         let shown = || plan.shown.iter().map(|index| &self.episodes[*index]);
         let before = |position: u64| ops.partition_point(|op| op.start_at < position);
         let earlier = before(shown().next().map_or(self.limits.start, |first| first.start));
@@ -339,7 +379,7 @@ impl<'a> Source<'_, 'a> {
         requests.into_iter().flatten().chain(self.omitted_losses(plan)).chain(counts).collect()
     }
 
-    /// The losses of data that a diagram leaves out, in the words that it would have for them: `tombstone collected at B`.
+    /// Phrases for the data losses that a plan leaves out, worded like their labels: `tombstone collected at B`.
     fn omitted_losses(&self, plan: &Plan) -> Vec<String> {
         let hidden = self.episodes.iter().enumerate().filter(|(index, _)| !plan.shown.contains(index));
         let losses = hidden.filter(|(_, episode)| matches!(episode.topic, Topic::Loss(_)));
@@ -355,7 +395,7 @@ impl<'a> Source<'_, 'a> {
     }
 }
 
-/// Requests that a diagram leaves out: `Bob’s later get`, or `2 later requests`. `None` if there are none.
+/// A phrase for requests that a diagram leaves out: `Bob’s later get`, or `2 later requests`. `None` if there are none.
 fn omitted_requests<'o>(mut requests: impl ExactSizeIterator<Item = &'o Op>, when: &str) -> Option<String> {
     let count = requests.len();
     let first = requests.next()?;

@@ -1,4 +1,5 @@
-//! The episodes of a story: a request, a handoff, an anti-entropy exchange, the transfers of a membership change, or a loss of data.
+//! Groups the events of a run into *episodes*, which a diagram shows or leaves out as a whole. An episode is a request, a hinted
+//! handoff, an anti-entropy exchange, the transfers of a membership change, or a loss of data.
 
 use super::arrows::{self, Arrow, Labeller, Wording};
 use super::folded;
@@ -13,22 +14,26 @@ use ringside_core::{Change, Key, Kind, NodeId, Note, RequestId};
 use ringside_sim::{Event, MessageId, Op, Trace, What};
 use std::cell::OnceCell;
 
-/// The most episodes on each side of a position. No diagram has room for more.
+/// The most episodes that are collected before, and after, the current trace position. No diagram has space for more.
 const NEAR: usize = 12;
 /// The most messages of an episode that are drawn.
 const MESSAGES: usize = 48;
-/// How many actions, beats or messages are searched on each side of a position, however long the run is.
+/// How many actions, captions or messages are searched before, and after, a trace position. The limit bounds the work on a long run.
 const SEARCHED: usize = 256;
+/// How many messages after the start of a membership change are searched for its transfers, which are mixed with other traffic.
+const SEARCHED_FOR_TRANSFERS: usize = 8 * SEARCHED;
+/// The most causes that are followed back from a message to find the first message of its round.
+const MOST_CAUSES: usize = 12;
 
-/// The owner of a lane.
+/// The client or node that a lane of the diagram belongs to.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Party<'a> {
     Client(&'a str),
     Node(NodeId),
 }
 
-/// A point in the order of events. Each position has several ticks, so that an arrow can begin and end within one event, and
-/// callouts can begin between two events.
+/// A point in the order of events, finer than a trace position. Each position has several ticks, so that an arrow can begin and end
+/// within one event, and a callout can appear between two events.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) struct Tick(pub(super) u64);
 
@@ -36,17 +41,19 @@ pub(super) struct Tick(pub(super) u64);
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Topic {
     Request(RequestId),
+    /// The anti-entropy exchange that begins with this message.
     Exchange(MessageId),
+    /// The transfers of the membership change that begins at this trace position.
     Rebalance(u64),
-    /// This message and the chain of its answers, such as a hint and its ack or a round of gossip.
+    /// A message and the chain of replies to it, such as a hint and its ack, or a round of gossip.
     Round(MessageId),
-    /// The event at this position, in which a node loses data without any message.
+    /// The event at this trace position, in which a node loses data without any message.
     Loss(u64),
 }
 
 pub(super) struct Episode<'a> {
     pub(super) topic: Topic,
-    /// The position at which it begins.
+    /// The trace position at which the episode begins.
     pub(super) start: u64,
     messages: Vec<MessageId>,
     arrows: OnceCell<Vec<Arrow<'a>>>,
@@ -60,12 +67,14 @@ impl Tick {
         Self(position * Self::PER_POSITION)
     }
 
-    /// The `nth` moment between a position and the next one.
+    /// The `nth` spare tick between the event at `position` and the next event. The first two ticks of a position
+    /// are reserved for arrows.
     pub(super) fn after(position: u64, nth: usize) -> Self {
         Self(Self::at(position).0 + (nth as u64 + 2).min(Self::PER_POSITION - 1))
     }
 
-    /// The end of an arrow that begins at `start`.
+    /// The tick at which an arrow ends, given the trace positions of its end and its `start`. It is always later
+    /// than the starting tick.
     pub(super) fn ending(position: u64, start: u64) -> Self {
         Self(Self::at(position).0.max(Self::at(start).0 + 1))
     }
@@ -88,13 +97,14 @@ impl Topic {
 
     pub(super) fn of_message(trace: &Trace, id: MessageId) -> Self {
         let kind = |id: &MessageId| trace.message(*id).envelope.message.kind();
-        // Gossip may set off a handoff or a transfer, which is a round of its own.
+        // Gossip may trigger a handoff or a transfer. That is a separate episode, so the chain of causes stops
+        // between gossip and other messages.
         let related = |other: &MessageId| (kind(other) == Kind::Gossip) == (kind(&id) == Kind::Gossip);
         let cause = |id: &MessageId| delivered(trace, trace.message(*id).sent_at).filter(related);
         match trace.message(id).envelope.message.request() {
             Some(request) => Self::Request(request),
             None => Exchange::root_of(trace, id).map_or_else(
-                || Self::Round(std::iter::successors(Some(id), cause).take(NEAR).last().unwrap_or(id)),
+                || Self::Round(std::iter::successors(Some(id), cause).take(MOST_CAUSES).last().unwrap_or(id)),
                 Self::Exchange,
             ),
         }
@@ -114,7 +124,8 @@ impl Topic {
             Self::Exchange(root) => Exchange::of(trace, root, u64::MAX).messages,
             Self::Rebalance(begun) => {
                 let first = trace.messages.partition_point(|message| message.sent_at < begun);
-                let later = (first..trace.messages.len()).take(8 * SEARCHED).map(|at| MessageId(at as u32));
+                let later =
+                    (first..trace.messages.len()).take(SEARCHED_FOR_TRANSFERS).map(|at| MessageId(at as u32));
                 let mut transfers: Vec<_> =
                     later.filter(|id| Subject::Rebalance(begun).follows(trace, *id)).collect();
                 let last = transfers.last().map_or(begun, |id| trace.message(*id).sent_at);
@@ -135,11 +146,12 @@ impl Topic {
     }
 }
 
+/// The message that the event at a trace position delivers, if any.
 fn delivered(trace: &Trace, position: u64) -> Option<MessageId> {
     if let What::Delivered(id) = event(trace, position)?.what { Some(id) } else { None }
 }
 
-/// The message that the last event delivered, or else the last that was sent.
+/// The message that the view's current event delivered, or else the latest message sent so far.
 pub(super) fn last_message(view: &View<'_>) -> Option<MessageId> {
     let sent = view.trace().messages.partition_point(|message| message.sent_at <= view.position) as u32;
     delivered(view.trace(), view.position).or(sent.checked_sub(1).map(MessageId))
@@ -150,8 +162,8 @@ pub(super) fn around<T>(items: &[T], index: usize, most: usize) -> &[T] {
     &items[index.saturating_sub(most)..(index + most).min(items.len())]
 }
 
-/// The episodes around a position, in order. The `wanted` ones are among them, however far they are. Workload requests are omitted as
-/// background traffic, unless the view's request belongs to a workload.
+/// The episodes near a trace position, in chronological order. The `wanted` episodes are included however far away they are.
+/// Workload requests are left out as background traffic, unless the view's own request belongs to a workload.
 pub(super) fn near<'a>(view: &View<'a>, beats: &[Beat], position: u64, wanted: &[Topic]) -> Vec<Episode<'a>> {
     let trace = view.trace();
     let mut topics: Vec<Topic> = wanted.to_vec();
@@ -181,7 +193,8 @@ pub(super) fn near<'a>(view: &View<'a>, beats: &[Beat], position: u64, wanted: &
     let near = around(&topics, topics.partition_point(|topic| topic.start(trace) <= position), NEAR);
     for topic in topics.iter().filter(|topic| near.contains(topic) || wanted.contains(topic)) {
         if episodes.iter().all(|episode| episode.topic != *topic) {
-            let (start, mut messages) = (topic.start(trace), topic.messages(trace));
+            let start = topic.start(trace);
+            let mut messages = topic.messages(trace);
             // One handoff's chain of replies may lead into the next handoff, so drop messages that an earlier episode already has.
             messages.retain(|id| episodes.iter().all(|earlier| !earlier.messages.contains(id)));
             episodes.push(Episode {
@@ -199,9 +212,11 @@ pub(super) fn near<'a>(view: &View<'a>, beats: &[Beat], position: u64, wanted: &
     episodes
 }
 
-/// The handoffs around a position that changed a copy of the view's key. The story narrates only the first few.
+/// The hint messages near a trace position that changed a replica of the view's key. They are searched separately because only the
+/// first few handoffs get a caption.
 fn handoffs<'v>(view: &'v View<'_>, position: u64) -> impl Iterator<Item = MessageId> + 'v {
-    let (trace, key) = (view.trace(), view.key());
+    let trace = view.trace();
+    let key = view.key();
     let messages = &trace.messages;
     let middle = messages.partition_point(|message| message.sent_at <= position);
     let near = middle.saturating_sub(SEARCHED)..(middle + SEARCHED).min(messages.len());
@@ -227,7 +242,7 @@ fn change_begun(event: &Event) -> Option<&Change> {
 }
 
 impl<'a> Episode<'a> {
-    /// Its arrows. They are made once, on demand, since most episodes near a position do not fit.
+    /// The episode's arrows. They are built on first use and cached, since most episodes near a position are never drawn.
     pub(super) fn arrows(&self, view: &View<'a>, wording: Wording) -> &[Arrow<'a>] {
         self.arrows.get_or_init(|| {
             if let Topic::Loss(position) = self.topic {
@@ -238,7 +253,8 @@ impl<'a> Episode<'a> {
         })
     }
 
-    /// Its arrows where room is short. Those of a request stay as they are.
+    /// The episode's arrows for a crowded diagram: background traffic is reduced to one arrow per pair of nodes.
+    /// Other episodes keep all arrows.
     pub(super) fn folded(&self, view: &View<'a>, wording: Wording) -> &[Arrow<'a>] {
         if !self.is_folded(view) {
             return self.arrows(view, wording);
@@ -249,20 +265,22 @@ impl<'a> Episode<'a> {
         })
     }
 
-    /// Whether it can be folded. A selected message must stay visible, and gossip carries no keys.
+    /// Whether a crowded diagram may reduce the episode to fewer arrows. Only background traffic is reduced, and not if the user has
+    /// selected one of its messages.
     pub(super) fn is_folded(&self, view: &View<'_>) -> bool {
         self.is_background(view) && view.selection.message.is_none_or(|id| !self.messages.contains(&id))
     }
 
-    /// Whether it is a handoff, an exchange or a transfer.
+    /// Whether the episode is a hinted handoff, an anti-entropy exchange or a transfer.
     pub(super) fn is_background(&self, view: &View<'_>) -> bool {
         let first = self.messages.first().map(|id| view.trace().message(*id).envelope.message.kind());
         matches!(first, Some(Kind::Hint | Kind::Merkle | Kind::Transfer))
     }
 
-    /// The arrows, of which the first names the membership change that they belong to.
+    /// If the episode is a membership change, prefixes the label of the first arrow with the kind of change, such as `join`.
     fn named(&self, view: &View<'a>, mut arrows: Vec<Arrow<'a>>) -> Vec<Arrow<'a>> {
-        if let (Topic::Rebalance(begun), Some(first)) = (self.topic, arrows.first_mut())
+        if let Topic::Rebalance(begun) = self.topic
+            && let Some(first) = arrows.first_mut()
             && let Some(change) = event(view.trace(), begun).and_then(change_begun)
         {
             first.label.words =
@@ -275,7 +293,7 @@ impl<'a> Episode<'a> {
         if let Topic::Request(request) = self.topic { view.trace().op(request) } else { None }
     }
 
-    /// Whether it loses data, or carries versions of this key.
+    /// Whether the episode is a loss of data, or one of its messages carries versions of `key`.
     pub(super) fn concerns(&self, view: &View<'_>, key: &Key) -> bool {
         let carries = |id: &MessageId| carried(&view.trace().message(*id).envelope.message, key).is_some();
         matches!(self.topic, Topic::Loss(_)) || self.messages.iter().any(carries)
@@ -285,7 +303,8 @@ impl<'a> Episode<'a> {
         view.key().is_none_or(|key| self.concerns(view, key))
     }
 
-    /// Whether nothing of it is still to come.
+    /// Whether the episode's request has ended by the view's position, and none of its messages is recorded to
+    /// arrive or be lost later.
     pub(super) fn has_ended(&self, view: &View<'a>) -> bool {
         let has_arrived =
             |id: &MessageId| view.trace().message(*id).fate.is_none_or(|fate| fate.position <= view.position);
@@ -293,7 +312,7 @@ impl<'a> Episode<'a> {
             && self.messages.iter().all(has_arrived)
     }
 
-    /// How many of its messages have no arrow.
+    /// How many of the episode's messages exceed the limit [`MESSAGES`], and so get no arrow.
     pub(super) const fn omitted(&self) -> usize {
         self.messages.len().saturating_sub(MESSAGES)
     }

@@ -1,6 +1,7 @@
-//! The arrows of an exchange, a handoff or a transfer where room is short: only those that carry data.
+//! Folds background traffic for a crowded diagram: an anti-entropy exchange, a handoff or a transfer keeps only
+//! the arrows that carry data.
 
-use super::arrows::{Arrow, Label, Labeller, Role, Tone};
+use super::arrows::{Arrow, Label, Labeller, Role, Tone, was_lost};
 use crate::View;
 use crate::facts::delivery::carried;
 use crate::narration::label;
@@ -8,7 +9,8 @@ use ringside_core::node::anti_entropy::Comparison;
 use ringside_core::{Kind, Message};
 use ringside_sim::MessageRecord;
 
-/// One arrow for each pair of nodes between which keys moved. If none did, the first message stands for all, or the one that was lost.
+/// Reduces an episode to one arrow for each sender and receiver between which keys were sent. If no keys were sent, a single arrow
+/// remains: the last lost message, or else the first message.
 pub(super) fn fold<'a>(view: &View<'a>, labeller: &Labeller<'_, 'a>, all: &[Arrow<'a>]) -> Vec<Arrow<'a>> {
     let record =
         |arrow: &Arrow<'a>| if let Role::Message(message) = arrow.role { Some(message) } else { None };
@@ -44,10 +46,6 @@ pub(super) fn fold<'a>(view: &View<'a>, labeller: &Labeller<'_, 'a>, all: &[Arro
         folded.extend(last.map(|arrow| Arrow { label, ..arrow.clone() }));
     }
     folded
-}
-
-fn was_lost(message: &MessageRecord) -> bool {
-    message.fate.is_some_and(|fate| fate.lost.is_some())
 }
 
 /// The number of keys whose versions a message carries.

@@ -1,6 +1,6 @@
-//! The size of labels, and the places at which they are tried.
+//! Measures the labels of arrows, draws their value chips, and lists the places at which a label is tried.
 
-use super::arrows::{Arrow, Label, Role, Tone};
+use super::arrows::{Arrow, Label, Role, Tone, was_lost};
 use crate::draw::chip::{Chip, Finish};
 use crate::draw::geometry::Rect;
 use crate::draw::mark::{Ink, Lettering, Mark, Point};
@@ -11,22 +11,23 @@ use crate::{Size, View};
 /// The height of a line of text, as a multiple of its font size.
 pub(super) const LINE: f64 = 1.1;
 
-/// The size of letters, and the room around them.
+/// The font size and spacing of a diagram.
 #[derive(Clone, Copy, PartialEq)]
 pub(super) struct Style {
+    /// The font size, in pixels.
     pub(super) size: f64,
-    /// The length of an arrow beyond its label, in pixels.
+    /// How much longer an arrow is than its label, in pixels.
     pub(super) padding: f64,
 }
 
 impl Style {
     pub(super) const ROOMY: Self = Self { size: 12.5, padding: 22.0 };
     pub(super) const TIGHT: Self = Self { size: 11.0, padding: 10.0 };
-    /// For a low room, in which labels cannot stand above each other.
+    /// The style for a picture that is too low to stack labels.
     pub(super) const FLAT: Self = Self { size: 10.5, padding: 26.0 };
     pub(super) const PHONE: Self = Self { size: 11.0, padding: 2.0 };
 
-    /// The letters of an arrow's words. Those that name a mechanism are bold.
+    /// The font of an arrow's text. Requests and answers are bold, as are the names of mechanisms in the roomy style.
     pub(super) fn lettering(self, arrow: &Arrow<'_>) -> Lettering {
         let plain = Lettering::plain(self.size);
         match arrow.role {
@@ -37,10 +38,11 @@ impl Style {
         }
     }
 
-    /// The text of each chip, whether it is filled, and its width. Many siblings share one chip.
+    /// For each value chip of a label: its text, whether it is drawn filled (up to date), and its width. Many
+    /// siblings share one chip.
     fn chips(self, label: &Label) -> Vec<(String, bool, f64)> {
-        let crowd = label.crowd.clone().map(|crowd| vec![(crowd, !label.values.behind)]);
-        let chips = crowd.unwrap_or_else(|| label.values.versions.clone());
+        let sibling_count = label.sibling_count.clone().map(|text| vec![(text, !label.values.behind)]);
+        let chips = sibling_count.unwrap_or_else(|| label.values.versions.clone());
         let chip = |(value, fresh): (String, bool)| {
             let words = label.timestamp.iter().fold(value, |value, stamp| format!("{value} @ {stamp}"));
             let width = Lettering::plain(self.size).mono().width(&words) + self.size * 2.0 - 13.0;
@@ -73,7 +75,7 @@ impl Style {
         Size::new(width, self.size * 1.44)
     }
 
-    /// The words of a loss of data. A phone breaks them into lines, since it has height to spare but no width.
+    /// The lines of the label of a data loss. Only the phone style wraps the text, since a phone has height to spare but no width.
     pub(super) fn lines_of_loss(self, arrow: &Arrow<'_>) -> Vec<String> {
         /// The width of a line on a phone, as a multiple of the font size.
         const WIDTH: f64 = 5.5;
@@ -81,11 +83,11 @@ impl Style {
         wrapped(&arrow.label.words, self.lettering(arrow), width)
     }
 
-    /// The least horizontal length of an arrow.
+    /// The minimum horizontal length of an arrow, in pixels.
     pub(super) fn length(self, arrow: &Arrow<'_>) -> f64 {
         match arrow.role {
-            Role::Message(message) if message.fate.is_some_and(|fate| fate.lost.is_some()) => self.size * 3.0,
-            // Words on a steep arrow need less than their width.
+            Role::Message(message) if was_lost(message) => self.size * 3.0,
+            // On a phone the arrows are steep, so a text may be wider than the horizontal length of its arrow.
             Role::Message(_) if self == Self::PHONE && !arrow.label.has_chips() => {
                 self.label_size(arrow).width * 0.65
             }
@@ -98,7 +100,7 @@ impl Style {
         }
     }
 
-    /// Whether an answer's label stands beside its arrow, since the request's label is in the way above it.
+    /// Whether an answer's label goes beside its arrow, because the request's label takes the usual place at the client's lane.
     pub(super) fn is_aside(self, arrow: &Arrow<'_>) -> bool {
         matches!(arrow.role, Role::Answer(op) if op.start_at == arrow.end.position()
             || self == Self::PHONE && op.kind.is_write())
@@ -114,7 +116,8 @@ impl Style {
         }
     }
 
-    /// An arrow's chips, side by side. During a quiz question no rim is dashed, since that would give away which version is stale.
+    /// The marks of an arrow's value chips, side by side in `rect`. During a quiz question no outline is dashed, since that would
+    /// give away which version is stale.
     pub(super) fn chip_marks(
         self,
         view: &View<'_>,
@@ -145,7 +148,7 @@ impl Style {
     }
 }
 
-/// The places for a box around another one, the best first.
+/// Candidate centres for a box of this size next to `other`, the best first.
 pub(super) fn beside(other: Rect, size: Size) -> Vec<Point> {
     let x = f64::midpoint(other.size.width, size.width) + 4.0;
     let y = f64::midpoint(other.size.height, size.height) + 2.0;

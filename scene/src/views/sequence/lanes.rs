@@ -1,4 +1,4 @@
-//! The lanes: the nodes in cluster order, with clients alternately above and below them.
+//! The horizontal lanes of the sequence diagram: the nodes in cluster order, with clients alternately above and below them.
 
 use super::arrows::{Arrow, Role, WORKLOAD};
 use super::episodes::Party;
@@ -15,22 +15,30 @@ use ringside_core::NodeId;
 use ringside_sim::Act;
 use std::ops::Range;
 
-/// The distances between lanes in pixels: the least, the least with room for chips between them, and the most.
-const STEPS: [f64; 3] = [16.0, 30.0, 76.0];
+/// The minimum distance between lanes, in pixels. Lanes with arrows are left out rather than packed closer.
+const LEAST_STEP: f64 = 16.0;
+/// The distance between lanes at which value chips fit between them. Lanes without arrows are drawn only if they keep this distance.
+const ROOMY_STEP: f64 = 30.0;
+/// The maximum distance between lanes, in pixels.
+const MOST_STEP: f64 = 76.0;
+/// The largest share of the picture's width that the names of the lanes may take.
+const NAME_SHARE: f64 = 0.24;
 /// How many steps of the scenario, and how many manual actions, are searched for clients.
 const SEARCHED: usize = 256;
 
 pub(super) struct Lanes<'a> {
-    /// From the top.
+    /// The client or node of each lane, from top to bottom.
     pub(super) parties: Vec<Party<'a>>,
+    /// The y coordinate of the first lane.
     pub(super) top: f64,
+    /// The distance between neighbouring lanes, in pixels.
     pub(super) step: f64,
-    /// Where the lines begin and end. Names stand to the left.
+    /// The x coordinate at which the lanes' lines begin. The names are to the left of it.
     pub(super) left: f64,
     pub(super) right: f64,
     pub(super) hidden_nodes: usize,
     pub(super) hidden_clients: usize,
-    /// Whether every arrow has its lanes.
+    /// Whether the sender and the receiver of every arrow have a lane.
     pub(super) complete: bool,
     lettering: Lettering,
     /// Whether nodes are shown by their short labels, because their full names do not fit.
@@ -38,7 +46,7 @@ pub(super) struct Lanes<'a> {
 }
 
 impl<'a> Lanes<'a> {
-    /// The lanes below `head` pixels. Where there is no room for all, those without arrows are left out first.
+    /// Lays out the lanes, leaving `head` pixels free at the top. If not all lanes fit, those without arrows are left out first.
     pub(super) fn new(view: &View<'a>, arrows: &[Arrow<'a>], size: Size, head: f64, style: Style) -> Self {
         let mut used: Vec<Party<'a>> = Vec::new();
         for party in arrows.iter().flat_map(|arrow| [arrow.from, arrow.to]) {
@@ -51,12 +59,13 @@ impl<'a> Lanes<'a> {
         let above = clients.iter().step_by(2).rev().copied();
         let mut parties: Vec<_> =
             above.chain(nodes).chain(clients.iter().skip(1).step_by(2).copied()).collect();
-        // A row for the labels of the outer clients, and one for the times.
+        // Reserve rows of text above and below the lanes, for the labels of the outermost clients and for the time labels.
         let row = style.size * 1.9;
-        let (top, foot) =
-            (head + row + 1.0, if clients.len() > 1 && style != Style::FLAT { row * 1.8 } else { row * 1.1 });
+        let top = head + row + 1.0;
+        let foot = if clients.len() > 1 && style != Style::FLAT { row * 1.8 } else { row * 1.1 };
         let room = (size.height - top - foot).max(0.0);
-        let [most, roomy, _] = STEPS.map(|step| (room / step) as usize + 1);
+        let most = (room / LEAST_STEP) as usize + 1;
+        let roomy = (room / ROOMY_STEP) as usize + 1;
         let complete = used.len() <= most;
         used.truncate(most.max(2));
         let mut spare = roomy.saturating_sub(used.len());
@@ -67,7 +76,7 @@ impl<'a> Lanes<'a> {
             kept
         });
         let gaps = parties.len().saturating_sub(1) as f64;
-        let step = (room / gaps.max(1.0)).min(STEPS[2]);
+        let step = (room / gaps.max(1.0)).min(MOST_STEP);
         let shown_nodes = parties.iter().filter(|party| matches!(party, Party::Node(_))).count();
         let mut lanes = Self {
             top: top + (room - step * gaps) / 2.0,
@@ -81,7 +90,7 @@ impl<'a> Lanes<'a> {
             shortened: false,
             parties,
         };
-        let limit = size.width * 0.24;
+        let limit = size.width * NAME_SHARE;
         lanes.shortened = view.setup().nodes().any(|node| lanes.width(view, Party::Node(node)) > limit);
         let widest = lanes.parties.iter().map(|party| lanes.width(view, *party)).fold(0.0, f64::max);
         lanes.left = widest.min(limit) + style.padding * 0.3 + 10.0;
@@ -97,10 +106,11 @@ impl<'a> Lanes<'a> {
         self.parties.iter().filter_map(|party| if let Party::Node(node) = party { Some(*node) } else { None })
     }
 
-    /// Writes the name of each datacenter above its first lane, where the lanes leave room for that.
+    /// Writes the name of each datacenter above its first lane, if the lanes are far enough apart.
     pub(super) fn draw_datacenters(&self, view: &View<'a>, canvas: &mut Canvas) {
         let mut previous = None;
-        for node in self.nodes().filter(|_| self.step >= STEPS[1] + 12.0 && view.setup().centres.len() > 1) {
+        for node in self.nodes().filter(|_| self.step >= ROOMY_STEP + 12.0 && view.setup().centres.len() > 1)
+        {
             let datacenter = view.setup().centre(node);
             if let Some((datacenter, y)) =
                 datacenter.zip(self.y(Party::Node(node))).filter(|_| datacenter != previous)
@@ -112,7 +122,7 @@ impl<'a> Lanes<'a> {
         }
     }
 
-    /// The horizontal extent of the lines.
+    /// The range of x coordinates that the lanes' lines cover.
     pub(super) fn room(&self) -> Range<f64> {
         self.left..self.right.max(self.left + 1.0)
     }
@@ -121,7 +131,8 @@ impl<'a> Lanes<'a> {
         self.top + self.step * self.parties.len().saturating_sub(1) as f64
     }
 
-    /// Where the client of a request or an answer is: -1 above the nodes, 1 below them.
+    /// The side on which the client of a request or an answer has its lane: -1 above the nodes, 1 below them.
+    /// `None` for other arrows.
     pub(super) fn side(&self, arrow: &Arrow<'_>) -> Option<f64> {
         let client = match arrow.role {
             Role::Request => arrow.from,
@@ -152,11 +163,12 @@ impl<'a> Lanes<'a> {
     }
 
     pub(super) fn draw_names(&self, view: &View<'a>, canvas: &mut Canvas) {
-        let (lettering, right) = (self.lettering.anchor(Anchor::End), self.left - 7.0);
+        let lettering = self.lettering.anchor(Anchor::End);
+        let right = self.left - 7.0;
         let initials = self.has_initials(view);
         for (index, party) in self.parties.iter().enumerate() {
-            let (end, name) =
-                (Point::new(right, self.top + self.step * index as f64), &self.name(view, *party));
+            let end = Point::new(right, self.top + self.step * index as f64);
+            let name = &self.name(view, *party);
             let node = match *party {
                 Party::Node(node) => node,
                 Party::Client(client) => {
@@ -177,8 +189,8 @@ impl<'a> Lanes<'a> {
                 let end = centre.moved(-radius - 5.0, 0.0);
                 canvas.label(&Label::new(name, lettering, Ink::Text), end, end.x);
             }
-            if let Some(clock) = node::clock(view, node).filter(|_| self.step >= STEPS[1] + 8.0) {
-                // On the last lane the clock skew goes above the name, since the times are below.
+            if let Some(clock) = node::clock(view, node).filter(|_| self.step >= ROOMY_STEP + 8.0) {
+                // On the last lane the clock skew goes above the node's name, since the time labels are below that lane.
                 let side = if index + 1 == self.parties.len() { -1.0 } else { 1.0 };
                 let at = Point::new(3.0, end.y + side * (radius + 8.0));
                 canvas.label(&Label::new(clock, left(10.5), Ink::Muted), at, self.right / 2.0);
@@ -191,13 +203,13 @@ impl<'a> Lanes<'a> {
         }
     }
 
-    /// The line of a lane at this height.
+    /// The line of the lane at the y coordinate `y`.
     pub(super) const fn line(&self, y: f64) -> Segment {
         Segment::new(Point::new(self.left, y), Point::new(self.right, y))
     }
 }
 
-/// The clients in the order of their first request. They come from the scenario, so playback adds none.
+/// The clients in the order of their first request. They are read from the scenario's steps, so no lane appears during playback.
 fn clients<'a>(view: &View<'a>, used: &[Party<'a>]) -> Vec<Party<'a>> {
     let steps = view.recording.scenario().steps.iter().take(SEARCHED).map(|step| &step.act);
     let manual = view.recording.acts().iter().take(SEARCHED).map(|placed| &placed.act);

@@ -1,8 +1,13 @@
-//! The Sequence view: the story as arrows between the lanes of clients and nodes.
+//! The Sequence view: a sequence diagram with one horizontal lane for each client and node, and an arrow for each request, message
+//! and answer. Time runs from left to right. The layout includes future events, so playback only fills it in.
 //!
-//! `episodes` finds the messages, `arrows` labels them, `diagram` chooses those that fit in the order of `choice`, `lanes` and
-//! `axis` position them, `labels` places their text, and `picture` draws them, over the faults of `bands` and the settings of `changes`.
-//! The layout includes future events, so playback only fills it in.
+//! The diagram shows whole *episodes*, such as one request with all its messages. When space is short, it folds background traffic
+//! into one arrow per pair of nodes, uses smaller text, and cuts long values. Then it leaves out the least important episodes, and
+//! says which. When height is short, it leaves out the lanes without arrows first.
+//!
+//! `episodes` groups the messages, and `arrows` labels them. `choice` ranks the episodes, and `diagram` takes as many as fit.
+//! `lanes` and `axis` position the arrows, and `labels` measures their text. `picture` draws the result, over the faults from
+//! `bands` and the changes of settings from `changes`.
 
 mod arrows;
 mod axis;
@@ -27,7 +32,7 @@ use crate::views::ring::clients;
 use crate::{Size, View};
 use arrows::{Arrow, Role};
 use changes::Change;
-use diagram::{Brief, Diagram, Window};
+use diagram::{Diagram, Options, Window};
 use episodes::{Party, Topic};
 use ringside_core::Time;
 
@@ -49,7 +54,7 @@ const SIZE: Size = Size { width: 880.0, height: 400.0 };
 
 fn diagram<'a>(scene: &Scene<'a>, size: Size) -> Diagram<'a> {
     let view = &scene.view;
-    // Background traffic is drawn only if it is selected, or a single step has led to it.
+    // Routine traffic such as gossip is drawn only if the user has selected one of its messages, or has single-stepped to one.
     let stepped =
         scene.exact && scene.action().is_none() && !matches!(scene.beat.subject, Subject::Request(_));
     let message = view.selection.message.or_else(|| episodes::last_message(view).filter(|_| stepped));
@@ -59,17 +64,19 @@ fn diagram<'a>(scene: &Scene<'a>, size: Size) -> Diagram<'a> {
         (None, Some(handoff @ Topic::Round(_))) if scene.harm().is_some() => Window::Handoff(handoff),
         (None, _) => Window::Latest(topic),
     };
-    let (point, hidden) = (&scene.point(), scene.presentation.hidden);
-    let is_tuned = !scene.presentation.tune.is_empty();
-    Diagram::new(
-        view,
-        size,
-        Brief { window, beats: scene.story.beats(), point, periods: scene.periods, hidden, is_tuned },
-    )
+    let options = Options {
+        window,
+        beats: scene.story.beats(),
+        violation: &scene.point(),
+        periods: scene.periods,
+        hidden: scene.presentation.hidden,
+        is_tuned: !scene.presentation.tune.is_empty(),
+    };
+    Diagram::new(view, size, options)
 }
 
 impl Scene<'_> {
-    /// The moment at `x` in the Sequence view of this size.
+    /// The simulated time at the x coordinate `x` of a Sequence view of this size.
     #[must_use]
     pub fn time_in_sequence(&self, size: Size, x: f64) -> Time {
         diagram(self, crate::views::StageView::SEQUENCE.inner(self, size))
@@ -79,15 +86,16 @@ impl Scene<'_> {
     }
 }
 
-/// The position at which the last arrow of the scene's diagram ends.
+/// The trace position at which the last arrow of the scene's diagram ends.
 pub(crate) fn last_arrival(scene: &Scene<'_>) -> Option<u64> {
     diagram(scene, SIZE).arrows.iter().map(|arrow| arrow.end.position()).max()
 }
 
 fn describe(scene: &Scene<'_>) -> Vec<String> {
-    let (view, diagram) = (&scene.view, diagram(scene, SIZE));
+    let view = &scene.view;
+    let diagram = diagram(scene, SIZE);
     let begun = diagram.arrows.iter().filter(|arrow| arrow.start.position() <= view.position);
-    // A picture of another size may show more or less.
+    // The description is that of a diagram of the default size. The diagram on the screen may show more or fewer episodes.
     let omitted = diagram.omissions("Not described").into_iter().take(1).map(|omitted| format!("{omitted}."));
     let mut lines: Vec<String> = omitted.collect();
     let mut changes =
@@ -101,12 +109,14 @@ fn describe(scene: &Scene<'_>) -> Vec<String> {
     lines
 }
 
+/// Describes one arrow for the text alternative.
 fn sentence(view: &View<'_>, arrow: &Arrow<'_>) -> String {
     let name = |party| match party {
         Party::Client(name) => name,
         Party::Node(node) => view.name(node),
     };
-    let (from, to) = (name(arrow.from), name(arrow.to));
+    let from = name(arrow.from);
+    let to = name(arrow.to);
     let mut content: Vec<String> =
         arrow.label.values.versions.iter().map(|(value, _)| text::typed(value)).collect();
     content.extend(arrow.label.timestamp.iter().map(|stamp| format!("timestamp {stamp}")));

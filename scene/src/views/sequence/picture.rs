@@ -1,10 +1,11 @@
-//! Draws a diagram. Arrows that are still to come are faint and have no labels; during a question they are hidden.
+//! Draws a laid-out diagram at the view's position. Future arrows are faint and have no labels; during a quiz
+//! question they are hidden.
 
 mod backdrop;
 mod playhead;
 mod responses;
 
-use super::arrows::{Arrow, Role, Tone};
+use super::arrows::{Arrow, Role, Tone, was_lost};
 use super::diagram::Diagram;
 use super::episodes::{Party, Tick};
 use super::labels::{LINE, beside};
@@ -28,40 +29,44 @@ use ringside_core::Kind;
 use ringside_sim::MessageRecord;
 use std::rc::Rc;
 
-/// The placement cost of a label that covers a lane; `ARROW` is that of covering another arrow.
+/// The placement cost of a label that covers a lane's line.
 const LANE: u32 = 2;
+/// The placement cost of a label that covers another arrow.
 const ARROW: u32 = 3;
-/// How far from its sender a held message has its two bars, in pixels.
+/// The distance in pixels from the sender to the pause symbol on the arrow of a held message.
 const BARS: f64 = 12.0;
 
-/// The rows of labels are tight, and the lowest touches the edge.
+/// The minimum distances around labels. They are small because the rows of labels are tight, and the lowest row
+/// touches the picture's edge.
 const CLEARANCE: Clearance = Clearance { sides: 3.5, around: 1.0, edge: 0.0 };
 
-/// A diagram at one position.
+/// A diagram as it is drawn at the view's trace position.
 struct Picture<'d, 'a> {
     view: &'d View<'a>,
     diagram: &'d Diagram<'a>,
     /// The line of each arrow.
     lines: Vec<Segment>,
-    /// What is wrong with each arrow, if it is an answer.
+    /// For each arrow that is an answer: its flaw, such as a stale read or a failure, if it has one.
     flaws: Vec<Option<Flaw>>,
 }
 
-/// The labels of a picture while they are placed. Those that are still to come keep their places, so that none moves.
+/// Collects the labels of a picture as they are placed. Future labels reserve their space too, so that no label
+/// moves during playback.
 struct Labels<'p> {
     placer: &'p mut Placer,
     marks: Vec<Mark>,
 }
 
 impl Labels<'_> {
-    /// Takes the first of the places that cost least; see [`Placer::cheapest`].
+    /// Reserves and returns the first of the candidate boxes that cover the fewest lines, by cost; see [`Placer::cheapest`].
     fn take(&mut self, places: &[Point], size: Size, own: Option<Segment>, limit: u32) -> Option<Rect> {
         let rect = self.placer.cheapest(places.iter().map(|at| Rect::new(*at, size)), own, limit)?;
         self.placer.take(rect);
         Some(rect)
     }
 
-    /// Takes a place for a text, and returns its mark.
+    /// Reserves the best of `places` for a text, and returns the text's mark. `limit` is the highest cost of the
+    /// lines that the text may cover.
     fn write(
         &mut self,
         places: &[Point],
@@ -110,7 +115,7 @@ pub(super) fn still(view: &View<'_>, diagram: &Diagram<'_>, canvas: &mut Canvas)
     picture.pin_lanes(canvas);
 }
 
-/// Whether it is a message that is held back at first.
+/// Whether the arrow is a message that is held back when it is sent.
 fn is_held(arrow: &Arrow<'_>) -> bool {
     let Role::Message(message) = arrow.role else { return false };
     message.way(message.sent_at).is_none()
@@ -120,21 +125,30 @@ fn is_held(arrow: &Arrow<'_>) -> bool {
 const fn ink(arrow: &Arrow<'_>) -> Ink {
     match arrow.label.tone {
         Tone::Plain | Tone::Ack | Tone::Mechanism => Ink::Text,
-        Tone::Behind => Ink::Muted,
+        Tone::Stale => Ink::Muted,
         Tone::Alarm => Ink::Alarm,
     }
 }
 
-/// Answers are dashed.
-fn stroke(arrow: &Arrow<'_>, ink: Ink, width: f64) -> Stroke {
-    let dashed = match arrow.role {
+/// Whether the arrow is an ack, a read reply or the answer to a client.
+fn is_response(arrow: &Arrow<'_>) -> bool {
+    match arrow.role {
         Role::Message(message) => {
             arrow.label.tone == Tone::Ack || message.envelope.message.kind() == Kind::ReadReply
         }
         Role::Answer(_) => true,
         Role::Request | Role::Local | Role::Counted => false,
-    };
-    Stroke { ink, width, dashed }
+    }
+}
+
+fn stroke(arrow: &Arrow<'_>, ink: Ink, width: f64) -> Stroke {
+    Stroke { ink, width, dashed: is_response(arrow) }
+}
+
+/// The texts to try for a label, each with the highest cost of the lines that it may cover. A `terse` text in a free place is
+/// better than the `full` text across an arrow or a cut in the axis.
+const fn attempts<'t>(full: &'t str, terse: &'t str) -> [(&'t str, u32); 3] {
+    [(full, 0), (terse, 0), (terse, ANY_LINES)]
 }
 
 impl<'d, 'a> Picture<'d, 'a> {
@@ -148,7 +162,7 @@ impl<'d, 'a> Picture<'d, 'a> {
         picture
     }
 
-    /// Takes the space of the lanes, the arrows and the cuts, whether or not they are drawn yet.
+    /// Reserves the space of the lanes, the arrows and the cuts in the axis, including future ones, so that labels avoid them.
     fn reserve(&self, placer: &mut Placer) {
         let Diagram { lanes, arrows, .. } = self.diagram;
         placer.set_clearance(CLEARANCE);
@@ -178,7 +192,7 @@ impl<'d, 'a> Picture<'d, 'a> {
         }
     }
 
-    /// Pins each lane at the moments at which callouts begin.
+    /// Records the point on each lane at which a callout would point, for each time at which a current callout has appeared.
     fn pin_lanes(&self, canvas: &mut Canvas) {
         let Diagram { lanes, axis, .. } = self.diagram;
         for moment in callouts::beginnings(self.view) {
@@ -193,13 +207,14 @@ impl<'d, 'a> Picture<'d, 'a> {
         }
     }
 
-    /// Places labels in order of importance: clients first, then ticks and values, then words such as `ack`, then lost messages.
+    /// Places the labels of the arrows in order of importance: requests, answers and stale copies, check marks and values, words
+    /// such as `ack`, and last the labels of lost messages.
     fn label_arrows(&self, labels: &mut Labels<'_>) {
         let arrows = &self.diagram.arrows;
         let rank = |arrow: &Arrow<'_>| match arrow.role {
             Role::Request => 0,
             Role::Answer(_) => 1,
-            Role::Local if matches!(arrow.label.tone, Tone::Behind | Tone::Alarm) => 1,
+            Role::Local if matches!(arrow.label.tone, Tone::Stale | Tone::Alarm) => 1,
             Role::Message(message) if self.is_lost(message) => 4,
             Role::Message(_) if !arrow.label.has_chips() => 3,
             Role::Message(_) | Role::Local | Role::Counted => 2,
@@ -207,7 +222,7 @@ impl<'d, 'a> Picture<'d, 'a> {
         let ranks: Vec<u8> = arrows.iter().map(rank).collect();
         for rank in 0..5 {
             if rank == 2 {
-                self.tick_counted(labels);
+                self.mark_counted(labels);
             }
             let indices = (0..arrows.len()).filter(|index| ranks[*index] == rank);
             let placed: Vec<_> = indices.map(|index| (index, self.label(index, labels))).collect();
@@ -215,7 +230,8 @@ impl<'d, 'a> Picture<'d, 'a> {
         }
     }
 
-    const fn has_come(&self, tick: Tick) -> bool {
+    /// Whether playback has reached a tick.
+    const fn has_reached(&self, tick: Tick) -> bool {
         tick.position() <= self.view.position
     }
 
@@ -225,16 +241,17 @@ impl<'d, 'a> Picture<'d, 'a> {
 
     /// Whether a message is drawn as lost. During a quiz question a future loss is hidden, since it could give away the answer.
     fn is_lost(&self, message: &MessageRecord) -> bool {
-        message.fate.is_some_and(|fate| fate.lost.is_some())
-            && (self.has_ended(message) || !self.view.selection.quiz)
+        was_lost(message) && (self.has_ended(message) || !self.view.selection.quiz)
     }
 
+    /// The line of an arrow. That of a lost message stops at the partition, or just before the receiver's lane.
     fn line(&self, arrow: &Arrow<'_>) -> Segment {
         let Diagram { lanes, axis, .. } = self.diagram;
         let at = |tick, party| Point::new(axis.x(tick), lanes.y(party).unwrap_or(lanes.top));
         let from = at(arrow.start, arrow.from);
         let mut to = at(arrow.end, arrow.to);
-        // The run of a comparison's right side may end while a message is in flight, so no event marks its arrival.
+        // In a comparison, the second run may end while a message is in flight. No event then marks the arrival, so use the time at
+        // which the message is due.
         if let Role::Message(MessageRecord { fate: None, travel: Some(way), .. }) = arrow.role {
             to.x = axis.scaled_x(way.from, way.due).map_or(to.x, |due| due.max(to.x));
         }
@@ -245,66 +262,86 @@ impl<'d, 'a> Picture<'d, 'a> {
             matches!(arrow.role, Role::Message(message) if self.is_lost(message) || message.travel.is_none());
         Segment::new(
             from,
-            if short { to.moved(0.0, (self.band_height() + 3.0).copysign(from.y - to.y)) } else { to },
+            if short { to.moved(0.0, (self.half_band_height() + 3.0).copysign(from.y - to.y)) } else { to },
         )
     }
 
-    /// The places for the main label of an arrow, the best first.
+    /// Candidate centres for the main label of an arrow, the best first.
     fn places(&self, index: usize, size: Size) -> Vec<Point> {
-        let Diagram { lanes, style, arrows, .. } = self.diagram;
-        let arrow = &arrows[index];
-        let Segment { from, to } = self.lines[index];
+        let arrow = &self.diagram.arrows[index];
+        let line = self.lines[index];
+        if let Some(side) = self.diagram.lanes.side(arrow) {
+            self.places_at_client(arrow, line, side, size)
+        } else if line.from == line.to {
+            self.places_on_lane(arrow, line.from, size)
+        } else {
+            self.places_along(arrow, line, size)
+        }
+    }
+
+    /// Candidate centres for the label of a request or an answer. `side` is -1 for a client above the nodes, and 1 for one below.
+    fn places_at_client(&self, arrow: &Arrow<'_>, line: Segment, side: f64, size: Size) -> Vec<Point> {
+        let style = self.diagram.style;
         let half = size.centre();
-        if let Some(side) = lanes.side(arrow) {
-            let (before, after) = style.reach(arrow);
-            let client = if matches!(arrow.role, Role::Request) { from } else { to };
-            let side = if style.is_aside(arrow) { -side } else { side };
-            let at = client.moved((after - before) / 2.0, side * (half.y + 4.0 + style.padding * 0.05));
-            let inner = at.moved(0.0, 2.0 * (client.y - at.y));
-            return [at, inner, at.moved(0.0, side * (size.height + 2.0))]
-                .iter()
-                .flat_map(|at| [0.0, -0.5, 0.5, -1.0, 1.0].map(|by| at.moved(by * (half.x + 9.0), 0.0)))
-                .collect();
-        }
-        if from == to {
-            // Further from its lane, a chip would seem to belong to a message.
-            let further = if arrow.label.has_chips() { Size::new(10.0, 12.0) } else { Size::new(28.0, 40.0) };
-            let nearest = if arrow.is_loss() { Size::new(12.0, 12.0) } else { Size::new(10.0, 2.0) };
-            let clear = [nearest, further, Size::new(60.0, further.height)];
-            // No arrow passes below the last lane.
-            let is_last = arrow.label.has_chips() && from.y >= lanes.bottom();
-            let below = [half.x + 18.0, half.x + 4.0].map(|right| from.moved(right, half.y + 8.0));
-            let around = clear.into_iter().flat_map(|clear| beside(Rect::new(from, clear), size));
-            let is_alone = arrow.is_loss() || self.diagram.axis.has_room_at(arrow.start);
-            let above = is_alone.then(|| from.moved(0.0, -half.y - 9.0));
-            let mut places: Vec<Point> =
-                below.into_iter().filter(|_| is_last).chain(above).chain(around).collect();
-            // On a band, a label would seem to belong to the time of the fault.
-            let bands = self.bands();
-            let is_on_a_band = |at: &Point| bands.iter().any(|(_, band)| band.overlaps(Rect::new(*at, size)));
-            ringside_core::order::by_number(&mut places, |at| is_on_a_band(at).into());
-            return places;
-        }
-        // Prefer positions between two lanes and near the replica, where the arrows of a request are furthest apart.
-        let gaps = ((to.y - from.y).abs() / lanes.step.max(1.0)).round().max(1.0);
+        let (before, after) = style.reach(arrow);
+        let client = if matches!(arrow.role, Role::Request) { line.from } else { line.to };
+        let side = if style.is_aside(arrow) { -side } else { side };
+        let at = client.moved((after - before) / 2.0, side * (half.y + 4.0 + style.padding * 0.05));
+        let inner = at.moved(0.0, 2.0 * (client.y - at.y));
+        [at, inner, at.moved(0.0, side * (size.height + 2.0))]
+            .iter()
+            .flat_map(|at| [0.0, -0.5, 0.5, -1.0, 1.0].map(|by| at.moved(by * (half.x + 9.0), 0.0)))
+            .collect()
+    }
+
+    /// Candidate centres for the label of an event within one node, around the point `event` on the node's lane.
+    fn places_on_lane(&self, arrow: &Arrow<'_>, event: Point, size: Size) -> Vec<Point> {
+        let half = size.centre();
+        // A value chip stays close to its lane, or it would seem to belong to a message.
+        let further = if arrow.label.has_chips() { Size::new(10.0, 12.0) } else { Size::new(28.0, 40.0) };
+        let nearest = if arrow.is_loss() { Size::new(12.0, 12.0) } else { Size::new(10.0, 2.0) };
+        let clear = [nearest, further, Size::new(60.0, further.height)];
+        // A value chip on the last lane goes below that lane if possible, where no arrow passes.
+        let is_last = arrow.label.has_chips() && event.y >= self.diagram.lanes.bottom();
+        let below = [half.x + 18.0, half.x + 4.0].map(|right| event.moved(right, half.y + 8.0));
+        let around = clear.into_iter().flat_map(|clear| beside(Rect::new(event, clear), size));
+        let is_alone = arrow.is_loss() || self.diagram.axis.has_room_at(arrow.start);
+        let above = is_alone.then(|| event.moved(0.0, -half.y - 9.0));
+        let mut places: Vec<Point> =
+            below.into_iter().filter(|_| is_last).chain(above).chain(around).collect();
+        // Places on the band of a fault come last, because a label on a band would seem to describe the time of the fault.
+        let bands = self.bands();
+        let is_on_a_band = |at: &Point| bands.iter().any(|(_, band)| band.overlaps(Rect::new(*at, size)));
+        ringside_core::order::by_number(&mut places, |at| is_on_a_band(at).into());
+        places
+    }
+
+    /// Candidate centres for the label of a message, along its line. The best are midway between two lanes and near the replica,
+    /// where the arrows of a request are furthest apart.
+    fn places_along(&self, arrow: &Arrow<'_>, Segment { from, to }: Segment, size: Size) -> Vec<Point> {
+        let half = size.centre();
+        let gaps = ((to.y - from.y).abs() / self.diagram.lanes.step.max(1.0)).round().max(1.0);
         let mut places = Vec::new();
         for offset in [0.5, 0.35, 0.65, 0.22] {
             for gap in 0..gaps as u32 {
                 let part = (f64::from(gap) + offset) / gaps;
-                let at =
-                    from.towards(to, if stroke(arrow, Ink::Text, 0.0).dashed { part } else { 1.0 - part });
+                let at = from.towards(to, if is_response(arrow) { part } else { 1.0 - part });
                 places.extend([0.0, 0.4, -0.4, 0.8, -0.8].map(|by| at.moved(by * half.x, 0.0)));
             }
         }
         places
     }
 
-    /// Places an arrow's chips, or its words if it has none. Returns the box.
+    /// Places an arrow's main label: its value chips, or its words if it has no chips. Returns the label's box, or
+    /// `None` if the label is left out.
     fn label(&self, index: usize, labels: &mut Labels<'_>) -> Option<Rect> {
-        let (style, lanes, arrow) = (self.diagram.style, &self.diagram.lanes, &self.diagram.arrows[index]);
-        let (size, has_chips) = (style.label_size(arrow), arrow.label.has_chips());
+        let style = self.diagram.style;
+        let lanes = &self.diagram.lanes;
+        let arrow = &self.diagram.arrows[index];
+        let size = style.label_size(arrow);
+        let has_chips = arrow.label.has_chips();
         let line = self.lines[index];
-        // An axis that is to scale does not make room for labels.
+        // An axis that is to scale does not lengthen arrows for their labels, so a message whose arrow is too short gets no label.
         let is_too_short = !self.diagram.axis.rulers.is_empty() && line.to.x - line.from.x < size.width;
         if matches!(arrow.role, Role::Counted) || is_too_short && matches!(arrow.role, Role::Message(_)) {
             return None;
@@ -328,9 +365,9 @@ impl<'d, 'a> Picture<'d, 'a> {
             return self.label_tersely(index, terse, own, labels);
         }
         let rect = labels.take(&self.places(index, size), size, own, limit)?;
-        if self.has_come(arrow.start) && has_chips {
+        if self.has_reached(arrow.start) && has_chips {
             labels.marks.extend(style.chip_marks(self.view, arrow, rect, self.flaws[index]));
-        } else if self.has_come(arrow.start) {
+        } else if self.has_reached(arrow.start) {
             let (words, ink) = failure.map_or_else(
                 || (arrow.label.words.clone(), ink(arrow)),
                 |flaw| (label::marked(self.view, flaw), Ink::Alarm),
@@ -345,7 +382,7 @@ impl<'d, 'a> Picture<'d, 'a> {
         Some(rect)
     }
 
-    /// Places an arrow's words where they cover nothing, or else its `terse` ones. Returns the box.
+    /// Places an arrow's full text where it covers no line or, failing that, the shorter text `terse`. Returns the text's box.
     fn label_tersely(
         &self,
         index: usize,
@@ -355,18 +392,19 @@ impl<'d, 'a> Picture<'d, 'a> {
     ) -> Option<Rect> {
         let arrow = &self.diagram.arrows[index];
         let lettering = self.diagram.style.lettering(arrow);
-        let tries = [(arrow.label.words.as_str(), 0), (terse, 0), (terse, ANY_LINES)];
+        let tries = attempts(&arrow.label.words, terse);
         let (words, rect) = tries.into_iter().find_map(|(words, limit)| {
             let size = Size::new(lettering.width(words), lettering.size * LINE);
             Some((words, labels.take(&self.places(index, size), size, own, limit)?))
         })?;
         labels.marks.extend(
-            self.has_come(arrow.start).then(|| Mark::text(rect.centre, words, lettering, ink(arrow))),
+            self.has_reached(arrow.start).then(|| Mark::text(rect.centre, words, lettering, ink(arrow))),
         );
         Some(rect)
     }
 
-    /// Writes what an arrow says beside its main label: a verdict, or the name of a mechanism.
+    /// Writes an arrow's secondary text next to the box of its main `label`: a verdict such as `stale`, `held`, or
+    /// the name of a mechanism.
     fn annotate(&self, index: usize, label: Option<Rect>, labels: &mut Labels<'_>) {
         let style = self.diagram.style;
         let arrow = &self.diagram.arrows[index];
@@ -393,15 +431,14 @@ impl<'d, 'a> Picture<'d, 'a> {
             }
             places
         };
-        // Terse words in a free place are better than the usual ones across an arrow or a cut.
         let tries = match arrow.label.terse.as_deref() {
-            Some(terse) => vec![(words.as_str(), 0), (terse, 0), (terse, ANY_LINES)],
+            Some(terse) => attempts(&words, terse).to_vec(),
             None => vec![(words.as_str(), ANY_LINES)],
         };
         let mut tries = tries.into_iter();
         let text =
             tries.find_map(|(words, limit)| labels.write(&places(words), words, lettering, ink, limit));
-        labels.marks.extend(text.filter(|_| self.has_come(arrow.start)));
+        labels.marks.extend(text.filter(|_| self.has_reached(arrow.start)));
     }
 
     fn draw_arrow(&self, index: usize, canvas: &mut Canvas) {
@@ -409,11 +446,12 @@ impl<'d, 'a> Picture<'d, 'a> {
         let line @ Segment { from, to } = self.lines[index];
         let selection = self.view.selection;
         let message = if let Role::Message(message) = arrow.role { Some(message) } else { None };
-        let begun = self.has_come(arrow.start);
+        let begun = self.has_reached(arrow.start);
         if arrow.is_loss() && begun {
             canvas.draw_all(cross(from, 5.0, Ink::Text, 1.0));
         }
-        if let (Role::Request | Role::Answer(_), Thing::Request(request)) = (arrow.role, &arrow.thing)
+        if matches!(arrow.role, Role::Request | Role::Answer(_))
+            && let Thing::Request(request) = &arrow.thing
             && let Some(op) = self.view.trace().op(*request).filter(|_| begun)
         {
             for at in [line.along(22.0), line.reversed().along(22.0)] {

@@ -1,6 +1,6 @@
 //! The diagram of a window of time that the caller chooses, for the deprecated `spacetime` module.
 
-use super::diagram::{Brief, Diagram, Window};
+use super::diagram::{Diagram, Options, Window};
 use super::episodes::Party;
 use super::picture;
 use crate::draw::canvas::{Canvas, Layer};
@@ -16,7 +16,8 @@ pub(crate) struct Windowed<'a> {
     to: Time,
 }
 
-/// The vertical layout of a diagram.
+/// The vertical layout of a diagram: the y coordinate of the first lane, the distance between lanes, and how many
+/// lanes are left out.
 pub(crate) struct Rows {
     pub(crate) top: f64,
     pub(crate) step: f64,
@@ -27,9 +28,15 @@ pub(crate) struct Rows {
 impl<'a> Windowed<'a> {
     pub(crate) fn new(view: &View<'a>, size: Size, from: Time, to: Time) -> Self {
         let window = Window::Between(from, to);
-        let brief =
-            Brief { window, beats: &[], point: &[], periods: &[], hidden: Hidden::NONE, is_tuned: false };
-        Self { view: *view, diagram: Diagram::new(view, size, brief), from, to }
+        let options = Options {
+            window,
+            beats: &[],
+            violation: &[],
+            periods: &[],
+            hidden: Hidden::NONE,
+            is_tuned: false,
+        };
+        Self { view: *view, diagram: Diagram::new(view, size, options), from, to }
     }
 
     pub(crate) fn scale(&self) -> Scale {
@@ -48,7 +55,7 @@ impl<'a> Windowed<'a> {
         }
     }
 
-    /// The owners of the lanes, from the top.
+    /// The client or node of each lane, from top to bottom, converted by `client` or `node`.
     pub(crate) fn lanes<T>(&self, client: impl Fn(&str) -> T, node: impl Fn(NodeId) -> T) -> Vec<T> {
         let owner = |party: &Party<'_>| match *party {
             Party::Client(name) => client(name),

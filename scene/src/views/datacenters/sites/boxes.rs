@@ -1,4 +1,5 @@
-//! The boxes of datacenters and racks, and what lies between them: distances, and the walls of a partition.
+//! Draws the boxes of datacenters and racks, the network delays between datacenters, and the dashed lines
+//! (*walls*) that show a partition.
 
 use super::floor::{Floor, Rack, Site};
 use super::handles;
@@ -12,7 +13,7 @@ use crate::views::datacenters::delays::PairDelays;
 use ringside_core::NodeId;
 use ringside_sim::NodeState;
 
-/// The distance of a rack's texts from its left edge.
+/// The distance from a rack's left edge to its name, in pixels.
 const RACK_INDENT: f64 = 6.0;
 
 pub(super) fn draw(view: &View<'_>, floor: &Floor<'_>, canvas: &mut Canvas) {
@@ -24,7 +25,7 @@ pub(super) fn draw(view: &View<'_>, floor: &Floor<'_>, canvas: &mut Canvas) {
     }
     let delays = PairDelays::of(view);
     for (upper, pair) in floor.sites.windows(2).enumerate() {
-        distance(floor, [&pair[0], &pair[1]], delays.below(upper), canvas);
+        draw_delays(floor, [&pair[0], &pair[1]], delays.below(upper), canvas);
     }
 }
 
@@ -39,7 +40,7 @@ fn datacenter(view: &View<'_>, floor: &Floor<'_>, site: &Site<'_>, canvas: &mut 
     if let Some(name) = site.name {
         let at = Point::new(site.frame.left + 8.0, site.frame.top + floor.small * 0.95);
         let beside = site.racks.first().map_or(site.frame.right, |rack| rack.frame.left);
-        let end = if site.is_headed() { handles::of_site(floor, site).frame.left } else { beside };
+        let end = if site.has_heading() { handles::of_site(floor, site).frame.left } else { beside };
         let others = floor.sites.iter().filter_map(|site| site.name);
         let rect = canvas.label(
             &among(others, name, left(floor.small + 1.0).bold(), Ink::Text),
@@ -47,7 +48,7 @@ fn datacenter(view: &View<'_>, floor: &Floor<'_>, site: &Site<'_>, canvas: &mut 
             end - at.x - 4.0,
         );
         canvas.pin(Pinned::Datacenter(name.to_owned()), rect);
-        let at = if site.is_headed() {
+        let at = if site.has_heading() {
             Point::new(rect.right() + 6.0, at.y)
         } else {
             at.moved(0.0, floor.small * 1.3)
@@ -66,7 +67,7 @@ fn datacenter(view: &View<'_>, floor: &Floor<'_>, site: &Site<'_>, canvas: &mut 
     }
 }
 
-/// Writes a rack's name and, if its nodes are not all drawn, their summary.
+/// Writes a rack's name and, if some of its nodes are not drawn, a summary such as `20 nodes, 2 down`.
 fn rack_texts(view: &View<'_>, floor: &Floor<'_>, site: &Site<'_>, rack: &Rack<'_>, canvas: &mut Canvas) {
     let foot = rack.foot(floor.small);
     if foot == 0.0 {
@@ -97,7 +98,8 @@ fn summary(view: &View<'_>, rack: &Rack<'_>) -> String {
     view.say("{n} nodes, {down} down", &[&rack.nodes.len().to_string(), &down.to_string()])
 }
 
-/// A name whose shorter forms keep the part that differs from the others, as in `us-east-1a`.
+/// A label for `name` that, when shortened, keeps the part that distinguishes it from `all` the names, such as the
+/// `1a` of `us-east-1a`.
 fn among<'a>(
     all: impl Iterator<Item = &'a str> + Clone,
     name: &str,
@@ -108,14 +110,15 @@ fn among<'a>(
     Label::of_forms(lengths.map(move |letters| shorten::among(all.clone(), name, letters)), lettering, ink)
 }
 
-/// Writes the one-way delay between two datacenters, where there is room for it.
-fn distance(
+/// Writes the one-way delay into the gap between two datacenters, beside a dimension line, if the gap is large enough. Further
+/// `delays` are appended while they fit.
+fn draw_delays(
     floor: &Floor<'_>,
     [upper, lower]: [&Site<'_>; 2],
     mut delays: impl Iterator<Item = String>,
     canvas: &mut Canvas,
 ) {
-    /// Half the length of the strokes at the ends of the line, and their distance from the boxes.
+    /// Half the length of the cross strokes at the ends of the dimension line, and also their distance from the datacenters' boxes.
     const SERIF: f64 = 3.0;
     let top = Point::new(upper.frame.left + 18.0, upper.frame.bottom + SERIF);
     let bottom = Point::new(top.x, lower.frame.top - SERIF);
@@ -138,11 +141,12 @@ fn distance(
         wording = longer;
     }
     let words = Mark::text(at, wording, lettering, Ink::Muted);
-    // The wall of a partition may pass behind the words.
+    // The text gets an opaque background, because the dashed line of a partition may pass behind it.
     canvas.draw_all(words.plate().into_iter().chain([words]));
 }
 
-/// Draws the walls of a partition: between datacenters that it separates, and between neighbours within one.
+/// Draws a partition as dashed lines: between datacenters that it separates completely, and between neighbouring nodes of a
+/// datacenter that it separates.
 fn walls(view: &View<'_>, floor: &Floor<'_>, canvas: &mut Canvas) {
     let side = |node: &NodeId| view.snapshot.side(*node);
     let wall = |from: Point, to: Point| Mark::line(from, to).stroke(Stroke::dashed(Ink::Text, 2.5));
@@ -161,9 +165,10 @@ fn walls(view: &View<'_>, floor: &Floor<'_>, canvas: &mut Canvas) {
     for site in &floor.sites {
         let drawn: Vec<NodeId> = site.racks.iter().flat_map(|rack| &rack.drawn).copied().collect();
         for pair in drawn.windows(2).filter(|pair| side(&pair[0]) != side(&pair[1])) {
-            let (Some(one), Some(other)) = (floor.node(pair[0]), floor.node(pair[1])) else { continue };
+            let Some(one) = floor.node(pair[0]) else { continue };
+            let Some(other) = floor.node(pair[1]) else { continue };
             let middle = one.towards(other, 0.5);
-            // Nodes of one rack may lie below each other.
+            // Neighbouring nodes may be in different rows of a rack; the line between them is then horizontal.
             let are_side_by_side = (one.x - other.x).abs() > (one.y - other.y).abs();
             let end = |by: f64| if are_side_by_side { middle.moved(0.0, by) } else { middle.moved(by, 0.0) };
             let half = floor.disc * 1.4;

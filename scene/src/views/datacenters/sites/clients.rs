@@ -1,10 +1,11 @@
-//! The clients at the edge of the picture. Each has its name, the card of its last request, that request's tally, and an arrow to
-//! or from the node that it asked. Where room is short, the tally goes first, and then the card gets terser.
+//! Draws the clients. Each has its name, a *card* with its last request and the answer, a *tally* of the responses
+//! to that request, and an arrow to or from the node that it contacted. When space is short, the tally is dropped
+//! first, and then the card's text is shortened.
 
 use super::floor::Floor;
 use super::routes;
-use super::stands::{GAP, Stand, name_lettering, sign_width};
-use super::tally::{Setting, Ticks};
+use super::slots::{GAP, Slot, icon_width, name_lettering};
+use super::tally::{Arrangement, TallyRow};
 use crate::draw::canvas::{Canvas, Pinned};
 use crate::draw::geometry::Rect;
 use crate::draw::label::Label;
@@ -19,18 +20,20 @@ use crate::{Size, View};
 use ringside_core::node::outbox::Refusal;
 use ringside_sim::Op;
 
-/// The width of the arrow of a request that the picture follows, and of an earlier one that failed.
+/// The line width of a client's arrow if the messages of its request are drawn too.
 const BOLD: f64 = 2.0;
+/// The line width of the arrow of an earlier request that failed.
 const THIN: f64 = 1.1;
 
-/// What a client's body holds.
+/// The request card and the tally that are chosen to fit a client's space.
 struct Body {
+    /// The card's text.
     form: Form,
-    /// The tally's setting, and its top left corner.
-    tally: Option<(Setting, Point)>,
+    /// The tally's arrangement and its top left corner; `None` if no tally is drawn.
+    tally: Option<(Arrangement, Point)>,
 }
 
-/// `followed` are the requests whose lines are drawn.
+/// Draws all clients. `followed` has the requests whose messages are drawn as lines between the nodes.
 pub(super) fn draw<'a>(
     view: &View<'a>,
     floor: &Floor<'a>,
@@ -38,16 +41,16 @@ pub(super) fn draw<'a>(
     followed: &[Staging<'a>],
     canvas: &mut Canvas,
 ) {
-    for stand in floor.stands.iter().filter(|stand| stand.member.is_named()) {
-        draw_name(floor, stand, canvas);
-        let Some(op) = stand.member.op else { continue };
+    for slot in floor.slots.iter().filter(|slot| slot.client.is_named()) {
+        draw_name(floor, slot, canvas);
+        let Some(op) = slot.client.op else { continue };
         let client = clients::client(view, op);
-        let ticks = Ticks::of(view, floor, op).filter(|_| !staging.hidden.has(Detail::Tally));
-        let Some(body) = Body::of(view, floor, op, &client, ticks.as_ref(), stand.body) else { continue };
-        let card = Rect::from_corner(stand.body.corner(), cards::card_size(floor.small, &body.form.now));
+        let tally_row = TallyRow::of(view, floor, op).filter(|_| !staging.hidden.has(Detail::Tally));
+        let Some(body) = Body::of(view, floor, op, &client, tally_row.as_ref(), slot.body) else { continue };
+        let card = Rect::from_corner(slot.body.corner(), cards::card_size(floor.small, &body.form.now));
         let is_followed = followed.iter().filter_map(|it| it.request).any(|it| it.request == op.request);
         let ink = if client.is_alarm { Ink::Alarm } else { Ink::Text };
-        // The arrow of an earlier success would only cross the lines that matter now.
+        // An earlier request that succeeded gets no arrow, which would only cross the lines of the current request.
         let has_arrow = is_followed || client.is_alarm;
         if let Some(course) = has_arrow.then(|| routes::from_card(floor, card, op.via)).flatten() {
             let course = if client.is_answered { course.reversed() } else { course };
@@ -57,31 +60,32 @@ pub(super) fn draw<'a>(
         canvas.mask(card);
         canvas.area(Thing::Request(op.request), card.midline(), card.size.height / 2.0);
         canvas.pin(Pinned::Request(op.request), card);
-        if let Some((ticks, (setting, corner))) = ticks.zip(body.tally) {
-            ticks.draw(setting, corner, canvas);
+        if let Some((tally_row, (arrangement, corner))) = tally_row.zip(body.tally) {
+            tally_row.draw(arrangement, corner, canvas);
         }
     }
 }
 
-fn draw_name(floor: &Floor<'_>, stand: &Stand<'_>, canvas: &mut Canvas) {
+fn draw_name(floor: &Floor<'_>, slot: &Slot<'_>, canvas: &mut Canvas) {
     let side = floor.small + 2.0;
-    let start = Point::new(stand.name.left(), stand.name.centre.y);
+    let start = Point::new(slot.name.left(), slot.name.centre.y);
     canvas.draw_all(cards::person(Rect::square(start.moved(side / 2.0, 0.0), side), Ink::Text));
     let lettering = name_lettering(floor.small).anchor(Anchor::Start);
-    let indent = sign_width(floor.small);
-    let name = Label::new(&stand.member.label, lettering, Ink::Text).down_to(10.0);
-    let rect = canvas.label(&name, start.moved(indent, 0.0), stand.name.size.width - indent);
-    canvas.pin(Pinned::Client(stand.member.name.to_owned()), rect);
+    let indent = icon_width(floor.small);
+    let name = Label::new(&slot.client.label, lettering, Ink::Text).down_to(10.0);
+    let rect = canvas.label(&name, start.moved(indent, 0.0), slot.name.size.width - indent);
+    canvas.pin(Pinned::Client(slot.client.name.to_owned()), rect);
 }
 
 impl Body {
-    /// The fullest card that leaves room for the tally and its level, or else the fullest that fits at all.
+    /// Chooses the most detailed request card that leaves space for the tally with its consistency level, or else
+    /// the most detailed card that fits at all.
     fn of(
         view: &View<'_>,
         floor: &Floor<'_>,
         op: &Op,
         client: &Client,
-        ticks: Option<&Ticks>,
+        tally_row: Option<&TallyRow>,
         room: Rect,
     ) -> Option<Self> {
         let fits = |form: &&Form| {
@@ -89,32 +93,41 @@ impl Body {
             size.width <= room.size.width && size.height <= room.size.height
         };
         let with_tally = |form: &Form| {
-            let tally = ticks.and_then(|ticks| place_tally(floor, ticks, form.size(floor.small), room));
+            let tally =
+                tally_row.and_then(|tally_row| place_tally(floor, tally_row, form.size(floor.small), room));
             Self { form: form.clone(), tally }
         };
         let forms = with_refusal(view, op, &client.forms);
-        // The tally names a request's own level, so the card need not.
+        // The tally already names a per-request consistency level, so the card need not repeat it.
         let own_level = label::own_level(view, op).map(Line::Remark);
         let without_level: Vec<Form> = forms.iter().map(|form| form.without(own_level.as_ref())).collect();
         let has_request = |form: &&Form| matches!(form.last.first(), Some(Line::Request(_)));
         let mut full = without_level.iter().filter(has_request).filter(fits).map(with_tally);
-        full.find(|body| body.tally.is_some_and(|(setting, _)| setting.has_level()))
+        full.find(|body| body.tally.is_some_and(|(arrangement, _)| arrangement.has_level()))
             .or_else(|| forms.iter().find(fits).map(with_tally))
     }
 }
 
-/// A tally stands below its card or, in a band above a datacenter, beside it.
-fn place_tally(floor: &Floor<'_>, ticks: &Ticks, card: Size, room: Rect) -> Option<(Setting, Point)> {
+/// Fits the tally of responses next to a request card of size `card`: below the card on a wide picture, and to its right on a narrow
+/// one. Returns the tally's arrangement and top left corner.
+fn place_tally(
+    floor: &Floor<'_>,
+    tally_row: &TallyRow,
+    card: Size,
+    room: Rect,
+) -> Option<(Arrangement, Point)> {
     if floor.is_wide() {
-        let setting = ticks.within(Size::new(room.size.width + GAP, room.size.height - card.height - GAP))?;
-        return Some((setting, room.corner().moved(0.0, card.height + GAP)));
+        let arrangement =
+            tally_row.within(Size::new(room.size.width + GAP, room.size.height - card.height - GAP))?;
+        return Some((arrangement, room.corner().moved(0.0, card.height + GAP)));
     }
     let indent = card.width + GAP * 2.0;
-    let setting = ticks.within(Size::new(room.size.width - indent, room.size.height))?;
-    Some((setting, room.corner().moved(indent, ((card.height - setting.size.height) / 2.0).max(0.0))))
+    let arrangement = tally_row.within(Size::new(room.size.width - indent, room.size.height))?;
+    Some((arrangement, room.corner().moved(indent, ((card.height - arrangement.size.height) / 2.0).max(0.0))))
 }
 
-/// The forms of a card, after those that also say why the request was refused. A still has no caption to say it.
+/// The alternative texts of a request card. If the request is refused, variants that give the reason come first, because a static
+/// figure has no caption to explain the refusal.
 fn with_refusal(view: &View<'_>, op: &Op, forms: &[Form]) -> Vec<Form> {
     let Some(why) = refusal(view, op).filter(|why| !why.is_empty()) else { return forms.to_vec() };
     let has_ended = op.end_by(view.position).is_some();
@@ -126,7 +139,7 @@ fn with_refusal(view: &View<'_>, op: &Op, forms: &[Form]) -> Vec<Form> {
     with_request.map(explained).chain(forms.iter().cloned()).collect()
 }
 
-/// Why a request fails without asking any replica; `None` if it does not.
+/// The reason why a request fails before any replica is contacted; `None` for any other request.
 fn refusal(view: &View<'_>, op: &Op) -> Option<String> {
     op.end.as_ref()?;
     match Failure::of(view.trace(), op)? {

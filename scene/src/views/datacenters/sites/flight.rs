@@ -1,4 +1,5 @@
-//! The messages in flight. Those of the followed requests travel along their lines, and the others are small dots.
+//! Draws the messages in flight. Messages of the requests that the picture shows in detail travel along lines;
+//! other messages are small dots.
 
 use super::floor::Floor;
 use super::lines::{self, Line};
@@ -18,12 +19,13 @@ use crate::views::ring::staging::Staging;
 use ringside_core::{Kind, Message};
 use ringside_sim::MessageId;
 
-/// The radius of the dot of a message on a bold line, and of any other.
+/// The radius of the dot of a message that travels along a bold line.
 const LARGE_DOT: f64 = 4.5;
+/// The radius of the dot of a message on a pale line, or without a line.
 const SMALL_DOT: f64 = 3.0;
-/// The widest chip of a message, as a multiple of its font size.
+/// The maximum width of the chip that shows a message's value, as a multiple of the font size.
 const WIDEST_CHIP: f64 = 9.0;
-/// How far along its course a held message waits.
+/// The fraction of its path at which a held message is drawn.
 const HELD: f64 = 0.2;
 
 pub(in crate::views::datacenters) fn draw<'a>(
@@ -49,11 +51,12 @@ pub(in crate::views::datacenters) fn draw<'a>(
             dots.extend(without_a_line(view, floor, id, stand, canvas));
         }
     }
-    // The dots come last, so that they take no room from the chips.
+    // The dots are drawn last, so that they do not take space from the chips that show the messages' values.
     canvas.underlay(dots);
 }
 
-/// Draws the line of a message, solid as far as it has come, and its chip. Returns its dot if the chip has no room.
+/// Draws the line of a message in flight, solid up to the message and dashed beyond it, and a chip with the message's value. If no
+/// chip is drawn, returns a dot for the caller to draw, unless the dot would cover a text.
 fn on_its_line(
     view: &View<'_>,
     floor: &Floor<'_>,
@@ -62,15 +65,15 @@ fn on_its_line(
     canvas: &mut Canvas,
 ) -> Option<Mark> {
     let flown = match stand {
-        // The still layer has the cross of a lost message.
+        // The cross of a lost message is drawn in the still layer, by `lines::draw`.
         Stand::Absent | Stand::Lost(..) => return None,
         Stand::Held => HELD,
         Stand::Moving(part) => part,
     };
     let [shaft, head] = routes::arrow(line.course, Ink::Muted, 1.0);
-    canvas.underlay([line.toned(shaft.stroke(Stroke::dashed(Ink::Muted, 1.0)))]);
-    canvas.underlay((!line.is_blocked).then(|| line.toned(head)));
-    canvas.underlay([line.toned(line.course.until(flown).mark().line_of(line.ink(), line.width()))]);
+    canvas.underlay([line.faded_if_pale(shaft.stroke(Stroke::dashed(Ink::Muted, 1.0)))]);
+    canvas.underlay((!line.is_blocked).then(|| line.faded_if_pale(head)));
+    canvas.underlay([line.faded_if_pale(line.course.until(flown).mark().line_of(line.ink(), line.width()))]);
     let at = line.course.at(flown);
     canvas.spot(Thing::Message(line.id), at, 12.0);
     if draw_chip(view, floor, &line.message.envelope.message, at, canvas) {
@@ -80,7 +83,8 @@ fn on_its_line(
     (!canvas.hides_a_text(Rect::square(at, radius * 2.0))).then(|| Mark::circle(at, radius).fill(line.ink()))
 }
 
-/// Draws the versions of the view's key that a message carries, if their chip covers no text. Returns whether it did.
+/// Draws a chip with the versions of the view's key that a message carries, unless the chip would cover a text or
+/// a node. Returns whether it was drawn.
 fn draw_chip(view: &View<'_>, floor: &Floor<'_>, message: &Message, at: Point, canvas: &mut Canvas) -> bool {
     let Some((key, versions)) = view.key().and_then(|key| Some((key, carried(message, key)?))) else {
         return false;
@@ -98,7 +102,7 @@ fn draw_chip(view: &View<'_>, floor: &Floor<'_>, message: &Message, at: Point, c
     is_free
 }
 
-/// The dot of a message that is not the latest of a followed request on its link, or a cross where it is lost.
+/// The marks for a message that has no line of its own: a dot, or a fading cross if the message is lost.
 fn without_a_line(
     view: &View<'_>,
     floor: &Floor<'_>,
@@ -117,7 +121,7 @@ fn without_a_line(
         Stand::Moving(part) | Stand::Lost(part, _) => course.at(part),
     };
     canvas.spot(Thing::Message(id), at, 12.0);
-    // A dot passes behind what is written, where it would read as a sign.
+    // A dot is hidden while it passes a text, where it would look like punctuation.
     if canvas.hides_a_text(Rect::square(at, SMALL_DOT * 2.0)) {
         return Vec::new();
     }

@@ -1,7 +1,7 @@
 //! The layout of the Datacenters view: the places of datacenters, racks, nodes and clients.
 
-use super::cast;
-use super::stands::{self, Stand};
+use super::roster;
+use super::slots::{self, Slot};
 use crate::draw::geometry::{Circle, Rect};
 use crate::draw::mark::{Lettering, Point};
 use crate::draw::parts::SMALLEST_TEXT;
@@ -11,7 +11,7 @@ use ringside_core::NodeId;
 use ringside_sim::{NodeState, Setup};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// A box, by its edges, in pixels.
+/// A rectangle, given by its edges in pixels.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Frame {
     /// Left edge.
@@ -27,68 +27,71 @@ pub struct Frame {
 /// A datacenter. A cluster without datacenters is drawn as a single unnamed one.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Site<'a> {
-    /// Its name.
+    /// The datacenter's name; `None` in a cluster without datacenters.
     pub name: Option<&'a str>,
-    /// Its nodes.
+    /// The datacenter's nodes.
     pub nodes: Vec<NodeId>,
-    /// Its place.
+    /// The datacenter's box in the picture.
     pub frame: Frame,
-    /// Its racks, by name; nodes without one are the last.
+    /// The datacenter's racks, sorted by name. Nodes without a rack form an unnamed last one.
     pub racks: Vec<Rack<'a>>,
-    /// The side of its disc on which a chip lies: -1 is above, 1 is below. It is below, since the lines run above the discs.
+    /// The side of a node's disc on which the node's value is drawn: -1 is above, 1 is below. It is always 1,
+    /// since message lines run above the discs.
     pub away: f64,
 }
 
 /// A rack: the nodes of a zone in a datacenter.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Rack<'a> {
-    /// Its name.
+    /// The rack's name; `None` for the nodes that belong to no rack.
     pub name: Option<&'a str>,
-    /// Its nodes.
+    /// The rack's nodes.
     pub nodes: Vec<NodeId>,
-    /// Its place.
+    /// The rack's box in the picture.
     pub frame: Frame,
-    /// The nodes that are drawn: all, or the few that matter where a cluster is large.
+    /// The nodes that are drawn: all of them or, in a large cluster, only those involved in the current key, request or selection.
     pub drawn: Vec<NodeId>,
 }
 
-/// The whole picture's geometry.
+/// The layout of the Datacenters view: the positions and sizes of its datacenters, racks, nodes and clients.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Floor<'a> {
     /// The size of the picture.
     pub size: Size,
     /// The width for clients to the left of the datacenters; 0 on a narrow picture, where clients are above the datacenters.
     pub edge: f64,
-    /// Room for clients above each datacenter, where `edge` is 0.
+    /// The height for clients above each datacenter on a narrow picture; 0 on a wide one.
     pub above: f64,
     /// The height of a button.
     pub button: f64,
-    /// The radius of a disc.
+    /// The radius of a node's disc.
     pub disc: f64,
-    /// The size of small text.
+    /// The font size of small text.
     pub small: f64,
     /// The datacenters, from the top down.
     pub sites: Vec<Site<'a>>,
+    /// The centre of each node that is drawn.
     places: BTreeMap<NodeId, Point>,
-    /// The clients that have room, and how many that have made a request have none.
-    pub(super) stands: Vec<Stand<'a>>,
+    /// The clients that fit, with their rectangles.
+    pub(super) slots: Vec<Slot<'a>>,
+    /// How many clients that have made a request do not fit.
     pub(super) omitted_clients: usize,
-    /// Whether the names stand below the discs, because they do not fit inside or would be shortened there.
+    /// Whether node names are written below the discs, because they would not fit inside or would be shortened there.
     pub(super) has_names_below: bool,
-    /// How many lines of notes fit below a node's chip.
+    /// How many lines of notes, such as `down` or `hint for B`, fit below a node's value.
     pub(super) lines: usize,
     pub(super) obstacles: Obstacles,
 }
 
-/// What lines bend around. It does not depend on the moment, so that no line moves.
+/// The shapes that message lines are routed around. They do not depend on the time, so no line moves during playback.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(super) struct Obstacles {
     pub(super) discs: Vec<Circle>,
-    /// The room below each disc, the names of datacenters, and the clients.
+    /// The areas with text: the value and notes below each node, and the names of datacenters and clients.
     pub(super) texts: Vec<Rect>,
 }
 
-/// The cells in which a rack has its discs.
+/// The grid in which a rack's nodes are arranged, one node per cell.
 struct Grid {
     corner: Point,
     columns: usize,
@@ -96,32 +99,33 @@ struct Grid {
 }
 
 /// With more nodes than this, racks show a summary instead of every node.
-pub(crate) const MOST: usize = 50;
-/// The smallest radius at which a disc has a chip with its value.
-pub(super) const CHIPPED: f64 = 9.0;
+pub(crate) const MOST_NODES: usize = 50;
+/// The smallest disc radius at which a node's value is written below the disc. A smaller disc gets only a dot.
+pub(super) const LEAST_RADIUS_WITH_CHIP: f64 = 9.0;
 /// The picture's margin.
 pub(super) const MARGIN: f64 = 8.0;
 /// The space between a datacenter's edge and its racks.
 const PADDING: f64 = 5.0;
 /// The smallest picture width at which clients are drawn beside the datacenters rather than above them.
 const WIDE: f64 = 480.0;
-/// A lower datacenter has its name beside its nodes rather than above them.
-const HEADED: f64 = 72.0;
-/// The narrowest cell with which a rack keeps all its nodes in one row, where lines are easiest to follow.
+/// The minimum height at which a datacenter's box has a heading row with its name. A lower box has the name to the
+/// left of its nodes.
+const LEAST_HEIGHT_WITH_HEADING: f64 = 72.0;
+/// The minimum width per node at which a rack keeps all its nodes in one row, where message lines are easiest to follow.
 const NARROWEST_IN_A_ROW: f64 = 40.0;
-/// The least and the most room for arcs above a row of discs, within its cell.
-const SKY: std::ops::Range<f64> = 5.0..44.0;
+/// The minimum height above a row of nodes for the arcs of messages, and the height beyond which the arcs need no more.
+const HEADROOM: std::ops::Range<f64> = 5.0..44.0;
 /// The most lines of notes below a node.
 const MOST_LINES: usize = 2;
 
 impl Frame {
-    /// Its width.
+    /// The rectangle's width.
     #[must_use]
     pub fn width(&self) -> f64 {
         self.right - self.left
     }
 
-    /// Its middle.
+    /// The rectangle's centre.
     #[must_use]
     pub fn middle(&self) -> Point {
         Point::new(self.left.midpoint(self.right), self.top.midpoint(self.bottom))
@@ -137,28 +141,31 @@ impl Frame {
 }
 
 impl Site<'_> {
-    /// Whether all its members are down.
+    /// Whether the datacenter is down: it has nodes that have not left the cluster, and none of them is up.
     pub(super) fn is_down(&self, view: &View<'_>) -> bool {
         let mut members = self.nodes.iter().filter(|node| view.state(**node) != NodeState::Left).peekable();
         members.peek().is_some() && members.all(|node| !view.is_up(*node))
     }
 
-    /// Whether its name has a row above its nodes.
-    pub(super) fn is_headed(&self) -> bool {
-        self.name.is_some() && self.frame.height() >= HEADED
+    /// Whether the datacenter's name is in a heading row above its nodes.
+    pub(super) fn has_heading(&self) -> bool {
+        self.name.is_some() && self.frame.height() >= LEAST_HEIGHT_WITH_HEADING
     }
 }
 
 impl Rack<'_> {
-    /// The height of the row below its nodes, which has its name and its button; 0 in a rack that is too low for one.
+    /// The height of the row below the rack's nodes, which holds the rack's name and button; 0 if the rack has no
+    /// text or is too low for that row.
     pub(super) fn foot(&self, small: f64) -> f64 {
         let has_text = self.name.is_some() || self.drawn.len() < self.nodes.len();
         if has_text && self.frame.height() > small * 7.0 { small * 1.6 } else { 0.0 }
     }
 
-    /// The cells of its discs: one row if that is not cramped, or else the columns that give the largest cells.
+    /// The grid for the rack's nodes: a single row if the cells are then wide enough, or else the number of
+    /// columns that gives the largest cells.
     fn grid(&self, small: f64) -> Grid {
-        /// A cell should be higher than it is wide: below its disc there are a chip and a note.
+        /// The ideal ratio of a cell's width to its height. A cell is higher than wide because a value and a note
+        /// go below the node's disc.
         const SHAPE: f64 = 0.7;
         let height = self.frame.height() - self.foot(small);
         let cell = |columns: usize| {
@@ -174,26 +181,26 @@ impl Rack<'_> {
 }
 
 impl<'a> Floor<'a> {
-    /// The geometry for a view. It needs at least 280 × 180 pixels.
+    /// Lays out a view in a picture of this size, which should be at least 280 × 180 pixels.
     #[must_use]
     pub fn new(view: &View<'a>, size: Size) -> Self {
         let is_wide = size.width >= WIDE;
         let small = (size.width * 0.006 + 9.0).clamp(11.0, 14.0);
         let sites = datacenters(view.setup());
-        let members = cast::members(view, &sites);
+        let clients = roster::clients(view, &sites);
         // A narrow picture has taller buttons, for touch.
         let button = if is_wide { small * 1.65 } else { 24.0 };
         let per_site = (size.height - MARGIN) / sites.len() as f64 - MARGIN;
         let mut floor = Self {
             size,
             edge: if is_wide { (size.width * 0.3).clamp(150.0, 240.0) } else { 0.0 },
-            above: if is_wide { 0.0 } else { stands::band(&members, per_site, button, small) },
+            above: if is_wide { 0.0 } else { slots::band(&clients, per_site, button, small) },
             button,
             disc: 0.0,
             small,
             sites,
             places: BTreeMap::new(),
-            stands: Vec::new(),
+            slots: Vec::new(),
             omitted_clients: 0,
             has_names_below: false,
             lines: 0,
@@ -202,15 +209,17 @@ impl<'a> Floor<'a> {
         floor.place_sites(view);
         floor.size_discs(view);
         floor.places = floor.racks().flat_map(|rack| floor.centres(rack)).collect();
-        (floor.stands, floor.omitted_clients) = stands::place(view, &floor, members);
+        (floor.slots, floor.omitted_clients) = slots::place(view, &floor, clients);
         floor.obstacles = floor.find_obstacles();
         floor
     }
 
     /// Stacks the datacenters, and places their racks.
     fn place_sites(&mut self, view: &View<'_>) {
-        /// More would only be empty.
+        /// The maximum height of a datacenter's box in a small cluster. A higher box would only add empty space.
         const TALLEST: f64 = 300.0;
+        /// The most nodes of a small cluster. A larger one may need the whole height for several rows of nodes.
+        const SMALL_CLUSTER: usize = 8;
         let setup = view.setup();
         let count = self.sites.len() as f64;
         // A wide picture writes the delay between two datacenters into their gap.
@@ -220,45 +229,52 @@ impl<'a> Floor<'a> {
             10.0
         };
         let spare = self.size.height - MARGIN * 2.0 - gap * (count - 1.0);
-        let is_small = setup.names.len() <= 8;
+        let is_small = setup.names.len() <= SMALL_CLUSTER;
         let tall = (spare / count - self.above).min(if is_small { TALLEST } else { f64::INFINITY });
         let first = MARGIN + (spare - (tall + self.above) * count) / 2.0;
-        let matter = if setup.names.len() > MOST { matter(view) } else { setup.nodes().collect() };
+        let to_draw =
+            if setup.names.len() > MOST_NODES { involved_nodes(view) } else { setup.nodes().collect() };
         let heading = Lettering::plain(self.small + 1.0).bold();
         let name_width = setup.centres.iter().map(|centre| heading.width(&centre.name)).fold(0.0, f64::max);
         for (at, site) in (0_u32..).zip(&mut self.sites) {
             let top = first + f64::from(at) * (tall + gap + self.above) + self.above;
             site.frame =
                 Frame { left: MARGIN + self.edge, top, right: self.size.width - MARGIN, bottom: top + tall };
-            place_racks(site, self.small, name_width, &matter);
+            place_racks(site, self.small, name_width, &to_draw);
         }
     }
 
-    /// Chooses the radius of the discs, the place of the names, and the number of notes, so that they fit the smallest cell.
+    /// Chooses the radius of the nodes' discs, whether names go inside or below them, and the number of note
+    /// lines, so that every node fits its grid cell.
     fn size_discs(&mut self, view: &View<'_>) {
         let cells = self.racks().filter(|rack| !rack.drawn.is_empty()).map(|rack| rack.grid(self.small).cell);
         let cell = cells.fold(self.size, |least, cell| {
             Size::new(least.width.min(cell.width), least.height.min(cell.height))
         });
         let labels = view.recording.labels();
-        // A name needs a larger disc than a letter.
+        // A disc must be larger to hold a longer name.
         let for_name = (labels.longest_label() as f64 * 5.0).min(22.0);
         let largest = (self.size.width * 0.027).max(for_name).clamp(14.0, 26.0).min(cell.width / 2.0 - 3.0);
         let radius = |below: f64| {
             let beside =
-                |notes: f64| (cell.height - SKY.start - self.chip_height() - 5.0 - below - notes) / 2.0;
-            // A note is worth more than a disc beyond the size at which it has letters.
+                |notes: f64| (cell.height - HEADROOM.start - self.chip_height() - 5.0 - below - notes) / 2.0;
+            // Shrink the disc to make space for a line of notes, as long as the disc stays large enough to show a value.
             let with_note = beside(self.line_height()).min(largest);
             let with_chip = beside(0.0).min(largest).min(12.0);
-            let with_dot = ((cell.height - below - 12.0) / 2.0).min(largest).min(CHIPPED - 0.5);
-            [with_note, with_chip].into_iter().find(|radius| *radius >= CHIPPED).unwrap_or(with_dot).max(4.0)
+            let with_dot =
+                ((cell.height - below - 12.0) / 2.0).min(largest).min(LEAST_RADIUS_WITH_CHIP - 0.5);
+            [with_note, with_chip]
+                .into_iter()
+                .find(|radius| *radius >= LEAST_RADIUS_WITH_CHIP)
+                .unwrap_or(with_dot)
+                .max(4.0)
         };
         let nodes = || self.racks().flat_map(|rack| rack.drawn.iter().copied());
         let are_inside = nodes().all(|node| node::is_named(view, node, radius(0.0)));
         let are_shortened = labels.longest_label() < labels.longest_name()
-            // The last part of an IP address is how operators name a node.
+            // A label such as `.12` does not count as shortened, since operators name a node by the last part of its IP address.
             && !nodes().all(|node| view.label(node).starts_with(['.', ':']));
-        let is_high_enough = radius(self.line_height()) >= CHIPPED;
+        let is_high_enough = radius(self.line_height()) >= LEAST_RADIUS_WITH_CHIP;
         let whole_names_fit = nodes()
             .all(|node| Lettering::plain(SMALLEST_TEXT).bold().width(view.name(node)) <= cell.width - 8.0);
         let has_names_below = if are_inside {
@@ -268,33 +284,40 @@ impl<'a> Floor<'a> {
         };
         let names = if has_names_below { self.line_height() } else { 0.0 };
         let disc = radius(names);
-        let chip = if disc >= CHIPPED { self.chip_height() + 5.0 } else { 8.0 };
-        let spare = cell.height - SKY.start - disc * 2.0 - names - chip;
+        let chip = self.value_height(disc);
+        let spare = cell.height - HEADROOM.start - disc * 2.0 - names - chip;
         self.lines = (((spare + 0.5) / self.line_height()).max(0.0) as usize).min(MOST_LINES);
         self.has_names_below = has_names_below;
         self.disc = disc;
     }
 
-    /// The height of all that is below a disc.
+    /// The total height of the name, the value and the notes below a node's disc.
     fn below(&self) -> f64 {
-        let chip = if self.disc >= CHIPPED { self.chip_height() + 5.0 } else { 8.0 };
-        chip + (self.lines + usize::from(self.has_names_below)) as f64 * self.line_height()
+        let lines = self.lines + usize::from(self.has_names_below);
+        self.value_height(self.disc) + lines as f64 * self.line_height()
     }
 
-    /// The room above a disc within its cell.
+    /// The height of a node's value below a disc of this radius: a chip with its margin or, below a small disc, a dot.
+    fn value_height(&self, radius: f64) -> f64 {
+        if radius >= LEAST_RADIUS_WITH_CHIP { self.chip_height() + 5.0 } else { 8.0 }
+    }
+
+    /// The free height above a node's disc within its grid cell.
     fn above_disc(&self, rack: &Rack<'_>) -> f64 {
         let spare = rack.grid(self.small).cell.height - self.disc * 2.0 - self.below();
-        if spare > SKY.end { spare.midpoint(SKY.end) } else { spare.max(1.0) }
+        if spare > HEADROOM.end { spare.midpoint(HEADROOM.end) } else { spare.max(1.0) }
     }
 
-    /// The height up to which an arc may rise above a node's disc. From the first row, it may rise beside the datacenter's name.
-    pub(super) fn sky(&self, node: NodeId) -> f64 {
+    /// How far the arc of a message may rise above a node's disc. Above a rack's first row, the arc may also use
+    /// the datacenter's heading row.
+    pub(super) fn headroom(&self, node: NodeId) -> f64 {
         let Some(((site, rack), at)) = self.site(node).zip(self.rack(node)).zip(self.node(node)) else {
             return 0.0;
         };
         let own = self.above_disc(rack);
         let is_in_first_row = at.y - self.disc - own < rack.frame.top + 1.0;
-        (if is_in_first_row { at.y - self.disc - site.frame.top - 4.0 } else { own }).max(SKY.start) - 3.0
+        (if is_in_first_row { at.y - self.disc - site.frame.top - 4.0 } else { own }).max(HEADROOM.start)
+            - 3.0
     }
 
     /// The centres of a rack's discs, row by row.
@@ -307,7 +330,7 @@ impl<'a> Floor<'a> {
     }
 
     fn find_obstacles(&self) -> Obstacles {
-        /// The usual width of a chip or a note.
+        /// The usual width of the value or note below a node.
         const NOTE: f64 = 56.0;
         let discs = self.places().map(|(_, at)| Circle::new(at, self.disc + 2.0)).collect();
         let below = self.places().map(|(node, at)| {
@@ -321,7 +344,7 @@ impl<'a> Floor<'a> {
             );
             Some(Rect::from_corner(Point::new(site.frame.left + 4.0, site.frame.top), size))
         });
-        let clients = self.stands.iter().filter(|stand| stand.member.is_named()).map(|stand| stand.name);
+        let clients = self.slots.iter().filter(|slot| slot.client.is_named()).map(|slot| slot.name);
         Obstacles { discs, texts: below.chain(names).chain(clients).collect() }
     }
 
@@ -338,7 +361,8 @@ impl<'a> Floor<'a> {
         self.places.iter().map(|(node, at)| (*node, *at))
     }
 
-    /// A node's name in this picture: the whole one if those of all nodes stand below their discs, and otherwise the short label.
+    /// The name to show for a node: the full name if names are below the discs and all full names fit, and
+    /// otherwise the short label.
     pub(super) fn name(&self, view: &View<'a>, node: NodeId) -> &'a str {
         let lettering = Lettering::plain(SMALLEST_TEXT).bold();
         let fits = |(node, _): (NodeId, Point)| lettering.width(view.name(node)) <= self.room(node) - 2.0;
@@ -353,7 +377,7 @@ impl<'a> Floor<'a> {
         self.small * 1.12
     }
 
-    /// The height of the wall of a partition between two neighbouring datacenters.
+    /// The y coordinate of the dashed line that shows a partition between two neighbouring datacenters.
     pub(super) fn wall_between(&self, upper: &Site<'_>, lower: &Site<'_>) -> f64 {
         upper.frame.bottom.midpoint(lower.frame.top - self.above)
     }
@@ -392,13 +416,14 @@ impl<'a> Floor<'a> {
         self.sites.iter().find(|site| site.nodes.contains(&node))
     }
 
-    /// The width of the room for a node and its chip.
+    /// The width available for a node and the value below it.
     #[must_use]
     pub fn room(&self, node: NodeId) -> f64 {
         self.rack(node).map_or(0.0, |rack| rack.grid(self.small).cell.width - 6.0)
     }
 
-    /// The width for a node's chip: up to the edge of its rack, and half way to a neighbour that has a chip too.
+    /// The width available for a node's value chip. The chip may extend to the edge of the rack, and half way to a
+    /// neighbour that also has a chip.
     pub(super) fn chip_room(&self, node: NodeId, has_chip: impl Fn(NodeId) -> bool) -> f64 {
         let Some((rack, at)) = self.rack(node).zip(self.node(node)) else { return 0.0 };
         let others = rack.drawn.iter().filter(|other| **other != node && has_chip(**other));
@@ -409,7 +434,7 @@ impl<'a> Floor<'a> {
     }
 }
 
-/// The datacenters with their racks, without places.
+/// The datacenters with their racks. Their frames are still empty.
 fn datacenters(setup: &Setup) -> Vec<Site<'_>> {
     let nowhere = Frame { left: 0.0, top: 0.0, right: 0.0, bottom: 0.0 };
     let site = |name, nodes: Vec<NodeId>| {
@@ -428,9 +453,9 @@ fn datacenters(setup: &Setup) -> Vec<Site<'_>> {
     setup.centres.iter().map(|centre| site(Some(centre.name.as_str()), centre.nodes.clone())).collect()
 }
 
-/// The nodes that are drawn in a large cluster: the replicas of the key in question, the nodes of the request, and the
-/// selected one.
-fn matter(view: &View<'_>) -> BTreeSet<NodeId> {
+/// The nodes that are drawn in a large cluster: the replicas of the view's key, the node that received the view's request, its
+/// coordinator, and the selected node.
+fn involved_nodes(view: &View<'_>) -> BTreeSet<NodeId> {
     let owners = view.key().map(|key| view.snapshot.owners(key)).unwrap_or_default();
     let op = view.op();
     let asked = op.map(|op| op.via);
@@ -438,17 +463,19 @@ fn matter(view: &View<'_>) -> BTreeSet<NodeId> {
     owners.into_iter().chain(asked).chain(coordinator).chain(view.selection.node).collect()
 }
 
-/// Places the racks of a datacenter side by side: below its name or, if it is low, beside it.
-fn place_racks(site: &mut Site<'_>, small: f64, name_width: f64, matter: &BTreeSet<NodeId>) {
-    let is_name_beside = site.name.is_some() && !site.is_headed();
+/// Places the racks of a datacenter side by side: below the datacenter's name or, in a low box, to its right. Only
+/// the nodes in `to_draw` are drawn.
+fn place_racks(site: &mut Site<'_>, small: f64, name_width: f64, to_draw: &BTreeSet<NodeId>) {
+    let is_name_beside = site.name.is_some() && !site.has_heading();
     let gutter = if is_name_beside { (name_width + 13.0).min(site.frame.width() * 0.27) } else { PADDING };
     let left = site.frame.left + gutter;
-    let top = site.frame.top + if site.is_headed() { small * 1.7 } else { 3.0 };
-    let bottom = site.frame.bottom - if site.frame.height() >= HEADED { PADDING } else { 2.0 };
+    let top = site.frame.top + if site.has_heading() { small * 1.7 } else { 3.0 };
+    let bottom =
+        site.frame.bottom - if site.frame.height() >= LEAST_HEIGHT_WITH_HEADING { PADDING } else { 2.0 };
     for rack in &mut site.racks {
-        rack.drawn = rack.nodes.iter().copied().filter(|node| matter.contains(node)).collect();
+        rack.drawn = rack.nodes.iter().copied().filter(|node| to_draw.contains(node)).collect();
     }
-    // A rack is as wide as its nodes need, and one of few nodes also needs room for its name.
+    // A rack's width is proportional to its number of drawn nodes, plus a little so that a small rack has space for its name.
     let weight = |rack: &Rack<'_>| rack.drawn.len().max(1) as f64 + 0.3;
     let whole: f64 = site.racks.iter().map(weight).sum();
     let mut from = left;

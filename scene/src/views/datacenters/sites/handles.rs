@@ -1,7 +1,7 @@
 //! The buttons of the Datacenters view: they crash and restart racks and datacenters, and send clients' requests.
 
 use super::floor::{Floor, Frame, Rack, Site};
-use super::stands::Stand;
+use super::slots::Slot;
 use crate::View;
 use crate::draw::mark::Lettering;
 use ringside_core::NodeId;
@@ -10,11 +10,11 @@ use ringside_sim::NodeState;
 /// A button in the picture.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Handle {
-    /// Its action.
+    /// What pressing the button does.
     pub does: Does,
     /// The thing acted on, or the client: `west`, `rack 1 of west`, `alice`.
     pub of: String,
-    /// Its place.
+    /// The button's rectangle.
     pub frame: Frame,
     /// Whether the button has room for its text; if not, it is only a frame around its target's name or disc.
     pub has_word: bool,
@@ -33,7 +33,7 @@ pub enum Does {
     Get(Vec<NodeId>),
 }
 
-/// The place of a button; see [`Handle`].
+/// The rectangle of a button, and whether it shows its text; see [`Handle`].
 #[derive(Clone, Copy)]
 pub(super) struct Button {
     pub(super) frame: Frame,
@@ -52,7 +52,7 @@ impl Handle {
         }
     }
 
-    /// Its whole name: `Crash west`, `Put as alice`.
+    /// The button's full name, such as `Crash west` or `Put as alice`.
     #[must_use]
     pub fn label(&self) -> String {
         let link = if matches!(self.does, Does::Put(_) | Does::Get(_)) { " as" } else { "" };
@@ -69,35 +69,37 @@ pub fn handles(view: &View<'_>, floor: &Floor<'_>) -> Vec<Handle> {
             handles.extend(power(view, name.to_owned(), &site.nodes, of_site(floor, site)));
         }
         for rack in &site.racks {
-            let (Some(name), Some(place)) = (rack.name, of_rack(floor, rack)) else { continue };
+            let Some(name) = rack.name else { continue };
+            let Some(place) = of_rack(floor, rack) else { continue };
             let name = site.name.map_or_else(|| name.to_owned(), |site| format!("{name} of {site}"));
             handles.extend(power(view, name, &rack.nodes, place));
         }
     }
-    handles.extend(floor.stands.iter().flat_map(|stand| of_client(floor, stand)));
+    handles.extend(floor.slots.iter().flat_map(|slot| of_client(floor, slot)));
     handles
 }
 
-/// The Put and Get buttons of a client, if it has room for them.
-fn of_client(floor: &Floor<'_>, stand: &Stand<'_>) -> Vec<Handle> {
+/// The Put and Get buttons of a client; none if they do not fit.
+fn of_client(floor: &Floor<'_>, slot: &Slot<'_>) -> Vec<Handle> {
     /// The space between the two buttons.
     const GAP: f64 = 3.0;
-    let Some(room) = stand.buttons else { return Vec::new() };
-    let nodes = &floor.sites[stand.member.site].nodes;
+    let Some(room) = slot.buttons else { return Vec::new() };
+    let nodes = &floor.sites[slot.client.site].nodes;
     let each = (room.size.width - GAP) / 2.0;
     let handle = |does: Does, left: f64| Handle {
         does,
-        of: stand.member.name.to_owned(),
+        of: slot.client.name.to_owned(),
         frame: Frame { left, top: room.top(), right: left + each, bottom: room.bottom() },
         has_word: true,
     };
     vec![handle(Does::Put(nodes.clone()), room.left()), handle(Does::Get(nodes.clone()), room.right() - each)]
 }
 
-/// A datacenter's button: at the end of the row with its name or, without such a row, an invisible one over its name.
+/// A datacenter's Crash or Restart button: at the right end of its heading row or, if it has no such row, an
+/// invisible button over its name.
 pub(super) fn of_site(floor: &Floor<'_>, site: &Site<'_>) -> Button {
     let Frame { left, top, right, bottom } = site.frame;
-    if site.is_headed() {
+    if site.has_heading() {
         let wide = Lettering::plain(floor.small).width("Restart") + 10.0;
         let frame = Frame {
             left: right - wide - 3.0,
@@ -111,7 +113,7 @@ pub(super) fn of_site(floor: &Floor<'_>, site: &Site<'_>) -> Button {
     Button { frame: Frame { left: left + 2.0, top: top + 2.0, right, bottom: bottom - 2.0 }, has_word: false }
 }
 
-/// The button of a node.
+/// The button over a node's disc, which crashes or restarts the node. `None` if the node is not drawn, or has left the cluster.
 #[must_use]
 pub fn of_node(view: &View<'_>, floor: &Floor<'_>, node: NodeId) -> Option<Handle> {
     let at = floor.node(node)?;
@@ -120,7 +122,7 @@ pub fn of_node(view: &View<'_>, floor: &Floor<'_>, node: NodeId) -> Option<Handl
     power(view, view.name(node).to_owned(), &[node], Button { frame, has_word: false })
 }
 
-/// A rack's button, in the row with its name. A single-node rack has none: the node's button suffices.
+/// A rack's Crash or Restart button, in the row with the rack's name. A single-node rack has none: the node's button suffices.
 pub(super) fn of_rack(floor: &Floor<'_>, rack: &Rack<'_>) -> Option<Button> {
     let foot = rack.foot(floor.small);
     let name = rack.name.filter(|_| rack.nodes.len() > 1 && foot > 0.0)?;

@@ -1,5 +1,6 @@
-//! The lines of the requests that the picture follows. As on the ring, each link has one line, which points the way of its latest
-//! message. A line is pale if its node's response cannot count.
+//! Draws the messages of the current requests as lines between nodes. As in the Ring view, each pair of nodes has
+//! at most one line, which points in the direction of their latest message. A line is pale if its node's response
+//! cannot count towards the consistency level.
 
 use super::floor::Floor;
 use super::routes;
@@ -17,19 +18,20 @@ use ringside_sim::{MessageId, MessageRecord, Op};
 use std::collections::BTreeMap;
 use std::ops::Range;
 
-/// The width of a line that matters to its request, and of a pale one.
+/// The width of a line between nodes whose responses can count for the request.
 const BOLD: f64 = 1.8;
+/// The width of a pale line, whose node's response cannot count for the request.
 const THIN: f64 = 1.0;
 /// The opacity of a pale line.
 const PALE: f64 = 0.5;
-/// How far along its line a message is lost at least and at most, so that its cross stays off the nodes.
+/// The range of fractions of a line at which the cross of a lost message may be drawn, so that the cross stays off the nodes.
 const LOSS: Range<f64> = 0.3..0.9;
 
-/// The latest message on a link.
+/// The line for the latest message between two nodes.
 pub(super) struct Line<'a> {
     pub(super) id: MessageId,
     pub(super) message: &'a MessageRecord,
-    /// It ends at the wall if a partition stops the message.
+    /// The line's curve. If a partition stops the message, the curve ends at the partition.
     pub(super) course: Course,
     pub(super) is_pale: bool,
     pub(super) is_blocked: bool,
@@ -41,30 +43,32 @@ pub(super) fn can_count(view: &View<'_>, op: &Op, node: NodeId) -> bool {
     !view.trace().level(setup, op).is_local() || setup.centre(node) == setup.centre(op.via)
 }
 
-/// The scene's own subject, and then the latest request in each other datacenter, unless a fault has followed that.
+/// The subjects whose messages are drawn as lines: the scene's own, and then the latest request in each other datacenter, unless a
+/// fault or another change has happened since that request began.
 pub(super) fn followed<'a>(view: &View<'a>, floor: &Floor<'a>, staging: &Staging<'a>) -> Vec<Staging<'a>> {
     let mut followed = vec![staging.clone()];
     let Some(own) = staging.request else { return followed };
     for (index, site) in floor.sites.iter().enumerate().filter(|(_, site)| !site.nodes.contains(&own.via)) {
-        let members = floor.stands.iter().map(|stand| &stand.member).filter(|member| member.site == index);
-        let latest = members.filter_map(|member| member.op).max_by_key(|op| op.start_at);
+        let clients = floor.slots.iter().map(|slot| &slot.client).filter(|client| client.site == index);
+        let latest = clients.filter_map(|client| client.op).max_by_key(|op| op.start_at);
         let is_current = |op: &&Op| site.nodes.contains(&op.via) && !is_outdated(view, op);
         followed.extend(latest.filter(is_current).map(|op| staging.about(op)));
     }
     followed
 }
 
-/// The lines so far. A request that is not the scene's subject has only those within its own datacenter, and those of
-/// its messages in flight. A write that has not arrived yet explains a stale read.
+/// The lines for the messages of `followed` that have been sent so far. Requests after the first get lines only within a datacenter,
+/// and for messages still in flight, because a write that has not arrived yet explains a stale read.
 pub(super) fn all<'a>(view: &View<'a>, floor: &Floor<'a>, followed: &[Staging<'a>]) -> Vec<Line<'a>> {
     let mut latest = BTreeMap::new();
     for (rank, staging) in followed.iter().enumerate().rev() {
         for (id, message) in staging.messages(view).filter(|(_, message)| message.sent_at <= view.position) {
-            let (from, to) = (message.envelope.from, message.envelope.to);
+            let from = message.envelope.from;
+            let to = message.envelope.to;
             let counts = |op: &Op| can_count(view, op, from) && can_count(view, op, to);
             let is_pale = !staging.request.is_none_or(counts);
-            // Every copy of a write matters, but of the other messages only those that can count. The ack of a repair would
-            // turn its line round, and hide which node was repaired.
+            // Writes always get a line, but reads, replies and acks only if they can count towards the consistency level. The ack of
+            // a repair gets none: it would reverse the repair's line, and so hide which node was repaired.
             let has_line = match message.envelope.message.kind() {
                 Kind::RepairAck => false,
                 Kind::WriteAck | Kind::Read | Kind::ReadReply => !is_pale,
@@ -89,8 +93,10 @@ pub(super) fn all<'a>(view: &View<'a>, floor: &Floor<'a>, followed: &[Staging<'a
     latest.into_values().filter_map(line).collect()
 }
 
-/// The part of a course before the wall of a partition: where it leaves its datacenter, or half way within one.
+/// The part of a message's curve before the partition that stops it: up to the first gap between datacenters, or the first half of
+/// the curve within one datacenter.
 pub(super) fn until_wall(floor: &Floor<'_>, message: &MessageRecord, course: Course) -> Course {
+    /// The number of points at which the curve is sampled to find the crossing.
     const STEPS: u32 = 40;
     let mut walls = floor.sites.windows(2).map(|pair| floor.wall_between(&pair[0], &pair[1]));
     let is_crossed = |y: &f64| (course.from.y - y) * (course.to.y - y) < 0.0;
@@ -101,19 +107,20 @@ pub(super) fn until_wall(floor: &Floor<'_>, message: &MessageRecord, course: Cou
     course.until(parts.find(|part| (course.from.y - y) * (course.at(*part).y - y) <= 0.0).unwrap_or(0.5))
 }
 
-/// Draws the lines whose messages have arrived or are lost. The moving layer has the others.
+/// Draws the lines whose messages have arrived or are lost. Those of messages in flight are drawn in the moving layer.
 pub(super) fn draw<'a>(view: &View<'a>, floor: &Floor<'a>, followed: &[Staging<'a>], canvas: &mut Canvas) {
     for line in all(view, floor, followed) {
         let Some(fate) = line.message.fate.filter(|fate| fate.position <= view.position) else { continue };
         if fate.lost.is_none() {
-            canvas
-                .underlay(routes::arrow(line.course, line.ink(), line.width()).map(|mark| line.toned(mark)));
+            canvas.underlay(
+                routes::arrow(line.course, line.ink(), line.width()).map(|mark| line.faded_if_pale(mark)),
+            );
             continue;
         }
         let flown = line.message.travel.map_or(0.0, |travel| part(travel.from, travel.due, fate.at));
         let course = line.course.until(if line.is_blocked { 1.0 } else { flown.clamp(LOSS.start, LOSS.end) });
-        canvas.underlay([line.toned(course.mark().line_of(line.ink(), line.width()))]);
-        canvas.underlay(cross(course.to, 4.5, line.ink(), 1.0).map(|mark| line.toned(mark)));
+        canvas.underlay([line.faded_if_pale(course.mark().line_of(line.ink(), line.width()))]);
+        canvas.underlay(cross(course.to, 4.5, line.ink(), 1.0).map(|mark| line.faded_if_pale(mark)));
     }
 }
 
@@ -126,7 +133,8 @@ impl Line<'_> {
         if self.is_pale { THIN } else { BOLD }
     }
 
-    pub(super) fn toned(&self, mark: Mark) -> Mark {
+    /// Fades a mark if the line is pale.
+    pub(super) fn faded_if_pale(&self, mark: Mark) -> Mark {
         if self.is_pale { mark.faded(PALE) } else { mark }
     }
 }

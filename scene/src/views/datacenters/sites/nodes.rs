@@ -1,7 +1,7 @@
-//! The nodes in their racks. A replica has a large disc with its number within its datacenter.
-//! Below each disc are the chip of its value and a few words.
+//! Draws the nodes in their racks. A replica of the view's key has a full-size disc, and a badge with its rank among the replicas in
+//! its datacenter. Below each disc are a chip with the node's value, and notes such as `down`.
 
-use super::floor::{CHIPPED, Floor};
+use super::floor::{Floor, LEAST_RADIUS_WITH_CHIP};
 use crate::View;
 use crate::draw::canvas::Canvas;
 use crate::draw::geometry::{Circle, Rect};
@@ -19,25 +19,26 @@ use ringside_sim::NodeState;
 use ringside_sim::availability::Share;
 use std::collections::BTreeMap;
 
-/// The radius of the badge with a replica's number.
+/// The radius of the badge that shows a replica's rank in its datacenter.
 const BADGE: f64 = 7.0;
 
-/// The nodes that have to do with the view's key.
-pub(super) struct Parties {
-    /// In the order of the preference list; empty without a key, or while the reader is asked where it lives.
+/// The replicas of the view's key, and the values that the nodes hold for that key.
+pub(super) struct KeyHolders {
+    /// The replicas in the order of the preference list. Empty if the view has no key, or while a quiz asks the
+    /// reader where the key is stored.
     replicas: Vec<NodeId>,
     values: Option<Values>,
 }
 
-/// A node while its words are written.
-struct Seat {
+/// The space below one node's disc, which is filled from the top with the node's name, value and notes.
+struct BelowDisc {
     node: NodeId,
-    /// The middle of its next line.
+    /// The centre of the top edge of the next row.
     next: Point,
     lines_left: usize,
 }
 
-impl Parties {
+impl KeyHolders {
     pub(super) fn of(view: &View<'_>) -> Self {
         let key = view.key().filter(|_| !view.selection.asked);
         Self {
@@ -46,12 +47,13 @@ impl Parties {
         }
     }
 
-    /// A node's disc is smaller if it is no replica, holds nothing of the key, and was not asked. It keeps the size that its name needs.
+    /// The radius of a node's disc. The disc is smaller if the node is no replica, holds no value for the key and has received none
+    /// of the shown requests, unless its name would then not fit.
     pub(super) fn radius(&self, view: &View<'_>, floor: &Floor<'_>, node: NodeId) -> f64 {
         let takes_part = self.replicas.is_empty()
             || self.replicas.contains(&node)
             || self.holds(view, node)
-            || floor.stands.iter().any(|stand| stand.member.op.is_some_and(|op| op.via == node));
+            || floor.slots.iter().any(|slot| slot.client.op.is_some_and(|op| op.via == node));
         let reduced = (floor.disc * 0.7).max(LETTERED).min(floor.disc);
         let keeps_name = node::name_inside(view, node, reduced).is_some() || floor.has_names_below;
         if takes_part || !keeps_name { floor.disc } else { reduced }
@@ -69,16 +71,16 @@ pub(super) fn draw<'a>(
     ownership: &[(NodeId, Share)],
     canvas: &mut Canvas,
 ) {
-    let parties = Parties::of(view);
-    let mut seats = Vec::new();
+    let holders = KeyHolders::of(view);
+    let mut spaces = Vec::new();
     for (node, at) in floor.places() {
-        draw_disc(view, floor, &parties, node, at, canvas);
-        let mut seat = Seat { node, next: at.moved(0.0, floor.disc + 2.0), lines_left: floor.lines };
+        draw_disc(view, floor, &holders, node, at, canvas);
+        let mut space = BelowDisc { node, next: at.moved(0.0, floor.disc + 2.0), lines_left: floor.lines };
         if floor.has_names_below {
-            seat.write_name(view, floor, canvas);
+            space.write_name(view, floor, canvas);
         }
-        seat.draw_chip(view, floor, &parties, canvas);
-        seats.push(seat);
+        space.draw_chip(view, floor, &holders, canvas);
+        spaces.push(space);
     }
     let mut roles = BTreeMap::<NodeId, Role>::new();
     for staging in followed.iter().rev().filter(|_| !canvas.is_bare()) {
@@ -86,14 +88,14 @@ pub(super) fn draw<'a>(
     }
     let notes = |node: NodeId| {
         let share = ownership.iter().find(|(owner, _)| *owner == node).map(|(_, share)| *share);
-        notes(view, floor, &parties, node, roles.get(&node).copied().unwrap_or_default(), share)
+        notes(view, floor, &holders, node, roles.get(&node).copied().unwrap_or_default(), share)
     };
-    let notes: Vec<Vec<Vec<String>>> = seats.iter().map(|seat| notes(seat.node)).collect();
+    let notes: Vec<Vec<Vec<String>>> = spaces.iter().map(|space| notes(space.node)).collect();
     // Every node writes its first note before any writes its second, since a long note takes room from its neighbours.
     for rank in 0..notes.iter().map(Vec::len).max().unwrap_or(0) {
-        for (seat, notes) in seats.iter_mut().zip(&notes) {
+        for (space, notes) in spaces.iter_mut().zip(&notes) {
             if let Some(wordings) = notes.get(rank) {
-                seat.write(floor, wordings, canvas);
+                space.write(floor, wordings, canvas);
             }
         }
     }
@@ -102,14 +104,15 @@ pub(super) fn draw<'a>(
 fn draw_disc(
     view: &View<'_>,
     floor: &Floor<'_>,
-    parties: &Parties,
+    holders: &KeyHolders,
     node: NodeId,
     at: Point,
     canvas: &mut Canvas,
 ) {
-    /// The direction of the badge: beside the disc, since lines end above it and chips lie below.
+    /// The angle of the replica badge, in radians clockwise from the top. The badge is beside the disc, since lines end above the
+    /// disc and the value is below it.
     const BADGE_DIRECTION: f64 = 1.85;
-    let circle = Circle::new(at, parties.radius(view, floor, node));
+    let circle = Circle::new(at, holders.radius(view, floor, node));
     canvas.spot(Thing::Node(node), at, floor.reach());
     if view.selection.node == Some(node) {
         canvas.draw(circle.grown(4.0).mark().line_of(Ink::Text, 2.0));
@@ -120,30 +123,31 @@ fn draw_disc(
         node::disc(view, node, circle, canvas);
     }
     let is_local = |replica: &&NodeId| view.setup().centre(**replica) == view.setup().centre(node);
-    let rank = (1..).zip(parties.replicas.iter().filter(is_local)).find(|(_, replica)| **replica == node);
+    let rank = (1..).zip(holders.replicas.iter().filter(is_local)).find(|(_, replica)| **replica == node);
     let half_width =
         if floor.has_names_below { circle.radius } else { node::half_width(view, node, circle.radius) };
     let has_room = circle.radius >= LETTERED && floor.room(node) >= (half_width + BADGE) * 2.0 - 2.0;
     if let Some((number, _)) = rank.filter(|_| has_room) {
-        // A badge may cover the rim of a disc with one letter, but a longer name reaches the rim.
+        // The badge may overlap the disc's rim, unless a long name inside the disc extends to that rim.
         let overlap =
             if view.recording.labels().longest_label() > 2 && !floor.has_names_below { 1.0 } else { 4.0 };
         canvas.draw_all(node::badge(at.polar(half_width + BADGE - overlap, BADGE_DIRECTION), BADGE, number));
     }
 }
 
-/// What there is to say about a node, the most important first. Each note has its wordings, the longest first.
+/// The notes for a node, such as `down` or `hint for B`, the most important first. Each note is a list of
+/// alternative texts, longest first.
 fn notes<'a>(
     view: &View<'a>,
     floor: &Floor<'a>,
-    parties: &Parties,
+    holders: &KeyHolders,
     node: NodeId,
     role: Role,
     share: Option<Share>,
 ) -> Vec<Vec<String>> {
-    let values = parties.values.as_ref();
+    let values = holders.values.as_ref();
     let mut notes = Vec::new();
-    // The box of a datacenter that is down says so once.
+    // If a whole datacenter is down, its box says so, and its nodes do not repeat that.
     let is_site_down = floor.site(node).is_some_and(|site| site.is_down(view));
     if view.state(node) != NodeState::Up && !is_site_down {
         notes.push(vec![view.word(view.condition(node))]);
@@ -160,7 +164,7 @@ fn notes<'a>(
     notes
 }
 
-/// The wordings of a node's hints for the key; `None` if it has none.
+/// Alternative texts, longest first, for the hints that a node holds for the view's key; `None` if it holds none.
 fn hint<'a>(view: &View<'a>, floor: &Floor<'a>, values: &Values, node: NodeId) -> Option<Vec<String>> {
     let owners = Some(values.hinted(view, node)).filter(|owners| !owners.is_empty())?;
     let names = label::list(view, owners.iter().map(|owner| floor.name(view, *owner)));
@@ -170,8 +174,8 @@ fn hint<'a>(view: &View<'a>, floor: &Floor<'a>, values: &Values, node: NodeId) -
     Some([named].into_iter().chain(has_count.then(|| view.count(count, label::HINTS))).collect())
 }
 
-impl Seat {
-    /// Takes a row of this height, and returns its middle.
+impl BelowDisc {
+    /// Uses up the next row of this height below the node, and returns the row's centre.
     fn take_row(&mut self, height: f64) -> Point {
         let middle = self.next.moved(0.0, height / 2.0);
         self.next = self.next.moved(0.0, height);
@@ -184,23 +188,23 @@ impl Seat {
         canvas.label(&label, self.take_row(floor.line_height()), floor.room(self.node) + 2.0);
     }
 
-    fn draw_chip(&mut self, view: &View<'_>, floor: &Floor<'_>, parties: &Parties, canvas: &mut Canvas) {
-        /// The narrowest chip in which a cut value is still a word, as a multiple of its font size.
+    fn draw_chip(&mut self, view: &View<'_>, floor: &Floor<'_>, holders: &KeyHolders, canvas: &mut Canvas) {
+        /// A width that no value reaches.
+        const UNLIMITED: f64 = u16::MAX as f64;
+        /// The minimum width of a chip in which a truncated value is still readable, as a multiple of the font size.
         const NARROWEST: f64 = 3.8;
-        let Some(chips) = parties.values.as_ref().and_then(|values| values.chips(view, self.node)) else {
+        let Some(chips) = holders.values.as_ref().and_then(|values| values.chips(view, self.node)) else {
             return;
         };
-        let room = floor.chip_room(self.node, |other| parties.holds(view, other));
+        let room = floor.chip_room(self.node, |other| holders.holds(view, other));
         let usual = floor.small - 0.5;
-        let is_whole = |size: &f64| chips.row(view, *size, f64::from(u16::MAX)).width <= room;
+        let is_whole = |size: &f64| chips.row(view, *size, UNLIMITED).width <= room;
         let may_be_cut = |size: &f64| chips.least_width() == 0.0 && room >= NARROWEST * size;
         let size =
             [usual, SMALLEST_TEXT].into_iter().find(is_whole).or(Some(SMALLEST_TEXT).filter(may_be_cut));
-        let row = match size.filter(|_| floor.disc >= CHIPPED) {
-            // A whole value must not be cut by the rounding of its width to letters.
-            Some(size) if is_whole(&size) => {
-                chips.row_of_height(view, size, floor.chip_height(), f64::from(u16::MAX))
-            }
+        let row = match size.filter(|_| floor.disc >= LEAST_RADIUS_WITH_CHIP) {
+            // A value that fits gets unlimited width, so that rounding the width down to whole characters cannot truncate it.
+            Some(size) if is_whole(&size) => chips.row_of_height(view, size, floor.chip_height(), UNLIMITED),
             Some(size) => chips.row_of_height(view, size, floor.chip_height(), room),
             None => chips.dot(view),
         };
@@ -208,7 +212,8 @@ impl Seat {
         canvas.draw_all(row.at(at));
     }
 
-    /// Writes the first wording that keeps clear of other texts and stays within the node's datacenter.
+    /// Writes a note below the node: the first of its alternative texts that overlaps no other text and stays
+    /// within the datacenter's box.
     fn write(&mut self, floor: &Floor<'_>, wordings: &[String], canvas: &mut Canvas) {
         /// The space between a note and its neighbours.
         const APART: f64 = 3.0;
@@ -221,7 +226,7 @@ impl Seat {
                 && rect.right() <= site.frame.right - APART
                 && texts.iter().all(|text| !text.overlaps(rect.padded(APART * 2.0, 0.0)))
         };
-        // A note that reaches below the next disc would seem to be about that node.
+        // The width is limited because a note that extends under the neighbouring disc would seem to describe that neighbour.
         let widest = floor.room(self.node) * 1.5;
         let fits = |words: &&String| lettering.width(words) <= widest && has_room(lettering.rect(at, words));
         if let Some(words) = wordings.iter().find(fits) {

@@ -1,4 +1,4 @@
-//! The background of the diagram: bands for faults, changes of settings, cuts in the axis, and times.
+//! The background of the diagram: bands for faults, bars for changes of settings, cuts in the axis for idle time, and time labels.
 
 use super::{ARROW, Labels, Picture};
 use crate::Size;
@@ -18,19 +18,21 @@ use ringside_core::order::by_number;
 use ringside_sim::Loss;
 
 impl Picture<'_, '_> {
-    /// Half the height of a band on a lane.
-    pub(super) fn band_height(&self) -> f64 {
+    /// Half the height of a fault's band on a lane, in pixels.
+    pub(super) fn half_band_height(&self) -> f64 {
         (self.diagram.lanes.step * 0.36).min(9.0)
     }
 
-    /// The left and right edge of a band. During a quiz question, an end that is still in the future is not shown.
+    /// The x coordinates of the left and right edge of a fault's band. During a quiz question, a future end of the
+    /// fault is not revealed.
     fn edges(&self, band: &Band) -> (f64, f64) {
         let Diagram { lanes, axis, .. } = self.diagram;
         let to = band.to.filter(|to| *to <= self.view.position || !self.view.selection.quiz);
         (axis.x(Tick::at(band.from)).max(lanes.left), to.map_or(lanes.right, |to| axis.x(Tick::at(to))))
     }
 
-    /// The height of the one line that parts several nodes from all others, if their lanes lie that way.
+    /// The y coordinate of the *wall*, a single dashed line that shows a partition. `None` unless the band is a partition of several
+    /// nodes whose lanes are all above, or all below, those of the other nodes.
     fn wall(&self, band: &Band) -> Option<f64> {
         let lanes = &self.diagram.lanes;
         if band.fault != Fault::Partition || band.nodes.len() < 2 {
@@ -43,7 +45,7 @@ impl Picture<'_, '_> {
         Some(lanes.y(Party::Node(above))? + lanes.step / 2.0)
     }
 
-    /// The height of the wall that stands while a partition stops this message.
+    /// If this message is lost to a partition that is drawn as a dashed line between two lanes: the y coordinate of that line.
     pub(super) fn wall_before(&self, arrow: &Arrow<'_>) -> Option<f64> {
         let Role::Message(message) = arrow.role else { return None };
         let fate = message.fate.filter(|fate| fate.lost == Some(Loss::Cut) && self.is_lost(message))?;
@@ -52,12 +54,12 @@ impl Picture<'_, '_> {
         self.diagram.bands.iter().filter(stands).find_map(|band| self.wall(band))
     }
 
-    /// The box of each band on each of its lanes.
+    /// The boxes of the faults' bands: one on each affected lane, or a single one for a partition that is drawn between two lanes.
     pub(super) fn bands(&self) -> Vec<(&Band, Rect)> {
         let mut boxes = Vec::new();
         for band in &self.diagram.bands {
             let (from, to) = self.edges(band);
-            let size = Size::new((to - from).max(2.0), self.band_height() * 2.0);
+            let size = Size::new((to - from).max(2.0), self.half_band_height() * 2.0);
             if let Some(y) = self.wall(band) {
                 boxes.push((band, Rect::new(Point::new(from + size.width / 2.0, y), size)));
                 continue;
@@ -68,10 +70,11 @@ impl Picture<'_, '_> {
         boxes
     }
 
-    /// A partition concerns all nodes, so it shades the whole height.
+    /// The shading for each partition that has begun. A partition affects all nodes, so the shading covers all lanes.
     pub(super) fn partitions(&self) -> Vec<Mark> {
         let lanes = &self.diagram.lanes;
-        let (top, bottom) = (lanes.top - self.band_height(), lanes.bottom() + self.band_height());
+        let top = lanes.top - self.half_band_height();
+        let bottom = lanes.bottom() + self.half_band_height();
         let shade = |band: &Band| {
             let (from, to) = self.edges(band);
             let corners = [(from, top), (to, top), (to, bottom), (from, bottom)];
@@ -99,15 +102,15 @@ impl Picture<'_, '_> {
     }
 
     pub(super) fn label_bands(&self, labels: &mut Labels<'_>) {
-        let lettering = Lettering::plain((self.band_height() * 2.0 - 5.2).clamp(10.0, 12.0));
+        let lettering = Lettering::plain((self.half_band_height() * 2.0 - 5.2).clamp(10.0, 12.0));
         for (band, rect) in self.bands() {
             // A shorter label is better than one that interrupts an arrow.
             let mut tries = [ARROW, ANY_LINES]
                 .into_iter()
                 .flat_map(|limit| band.words.iter().map(move |words| (limit, words)));
             let text = tries.find_map(|(limit, words)| {
-                // Try positions from the right, since most messages are lost near the start of a fault. Those to a slow
-                // node arrive late.
+                // Try places from the right, since most messages are lost near the start of a fault. For a slow node or a clock
+                // skew, try from the left, since messages to a slow node arrive late.
                 let free = Some((rect.size.width - lettering.width(words)) / 2.0 - 7.0)
                     .filter(|free| *free >= -5.0)?;
                 let side = if band.fault == Fault::Timing { -1.0 } else { 1.0 };
@@ -119,21 +122,21 @@ impl Picture<'_, '_> {
         }
     }
 
-    /// Settings apply to all nodes, so a change is a bar across the lanes.
+    /// The vertical bar that marks a change of settings. It crosses all lanes, because settings apply to all nodes.
     fn bar(&self, change: &Change) -> Segment {
         let Diagram { lanes, axis, .. } = self.diagram;
-        let x = axis.parting(change.tick);
+        let x = axis.x_between_episodes(change.tick);
         Segment::new(Point::new(x, lanes.top), Point::new(x, lanes.bottom()))
     }
 
     pub(super) fn draw_changes(&self, canvas: &mut Canvas) {
-        let made = self.diagram.changes.iter().filter(|change| self.has_come(change.tick));
+        let made = self.diagram.changes.iter().filter(|change| self.has_reached(change.tick));
         canvas.underlay(made.map(|change| self.bar(change).mark().line_of(Ink::Hair, 4.0)));
     }
 
     pub(super) fn label_changes(&self, labels: &mut Labels<'_>) {
         let Diagram { lanes, style, changes, .. } = self.diagram;
-        // The middle comes first, since the labels of clients stand at the outer lanes.
+        // Try the gaps between the middle lanes first, since the labels of clients take up the outer lanes.
         let mut gaps: Vec<usize> = (1..lanes.parties.len()).collect();
         by_number(&mut gaps, |gap| (2 * gap).abs_diff(lanes.parties.len() + 1) as u64);
         for change in changes {
@@ -141,7 +144,7 @@ impl Picture<'_, '_> {
             let places: Vec<Point> =
                 gaps.iter().map(|gap| top.moved(0.0, (*gap as f64 - 0.5) * lanes.step)).collect();
             let taken = labels.take(&places, change.label_size(*style), None, ANY_LINES);
-            let Some(rect) = taken.filter(|_| self.has_come(change.tick)) else { continue };
+            let Some(rect) = taken.filter(|_| self.has_reached(change.tick)) else { continue };
             for (row, line) in (0..).zip(&change.lines) {
                 let at = Point::new(top.x, rect.top() + (f64::from(row) + 0.5) * style.size * LINE);
                 labels.marks.push(Mark::text(at, line, Change::lettering(*style), Ink::Text));
@@ -149,7 +152,7 @@ impl Picture<'_, '_> {
         }
     }
 
-    /// The middle of each cut in the axis, with the time that it stands for and the position before it.
+    /// For each visible cut in the axis: its x coordinate, the idle time that it replaces, and the trace position before it.
     pub(super) fn cuts(&self) -> Vec<(f64, String, u64)> {
         let cuts = self.diagram.axis.cuts().map(|(x, idle, position)| (x, text::roughly(idle), position));
         let mut cuts: Vec<_> = cuts.collect();
@@ -159,7 +162,8 @@ impl Picture<'_, '_> {
 
     pub(super) fn draw_cuts(&self, canvas: &mut Canvas) {
         let lanes = &self.diagram.lanes;
-        let (top, bottom) = (lanes.top - 5.0, lanes.bottom() + 8.0);
+        let top = lanes.top - 5.0;
+        let bottom = lanes.bottom() + 8.0;
         for (x, ..) in self.cuts() {
             let corners =
                 [(-4.0, top), (-4.0, bottom), (4.0, bottom), (4.0, top)].map(|(by, y)| Point::new(x + by, y));
@@ -169,14 +173,14 @@ impl Picture<'_, '_> {
         }
     }
 
-    /// Below the lanes: the length of each cut, and the graduations of an axis that is to scale. A request has no start
-    /// time, which would be taken for its latency.
+    /// Writes the time labels below the lanes: the idle time of each cut, and the scale of an axis that is to scale. Requests get no
+    /// start time, since a reader would mistake that for their latency.
     pub(super) fn label_times(&self, labels: &mut Labels<'_>) {
         let Diagram { lanes, style, axis, .. } = self.diagram;
         let below_client = matches!(lanes.parties.last(), Some(Party::Client(_))) && *style != Style::FLAT;
         let least = lanes.bottom() + style.size * if below_client { 2.7 } else { 1.5 };
-        // Where there is room, the times leave a row to the labels of the last lane, and have a second row themselves. On a
-        // phone, callouts need that room.
+        // If the picture is high enough, the time labels move down to leave a row for the labels of the last lane, and may use two
+        // rows. On a phone, that space is left to the callouts.
         let has_callouts = !self.view.recording.file().look().callouts.is_empty();
         let lowest = if has_callouts && *style == Style::PHONE {
             least
@@ -196,7 +200,7 @@ impl Picture<'_, '_> {
             let later = self.view.say("{time} later", &[&words]);
             let others = cuts.iter().enumerate().filter(|(other, _)| *other != index);
             let nearest = others.map(|(_, other)| (other.0 - x).abs()).fold(f64::MAX, f64::min);
-            // Labels with little more than a space between them would read as one.
+            // Two labels that nearly touch would read as one, so close labels alternate between the rows, or use the short text.
             let has_room = nearest * rows.iter().flatten().count() as f64 >= small.width(&later) + 10.0;
             let row = if nearest < small.width(&later) + 10.0 { rows[index % 2].unwrap_or(y) } else { y };
             let places = [0.0, -10.0, 10.0, -20.0, 20.0, 30.0].map(|by| Point::new(x + by, row));

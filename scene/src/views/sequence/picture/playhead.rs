@@ -1,4 +1,5 @@
-//! The playhead of a sequence diagram, and the messages in flight, which it draws along their arrows.
+//! The animated layer of a sequence diagram: the vertical playhead, and the messages in flight, which move along
+//! their arrows with it.
 
 use super::super::arrows::Role;
 use super::super::axis::Axis;
@@ -30,7 +31,7 @@ impl Playhead {
         let Picture { view, diagram, lines, .. } = picture;
         let flights = diagram.arrows.iter().zip(lines).filter_map(|(arrow, line)| {
             let Role::Message(message) = arrow.role else { return None };
-            let is_in_flight = picture.has_come(arrow.start)
+            let is_in_flight = picture.has_reached(arrow.start)
                 && !picture.has_ended(message)
                 && message.way(view.position).is_some();
             is_in_flight.then(|| Flight {

@@ -1,4 +1,4 @@
-//! Which responses counted towards a quorum, and how long each client waited.
+//! Marks the responses that counted towards a quorum, and shows how long each client waited.
 
 use super::{Labels, Picture};
 use crate::Size;
@@ -12,12 +12,13 @@ use crate::views::sequence::arrows::Role;
 use crate::views::sequence::episodes::Tick;
 use crate::views::sequence::labels::LINE;
 
-/// The side of a tick's box, in pixels.
-const TICK: f64 = 9.0;
+/// The width and height of a check mark, in pixels.
+const CHECK_MARK: f64 = 9.0;
 
 impl Picture<'_, '_> {
-    /// Puts a tick at the coordinator's lane for each response that counts, its own included.
-    pub(super) fn tick_counted(&self, labels: &mut Labels<'_>) {
+    /// Draws a check mark at the coordinator's lane for each response that counts towards the quorum, including
+    /// the coordinator's own.
+    pub(super) fn mark_counted(&self, labels: &mut Labels<'_>) {
         if self.diagram.hidden.has(Detail::Tally) {
             return;
         }
@@ -27,20 +28,24 @@ impl Picture<'_, '_> {
                 Role::Message(message) if delivery::counts(self.view.trace(), message) => -1.0,
                 Role::Message(_) | Role::Request | Role::Answer(_) | Role::Local => continue,
             };
-            // On its other side, a tick would seem to belong to another arrow.
+            // The check mark stays to the left of an arriving response, and to the right of the coordinator's own. On the opposite
+            // side it would seem to belong to another arrow.
             let offsets =
                 [(1.0, -1.0), (1.0, 1.0), (2.5, -1.0), (2.5, 1.0), (0.0, -1.3), (0.0, 1.3), (3.5, -1.0)];
-            let places = offsets.map(|(x, y)| line.to.moved(x * across * (TICK + 1.0), y * TICK));
-            let Some(rect) = labels.take(&places, Size::new(TICK, TICK), None, ANY_LINES) else { continue };
-            if self.has_come(arrow.end) {
+            let places = offsets.map(|(x, y)| line.to.moved(x * across * (CHECK_MARK + 1.0), y * CHECK_MARK));
+            let Some(rect) = labels.take(&places, Size::new(CHECK_MARK, CHECK_MARK), None, ANY_LINES) else {
+                continue;
+            };
+            if self.has_reached(arrow.end) {
                 let corners = [(-0.5, 0.05), (-0.15, 0.42), (0.5, -0.42)];
-                let tick = Mark::path(&corners.map(|(x, y)| rect.centre.moved(x * TICK, y * TICK)));
-                labels.marks.push(tick.line_of(Ink::Text, 1.9));
+                let check_mark =
+                    Mark::path(&corners.map(|(x, y)| rect.centre.moved(x * CHECK_MARK, y * CHECK_MARK)));
+                labels.marks.push(check_mark.line_of(Ink::Text, 1.9));
             }
         }
     }
 
-    /// Writes beside each answer how long it took, where there is room.
+    /// Writes the latency of each request beside its answer, if there is space.
     pub(super) fn label_durations(&self, labels: &mut Labels<'_>) {
         let is_to_scale = !self.diagram.axis.rulers.is_empty();
         let plain = Lettering::plain((self.diagram.style.size - 1.0).max(10.0));
@@ -63,17 +68,18 @@ impl Picture<'_, '_> {
             let places: Vec<Point> =
                 rows.iter().flat_map(|y| [-aside, aside].map(|x| to.moved(x, *y))).collect();
             let text = labels.write(&places, &words, lettering, ink, limit);
-            labels.marks.extend(text.filter(|_| self.has_come(arrow.end)));
+            labels.marks.extend(text.filter(|_| self.has_reached(arrow.end)));
         }
     }
 
-    /// On an axis that is to scale, a bar on the client's lane for the time that it waited.
+    /// For each answered request, a bar on the client's lane that spans the time the client waited. Empty unless
+    /// the axis is to scale.
     pub(super) fn waits(&self) -> Vec<Mark> {
         let axis = &self.diagram.axis;
         let bar = |(arrow, line): (&super::Arrow<'_>, &Segment)| {
             let Role::Answer(op) = arrow.role else { return None };
             let start = Point::new(axis.x(Tick::at(op.start_at)), line.to.y);
-            self.has_come(arrow.end).then(|| Mark::line(start, line.to).line_of(Ink::Text, 5.0))
+            self.has_reached(arrow.end).then(|| Mark::line(start, line.to).line_of(Ink::Text, 5.0))
         };
         self.diagram
             .arrows
