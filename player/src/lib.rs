@@ -17,40 +17,50 @@
 //! # Ok::<(), ringside_player::Refusal>(())
 //! ```
 //!
-//! Prefer intents to the session's other methods that change it: most of those keep no history for [`Intent::Undo`].
+//! The session's other methods that change it are a host's own work, such as [`Session::frame`], or deprecated.
 
 #![cfg_attr(not(test), warn(clippy::disallowed_methods))]
 
 mod actions;
 mod activity;
-mod compat;
-mod intents;
+mod animation;
+mod deck;
+mod history;
+mod intent;
+#[cfg(test)]
+mod layers;
 mod playback;
+mod press;
+mod refusal;
 mod run;
+mod scenes;
 mod session;
 mod stage;
+mod status;
 
 pub use actions::experiments::Until;
 pub use actions::requests::{Asked, Request};
 pub use actions::restarts::Restart;
 pub use actions::rings::RingChange;
-pub use actions::sender::Via;
-pub use actions::settings::{Quorum, Setting};
+pub use actions::seek::Seek;
+pub use actions::settings::Setting;
 pub use actions::{Action, sites};
 pub use activity::answers::{Answer, Answers};
-pub use activity::challenge::{ChallengeState, Control};
+pub use activity::challenge::ChallengeState;
 pub use activity::lesson_step::{LessonStep, TaskState};
 pub use activity::topic::Topic;
-pub use activity::tuned::Tuning;
-pub use activity::workbench::Sender;
-pub use intents::bookmark::{Bookmark, Past};
-pub use intents::{Intent, Refusal};
-pub use playback::animation::{Animation, Frame};
-pub use playback::seek::Seek;
+pub use activity::workbench::{Sender, Via};
+pub use animation::{Animation, Frame};
+pub use history::bookmark::{Bookmark, Past};
+pub use intent::Intent;
 pub use playback::{clock, units};
+pub use press::Press;
+pub use refusal::Refusal;
 pub use run::verdicts::{Moment, Question};
 pub use run::{Branch, Fork, label};
 pub use session::Session;
-pub use stage::press::Press;
+pub use stage::control::Control;
 pub use stage::sketch::Drag;
-pub use stage::status::StatusKind;
+pub use stage::sliders::Quorum;
+pub use stage::tuning::Tuning;
+pub use status::StatusKind;

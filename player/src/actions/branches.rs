@@ -1,105 +1,79 @@
-//! The controls of branches: undo, start over, choose, rename, copy and remove.
+//! The controls of branches: start over, choose, rename, copy and remove.
 
-use crate::intents::undo::{History, NOTHING_TO_UNDO};
+use super::{challenge, guide};
+use crate::activity::Activity;
+use crate::activity::answers::Answer;
+use crate::deck::Deck;
+use crate::playback::Motion;
+use crate::refusal::Refusal;
 use crate::run::Run;
-use crate::session::Inputs;
-use crate::stage::Stage;
-use crate::{Answer, Branch, Refusal, Session};
+use crate::stage::Picture;
 use ringside_sim::ScenarioFile;
 use ringside_sim::scenario::builtin;
 
-impl Session {
-    /// The branch on the page.
-    pub fn branch(&self) -> &Branch {
-        self.run.branch()
-    }
+/// Goes back to the beginning of the scenario as it was opened. Runs with manual actions are kept.
+pub(crate) fn start_over(deck: &mut Deck) {
+    deck.playback.halt();
+    deck.change_run(Run::start_over);
+    deck.playback.say("Started over: nothing has happened yet.");
+}
 
-    /// All branches, oldest first.
-    pub fn branches(&self) -> &[Branch] {
-        self.run.branches()
+/// As [`start_over`], and also resets the activity, the stage and the controls. The playground returns to its opening.
+pub(super) fn reset(deck: &mut Deck, activity: &mut Activity) -> Result<(), Refusal> {
+    deck.end_comparison();
+    // A link to the playground has its sender's ring and added nodes in its file.
+    if let Some(original) = deck.run.name().filter(|_| deck.run.is_preloaded()).and_then(builtin) {
+        deck.run.set_file(ScenarioFile::parse(original).expect("built-in files are valid"));
     }
+    start_over(deck);
+    deck.stage.show(Picture::Run);
+    deck.stage.set_view(None);
+    deck.stage.release_slider();
+    // The workbench keeps its whole form for the next request.
+    if !activity.is_workbench() {
+        deck.stage.set_key_text(None);
+    }
+    activity.record(Answer::Reset);
+    if let Some(challenge) = activity.challenge_mut() {
+        challenge.start_over().map_err(Refusal::failed)?;
+    }
+    if deck.run.is_preloaded() && activity.is_playground(&deck.run) {
+        guide::begin_opening(deck, activity, Motion::Jumps);
+    } else if deck.run.is_preloaded() {
+        deck.play_last_step(activity.extent(&deck.run), Motion::Jumps);
+    } else if let Some(challenge) = activity.challenge().filter(|_| !activity.is_workbench()) {
+        challenge::show_attempt(deck, challenge);
+    }
+    Ok(())
+}
 
-    /// The branches to list. An empty fork is left out if another branch was forked from it, unless it is the current branch.
-    pub fn listed(&self) -> impl Iterator<Item = &Branch> {
-        self.run.listed()
+/// Switches to another branch, at the position where it was left.
+pub(crate) fn choose(deck: &mut Deck, id: u32) {
+    if let Some(said) = deck.change_run(|run| run.choose(id)) {
+        deck.playback.stop();
+        deck.playback.say(said);
     }
+}
 
-    /// The heading of the list of branches. Status messages refer to the list by it.
-    pub fn runs_kept(&self) -> String {
-        format!("{} branches", self.listed().count())
+pub(crate) fn rename(deck: &mut Deck, id: u32, name: &str) {
+    if let Some(said) = deck.run.rename(id, name) {
+        deck.playback.say(said);
     }
+}
 
-    /// Takes back the last manual action of the run, and says so. [`Intent::Undo`](crate::Intent::Undo) takes back any action.
-    pub fn undo(&mut self) {
-        self.skip_to_outcome();
-        self.playback.halt();
-        self.history = History::default();
-        let said = self.change_run(Run::undo);
-        self.say(said.as_deref().unwrap_or(NOTHING_TO_UNDO));
+/// Removes a branch, unless it is the only one. If it was the current branch, its parent becomes current, or else the first branch.
+pub(crate) fn remove(deck: &mut Deck, id: u32) {
+    let before = deck.run.generation();
+    if let Some(said) = deck.change_run(|run| run.remove(id)) {
+        deck.playback.say(said);
     }
+    if deck.run.generation() != before {
+        deck.playback.stop();
+    }
+}
 
-    /// Goes back to the beginning of the scenario as it was opened. Runs with manual actions are kept.
-    pub fn start_over(&mut self) {
-        self.playback.halt();
-        self.change_run(Run::start_over);
-        self.say("Started over: nothing has happened yet.");
-    }
-
-    /// As [`Session::start_over`], and also resets the activity, the stage and the controls. The playground returns to its opening.
-    pub(super) fn reset(&mut self) -> Result<(), Refusal> {
-        self.end_comparison();
-        // A link to the playground has its sender's ring and added nodes in its file.
-        if let Some(original) = self.name().filter(|_| self.is_preloaded()).and_then(builtin) {
-            self.run.set_file(ScenarioFile::parse(original).expect("built-in files are valid"));
-        }
-        self.start_over();
-        self.set_stage(Stage::Run);
-        // The workbench keeps its whole form for the next request.
-        self.inputs =
-            Inputs { key: self.inputs.key.take().filter(|_| self.is_workbench()), ..Inputs::default() };
-        self.record(Answer::Reset);
-        if let Some(trying) = self.activity.challenge_mut() {
-            trying.start_over().map_err(Refusal::failed)?;
-        }
-        if self.is_preloaded() && self.is_playground() {
-            self.begin_opening(true);
-        } else if self.is_preloaded() {
-            self.play_last_step(true);
-        } else if !self.is_workbench() {
-            self.show_attempt();
-        }
-        Ok(())
-    }
-
-    /// Switches to another branch, at the position where it was left.
-    pub fn choose_branch(&mut self, id: u32) {
-        if let Some(said) = self.change_run(|run| run.choose(id)) {
-            self.playback.stop();
-            self.say(said);
-        }
-    }
-
-    /// Renames a branch. An empty name is refused.
-    pub fn rename_branch(&mut self, id: u32, name: &str) {
-        if let Some(said) = self.run.rename(id, name) {
-            self.say(said);
-        }
-    }
-
-    /// Removes a branch, unless it is the only one. If it was the current branch, its parent becomes current, or else the first branch.
-    pub fn remove_branch(&mut self, id: u32) {
-        let shown = self.generation();
-        if let Some(said) = self.change_run(|run| run.remove(id)) {
-            self.say(said);
-        }
-        if self.generation() != shown {
-            self.playback.stop();
-        }
-    }
-
-    /// Copies the current branch and switches to the copy, at the same position. The original is unchanged.
-    pub fn copy_branch(&mut self) {
-        let said = self.change_run(Run::copy);
-        self.say(said);
-    }
+/// Switches to a copy of the current branch, at the same position.
+pub(crate) fn copy(deck: &mut Deck) {
+    let said = deck.change_run(Run::copy);
+    deck.playback.say(said);
 }

@@ -1,26 +1,42 @@
-//! Actions: the intents that Undo takes back. This file routes them; the others carry them out.
+//! The handlers of intents. Each is a function that borrows the deck, the activity, or both. This file has the actions, which are
+//! the intents that Undo takes back, and routes them.
 
-mod branches;
+pub(crate) mod branches;
+pub(crate) mod challenge;
+pub(crate) mod checkpoint;
+pub(crate) mod choices;
 mod client_groups;
+pub(crate) mod clock;
 pub(crate) mod experiments;
-mod manual;
-mod messages;
+pub(crate) mod guide;
+pub(crate) mod lesson;
 pub(crate) mod requests;
 mod rescale;
+pub(crate) mod response;
 pub(crate) mod restarts;
 pub(crate) mod rings;
+pub(crate) mod seek;
 pub(crate) mod sender;
 pub(crate) mod settings;
 pub mod sites;
-mod tuning;
 pub(crate) mod turn;
+pub(crate) mod views;
 
-use crate::{Refusal, Request, Restart, RingChange, Session, Setting, Until};
+use crate::activity::Activity;
+use crate::deck::Deck;
+use crate::playback::Motion;
+use crate::refusal::Refusal;
+use checkpoint::Checkpoint;
+use experiments::Until;
+use requests::Request;
+use restarts::Restart;
+use rings::RingChange;
 use ringside_core::NodeId;
 use ringside_scene::{Experiment, StageView};
 use ringside_sim::challenge::Tunable;
 use ringside_sim::{Act, Deed, MessageId};
-use turn::Turn;
+use settings::Setting;
+use turn::{Turn, add_to_story};
 
 /// Something that a visitor does, and that one [`Intent::Undo`](crate::Intent::Undo) takes back.
 #[derive(Clone, Debug)]
@@ -30,11 +46,11 @@ pub enum Action {
     Ask(Request),
     /// Performs a manual action, such as a fault.
     Act(Act),
-    /// Performs several at one moment, with a label for them together.
+    /// Performs several manual actions at one moment, with a label for them together.
     ActAll(Vec<Act>, String),
     /// Acts on one message.
     OnMessage(MessageId, Deed),
-    /// Separates [`Session::chosen_side`] from the other nodes.
+    /// Separates [`Session::chosen_side`](crate::Session::chosen_side) from the other nodes.
     Cut,
     /// Has the node of this name join, or replace a dead one.
     Join(String, Option<NodeId>),
@@ -72,111 +88,90 @@ pub enum Action {
     ShowSolution,
 }
 
-impl Session {
-    /// `continues` says that the last action was a move of the same control.
-    pub(crate) fn carry_out(&mut self, action: Action, continues: bool) -> Result<(), Refusal> {
-        match action {
-            Action::Ask(request) => {
-                self.add_to_story(&Turn::of_request(&request), |session| session.send(&request))?;
-            }
-            Action::Act(act) => self.add_to_story(&Turn::of_act(&act), |session| session.try_act(act))?,
-            Action::ActAll(acts, label) => {
-                let turn = acts.first().map_or(Turn::Next, Turn::of_act);
-                self.add_to_story(&turn, |session| session.try_acts(acts, &label))?;
-            }
-            Action::OnMessage(message, deed) => {
-                // The message might arrive on the way to an earlier action's outcome.
-                self.pause();
-                self.playing_to_outcome(|session| session.try_act(Act::ToMessage { message, deed }))?;
-            }
-            Action::Cut => self.add_to_story(&Turn::Fault, Self::cut_chosen_side)?,
-            Action::Join(name, dead) => {
-                self.adopt_right_side()?;
-                self.await_turn(&Turn::Next);
-                self.welcome(&name, dead).map_err(Refusal::new)?;
-            }
-            Action::Set(setting) => self.change_setting(&setting, continues)?,
-            Action::Experiment(experiment, key, until) => self.run_experiment(experiment, &key, until)?,
-            Action::Ring(change) => self.following_key(|session| session.change_ring(&change, continues))?,
-            Action::Restart(restart) => self.restart_with(restart),
-            Action::Compare(versus) => {
-                self.compare_story(versus.as_deref())?;
-                // The Quorum view describes settings, not a story.
-                self.inputs.view.take_if(|view| *view == StageView::QUORUM);
-            }
-            Action::EndComparison => self.end_comparison(),
-            Action::StartOver => self.reset()?,
-            Action::ChooseBranch(id) => {
-                self.end_comparison();
-                self.choose_branch(id);
-            }
-            Action::CopyBranch => {
-                self.end_comparison();
-                self.copy_branch();
-            }
-            Action::RenameBranch(id, name) => self.rename_branch(id, &name),
-            Action::RemoveBranch(id) => self.remove_branch(id),
-            Action::ForTask(act) => {
-                self.add_to_story(&Turn::of_act(&act), |session| session.try_act(session.for_task(act)))?;
-            }
-            Action::SolveTask(number) => self.solve_task(number),
-            Action::Tune(tunable, value) => self.tune(tunable, &value).map_err(Refusal::failed)?,
-            Action::TuneAll(settings) => self.tune_all(&settings).map_err(Refusal::failed)?,
-            Action::ShowSolution => self.show_solution().map_err(Refusal::failed)?,
+/// Carries out an action. If the last action was a move of the same control, `continued` is the state from before that move.
+pub(crate) fn carry_out(
+    deck: &mut Deck,
+    activity: &mut Activity,
+    action: Action,
+    motion: Motion,
+    continued: Option<&Checkpoint>,
+) -> Result<(), Refusal> {
+    match action {
+        Action::Ask(request) => {
+            let turn = Turn::of_request(&request);
+            add_to_story(deck, activity, &turn, motion, |deck, activity| {
+                requests::send(deck, activity, &request)
+            })?;
         }
-        Ok(())
+        Action::Act(act) => {
+            add_to_story(deck, activity, &Turn::of_act(&act), motion, |deck, _| deck.act(act))?;
+        }
+        Action::ActAll(acts, label) => {
+            let turn = acts.first().map_or(Turn::Next, Turn::of_act);
+            add_to_story(deck, activity, &turn, motion, |deck, _| deck.act_all(acts, &label))?;
+        }
+        Action::OnMessage(message, deed) => {
+            // The message might arrive on the way to an earlier action's outcome, so this action does not wait for its turn.
+            clock::pause(deck, activity);
+            turn::act_and_play(deck, activity, motion, |deck, _| deck.act(Act::ToMessage { message, deed }))?;
+        }
+        Action::Cut => add_to_story(deck, activity, &Turn::Fault, motion, cut_chosen_side)?,
+        Action::Join(name, dead) => {
+            response::adopt_right_side(deck, activity)?;
+            turn::wait_for(deck, activity, &Turn::Next);
+            deck.add_node(&name, dead).map_err(Refusal::new)?;
+        }
+        Action::Set(setting) => response::change_setting(deck, activity, &setting, motion, continued)?,
+        Action::Experiment(experiment, key, until) => {
+            experiments::run(deck, activity, experiment, &key, until, motion)?;
+        }
+        Action::Ring(change) => {
+            views::following_key(deck, activity, |deck, activity| {
+                rings::change(deck, activity, &change, continued)
+            })?;
+        }
+        Action::Restart(restart) => restarts::restart(deck, restart),
+        Action::Compare(versus) => {
+            deck.compare_story(versus.as_deref())?;
+            // The Quorum view describes settings, not a story.
+            deck.stage.set_view(deck.stage.view().filter(|view| *view != StageView::QUORUM));
+        }
+        Action::EndComparison => deck.end_comparison(),
+        Action::StartOver => branches::reset(deck, activity)?,
+        Action::ChooseBranch(id) => {
+            deck.end_comparison();
+            branches::choose(deck, id);
+        }
+        Action::CopyBranch => {
+            deck.end_comparison();
+            branches::copy(deck);
+        }
+        Action::RenameBranch(id, name) => branches::rename(deck, id, &name),
+        Action::RemoveBranch(id) => branches::remove(deck, id),
+        Action::ForTask(act) => {
+            add_to_story(deck, activity, &Turn::of_act(&act), motion, |deck, _| {
+                deck.act(lesson::for_task(&deck.run, act))
+            })?;
+        }
+        Action::SolveTask(number) => lesson::solve_task(deck, activity, number, motion),
+        Action::Tune(tunable, value) => {
+            challenge::tune(deck, activity, tunable, &value).map_err(Refusal::failed)?;
+        }
+        Action::TuneAll(settings) => {
+            challenge::tune_all(deck, activity, &settings).map_err(Refusal::failed)?;
+        }
+        Action::ShowSolution => challenge::show_solution(deck, activity).map_err(Refusal::failed)?,
     }
+    Ok(())
+}
 
-    /// Lets the last action play out, performs another one, and plays to its outcome.
-    fn add_to_story(
-        &mut self,
-        turn: &Turn,
-        act: impl FnOnce(&mut Self) -> Result<(), Refusal>,
-    ) -> Result<(), Refusal> {
-        if self.run.is_scripted() && self.comparison().is_some() {
-            return self.on_both_sides(act);
-        }
-        self.adopt_right_side()?;
-        let has_returned = self.leave_balance();
-        self.await_turn(turn);
-        self.playing_to_outcome(act)?;
-        if has_returned {
-            self.say_tokens_are_back();
-        }
-        if self.run.is_scripted() {
-            // The reader of an embed needs the nodes to act again.
-            self.inputs.view = Some(StageView::home(self.recording().setup()));
-        }
-        Ok(())
+/// Separates the nodes that were chosen in the workbench from the others.
+fn cut_chosen_side(deck: &mut Deck, activity: &mut Activity) -> Result<(), Refusal> {
+    let mut side = activity.chosen_side().unwrap_or_default().to_vec();
+    if side.is_empty() || side.len() >= deck.run.recording().setup().names.len() {
+        return Err(Refusal::new("A partition has nodes on both sides: choose some, but not all."));
     }
-
-    /// Performs an action, and compares the new story as the old one was. An embed's comparison is its author's, so it stays.
-    pub(crate) fn on_both_sides(
-        &mut self,
-        act: impl FnOnce(&mut Self) -> Result<(), Refusal>,
-    ) -> Result<(), Refusal> {
-        let versus = self.versus();
-        self.end_comparison();
-        act(self)?;
-        versus.map_or(Ok(()), |versus| self.compare_story(Some(&versus)))
-    }
-
-    fn playing_to_outcome(
-        &mut self,
-        act: impl FnOnce(&mut Self) -> Result<(), Refusal>,
-    ) -> Result<(), Refusal> {
-        self.run.take_acted();
-        act(self)?;
-        if self.plays_out() {
-            self.play_acted(self.jumps);
-        } else {
-            self.play_to_answer(self.jumps);
-        }
-        Ok(())
-    }
-
-    /// Whether an action plays to its end. The workbench and lessons pause at the answer.
-    pub(crate) const fn plays_out(&self) -> bool {
-        self.is_playground() || self.run.is_scripted()
-    }
+    side.sort_unstable();
+    deck.act(Act::Partition(vec![side]))?;
+    activity.choose_side(None)
 }

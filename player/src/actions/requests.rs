@@ -1,12 +1,18 @@
 //! A visitor's puts, gets and deletes.
 
-use crate::{Refusal, Session, Via};
+use super::{sender, turn};
+use crate::activity::Activity;
+use crate::activity::workbench::{Sender, Via};
+use crate::deck::Deck;
+use crate::refusal::Refusal;
+use crate::run::Run;
 use ringside_core::{Key, NodeId, Value};
 use ringside_scene::text;
 use ringside_sim::recording::{check_key, check_value};
 use ringside_sim::{Act, Carried, Operation, OperationKind};
 
-/// A request as it was typed. The session adds its coordinator, client, context and level: see [`Session::sender`].
+/// A request as it was typed. The session adds its coordinator, client, context and level: see
+/// [`Session::sender`](crate::Session::sender).
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Request {
     key: String,
@@ -43,7 +49,7 @@ impl Request {
         self.kind.value().map_or(Ok(()), |value| check_value(value.as_str())).map_err(Refusal::new)
     }
 
-    /// In the visitor's words: `put jam`, `get cart`.
+    /// The request in the visitor's words: `put jam`, `get cart`.
     pub(crate) fn label(&self) -> String {
         /// The most letters of its value or key.
         const LETTERS: usize = 24;
@@ -51,19 +57,19 @@ impl Request {
         format!("{} {}", self.kind.name(), text::clipped(object, LETTERS))
     }
 
-    /// Its key, if it is a get of a valid one.
+    /// The key, if the request is a get and the key is valid.
     pub(super) fn read_key(&self) -> Option<Key> {
         checked_key(&self.key).ok().filter(|_| !self.kind.is_write())
     }
 
-    /// The same, from a client that is local to these nodes.
+    /// The same request, from a client that is local to these nodes.
     #[must_use]
     pub fn near(self, client: String, nodes: Vec<NodeId>) -> Self {
         Self { from: Some((client, nodes)), ..self }
     }
 }
 
-/// A request with its coordinator, for [`Session::ask_as`].
+/// A request with its coordinator, for [`Session::ask_as`](crate::Session::ask_as).
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Asked {
@@ -97,78 +103,70 @@ pub(super) fn checked_key(text: &str) -> Result<Key, Refusal> {
     check_key(text).map(|()| Key::new(text)).map_err(Refusal::new)
 }
 
-impl Session {
-    pub(super) fn send(&mut self, request: &Request) -> Result<(), Refusal> {
-        request.check()?;
-        let mut addressed = self.address(request)?;
-        // A second write of a client that is still waiting would be concurrent with its own first.
-        while self.is_playground()
-            && let Some(answer) = self.answer_awaited_by(&addressed.operation.client)
-        {
-            self.go_to(answer);
-            addressed = self.address(request)?;
-        }
-        self.try_act(Act::Operation(addressed.operation))?;
-        if addressed.is_picked {
-            self.mark_last_picked();
-        }
-        if self.shows_guarantees()
-            || self.is_playground() && self.inputs.view.is_some_and(|view| !view.shows_requests())
-        {
-            self.pick_view(None);
-        }
-        Ok(())
+pub(super) fn send(deck: &mut Deck, activity: &Activity, request: &Request) -> Result<(), Refusal> {
+    request.check()?;
+    let is_playground = activity.is_playground(&deck.run);
+    let mut addressed = address(&deck.run, activity.sender(), request)?;
+    // A second write of a client that is still waiting would be concurrent with its own first.
+    while is_playground
+        && let Some(answer) = turn::answer_awaited_by(&mut deck.run, &addressed.operation.client)
+    {
+        deck.playback.go_to(&mut deck.run, answer);
+        addressed = address(&deck.run, activity.sender(), request)?;
     }
+    deck.act(Act::Operation(addressed.operation))?;
+    if addressed.is_picked {
+        deck.run.mark_last_picked();
+    }
+    let hides_requests = is_playground && deck.stage.view().is_some_and(|view| !view.shows_requests());
+    if hides_requests || deck.stage.shows_guarantees() {
+        deck.stage.pick_tab(None);
+    }
+    Ok(())
+}
 
-    /// Adds the coordinator, client, context and level that a request has where the clock stands.
-    fn address(&self, request: &Request) -> Result<Addressed, Refusal> {
-        let Request { key, mut kind, from } = request.clone();
-        let key = Key::new(&key);
-        let sender = self.sender();
-        if let Some(context) = kind.context_mut().filter(|_| sender.is_blind) {
-            *context = Carried::Nothing;
-        }
-        if let Some(level) = sender.level {
-            kind = kind.at(level);
-        }
-        let via = match &from {
-            Some((_, nodes)) => self.coordinator_among(nodes, sender.via, &key),
-            None => self.coordinator(sender.via, &key),
-        };
-        let via = via.ok_or_else(|| Refusal::new("The ring has no node to ask."))?;
-        let is_named =
-            from.as_ref().map_or_else(|| self.node_of_task(&key).is_some(), |(_, nodes)| nodes.len() == 1);
-        // Only an unnamed client gets its group's context.
-        let client = from.map_or(sender.client, |(client, _)| {
-            Some(client).filter(|client| *client != self.client_at(via))
-        });
-        Ok(Addressed {
-            operation: self.operation(client.as_deref(), via, key, kind),
-            is_picked: sender.via == Via::Replica && !is_named,
-        })
+/// Adds the coordinator, client, context and level that a request has where the clock stands.
+fn address(run: &Run, sender: Sender, request: &Request) -> Result<Addressed, Refusal> {
+    let Request { key, mut kind, from } = request.clone();
+    let key = Key::new(&key);
+    if let Some(context) = kind.context_mut().filter(|_| sender.is_blind) {
+        *context = Carried::Nothing;
     }
+    if let Some(level) = sender.level {
+        kind = kind.at(level);
+    }
+    let via = match &from {
+        Some((_, nodes)) => sender::coordinator_among(run, nodes, sender.via, &key),
+        None => sender::coordinator(run, sender.via, &key),
+    };
+    let via = via.ok_or_else(|| Refusal::new("The ring has no node to ask."))?;
+    let is_named = from
+        .as_ref()
+        .map_or_else(|| sender::node_of_task(run, &key).is_some(), |(_, nodes)| nodes.len() == 1);
+    // A group's own client counts as not chosen, so that its writes get the group's context.
+    let client = from.map_or(sender.client, |(client, _)| {
+        Some(client).filter(|client| *client != sender::client_at(run, via))
+    });
+    Ok(Addressed {
+        operation: operation(run, client.as_deref(), via, key, kind),
+        is_picked: sender.via == Via::Replica && !is_named,
+    })
+}
 
-    /// Sends a request at the clock's position, from the `chosen` client or else from the client of the coordinator's group.
-    pub fn ask_as(&mut self, chosen: Option<&str>, asked: Asked) {
-        if let Some(via) = asked.via.or_else(|| self.offered(&asked.key)) {
-            self.act(Act::Operation(self.operation(chosen, via, asked.key, asked.kind)));
-        }
+/// A request from the `chosen` client, or else from the client of the coordinator's group.
+pub(crate) fn operation(
+    run: &Run,
+    chosen: Option<&str>,
+    via: NodeId,
+    key: Key,
+    mut kind: OperationKind,
+) -> Operation {
+    let client = chosen.map_or_else(|| sender::client_at(run, via), str::to_owned);
+    if let Some(context) = kind.context_mut()
+        && chosen.is_none()
+        && *context == Asked::CONTEXT
+    {
+        *context = sender::context_of(run, &client, &key);
     }
-
-    /// Notes that the session has picked the coordinator of the last action, so that it is picked again on another ring.
-    pub(crate) fn mark_last_picked(&mut self) {
-        let last = self.recording().acts().len().checked_sub(1);
-        self.run.simulation().mark_picked(last);
-    }
-
-    fn operation(&self, chosen: Option<&str>, via: NodeId, key: Key, mut kind: OperationKind) -> Operation {
-        let client = chosen.map_or_else(|| self.client_at(via), str::to_owned);
-        if let Some(context) = kind.context_mut()
-            && chosen.is_none()
-            && *context == Asked::CONTEXT
-        {
-            *context = self.carried(&client, &key);
-        }
-        Operation { id: self.recording().next_op_id(), client, via, key, kind }
-    }
+    Operation { id: run.recording().next_op_id(), client, via, key, kind }
 }

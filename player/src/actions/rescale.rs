@@ -1,6 +1,6 @@
 //! Adapts a scenario to another number of nodes.
 
-use crate::sites::{Layout, fit};
+use super::sites::{Layout, fit};
 use ringside_core::NodeId;
 use ringside_sim::names::node_name;
 use ringside_sim::{Act, Matcher, Scenario};

@@ -1,7 +1,9 @@
-//! Starts the run again, without its manual actions, on a cluster whose fixed settings differ.
+//! Starts the run again, without its manual actions, on a cluster whose fixed settings differ. The old run is kept.
 
 use super::{rescale, sites};
-use crate::Session;
+use crate::deck::Deck;
+use crate::playback::To;
+use crate::run::Run;
 use ringside_core::NodeId;
 use ringside_sim::preset::Store;
 use ringside_sim::{Recording, Scenario, ScenarioFile, Setup, plural};
@@ -26,151 +28,145 @@ pub enum Restart {
     Setup(&'static str, String, fn(&mut Setup)),
 }
 
-impl Session {
-    pub(super) fn restart_with(&mut self, restart: Restart) {
-        self.end_comparison();
-        let shows_keys = self.is_preloaded() && matches!(restart, Restart::Nodes(_) | Restart::Tokens(_));
-        match restart {
-            Restart::Nodes(nodes) => self.set_nodes(nodes),
-            Restart::Tokens(vnodes) => self.set_vnodes(vnodes),
-            Restart::TokensAtStop(vnodes) => self.set_vnodes_at(self.lesson_step().saturating_sub(1), vnodes),
-            Restart::Copies(copies) => {
-                self.begin_with("N", &format!("{copies} in each datacenter"), |setup| {
-                    sites::copies(setup, copies);
-                });
-            }
-            Restart::Seed(seed) => self.set_seed(seed),
-            Restart::Preset(store, word) => self.begin_like(store, word),
-            Restart::Setup(name, word, change) => self.begin_with(name, &word, change),
+pub(super) fn restart(deck: &mut Deck, restart: Restart) {
+    deck.end_comparison();
+    let shows_keys = deck.run.is_preloaded() && matches!(restart, Restart::Nodes(_) | Restart::Tokens(_));
+    match restart {
+        Restart::Nodes(nodes) => set_nodes(deck, nodes),
+        Restart::Tokens(vnodes) => set_vnodes(deck, vnodes),
+        Restart::TokensAtStop(vnodes) => {
+            set_vnodes_at_stop(deck, deck.run.lesson_step().saturating_sub(1), vnodes);
         }
-        if shows_keys {
-            self.go_to_end();
+        Restart::Copies(copies) => {
+            change_setup(deck, "N", &format!("{copies} in each datacenter"), |setup| {
+                sites::copies(setup, copies);
+            });
         }
+        Restart::Seed(seed) => set_seed(deck, seed),
+        Restart::Preset(store, word) => use_preset(deck, store, word),
+        Restart::Setup(name, word, change) => change_setup(deck, name, &word, change),
     }
+    if shows_keys {
+        deck.playback.head_for(&mut deck.run, To::End);
+    }
+}
 
-    /// Starts the run again on a ring of this many nodes, and keeps the old run.
-    pub fn set_nodes(&mut self, nodes: u32) {
-        let setup = self.recording().setup();
-        // With fixed partitions, each node needs at least one.
-        let nodes = nodes.clamp(1, Setup::MAX_NODES.min(setup.placement.most_members()));
-        if setup.names.len() == nodes as usize {
-            return;
-        }
-        let before = self.as_set();
-        let (scenario, lost) = rescale::nodes(&before, nodes);
-        let lowered = scenario.setup.config.n < before.setup.config.n;
-        let n = scenario.setup.config.n;
-        let nodes = plural::count(nodes, "node");
-        let kept = self.restart(nodes.clone(), self.rerun(scenario));
-        let mut said = format!("A new run on a ring of {nodes}{kept}.");
-        if lowered {
-            said.push_str(&format!(" N was lowered to {n}, since there are no more nodes."));
-        }
-        match lost {
-            0 => {}
-            1 => said.push_str(" 1 step was left out because it does not fit the new ring."),
-            more => {
-                said.push_str(&format!(" {more} steps were left out because they do not fit the new ring."));
-            }
-        }
-        self.say(said);
+pub(crate) fn set_nodes(deck: &mut Deck, nodes: u32) {
+    let setup = deck.run.recording().setup();
+    // With fixed partitions, each node needs at least one.
+    let nodes = nodes.clamp(1, Setup::MAX_NODES.min(setup.placement.most_members()));
+    if setup.names.len() == nodes as usize {
+        return;
     }
+    let before = next_scenario(&deck.run);
+    let (scenario, lost_steps) = rescale::nodes(&before, nodes);
+    let n = scenario.setup.config.n;
+    let nodes = plural::count(nodes, "node");
+    let kept = deck.restart(nodes.clone(), recording_of(&deck.run, scenario));
+    let mut said = format!("A new run on a ring of {nodes}{kept}.");
+    if n < before.setup.config.n {
+        said.push_str(&format!(" N was lowered to {n}, since there are no more nodes."));
+    }
+    match lost_steps {
+        0 => {}
+        1 => said.push_str(" 1 step was left out because it does not fit the new ring."),
+        more => said.push_str(&format!(" {more} steps were left out because they do not fit the new ring.")),
+    }
+    deck.playback.say(said);
+}
 
-    /// Starts the run again with this many tokens per node, and keeps the old run. They replace fixed partitions and placed
-    /// tokens.
-    pub fn set_vnodes(&mut self, vnodes: u32) {
-        let vnodes = vnodes.clamp(1, Setup::MAX_VNODES);
-        let file = self.recording().file();
-        if file.with_vnodes(vnodes) == *file {
-            return;
-        }
-        let file = file.with_scenario(self.as_set()).with_vnodes(vnodes);
-        let kept = self.restart(plural::count(vnodes, "virtual node"), Recording::open(file, Vec::new()));
-        let tokens = plural::count(vnodes, "token");
-        self.say(format!("A new run with {tokens} per node{kept}."));
+/// Gives each node this many hashed tokens. They replace fixed partitions and placed tokens.
+pub(crate) fn set_vnodes(deck: &mut Deck, vnodes: u32) {
+    let vnodes = vnodes.clamp(1, Setup::MAX_VNODES);
+    let file = deck.run.recording().file();
+    if file.with_vnodes(vnodes) == *file {
+        return;
     }
+    let file = file.with_scenario(next_scenario(&deck.run)).with_vnodes(vnodes);
+    let kept = deck.restart(plural::count(vnodes, "virtual node"), Recording::open(file, Vec::new()));
+    deck.playback.say(format!("A new run with {} per node{kept}.", plural::count(vnodes, "token")));
+}
 
-    /// Starts the run again with another seed, and keeps the old run.
-    pub fn set_seed(&mut self, seed: u64) {
-        let mut scenario = self.as_set();
-        scenario.setup.seed = seed;
-        let kept = self.restart(format!("seed {seed}"), self.rerun(scenario));
-        self.say(format!("A new run with seed {seed}{kept}."));
-    }
+/// As [`set_vnodes`], and goes to the stop of the lesson with this index.
+pub(crate) fn set_vnodes_at_stop(deck: &mut Deck, number: usize, vnodes: u32) {
+    set_vnodes(deck, vnodes);
+    let said = deck.playback.take_status();
+    deck.playback.go_to_stop(&mut deck.run, number);
+    deck.playback.set_status(said);
+}
 
-    /// Starts the run again with another setting that is fixed for a whole run, and keeps the old run.
-    pub fn begin_with(&mut self, name: &str, word: &str, change: impl FnOnce(&mut Setup)) {
-        let mut scenario = self.as_set();
-        change(&mut scenario.setup);
-        self.begin_file(name, word, self.recording().file().with_scenario(scenario));
-    }
+pub(crate) fn set_seed(deck: &mut Deck, seed: u64) {
+    let mut scenario = next_scenario(&deck.run);
+    scenario.setup.seed = seed;
+    let kept = deck.restart(format!("seed {seed}"), recording_of(&deck.run, scenario));
+    deck.playback.say(format!("A new run with seed {seed}{kept}."));
+}
 
-    /// As [`Session::begin_with`], for the [preset](Store::applied_to) of a store that is called `word`.
-    pub fn begin_like(&mut self, store: Store, word: &str) {
-        let file = self.recording().file().with_scenario(self.as_set());
-        self.begin_file("Preset", word, store.applied_to(&file));
-    }
+/// Changes a setting that is fixed for a whole run. The status calls the setting `name`, and its new value `word`.
+pub(crate) fn change_setup(deck: &mut Deck, name: &str, word: &str, change: impl FnOnce(&mut Setup)) {
+    let mut scenario = next_scenario(&deck.run);
+    change(&mut scenario.setup);
+    restart_from(deck, name, word, deck.run.recording().file().with_scenario(scenario));
+}
 
-    fn begin_file(&mut self, name: &str, word: &str, file: ScenarioFile) {
-        let nodes = file.setup().names.len();
-        let most = file.setup().placement.most_members();
-        if nodes > most as usize {
-            return self.say(format!("Each node needs a partition: {most} are too few for {nodes} nodes."));
-        }
-        if *file.setup() == self.as_set().setup
-            && file.ring_options() == self.recording().file().ring_options()
-        {
-            return;
-        }
-        let kept = self.restart(word.to_owned(), Recording::open(file, Vec::new()));
-        self.say(format!("A new run with {name}: {word}{kept}."));
-    }
+/// Applies the [preset](Store::applied_to) of a store that is called `word`.
+pub(crate) fn use_preset(deck: &mut Deck, store: Store, word: &str) {
+    let file = deck.run.recording().file().with_scenario(next_scenario(&deck.run));
+    restart_from(deck, "Preset", word, store.applied_to(&file));
+}
 
-    /// A new run of a changed scenario, with the same ring options and data.
-    fn rerun(&self, scenario: Scenario) -> Recording {
-        Recording::open(self.recording().file().with_scenario(scenario), Vec::new())
+fn restart_from(deck: &mut Deck, name: &str, word: &str, file: ScenarioFile) {
+    let nodes = file.setup().names.len();
+    let most = file.setup().placement.most_members();
+    if nodes > most as usize {
+        return deck
+            .playback
+            .say(format!("Each node needs a partition: {most} are too few for {nodes} nodes."));
     }
+    let is_unchanged = *file.setup() == next_scenario(&deck.run).setup
+        && file.ring_options() == deck.run.recording().file().ring_options();
+    if !is_unchanged {
+        let kept = deck.restart(word.to_owned(), Recording::open(file, Vec::new()));
+        deck.playback.say(format!("A new run with {name}: {word}{kept}."));
+    }
+}
 
-    /// The scenario for a new run. It takes over the current settings and network, unless it has steps, which rely on the scenario's own
-    /// settings.
-    fn as_set(&self) -> Scenario {
-        let mut scenario = self.recording().scenario().clone();
-        if scenario.steps.is_empty() {
-            let now = self.snapshot();
-            (scenario.setup.config, scenario.setup.network) = (now.config.clone(), now.network.clone());
-        }
-        scenario
-    }
+/// A new recording of a changed scenario, with the run's ring options and data.
+fn recording_of(run: &Run, scenario: Scenario) -> Recording {
+    Recording::open(run.recording().file().with_scenario(scenario), Vec::new())
+}
 
-    /// The cluster with the settings and the network that are in force, founded by its current members. Where nodes have
-    /// left, the others are renumbered, and N is lowered if they are too few.
-    pub fn setup_in_force(&self) -> Setup {
-        let (all, now) = (self.recording().setup(), self.snapshot());
-        let members = now.plan.ring().members();
-        let renumbered = |node: &NodeId| members.binary_search(node).ok().map(|at| NodeId(at as u32));
-        let mut setup = Setup {
-            names: members.iter().map(|node| all.name(*node).to_owned()).collect(),
-            joiners: 0,
-            zones: all
-                .zones
-                .iter()
-                .filter_map(|(node, zone)| Some((renumbered(node)?, zone.clone())))
-                .collect(),
-            config: now.config.clone(),
-            network: now.network.clone(),
-            ..all.clone()
-        };
-        for centre in &mut setup.centres {
-            centre.nodes = centre.nodes.iter().filter_map(renumbered).collect();
-        }
-        setup.centres.retain(|centre| !centre.nodes.is_empty());
-        sites::fit(&mut setup);
-        setup
+/// The scenario for a new run. It takes over the current settings and network, unless it has steps, which rely on the scenario's own
+/// settings.
+fn next_scenario(run: &Run) -> Scenario {
+    let mut scenario = run.recording().scenario().clone();
+    if scenario.steps.is_empty() {
+        let now = run.snapshot();
+        scenario.setup.config = now.config.clone();
+        scenario.setup.network = now.network.clone();
     }
+    scenario
+}
 
-    /// Halts playback and switches to a new run. Returns the status suffix "; the old run is kept", or "" if the old run is empty.
-    pub(crate) fn restart(&mut self, name: String, recording: Recording) -> &'static str {
-        self.playback.halt();
-        self.change_run(|run| run.restart(name, recording))
+/// The cluster with the settings and the network that are in force, founded by its current members. Where nodes have
+/// left, the others are renumbered, and N is lowered if they are too few.
+pub(crate) fn setup_in_force(run: &Run) -> Setup {
+    let all = run.recording().setup();
+    let now = run.snapshot();
+    let members = now.plan.ring().members();
+    let renumbered = |node: &NodeId| members.binary_search(node).ok().map(|at| NodeId(at as u32));
+    let mut setup = Setup {
+        names: members.iter().map(|node| all.name(*node).to_owned()).collect(),
+        joiners: 0,
+        zones: all.zones.iter().filter_map(|(node, zone)| Some((renumbered(node)?, zone.clone()))).collect(),
+        config: now.config.clone(),
+        network: now.network.clone(),
+        ..all.clone()
+    };
+    for centre in &mut setup.centres {
+        centre.nodes = centre.nodes.iter().filter_map(renumbered).collect();
     }
+    setup.centres.retain(|centre| !centre.nodes.is_empty());
+    sites::fit(&mut setup);
+    setup
 }

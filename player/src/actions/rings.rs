@@ -1,17 +1,20 @@
 //! Repeats the run on another ring, manual actions included, and keeps the old run.
 
-use crate::stage::status::Status;
-use crate::{Refusal, Session, StatusKind};
+use super::checkpoint::Checkpoint;
+use super::turn;
+use crate::activity::Activity;
+use crate::activity::guide::{REPEATED, running_experiment};
+use crate::deck::Deck;
+use crate::playback::To;
+use crate::refusal::Refusal;
+use crate::stage::sketch::{name_of, with_moved};
+use crate::status::{Status, StatusKind};
 use ringside_core::ring::Placement;
 use ringside_scene::{Experiment, Movable, Performed, instructive_salt};
-use ringside_sim::plural;
-use ringside_sim::{Act, Recording, ScenarioFile, Setup};
+use ringside_sim::{Act, Recording, ScenarioFile, Setup, plural};
 
-/// Enough keys for their numbers to follow the shares of the ring.
+/// The number of keys in the experiment on balance. With this many, each node's keys follow its share of the ring.
 const KEYS_TO_BALANCE: u32 = 1_000;
-
-/// Without this, a drag looks as if data had moved at once.
-pub(crate) const REPEATED: &str = "Replayed on the changed ring.";
 
 /// Another ring for the same steps.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -27,115 +30,90 @@ pub enum RingChange {
     TokensOf(ScenarioFile),
 }
 
-impl Session {
-    /// The file of the last run with placed tokens that was repeated on a hashed ring.
-    pub const fn placed_ring(&self) -> Option<&ScenarioFile> {
-        self.run.notes.placed.as_ref()
-    }
-
-    /// If it `continues` a move of the same control, the run from before that move is repeated, so that nothing is lost on the way.
-    pub(super) fn change_ring(&mut self, change: &RingChange, continues: bool) -> Result<(), Refusal> {
-        let (name, file) =
-            self.changed_ring(change).ok_or_else(|| Refusal::new("Another node has its token there."))?;
-        if continues {
-            self.rewind()?;
-        }
-        self.finish();
-        // The actions after the clock are repeated too, and those of a link may not have happened yet.
-        self.run.run_until(|run| {
-            run.recording().acts().last().is_none_or(|last| last.after < run.recording().len())
-        });
-        // An experiment chose its faults for the key's replicas. Without the notes that mark it, no caption makes its point.
-        let ends_experiments = matches!(change, RingChange::Move(..));
-        let ended = self.running_experiment().filter(|_| ends_experiments);
-        // A race has also slowed the links to those replicas, which would now read as faults of the story.
-        let is_staged = |position, act: &Act| {
-            *act == Act::Note
-                || matches!(act, Act::Link(_) | Act::Heal)
-                    && Performed::race_until(self.recording(), position).is_some()
-        };
-        let keeps = |position, act: &Act| !(ends_experiments && is_staged(position, act));
-        let repeated = self.recording().repeated_on(file, u64::MAX, &keeps);
-        let repeated = repeated
-            .map_err(|why| Refusal::because("The ring stays as it is", format!("on the other one, {why}")))?;
-        self.switch_ring(name, repeated);
-        if let Some(experiment) = ended {
-            self.warn(&format!("“{}” has ended, since the ring has changed.", experiment.kind().label()));
-        } else if ends_experiments {
-            self.status = Status::new(StatusKind::Repeated, REPEATED).followed_by(self.status.take());
-        }
-        Ok(())
-    }
-
-    /// The name and the file of the run on that ring; `None` if the ring refuses it.
-    fn changed_ring(&self, change: &RingChange) -> Option<(String, ScenarioFile)> {
-        let file = self.recording().file();
-        Some(match change {
-            RingChange::Move(what, position) => {
-                let name = format!("{} at {}", self.name_of(what)?, file.ring_options().number(*position));
-                (name, self.with_moved(what, *position)?)
+impl RingChange {
+    /// The name and the file of the run on the changed ring; `None` if the ring refuses the change.
+    fn applied_to(&self, file: &ScenarioFile) -> Option<(String, ScenarioFile)> {
+        Some(match self {
+            Self::Move(what, position) => {
+                let name = format!("{} at {}", name_of(file, what)?, file.ring_options().number(*position));
+                (name, with_moved(file, what, *position)?)
             }
-            RingChange::Tokens(vnodes) => {
+            Self::Tokens(vnodes) => {
                 let vnodes = (*vnodes).clamp(1, Setup::MAX_VNODES);
                 (plural::count(vnodes, "virtual node"), file.with_vnodes(vnodes))
             }
-            RingChange::HashAgain => {
+            Self::HashAgain => {
                 let file = file.with_vnodes(file.setup().vnodes);
                 let salt = (file.ring_options().salt().unwrap_or(0) + 1) % u64::from(u32::MAX);
                 (format!("Salt {salt}"), file.with_ring_options(file.ring_options().clone().with_salt(salt)))
             }
-            RingChange::TokensOf(other) => {
+            Self::TokensOf(other) => {
                 let placed = other.ring_options().clone().with_routing_of(file.ring_options());
                 ("Placed tokens".to_owned(), file.with_vnodes(other.setup().vnodes).with_ring_options(placed))
             }
         })
     }
+}
 
-    fn name_of(&self, what: &Movable) -> Option<String> {
-        match what {
-            Movable::Key(key) => Some(key.as_str().to_owned()),
-            Movable::Node(node) => Some(self.recording().setup().name(*node).to_owned()),
-            _ => None,
-        }
+/// Repeats the run on the changed ring. After a `continued` move of the same control, the run from before that move is repeated, so that
+/// no action is lost on a ring in between.
+pub(super) fn change(
+    deck: &mut Deck,
+    activity: &mut Activity,
+    change: &RingChange,
+    continued: Option<&Checkpoint>,
+) -> Result<(), Refusal> {
+    let changed = change.applied_to(deck.run.recording().file());
+    let (name, file) = changed.ok_or_else(|| Refusal::new("Another node has its token there."))?;
+    if let Some(before) = continued {
+        before.rewind(deck, activity)?;
     }
+    turn::finish(deck, activity);
+    // The actions after the clock are repeated too, and those of a link may not have happened yet.
+    deck.run
+        .run_until(|run| run.recording().acts().last().is_none_or(|last| last.after < run.recording().len()));
+    // An experiment chose its faults for the key's replicas, so it no longer makes its point once a key or a node has moved.
+    let is_move = matches!(change, RingChange::Move(..));
+    let ended = running_experiment(deck).filter(|_| is_move);
+    let recording = deck.run.recording();
+    let keeps = |position, act: &Act| !(is_move && is_of_experiment(recording, position, act));
+    let repeated = recording
+        .repeated_on(file, u64::MAX, &keeps)
+        .map_err(|why| Refusal::because("The ring stays as it is", format!("on the other one, {why}")))?;
+    switch_ring(deck, name, repeated);
+    if let Some(experiment) = ended {
+        deck.playback.warn(format!("“{}” has ended, since the ring has changed.", experiment.kind().label()));
+    } else if is_move {
+        deck.playback.prepend_status(Status::new(StatusKind::Repeated, REPEATED));
+    }
+    Ok(())
+}
 
-    /// The run's file with that position; `None` if the ring refuses it.
-    pub(crate) fn with_moved(&self, what: &Movable, position: u64) -> Option<ScenarioFile> {
-        let file = self.recording().file();
-        let options = file.ring_options().clone();
-        let moved = if let Movable::Key(key) = what {
-            options.with_key(key.clone(), position)
-        } else {
-            let name = self.name_of(what)?;
-            options.for_nodes(&|other| other != name).with_token(&name, position)
-        };
-        Some(file.with_ring_options(moved.ok()?))
-    }
+/// Whether the action at a position only serves an experiment: a note that marks one, or a link that a race has slowed or healed.
+/// Outside the race, such a link would read as a fault of the story.
+fn is_of_experiment(recording: &Recording, position: u64, act: &Act) -> bool {
+    *act == Act::Note
+        || matches!(act, Act::Link(_) | Act::Heal) && Performed::race_until(recording, position).is_some()
+}
 
-    /// Repeats the scenario as it was opened, with one hashed token per node. Without filler of its own, it gets some.
-    ///
-    /// # Errors
-    /// Why its ring has no balance to show.
-    pub(crate) fn repeat_unbalanced(&mut self) -> Result<(), String> {
-        let file = self.opened_file().with_vnodes(1);
-        let file = if file.filler() == 0 { file.with_filler(KEYS_TO_BALANCE) } else { file };
-        let setup = file.setup();
-        let founders = setup.names.len() - setup.joiners as usize;
-        let members: Vec<_> = setup.nodes().take(founders).map(|node| (node, setup.name(node))).collect();
-        let is_plain =
-            setup.centres.is_empty() && setup.zones.is_empty() && setup.placement == Placement::Random;
-        let salt = is_plain.then(|| instructive_salt(&members)).flatten();
-        let salt = salt.ok_or("This needs 2 to 16 nodes without racks or datacenters.")?;
-        let file = file.with_ring_options(file.ring_options().clone().with_salt(salt));
-        self.switch_ring(Experiment::Balance.label().to_owned(), Recording::open(file, Vec::new()));
-        Ok(())
-    }
+/// Repeats the scenario as it was opened, with one hashed token per node. A file without filler keys gets some. The error says why its
+/// ring has no balance to show.
+pub(super) fn repeat_unbalanced(deck: &mut Deck) -> Result<(), String> {
+    let file = deck.run.file().with_vnodes(1);
+    let file = if file.filler() == 0 { file.with_filler(KEYS_TO_BALANCE) } else { file };
+    let setup = file.setup();
+    let founders = setup.names.len() - setup.joiners as usize;
+    let members: Vec<_> = setup.nodes().take(founders).map(|node| (node, setup.name(node))).collect();
+    let is_plain = setup.centres.is_empty() && setup.zones.is_empty() && setup.placement == Placement::Random;
+    let salt = is_plain.then(|| instructive_salt(&members)).flatten();
+    let salt = salt.ok_or("This needs 2 to 16 nodes without racks or datacenters.")?;
+    let file = file.with_ring_options(file.ring_options().clone().with_salt(salt));
+    switch_ring(deck, Experiment::Balance.label().to_owned(), Recording::open(file, Vec::new()));
+    Ok(())
+}
 
-    fn switch_ring(&mut self, name: String, run: Recording) {
-        if self.recording().file().ring_options().tokens().next().is_some() {
-            self.run.notes.placed = Some(self.recording().file().clone());
-        }
-        self.restart(name, run);
-        self.go_to_end();
-    }
+fn switch_ring(deck: &mut Deck, name: String, recording: Recording) {
+    deck.run.remember_placed_ring();
+    deck.restart(name, recording);
+    deck.playback.head_for(&mut deck.run, To::End);
 }

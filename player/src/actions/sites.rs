@@ -20,7 +20,8 @@ pub fn centres(setup: &mut Setup, count: usize) {
     let copies = setup.centres.iter().map(|centre| centre.copies).max().unwrap_or(setup.config.n);
     let layout = Layout::of(setup);
     let change = if count == 1 {
-        (setup.centres, setup.between) = (Vec::new(), None);
+        setup.centres = Vec::new();
+        setup.between = None;
         let majority = Some(Level::Quorum.of(copies));
         ConfigChange { r: majority, w: majority, ..ConfigChange::default() }
     } else {

@@ -1,16 +1,22 @@
 //! When an action happens in the playground: after the end of the action before it, unless the visitor has paused midway for it.
 
+use super::requests::Request;
+use super::{guide, response};
+use crate::activity::Activity;
+use crate::deck::Deck;
+use crate::playback::outcome::recovers;
+use crate::playback::{Motion, Playback};
+use crate::refusal::Refusal;
 use crate::run::Run;
-use crate::{Request, Session};
 use ringside_core::Key;
-use ringside_scene::absence;
+use ringside_scene::{Performed, StageView, absence};
 use ringside_sim::recording::Effect;
 use ringside_sim::{Act, What};
 
 /// Whether an action waits for the one before it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Turn {
-    /// It always waits.
+    /// The action always waits.
     Next,
     /// A fault strikes where the visitor has paused.
     Fault,
@@ -43,78 +49,126 @@ impl Turn {
     }
 }
 
-impl Session {
-    /// Ends what the stage is busy with, and moves the clock to where an action happens. Outside the playground, that is where it stands.
-    pub(crate) fn await_turn(&mut self, turn: &Turn) {
-        self.finish();
-        if !self.is_playground() {
-            return;
-        }
-        // An action at the first step of a request would replace the request that is on show.
-        let begun = self.waypoint().begun();
-        if begun > self.position() {
-            self.go_to(begun);
-        }
-        let interrupts = match turn {
-            Turn::Next => false,
-            Turn::Fault => true,
-            Turn::Get(key) => self.has_stale_replica(key),
-        };
-        if !interrupts || self.rests_at_stale_answer() {
-            self.go_to_end_of_action();
-        }
+/// Lets the last action play out, performs another one, and plays to its outcome.
+pub(super) fn add_to_story(
+    deck: &mut Deck,
+    activity: &mut Activity,
+    turn: &Turn,
+    motion: Motion,
+    act: impl FnOnce(&mut Deck, &mut Activity) -> Result<(), Refusal>,
+) -> Result<(), Refusal> {
+    if deck.run.is_scripted() && deck.stage.comparison().is_some() {
+        return deck.on_both_sides(|deck| act(deck, activity));
     }
-
-    /// Goes to where the requests so far have finished, and the hints that a recovery set free are delivered. A workload has no such end.
-    pub(crate) fn go_to_end_of_action(&mut self) {
-        while self.snapshot().loads == 0 {
-            let here = self.position();
-            let requests = self.run.end_of(Effect::Requests, here);
-            match requests.max(self.end_of_recovery()).filter(|end| *end > here) {
-                Some(end) => self.go_to(end),
-                None => break,
-            }
-        }
+    response::adopt_right_side(deck, activity)?;
+    let has_left_balance = guide::leave_balance(deck, activity);
+    wait_for(deck, activity, turn);
+    act_and_play(deck, activity, motion, act)?;
+    if has_left_balance {
+        let begins = deck.run.recording().acts().last().map_or(0, |last| last.after + 1);
+        activity.set_prelude(deck, begins..=u64::MAX, guide::TOKENS_ARE_BACK);
     }
-
-    /// The position of the answer to a client's pending request; `None` if it has none.
-    pub(super) fn answer_awaited_by(&mut self, client: &str) -> Option<u64> {
-        let here = self.position();
-        let begun = &self.recording().trace().ops[..self.run.asked()];
-        let request = begun.iter().rfind(|op| op.client == client && op.end_by(here).is_none())?.request;
-        let answer = |run: &Run| Some(run.recording().trace().op(request)?.end.as_ref()?.position);
-        self.run.run_until(|run| answer(run).is_some());
-        answer(&self.run)
+    if deck.run.is_scripted() {
+        // The reader of an embed needs a view with nodes in order to act again.
+        deck.stage.set_view(Some(StageView::home(deck.run.recording().setup())));
     }
+    Ok(())
+}
 
-    /// Where the hints are delivered that the latest restart or heal set free; `None` if no hint can be delivered now.
-    fn end_of_recovery(&mut self) -> Option<u64> {
-        let here = self.position();
-        self.run.end_of(Effect::Handoffs, here).filter(|end| *end > here)?;
-        let acts = self.recording().trace().acts().take_while(|(position, _)| *position <= here);
-        let recoveries =
-            acts.filter(|(_, event)| matches!(&event.what, What::Act { act, .. } if recovers(act)));
-        let (recovery, _) = recoveries.last()?;
-        self.run.end_of(Effect::Handoffs, recovery)
+/// Performs an action where the clock stands, and plays to its outcome.
+pub(super) fn act_and_play(
+    deck: &mut Deck,
+    activity: &mut Activity,
+    motion: Motion,
+    act: impl FnOnce(&mut Deck, &mut Activity) -> Result<(), Refusal>,
+) -> Result<(), Refusal> {
+    deck.run.take_acted();
+    act(deck, activity)?;
+    let extent = activity.extent(&deck.run);
+    if activity.plays_out(&deck.run) {
+        deck.play_out(extent, motion);
+    } else {
+        deck.play_to_answer(extent, motion);
     }
+    Ok(())
+}
 
-    /// Whether playback rests by itself at a stale answer. The visitor has not paused there.
-    fn rests_at_stale_answer(&self) -> bool {
-        let latest = self.recording().trace().ops[..self.run.asked()].last();
-        latest.is_some_and(|op| {
-            op.end.as_ref().is_some_and(|end| end.position == self.position())
-                && self.recording().missed_write(op).is_some()
-        })
-    }
-
-    fn has_stale_replica(&self, key: &Key) -> bool {
-        let now = self.snapshot();
-        let is_stale = |node| absence::missing(&now, node).iter().any(|(missed, _)| missed == key);
-        now.owners(key).into_iter().filter(|node| now.nodes[node.index()].runs()).any(is_stale)
+/// Ends a comparison and the opening, and jumps to the awaited outcome. It also completes a race, whose slow links would otherwise stay.
+pub(crate) fn finish(deck: &mut Deck, activity: &mut Activity) {
+    deck.end_comparison();
+    guide::end_opening(deck, activity);
+    deck.skip_to_outcome();
+    if let Some(end) = Performed::race_until(deck.run.recording(), deck.run.position()) {
+        deck.playback.go_to(&mut deck.run, end);
     }
 }
 
-/// Whether an action can make the owner of a hint reachable.
-pub(crate) const fn recovers(act: &Act) -> bool {
-    act.starts().is_some() || matches!(act, Act::Resume(_) | Act::Heal)
+/// Ends what the stage is busy with, and moves the clock to where an action happens. Outside the playground, that is where it stands.
+pub(super) fn wait_for(deck: &mut Deck, activity: &mut Activity, turn: &Turn) {
+    finish(deck, activity);
+    let Deck { run, playback, .. } = deck;
+    if !activity.is_playground(run) {
+        return;
+    }
+    // An action at the first step of a request would replace the request that is on show.
+    let begun = playback.waypoint(run).begun();
+    if begun > run.position() {
+        playback.go_to(run, begun);
+    }
+    let interrupts = match turn {
+        Turn::Next => false,
+        Turn::Fault => true,
+        Turn::Get(key) => has_stale_replica(run, key),
+    };
+    if !interrupts || rests_at_stale_answer(run) {
+        go_to_end_of_action(run, playback);
+    }
+}
+
+/// Goes to where the requests so far have finished, and the hints for recovered nodes are delivered. A workload has no such end.
+pub(crate) fn go_to_end_of_action(run: &mut Run, playback: &mut Playback) {
+    while run.snapshot().loads == 0 {
+        let here = run.position();
+        let requests = run.end_of(Effect::Requests, here);
+        match requests.max(end_of_recovery(run)).filter(|end| *end > here) {
+            Some(end) => playback.go_to(run, end),
+            None => break,
+        }
+    }
+}
+
+/// The position of the answer to a client's pending request; `None` if the client has no such request.
+pub(super) fn answer_awaited_by(run: &mut Run, client: &str) -> Option<u64> {
+    let here = run.position();
+    let begun = &run.recording().trace().ops[..run.asked()];
+    let request = begun.iter().rfind(|op| op.client == client && op.end_by(here).is_none())?.request;
+    let answer = |run: &Run| Some(run.recording().trace().op(request)?.end.as_ref()?.position);
+    run.run_until(|run| answer(run).is_some());
+    answer(run)
+}
+
+/// The position at which the hints are delivered that the latest restart or heal has made deliverable; `None` if no hint can be
+/// delivered now.
+fn end_of_recovery(run: &mut Run) -> Option<u64> {
+    let here = run.position();
+    run.end_of(Effect::Handoffs, here).filter(|end| *end > here)?;
+    let acts = run.recording().trace().acts().take_while(|(position, _)| *position <= here);
+    let recoveries = acts.filter(|(_, event)| matches!(&event.what, What::Act { act, .. } if recovers(act)));
+    let (recovery, _) = recoveries.last()?;
+    run.end_of(Effect::Handoffs, recovery)
+}
+
+/// Whether the clock stands at a stale answer. Playback pauses there by itself, so the visitor has not chosen that moment.
+fn rests_at_stale_answer(run: &Run) -> bool {
+    let latest = run.recording().trace().ops[..run.asked()].last();
+    latest.is_some_and(|op| {
+        op.end.as_ref().is_some_and(|end| end.position == run.position())
+            && run.recording().missed_write(op).is_some()
+    })
+}
+
+fn has_stale_replica(run: &Run, key: &Key) -> bool {
+    let now = run.snapshot();
+    let is_stale = |node| absence::missing(&now, node).iter().any(|(missed, _)| missed == key);
+    now.owners(key).into_iter().filter(|node| now.nodes[node.index()].runs()).any(is_stale)
 }

@@ -2,7 +2,7 @@
 
 use ringside_core::NodeId;
 
-/// The answers and selected nodes since the lesson began.
+/// The answers and the selected nodes since the lesson began.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Answers {
     /// The last choice at each stop: the stop's index, and the choice, from 1.
@@ -11,7 +11,7 @@ pub struct Answers {
     picks: Vec<(usize, Vec<NodeId>)>,
 }
 
-/// An answer at a stop, whose index comes first.
+/// A reader's answer. The first field is the index of its stop.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Answer {

@@ -1,332 +1,223 @@
 //! The playground's *Next*. It leads through the opening and through the stops of an experiment, and elsewhere steps through the story.
 
-use super::Activity;
-use crate::actions::rings::REPEATED;
-use crate::actions::turn::Turn;
-use crate::playback::outcome::{Outcome, settled};
+use super::{Activity, Mode};
+use crate::deck::Deck;
 use crate::playback::reading;
-use crate::run::Run;
-use crate::stage::Stage;
-use crate::{Session, StatusKind, Until};
-use ringside_core::Key;
+use crate::status::StatusKind;
+use ringside_core::Time;
 use ringside_scene::narrate::Sentence;
-use ringside_scene::{Experiment, Opening, Performed, Selection, Timeline, Waypoint};
+use ringside_scene::{Opening, Performed, Timeline, Waypoint};
 use ringside_sim::race::Race;
-use ringside_sim::{Recording, plural};
+use ringside_sim::{Act, Recording, plural};
 use std::ops::RangeInclusive;
 
-/// The tokens per node at the stops of [`Experiment::Balance`].
+/// The tokens per node at the stops of the experiment on balance.
 const TOKENS: [u32; 3] = [1, 8, 64];
-/// The least time for which a step stays while the guide goes on by itself, in milliseconds.
+/// The least time for which a step stays during a tour, in milliseconds.
 const LEAST_REST: f64 = 2_600.0;
-const TOKENS_ARE_BACK: &str = "First, the nodes got their earlier tokens back.";
+/// The same for a stop of the experiment on balance, which also has bars and a curve to look at.
+const LEAST_REST_AT_TOKENS: f64 = LEAST_REST * 3.0;
+/// The notice after a key or a node was moved. Without it, a drag looks as if data had moved at once.
+pub(crate) const REPEATED: &str = "Replayed on the changed ring.";
 
-/// What is being shown step by step.
+/// What is being shown step by step. During a *tour*, the guide takes the next step by itself, after a rest at each.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Guide {
     course: Option<Course>,
-    /// While it goes on by itself: the step that it rests at, and the milliseconds that are left there.
+    /// The step at which a tour rests, and the milliseconds that are left of the rest.
     rest: Option<(Waypoint, f64)>,
-    /// What an action did first, with the positions at which that is said.
+    /// A sentence about what an action did before it began, with the positions at which it is shown.
     prelude: Option<(RangeInclusive<u64>, &'static str)>,
 }
 
+/// A sequence of steps that the guide leads through.
 #[derive(Clone, Debug)]
-enum Course {
+pub(crate) enum Course {
+    /// The put of the opening.
     Put(Box<Opening>),
+    /// The get that follows that put.
     Get(Vec<Waypoint>),
-    /// The index in [`TOKENS`].
+    /// The experiment on balance, at this index in [`TOKENS`].
     Tokens(usize),
 }
 
-impl Session {
-    /// Goes to the first step of the scenario's last put. Unless `still`, it then goes on by itself, through that put and a get.
-    pub fn begin_opening(&mut self, still: bool) {
-        self.run_to_end();
-        let Some(opening) = Opening::of(self.recording()) else { return self.play_last_step(still) };
-        // The opening takes the place of the file's lesson.
-        if matches!(self.activity.base(), Activity::Lesson(_)) {
-            *self.activity.base_mut() = Activity::Free(Guide::default());
-        }
-        self.go_to_waypoint(opening.put()[0]);
-        self.follow(Course::Put(Box::new(opening)));
-        if !still {
-            self.rest();
-        }
+/// The next step of a course.
+pub(crate) enum Step {
+    GoTo(Waypoint),
+    /// Sends the opening's get at this time.
+    SendGet(Time, Act),
+    /// Repeats the run with this many tokens per node.
+    UseTokens(u32),
+}
+
+impl Course {
+    /// The experiment on balance, at the last stop that has no more than this many tokens per node.
+    pub(crate) fn of_tokens(vnodes: u32) -> Self {
+        Self::Tokens(TOKENS.iter().rposition(|tokens| *tokens <= vnodes).unwrap_or(0))
     }
 
-    /// Runs an experiment, after ending what the previous one has left.
-    pub(crate) fn start_experiment(
-        &mut self,
-        experiment: Experiment,
-        key: &Key,
-        until: Until,
-        still: bool,
-    ) -> Result<(), String> {
-        // A node that joins shows what the tokens are good for, so they stay for that.
-        let had_tokens = experiment != Experiment::AddNode && self.leave_balance();
-        self.await_turn(&Turn::Next);
-        if let Some(running) = self.running_experiment() {
-            self.go_to(running.ends());
-        }
-        if experiment == Experiment::Balance {
-            self.repeat_unbalanced()?;
-            self.follow(Course::Tokens(0));
-            return Ok(());
-        }
-        let remedy = self.remedy_before(experiment);
-        let outcome = self.simulate(experiment, key, remedy)?;
-        let first = self.stops().into_iter().find(|stop| *stop >= self.position()).unwrap_or(outcome);
-        let prelude = match remedy {
-            Some(Experiment::Heal) => Some("First, the network was healed."),
-            Some(_) => Some("First, the crashed node was restarted."),
-            None => had_tokens.then_some(TOKENS_ARE_BACK),
-        };
-        if let Some(words) = prelude {
-            self.set_prelude(self.position()..=first, words);
-        }
-        self.play_or_jump(if until == Until::FirstStop { first } else { outcome }, still);
-        Ok(())
-    }
-
-    /// Returns to the visitor's own run, if [`Experiment::Balance`] stands in for it. Returns whether it did.
-    pub(crate) fn leave_balance(&mut self) -> bool {
-        matches!(self.course(), Some(Course::Tokens(_))) && self.change_run(Run::undo).is_some()
-    }
-
-    /// Says that the last manual action has left [`Experiment::Balance`].
-    pub(crate) fn say_tokens_are_back(&mut self) {
-        let begins = self.recording().acts().last().map_or(0, |last| last.after + 1);
-        self.set_prelude(begins..=u64::MAX, TOKENS_ARE_BACK);
-    }
-
-    fn set_prelude(&mut self, positions: RangeInclusive<u64>, words: &'static str) {
-        if let Some(guide) = self.activity.guide_mut() {
-            guide.prelude = Some((positions, words));
-        }
-    }
-
-    /// Goes on: to the next step of the opening, to the next stop of an experiment, or else one step through the story from `origin` on.
-    /// While the clock runs to a stop, or with `still`, it jumps there.
-    pub fn next(&mut self, origin: u64, still: bool) {
-        self.end_tour();
-        if self.advance_course() {
-            return;
-        }
-        match self.stops().into_iter().find(|stop| *stop > self.position()) {
-            Some(stop) => self.play_or_jump(stop, still || self.playing()),
-            None => self.step_story(true, origin),
-        }
-    }
-
-    /// Whether [`Session::next`] has somewhere to go.
-    pub fn has_next(&self) -> bool {
-        if let Some((comparison, progress)) = self.compared_progress() {
-            return progress.stop < comparison.last();
-        }
-        self.course_goes_on()
-            || self.stops().last().is_some_and(|last| *last > self.position())
-            || !self.is_complete()
-            || self.run.story().step(self.recording(), self.waypoint(), true, &[]).is_some()
-    }
-
-    /// The number of stops that the running experiment has reached, and the number of all its stops.
-    pub fn experiment_progress(&self) -> Option<(usize, usize)> {
-        if let Some(Course::Tokens(index)) = self.course() {
-            return Some((index + 1, TOKENS.len()));
-        }
-        let stops = self.stops();
-        (!stops.is_empty()).then(|| (stops.partition_point(|stop| *stop <= self.position()), stops.len()))
-    }
-
-    /// Whether the guide goes on by itself, while the clock stands at each step.
-    pub fn is_touring(&self) -> bool {
-        self.resting().is_some_and(|(step, _)| step == self.waypoint() && !self.playing())
-            && self.course_goes_on()
-    }
-
-    /// The caption of the opening's last step, while the clock stands there.
-    pub fn invitation(&self) -> Option<Sentence> {
-        let Some(Course::Get(steps)) = self.course() else { return None };
-        (steps.last() == Some(&self.waypoint()) && matches!(self.stage, Stage::Run)).then(Opening::invitation)
-    }
-
-    /// What the last action did before it began. An experiment says so up to its first stop.
-    pub fn prelude(&self) -> Option<&'static str> {
-        if self.status_kind() == StatusKind::Repeated {
-            return matches!(self.stage, Stage::Run).then_some(REPEATED);
-        }
-        let (positions, words) = self.activity.guide()?.prelude.as_ref()?;
-        (matches!(self.stage, Stage::Run) && positions.contains(&self.position())).then_some(words)
-    }
-
-    /// Lets the guide go on by itself. Returns whether it had a further step.
-    pub(crate) fn resume_tour(&mut self) -> bool {
-        let goes_on = self.advance_course();
-        if goes_on {
-            self.rest();
-        }
-        goes_on
-    }
-
-    /// Lets the clock run through all stops of a running experiment, and halt at its end.
-    pub(crate) fn pass_stops(&mut self) {
-        let running = self.running_experiment().filter(|running| running.ends() > self.position());
-        if let Some(running) = running.filter(|_| !self.run.is_scripted()) {
-            self.play_to(Outcome::Reached(running.ends()), Vec::new());
-        }
-    }
-
-    /// Counts a frame of the rest at a step, and goes on after it. Returns whether it did.
-    pub(crate) fn tour(&mut self, frame_ms: f64) -> bool {
-        let rest = self.resting().filter(|_| self.is_touring()).map(|(step, left)| (step, left - frame_ms));
-        self.set_rest(rest);
-        rest.is_some_and(|(_, left)| left <= 0.0) && self.resume_tour()
-    }
-
-    pub(crate) fn end_tour(&mut self) {
-        self.set_rest(None);
-    }
-
-    fn resting(&self) -> Option<(Waypoint, f64)> {
-        self.activity.guide()?.rest
-    }
-
-    fn set_rest(&mut self, rest: Option<(Waypoint, f64)>) {
-        if let Some(guide) = self.activity.guide_mut() {
-            guide.rest = rest;
-        }
-    }
-
-    /// Whether the run has nothing but the opening, whose get is not the visitor's.
-    pub(crate) fn is_opening(&self) -> bool {
-        matches!(self.course(), Some(Course::Put(_) | Course::Get(_)))
-    }
-
-    /// Takes the opening up again at a step of it, so that *Next* goes on as it did before a reload.
-    pub(crate) fn resume_opening(&mut self) {
-        let recording = self.recording();
-        let course = match recording.acts() {
-            [] => Opening::of(recording).map(Box::new).map(Course::Put),
+    /// The part of the opening that a reloaded run is in; `None` if the run has any other action than the opening's get.
+    pub(crate) fn of_opening(recording: &Recording) -> Option<Self> {
+        match recording.acts() {
+            [] => Opening::of(recording).map(Box::new).map(Self::Put),
             [_] => {
                 let get = recording
                     .trace()
                     .ops
                     .last()
-                    .filter(|op| op.client == Race::READER && !op.kind.is_write());
-                get.map(|get| Course::Get(Waypoint::of_path(recording, get)))
+                    .filter(|op| op.client == Race::READER && !op.kind.is_write())?;
+                Some(Self::Get(Waypoint::of_path(recording, get)))
             }
             _ => None,
-        };
-        if let Some(course) = course {
-            self.follow(course);
+        }
+    }
+}
+
+/// The tokens per node at the stop of the experiment on balance with this index, or at its last stop.
+pub(crate) fn tokens_at(stop: usize) -> u32 {
+    TOKENS[stop.min(TOKENS.len() - 1)]
+}
+
+/// The experiment that the clock stands in, or at the end of.
+pub(crate) fn running_experiment(deck: &Deck) -> Option<Performed> {
+    let latest = Performed::latest(deck.run.recording(), deck.run.position())?;
+    (deck.run.position() <= latest.ends() && deck.stage.comparison().is_none()).then_some(latest)
+}
+
+/// The positions of the stops of the running experiment.
+pub(crate) fn experiment_stops(deck: &Deck) -> Vec<u64> {
+    let stops = |running| deck.run.story().stops(deck.run.recording(), running);
+    running_experiment(deck).map(stops).unwrap_or_default()
+}
+
+impl Activity {
+    fn guide(&self, deck: &Deck) -> Option<&Guide> {
+        if let Mode::Free(guide) = &self.mode { guide.get(deck) } else { None }
+    }
+
+    /// Changes the guide, if the mode has one.
+    fn change_guide(&mut self, deck: &Deck, change: impl FnOnce(&mut Guide)) {
+        if let Mode::Free(guide) = &mut self.mode {
+            change(guide.get_mut(deck));
         }
     }
 
-    /// Ends the opening where its current request has played out, so that the next request does not overlap that.
-    pub(crate) fn end_opening(&mut self) {
-        self.end_tour();
-        if self.is_opening() {
-            self.activity.forget_run();
-            let last = self.recording().trace().ops.last().and_then(|op| settled(self.recording(), op));
-            self.go_to(last.unwrap_or(0).max(self.position()));
+    /// The course is suspended during a comparison.
+    fn course(&self, deck: &Deck) -> Option<&Course> {
+        self.guide(deck)?.course.as_ref().filter(|_| deck.stage.comparison().is_none())
+    }
+
+    pub(crate) fn follow(&mut self, deck: &Deck, course: Course) {
+        self.change_guide(deck, |guide| guide.course = Some(course));
+    }
+
+    pub(crate) fn end_course(&mut self, deck: &Deck) {
+        self.change_guide(deck, |guide| *guide = Guide::default());
+    }
+
+    /// The next step of the course; `None` without a course, or at its end.
+    pub(crate) fn next_step(&self, deck: &Deck) -> Option<Step> {
+        let here = deck.playback.waypoint(&deck.run);
+        match self.course(deck)? {
+            Course::Put(opening) => Some(match here.next_among(opening.put()) {
+                Some(next) => Step::GoTo(next),
+                None => Step::SendGet(opening.get_at(), opening.get().clone()),
+            }),
+            Course::Get(steps) => here.next_among(steps).map(Step::GoTo),
+            Course::Tokens(index) => TOKENS.get(index + 1).copied().map(Step::UseTokens),
         }
     }
 
-    /// The stops of [`Experiment::Balance`], while it runs.
-    pub(crate) fn tokens_timeline(&self) -> Option<Timeline> {
-        let Some(Course::Tokens(index)) = self.course() else { return None };
-        Some(Timeline::of_stops(&TOKENS.map(|tokens| plural::count(tokens, "token")), *index))
+    /// Whether *Next* has somewhere to go.
+    pub(crate) fn has_next(&self, deck: &Deck) -> bool {
+        let run = &deck.run;
+        if let Some((comparison, progress)) = deck.stage.compared_progress(run) {
+            return progress.stop < comparison.last();
+        }
+        self.next_step(deck).is_some()
+            || experiment_stops(deck).last().is_some_and(|last| *last > run.position())
+            || !run.is_complete()
+            || run.story().step(run.recording(), deck.playback.waypoint(run), true, &[]).is_some()
     }
 
-    /// Goes to the stop of [`Experiment::Balance`] with this index, or to its last.
-    pub(crate) fn go_to_tokens(&mut self, index: usize) {
-        self.go_to_tokens_of(TOKENS[index.min(TOKENS.len() - 1)]);
+    /// Whether the run has nothing but the opening, whose get is not the visitor's.
+    pub(crate) fn is_opening(&self, deck: &Deck) -> bool {
+        matches!(self.course(deck), Some(Course::Put(_) | Course::Get(_)))
     }
 
-    /// Replaces the run by one with this many tokens per node, which counts as the last stop that has no more.
-    pub(crate) fn go_to_tokens_of(&mut self, vnodes: u32) {
-        let recording = Recording::open(self.recording().file().with_vnodes(vnodes), Vec::new());
-        self.change_run(|run| run.replace(plural::count(vnodes, "virtual node"), recording));
-        self.go_to_end();
-        self.follow(Course::Tokens(TOKENS.iter().rposition(|tokens| *tokens <= vnodes).unwrap_or(0)));
+    /// The caption of the opening's last step, while the clock stands there.
+    pub(crate) fn invitation(&self, deck: &Deck) -> Option<Sentence> {
+        let Some(Course::Get(steps)) = self.course(deck) else { return None };
+        let is_at_last = steps.last() == Some(&deck.playback.waypoint(&deck.run));
+        (is_at_last && deck.stage.shows_run()).then(Opening::invitation)
     }
 
-    fn course(&self) -> Option<&Course> {
-        self.activity.guide()?.course.as_ref().filter(|_| self.comparison().is_none())
+    /// The index of the stop of the experiment on balance, while that experiment stands in for the visitor's run.
+    pub(crate) fn tokens_stop(&self, deck: &Deck) -> Option<usize> {
+        if let Some(Course::Tokens(index)) = self.course(deck) { Some(*index) } else { None }
     }
 
-    fn follow(&mut self, course: Course) {
-        if let Some(guide) = self.activity.guide_mut() {
-            guide.course = Some(course);
+    /// The chapters from position `origin` on, or those of a comparison or of the experiment on balance.
+    pub(crate) fn timeline(&self, deck: &Deck, origin: u64) -> Timeline {
+        let run = &deck.run;
+        if let Some((comparison, progress)) = deck.stage.compared_progress(run) {
+            comparison.timeline(run.recording(), progress)
+        } else if let Some(stop) = self.tokens_stop(deck) {
+            Timeline::of_stops(&TOKENS.map(|tokens| plural::count(tokens, "token")), stop)
+        } else {
+            run.story().timeline(run.recording(), origin, deck.playback.waypoint(run))
         }
     }
 
-    fn course_goes_on(&self) -> bool {
-        match self.course() {
-            Some(Course::Put(_)) => true,
-            Some(Course::Get(steps)) => self.waypoint().next_among(steps).is_some(),
-            Some(Course::Tokens(index)) => index + 1 < TOKENS.len(),
-            None => false,
+    /// The number of stops that the running experiment has reached, and the number of all its stops.
+    pub(crate) fn experiment_progress(&self, deck: &Deck) -> Option<(usize, usize)> {
+        if let Some(index) = self.tokens_stop(deck) {
+            return Some((index + 1, TOKENS.len()));
         }
+        let stops = experiment_stops(deck);
+        (!stops.is_empty()).then(|| (stops.partition_point(|stop| *stop <= deck.run.position()), stops.len()))
     }
 
-    /// Takes the next step of the course. Returns whether it had one.
-    fn advance_course(&mut self) -> bool {
-        let Some(course) = self.course().filter(|_| self.course_goes_on()).cloned() else { return false };
-        let next = match course {
-            Course::Put(opening) => {
-                self.waypoint().next_among(opening.put()).or_else(|| self.send_get(&opening))
-            }
-            Course::Get(steps) => self.waypoint().next_among(&steps),
-            Course::Tokens(index) => {
-                self.go_to_tokens(index + 1);
-                None
-            }
-        };
-        if let Some(next) = next {
-            self.go_to_waypoint(next);
+    /// What the last action did before it began. An experiment says so up to its first stop.
+    pub(crate) fn prelude(&self, deck: &Deck) -> Option<&'static str> {
+        if !deck.stage.shows_run() {
+            return None;
         }
-        true
-    }
-
-    /// Sends the opening's get, and returns its first step.
-    fn send_get(&mut self, opening: &Opening) -> Option<Waypoint> {
-        self.go_to_time(opening.get_at());
-        self.act(opening.get().clone());
-        self.mark_last_picked();
-        let steps = Waypoint::of_path(self.recording(), self.recording().trace().ops.last()?);
-        let first = steps.first().copied();
-        self.follow(Course::Get(steps));
-        first
-    }
-
-    /// Rests at this step until its caption can have been read.
-    fn rest(&mut self) {
-        let caption = self.scene(&Selection::default(), |scene| scene.caption().whole());
-        // The balance of a ring has bars and a curve to look at as well.
-        let least =
-            if matches!(self.course(), Some(Course::Tokens(_))) { LEAST_REST * 3.0 } else { LEAST_REST };
-        self.set_rest(Some((self.waypoint(), reading(&caption, "").max(least))));
-    }
-
-    /// The experiment that the clock stands in, or at the end of.
-    pub(crate) fn running_experiment(&self) -> Option<Performed> {
-        let latest = Performed::latest(self.recording(), self.position())?;
-        (self.position() <= latest.ends() && self.comparison().is_none()).then_some(latest)
-    }
-
-    fn stops(&self) -> Vec<u64> {
-        self.running_experiment()
-            .map(|running| self.run.story().stops(self.recording(), running))
-            .unwrap_or_default()
-    }
-
-    pub(crate) fn play_or_jump(&mut self, position: u64, jumps: bool) {
-        self.say("");
-        self.play_to(Outcome::Reached(position), Vec::new());
-        if jumps {
-            self.arrive();
+        if deck.playback.status().kind() == StatusKind::Repeated {
+            return Some(REPEATED);
         }
+        let (positions, words) = self.guide(deck)?.prelude.as_ref()?;
+        positions.contains(&deck.run.position()).then_some(words)
+    }
+
+    pub(crate) fn set_prelude(&mut self, deck: &Deck, positions: RangeInclusive<u64>, words: &'static str) {
+        self.change_guide(deck, |guide| guide.prelude = Some((positions, words)));
+    }
+
+    /// Whether a tour rests at the step where the clock stands, and has a further step.
+    pub(crate) fn is_touring(&self, deck: &Deck) -> bool {
+        let rest = self.guide(deck).and_then(|guide| guide.rest);
+        rest.is_some_and(|(step, _)| step == deck.playback.waypoint(&deck.run))
+            && !deck.playback.playing()
+            && self.next_step(deck).is_some()
+    }
+
+    /// Lets a tour rest at the current step until this caption can have been read.
+    pub(crate) fn begin_rest(&mut self, deck: &Deck, caption: &str) {
+        let least = if self.tokens_stop(deck).is_some() { LEAST_REST_AT_TOKENS } else { LEAST_REST };
+        let rest = (deck.playback.waypoint(&deck.run), reading(caption, "").max(least));
+        self.change_guide(deck, |guide| guide.rest = Some(rest));
+    }
+
+    /// Counts a frame of a tour's rest. Returns whether the next step is due. A tour ends once the clock has left its step.
+    pub(crate) fn rest_for(&mut self, deck: &Deck, frame_ms: f64) -> bool {
+        let rest = self.guide(deck).and_then(|guide| guide.rest).filter(|_| self.is_touring(deck));
+        let rest = rest.map(|(step, left)| (step, left - frame_ms));
+        self.change_guide(deck, |guide| guide.rest = rest);
+        rest.is_some_and(|(_, left)| left <= 0.0)
+    }
+
+    pub(crate) fn end_tour(&mut self, deck: &Deck) {
+        self.change_guide(deck, |guide| guide.rest = None);
     }
 }

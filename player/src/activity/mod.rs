@@ -1,157 +1,140 @@
-//! What the visitor is doing. Each activity holds its own data, which goes when it ends.
+//! What the visitor is doing. Each mode holds its own data, which goes when the mode ends. This layer only reads the deck: a mode
+//! returns the step that it wants, and `actions` carries that out.
 
 pub(crate) mod answers;
 pub(crate) mod challenge;
-mod counterexample;
 pub(crate) mod guide;
-mod lesson;
 pub(crate) mod lesson_step;
-mod task;
 pub(crate) mod topic;
-mod transition;
-pub(crate) mod tuned;
 pub(crate) mod workbench;
 
+use crate::deck::{Deck, OfRecording};
+use crate::playback::outcome::Extent;
+use crate::refusal::Refusal;
 use crate::run::Run;
-use crate::{Refusal, Session};
-use answers::Answers;
-use challenge::Trying;
+use answers::{Answer, Answers};
+use challenge::Challenge;
 use guide::Guide;
 use ringside_sim::challenge::Design;
 use ringside_sim::tuning::Choices;
-use tuned::Tuning;
 use workbench::Workbench;
 
-/// What the visitor is doing.
 #[derive(Debug)]
-pub(crate) enum Activity {
-    /// The playground, or an embed without a lesson or a challenge.
-    Free(Guide),
-    Lesson(Answers),
-    Challenge(Box<Trying>),
-    /// An embed whose reader, or whose host's script, changes the story.
-    Tuned(Box<Tuning>),
-    /// A run that Guarantees has found, in place of the visitor's `own` session.
-    Counterexample {
-        guide: Guide,
-        own: Box<Session>,
-    },
-    /// A lesson without its questions and tasks, in place of the visitor's `own` session.
-    Topic {
-        own: Box<Session>,
-        /// Those of its last stop. They are kept while the visitor is at another one.
-        choices: Choices,
-    },
-    /// Every control, over one of the others but a topic.
-    Workbench(Box<Workbench>),
+pub(crate) struct Activity {
+    mode: Mode,
+    /// The workbench has every control, and covers the controls of the mode while it is open.
+    workbench: Option<Workbench>,
 }
 
-/// How far an activity has come, for Undo.
+#[derive(Debug)]
+pub(crate) enum Mode {
+    /// The playground, a counterexample, or an embed with plain controls.
+    Free(OfRecording<Guide>),
+    Lesson(Answers),
+    Challenge(Box<Challenge>),
+    /// An embed whose controls are those of the stage's [`Tuning`](crate::Tuning).
+    Figure,
+    /// A lesson without its questions and tasks. The choices of its last stop are kept while the visitor is at another one.
+    Topic(Choices),
+}
+
+/// How far a mode has come, for Undo.
 #[derive(Clone, Debug)]
 pub(crate) enum Progress {
     Guide(Guide),
     Answers(Answers),
     Design(Design),
-    /// Choices are no actions, so Undo leaves them.
-    Tuned,
+    /// The mode has only choices. They are not actions, so Undo leaves them.
+    Nothing,
+}
+
+impl Mode {
+    pub(crate) fn free() -> Self {
+        Self::Free(OfRecording::default())
+    }
+
+    /// The mode with which a run opens. A challenge begins later, since that can fail.
+    pub(crate) fn of(run: &Run) -> Self {
+        if run.lesson().is_some() { Self::Lesson(Answers::default()) } else { Self::free() }
+    }
 }
 
 impl Activity {
-    /// The activity with which a run opens. A challenge begins later, since that can fail.
-    pub(crate) fn of(run: &Run) -> Self {
-        if run.lesson().is_some() { Self::Lesson(Answers::default()) } else { Self::Free(Guide::default()) }
+    pub(crate) const fn new(mode: Mode) -> Self {
+        Self { mode, workbench: None }
     }
 
-    /// Itself, or the one that the workbench covers.
-    pub(crate) fn base(&self) -> &Self {
-        if let Self::Workbench(workbench) = self { &workbench.over } else { self }
+    /// Switches to another mode. The workbench stays open.
+    pub(crate) fn begin(&mut self, mode: Mode) {
+        self.mode = mode;
     }
 
-    pub(crate) fn base_mut(&mut self) -> &mut Self {
-        if let Self::Workbench(workbench) = self { &mut workbench.over } else { self }
+    /// Whether the visitor has the playground's controls, and not those of a lesson, a challenge, the workbench or an embed.
+    pub(crate) const fn is_playground(&self, run: &Run) -> bool {
+        matches!(self.mode, Mode::Free(_)) && !self.is_workbench() && !run.is_scripted()
     }
 
-    pub(crate) fn guide(&self) -> Option<&Guide> {
-        if let Self::Free(guide) | Self::Counterexample { guide, .. } = self.base() {
-            Some(guide)
-        } else {
-            None
+    /// Whether an action plays to its end. The workbench and lessons pause at the answer.
+    pub(crate) const fn plays_out(&self, run: &Run) -> bool {
+        self.is_playground(run) || run.is_scripted()
+    }
+
+    /// How far playback follows an action that is played out.
+    pub(crate) const fn extent(&self, run: &Run) -> Extent {
+        if self.plays_out(run) { Extent::End } else { Extent::LateReplies }
+    }
+
+    pub(crate) const fn is_lesson(&self) -> bool {
+        matches!(self.mode, Mode::Lesson(_))
+    }
+
+    /// The reader's answers; none outside a lesson.
+    pub(crate) fn answers(&self) -> &Answers {
+        static NONE: Answers = Answers::NONE;
+        if let Mode::Lesson(answers) = &self.mode { answers } else { &NONE }
+    }
+
+    pub(crate) const fn answers_mut(&mut self) -> Option<&mut Answers> {
+        if let Mode::Lesson(answers) = &mut self.mode { Some(answers) } else { None }
+    }
+
+    /// Records an answer in a lesson. Outside a lesson it has no effect.
+    pub(crate) fn record(&mut self, answer: Answer) {
+        if let Some(answers) = self.answers_mut() {
+            answers.take(answer);
         }
     }
 
-    pub(crate) fn guide_mut(&mut self) -> Option<&mut Guide> {
-        if let Self::Free(guide) | Self::Counterexample { guide, .. } = self.base_mut() {
-            Some(guide)
-        } else {
-            None
+    pub(crate) fn challenge(&self) -> Option<&Challenge> {
+        if let Mode::Challenge(challenge) = &self.mode { Some(challenge) } else { None }
+    }
+
+    pub(crate) fn challenge_mut(&mut self) -> Option<&mut Challenge> {
+        if let Mode::Challenge(challenge) = &mut self.mode { Some(challenge) } else { None }
+    }
+
+    pub(crate) fn progress(&self, deck: &Deck) -> Progress {
+        match &self.mode {
+            Mode::Free(guide) => Progress::Guide(guide.get(deck).cloned().unwrap_or_default()),
+            Mode::Lesson(answers) => Progress::Answers(answers.clone()),
+            Mode::Challenge(challenge) => Progress::Design(challenge.design().clone()),
+            Mode::Figure | Mode::Topic(_) => Progress::Nothing,
         }
     }
 
-    pub(crate) fn answers_mut(&mut self) -> Option<&mut Answers> {
-        if let Self::Lesson(answers) = self.base_mut() { Some(answers) } else { None }
-    }
-
-    pub(crate) fn challenge(&self) -> Option<&Trying> {
-        if let Self::Challenge(trying) = self.base() { Some(trying) } else { None }
-    }
-
-    pub(crate) fn challenge_mut(&mut self) -> Option<&mut Trying> {
-        if let Self::Challenge(trying) = self.base_mut() { Some(trying) } else { None }
-    }
-
-    /// Moves it out, and leaves a new playground.
-    fn take(&mut self) -> Self {
-        std::mem::replace(self, Self::Free(Guide::default()))
-    }
-
-    /// Drops what was about a run that has been replaced.
-    pub(crate) fn forget_run(&mut self) {
-        match self {
-            Self::Free(guide) | Self::Counterexample { guide, .. } => *guide = Guide::default(),
-            Self::Lesson(_) | Self::Tuned(_) | Self::Topic { .. } => {}
-            Self::Challenge(trying) => trying.stop_searching(),
-            Self::Workbench(workbench) => workbench.over.forget_run(),
-        }
-    }
-
-    pub(crate) fn progress(&self) -> Progress {
-        match self {
-            Self::Free(guide) | Self::Counterexample { guide, .. } => Progress::Guide(guide.clone()),
-            Self::Lesson(answers) => Progress::Answers(answers.clone()),
-            Self::Challenge(trying) => Progress::Design(trying.design().clone()),
-            Self::Tuned(_) | Self::Topic { .. } => Progress::Tuned,
-            Self::Workbench(workbench) => workbench.over.progress(),
-        }
-    }
-
-    pub(crate) fn return_to(&mut self, progress: Progress) -> Result<(), Refusal> {
-        match (self.base_mut(), progress) {
-            (Self::Free(guide) | Self::Counterexample { guide, .. }, Progress::Guide(earlier)) => {
-                *guide = earlier;
-            }
-            // An answer is no action, so those given since stay.
-            (Self::Lesson(answers), Progress::Answers(earlier)) if answers.all().next().is_none() => {
+    /// Returns to an earlier progress, after the deck has returned to the run of that time.
+    pub(crate) fn return_to(&mut self, deck: &Deck, progress: Progress) -> Result<(), Refusal> {
+        match (&mut self.mode, progress) {
+            (Mode::Free(guide), Progress::Guide(earlier)) => *guide = OfRecording::new(deck, earlier),
+            // An answer is not an action, so the answers that were given since then stay.
+            (Mode::Lesson(answers), Progress::Answers(earlier)) if answers.all().next().is_none() => {
                 *answers = earlier;
             }
-            (Self::Challenge(trying), Progress::Design(earlier)) if *trying.design() != earlier => {
-                trying.try_design(&earlier).map_err(Refusal::failed)?;
+            (Mode::Challenge(challenge), Progress::Design(earlier)) if *challenge.design() != earlier => {
+                challenge.try_design(&earlier).map_err(Refusal::failed)?;
             }
             _ => {}
         }
         Ok(())
-    }
-}
-
-impl Session {
-    /// Whether the visitor has the playground's controls, and not those of a lesson, a challenge, the workbench or an embed.
-    pub const fn is_playground(&self) -> bool {
-        matches!(self.activity, Activity::Free(_) | Activity::Counterexample { .. })
-            && !self.run.is_scripted()
-    }
-
-    /// The reader's answers; none outside a lesson.
-    pub fn answers(&self) -> &Answers {
-        static NONE: Answers = Answers::NONE;
-        if let Activity::Lesson(answers) = self.activity.base() { answers } else { &NONE }
     }
 }

@@ -1,27 +1,41 @@
-//! The choices that only the workbench shows. They end with it, so they cannot act unseen elsewhere.
+//! The choices that only the workbench shows. They end with the workbench, so they cannot act unseen elsewhere.
 
 use super::Activity;
-use crate::stage::Stage;
-use crate::{Refusal, Session, Via};
+use crate::refusal::Refusal;
+use crate::run::Run;
 use ringside_core::{Level, NodeId};
 use ringside_sim::lesson::Spot;
 
 #[derive(Debug)]
-pub(crate) struct Workbench {
-    /// The activity that it covers; never another workbench.
-    pub(super) over: Activity,
-    pub(crate) sender: Sender,
+pub(super) struct Workbench {
+    sender: Sender,
     /// The nodes chosen for one side of a new partition; `None` while none is being made.
-    pub(crate) side: Option<Vec<NodeId>>,
-    /// The generation of the run and the clock's place in it, if the worst case was on the stage.
-    worst_case: Option<(u64, Spot)>,
+    side: Option<Vec<NodeId>>,
+    /// The place at which the workbench has covered the worst case.
+    worst_case: Option<Place>,
+}
+
+/// The generation of a run, and the clock's spot in it.
+pub(crate) type Place = (u64, Spot);
+
+/// The node that a client sends its requests to.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Via {
+    /// A replica of the key: the client knows the ring.
+    #[default]
+    Replica,
+    /// Any node, in turn, as behind a load balancer.
+    Any,
+    /// A specific node.
+    Node(NodeId),
 }
 
 /// How the next request is sent.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Sender {
-    /// Its coordinator.
+    /// The choice of its coordinator.
     pub via: Via,
     /// Its level; `None` for that of the settings.
     pub level: Option<Level>,
@@ -31,65 +45,64 @@ pub struct Sender {
     pub is_blind: bool,
 }
 
-impl Session {
-    /// Whether the visitor is in the workbench.
-    pub const fn is_workbench(&self) -> bool {
-        matches!(self.activity, Activity::Workbench(_))
+impl Activity {
+    pub(crate) const fn is_workbench(&self) -> bool {
+        self.workbench.is_some()
+    }
+
+    /// Opens the workbench. `worst_case` is the clock's place, if the stage was showing the worst case there.
+    pub(crate) fn open_workbench(&mut self, worst_case: Option<Place>) {
+        self.workbench = Some(Workbench { sender: Sender::default(), side: None, worst_case });
+    }
+
+    /// Closes the workbench. Returns the place at which it has covered the worst case.
+    pub(crate) fn close_workbench(&mut self) -> Option<Place> {
+        self.workbench.take()?.worst_case
     }
 
     /// How the next request is sent. Outside the workbench, that is the default.
-    pub fn sender(&self) -> Sender {
-        if let Activity::Workbench(workbench) = &self.activity {
-            workbench.sender.clone()
-        } else {
-            Sender::default()
-        }
+    pub(crate) fn sender(&self) -> Sender {
+        self.workbench.as_ref().map(|workbench| workbench.sender.clone()).unwrap_or_default()
+    }
+
+    pub(crate) fn set_sender(&mut self, sender: Sender) -> Result<(), Refusal> {
+        self.workbench_mut()?.sender = sender;
+        Ok(())
     }
 
     /// The nodes chosen for one side of a new partition; `None` while none is being made.
-    pub fn chosen_side(&self) -> Option<&[NodeId]> {
-        if let Activity::Workbench(workbench) = &self.activity { workbench.side.as_deref() } else { None }
+    pub(crate) fn chosen_side(&self) -> Option<&[NodeId]> {
+        self.workbench.as_ref()?.side.as_deref()
     }
 
-    pub(crate) fn set_workbench(&mut self, is_open: bool) {
-        if is_open == self.is_workbench() {
-            return;
-        }
-        self.history.end_move();
-        let here = (self.generation(), self.run.spot());
-        if let Activity::Workbench(workbench) = &mut self.activity {
-            let has_worst_case = workbench.worst_case == Some(here);
-            self.activity = workbench.over.take();
-            if has_worst_case && matches!(self.stage, Stage::Run) {
-                self.show_worst_case();
-            }
-        } else {
-            let worst_case = matches!(self.stage, Stage::WorstCase).then_some(here);
-            self.leave_worst_case();
-            let over = self.activity.take();
-            self.activity = Activity::Workbench(Box::new(Workbench {
-                over,
-                sender: Sender::default(),
-                side: None,
-                worst_case,
-            }));
-        }
+    pub(crate) fn choose_side(&mut self, side: Option<Vec<NodeId>>) -> Result<(), Refusal> {
+        self.workbench_mut()?.side = side;
+        Ok(())
     }
 
-    pub(crate) fn workbench_mut(&mut self) -> Result<&mut Workbench, Refusal> {
-        let Activity::Workbench(workbench) = &mut self.activity else {
-            return Err(Refusal::new("Only the workbench has that control."));
+    /// Adds a node to the side that is being chosen, or removes it. Returns false if no side is being chosen.
+    pub(crate) fn toggle_in_side(&mut self, node: NodeId) -> bool {
+        let Some(side) = self.workbench.as_mut().and_then(|workbench| workbench.side.as_mut()) else {
+            return false;
         };
-        Ok(workbench)
+        if side.contains(&node) {
+            side.retain(|other| *other != node);
+        } else {
+            side.push(node);
+        }
+        true
     }
 
     /// Drops the choices of nodes that this run does not have.
-    pub(crate) fn forget_missing_nodes(&mut self) {
-        let nodes = self.recording().setup().names.len();
-        let Activity::Workbench(workbench) = &mut self.activity else { return };
-        workbench.side.take_if(|side| side.iter().any(|node| node.index() >= nodes));
-        if matches!(workbench.sender.via, Via::Node(node) if node.index() >= nodes) {
+    pub(crate) fn forget_missing_nodes(&mut self, run: &Run) {
+        let Some(workbench) = &mut self.workbench else { return };
+        workbench.side.take_if(|side| side.iter().any(|node| !run.has_node(*node)));
+        if matches!(workbench.sender.via, Via::Node(node) if !run.has_node(node)) {
             workbench.sender.via = Via::Replica;
         }
+    }
+
+    fn workbench_mut(&mut self) -> Result<&mut Workbench, Refusal> {
+        self.workbench.as_mut().ok_or_else(|| Refusal::new("Only the workbench has that control."))
     }
 }

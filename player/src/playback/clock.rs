@@ -1,7 +1,7 @@
 //! The manual speed: from the time of animation frames to simulated time.
 
 /// A frame counts for at most this many milliseconds, so that a tab that slept does not leap on waking.
-pub(super) const LONGEST_FRAME_MS: f64 = 100.0;
+pub(crate) const LONGEST_FRAME_MS: f64 = 100.0;
 /// A gap without events takes at most this many milliseconds of a viewer's time; a longer one is run through faster.
 const LONGEST_GAP_MS: f64 = 2_000.0;
 /// A median hop lasts this long at the speed that a scenario starts with.

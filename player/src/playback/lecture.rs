@@ -1,60 +1,59 @@
 //! The steps of a lecture: the steps of the scenario that have a text.
 
-use crate::Session;
+use super::{Playback, To};
+use crate::run::Run;
 use ringside_sim::What;
 
-impl Session {
-    /// Plays to the next scenario step that has a text, or to the end. It jumps there if the clock is already running, or with `still`
-    /// (reduced motion). In a lesson, use [`Session::next_stop`] instead.
-    pub fn next_words(&mut self, still: bool) {
-        if !still && !self.playing() && !self.at_end() {
-            self.play();
-            self.playback.stop_at_words(true);
-            return;
-        }
-        self.playback.stop_at_words(false);
-        let next = self.words_between(self.position(), u64::MAX).next();
+impl Playback {
+    /// Makes the running clock pause at the next step that has a text: see [`Playback::stop_at_words`].
+    pub(crate) const fn await_words(&mut self) {
+        self.to_words = true;
+    }
+
+    /// Goes to the next step that has a text, or to the end.
+    pub(crate) fn go_to_next_words(&mut self, run: &mut Run) {
+        self.to_words = false;
+        let next = words_between(run, run.position(), u64::MAX).next();
         match next {
-            Some(position) => self.go_to(position),
-            None => self.go_to_end(),
+            Some(position) => self.go_to(run, position),
+            None => self.head_for(run, To::End),
         }
     }
 
-    /// Goes back to the previous step of the scenario that has a text, or to the beginning. In a lesson it goes to the
-    /// previous stop.
-    pub fn previous_words(&mut self) {
-        if self.lesson().is_some() {
-            return self.previous_stop();
+    /// Goes back to the previous step that has a text, or to the beginning. In a lesson it goes to the previous stop.
+    pub(crate) fn go_to_previous_words(&mut self, run: &mut Run) {
+        if run.lesson().is_some() {
+            return self.go_to_previous_stop(run);
         }
-        let before = self.words_between(0, self.position().saturating_sub(1)).last();
-        match before {
-            Some(position) => self.go_to(position),
-            None => self.go_to_start(),
+        let previous = words_between(run, 0, run.position().saturating_sub(1)).last();
+        match previous {
+            Some(position) => self.go_to(run, position),
+            None => self.go_to_start(run),
         }
     }
 
-    /// During [`Session::next_words`], pauses at the first step with a text that the clock has passed since position `before`.
-    pub fn stop_at_words(&mut self, before: u64) {
-        if !self.playback.stops_at_words() {
+    /// After [`Playback::await_words`], pauses at the first step with a text that the clock has passed since position `before`.
+    pub(crate) fn stop_at_words(&mut self, run: &mut Run, before: u64) {
+        if !self.to_words {
             return;
         }
-        let passed = self.words_between(before, self.position()).next();
+        let passed = words_between(run, before, run.position()).next();
         if let Some(position) = passed {
-            self.go_to(position);
+            self.go_to(run, position);
         }
-        self.playback.stop_at_words(self.playing());
+        self.to_words = self.playing;
     }
+}
 
-    /// The positions after `before` and up to `after` at which a step with a text has just happened.
-    fn words_between(&self, before: u64, after: u64) -> impl Iterator<Item = u64> {
-        let recording = self.recording();
-        let steps = &recording.scenario().steps;
-        let speaks = |what: &What| {
-            let What::Act { step: Some(step), .. } = what else { return false };
-            steps.get(*step as usize).is_some_and(|step| step.say.is_some())
-        };
-        let events = recording.trace().events.iter().skip(usize::try_from(before).unwrap_or(usize::MAX));
-        let numbered = (before + 1..=after).zip(events);
-        numbered.filter(move |(_, event)| speaks(&event.what)).map(|(position, _)| position)
-    }
+/// The positions after `before` and up to `after` at which a step with a text has just happened.
+fn words_between(run: &Run, before: u64, after: u64) -> impl Iterator<Item = u64> {
+    let recording = run.recording();
+    let steps = &recording.scenario().steps;
+    let has_text = |what: &What| {
+        let What::Act { step: Some(step), .. } = what else { return false };
+        steps.get(*step as usize).is_some_and(|step| step.say.is_some())
+    };
+    let events = recording.trace().events.iter().skip(usize::try_from(before).unwrap_or(usize::MAX));
+    let numbered = (before + 1..=after).zip(events);
+    numbered.filter(move |(_, event)| has_text(&event.what)).map(|(position, _)| position)
 }

@@ -1,30 +1,36 @@
-//! The clock: whether it runs, how fast, and where it is going. [`Playback`] reads a [`Run`]; the other files here move it.
+//! The clock: whether it runs, how fast, and where it is going. [`Playback`] moves the clock of a [`Run`], and reports on the status
+//! line. It never replaces the run's recording, and knows nothing of the stage.
 
-pub(crate) mod animation;
 pub mod clock;
-pub(crate) mod destination;
+mod destination;
 mod lecture;
 pub(crate) mod outcome;
 mod pace;
 mod scripted;
-pub(crate) mod seek;
 mod steps;
+mod stops;
 mod stretch;
+pub(crate) mod transition;
 mod transport;
 pub mod units;
 
+pub(crate) use destination::To;
 pub(crate) use pace::reading;
+pub(crate) use steps::Direction;
 pub(crate) use stretch::Stretch;
+pub(crate) use transport::Advance;
 
 use crate::run::Run;
-use crate::stage::status::Status;
+use crate::run::verdicts::Moment;
+use crate::status::{Status, StatusKind};
 use clock::Speed;
-use destination::To;
-use outcome::Outcome;
+use outcome::Aim;
 use pace::Pace;
-use ringside_core::{Span, Time};
+use ringside_core::Span;
 use ringside_scene::Waypoint;
-use ringside_sim::lesson::{Deed, Spot};
+
+/// How long a loop rests on its last picture, in milliseconds.
+const LOOP_REST_MS: f64 = 2_000.0;
 
 #[derive(Clone, Debug)]
 pub(crate) struct Playback {
@@ -50,20 +56,29 @@ pub(crate) struct Playback {
     stepped: Option<u64>,
     /// The waypoint that the last step through the story went to.
     waypoint: Option<Waypoint>,
-    /// Whether playback goes on where it would stop by itself: at the end, from the beginning.
+    /// Whether playback starts again after a rest, where it would otherwise stop by itself.
     loops: bool,
-    /// The milliseconds that are left of its rest there. It counts as playing meanwhile.
+    /// The milliseconds that are left of that rest. The clock counts as running meanwhile.
     rest: Option<f64>,
+    /// Whether the clock has paused at a stop of a lesson since [`Playback::take_stop_reached`] was last called.
+    stop_reached: bool,
+    status: Status,
 }
 
-/// The outcome that the clock plays to.
-#[derive(Clone, Debug)]
-pub(crate) struct Aim {
-    pub(crate) outcome: Outcome,
-    /// The status that the action left, which is shown again at the outcome.
-    pub(crate) said: Status,
-    /// The actions of a task that are performed there.
-    pub(crate) then: Vec<Deed>,
+/// How the clock gets to where an intent leads.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(crate) enum Motion {
+    #[default]
+    Plays,
+    /// It goes there at once, as under reduced motion.
+    Jumps,
+}
+
+/// Converts the `still` that released methods take.
+impl From<bool> for Motion {
+    fn from(still: bool) -> Self {
+        if still { Self::Jumps } else { Self::Plays }
+    }
 }
 
 impl Playback {
@@ -83,11 +98,18 @@ impl Playback {
             waypoint: None,
             loops: false,
             rest: None,
+            stop_reached: false,
+            status: Status::default(),
         }
     }
 
     pub(crate) const fn playing(&self) -> bool {
         self.playing
+    }
+
+    /// `motion`, or a jump if the clock is running: pressing a button again skips the way that it has begun.
+    pub(crate) const fn jumping_if_playing(&self, motion: Motion) -> Motion {
+        if self.playing { Motion::Jumps } else { motion }
     }
 
     pub(crate) const fn speed(&self) -> Option<Speed> {
@@ -98,71 +120,94 @@ impl Playback {
         self.speed = speed;
     }
 
+    /// The simulated time that playback is skipping.
     pub(crate) fn skipping(&self) -> Option<Span> {
         self.skips.filter(|_| self.playing && self.one_caption.is_none())
     }
 
-    /// Plays from here, and with `beyond` past the end of the run. An experiment that was paused goes on to its outcome.
-    pub(crate) fn start(&mut self, run: &Run, beyond: bool) {
-        self.aim.take_if(|aim| !matches!(aim.outcome, Outcome::Reached(_)));
-        self.play_on(true);
-        self.destination = None;
-        self.hurry_up(false);
-        self.reset_pace(run, true);
-        self.beyond |= beyond;
+    /// The state of the run that the checkers are asked about.
+    pub(crate) fn moment(&self, run: &Run) -> Moment {
+        if self.playing { Moment::while_playing(run) } else { Moment::at_rest(run) }
     }
 
-    /// Plays to an outcome.
-    pub(crate) fn play_to(&mut self, run: &Run, aim: Aim) {
-        self.play_on(true);
-        (self.destination, self.aim) = (None, Some(aim));
-        self.hurry_up(true);
-        self.reset_pace(run, false);
+    pub(crate) const fn status(&self) -> &Status {
+        &self.status
     }
 
-    /// Starts or stops the clock, and keeps its aim and destination.
-    pub(crate) const fn play_on(&mut self, playing: bool) {
-        self.playing = playing;
+    pub(crate) fn set_status(&mut self, status: Status) {
+        self.status = status;
+    }
+
+    /// Clears the status, and returns it.
+    pub(crate) fn take_status(&mut self) -> Status {
+        std::mem::take(&mut self.status)
+    }
+
+    /// Puts a sentence before the current status.
+    pub(crate) fn prepend_status(&mut self, first: Status) {
+        self.status = first.followed_by(self.take_status());
+    }
+
+    pub(crate) fn say(&mut self, text: impl Into<String>) {
+        self.status = Status::plain(text);
+    }
+
+    pub(crate) fn warn(&mut self, text: impl Into<String>) {
+        self.status = Status::new(StatusKind::Warning, text);
+    }
+
+    /// Starts the clock, and keeps its aim and destination.
+    pub(crate) const fn resume(&mut self) {
+        self.playing = true;
         self.rest = None;
     }
 
+    /// Stops the clock, and keeps its aim and destination.
     pub(crate) const fn halt(&mut self) {
-        self.play_on(false);
+        self.playing = false;
+        self.rest = None;
     }
 
     /// Stops the clock, and clears its aim, destination and last step.
     pub(crate) fn stop(&mut self) {
         self.halt();
-        (self.aim, self.stepped, self.destination) = (None, None, None);
+        self.aim = None;
+        self.stepped = None;
+        self.destination = None;
         self.waypoint = None;
     }
 
-    pub(crate) const fn set_loop(&mut self, loops: bool) {
-        self.loops = loops;
-        if !loops && self.rest.is_some() {
+    pub(crate) const fn begin_looping(&mut self) {
+        self.loops = true;
+    }
+
+    pub(crate) const fn end_looping(&mut self) {
+        self.loops = false;
+        if self.rest.is_some() {
             self.halt();
         }
     }
 
-    /// Whether it goes on after a rest where it would stop. It does not at the outcome of an action.
-    pub(crate) const fn loops(&self) -> bool {
-        self.loops && self.aim.is_none()
+    /// Whether playback starts again where it would stop. It does not at the outcome of an action, and only a scripted run loops.
+    pub(crate) const fn loops(&self, run: &Run) -> bool {
+        self.loops && self.aim.is_none() && run.is_scripted()
     }
 
-    pub(crate) const fn begin_rest(&mut self, ms: f64) {
+    /// Begins the rest before a loop starts again.
+    pub(crate) const fn begin_rest(&mut self) {
         self.playing = true;
         self.skips = None;
-        self.rest = Some(ms);
+        self.rest = Some(LOOP_REST_MS);
     }
 
-    /// Counts a frame of the rest. Returns whether the rest is over, or `None` if there is none.
+    /// Counts a frame of a loop's rest. Returns whether the rest is over, or `None` if there is none.
     pub(crate) fn rest_for(&mut self, frame_ms: f64) -> Option<bool> {
         let left = self.rest.as_mut()?;
         *left -= frame_ms;
         Some(*left <= 0.0)
     }
 
-    /// Drops the places of a run that has been replaced. A running clock keeps its aim, so that a workload plays on during a fault.
+    /// Drops the places of a recording that has been replaced. A running clock keeps its aim, so that a workload plays on during a fault.
     pub(crate) fn forget_run(&mut self) {
         self.aim.take_if(|_| !self.playing);
         self.destination = None;
@@ -171,94 +216,18 @@ impl Playback {
         self.waypoint = None;
     }
 
-    /// Plays every way between two stops under one caption. The next one takes this many milliseconds to read.
-    pub(crate) const fn keep_one_caption(&mut self, reading_ms: f64) {
-        self.one_caption = Some(reading_ms);
+    /// Lets the pace rise, so that the next outcome or stop is reached soon.
+    pub(crate) const fn hurry_up(&mut self) {
+        self.hurry = None;
     }
 
-    /// Sets whether the pace may rise, so that the goal is reached soon.
-    pub(crate) fn hurry_up(&mut self, hurries: bool) {
-        self.hurry = (!hurries).then_some(1.0);
+    /// Plays at the usual pace, however far the next outcome or stop is.
+    const fn take_time(&mut self) {
+        self.hurry = Some(1.0);
     }
 
-    /// The position, and the time in simulated µs, after a frame.
-    pub(crate) fn advance(&mut self, run: &Run, frame_ms: f64) -> (u64, f64) {
-        let Some(speed) = self.speed else { return self.paced(run, frame_ms) };
-        let recording = run.recording();
-        let position = |now: f64| recording.position_at(Time::from_micros(now as u64));
-        let time = |position| recording.trace().time_of(position);
-        let advanced = clock::advance(run.now(), frame_ms, speed, |now| {
-            let position = Some(position(now)).filter(|position| *position < recording.len())?;
-            Some((time(position).as_micros() as f64, time(position + 1).as_micros() as f64))
-        });
-        let reached = position(advanced.now);
-        self.skips = (advanced.shortened && !advanced.at_end).then(|| time(reached + 1).since(time(reached)));
-        (reached, advanced.now)
-    }
-
-    /// Whether playback has finished showing the position that the last frame reached.
-    pub(crate) fn has_arrived(&self) -> bool {
-        self.speed.is_some() || self.pace.is_over()
-    }
-
-    pub(crate) const fn goes_beyond(&self) -> bool {
-        self.beyond
-    }
-
-    pub(crate) fn aim(&self) -> Option<&Outcome> {
-        self.aim.as_ref().map(|aim| &aim.outcome)
-    }
-
-    pub(crate) fn take_aim(&mut self) -> Option<Aim> {
-        self.aim.take()
-    }
-
-    /// The spot of the awaited outcome; `None` if there is none, or it is not simulated yet.
-    pub(crate) fn outcome_ahead(&self, run: &Run) -> Option<Spot> {
-        let (recording, outcome) = (run.recording(), self.aim()?);
-        let position = outcome.position(recording)?;
-        Some(Spot { position, at: outcome.time(recording, position) })
-    }
-
-    pub(crate) const fn seek(&mut self, to: To) {
-        self.destination = Some(to);
-    }
-
-    pub(crate) const fn is_seeking(&self) -> bool {
-        self.destination.is_some()
-    }
-
-    pub(crate) fn destination(&self) -> Option<To> {
-        self.destination
-    }
-
-    pub(crate) fn take_destination(&mut self) -> Option<To> {
-        self.destination.take()
-    }
-
-    pub(crate) const fn stops_at_words(&self) -> bool {
-        self.to_words
-    }
-
-    pub(crate) const fn stop_at_words(&mut self, stops: bool) {
-        self.to_words = stops;
-    }
-
-    /// Sets whether the last event is narrated here instead of the story.
-    pub(crate) fn narrate_event(&mut self, run: &Run, exact: bool) {
-        self.stepped = exact.then(|| run.position());
-    }
-
-    pub(crate) const fn narrate_step(&mut self, step: Waypoint) {
-        self.waypoint = Some(step);
-    }
-
-    /// The waypoint of the last step through the story, if the clock is still paused there.
-    pub(crate) fn waypoint(&self, run: &Run) -> Option<Waypoint> {
-        self.waypoint.filter(|step| !self.playing && step.spot() == run.spot())
-    }
-
-    pub(crate) fn is_exact(&self, run: &Run) -> bool {
+    /// Whether single events are narrated instead of the story, as after a step by events.
+    pub(crate) fn narrates_event(&self, run: &Run) -> bool {
         !self.playing && self.stepped == Some(run.position())
     }
 }

@@ -1,15 +1,12 @@
 //! The outcome of a manual action. Playback runs until the outcome is visible, and pauses there.
 
-use crate::Session;
-use crate::actions::turn::recovers;
-use crate::playback::Aim;
-use crate::run::{AT_ONCE, FARTHEST};
-use crate::stage::status::Status;
-use ringside_core::{Kind, Note, RequestId, Span, Time};
-use ringside_scene::absence::Backlog;
-use ringside_scene::{Performed, text};
-use ringside_sim::lesson::Deed;
-use ringside_sim::recording::Effect;
+mod aim;
+
+pub(super) use aim::Aim;
+pub(crate) use aim::{Extent, end_of_rebalancing};
+
+use ringside_core::{Kind, RequestId, Span, Time};
+use ringside_scene::text;
 use ringside_sim::{Act, MessageId, MessageRecord, Op, Recording, What};
 
 /// A workload is played until this many of its requests have ended, or all of them if it has fewer.
@@ -22,9 +19,9 @@ pub(crate) enum Outcome {
     Answered(RequestId),
     /// The request is answered, and its late replies and repairs have arrived. In a lesson they are part of the story.
     Settled(RequestId),
-    /// The request has finished at position `to`: also its hints are stored.
+    /// At position `to`, the request has finished and its hints are stored.
     Finished { request: RequestId, to: u64 },
-    /// At this position, the hints that a recovery set free are delivered and deleted.
+    /// At this position, the hints for a node that is reachable again are delivered and deleted.
     HandedOff(u64),
     /// The messages that the action sent or released have arrived or are lost. With no messages, the outcome is immediate.
     Arrived(Vec<MessageId>),
@@ -106,6 +103,28 @@ impl Outcome {
         if let Self::Due(at) = self { *at } else { recording.trace().time_of(to) }
     }
 
+    /// A status sentence for the outcome, reached at position `to`; `None` if the narration already says enough.
+    fn report(&self, recording: &Recording, to: u64) -> Option<String> {
+        let trace = recording.trace();
+        match self {
+            Self::Answered(request) | Self::Settled(request) | Self::Finished { request, .. } => {
+                how_it_ended(trace.op(*request)?)
+            }
+            Self::Served { from, .. } => {
+                let asked = trace.ops.iter().filter(|op| op.start_at > *from && op.is_of_workload());
+                let ended = asked.filter(|op| op.end_by(to).is_some()).count();
+                Some(format!("Paused: {ended} requests of the workload have ended."))
+            }
+            Self::CaughtUp { from, .. } => Some(format!(
+                "Catching up took {}.",
+                text::rounded(trace.time_of(to).since(trace.time_of(*from)))
+            )),
+            Self::Arrived(_) | Self::HandedOff(_) | Self::Due(_) | Self::Rebalanced(_) | Self::Reached(_) => {
+                None
+            }
+        }
+    }
+
     /// The status line during playback to this outcome.
     const fn awaited(&self) -> &'static str {
         match self {
@@ -125,8 +144,11 @@ impl Outcome {
 /// The position at which a request is answered and its messages have arrived; `None` while it is pending. Messages that
 /// take much longer than the answer are left out.
 pub(crate) fn settled(recording: &Recording, op: &Op) -> Option<u64> {
+    /// A message still counts if it ends within this multiple of the request's latency after the answer, or within [`LEAST_WAIT`].
+    const LATENCIES: u64 = 4;
+    const LEAST_WAIT: Span = Span::from_millis(20);
     let end = op.end.as_ref()?;
-    let long = Span::from_micros((end.at.since(op.start).as_micros() * 4).max(20_000));
+    let long = end.at.since(op.start).times(LATENCIES).max(LEAST_WAIT);
     let fates = op.sent.iter().filter_map(|id| recording.trace().message(*id).fate);
     let near = fates.filter(|fate| fate.at <= end.at + long).map(|fate| fate.position);
     near.chain([end.position]).max()
@@ -150,218 +172,9 @@ fn arrived(recording: &Recording, id: MessageId) -> Option<u64> {
     }
 }
 
-impl Session {
-    /// Performs a manual action, then plays to its outcome and pauses there. With `still` (reduced motion), it
-    /// jumps there. A clock that runs already simply goes on.
-    pub fn by_hand(&mut self, still: bool, act: impl FnOnce(&mut Self)) {
-        self.run.take_acted();
-        act(self);
-        self.play_to_answer(still);
-    }
-
-    /// Plays to the outcome of the action that was just performed, unless the clock runs already.
-    pub(crate) fn play_to_answer(&mut self, still: bool) {
-        if let Some(position) = self.run.take_acted().filter(|_| !self.playing()) {
-            self.follow_up(position, still, self.asks_for_request());
-        }
-    }
-
-    /// As [`Session::by_hand`], but also plays to the end of a request, and skips to where a new N is in effect.
-    pub fn play_out(&mut self, still: bool, act: impl FnOnce(&mut Self)) {
-        self.run.take_acted();
-        self.playback.halt();
-        act(self);
-        if let Some(position) = self.run.take_acted() {
-            self.play_out_from(position, still);
-        }
-    }
-
-    /// Plays out the action that leads to `position`.
-    pub(crate) fn play_out_from(&mut self, position: u64, still: bool) {
-        if matches!(self.run.action_at(position), Some(Act::Set(change)) if change.n.is_some()) {
-            let (said, now) = (self.status.take(), self.snapshot());
-            match self.rebalanced(position) {
-                Some(to) => self.go_to(to),
-                None => match self.awaited_replicas() {
-                    Some(why) => self.warn(&format!("N is not {} yet. {why}", now.config.n)),
-                    None => self.status = said,
-                },
-            }
-        } else if !self.playing() {
-            self.follow_up(position, still, true);
-        }
-    }
-
-    fn follow_up(&mut self, position: u64, still: bool, settles: bool) {
-        let act = self.run.action_at(position);
-        let single = matches!(act, Some(Act::ToMessage { .. }));
-        let moves = self.lesson().is_none()
-            && matches!(act, Some(Act::Join(_) | Act::Leave(_) | Act::Replace { .. } | Act::Remove(_)));
-        let awaited = if moves {
-            self.rebalanced(position).map(Outcome::Rebalanced)
-        } else if settles {
-            self.recovering(position)
-        } else {
-            self.catching_up(position)
-        };
-        let mut outcome = awaited.unwrap_or_else(|| Outcome::of(self.recording(), position));
-        if let Outcome::Answered(request) = outcome
-            && settles
-            // Read repair would hide the cause of a stale answer.
-            && self.recording().trace().op(request).is_some_and(|op| self.recording().missed_write(op).is_none())
-        {
-            outcome = self.finishing(request, position).unwrap_or(Outcome::Settled(request));
-        }
-        self.play_to(outcome, Vec::new());
-        if still {
-            self.arrive();
-        }
-        // The story does not cover actions on single messages, so narrate the event itself.
-        self.playback.narrate_event(&self.run, single);
-    }
-
-    /// The end of the request that begins at position `from`. `None` in a lesson, whose next stop may come before that.
-    fn finishing(&mut self, request: RequestId, from: u64) -> Option<Outcome> {
-        let end = self.plays_out().then(|| self.run.end_of(Effect::Request(request), from))??;
-        // A holder tries a new hint at once. If that attempt were still in flight, a restart would make it appear halfway.
-        let trace = self.recording().trace();
-        let sent = |position| trace.messages.partition_point(|message| message.sent_at <= position);
-        let messages = trace.messages[sent(from)..sent(end)].iter();
-        let attempts = messages.filter(|message| message.envelope.message.kind() == Kind::Hint);
-        let losses = attempts.filter_map(|attempt| attempt.fate.filter(|fate| fate.lost.is_some()));
-        Some(Outcome::Finished { request, to: losses.map(|loss| loss.position).fold(end, u64::max) })
-    }
-
-    /// The outcome of an action that brings nodes back: their hints are delivered, or they have caught up in another way, if that is later.
-    fn recovering(&mut self, from: u64) -> Option<Outcome> {
-        let caught_up = self.catching_up(from);
-        if !self.plays_out() || !self.run.action_at(from).is_some_and(recovers) {
-            return caught_up;
-        }
-        let handed_off = self.run.end_of(Effect::Handoffs, from).filter(|end| *end > from);
-        let is_last = |end: &u64| {
-            caught_up.as_ref().and_then(|outcome| outcome.position(self.recording())) <= Some(*end)
-        };
-        handed_off.filter(is_last).map(Outcome::HandedOff).or(caught_up)
-    }
-
-    /// The position of the last ring switch or range drop between the action at `from` and the next action; `None` if there is none.
-    fn rebalanced(&self, from: u64) -> Option<u64> {
-        let events = (from + 1..).zip(self.recording().trace().events.get(usize::try_from(from).ok()?..)?);
-        let undisturbed = events.take_while(|(_, event)| !matches!(event.what, What::Act { .. }));
-        let ends = |note: &Note| matches!(note, Note::Switched { .. } | Note::RangeDropped { .. });
-        undisturbed.filter(|(_, event)| event.notes.iter().any(ends)).last().map(|(position, _)| position)
-    }
-
-    /// The outcome of an action that brings back nodes which have missed writes. `None` if they do not catch up soon, and in
-    /// a lesson, whose own steps narrate that.
-    fn catching_up(&mut self, from: u64) -> Option<Outcome> {
-        if self.lesson().is_some() {
-            return None;
-        }
-        let backlog = Backlog::of(self.recording(), from)?;
-        let to = backlog.cleared(self.recording()).or_else(|| {
-            self.run_on(self.run.at_once());
-            backlog.cleared(self.recording())
-        })?;
-        self.say(backlog.words(self.recording()));
-        Some(Outcome::CaughtUp { from, to })
-    }
-
-    /// Plays to an outcome, pauses there, and performs the task actions `then`. The clock pauses at once if the outcome is already reached.
-    pub(crate) fn play_to(&mut self, outcome: Outcome, then: Vec<Deed>) {
-        let recording = self.recording();
-        let shows = outcome.position(recording);
-        let at_once = shows.is_some_and(|to| outcome.time(recording, to) <= self.time());
-        self.aim_at(outcome, then);
-        if at_once {
-            self.arrive();
-        }
-    }
-
-    /// As [`Session::play_to`], but it also plays to an outcome that no simulated time separates from the present.
-    pub(crate) fn aim_at(&mut self, outcome: Outcome, then: Vec<Deed>) {
-        let said = self.status.take();
-        self.status = if said.text.is_empty() { Status::plain(outcome.awaited()) } else { said.clone() };
-        self.playback.play_to(&self.run, Aim { outcome, said, then });
-    }
-
-    /// Goes to the outcome that the clock plays to, or to the stop of a lesson on the way there, and pauses.
-    pub(crate) fn arrive(&mut self) {
-        let Some(Aim { outcome, said, then }) = self.playback.take_aim() else { return };
-        while outcome.position(self.recording()).is_none()
-            && self.recording().len() < self.position() + FARTHEST
-            && self.run_on(AT_ONCE)
-        {}
-        let here = self.position();
-        let to = outcome.position(self.recording()).map_or(here, |to| to.max(here));
-        let at = outcome.time(self.recording(), to);
-        let stop = self.run.stop_on_the_way(at.as_micros() as f64).filter(|_| at > self.time());
-        if let Some((number, spot)) = stop {
-            self.pause_at(number, spot);
-            self.status = self.status.take().followed_by(said);
-            return;
-        }
-        let told = self.ended_as(&outcome, to);
-        if let Outcome::Due(at) = outcome {
-            self.go_to_time(at);
-        } else if to > here {
-            self.go_to(to);
-        }
-        self.playback.halt();
-        self.status = Status::plain(told.unwrap_or_default()).followed_by(said);
-        if !then.is_empty() {
-            self.perform(then);
-        }
-    }
-
-    /// Jumps to the awaited outcome, before another control takes effect. A workload keeps playing, so that the next action happens during
-    /// it. While nodes catch up, the clock pauses where it is, so that a get can still find them stale.
-    ///
-    /// It also ends a comparison, and completes a race, whose slow links would otherwise stay.
-    pub fn finish(&mut self) {
-        self.end_comparison();
-        self.end_opening();
-        self.skip_to_outcome();
-        if let Some(end) = Performed::race_until(self.recording(), self.position()) {
-            self.go_to(end);
-        }
-    }
-
-    pub(crate) fn skip_to_outcome(&mut self) {
-        let aims = |session: &Self, at: fn(&Outcome) -> bool| session.playback.aim().is_some_and(at);
-        if aims(self, |outcome| matches!(outcome, Outcome::CaughtUp { .. } | Outcome::Rebalanced(_))) {
-            self.playback.take_aim();
-            self.playback.halt();
-        }
-        while self.playing() && aims(self, |outcome| !matches!(outcome, Outcome::Served { .. })) {
-            self.arrive();
-        }
-    }
-
-    /// A status sentence for an outcome reached at position `to`; `None` if the narration already says enough.
-    fn ended_as(&self, outcome: &Outcome, to: u64) -> Option<String> {
-        let trace = self.recording().trace();
-        match outcome {
-            Outcome::Answered(request) | Outcome::Settled(request) | Outcome::Finished { request, .. } => {
-                how_it_ended(trace.op(*request)?)
-            }
-            Outcome::Served { from, .. } => {
-                let asked = trace.ops.iter().filter(|op| op.start_at > *from && op.is_of_workload());
-                let ended = asked.filter(|op| op.end_by(to).is_some()).count();
-                Some(format!("Paused: {ended} requests of the workload have ended."))
-            }
-            Outcome::CaughtUp { from, .. } => Some(format!(
-                "Catching up took {}.",
-                text::rounded(trace.time_of(to).since(trace.time_of(*from)))
-            )),
-            Outcome::Arrived(_)
-            | Outcome::HandedOff(_)
-            | Outcome::Due(_)
-            | Outcome::Rebalanced(_)
-            | Outcome::Reached(_) => None,
-        }
-    }
+/// Whether an action can make the owner of a hint reachable.
+pub(crate) const fn recovers(act: &Act) -> bool {
+    act.starts().is_some() || matches!(act, Act::Resume(_) | Act::Heal)
 }
 
 /// How a request ended, as a sentence; `None` while it is pending.

@@ -21,12 +21,20 @@ const GOSSIP_FOLLOWED: usize = 12;
 const SKIP: f64 = 700.0;
 /// Idle time below this many simulated µs passes without notice.
 const IDLE: f64 = 20_000.0;
-/// The time to notice a new caption, the time per new word, and the least for any caption.
-const READING: (f64, f64, f64) = (400.0, 210.0, 1_400.0);
+/// The time to notice a new caption, the time per new word, and the least time for any caption.
+const NOTICE: f64 = 400.0;
+const WORD: f64 = 210.0;
+const LEAST_READING: f64 = 1_400.0;
+/// The most words of a caption that get time to be read. A reader who wants more can pause.
+const MOST_WORDS: usize = 60;
+/// The time per event of a workload, and the longest that one of its beats takes.
+const WORKLOAD_EVENT: f64 = 25.0;
+const LONGEST_WORKLOAD: f64 = 3_000.0;
 /// The least time for a level of two Merkle trees. Its caption hardly differs from the last, but its hashes have to be read.
 const LEVEL: f64 = 3_000.0;
-/// How many times faster than real time suspicion rises, and the longest that it takes.
-const WATCH: (f64, f64) = (4.5, 4_500.0);
+/// How many times faster than real time a failure detector's suspicion rises, and the longest that the rise takes.
+const SUSPICION_SPEED: f64 = 4.5;
+const LONGEST_SUSPICION: f64 = 4_500.0;
 /// How long playback rests at a stale answer, a failed request or a violation, before anything moves on.
 const REST: f64 = 3_000.0;
 /// The longest that an action takes to its outcome.
@@ -39,6 +47,10 @@ const SLOWEST: f64 = 0.4;
 const HORIZON: u64 = 6_000;
 /// The least time per event on a small cluster, so that replaying them fits into the frames.
 const EVENT: f64 = 0.45;
+/// The largest factor on [`EVENT`] for a large cluster, whose events take longer to replay.
+const MOST_SLOWNESS: u64 = 8;
+/// The most messages of a beat that the pace follows. No picture shows more of them apart.
+const MOST_FOLLOWED: usize = 64;
 
 /// The playback plan up to the next beat.
 #[derive(Clone, Debug, Default)]
@@ -56,11 +68,12 @@ pub(super) struct Pace {
     spent: f64,
 }
 
-/// A stretch at a constant rate.
+/// A part of playback in which simulated time passes at a constant rate.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Leg {
     /// The end of the leg, in simulated µs.
     pub(super) until: f64,
+    /// The real milliseconds that are left of the leg.
     pub(super) lasts: f64,
     /// The simulated time that it skips, if it does.
     pub(super) skips: Option<Span>,
@@ -77,7 +90,8 @@ impl Leg {
                 leg.lasts -= left;
                 break;
             }
-            (now, left) = (now.max(leg.until), left - leg.lasts);
+            now = now.max(leg.until);
+            left -= leg.lasts;
             legs.pop_front();
         }
         (now, last)
@@ -96,16 +110,22 @@ fn micros(time: Time) -> f64 {
 }
 
 impl Playback {
-    /// Plans again from here. With `read`, the current caption needs no more time.
-    pub(super) fn reset_pace(&mut self, run: &Run, read: bool) {
-        let read = if read { caption_at(run, run.spot()) } else { String::new() };
-        self.pace = Pace { read, ..Pace::default() };
+    /// Plans the pace again from the clock's position.
+    pub(super) fn restart_pace(&mut self) {
+        self.pace = Pace::default();
         self.skips = None;
+    }
+
+    /// As [`Playback::restart_pace`], for a reader who has read the current caption already.
+    pub(super) fn restart_pace_after_caption(&mut self, run: &Run) {
+        self.restart_pace();
+        self.pace.read = caption_at(run, run.spot());
     }
 
     /// The position and the time after a frame. No frame passes a beat whose caption has to be read.
     pub(super) fn paced(&mut self, run: &Run, frame_ms: f64) -> (u64, f64) {
-        let (mut position, now) = (run.position(), run.now());
+        let mut position = run.position();
+        let now = run.now();
         if self.pace.from != Some((run.generation(), position, now)) || self.pace.legs.is_empty() {
             self.pace = self.plan(run, run.spot(), &self.pace);
         }
@@ -133,7 +153,9 @@ impl Playback {
         let recording = run.recording();
         let end = recording.story_is_over().then(|| recording.len());
         let Some(goal) = self.goal(run).map(|goal| goal.position).or(end) else { return 1.0 };
-        let (mut from, mut pace, mut total) = (run.spot(), self.pace.clone(), 0.0);
+        let mut from = run.spot();
+        let mut pace = self.pace.clone();
+        let mut total = 0.0;
         for _ in 0..PLANNED {
             total += pace.legs.iter().map(|leg| leg.lasts).sum::<f64>();
             from = Spot { position: pace.to, at: recording.trace().time_of(pace.to) };
@@ -156,47 +178,22 @@ impl Playback {
         stop.into_iter().chain(self.outcome_ahead(run)).min_by_key(|spot| (spot.position, spot.at))
     }
 
+    /// Plans the legs from a spot to the next beat, or to the goal if that comes first. `before` is the plan that ended at that spot.
     fn plan(&self, run: &Run, from: Spot, before: &Pace) -> Pace {
-        let (trace, story) = (run.recording().trace(), run.story());
-        let (beat, next) = (story.at(from.position), story.around(from.position).1.first().copied());
-        let spot = |position| Spot { position, at: trace.time_of(position).max(from.at) };
-        let known = spot(next.map_or(run.recording().len(), |next| next.position()));
-        let mut to =
-            self.goal(run).filter(|goal| goal.position < known.position || next.is_none()).unwrap_or(known);
-        // A lesson jumps over a long workload, since its point comes after that. Any run jumps over a long stretch without requests.
-        let far = to.position > from.position + HORIZON;
-        let begun = |position| trace.ops.partition_point(|op| op.start_at <= position);
-        let jumps = far
-            && (run.recording().scenario().lesson.is_some()
-                || next.is_some() && begun(from.position) == begun(to.position - 1));
-        if far && !jumps {
-            to = spot(from.position + HORIZON);
-        }
-        let (start, end, events) =
-            (micros(from.at), micros(to.at), to.position.saturating_sub(from.position) as f64);
-        let fast = |until, lasts| Leg { until, lasts, skips: Some(to.at.since(from.at)) };
-        let mut legs = if jumps {
-            vec![fast(start, SKIP), fast(end, 0.0)]
-        } else if beat.is_workload() {
-            vec![fast(end, (events * 25.0).min(3_000.0))]
-        } else if let Some(gossip) = story.gossip_between(run.recording(), from.position, to.position) {
-            follow_gossip(&gossip, start, end)
-        } else if beat.watches() {
-            vec![fast(end, ((end - start) / 1_000.0 / WATCH.0).min(WATCH.1))]
-        } else {
-            follow(&flights(run, &beat, from, to), start, end)
-        };
-        if !jumps {
-            stretch(&mut legs, start, events * EVENT * (AT_ONCE / run.at_once()).min(8) as f64, |_| true);
-        }
+        let trace = run.recording().trace();
+        let story = run.story();
+        let beat = story.at(from.position);
+        let next = story.around(from.position).1.first().copied();
+        let (to, mut legs) = self.legs_from(run, from, &beat, next);
+        let start = micros(from.at);
         let is_key = from == Spot { position: beat.position(), at: trace.time_of(beat.position()) }
             && story.is_key_moment(run.recording(), &beat);
         let has_own_captions = self.one_caption.is_none();
         if has_own_captions && is_key && from.position < to.position && before.read != caption_at(run, from) {
             legs.insert(0, Leg { until: start, lasts: REST, skips: None });
         }
-        let (mut read, mut shown) =
-            (before.read.clone(), before.shown + legs.iter().map(|leg| leg.lasts).sum::<f64>());
+        let mut read = before.read.clone();
+        let mut shown = before.shown + legs.iter().map(|leg| leg.lasts).sum::<f64>();
         if next.is_some_and(|next| next.position() == to.position && !beat.prepares(trace, &next))
             && let Some(caption) =
                 Some(caption_at(run, from)).filter(|caption| *caption != caption_at(run, to))
@@ -205,19 +202,61 @@ impl Playback {
             let reading = if has_own_captions { reading(&caption, &read) } else { 0.0 };
             let least = reading.max(looking) - before.shown;
             stretch(&mut legs, start, least, |leg| leg.skips.is_none() || beat.watches());
-            (read, shown) = (caption, 0.0);
+            read = caption;
+            shown = 0.0;
         }
         Pace { from: None, legs: legs.into(), to: to.position, read, shown, spent: before.spent }
+    }
+
+    /// The legs that show a beat's events, without any time for reading, and the spot at which they end.
+    fn legs_from(&self, run: &Run, from: Spot, beat: &Beat, next: Option<Beat>) -> (Spot, Vec<Leg>) {
+        let trace = run.recording().trace();
+        let spot = |position| Spot { position, at: trace.time_of(position).max(from.at) };
+        let known = spot(next.map_or(run.recording().len(), |next| next.position()));
+        let mut to =
+            self.goal(run).filter(|goal| goal.position < known.position || next.is_none()).unwrap_or(known);
+        // A lesson jumps over a long workload, since its point comes after that. Any run jumps over a long stretch without requests.
+        let is_far = to.position > from.position + HORIZON;
+        let begun = |position| trace.ops.partition_point(|op| op.start_at <= position);
+        let jumps = is_far
+            && (run.recording().scenario().lesson.is_some()
+                || next.is_some() && begun(from.position) == begun(to.position - 1));
+        if is_far && !jumps {
+            to = spot(from.position + HORIZON);
+        }
+        let start = micros(from.at);
+        let end = micros(to.at);
+        let events = to.position.saturating_sub(from.position) as f64;
+        let fast = |until, lasts| Leg { until, lasts, skips: Some(to.at.since(from.at)) };
+        if jumps {
+            return (to, vec![fast(start, SKIP), fast(end, 0.0)]);
+        }
+        let mut legs = if beat.is_workload() {
+            vec![fast(end, (events * WORKLOAD_EVENT).min(LONGEST_WORKLOAD))]
+        } else if let Some(gossip) = run.story().gossip_between(run.recording(), from.position, to.position) {
+            follow_gossip(&gossip, start, end)
+        } else if beat.watches() {
+            vec![fast(end, ((end - start) / 1_000.0 / SUSPICION_SPEED).min(LONGEST_SUSPICION))]
+        } else {
+            follow(&flights(run, beat, from, to), start, end)
+        };
+        let slowness = (AT_ONCE / run.at_once()).min(MOST_SLOWNESS);
+        stretch(&mut legs, start, events * EVENT * slowness as f64, |_| true);
+        (to, legs)
     }
 }
 
 /// When the beat's messages leave and arrive, in simulated µs.
 fn flights(run: &Run, beat: &Beat, from: Spot, to: Spot) -> Vec<(f64, f64)> {
-    let (trace, snapshot) = (run.recording().trace(), run.snapshot_at(from.position));
+    let trace = run.recording().trace();
+    let snapshot = run.snapshot_at(from.position);
     let sent = |position: u64| trace.messages.partition_point(|message| message.sent_at <= position) as u32;
     let ids =
         snapshot.under_way.iter().copied().chain((sent(from.position)..sent(to.position)).map(MessageId));
-    ids.filter(|id| beat.follows(trace, *id)).filter_map(|id| flight(trace.message(id))).take(64).collect()
+    ids.filter(|id| beat.follows(trace, *id))
+        .filter_map(|id| flight(trace.message(id)))
+        .take(MOST_FOLLOWED)
+        .collect()
 }
 
 fn flight(message: &MessageRecord) -> Option<(f64, f64)> {
@@ -230,7 +269,7 @@ fn flight(message: &MessageRecord) -> Option<(f64, f64)> {
 fn follow_gossip(messages: &[&MessageRecord], start: f64, end: f64) -> Vec<Leg> {
     let followed = &messages[messages.len().saturating_sub(GOSSIP_FOLLOWED)..];
     let flights: Vec<_> = followed.iter().filter_map(|message| flight(message)).collect();
-    let haste = ((end - start) / 1_000.0 / WATCH.1).max(1.0);
+    let haste = ((end - start) / 1_000.0 / LONGEST_SUSPICION).max(1.0);
     let mut legs = hops(&flights, start, end);
     let mut now = start;
     for leg in &mut legs {
@@ -250,7 +289,7 @@ fn caption_at(run: &Run, spot: Spot) -> String {
     })
 }
 
-/// The [`hops`] from `now` to `end`, within [`MESSAGES`].
+/// The [`hops`] from `now` to `end`, sped up if they would take longer than [`MESSAGES`] together.
 pub(super) fn follow(flights: &[(f64, f64)], now: f64, end: f64) -> Vec<Leg> {
     let mut legs = hops(flights, now, end);
     let excess = (legs.iter().map(|leg| leg.lasts).sum::<f64>() / MESSAGES).max(1.0);
@@ -292,9 +331,15 @@ pub(crate) fn reading(caption: &str, before: &str) -> f64 {
     let mut known = before.split(' ');
     // Chinese and Japanese have no spaces. A word of English corresponds to a little more than two of their wide characters.
     let words = |word: &str| (text::cells(word).saturating_sub(word.chars().count()) * 4 / 9).max(1);
-    match caption.split(' ').filter(|word| known.next() != Some(word)).map(words).sum::<usize>().min(60) {
+    match caption
+        .split(' ')
+        .filter(|word| known.next() != Some(word))
+        .map(words)
+        .sum::<usize>()
+        .min(MOST_WORDS)
+    {
         0 => 0.0,
-        words => (READING.0 + READING.1 * words as f64).max(READING.2),
+        words => (NOTICE + WORD * words as f64).max(LEAST_READING),
     }
 }
 

@@ -10,12 +10,17 @@ use std::collections::VecDeque;
 pub(crate) struct Stretch(VecDeque<Leg>);
 
 impl Stretch {
-    /// Plans playback from `from` to the next stop. With `rests`, it first waits long enough to read the caption.
-    pub(crate) fn of(comparison: &Comparison, left: &Recording, from: Progress, rests: bool) -> Self {
+    /// Plans playback from `from` to the next stop.
+    pub(crate) fn of(comparison: &Comparison, left: &Recording, from: Progress) -> Self {
+        Self(follow(&comparison.flights(left, from.stop), from.elapsed, comparison.span(from.stop)).into())
+    }
+
+    /// As [`Stretch::of`], but it first waits long enough to read the caption at `from`.
+    pub(crate) fn after_caption(comparison: &Comparison, left: &Recording, from: Progress) -> Self {
         let lasts = reading(&comparison.caption(left, from).whole(), "");
-        let rest = rests.then_some(Leg { until: from.elapsed, lasts, skips: None });
-        let legs = follow(&comparison.flights(left, from.stop), from.elapsed, comparison.span(from.stop));
-        Self(rest.into_iter().chain(legs).collect())
+        let mut stretch = Self::of(comparison, left, from);
+        stretch.0.push_front(Leg { until: from.elapsed, lasts, skips: None });
+        stretch
     }
 
     /// The time after a frame; `None` at the next stop.

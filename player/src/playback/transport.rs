@@ -1,44 +1,42 @@
-//! Playback controls: play, pause, step both ways, jump, scrub.
+//! The transport controls: play, pause, a frame of playback, steps by events, and jumps.
 
-use crate::Session;
-use crate::clock;
-use crate::playback::destination::To;
-use crate::playback::outcome::{Outcome, how_it_ended};
-use crate::run::BEYOND;
-use crate::stage::Stage;
-use crate::stage::status::Status;
-use crate::units::Unit;
-use ringside_core::{RequestId, Span};
+use super::destination::To;
+use super::outcome::{Outcome, how_it_ended};
+use super::units::Unit;
+use super::{Motion, Playback, clock};
+use crate::run::verdicts::Verdicts;
+use crate::run::{BEYOND, Run};
+use crate::status::Status;
+use ringside_core::{RequestId, Time};
 use ringside_sim::{OpOutcome, Standstill, What};
 
-/// How long a loop rests on its last picture.
-const LOOP_REST_MS: f64 = 2_000.0;
+/// The result of a frame of playback.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[must_use]
+pub(crate) enum Advance {
+    Moved,
+    /// The frame reaches the awaited outcome. The clock has not moved: the caller must [arrive](Playback::arrive).
+    ReachesOutcome,
+}
 
-impl Session {
-    /// Starts the clock. Past the end of the run, gossip and anti-entropy go on for as long as it runs. If nothing is
-    /// left to happen, the status says so instead.
-    pub fn play(&mut self) {
-        let Stage::Compared(compared) = &mut self.stage else { return self.play_run() };
-        compared.start(&mut self.run);
-        self.playback.play_on(true);
-        self.say("Playing.");
-    }
-
-    fn play_run(&mut self) {
-        let scripted = self.run.is_scripted();
-        if self.resume_tour() {
-            return;
+impl Playback {
+    /// Starts the clock. Past the end of the run, gossip and anti-entropy go on for as long as it runs. A scripted run starts over instead.
+    pub(crate) fn play(&mut self, run: &mut Run) {
+        if run.is_scripted() && run.at_end() {
+            self.go_to(run, 0);
         }
-        self.pass_stops();
-        if scripted && self.is_complete() && self.position() == self.recording().len() {
-            self.go_to(0);
-        }
-        let end = self.at_end() && !scripted;
-        if end && !self.run.go_beyond(BEYOND) {
+        let passes_end = run.at_end() && !run.is_scripted();
+        if passes_end && !run.go_beyond(BEYOND) {
             return self.say("This is the end of the run: there is nothing left to play.");
         }
-        self.playback.start(&self.run, end);
-        self.say(if end {
+        // An experiment that was paused goes on to its outcome.
+        self.aim.take_if(|aim| !matches!(aim.outcome, Outcome::Reached(_)));
+        self.resume();
+        self.destination = None;
+        self.take_time();
+        self.restart_pace_after_caption(run);
+        self.beyond |= passes_end;
+        self.say(if passes_end {
             "Playing past the end of the run: nodes still gossip and compare their data."
         } else {
             "Playing."
@@ -46,229 +44,176 @@ impl Session {
     }
 
     /// Stops the clock where it stands.
-    pub fn pause(&mut self) {
-        self.end_tour();
-        if self.playing() {
-            self.playback.halt();
-            self.say(format!("Paused at {}.", self.time()));
+    pub(crate) fn pause(&mut self, run: &Run) {
+        if self.playing {
+            self.halt();
+            self.say(format!("Paused at {}.", run.time()));
         }
     }
 
-    /// The span of simulated time that playback is currently skipping.
-    pub fn skipping(&self) -> Option<Span> {
-        self.playback.skipping()
-    }
-
-    /// Moves the clock on by a frame, if it runs. Returns whether anything changed.
-    pub fn frame(&mut self, frame_ms: f64) -> bool {
-        let frame_ms = frame_ms.clamp(0.0, clock::LONGEST_FRAME_MS);
-        if !self.playing() {
-            return self.tour(frame_ms);
-        }
-        if let Some(is_over) = self.playback.rest_for(frame_ms) {
-            if is_over {
-                self.play();
-            }
-            return is_over;
-        }
-        let loops = self.playback.loops() && self.run.is_scripted();
-        if let Stage::Compared(compared) = &mut self.stage {
-            if compared.advance(&mut self.run, frame_ms) {
-                self.playback.halt();
-                self.say("");
-            }
-        } else {
-            self.advance_run(frame_ms);
-        }
-        if loops && !self.playing() {
-            self.playback.begin_rest(LOOP_REST_MS);
-        }
-        true
-    }
-
-    fn advance_run(&mut self, frame_ms: f64) {
-        let before = self.position();
-        let (reached, now) = self.playback.advance(&self.run, frame_ms);
-        let at_end = reached == self.recording().len() && self.playback.has_arrived();
-        let stop = self.run.stop_on_the_way(now).filter(|(_, spot)| spot.position <= reached);
+    /// Moves the clock on by a frame. It pauses at a stop of a lesson, and at the end of the run.
+    pub(crate) fn advance(&mut self, run: &mut Run, verdicts: &Verdicts, frame_ms: f64) -> Advance {
+        let before = run.position();
+        let (reached, now) = self.place_after(run, frame_ms);
+        let at_end = reached == run.recording().len() && (self.speed.is_some() || self.pace.is_over());
+        let stop = run.stop_on_the_way(now).filter(|(_, spot)| spot.position <= reached);
         // Events beyond a stop have not happened yet, even if the frame would pass them.
         let reached = stop.map_or(reached, |(_, spot)| reached.min(spot.position));
-        let outcome = self.playback.outcome_ahead(&self.run);
+        let outcome = self.outcome_ahead(run);
         if outcome.is_some_and(|outcome| outcome.at.as_micros() as f64 <= now && outcome.position <= reached)
         {
-            return self.stop_at_outcome();
+            return Advance::ReachesOutcome;
         }
-        self.run.move_to(reached.max(before), now);
-        let breach = self.breach_between(before, self.position());
-        let said = breach.or_else(|| self.outcome_between(before, self.position()).map(Status::plain));
+        run.move_to(reached.max(before), now);
+        let violation = verdicts.violation_between(run, before, run.position());
+        let said = violation.or_else(|| answer_between(run, before, run.position()).map(Status::plain));
         if let Some(said) = &said {
             self.status = said.clone();
         }
         if let Some((number, spot)) = stop {
-            // A property may have been violated on the way without having been reported yet.
-            let last = number.checked_sub(1).and_then(|last| self.spots()[last]);
-            let broken = self.breach_between(last.map_or(0, |last| last.position), spot.position);
-            self.pause_at(number, spot);
-            if let Some(said) = broken.or(said) {
-                self.status = said.followed_by(self.status.take());
+            // A property may have been violated since the last stop without having been reported yet.
+            let last = number.checked_sub(1).and_then(|last| run.spots()[last]);
+            let violation =
+                verdicts.violation_between(run, last.map_or(0, |last| last.position), spot.position);
+            self.pause_at(run, number, spot);
+            if let Some(said) = violation.or(said) {
+                self.prepend_status(said);
             }
-            return;
+        } else if at_end && run.is_complete() && !(self.beyond && run.go_beyond(BEYOND)) {
+            self.halt();
+            let over = format!("The run is over at {}: nothing is left to happen.", run.time());
+            self.say(standstill(run).map_or(over, str::to_owned));
         }
-        if at_end && self.is_complete() && !(self.playback.goes_beyond() && self.run.go_beyond(BEYOND)) {
-            self.playback.halt();
-            let over = format!("The run is over at {}: nothing is left to happen.", self.time());
-            self.say(self.waiting().map_or(over, str::to_owned));
-        }
+        Advance::Moved
     }
 
-    /// Stops where the outcome of a manual action shows, and reports a property that was violated on the way.
-    fn stop_at_outcome(&mut self) {
-        let before = self.position();
-        self.arrive();
-        if let Some(breach) = self.breach_between(before, self.position()) {
-            self.status = breach.followed_by(self.status.take());
-        }
+    /// The position, and the time in simulated µs, after a frame.
+    fn place_after(&mut self, run: &Run, frame_ms: f64) -> (u64, f64) {
+        let Some(speed) = self.speed else { return self.paced(run, frame_ms) };
+        let recording = run.recording();
+        let position = |now: f64| recording.position_at(Time::from_micros(now as u64));
+        let time = |position| recording.trace().time_of(position);
+        let advanced = clock::advance(run.now(), frame_ms, speed, |now| {
+            let position = Some(position(now)).filter(|position| *position < recording.len())?;
+            Some((time(position).as_micros() as f64, time(position + 1).as_micros() as f64))
+        });
+        let reached = position(advanced.now);
+        self.skips = (advanced.shortened && !advanced.at_end).then(|| time(reached + 1).since(time(reached)));
+        (reached, advanced.now)
     }
 
-    /// One step forward.
-    pub fn step_forward(&mut self, unit: Unit) {
-        self.skip_to_outcome();
-        self.playback.halt();
-        let position = self.position();
-        let there = |session: &Self| unit.forward(session.recording().trace(), position);
-        let ahead = self.recording().len() + self.run.at_once();
+    pub(crate) fn step_forward(&mut self, run: &mut Run, unit: Unit) {
+        self.halt();
+        let position = run.position();
+        let next = |run: &Run| unit.forward(run.recording().trace(), position);
+        let limit = run.recording().len() + run.at_once();
         // No request follows past the end of the run: nodes send none by themselves.
-        while unit != Unit::Request && there(self).is_none() && self.recording().len() < ahead {
-            if !self.run.one_more() {
+        while unit != Unit::Request && next(run).is_none() && run.recording().len() < limit {
+            if !run.one_more() {
                 break;
             }
         }
-        match there(self) {
-            Some(to) => self.step_to(to),
-            None if self.at_end() => self.say("This is the end of the run."),
-            None => self.head_for(To::Next(unit, position)),
+        match next(run) {
+            Some(to) => self.step_to(run, to),
+            None if run.at_end() => self.say("This is the end of the run."),
+            None => self.head_for(run, To::Next(unit, position)),
         }
     }
 
-    /// One step back.
-    pub fn step_back(&mut self, unit: Unit) {
-        self.skip_to_outcome();
-        self.playback.halt();
-        let position = self.position();
-        match unit.back(self.recording().trace(), position) {
-            Some(to) => self.step_to(to),
-            None if position == 0 && self.now() <= 0.0 => {
+    pub(crate) fn step_back(&mut self, run: &mut Run, unit: Unit) {
+        self.halt();
+        let position = run.position();
+        match unit.back(run.recording().trace(), position) {
+            Some(to) => self.step_to(run, to),
+            None if position == 0 && run.now() <= 0.0 => {
                 self.say("This is the beginning: nothing has happened yet.");
             }
-            None => self.go_to_start(),
+            None => self.go_to_start(run),
         }
     }
 
-    /// Goes to the beginning.
-    pub fn go_to_start(&mut self) {
-        self.go_to(0);
+    pub(crate) fn go_to_start(&mut self, run: &mut Run) {
+        self.go_to(run, 0);
         self.say("At the beginning: nothing has happened yet.");
     }
 
-    /// Goes to the end of the run. While that is not simulated yet, the clock follows the simulation.
-    pub fn go_to_end(&mut self) {
-        self.head_for(To::End);
-    }
-
     /// Stops at the end of the run, or where the run waits for a visitor's action.
-    pub(crate) fn stop_at_end(&mut self) {
-        self.go_to(self.recording().len());
-        let over = if self.position() == 0 {
+    pub(super) fn stop_at_end(&mut self, run: &mut Run) {
+        self.go_to(run, u64::MAX);
+        let over = if run.position() == 0 {
             "Nothing is planned yet: put or get something."
         } else {
             "The run is over."
         };
-        self.say(self.waiting().unwrap_or(over));
+        self.say(standstill(run).unwrap_or(over));
     }
 
-    /// What the run waits for at the end of its story.
-    fn waiting(&self) -> Option<&'static str> {
-        Some(match self.recording().standstill().filter(|_| !self.recording().finished())? {
-            Standstill::Held => "Only held messages are left: release them, or play on.",
-            Standstill::Down => {
-                "The membership cannot change while a node is down or cut off: bring it back, or play on."
-            }
-        })
-    }
-
-    /// Stops the clock where `position` events have happened.
-    pub fn go_to(&mut self, position: u64) {
-        self.playback.stop();
-        let position = position.min(self.recording().len());
-        self.run.move_to(position, self.recording().trace().time_of(position).as_micros() as f64);
+    /// Stops the clock where `position` events have happened, or at the last simulated event if there are fewer.
+    pub(crate) fn go_to(&mut self, run: &mut Run, position: u64) {
+        self.stop();
+        let position = position.min(run.recording().len());
+        run.move_to(position, run.recording().trace().time_of(position).as_micros() as f64);
         self.say("");
     }
 
     /// Goes to a position and narrates the event there instead of the story.
-    pub fn step_to(&mut self, position: u64) {
-        self.go_to(position);
-        self.playback.narrate_event(&self.run, true);
+    pub(crate) fn step_to(&mut self, run: &mut Run, position: u64) {
+        self.go_to(run, position);
+        self.stepped = Some(run.position());
     }
 
-    /// The position of the scenario's last step. A playground begins there.
-    pub fn last_step(&self) -> Option<u64> {
-        let last = self.recording().scenario().steps.len().checked_sub(1)? as u32;
-        let mut acts = self.recording().trace().acts();
-        acts.find(|(_, event)| matches!(event.what, What::Act { step, .. } if step == Some(last)))
-            .map(|(position, _)| position)
-    }
-
-    /// Plays all steps of the scenario, and pauses at the violation that it expects, or else at the outcome of the last
-    /// one. With `still`, it jumps there.
-    pub fn play_steps(&mut self, still: bool) {
-        self.run_to_end();
-        let (last, recording) = (self.last_step(), self.recording());
-        let read =
-            recording.trace().requests().last().filter(|op| Some(op.start_at) == last && !op.kind.is_write());
-        let end = read.and_then(|op| op.end.as_ref()).map_or(recording.len(), |end| end.position);
-        let end = self.run.story().violation().unwrap_or(end);
-        self.go_to(recording.trace().acts.first().copied().unwrap_or(0));
+    /// Plays all steps of the scenario, and pauses at the violation that it expects, or else at the outcome of the last step.
+    pub(crate) fn play_steps(&mut self, run: &mut Run, motion: Motion) {
+        run.run_to_end();
+        let last_step = run.last_step();
+        let trace = run.recording().trace();
+        let last_get =
+            trace.requests().last().filter(|op| Some(op.start_at) == last_step && !op.kind.is_write());
+        let answer = last_get.and_then(|op| op.end.as_ref()).map(|end| end.position);
+        let end = run.story().violation().or(answer).unwrap_or(run.recording().len());
+        let first_step = trace.acts.first().copied().unwrap_or(0);
+        self.go_to(run, first_step);
         // `play_to` would jump over steps that all happen at one moment, as they can with R = W = 1.
         self.aim_at(Outcome::Reached(end), Vec::new());
         // Do not speed up: every step has a text to read.
-        self.playback.hurry_up(false);
-        if still || end <= self.position() {
-            self.arrive();
+        self.take_time();
+        if motion == Motion::Jumps || end <= run.position() {
+            self.jump_to_aim(run);
         }
     }
+}
 
-    /// Goes to the scenario's last step and plays to its outcome. With `still`, it jumps there.
-    pub fn play_last_step(&mut self, still: bool) {
-        self.run_to_end();
-        let Some(position) = self.last_step() else { return };
-        self.go_to(position);
-        self.play_out_from(position, still);
-    }
-
-    /// The last outcome that a client got after position `before` and up to `after`, as a sentence.
-    pub(crate) fn outcome_between(&self, before: u64, after: u64) -> Option<String> {
-        if before == after {
-            return None;
+/// What the run waits for at the end of its story, as a sentence; `None` if it waits for nothing.
+fn standstill(run: &Run) -> Option<&'static str> {
+    Some(match run.recording().standstill().filter(|_| !run.recording().finished())? {
+        Standstill::Held => "Only held messages are left: release them, or play on.",
+        Standstill::Down => {
+            "The membership cannot change while a node is down or cut off: bring it back, or play on."
         }
-        let trace = self.recording().trace();
-        let between = usize::try_from(before).ok()?..usize::try_from(after).ok()?;
-        let events = trace.events.get(between)?.iter().rev();
-        let ended = |request: &RequestId| {
-            let op = trace.op(*request)?;
-            let end = op.end.as_ref().filter(|end| before < end.position && end.position <= after)?;
-            // A workload sends hundreds of requests a second: report only those that did not succeed.
-            if end.outcome == OpOutcome::Ok && op.is_of_workload() { None } else { how_it_ended(op) }
+    })
+}
+
+/// The last answer that a client got after position `before` and up to `after`, as a sentence.
+pub(super) fn answer_between(run: &Run, before: u64, after: u64) -> Option<String> {
+    if before == after {
+        return None;
+    }
+    let trace = run.recording().trace();
+    let between = usize::try_from(before).ok()?..usize::try_from(after).ok()?;
+    let events = trace.events.get(between)?.iter().rev();
+    let ended = |request: &RequestId| {
+        let op = trace.op(*request)?;
+        let end = op.end.as_ref().filter(|end| before < end.position && end.position <= after)?;
+        // A workload sends hundreds of requests a second: report only those that did not succeed.
+        if end.outcome == OpOutcome::Ok && op.is_of_workload() { None } else { how_it_ended(op) }
+    };
+    let mut requests = events.flat_map(|event| {
+        let at_once = match &event.what {
+            What::GaveUp(request) | What::Asked(_, request) => Some(request),
+            What::Act { request, .. } => request.as_ref(),
+            What::Delivered(_) | What::Waits(_) | What::Took(..) | What::Lost(..) | What::Woke(..) => None,
         };
-        let mut requests = events.flat_map(|event| {
-            let at_once = match &event.what {
-                What::GaveUp(request) | What::Asked(_, request) => Some(request),
-                What::Act { request, .. } => request.as_ref(),
-                What::Delivered(_) | What::Waits(_) | What::Took(..) | What::Lost(..) | What::Woke(..) => {
-                    None
-                }
-            };
-            event.answers.iter().map(|(request, _)| request).chain(at_once)
-        });
-        requests.find_map(ended)
-    }
+        event.answers.iter().map(|(request, _)| request).chain(at_once)
+    });
+    requests.find_map(ended)
 }

@@ -12,7 +12,7 @@ pub struct Branch {
     /// Its name on the page.
     pub name: String,
     /// Whether a visitor has named it.
-    pub(crate) named: bool,
+    pub(super) named: bool,
     /// Whether it was made by starting over.
     pub(super) started_over: bool,
     pub(super) recording: Recording,
@@ -55,6 +55,11 @@ impl Branch {
             position: parent.position,
             at: Time::from_micros(parent.now as u64),
         })
+    }
+
+    /// Whether a visitor has named the branch. Such a branch is never replaced or pruned.
+    pub(crate) const fn is_named(&self) -> bool {
+        self.named
     }
 
     /// Whether the branch has no events, and none to come.
@@ -122,7 +127,8 @@ fn to_message(recording: &Recording, id: MessageId, deed: Deed) -> String {
     let Some(message) = recording.trace().messages.get(id.0 as usize) else {
         return format!("{} message {}", deed.name(), id.0);
     };
-    let (envelope, setup) = (&message.envelope, recording.setup());
+    let envelope = &message.envelope;
+    let setup = recording.setup();
     let kind = text::kind(envelope.message.kind());
     format!("{} {kind} {} → {}", deed.name(), setup.name(envelope.from), setup.name(envelope.to))
 }

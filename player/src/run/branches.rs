@@ -49,7 +49,7 @@ impl Run {
         let at_once = done == 1
             && recording.acts().last().is_some_and(|last| last.after == position)
             && recording.setup() == self.recording().setup();
-        let forks = !self.scripted && (position < self.recording().len() || !at_once);
+        let forks = !self.is_scripted() && (position < self.recording().len() || !at_once);
         if forks {
             self.fork(format!("{at}: {label}"), recording);
             self.prune();
@@ -127,14 +127,14 @@ impl Run {
         self.move_to(0, 0.0);
     }
 
-    /// `None` if there is no such branch.
+    /// Switches to a branch. `None` if there is no such branch.
     pub(crate) fn choose(&mut self, id: u32) -> Option<String> {
         self.current = self.index(id)?;
         self.next_generation();
         Some(format!("On branch “{}”.", self.branch().name))
     }
 
-    /// `None` if nothing changes.
+    /// Renames a branch. `None` if there is no such branch, or it has that name already.
     pub(crate) fn rename(&mut self, id: u32, name: &str) -> Option<String> {
         let name: String =
             name.trim().chars().filter(|letter| !letter.is_control()).take(LONGEST_NAME).collect();
@@ -143,11 +143,12 @@ impl Run {
             return Some(format!("A branch needs a name: this one stays “{}”.", branch.name));
         }
         let said = format!("“{}” is now called “{name}”.", branch.name);
-        (branch.name, branch.named) = (name, true);
+        branch.name = name;
+        branch.named = true;
         Some(said)
     }
 
-    /// `None` if there is no such branch.
+    /// Removes a branch, unless it is the only one. `None` if there is no such branch.
     pub(crate) fn remove(&mut self, id: u32) -> Option<String> {
         let at = self.index(id)?;
         if self.branches.len() == 1 {
@@ -180,10 +181,11 @@ impl Run {
 
     fn add(&mut self, name: String, recording: Recording) {
         self.branches.push(Branch::new(self.next_id, name, recording));
-        (self.current, self.next_id) = (self.branches.len() - 1, self.next_id + 1);
+        self.current = self.branches.len() - 1;
+        self.next_id += 1;
     }
 
-    /// Adds a branch from which Undo comes back here.
+    /// Switches to a new branch whose parent is the current one, so that Undo can return.
     fn fork(&mut self, name: String, recording: Recording) {
         let Branch { id, position, now, changes, .. } = *self.branch();
         let parent = Parent { id, position, now, acts: recording.acts().len(), changes };
@@ -193,7 +195,8 @@ impl Run {
 
     fn change(&mut self, recording: Recording) {
         let branch = self.branch_mut();
-        (branch.recording, branch.changes) = (recording, branch.changes + 1);
+        branch.recording = recording;
+        branch.changes += 1;
     }
 
     /// Removes the oldest branches that are only earlier states of the current one, while all together exceed `ROOM`. Each action forks a
@@ -202,9 +205,11 @@ impl Run {
         /// The event budget for all branches together.
         const ROOM: u64 = 120_000;
         while self.branches.iter().map(|branch| branch.recording.len()).sum::<u64>() > ROOM {
-            let (current, parent) = (self.branch(), self.branch().fork().map(|fork| fork.from));
+            let current = self.branch();
+            let parent = current.fork().map(|fork| fork.from);
             let continued = |branch: &Branch| {
-                let (old, new) = (&branch.recording, &current.recording);
+                let old = &branch.recording;
+                let new = &current.recording;
                 let spare = branch.id != current.id && Some(branch.id) != parent && !branch.named;
                 spare
                     && new.acts().starts_with(old.acts())

@@ -75,7 +75,7 @@ impl Mark {
         *recording.file() == self.file && recording.acts() == self.acts
     }
 
-    /// Its recording. If `nearest` only has more actions, their common events are not simulated again.
+    /// The recording of the marked branch. If `nearest` only has more actions, their common events are not simulated again.
     fn recording(&self, mut nearest: Recording) -> Recording {
         if *nearest.file() != self.file || !nearest.acts().starts_with(&self.acts) {
             nearest = Recording::open(self.file.clone(), self.acts.clone());

@@ -1,9 +1,11 @@
-//! The run on the page with its branches, and the place in it. It knows nothing of playback.
+//! The run on the page with its branches, and the clock's place in it. This layer knows nothing of playback.
 
 mod branch;
 mod branches;
+mod facts;
 mod mark;
 mod scenes;
+mod stop_comparison;
 mod stops;
 pub(crate) mod verdicts;
 
@@ -13,11 +15,15 @@ pub(crate) use mark::Mark;
 use ringside_core::Time;
 use ringside_sim::lesson::Spot;
 use ringside_sim::recording::Effect;
+use ringside_sim::scenario::PLAYGROUND;
 use ringside_sim::{Act, Placed, Recording, Scenario, ScenarioFile, What};
 use scenes::Cache;
+use stop_comparison::StopComparison;
 use stops::SpotCache;
 
-/// Events that are simulated at once when a run begins, so that a short run is complete when it is first drawn.
+/// The client that sends a visitor's requests, unless another one is chosen.
+pub(crate) const CLIENT: &str = "client";
+/// The number of events that are simulated at once when a run begins, so that a short run is complete when it is first drawn.
 pub(crate) const AT_ONCE: u64 = 2_000;
 /// How many events are simulated ahead of the clock when playback continues past the end of the story.
 pub(crate) const BEYOND: u64 = 64;
@@ -30,7 +36,7 @@ pub(crate) struct Run {
     file: ScenarioFile,
     /// The scenario of `file`. [`Session::opened`](crate::Session::opened) is a `const fn`, so it cannot read it from the file.
     opened: Scenario,
-    /// Never empty.
+    /// There is always at least one branch.
     branches: Vec<Branch>,
     /// The index of the branch on the page.
     current: usize,
@@ -38,28 +44,41 @@ pub(crate) struct Run {
     next_id: u32,
     /// Incremented whenever the current recording is replaced, which invalidates the caches.
     generation: u64,
-    /// Whether a program drives the run. A scripted run has one branch and no lesson, and is simulated only on request.
-    scripted: bool,
+    driver: Driver,
+    first_steps: FirstSteps,
     /// The position that the last manual action leads to, until playback to its outcome starts.
     acted: Option<u64>,
     cache: Cache,
     spots: SpotCache,
-    pub(crate) notes: Notes,
+    stop_comparison: StopComparison,
+    /// The name of the built-in scenario that the file began as.
+    name: Option<String>,
+    /// The change of settings with which a comparison opens.
+    remedy: Option<String>,
+    /// The file of the last run with placed tokens, so that a visitor can return to them from a hashed ring.
+    placed_ring: Option<ScenarioFile>,
 }
 
-/// What is known of a scenario besides its file.
-#[derive(Debug, Default)]
-pub(crate) struct Notes {
-    /// The built-in scenario that it began as.
-    pub(crate) name: Option<String>,
-    /// The change with which a comparison opens.
-    pub(crate) remedy: Option<String>,
-    /// The way back from hashed rings: see [`Session::placed_ring`](crate::Session::placed_ring).
-    pub(crate) placed: Option<ScenarioFile>,
+/// Who drives a run.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Driver {
+    /// The run forks branches, follows its lesson, and is simulated ahead of the clock.
+    Visitor,
+    /// The run is scripted, as in an embed. It has one branch and no lesson, and is simulated only on request.
+    Program,
+}
+
+/// What the steps of a run's scenario are for.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum FirstSteps {
+    /// They are the story.
+    Tell,
+    /// They fill the playground's store. The story begins at the last of them.
+    Preload,
 }
 
 impl Run {
-    pub(crate) fn new(file: ScenarioFile, acts: Vec<Placed>, scripted: bool) -> Self {
+    pub(crate) fn new(file: ScenarioFile, acts: Vec<Placed>, driver: Driver) -> Self {
         let recording = Recording::open(file.clone(), acts);
         let mut run = Self {
             opened: file.scenario().clone(),
@@ -68,14 +87,54 @@ impl Run {
             current: 0,
             next_id: 1,
             generation: 0,
-            scripted,
+            driver,
+            first_steps: FirstSteps::Tell,
             acted: None,
             cache: Cache::default(),
             spots: SpotCache::default(),
-            notes: Notes::default(),
+            stop_comparison: StopComparison::default(),
+            name: None,
+            remedy: None,
+            placed_ring: None,
         };
         run.begin();
         run
+    }
+
+    pub(crate) fn name(&self) -> Option<&str> {
+        self.name.as_deref()
+    }
+
+    /// Sets the name of the built-in scenario that the file began as.
+    pub(crate) fn set_name(&mut self, name: Option<String>) {
+        let is_playground = matches!(name.as_deref(), Some(PLAYGROUND | "playground"));
+        self.first_steps = if is_playground { FirstSteps::Preload } else { FirstSteps::Tell };
+        self.name = name;
+    }
+
+    pub(crate) fn is_preloaded(&self) -> bool {
+        self.first_steps == FirstSteps::Preload
+    }
+
+    /// The suggested change for a comparison. It is about the scenario's own steps, so a manual action ends it.
+    pub(crate) fn remedy(&self) -> Option<&str> {
+        self.remedy.as_deref().filter(|_| self.recording().acts().is_empty())
+    }
+
+    pub(crate) fn set_remedy(&mut self, remedy: Option<String>) {
+        self.remedy = remedy;
+    }
+
+    pub(crate) const fn placed_ring(&self) -> Option<&ScenarioFile> {
+        self.placed_ring.as_ref()
+    }
+
+    /// Remembers the current file if it places tokens. Call this before the run moves to another ring.
+    pub(crate) fn remember_placed_ring(&mut self) {
+        let file = self.recording().file();
+        if file.ring_options().tokens().next().is_some() {
+            self.placed_ring = Some(file.clone());
+        }
     }
 
     pub(crate) const fn opened(&self) -> &Scenario {
@@ -102,12 +161,12 @@ impl Run {
     }
 
     pub(crate) const fn is_scripted(&self) -> bool {
-        self.scripted
+        matches!(self.driver, Driver::Program)
     }
 
-    /// Ends scripted mode: the run now forks branches, follows its lesson and simulates ahead.
-    pub(crate) fn unscript(&mut self) {
-        self.scripted = false;
+    /// Ends scripted mode.
+    pub(crate) fn hand_to_visitor(&mut self) {
+        self.driver = Driver::Visitor;
         self.next_generation();
     }
 
@@ -123,7 +182,7 @@ impl Run {
         &self.branch().recording
     }
 
-    /// The recording, to simulate more of it.
+    /// The current recording, for a caller that simulates more of it.
     pub(crate) fn simulation(&mut self) -> &mut Recording {
         &mut self.branch_mut().recording
     }
@@ -132,7 +191,7 @@ impl Run {
         self.branch().position
     }
 
-    /// In simulated µs, with a fraction between events.
+    /// The clock's time in simulated µs, with a fraction between events.
     pub(crate) fn now(&self) -> f64 {
         self.branch().now
     }
@@ -153,7 +212,8 @@ impl Run {
 
     pub(crate) fn move_to(&mut self, position: u64, now: f64) {
         let branch = self.branch_mut();
-        (branch.position, branch.now) = (position, now);
+        branch.position = position;
+        branch.now = now;
     }
 
     pub(crate) fn move_to_spot(&mut self, spot: Spot) {
@@ -162,6 +222,17 @@ impl Run {
 
     pub(crate) fn at_end(&self) -> bool {
         self.position() == self.recording().len() && self.recording().story_is_over()
+    }
+
+    /// Whether all of the story is simulated. A run that waits for an action counts as complete: only gossip would follow.
+    pub(crate) fn is_complete(&self) -> bool {
+        self.recording().story_is_over()
+    }
+
+    /// Notes that the session has picked the coordinator of the last action, so that it is picked again on another ring.
+    pub(crate) fn mark_last_picked(&mut self) {
+        let last = self.recording().acts().len().checked_sub(1);
+        self.simulation().mark_picked(last);
     }
 
     /// The action that leads to a position.
@@ -184,7 +255,8 @@ impl Run {
     pub(crate) fn ended_requests(&self) -> usize {
         /// More requests than this are hardly ever in flight at a time.
         const LAST: usize = 256;
-        let (ops, begun) = (&self.recording().trace().ops, self.asked());
+        let ops = &self.recording().trace().ops;
+        let begun = self.asked();
         let old = begun.saturating_sub(LAST);
         old + ops[old..begun].iter().filter(|op| op.end_by(self.position()).is_some()).count()
     }
@@ -197,7 +269,7 @@ impl Run {
     }
 
     fn begin(&mut self) {
-        if !self.scripted {
+        if !self.is_scripted() {
             self.run_on(self.at_once());
         }
     }
@@ -222,7 +294,12 @@ impl Run {
         while !known(self) && self.recording().len() < FARTHEST && self.run_on(AT_ONCE) {}
     }
 
-    /// The first position from `from` on at which an effect is over; `None` unless that is soon.
+    /// Simulates the story to its end, or to the limit of [`FARTHEST`] events.
+    pub(crate) fn run_to_end(&mut self) {
+        self.run_until(|_| false);
+    }
+
+    /// The first position from `from` on at which an effect is over; `None` if that is not within [`Run::at_once`] further events.
     pub(crate) fn end_of(&mut self, effect: Effect, from: u64) -> Option<u64> {
         self.recording().end_of(effect, from).or_else(|| {
             let known = self.recording().len();

@@ -9,7 +9,7 @@ use std::cell::{Ref, RefCell};
 use std::collections::VecDeque;
 use std::rc::Rc;
 
-/// Snapshots that are cached: the one where the clock stands, and those that an animation on its way there shows.
+/// The number of cached snapshots: the one where the clock stands, and those that an animation on its way there shows.
 const KEPT: usize = 4;
 
 /// Each entry has the generation that it belongs to.
@@ -25,6 +25,11 @@ pub(super) struct Cache {
 }
 
 impl Run {
+    /// The world where the clock stands.
+    pub(crate) fn snapshot(&self) -> Rc<Snapshot> {
+        self.snapshot_at(self.position())
+    }
+
     pub(crate) fn snapshot_at(&self, position: u64) -> Rc<Snapshot> {
         let mut kept = self.cache.snapshots.borrow_mut();
         let wanted = (self.generation, position);
@@ -45,7 +50,8 @@ impl Run {
 
     /// The story of the simulated part of the run.
     pub(crate) fn story(&self) -> Ref<'_, Story> {
-        let (recording, cached) = (self.recording(), &self.cache.story);
+        let recording = self.recording();
+        let cached = &self.cache.story;
         let is_current =
             |(generation, story): &(u64, Story)| *generation == self.generation && story.covers(recording);
         // Borrow mutably only if the story is out of date: an enclosing scene may hold a borrow, but then the story is current.
@@ -62,7 +68,7 @@ impl Run {
         Ref::map(cached.borrow(), |known| &known.as_ref().expect("it was just read").1)
     }
 
-    /// [`compare::hindsight`], which repeats a request and is too slow for every frame.
+    /// A cached [`compare::hindsight`]. That function repeats a request, which is too slow for every frame.
     pub(crate) fn hindsight(&self, position: u64) -> Option<Sentence> {
         let mut known = self.cache.hindsight.borrow_mut();
         known.take_if(|(generation, at, _)| (*generation, *at) != (self.generation, position));
@@ -71,7 +77,8 @@ impl Run {
     }
 
     pub(crate) fn view<T>(&self, spot: Spot, selection: &Selection, look: impl FnOnce(&View<'_>) -> T) -> T {
-        let (recording, snapshot) = (self.recording(), self.snapshot_at(spot.position));
+        let recording = self.recording();
+        let snapshot = self.snapshot_at(spot.position);
         look(&View { recording, snapshot: &snapshot, position: spot.position, now: spot.at, selection })
     }
 }

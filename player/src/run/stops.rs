@@ -1,9 +1,11 @@
 //! The stops of a run's lesson. They follow from the run and its place alone, so stepping, scrubbing and branching need no
 //! special case for lessons.
 
-use super::Run;
-use ringside_core::Time;
-use ringside_sim::lesson::{Lesson, Spot, Stop};
+use super::{AT_ONCE, Run};
+use ringside_core::{Key, Span, Time};
+use ringside_scene::StageView;
+use ringside_sim::Act;
+use ringside_sim::lesson::{Deed, Lesson, Spot, Stop, Way};
 use std::cell::RefCell;
 use std::rc::Rc;
 
@@ -17,7 +19,7 @@ pub(super) struct SpotCache(RefCell<Option<(Extent, Spots)>>);
 
 impl Run {
     pub(crate) fn lesson(&self) -> Option<&Lesson> {
-        self.recording().scenario().lesson.as_ref().filter(|_| !self.scripted)
+        self.recording().scenario().lesson.as_ref().filter(|_| !self.is_scripted())
     }
 
     /// The places of the stops, as far as the run is simulated.
@@ -54,6 +56,73 @@ impl Run {
         let spots = self.spots();
         let mut known = spots.iter().enumerate().filter_map(|(number, spot)| Some((number, (*spot)?)));
         known.find(|(_, spot)| ahead(spot))
+    }
+
+    /// The place of the next stop; `None` if no further stop is simulated.
+    pub(crate) fn next_spot(&self) -> Option<Spot> {
+        self.first_spot_from(self.lesson_step())
+    }
+
+    /// The place of the first simulated stop from this index on.
+    pub(crate) fn first_spot_from(&self, number: usize) -> Option<Spot> {
+        self.spots().iter().skip(number).find_map(|spot| *spot)
+    }
+
+    /// Simulates until the place of a stop is known.
+    pub(crate) fn run_to_stop(&mut self, number: usize) {
+        self.run_until(|run| run.spots().get(number).is_none_or(Option::is_some));
+    }
+
+    /// Whether the next stop is a last one that looks back. Such a stop lies just past the end of the run, where playback cannot reach it.
+    pub(crate) fn looks_back_next(&self) -> bool {
+        let next = self.spots().get(self.lesson_step()).copied().flatten();
+        next.is_some_and(|spot| spot.at > self.recording().ended())
+    }
+
+    /// Whether this stop, or the next one if none is given, is not simulated yet, so that going there may take long.
+    pub(crate) fn is_far(&self, number: Option<usize>) -> bool {
+        let is_unknown = match number {
+            Some(number) => self.spots().get(number).is_some_and(Option::is_none),
+            None => self.next_spot().is_none(),
+        };
+        is_unknown && !self.is_complete() && self.recording().len() > AT_ONCE
+    }
+
+    /// Whether the task of the current stop asks for a request.
+    pub(crate) fn asks_for_request(&self) -> bool {
+        self.stop().is_some_and(|(_, stop)| stop.deeds().any(|deed| matches!(deed.act, Act::Operation(_))))
+    }
+
+    /// Whether the clock stands at the time of a stop whose task only changes settings, beside the Quorum view. That view
+    /// shows the result at once, so the reader stays at the stop.
+    pub(crate) fn tunes_quorums(&self) -> bool {
+        let is_setting = |deed: &Deed| matches!(deed.act, Act::Set(_)) && deed.plus == Span::ZERO;
+        self.stop().is_some_and(|(number, stop)| {
+            self.recording().file().view_at(number) == Some(StageView::QUORUM.name())
+                && stop.deeds().next().is_some()
+                && stop.deeds().all(is_setting)
+                && self.spots()[number].is_some_and(|spot| spot.at == self.time())
+        })
+    }
+
+    /// Whether every action that a stop asks for was performed manually, whatever its effect.
+    pub(crate) fn has_tried(&self, number: usize) -> bool {
+        let Some(stop) = self.lesson().and_then(|lesson| lesson.stops.get(number)) else { return false };
+        let Some(spot) = self.spots().get(number).copied().flatten() else { return false };
+        let since = self.recording().acts().iter().filter(|done| done.after >= spot.position);
+        stop.deeds().next().is_some() && stop.undone(since.map(|done| &done.act)).is_none()
+    }
+
+    /// The key of the scenario's next request, if the current task is to select nodes; otherwise `None`.
+    pub(crate) fn key_ahead(&self) -> Option<Key> {
+        let (_, stop) = self.stop()?;
+        stop.task.as_ref().filter(|task| matches!(task.way, Way::Select(_)))?;
+        let trace = self.recording().trace();
+        self.opened().steps.iter().find_map(|step| {
+            let Act::Operation(operation) = &step.act else { return None };
+            let is_ahead = trace.op_named(&operation.id).is_none_or(|op| op.start_at > self.position());
+            is_ahead.then(|| operation.key.clone())
+        })
     }
 
     fn has_reached(&self, spot: Spot) -> bool {

@@ -1,8 +1,8 @@
 //! The checkers' verdicts on the run on the page. The checkers run in a worker and answer later, so the session keeps their
 //! last answer and knows what to ask next.
 
-use crate::Session;
-use crate::stage::status::{Status, StatusKind};
+use super::Run;
+use crate::status::{Status, StatusKind};
 use ringside_scene::text;
 use ringside_sim::{Breach, Judged, Judgement, share};
 
@@ -29,9 +29,9 @@ pub struct Question {
     pub scenario: Vec<u8>,
     /// The manual actions, as bytes.
     pub acts: Vec<u8>,
-    /// Events of the run that are simulated.
+    /// The number of events that are simulated.
     pub length: u64,
-    /// Events that have happened.
+    /// The number of events that have happened.
     pub position: u64,
 }
 
@@ -43,94 +43,91 @@ pub(crate) struct Verdicts {
     /// Empty if the checkers gave no answer.
     judged: Judged,
     /// The error, if the checkers gave no answer.
-    silence: Option<String>,
+    error: Option<String>,
+}
+
+impl Moment {
+    /// The state of a run whose clock is running.
+    pub(crate) fn while_playing(run: &Run) -> Self {
+        Self { position: 0, ..Self::at_rest(run) }
+    }
+
+    /// The state of a run whose clock stands still.
+    pub(crate) fn at_rest(run: &Run) -> Self {
+        Self {
+            generation: run.generation(),
+            length: run.recording().len(),
+            ended: run.ended_requests(),
+            position: run.position(),
+            over: run.at_end(),
+        }
+    }
 }
 
 impl Verdicts {
-    /// The answer, if it is about the run of this generation.
-    fn of(&self, generation: u64) -> Option<&Judged> {
-        self.moment.filter(|moment| moment.generation == generation).map(|_| &self.judged)
+    /// The last answer, if it is about the current recording of the run.
+    fn about(&self, run: &Run) -> Option<&Judged> {
+        self.moment.filter(|moment| moment.generation == run.generation()).map(|_| &self.judged)
     }
 
-    /// Whether the task of a stop is done; `None` if that is not known.
-    pub(crate) fn task_done(&self, generation: u64, stop: usize) -> Option<bool> {
-        *self.of(generation)?.tasks.get(stop)?
-    }
-}
-
-impl Session {
-    fn moment(&self) -> Moment {
-        Moment {
-            generation: self.generation(),
-            length: self.recording().len(),
-            ended: self.run.ended_requests(),
-            position: if self.playing() { 0 } else { self.position() },
-            over: self.at_end(),
-        }
+    pub(crate) fn are_about(&self, moment: Moment) -> bool {
+        self.moment == Some(moment)
     }
 
-    /// Whether the checkers have answered for this moment.
-    pub fn is_judged(&self) -> bool {
-        self.verdicts.moment == Some(self.moment())
-    }
-
-    /// The question for this moment; `None` if the checkers have answered it.
-    pub fn question(&self) -> Option<Question> {
-        let recording = self.recording();
-        (!self.is_judged()).then(|| Question {
-            moment: self.moment(),
+    /// The question for the run's present `moment`; `None` if the checkers have answered it.
+    pub(crate) fn question(&self, run: &Run, moment: Moment) -> Option<Question> {
+        let recording = run.recording();
+        (!self.are_about(moment)).then(|| Question {
+            moment,
             scenario: recording.file().to_bytes(),
             acts: share::acts_to_bytes(recording.acts()),
             length: recording.len(),
-            position: self.position(),
+            position: run.position(),
         })
     }
 
-    /// Takes the checkers' answer for a moment, or the error that came instead. An answer about a run that is no longer
-    /// on the page is ignored.
-    pub fn answer(&mut self, moment: Moment, answer: Result<Judged, String>) {
-        if moment.generation == self.generation() {
-            let (judged, silence) = match answer {
-                Ok(judged) => (judged, None),
-                Err(why) => (Judged::default(), Some(why)),
-            };
-            self.verdicts = Verdicts { moment: Some(moment), judged, silence };
+    /// Stores the checkers' answer, or the error that came instead. An answer about a replaced recording is ignored.
+    pub(crate) fn receive(&mut self, run: &Run, moment: Moment, answer: Result<Judged, String>) {
+        if moment.generation != run.generation() {
+            return;
         }
+        *self = match answer {
+            Ok(judged) => Self { moment: Some(moment), judged, error: None },
+            Err(why) => Self { moment: Some(moment), judged: Judged::default(), error: Some(why) },
+        };
     }
 
-    /// The error that the last check returned instead of verdicts, if any.
-    pub fn unjudged(&self) -> Option<&str> {
-        self.verdicts.silence.as_deref()
+    pub(crate) fn error(&self) -> Option<&str> {
+        self.error.as_deref()
     }
 
-    /// Forgets the last answer or error, so that the page asks again.
-    pub fn ask_judges_again(&mut self) {
-        self.verdicts = Verdicts::default();
+    /// The last verdicts, and whether the run was over then.
+    pub(crate) fn judgements(&self) -> (&[Judgement], bool) {
+        (&self.judged.judgements, self.moment.is_some_and(|moment| moment.over))
     }
 
-    /// The checkers' last verdicts, and whether the run was over then.
-    pub fn judgements(&self) -> (&[Judgement], bool) {
-        (&self.verdicts.judged.judgements, self.verdicts.moment.is_some_and(|moment| moment.over))
+    pub(crate) const fn has_violation(&self) -> bool {
+        !self.judged.breaches.is_empty()
     }
 
-    /// Whether any property has been violated.
-    pub const fn is_breached(&self) -> bool {
-        !self.verdicts.judged.breaches.is_empty()
+    /// Whether the task of a stop is done; `None` if that is not known.
+    pub(crate) fn task_done(&self, run: &Run, stop: usize) -> Option<bool> {
+        *self.about(run)?.tasks.get(stop)?
     }
 
     /// The positions up to the clock's at which properties were violated, sorted and without duplicates.
-    pub fn breaches(&self) -> Vec<u64> {
-        let Some(judged) = self.verdicts.of(self.generation()) else { return Vec::new() };
-        let places = judged.breaches.iter().map(|breach| breach.position);
-        let mut places: Vec<u64> = places.filter(|place| *place <= self.position()).collect();
-        places.sort_unstable();
-        places.dedup();
-        places
+    pub(crate) fn violations(&self, run: &Run) -> Vec<u64> {
+        let Some(judged) = self.about(run) else { return Vec::new() };
+        let positions = judged.breaches.iter().map(|breach| breach.position);
+        let mut positions: Vec<u64> = positions.filter(|position| *position <= run.position()).collect();
+        positions.sort_unstable();
+        positions.dedup();
+        positions
     }
 
     /// A sentence about a property that is violated after position `before` and up to `after`.
-    pub(crate) fn breach_between(&self, before: u64, after: u64) -> Option<Status> {
-        let mut breaches = self.verdicts.of(self.generation())?.breaches.iter();
+    pub(crate) fn violation_between(&self, run: &Run, before: u64, after: u64) -> Option<Status> {
+        let mut breaches = self.about(run)?.breaches.iter();
         let Breach { claim, .. } = breaches.find(|breach| (before + 1..=after).contains(&breach.position))?;
         let sentence = format!("✕ The property {} is violated.", text::property(*claim));
         Some(Status::new(StatusKind::Violation, sentence))

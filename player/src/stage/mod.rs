@@ -1,29 +1,46 @@
-//! What the stage shows, and the scenes and sentences that a host draws of it.
+//! What the stage shows in place of the run, and the values of the controls beside it. This layer only reads the run.
 
 pub(crate) mod compared;
+pub(crate) mod control;
 mod key;
-pub(crate) mod press;
-mod scenes;
 pub(crate) mod sketch;
-pub(crate) mod status;
-pub(crate) mod stop_comparison;
-pub(crate) mod tried;
+pub(crate) mod sliders;
+pub(crate) mod tuning;
 
-use crate::Session;
+use crate::run::Run;
 use compared::Compared;
 use ringside_scene::StageView;
+use ringside_scene::compare::{Comparison, Progress};
+use ringside_sim::lesson::Spot;
 use sketch::Sketch;
+use sliders::Quorum;
 use std::rc::Rc;
-use tried::Tried;
+use tuning::Tuning;
+
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Stage {
+    picture: Picture,
+    /// The reader's choices: those of an embed, or those of a lesson's last stop, whose picture then replaces [`Picture::Run`].
+    tuning: Option<Rc<Tuning>>,
+    /// The key as typed; `None` for the scenario's first one.
+    key: Option<String>,
+    /// The view whose tab is picked; `None` while the stage follows the story.
+    view: Option<StageView>,
+    /// A slider that is being dragged, and its value.
+    slider: Option<(Quorum, u32)>,
+    /// Counts the changes of the picture, for the host's caches.
+    revision: u64,
+}
 
 /// What the stage shows.
-#[derive(Clone, Debug)]
-pub(crate) enum Stage {
+#[derive(Clone, Debug, Default)]
+pub(crate) enum Picture {
     /// The run, where the clock stands.
+    #[default]
     Run,
-    /// The same, as the first picture of an embed.
+    /// The run, as the first picture of an embed.
     Still(Still),
-    /// Where the typed key lives.
+    /// The replicas of the typed key.
     Lookup,
     /// The worst case for the settings.
     WorstCase,
@@ -31,103 +48,147 @@ pub(crate) enum Stage {
     Dragging(Rc<Sketch>),
     /// The latest story beside the same steps under other settings.
     Compared(Box<Compared>),
-    /// A lesson's story under the choices of its last stop.
-    Tried(Box<Tried>),
-    /// What can go wrong with the settings. The host draws that.
+    /// What can go wrong with the settings. The host draws this picture.
     Guarantees,
 }
 
 /// The moment of an embed's first picture.
-#[derive(Clone, Copy, Debug)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Still {
-    /// The point of the story, so playback starts over.
+    /// The point of the story. Playback starts over from there.
     Point,
-    /// The author's choice, from which playback goes on.
+    /// A moment that the author has chosen. Playback goes on from there.
     Chosen,
 }
 
-impl Session {
-    /// The view that the visitor has asked for, with a tab or a slider; `None` while the stage follows the story.
-    pub fn picked_view(&self) -> Option<StageView> {
-        if matches!(self.stage, Stage::WorstCase) {
-            Some(StageView::worst_case(self.recording().setup()))
-        } else {
-            self.inputs.view.or_else(|| self.tuned_view()).or_else(|| self.view_between_stops())
+impl Stage {
+    pub(crate) const fn picture(&self) -> &Picture {
+        &self.picture
+    }
+
+    pub(crate) const fn revision(&self) -> u64 {
+        self.revision
+    }
+
+    /// Turns to another picture. That ends the choices of a lesson's last stop.
+    pub(crate) fn show(&mut self, picture: Picture) {
+        let is_unchanged = self.shows_run() && matches!(picture, Picture::Run);
+        self.revision += u64::from(!is_unchanged);
+        self.tuning.take_if(|tuning| tuning.is_of_last_stop());
+        self.picture = picture;
+    }
+
+    /// Returns to an earlier state of this stage, after a refusal. The choices of an embed are no part of that state.
+    pub(crate) fn restore(&mut self, earlier: Self) {
+        match earlier.tuning.filter(|tuning| tuning.is_of_last_stop()) {
+            Some(tuning) => self.show_last_stop(tuning),
+            None => self.show(earlier.picture),
+        }
+        self.key = earlier.key;
+        self.view = earlier.view;
+        self.slider = earlier.slider;
+    }
+
+    /// Drops the picture of a recording that has been replaced. Guarantees stays, since it is about the settings.
+    pub(crate) fn forget_run(&mut self) {
+        if !self.shows_guarantees() {
+            self.show(Picture::Run);
         }
     }
 
-    /// As [`Session::picked_view`], without the views that a lesson's stops bring: a link must not keep those.
-    pub fn chosen_view(&self) -> Option<StageView> {
-        if self.tried().is_some() || self.is_topic() { self.inputs.view } else { self.picked_view() }
-    }
-
-    /// Whether the stage shows the worst case for the settings, on the ring or in the Quorum view.
-    pub fn shows_worst_case(&self) -> bool {
-        self.comparison().is_none() && self.picked_view().map(StageView::shared) == Some(StageView::QUORUM)
-    }
-
-    /// Whether the Guarantees view covers the stage.
-    pub const fn shows_guarantees(&self) -> bool {
-        matches!(self.stage, Stage::Guarantees)
-    }
-
-    /// Whether an embed still shows its first picture.
-    pub const fn shows_still(&self) -> bool {
-        matches!(self.stage, Stage::Still(_))
-    }
-
-    /// A number that changes whenever the stage turns to something else, such as another sketch or comparison.
-    pub const fn stage_revision(&self) -> u64 {
-        self.stage_revision
-    }
-
-    pub(crate) fn set_stage(&mut self, stage: Stage) {
-        self.stage_revision += u64::from(!matches!((&self.stage, &stage), (Stage::Run, Stage::Run)));
-        self.stage = stage;
-    }
-
-    /// Ends a picture that stands in for the run until the clock moves.
+    /// Ends a picture that stands in for the run only until the clock moves.
     pub(crate) fn return_to_run(&mut self) {
-        match self.stage {
-            Stage::Still(_) | Stage::Lookup | Stage::WorstCase | Stage::Dragging(_) => {
-                self.set_stage(Stage::Run);
+        match self.picture {
+            Picture::Still(_) | Picture::Lookup | Picture::WorstCase | Picture::Dragging(_) => {
+                self.show(Picture::Run);
             }
-            Stage::Run | Stage::Compared(_) | Stage::Tried(_) | Stage::Guarantees => {}
+            Picture::Run | Picture::Compared(_) | Picture::Guarantees => {}
         }
+    }
+
+    /// Whether the stage shows the run itself, and nothing in its place.
+    pub(crate) fn shows_run(&self) -> bool {
+        matches!(self.picture, Picture::Run) && self.last_stop().is_none()
+    }
+
+    pub(crate) const fn shows_guarantees(&self) -> bool {
+        matches!(self.picture, Picture::Guarantees)
+    }
+
+    pub(crate) const fn shows_worst_case(&self) -> bool {
+        matches!(self.picture, Picture::WorstCase)
     }
 
     pub(crate) fn leave_worst_case(&mut self) {
-        if matches!(self.stage, Stage::WorstCase) {
-            self.set_stage(Stage::Run);
+        if self.shows_worst_case() {
+            self.show(Picture::Run);
         }
     }
 
-    /// Picks a view, or lets the stage follow the story.
-    pub(crate) fn pick_view(&mut self, view: Option<StageView>) {
-        if view == Some(StageView::WHAT_IF) && self.is_playground() {
-            return self.show_worst_case();
-        }
-        if matches!(self.stage, Stage::WorstCase | Stage::Guarantees) {
-            self.set_stage(Stage::Run);
-        }
-        self.inputs.view = view.map(StageView::shared);
+    /// The moment of an embed's first picture, while that is shown.
+    pub(crate) const fn still(&self) -> Option<Still> {
+        if let Picture::Still(still) = self.picture { Some(still) } else { None }
     }
 
-    pub(crate) fn show_worst_case(&mut self) {
-        self.end_comparison();
-        self.end_tour();
-        if self.is_playground() && StageView::worst_case(self.recording().setup()) == StageView::QUORUM {
-            return self.pick_view(Some(StageView::QUORUM));
+    /// Marks the moment as an embed's first picture, unless a comparison is that picture.
+    pub(crate) fn hold_still(&mut self, still: Still) {
+        if self.compared().is_none() {
+            self.show(Picture::Still(still));
         }
-        // The worst case is drawn on the ring, so that is where a touch returns to.
-        self.inputs.view.take_if(|view| *view != StageView::RING);
-        self.set_stage(Stage::WorstCase);
     }
 
-    pub(crate) fn show_guarantees(&mut self) {
-        self.leave_counterexample();
-        self.end_comparison();
-        self.inputs.view = None;
-        self.set_stage(Stage::Guarantees);
+    pub(crate) const fn is_sketching(&self) -> bool {
+        matches!(self.picture, Picture::Dragging(_))
+    }
+
+    pub(crate) fn end_sketch(&mut self) {
+        if self.is_sketching() {
+            self.show(Picture::Run);
+        }
+    }
+
+    /// The view whose tab is picked.
+    pub(crate) const fn view(&self) -> Option<StageView> {
+        self.view
+    }
+
+    /// Sets the picked tab, and leaves the picture as it is.
+    pub(crate) const fn set_view(&mut self, view: Option<StageView>) {
+        self.view = view;
+    }
+
+    /// Picks a tab, or lets the stage follow the story. The worst case and Guarantees give way to the run.
+    pub(crate) fn pick_tab(&mut self, view: Option<StageView>) {
+        if self.shows_worst_case() || self.shows_guarantees() {
+            self.show(Picture::Run);
+        }
+        self.view = view.map(StageView::shared);
+    }
+
+    pub(crate) fn compared(&self) -> Option<&Compared> {
+        if let Picture::Compared(compared) = &self.picture { Some(compared) } else { None }
+    }
+
+    pub(crate) fn compared_mut(&mut self) -> Option<&mut Compared> {
+        if let Picture::Compared(compared) = &mut self.picture { Some(compared) } else { None }
+    }
+
+    pub(crate) fn comparison(&self) -> Option<&Comparison> {
+        self.compared().map(Compared::comparison)
+    }
+
+    /// The comparison, and the moment of it that is shown.
+    pub(crate) fn compared_progress(&self, run: &Run) -> Option<(&Comparison, Progress)> {
+        self.compared().map(|compared| (compared.comparison(), compared.progress(run)))
+    }
+
+    /// The settings of the comparison's right side, as a link has them.
+    pub(crate) fn versus(&self) -> Option<String> {
+        self.comparison().map(|comparison| comparison.versus().to_string())
+    }
+
+    /// Where the clock stands or, in a comparison, where it returns to.
+    pub(crate) fn own_spot(&self, run: &Run) -> Spot {
+        self.compared().map_or_else(|| run.spot(), Compared::return_spot)
     }
 }

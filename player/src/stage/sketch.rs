@@ -1,11 +1,9 @@
-//! A drag of a key or a node, and a line across the ring: the picture while the hand moves.
+//! The picture during a gesture: while a key or a node is dragged, or a line is drawn across the ring.
 
-use super::Stage;
-use crate::Session;
-use ringside_core::{NodeId, Time};
+use crate::run::Run;
+use ringside_core::{Key, NodeId, Time};
 use ringside_scene::{Gesture, Movable, Scene, Selection, Story, View};
 use ringside_sim::{Act, Recording, ScenarioFile, Snapshot};
-use std::rc::Rc;
 
 /// What a release would do.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -28,63 +26,37 @@ pub(crate) struct Sketch {
 }
 
 impl Sketch {
-    pub(crate) fn show<T>(&self, look: impl FnOnce(&Scene<'_>) -> T) -> T {
-        let Self { recording, snapshot, selection, .. } = self;
-        let view = View { recording, snapshot, position: snapshot.position, now: snapshot.at, selection };
-        self.story.show(&view, false, |scene| look(&scene.during(self.gesture)))
-    }
-}
-
-impl Session {
-    pub(crate) fn drag(&mut self, drag: Option<Drag>) {
-        self.skip_to_outcome();
-        self.pause();
-        let selection = self.selection(&Selection::default());
+    /// The sketch of a drag. `None` if the position is taken, or the cluster cannot be sketched. The error is a warning for the visitor.
+    pub(crate) fn of(run: &Run, drag: Drag) -> Result<Option<Self>, String> {
         match drag {
-            Some(Drag::Move(what, position)) => self.sketch_move(&what, position, &selection),
-            Some(Drag::Cut(side)) => self.sketch_cut(side, &selection),
-            None => self.following_key(Self::end_sketch),
+            Drag::Move(what, position) => {
+                let snapshot = run.snapshot();
+                let gesture = match &what {
+                    Movable::Key(key) => Some(Gesture::Key(snapshot.plan.ring().position(key))),
+                    Movable::Node(node) => Gesture::of_node(snapshot.plan.ring(), *node),
+                    _ => None,
+                };
+                match gesture.zip(with_moved(run.recording().file(), &what, position)) {
+                    Some((gesture, file)) => Self::on_ring_of(run, &file, gesture, None),
+                    None => Ok(None),
+                }
+            }
+            Drag::Cut(side) => {
+                Self::on_ring_of(run, run.recording().file(), Gesture::Cut, Some(Act::Partition(vec![side])))
+            }
         }
     }
 
-    /// Shows the ring with a key or a node at a whole position, in place of the run. A position that is taken changes nothing.
-    /// `selection` is that of the run.
-    pub fn sketch_move(&mut self, what: &Movable, position: u64, selection: &Selection) {
-        let snapshot = self.snapshot();
-        let ring = snapshot.plan.ring();
-        let gesture = match what {
-            Movable::Key(key) => Some(Gesture::Key(ring.position(key))),
-            Movable::Node(node) => Gesture::of_node(ring, *node),
-            _ => None,
-        };
-        if let Some((gesture, file)) = gesture.zip(self.with_moved(what, position)) {
-            self.sketch(gesture, &file, None, selection);
-        }
-    }
-
-    /// Shows the ring with these nodes cut off, in place of the run.
-    pub fn sketch_cut(&mut self, side: Vec<NodeId>, selection: &Selection) {
-        let file = self.recording().file().clone();
-        self.sketch(Gesture::Cut, &file, Some(Act::Partition(vec![side])), selection);
-    }
-
-    /// Shows the run again.
-    pub fn end_sketch(&mut self) {
-        if self.is_sketching() {
-            self.set_stage(Stage::Run);
-        }
-    }
-
-    /// Whether a sketch is shown in place of the run.
-    pub const fn is_sketching(&self) -> bool {
-        matches!(self.stage, Stage::Dragging(_))
-    }
-
-    fn sketch(&mut self, gesture: Gesture, file: &ScenarioFile, act: Option<Act>, selection: &Selection) {
-        let now = self.snapshot();
+    fn on_ring_of(
+        run: &Run,
+        file: &ScenarioFile,
+        gesture: Gesture,
+        act: Option<Act>,
+    ) -> Result<Option<Self>, String> {
+        let now = run.snapshot();
         // A new cluster has all its nodes as members, so it cannot stand for one that lacks some.
         if now.plan.members().len() != file.setup().names.len() {
-            return;
+            return Ok(None);
         }
         let mut setup = file.setup().clone();
         setup.joiners = 0;
@@ -92,20 +64,45 @@ impl Session {
         let mut recording = Recording::open(file.cluster(setup), Vec::new());
         let position = u64::from(act.is_some());
         if let Some(act) = act {
-            match recording.branch(0, Time::ZERO, act) {
-                Ok(cut) => recording = cut,
-                Err(why) => return self.warn(&why),
-            }
+            recording = recording.branch(0, Time::ZERO, act)?;
         }
-        self.end_comparison();
-        self.end_tour();
-        let key = self.scene(selection, |scene| scene.view().key().cloned());
-        self.set_stage(Stage::Dragging(Rc::new(Sketch {
+        Ok(Some(Self {
             gesture,
             snapshot: recording.snapshot(position),
             story: Story::of(&recording),
-            selection: Selection { key, ..Selection::default() },
+            selection: Selection::default(),
             recording,
-        })));
+        }))
     }
+
+    /// The same sketch, with the replicas of this key marked.
+    pub(crate) fn about(self, key: Option<Key>) -> Self {
+        Self { selection: Selection { key, ..Selection::default() }, ..self }
+    }
+
+    pub(crate) fn show<T>(&self, look: impl FnOnce(&Scene<'_>) -> T) -> T {
+        let Self { recording, snapshot, selection, .. } = self;
+        let view = View { recording, snapshot, position: snapshot.position, now: snapshot.at, selection };
+        self.story.show(&view, false, |scene| look(&scene.during(self.gesture)))
+    }
+}
+
+pub(crate) fn name_of<'a>(file: &'a ScenarioFile, what: &'a Movable) -> Option<&'a str> {
+    match what {
+        Movable::Key(key) => Some(key.as_str()),
+        Movable::Node(node) => Some(file.setup().name(*node)),
+        _ => None,
+    }
+}
+
+/// The file with a key or a node at a whole position; `None` if the ring refuses that position.
+pub(crate) fn with_moved(file: &ScenarioFile, what: &Movable, position: u64) -> Option<ScenarioFile> {
+    let options = file.ring_options().clone();
+    let moved = if let Movable::Key(key) = what {
+        options.with_key(key.clone(), position)
+    } else {
+        let name = name_of(file, what)?;
+        options.for_nodes(&|other| other != name).with_token(name, position)
+    };
+    Some(file.with_ring_options(moved.ok()?))
 }

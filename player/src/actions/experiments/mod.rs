@@ -5,14 +5,25 @@
 
 mod reads;
 mod recipes;
-mod trial;
+mod rehearsal;
 
+use super::guide::{TOKENS_ARE_BACK, leave_balance, play_to_stop};
 use super::requests::checked_key;
-use crate::{Refusal, Session};
+use super::turn::{self, Turn};
+use super::{response, rings, sender};
+use crate::activity::Activity;
+use crate::activity::guide::{Course, experiment_stops, running_experiment};
+use crate::deck::Deck;
+use crate::playback::Motion;
+use crate::refusal::Refusal;
+use crate::run::Run;
+use rehearsal::Rehearsal;
 use ringside_core::{Key, NodeId, Span, hash};
 use ringside_scene::{Experiment, Performed, StageView};
-use ringside_sim::{Act, ScenarioFile};
-use trial::Trial;
+use ringside_sim::{Act, Recording, ScenarioFile};
+
+/// The most events that an experiment may simulate, as a multiple of [`Run::at_once`]. It bounds how long the page blocks.
+const MOST_SLICES: u64 = 20;
 
 /// How far an experiment plays by itself.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -24,105 +35,143 @@ pub enum Until {
     Outcome,
 }
 
-impl Session {
-    pub(super) fn run_experiment(
-        &mut self,
-        experiment: Experiment,
-        key: &str,
-        until: Until,
-    ) -> Result<(), Refusal> {
-        let key = checked_key(key)?;
-        self.adopt_right_side()?;
-        if self.is_playground() || until == Until::Outcome {
-            self.start_experiment(experiment, &key, until, self.jumps)
-        } else {
-            self.experiment(experiment, &key, self.jumps)
-        }
-        .map_err(Refusal::new)?;
-        // Most experiments pass through several views, so the stage follows the story again.
-        if experiment != Experiment::Put {
-            self.pick_view((experiment == Experiment::Balance).then_some(StageView::REBALANCING));
-        }
-        Ok(())
+/// Runs an experiment with a typed key, and picks the view for it.
+pub(super) fn run(
+    deck: &mut Deck,
+    activity: &mut Activity,
+    experiment: Experiment,
+    key: &str,
+    until: Until,
+    motion: Motion,
+) -> Result<(), Refusal> {
+    let key = checked_key(key)?;
+    response::adopt_right_side(deck, activity)?;
+    if activity.is_playground(&deck.run) || until == Until::Outcome {
+        run_after_remedy(deck, activity, experiment, &key, until, motion)
+    } else {
+        run_as_things_are(deck, activity, experiment, &key, motion)
     }
+    .map_err(Refusal::new)?;
+    // Most experiments pass through several views, so the stage follows the story again.
+    if experiment != Experiment::Put {
+        deck.stage.pick_tab((experiment == Experiment::Balance).then_some(StageView::REBALANCING));
+    }
+    Ok(())
+}
 
-    /// The fault and membership experiments on offer. While a fault is active, the experiment that ends it replaces the one that causes it.
-    pub fn experiments(&self) -> [Experiment; 4] {
-        let snapshot = self.snapshot();
-        let crash = if recipes::down(&snapshot).is_empty() { Experiment::Crash } else { Experiment::Restart };
-        let is_racing = Performed::race_until(self.recording(), self.position()).is_some();
-        let split = if snapshot.needs_healing() && !is_racing { Experiment::Heal } else { Experiment::Split };
-        [crash, split, Experiment::Repair, Experiment::AddNode]
-    }
+/// The fault and membership experiments on offer. While a fault is active, the experiment that ends it replaces the one that causes it.
+pub(crate) fn on_offer(run: &Run) -> [Experiment; 4] {
+    let snapshot = run.snapshot();
+    let crash = if recipes::down(&snapshot).is_empty() { Experiment::Crash } else { Experiment::Restart };
+    let is_racing = Performed::race_until(run.recording(), run.position()).is_some();
+    let split = if snapshot.needs_healing() && !is_racing { Experiment::Heal } else { Experiment::Split };
+    [crash, split, Experiment::Repair, Experiment::AddNode]
+}
 
-    /// Runs an experiment with a key, and plays to its outcome. With `still`, it jumps there.
-    ///
-    /// # Errors
-    /// Why it cannot run on this cluster, and what would make it possible.
-    pub fn experiment(&mut self, experiment: Experiment, key: &Key, still: bool) -> Result<(), String> {
-        self.finish();
-        if experiment == Experiment::Balance {
-            return self.repeat_unbalanced();
-        }
-        let outcome = self.simulate(experiment, key, None)?;
-        self.play_or_jump(outcome, still);
-        Ok(())
+/// Runs an experiment under the faults that are in force, and plays to its outcome. The error is a sentence.
+pub(crate) fn run_as_things_are(
+    deck: &mut Deck,
+    activity: &mut Activity,
+    experiment: Experiment,
+    key: &Key,
+    motion: Motion,
+) -> Result<(), String> {
+    turn::finish(deck, activity);
+    if experiment == Experiment::Balance {
+        return rings::repeat_unbalanced(deck);
     }
+    let outcome = add_to_run(deck, experiment, key, None)?;
+    play_to_stop(deck, outcome, motion);
+    Ok(())
+}
 
-    /// The experiment that ends the fault of the latest one, if that lasts and would get in the way of `next`.
-    pub(crate) fn remedy_before(&self, next: Experiment) -> Option<Experiment> {
-        let latest = Performed::latest(self.recording(), self.position())?.kind();
-        let snapshot = self.snapshot();
-        if matches!(next, Experiment::Put | Experiment::Restart | Experiment::Heal) {
-            None
-        } else if latest == Experiment::Crash && !recipes::down(&snapshot).is_empty() {
-            Some(Experiment::Restart)
-        } else {
-            (matches!(latest, Experiment::Split | Experiment::Fallback) && snapshot.is_split())
-                .then_some(Experiment::Heal)
-        }
+/// Runs an experiment, after ending what the previous one has left. The error is a sentence.
+pub(crate) fn run_after_remedy(
+    deck: &mut Deck,
+    activity: &mut Activity,
+    experiment: Experiment,
+    key: &Key,
+    until: Until,
+    motion: Motion,
+) -> Result<(), String> {
+    // A node that joins shows what the tokens of the experiment on balance are good for, so they stay for that.
+    let has_left_balance = experiment != Experiment::AddNode && leave_balance(deck, activity);
+    turn::wait_for(deck, activity, &Turn::Next);
+    if let Some(running) = running_experiment(deck) {
+        deck.playback.go_to(&mut deck.run, running.ends());
     }
+    if experiment == Experiment::Balance {
+        rings::repeat_unbalanced(deck)?;
+        activity.follow(deck, Course::Tokens(0));
+        return Ok(());
+    }
+    let remedy = remedy_before(&deck.run, experiment);
+    let outcome = add_to_run(deck, experiment, key, remedy)?;
+    let begins = deck.run.position();
+    let first_stop = experiment_stops(deck).into_iter().find(|stop| *stop >= begins).unwrap_or(outcome);
+    let prelude = match remedy {
+        Some(Experiment::Heal) => Some("First, the network was healed."),
+        Some(_) => Some("First, the crashed node was restarted."),
+        None => has_left_balance.then_some(TOKENS_ARE_BACK),
+    };
+    if let Some(words) = prelude {
+        activity.set_prelude(deck, begins..=first_stop, words);
+    }
+    play_to_stop(deck, if until == Until::FirstStop { first_stop } else { outcome }, motion);
+    Ok(())
+}
 
-    /// Adds an experiment to the run, after its `remedy`, and moves the clock to its beginning. Returns the position of its outcome.
-    pub(crate) fn simulate(
-        &mut self,
-        experiment: Experiment,
-        key: &Key,
-        remedy: Option<Experiment>,
-    ) -> Result<u64, String> {
-        let position = self.position();
-        let mut setup = self.recording().setup().clone();
-        let joiner = if experiment == Experiment::AddNode {
-            let name = self.next_name();
-            Some(
-                setup
-                    .node(&name)
-                    .map_or_else(|| setup.welcome(&name), Ok)
-                    .map_err(|why| format!("No node can be added: {why}."))?,
-            )
-        } else {
-            None
-        };
-        let recording = match joiner.filter(|_| setup != *self.recording().setup()) {
-            Some(joiner) => {
-                let file = self.recording().file().edited(|scenario| scenario.setup = setup);
-                self.run.with_file(with_placed_token(&file, joiner))
-            }
-            None => self.recording().clone(),
-        };
-        let mut trial =
-            Trial::new(recording, self.run.spot(), self.run.at_once() * 20, self.client_of_group(1));
-        if let Some(remedy) = remedy {
-            perform(&mut trial, remedy, key, None)?;
-            trial.postpone(Span::from_millis(1))?;
-        }
-        perform(&mut trial, experiment, key, joiner)?;
-        // Read repair would hide the cause of a stale answer, so playback pauses before it.
-        let stale = trial.stale_answer().filter(|_| experiment == Experiment::Race);
-        let (recording, begun, end) = trial.finish();
-        self.take(recording, experiment.label(), begun - position);
-        Ok(stale.unwrap_or(end))
+/// The experiment that ends the fault of the latest one, if that fault lasts and would get in the way of `next`.
+fn remedy_before(run: &Run, next: Experiment) -> Option<Experiment> {
+    let latest = Performed::latest(run.recording(), run.position())?.kind();
+    let snapshot = run.snapshot();
+    if matches!(next, Experiment::Put | Experiment::Restart | Experiment::Heal) {
+        None
+    } else if latest == Experiment::Crash && !recipes::down(&snapshot).is_empty() {
+        Some(Experiment::Restart)
+    } else {
+        (matches!(latest, Experiment::Split | Experiment::Fallback) && snapshot.is_split())
+            .then_some(Experiment::Heal)
     }
+}
+
+/// Adds an experiment to the run, after its `remedy`, and moves the clock to its beginning. Returns the position of its outcome.
+fn add_to_run(
+    deck: &mut Deck,
+    experiment: Experiment,
+    key: &Key,
+    remedy: Option<Experiment>,
+) -> Result<u64, String> {
+    let run = &deck.run;
+    let (recording, joiner) = if experiment == Experiment::AddNode {
+        with_joiner(run).map(|(recording, joiner)| (recording, Some(joiner)))?
+    } else {
+        (run.recording().clone(), None)
+    };
+    let mut rehearsal =
+        Rehearsal::new(recording, run.spot(), run.at_once() * MOST_SLICES, sender::client_of_group(run, 1));
+    if let Some(remedy) = remedy {
+        perform(&mut rehearsal, remedy, key, None)?;
+        rehearsal.postpone(Span::from_millis(1))?;
+    }
+    perform(&mut rehearsal, experiment, key, joiner)?;
+    // Read repair would hide the cause of a stale answer, so playback pauses before it.
+    let stale = rehearsal.stale_answer().filter(|_| experiment == Experiment::Race);
+    let (recording, begun, end) = rehearsal.finish();
+    deck.take(recording, experiment.label(), begun - deck.run.position());
+    Ok(stale.unwrap_or(end))
+}
+
+/// The next node to join, and the run up to the clock's position on a cluster that has a machine for that node.
+fn with_joiner(run: &Run) -> Result<(Recording, NodeId), String> {
+    let name = run.next_name();
+    let mut setup = run.recording().setup().clone();
+    if let Some(known) = setup.node(&name) {
+        return Ok((run.recording().clone(), known));
+    }
+    let joiner = setup.welcome(&name).map_err(|why| format!("No node can be added: {why}."))?;
+    let file = run.recording().file().edited(|scenario| scenario.setup = setup);
+    Ok((run.with_file(with_placed_token(&file, joiner)), joiner))
 }
 
 /// On a ring of placed tokens, gives a new node a whole position too: the middle of the range into which its name hashes.
@@ -145,26 +194,26 @@ fn with_placed_token(file: &ScenarioFile, node: NodeId) -> ScenarioFile {
 
 /// Carries out an experiment between its two notes. `joiner` is the node that it adds.
 fn perform(
-    trial: &mut Trial,
+    rehearsal: &mut Rehearsal,
     experiment: Experiment,
     key: &Key,
     joiner: Option<NodeId>,
 ) -> Result<(), String> {
     if experiment == Experiment::Put {
-        return recipes::put(trial, key).map(drop);
+        return recipes::put(rehearsal, key).map(drop);
     }
-    trial.begin()?;
+    rehearsal.begin()?;
     match (experiment, joiner) {
-        (Experiment::Race, _) => reads::race(trial, key),
-        (Experiment::Fallback, _) => reads::fallback(trial, key),
-        (Experiment::ReadRepair, _) => reads::read_repair(trial, key),
-        (_, Some(node)) => recipes::add(trial, node),
-        (Experiment::Crash, _) => recipes::crash(trial, key),
-        (Experiment::Restart, _) => recipes::restart(trial),
-        (Experiment::Split, _) => recipes::split(trial, key),
-        (Experiment::Heal, _) => recipes::heal(trial, key),
-        (Experiment::Repair, _) => recipes::repair(trial, key),
-        _ => recipes::put(trial, key).map(drop),
+        (Experiment::Race, _) => reads::race(rehearsal, key),
+        (Experiment::Fallback, _) => reads::fallback(rehearsal, key),
+        (Experiment::ReadRepair, _) => reads::read_repair(rehearsal, key),
+        (_, Some(node)) => recipes::add(rehearsal, node),
+        (Experiment::Crash, _) => recipes::crash(rehearsal, key),
+        (Experiment::Restart, _) => recipes::restart(rehearsal),
+        (Experiment::Split, _) => recipes::split(rehearsal, key),
+        (Experiment::Heal, _) => recipes::heal(rehearsal, key),
+        (Experiment::Repair, _) => recipes::repair(rehearsal, key),
+        _ => recipes::put(rehearsal, key).map(drop),
     }?;
-    trial.act(Act::Note)
+    rehearsal.act(Act::Note)
 }

@@ -1,38 +1,40 @@
 //! The experiments that end in a read right after a write.
 
 use super::recipes::{await_fallbacks, connected_replicas, lose_writes, needs_two, running_replicas};
-use super::trial::Trial;
+use super::rehearsal::Rehearsal;
 use ringside_core::{Key, Kind, NodeId, ReadRepair, RequestId};
 use ringside_sim::race::{Race, Timing};
 use ringside_sim::{Act, Snapshot};
 
 /// Plays the race of the Quorum view, and its read repair.
-pub(super) fn race(trial: &mut Trial, key: &Key) -> Result<(), String> {
-    trial.settle_latest(key)?;
-    let snapshot = trial.snapshot();
+pub(super) fn race(rehearsal: &mut Rehearsal, key: &Key) -> Result<(), String> {
+    rehearsal.settle_latest(key)?;
+    let snapshot = rehearsal.snapshot();
     if snapshot.needs_healing() {
         return Err("This race needs a network without faults. Heal it first.".to_owned());
     }
     let replicas = running_replicas(&snapshot, key);
-    let race = Race::worst_on(snapshot.plan.ring(), trial.setup(), &snapshot.config, &replicas);
+    let race = Race::worst_on(snapshot.plan.ring(), rehearsal.setup(), &snapshot.config, &replicas);
     let race = race.ok_or("No replica of this key is running. Restart one first.")?;
-    let (order, timing) = (race.order(), Timing::new(race.order(), snapshot.config.timeout));
-    timing.before_put().into_iter().try_for_each(|act| trial.act(act))?;
-    let put = write(trial, order[0], key)?;
-    trial.wait_until(trial.here().at + timing.pause())?;
-    timing.before_get().into_iter().try_for_each(|act| trial.act(act))?;
-    let get = trial.get(Race::READER, order[order.len() - 1], key)?;
-    trial.settle(get)?;
+    let order = race.order();
+    let timing = Timing::new(order, snapshot.config.timeout);
+    timing.before_put().into_iter().try_for_each(|act| rehearsal.act(act))?;
+    let put = write(rehearsal, order[0], key)?;
+    rehearsal.wait_until(rehearsal.here().at + timing.pause())?;
+    timing.before_get().into_iter().try_for_each(|act| rehearsal.act(act))?;
+    let get = rehearsal.get(Race::READER, order[order.len() - 1], key)?;
+    rehearsal.settle(get)?;
     // Wait for the put's late writes too: overlapping the next request, they would make both hard to follow.
-    trial.settle(put)?;
-    if order.len() > 1 { trial.act(Act::Heal) } else { Ok(()) }
+    rehearsal.settle(put)?;
+    if order.len() > 1 { rehearsal.act(Act::Heal) } else { Ok(()) }
 }
 
 /// Cuts off a replica with just enough other nodes for W, fallbacks first. The other side then reads without them.
-pub(super) fn fallback(trial: &mut Trial, key: &Key) -> Result<(), String> {
-    trial.settle_latest(key)?;
-    let snapshot = trial.snapshot();
-    let (replicas, members) = (snapshot.owners(key), snapshot.plan.members().len() as u32);
+pub(super) fn fallback(rehearsal: &mut Rehearsal, key: &Key) -> Result<(), String> {
+    rehearsal.settle_latest(key)?;
+    let snapshot = rehearsal.snapshot();
+    let replicas = snapshot.owners(key);
+    let members = snapshot.plan.members().len() as u32;
     if snapshot.needs_healing() || running_replicas(&snapshot, key) != replicas {
         return Err(
             "This needs a cluster without faults. Heal the network and restart the nodes first.".to_owned()
@@ -40,12 +42,13 @@ pub(super) fn fallback(trial: &mut Trial, key: &Key) -> Result<(), String> {
     }
     let spares =
         snapshot.plan.ring().preference(key, members).into_iter().filter(|node| !replicas.contains(node));
-    let (writer, reader) = (replicas[0], replicas[replicas.len() - 1]);
+    let writer = replicas[0];
+    let reader = replicas[replicas.len() - 1];
     let side = [writer].into_iter().chain(spares).chain(replicas[1..].iter().copied());
-    trial.act(Act::Partition(vec![side.take(snapshot.config.w as usize).collect()]))?;
+    rehearsal.act(Act::Partition(vec![side.take(snapshot.config.w as usize).collect()]))?;
     // A coordinator tries one fallback per replica. If that fallback is cut off, the coordinator must suspect it before the put.
     for waits in [false, true] {
-        let mut attempt = trial.fork();
+        let mut attempt = rehearsal.fork();
         if waits {
             await_suspicion(&mut attempt, [writer, reader])?;
         }
@@ -56,7 +59,7 @@ pub(super) fn fallback(trial: &mut Trial, key: &Key) -> Result<(), String> {
         let get = attempt.get(Race::READER, reader, key)?;
         attempt.await_answer(get)?;
         if attempt.is_stale(get) {
-            *trial = attempt;
+            *rehearsal = attempt;
             return Ok(());
         }
     }
@@ -65,9 +68,9 @@ pub(super) fn fallback(trial: &mut Trial, key: &Key) -> Result<(), String> {
 }
 
 /// Drops a write to the last replica, and reads through the first, whose read repair then has a message of its own.
-pub(super) fn read_repair(trial: &mut Trial, key: &Key) -> Result<(), String> {
-    trial.settle_latest(key)?;
-    let snapshot = trial.snapshot();
+pub(super) fn read_repair(rehearsal: &mut Rehearsal, key: &Key) -> Result<(), String> {
+    rehearsal.settle_latest(key)?;
+    let snapshot = rehearsal.snapshot();
     if snapshot.config.read_repair == ReadRepair::Off {
         return Err("Read repair is off. Turn it on in the workbench.".to_owned());
     }
@@ -79,7 +82,7 @@ pub(super) fn read_repair(trial: &mut Trial, key: &Key) -> Result<(), String> {
     let (via, stale) = match replicas[..] {
         [via, ref others @ ..] if reads_only_needed && let [next, ..] = *others => {
             // Such a get repairs only what it reads, and it reads its own datacenter first.
-            let is_near = |node: &NodeId| trial.setup().centre(*node) == trial.setup().centre(via);
+            let is_near = |node: &NodeId| rehearsal.setup().centre(*node) == rehearsal.setup().centre(via);
             (via, others.iter().copied().find(is_near).unwrap_or(next))
         }
         [via, .., stale] => (via, stale),
@@ -87,7 +90,7 @@ pub(super) fn read_repair(trial: &mut Trial, key: &Key) -> Result<(), String> {
     };
     // The coordinator's hint may repair the replica first, so retry with its replays dropped for longer.
     for timeouts in [1, 4] {
-        let mut attempt = trial.fork();
+        let mut attempt = rehearsal.fork();
         let put = attempt.put(Race::WRITER, via, key, attempt.context(key, via, &snapshot))?;
         let deadline = attempt.here().at + snapshot.config.timeout.times(timeouts);
         lose_writes(&mut attempt, &[put], stale, deadline)?;
@@ -98,30 +101,30 @@ pub(super) fn read_repair(trial: &mut Trial, key: &Key) -> Result<(), String> {
         let mut sent =
             trace.op(get).into_iter().flat_map(|op| &op.sent).map(|id| &trace.message(*id).envelope);
         if sent.any(|sent| sent.to == stale && sent.message.kind() == Kind::Repair) {
-            *trial = attempt;
+            *rehearsal = attempt;
             return Ok(());
         }
     }
     if let Some(apart) = snapshot.owners(key).into_iter().find(|node| !replicas.contains(node)) {
-        let apart = trial.setup().name(apart);
+        let apart = rehearsal.setup().name(apart);
         return Err(format!("No get repairs a replica while {apart} is out of reach. End the faults first."));
     }
     Err("No replica stays stale until a get with these settings and faults. Lower W, or end the faults first.".to_owned())
 }
 
 /// Waits until each observer suspects every running node that it cannot reach.
-fn await_suspicion(trial: &mut Trial, observers: [NodeId; 2]) -> Result<(), String> {
+fn await_suspicion(rehearsal: &mut Rehearsal, observers: [NodeId; 2]) -> Result<(), String> {
     let knows = |now: &Snapshot, observer: NodeId| {
         let mind = now.nodes.get(observer.index()).and_then(|node| node.mind.as_ref());
         let mut apart = now.nodes.iter().filter(|peer| peer.runs() && !now.reachable(observer, peer.id));
         apart.all(|peer| mind.is_none_or(|mind| !mind.detector.believes_up(now.at, peer.id)))
     };
-    trial.wait_for(|now, _| observers.iter().all(|observer| knows(now, *observer))).map(drop)
+    rehearsal.wait_for(|now, _| observers.iter().all(|observer| knows(now, *observer))).map(drop)
 }
 
 /// Has the writer put the key, and waits for its answer.
-fn write(trial: &mut Trial, via: NodeId, key: &Key) -> Result<RequestId, String> {
-    let snapshot = trial.snapshot();
-    let request = trial.put(Race::WRITER, via, key, trial.context(key, via, &snapshot))?;
-    trial.await_answer(request).map(|()| request)
+fn write(rehearsal: &mut Rehearsal, via: NodeId, key: &Key) -> Result<RequestId, String> {
+    let snapshot = rehearsal.snapshot();
+    let request = rehearsal.put(Race::WRITER, via, key, rehearsal.context(key, via, &snapshot))?;
+    rehearsal.await_answer(request).map(|()| request)
 }

@@ -1,7 +1,7 @@
 //! What each experiment does. An error is a sentence for the visitor.
 
-use super::trial::Trial;
-use crate::Session;
+use super::rehearsal::Rehearsal;
+use crate::run::CLIENT;
 use ringside_core::{Detector, Key, Message, NodeId, Note, RequestId, Span, Time};
 use ringside_sim::{Act, Deed, MessageId, NodeSnapshot, NodeState, Snapshot, What};
 
@@ -23,7 +23,7 @@ pub(super) fn running_replicas(snapshot: &Snapshot, key: &Key) -> Vec<NodeId> {
     snapshot.owners(key).into_iter().filter(|node| snapshot.reachable(*node, *node)).collect()
 }
 
-/// The first replica that reaches another one, with all that it reaches; empty if none does.
+/// The first group of at least two replicas that reach each other; empty if there is no such group.
 pub(super) fn connected_replicas(snapshot: &Snapshot, key: &Key) -> Vec<NodeId> {
     let replicas = running_replicas(snapshot, key);
     let group = |of: &NodeId| {
@@ -47,54 +47,54 @@ pub(super) fn needs_two(snapshot: &Snapshot, purpose: &str) -> String {
     format!("{purpose} needs two replicas that reach each other. {remedy} first.")
 }
 
-pub(super) fn put(trial: &mut Trial, key: &Key) -> Result<RequestId, String> {
-    let snapshot = trial.snapshot();
+pub(super) fn put(rehearsal: &mut Rehearsal, key: &Key) -> Result<RequestId, String> {
+    let snapshot = rehearsal.snapshot();
     let via = coordinator(&snapshot, key)?;
-    let request = trial.put(Session::CLIENT, via, key, trial.context(key, via, &snapshot))?;
-    trial.settle(request).map(|()| request)
+    let request = rehearsal.put(CLIENT, via, key, rehearsal.context(key, via, &snapshot))?;
+    rehearsal.settle(request).map(|()| request)
 }
 
 /// Waits until no node coordinates the request any more. A coordinator that does not suspect a replica tries a fallback only after half the
 /// timeout.
-pub(super) fn await_fallbacks(trial: &mut Trial, request: RequestId) -> Result<(), String> {
-    trial
+pub(super) fn await_fallbacks(rehearsal: &mut Rehearsal, request: RequestId) -> Result<(), String> {
+    rehearsal
         .wait_for(|now, _| {
             running(now).flat_map(|node| &node.coordinating).all(|open| open.request != request)
         })
         .map(drop)
 }
 
-pub(super) fn crash(trial: &mut Trial, key: &Key) -> Result<(), String> {
-    let snapshot = trial.snapshot();
+pub(super) fn crash(rehearsal: &mut Rehearsal, key: &Key) -> Result<(), String> {
+    let snapshot = rehearsal.snapshot();
     let victim = running_replicas(&snapshot, key)
         .pop()
         .ok_or("No replica of this key is running. Restart one first.")?;
     if running(&snapshot).count() < 2 {
         return Err("No node would be left to notice the crash. Add a node first.".to_owned());
     }
-    trial.act(Act::Crash(victim))?;
+    rehearsal.act(Act::Crash(victim))?;
     if snapshot.config.gossip.is_some() && snapshot.config.failure_detector != Detector::Off {
-        trial.wait_for(|now, _| {
+        rehearsal.wait_for(|now, _| {
             running(now).flat_map(|node| &node.mind).all(|mind| !mind.detector.believes_up(now.at, victim))
         })?;
     }
-    trial.pause()?;
-    let request = put(trial, key)?;
-    await_fallbacks(trial, request)
+    rehearsal.pause()?;
+    let request = put(rehearsal, key)?;
+    await_fallbacks(rehearsal, request)
 }
 
-pub(super) fn restart(trial: &mut Trial) -> Result<(), String> {
-    let down = down(&trial.snapshot());
+pub(super) fn restart(rehearsal: &mut Rehearsal) -> Result<(), String> {
+    let down = down(&rehearsal.snapshot());
     if down.is_empty() {
         return Err("No node is down.".to_owned());
     }
-    down.into_iter().try_for_each(|node| trial.act(Act::Restart(node)))?;
-    recover(trial)
+    down.into_iter().try_for_each(|node| rehearsal.act(Act::Restart(node)))?;
+    recover(rehearsal)
 }
 
 /// Waits until nodes that reach each other have replayed their hints, and trust each other again.
-fn recover(trial: &mut Trial) -> Result<(), String> {
-    trial.wait_for(|now, _| {
+fn recover(rehearsal: &mut Rehearsal) -> Result<(), String> {
+    rehearsal.wait_for(|now, _| {
         running(now).all(|node| node.hints.owners().all(|owner| !now.reachable(node.id, owner)))
     })?;
     let trusts = |now: &Snapshot, node: &NodeSnapshot| {
@@ -103,11 +103,11 @@ fn recover(trial: &mut Trial) -> Result<(), String> {
             .flat_map(|mind| mind.detector.suspected(now.at).chain(mind.detector.avoided()))
             .all(|peer| !now.reachable(node.id, peer))
     };
-    trial.wait_for(|now, _| running(now).all(|node| trusts(now, node))).map(drop)
+    rehearsal.wait_for(|now, _| running(now).all(|node| trusts(now, node))).map(drop)
 }
 
-pub(super) fn split(trial: &mut Trial, key: &Key) -> Result<(), String> {
-    let snapshot = trial.snapshot();
+pub(super) fn split(rehearsal: &mut Rehearsal, key: &Key) -> Result<(), String> {
+    let snapshot = rehearsal.snapshot();
     let [first, second, ..] = running_replicas(&snapshot, key)[..] else {
         return Err(needs_two(&snapshot, "Writing on both sides"));
     };
@@ -116,37 +116,37 @@ pub(super) fn split(trial: &mut Trial, key: &Key) -> Result<(), String> {
     let walk = snapshot.plan.ring().preference(key, members as u32);
     let before = walk.into_iter().rev().filter(|node| ![first, second].contains(node));
     let side: Vec<NodeId> = before.take(members / 2 - 1).chain([first]).collect();
-    let context = trial.context(key, first, &snapshot);
-    trial.act(Act::Partition(vec![side]))?;
-    let other = &trial.other_client.clone();
-    for (client, via) in [(other.as_str(), first), (Session::CLIENT, second)] {
-        trial.pause()?;
-        let request = trial.put(client, via, key, context.clone())?;
-        await_fallbacks(trial, request)?;
+    let context = rehearsal.context(key, first, &snapshot);
+    rehearsal.act(Act::Partition(vec![side]))?;
+    let other = &rehearsal.other_client.clone();
+    for (client, via) in [(other.as_str(), first), (CLIENT, second)] {
+        rehearsal.pause()?;
+        let request = rehearsal.put(client, via, key, context.clone())?;
+        await_fallbacks(rehearsal, request)?;
     }
-    trial.pause()?;
-    let get = trial.get(other, first, key)?;
-    trial.await_answer(get)
+    rehearsal.pause()?;
+    let get = rehearsal.get(other, first, key)?;
+    rehearsal.await_answer(get)
 }
 
-pub(super) fn heal(trial: &mut Trial, key: &Key) -> Result<(), String> {
-    if !trial.snapshot().needs_healing() {
+pub(super) fn heal(rehearsal: &mut Rehearsal, key: &Key) -> Result<(), String> {
+    if !rehearsal.snapshot().needs_healing() {
         return Err("The network is not split.".to_owned());
     }
-    trial.act(Act::Heal)?;
-    recover(trial)?;
+    rehearsal.act(Act::Heal)?;
+    recover(rehearsal)?;
     // A get with a low R may miss one side. Its read repair brings the sides together for a second get.
     for _ in 0..2 {
-        trial.pause()?;
-        let via = coordinator(&trial.snapshot(), key)?;
-        let request = trial.get(Session::CLIENT, via, key)?;
-        trial.settle(request)?;
-        let held = trial
+        rehearsal.pause()?;
+        let via = coordinator(&rehearsal.snapshot(), key)?;
+        let request = rehearsal.get(CLIENT, via, key)?;
+        rehearsal.settle(request)?;
+        let held = rehearsal
             .snapshot()
             .nodes
             .get(via.index())
             .and_then(|node| Some(node.store.get(key)?.versions().len()));
-        let returned = trial
+        let returned = rehearsal
             .trace()
             .op(request)
             .and_then(|op| Some(op.end.as_ref()?.returned.as_ref()?.versions().len()));
@@ -157,21 +157,23 @@ pub(super) fn heal(trial: &mut Trial, key: &Key) -> Result<(), String> {
     Ok(())
 }
 
-pub(super) fn repair(trial: &mut Trial, key: &Key) -> Result<(), String> {
-    let snapshot = trial.snapshot();
+pub(super) fn repair(rehearsal: &mut Rehearsal, key: &Key) -> Result<(), String> {
+    /// The most replicas that are tried as the stale one. Each try simulates the whole experiment.
+    const MOST_TRIED: usize = 3;
+    let snapshot = rehearsal.snapshot();
     let group = connected_replicas(&snapshot, key);
     let [via, ref peers @ ..] = group[..] else { return Err(needs_two(&snapshot, "A repair")) };
     // Periodic anti-entropy may repair the stale replica first, so retry with another replica or a later start. The coordinator's hint may
     // too, so retry with its replays dropped for four timeouts: the next replay is then as long away.
     for (later, timeouts) in [(false, 1), (false, 4), (true, 1)] {
-        for (at, stale) in peers.iter().enumerate().rev().take(3) {
-            let mut attempt = trial.fork();
+        for (at, stale) in peers.iter().enumerate().rev().take(MOST_TRIED) {
+            let mut attempt = rehearsal.fork();
             if later {
                 attempt.postpone(snapshot.config.timeout.times(2))?;
             }
             miss_writes(&mut attempt, key, via, *stale, timeouts)?;
             if compare(&mut attempt, group[at], *stale)? {
-                *trial = attempt;
+                *rehearsal = attempt;
                 return Ok(());
             }
         }
@@ -181,24 +183,24 @@ pub(super) fn repair(trial: &mut Trial, key: &Key) -> Result<(), String> {
 
 /// Puts `key` and another key with the same replicas, and drops both writes to `stale` for `timeouts` timeouts.
 fn miss_writes(
-    trial: &mut Trial,
+    rehearsal: &mut Rehearsal,
     key: &Key,
     via: NodeId,
     stale: NodeId,
     timeouts: u64,
 ) -> Result<(), String> {
-    let snapshot = trial.snapshot();
+    let snapshot = rehearsal.snapshot();
     let mut others =
         KEYS.into_iter().map(Key::new).chain((1..1_000).map(|number| Key::new(&format!("item{number}"))));
     let other = others.find(|other| other != key && snapshot.owners(other) == snapshot.owners(key));
     let mut requests = Vec::new();
     for key in other.iter().chain([key]) {
-        requests.push(trial.put(Session::CLIENT, via, key, trial.context(key, via, &snapshot))?);
+        requests.push(rehearsal.put(CLIENT, via, key, rehearsal.context(key, via, &snapshot))?);
     }
-    let deadline = trial.here().at + snapshot.config.timeout.times(timeouts);
-    lose_writes(trial, &requests, stale, deadline)?;
-    trial.pause()?;
-    let mut ends = requests.iter().filter_map(|request| trial.trace().op(*request)?.end.as_ref());
+    let deadline = rehearsal.here().at + snapshot.config.timeout.times(timeouts);
+    lose_writes(rehearsal, &requests, stale, deadline)?;
+    rehearsal.pause()?;
+    let mut ends = requests.iter().filter_map(|request| rehearsal.trace().op(*request)?.end.as_ref());
     if ends.any(|end| end.refused().is_some()) {
         return Err(
             "No replica can miss a write while writes are refused. Lower W, or end the other faults first."
@@ -209,15 +211,15 @@ fn miss_writes(
 }
 
 /// Runs a repair to its end. Returns whether it brought the stale replica a key.
-fn compare(trial: &mut Trial, fresh: NodeId, stale: NodeId) -> Result<bool, String> {
-    let from = trial.here().position as usize;
-    trial.act(Act::Repair(fresh))?;
+fn compare(rehearsal: &mut Rehearsal, fresh: NodeId, stale: NodeId) -> Result<bool, String> {
+    let from = rehearsal.here().position as usize;
+    rehearsal.act(Act::Repair(fresh))?;
     let compares = |message: &Message| matches!(message, Message::Merkle { exchange, .. } if exchange.asked);
-    trial.wait_for(|now, trace| {
+    rehearsal.wait_for(|now, trace| {
         !now.under_way.iter().any(|id| compares(&trace.message(*id).envelope.message))
     })?;
-    let trace = trial.trace();
-    Ok(trace.events[from..trial.here().position as usize].iter().any(|event| {
+    let trace = rehearsal.trace();
+    Ok(trace.events[from..rehearsal.here().position as usize].iter().any(|event| {
         let What::Delivered(id) = event.what else { return false };
         let envelope = &trace.message(id).envelope;
         envelope.to == stale
@@ -228,14 +230,15 @@ fn compare(trial: &mut Trial, fresh: NodeId, stale: NodeId) -> Result<bool, Stri
 
 /// Drops, until `deadline`, the writes of these requests to `node`, their writes to its fallbacks, and all hint replays to it.
 pub(super) fn lose_writes(
-    trial: &mut Trial,
+    rehearsal: &mut Rehearsal,
     requests: &[RequestId],
     node: NodeId,
     deadline: Time,
 ) -> Result<(), String> {
     loop {
-        let in_flight = trial.snapshot().under_way;
-        let (trace, here) = (trial.trace(), trial.here());
+        let in_flight = rehearsal.snapshot().under_way;
+        let trace = rehearsal.trace();
+        let here = rehearsal.here();
         let doomed = |id: &MessageId| {
             let message = trace.message(*id);
             let hint_for = if let Message::Write { hint_for, request, .. } = message.envelope.message {
@@ -255,17 +258,17 @@ pub(super) fn lose_writes(
         let next = in_flight.iter().filter_map(doomed).min();
         match next {
             Some((at, message)) if at <= here.at => {
-                trial.act(Act::ToMessage { message, deed: Deed::Drop })?;
+                rehearsal.act(Act::ToMessage { message, deed: Deed::Drop })?;
             }
-            _ if trial.step(next.map_or(deadline, |(at, _)| at))? => {}
-            Some((at, _)) => trial.wait_until(at)?,
+            _ if rehearsal.step(next.map_or(deadline, |(at, _)| at))? => {}
+            Some((at, _)) => rehearsal.wait_until(at)?,
             None => return Ok(()),
         }
     }
 }
 
-pub(super) fn add(trial: &mut Trial, node: NodeId) -> Result<(), String> {
-    let snapshot = trial.snapshot();
+pub(super) fn add(rehearsal: &mut Rehearsal, node: NodeId) -> Result<(), String> {
+    let snapshot = rehearsal.snapshot();
     if snapshot.config.gossip.is_none() {
         return Err("A node joins by gossip, which is off. Turn it on in the workbench.".to_owned());
     }
@@ -273,8 +276,8 @@ pub(super) fn add(trial: &mut Trial, node: NodeId) -> Result<(), String> {
     if snapshot.is_split() {
         return Err(format!("{stuck} Heal the network first."));
     }
-    trial.act(Act::Join(node))?;
-    if !trial.wait_for(|now, _| now.plan.has(node))? {
+    rehearsal.act(Act::Join(node))?;
+    if !rehearsal.wait_for(|now, _| now.plan.has(node))? {
         let remedy = if down(&snapshot).is_empty() {
             "End the faults that keep them apart"
         } else {
@@ -286,5 +289,5 @@ pub(super) fn add(trial: &mut Trial, node: NodeId) -> Result<(), String> {
         node.members.plan().is_some_and(|plan| plan.epoch() == now.plan.epoch())
             && node.mind.iter().all(|mind| mind.transfers.strange() == 0)
     };
-    trial.wait_for(|now, _| running(now).all(|node| handed_over(now, node))).map(drop)
+    rehearsal.wait_for(|now, _| running(now).all(|node| handed_over(now, node))).map(drop)
 }

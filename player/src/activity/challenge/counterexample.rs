@@ -1,123 +1,118 @@
-//! Finds and plays another story, in which the reader's settings violate a requirement that they do not guarantee.
+//! Finds another story, in which the reader's settings violate a requirement that they do not guarantee.
 
-use super::Trying;
-use crate::Session;
+use super::Challenge;
+use crate::deck::{Deck, OfRecording};
+use crate::playback::Motion;
+use crate::run::Run;
 use ringside_scene::{Requirement, text};
+use ringside_sim::ScenarioFile;
 use ringside_sim::explore::find::{Found, Refutation};
-use ringside_sim::{Recording, ScenarioFile};
 use std::collections::BTreeMap;
 
 /// The searches under the reader's present settings.
 #[derive(Debug, Default)]
 pub(super) struct Counterexamples {
-    running: Option<Box<Search>>,
-    /// By the index of their requirement.
+    /// Any change of the run ends the search, since its result would replace that run.
+    search: OfRecording<Option<Box<Search>>>,
+    /// The stories that were found, by the index of their requirement.
     found: BTreeMap<usize, ScenarioFile>,
     /// The requirements as they read while a counterexample is on the stage. Empty before the first search.
-    pub(super) requirements: Vec<Requirement>,
+    requirements: Vec<Requirement>,
 }
 
 #[derive(Debug)]
 struct Search {
     refutation: Refutation,
     requirement: usize,
-    /// Whether the counterexample is to open at its violation, instead of playing up to it.
-    still: bool,
+    /// How the counterexample is to get to its violation.
+    motion: Motion,
 }
 
-impl Trying {
+/// The state of the search for a counterexample, and what the deck is to do about it.
+pub(crate) enum Finding {
+    /// There is more to search.
+    Pending,
+    /// This story is to be played.
+    Story(ScenarioFile, Motion),
+    /// There is no counterexample. The sentences say why.
+    Nothing(String),
+}
+
+impl Counterexamples {
+    pub(super) fn requirements(&self) -> &[Requirement] {
+        &self.requirements
+    }
+}
+
+impl Challenge {
+    pub(crate) fn is_searching(&self, deck: &Deck) -> bool {
+        self.counterexamples.search.get(deck).is_some_and(Option::is_some)
+    }
+
     pub(crate) fn stop_searching(&mut self) {
-        self.counterexamples.running = None;
-    }
-}
-
-impl Session {
-    /// Whether [`Session::watch`] has begun a search that is not over.
-    pub fn is_searching(&self) -> bool {
-        self.activity.challenge().is_some_and(|trying| trying.counterexamples.running.is_some())
+        self.counterexamples.search = OfRecording::default();
     }
 
-    /// Does a short part of that search. At its end, it plays the counterexample or says that there is none. Returns whether
-    /// there is more to do.
-    pub fn search_on(&mut self) -> bool {
-        let Some(Trying { counterexamples, .. }) = self.activity.challenge_mut() else { return false };
-        let Some(mut search) = counterexamples.running.take() else { return false };
-        let Some(Found { runs, counterexample, .. }) = search.refutation.advance() else {
-            counterexamples.running = Some(search);
-            return true;
-        };
-        if let Some(found) = counterexample {
-            let words = self.run.file().look().words.clone();
-            counterexamples.found.insert(search.requirement, introduced(&found.file().with_words(words)));
-            self.watch_counterexample(search.requirement, search.still);
-        } else if runs == 0 {
-            self.give_up(
-                search.requirement,
-                "The search does not try that fault, so it has no counterexample.",
-            );
-        } else {
-            let runs = text::grouped(runs as usize);
-            self.give_up(
-                search.requirement,
-                &format!("No counterexample was found in {runs} runs. That is not a proof."),
-            );
-        }
-        false
+    /// Whether `run` is a counterexample that was found for the present settings.
+    pub(super) fn is_counterexample(&self, run: &Run) -> bool {
+        let recording = run.recording();
+        recording.acts().is_empty()
+            && self.counterexamples.found.values().any(|file| file == recording.file())
     }
 
-    pub(super) fn watch_counterexample(&mut self, requirement: usize, still: bool) {
+    /// Looks up the counterexample to a requirement, or begins to search for one. `None` if the requirement names no guarantee.
+    pub(crate) fn refute(&mut self, deck: &Deck, requirement: usize, motion: Motion) -> Option<Finding> {
         self.stop_searching();
-        let Some(Trying { trial, attempt, counterexamples, .. }) = self.activity.challenge_mut() else {
-            return;
-        };
-        if counterexamples.requirements.is_empty() {
-            counterexamples.requirements = Requirement::beside_another_story(trial.challenge(), attempt);
+        if self.counterexamples.requirements.is_empty() {
+            self.counterexamples.requirements =
+                Requirement::beside_another_story(self.trial.challenge(), &self.attempt);
         }
-        if let Some(file) = counterexamples.found.get(&requirement).cloned() {
-            return self.play_counterexample(file, still);
+        if let Some(file) = self.counterexamples.found.get(&requirement) {
+            return Some(Finding::Story(file.clone(), motion));
         }
-        let Some(guarantee) = &attempt.guarantees[requirement] else { return };
-        match Refutation::new(&attempt.run, guarantee) {
+        let guarantee = self.attempt.guarantees[requirement].as_ref()?;
+        Some(match Refutation::new(&self.attempt.run, guarantee) {
             Ok(refutation) => {
-                counterexamples.running = Some(Box::new(Search { refutation, requirement, still }));
-                self.say("Searching for a counterexample …");
+                *self.counterexamples.search.get_mut(deck) =
+                    Some(Box::new(Search { refutation, requirement, motion }));
+                Finding::Pending
             }
-            Err(why) => self.give_up(requirement, &format!("There is no counterexample to watch: {why}.")),
+            Err(why) => self.give_up(requirement, format!("There is no counterexample to watch: {why}.")),
+        })
+    }
+
+    /// Does a short part of the search; `None` if there is no search.
+    pub(crate) fn search_on(&mut self, deck: &Deck) -> Option<Finding> {
+        let search = self.counterexamples.search.get_mut(deck).as_mut()?;
+        let Some(Found { runs, counterexample, .. }) = search.refutation.advance() else {
+            return Some(Finding::Pending);
+        };
+        let Search { requirement, motion, .. } = **search;
+        self.stop_searching();
+        if let Some(found) = counterexample {
+            let file = introduced(&found.file().with_words(deck.run.file().look().words.clone()));
+            self.counterexamples.found.insert(requirement, file.clone());
+            return Some(Finding::Story(file, motion));
         }
-    }
-
-    pub(super) fn stop_searching(&mut self) {
-        self.activity.challenge_mut().into_iter().for_each(Trying::stop_searching);
-    }
-
-    pub(super) fn stages_counterexample(&self) -> bool {
-        let staged = self.recording();
-        let mut found =
-            self.activity.challenge().into_iter().flat_map(|trying| trying.counterexamples.found.values());
-        staged.acts().is_empty() && found.any(|file| file == staged.file())
-    }
-
-    fn play_counterexample(&mut self, file: ScenarioFile, still: bool) {
-        self.end_comparison();
-        let (name, run) = ("counterexample".to_owned(), Recording::open(file, Vec::new()));
-        if self.stages_attempt() || self.stages_counterexample() || self.run.is_scripted() {
-            self.change_run(|staged| staged.replace(name, run));
+        let why = if runs == 0 {
+            "The search does not try that fault, so it has no counterexample.".to_owned()
         } else {
-            self.change_run(|staged| staged.restart(name, run));
-        }
-        self.play_steps(still);
+            format!(
+                "No counterexample was found in {} runs. That is not a proof.",
+                text::grouped(runs as usize)
+            )
+        };
+        Some(self.give_up(requirement, why))
     }
 
     /// Says beside a requirement why it has nothing to watch.
-    fn give_up(&mut self, requirement: usize, sentences: &str) {
-        if let Some(trying) = self.activity.challenge_mut() {
-            for requirements in [&mut trying.requirements, &mut trying.counterexamples.requirements] {
-                let requirement = &mut requirements[requirement];
-                requirement.why = format!("{} {sentences}", requirement.why);
-                requirement.can_be_watched = false;
-            }
+    fn give_up(&mut self, requirement: usize, sentences: String) -> Finding {
+        for requirements in [&mut self.requirements, &mut self.counterexamples.requirements] {
+            let requirement = &mut requirements[requirement];
+            requirement.why = format!("{} {sentences}", requirement.why);
+            requirement.can_be_watched = false;
         }
-        self.say(sentences);
+        Finding::Nothing(sentences)
     }
 }
 

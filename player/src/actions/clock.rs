@@ -1,0 +1,110 @@
+//! The controls of the clock whose effect depends on what is shown: a comparison, the guide's tour, or the run itself.
+
+use super::guide;
+use crate::activity::Activity;
+use crate::activity::guide::{running_experiment, tokens_at};
+use crate::deck::Deck;
+use crate::playback::clock::LONGEST_FRAME_MS;
+use crate::playback::outcome::Outcome;
+use crate::playback::{Direction, Motion};
+use crate::run::verdicts::Verdicts;
+use ringside_scene::compare::Progress;
+use ringside_scene::{StageView, figure};
+
+/// Plays the comparison, lets the guide go on with its tour, or else starts the clock of the run.
+pub(crate) fn play(deck: &mut Deck, activity: &mut Activity) {
+    if let Some(compared) = deck.stage.compared_mut() {
+        compared.start(&mut deck.run);
+        deck.playback.resume();
+        return deck.playback.say("Playing.");
+    }
+    if guide::resume_tour(deck, activity) {
+        return;
+    }
+    // The clock runs through all stops of an experiment, and halts at its end.
+    let end = running_experiment(deck).map(|running| running.ends());
+    if let Some(end) = end.filter(|end| *end > deck.run.position() && !deck.run.is_scripted()) {
+        deck.playback.play_to(&mut deck.run, Outcome::Reached(end), Motion::Plays);
+    }
+    deck.playback.play(&mut deck.run);
+}
+
+/// Stops the clock and the guide's tour.
+pub(crate) fn pause(deck: &mut Deck, activity: &mut Activity) {
+    activity.end_tour(deck);
+    deck.playback.pause(&deck.run);
+}
+
+/// Jumps to the awaited outcome, and pauses.
+pub(crate) fn pause_at_outcome(deck: &mut Deck, activity: &mut Activity) {
+    deck.skip_to_outcome();
+    pause(deck, activity);
+}
+
+/// Lets a frame pass for the clock, for the rest of a loop, or for the guide's tour. Returns whether anything changed.
+pub(crate) fn frame(deck: &mut Deck, activity: &mut Activity, verdicts: &Verdicts, frame_ms: f64) -> bool {
+    let frame_ms = frame_ms.clamp(0.0, LONGEST_FRAME_MS);
+    if !deck.playback.playing() {
+        return activity.rest_for(deck, frame_ms) && guide::resume_tour(deck, activity);
+    }
+    match deck.playback.rest_for(frame_ms) {
+        None => deck.advance(verdicts, frame_ms),
+        Some(true) => play(deck, activity),
+        Some(false) => return false,
+    }
+    true
+}
+
+/// Goes to the next scenario step that has a text, or to the end.
+pub(crate) fn next_words(deck: &mut Deck, activity: &mut Activity, motion: Motion) {
+    if deck.playback.jumping_if_playing(motion) == Motion::Plays && !deck.run.at_end() {
+        play(deck, activity);
+        deck.playback.await_words();
+    } else {
+        deck.playback.go_to_next_words(&mut deck.run);
+    }
+}
+
+/// Takes one step through the story, which begins at position `origin`. In a comparison, a step goes from outcome to outcome.
+pub(crate) fn step_story(deck: &mut Deck, activity: &mut Activity, direction: Direction, origin: u64) {
+    if let Some((comparison, Progress { stop, elapsed, .. })) = deck.stage.compared_progress(&deck.run) {
+        let to = match direction {
+            Direction::Forward => (stop + 1).min(comparison.last()),
+            Direction::Back if elapsed > 0.0 => stop,
+            Direction::Back => stop.saturating_sub(1),
+        };
+        deck.go_to_progress(Progress::at(to));
+    } else if let Some(stop) = activity.tokens_stop(deck) {
+        let to = if direction == Direction::Forward { stop + 1 } else { stop.saturating_sub(1) };
+        guide::use_tokens(deck, activity, tokens_at(to));
+    } else {
+        deck.playback.step_story(&mut deck.run, direction, origin);
+    }
+}
+
+/// Pauses at a place on the timeline, in chapters from position `origin` on.
+pub(crate) fn scrub(deck: &mut Deck, activity: &mut Activity, origin: u64, reached: f64) {
+    if deck.stage.comparison().is_some() {
+        return deck.scrub_comparison(reached);
+    }
+    if activity.tokens_stop(deck).is_some() {
+        return guide::use_tokens(deck, activity, tokens_at((reached.ceil() as usize).saturating_sub(1)));
+    }
+    let to = deck.run.story().scrubbed(deck.run.recording(), origin, reached);
+    match to {
+        Some(to) => deck.playback.go_to_waypoint(&mut deck.run, to),
+        None => pause(deck, activity),
+    }
+}
+
+/// Goes to the moment that the scenario's figure shows, or that of one of its views.
+pub(crate) fn go_to_figure(deck: &mut Deck, view: Option<StageView>) {
+    let tuned_view = deck.stage.tuned_view(&deck.run);
+    let recording = deck.run.simulation();
+    let spot = match view.or(tuned_view) {
+        Some(view) if tuned_view.is_some() => figure::moment_to_tune(recording, view),
+        Some(view) => figure::moment_for(recording, view),
+        None => figure::moment(recording),
+    };
+    deck.run.move_to_spot(spot);
+}

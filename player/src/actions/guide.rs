@@ -1,0 +1,114 @@
+//! Takes the steps that the playground's [guide](crate::activity::guide) asks for.
+
+use super::clock;
+use crate::activity::guide::{Course, Step, experiment_stops};
+use crate::activity::{Activity, Mode};
+use crate::deck::Deck;
+use crate::playback::outcome::{Outcome, settled};
+use crate::playback::{Direction, Motion, To};
+use crate::run::Run;
+use crate::scenes::Scenes;
+use ringside_core::Time;
+use ringside_scene::{Opening, Selection, Waypoint};
+use ringside_sim::{Act, Recording, plural};
+
+/// The prelude of an action that has ended the experiment on balance.
+pub(super) const TOKENS_ARE_BACK: &str = "First, the nodes got their earlier tokens back.";
+
+/// Goes to the first step of the scenario's last put. Unless the clock jumps, a tour then leads through that put and a get.
+pub(crate) fn begin_opening(deck: &mut Deck, activity: &mut Activity, motion: Motion) {
+    deck.run.run_to_end();
+    let Some(opening) = Opening::of(deck.run.recording()) else {
+        return deck.play_last_step(activity.extent(&deck.run), motion);
+    };
+    // The opening takes the place of the file's lesson.
+    if activity.is_lesson() {
+        activity.begin(Mode::free());
+    }
+    deck.playback.go_to_waypoint(&mut deck.run, opening.put()[0]);
+    activity.follow(deck, Course::Put(Box::new(opening)));
+    if motion == Motion::Plays {
+        rest(deck, activity);
+    }
+}
+
+/// Ends the opening where its current request has played out, so that the next request does not overlap that one.
+pub(super) fn end_opening(deck: &mut Deck, activity: &mut Activity) {
+    activity.end_tour(deck);
+    if activity.is_opening(deck) {
+        activity.end_course(deck);
+        let recording = deck.run.recording();
+        let end = recording.trace().ops.last().and_then(|op| settled(recording, op));
+        let to = end.unwrap_or(0).max(deck.run.position());
+        deck.playback.go_to(&mut deck.run, to);
+    }
+}
+
+/// Goes to the next step of the opening, to the next stop of an experiment, or else one step through the story from `origin` on.
+pub(crate) fn next(deck: &mut Deck, activity: &mut Activity, origin: u64, motion: Motion) {
+    activity.end_tour(deck);
+    if let Some(step) = activity.next_step(deck) {
+        return take(deck, activity, step);
+    }
+    match experiment_stops(deck).into_iter().find(|stop| *stop > deck.run.position()) {
+        Some(stop) => play_to_stop(deck, stop, deck.playback.jumping_if_playing(motion)),
+        None => clock::step_story(deck, activity, Direction::Forward, origin),
+    }
+}
+
+/// Plays to the stop of an experiment at this position.
+pub(super) fn play_to_stop(deck: &mut Deck, position: u64, motion: Motion) {
+    deck.playback.say("");
+    deck.playback.play_to(&mut deck.run, Outcome::Reached(position), motion);
+}
+
+/// Takes the guide's next step, and lets its tour go on from there. Returns whether the guide had a further step.
+pub(super) fn resume_tour(deck: &mut Deck, activity: &mut Activity) -> bool {
+    let Some(step) = activity.next_step(deck) else { return false };
+    take(deck, activity, step);
+    rest(deck, activity);
+    true
+}
+
+fn take(deck: &mut Deck, activity: &mut Activity, step: Step) {
+    match step {
+        Step::GoTo(waypoint) => deck.playback.go_to_waypoint(&mut deck.run, waypoint),
+        Step::SendGet(at, get) => send_get(deck, activity, at, get),
+        Step::UseTokens(vnodes) => use_tokens(deck, activity, vnodes),
+    }
+}
+
+/// Sends the opening's get, and goes to its first step.
+fn send_get(deck: &mut Deck, activity: &mut Activity, at: Time, get: Act) {
+    deck.playback.head_for(&mut deck.run, To::Time(at));
+    deck.act_or_say(get);
+    deck.run.mark_last_picked();
+    let recording = deck.run.recording();
+    let Some(steps) = recording.trace().ops.last().map(|get| Waypoint::of_path(recording, get)) else {
+        return;
+    };
+    let first = steps.first().copied();
+    activity.follow(deck, Course::Get(steps));
+    if let Some(first) = first {
+        deck.playback.go_to_waypoint(&mut deck.run, first);
+    }
+}
+
+/// In the experiment on balance, replaces the run by one with this many tokens per node.
+pub(crate) fn use_tokens(deck: &mut Deck, activity: &mut Activity, vnodes: u32) {
+    let recording = Recording::open(deck.run.recording().file().with_vnodes(vnodes), Vec::new());
+    deck.change_run(|run| run.replace(plural::count(vnodes, "virtual node"), recording));
+    deck.playback.head_for(&mut deck.run, To::End);
+    activity.follow(deck, Course::of_tokens(vnodes));
+}
+
+/// Returns to the visitor's own run, if the experiment on balance stands in for it. Returns whether it did.
+pub(super) fn leave_balance(deck: &mut Deck, activity: &Activity) -> bool {
+    activity.tokens_stop(deck).is_some() && deck.change_run(Run::undo).is_some()
+}
+
+/// Lets the tour rest at the current step until its caption can have been read.
+fn rest(deck: &Deck, activity: &mut Activity) {
+    let caption = Scenes::of(deck, activity).now(&Selection::default(), |scene| scene.caption().whole());
+    activity.begin_rest(deck, &caption);
+}

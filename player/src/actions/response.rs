@@ -1,0 +1,113 @@
+//! What a changed setting does to the run and the stage. The rule: what the controls show is what the next request uses.
+
+use super::checkpoint::Checkpoint;
+use super::settings::{Change, Setting};
+use super::turn::{self, Turn};
+use super::{clock, guide, views};
+use crate::activity::Activity;
+use crate::deck::Deck;
+use crate::playback::Motion;
+use crate::refusal::Refusal;
+use crate::scenes::Scenes;
+use crate::stage::sliders::Quorum;
+use ringside_scene::StageView;
+use ringside_scene::compare::{Comparison, is_after_fault};
+use ringside_sim::{Act, ConfigChange};
+
+/// How the stage shows the effect of a changed setting.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Response {
+    /// The setting applies, and the stage stays as it is. After a fault, the playground's caption tells what it would have changed.
+    Stay,
+    /// The setting applies, and the stage shows its worst case.
+    WorstCase,
+    /// The right side of the open comparison follows. The setting applies with the next action.
+    RightSide,
+}
+
+impl Response {
+    fn of(deck: &Deck, activity: &Activity) -> Self {
+        let Deck { run, stage, .. } = deck;
+        // A visitor who looks at the worst case asks about the settings, and not about the faults.
+        let keeps_faults = || {
+            activity.is_playground(run)
+                && !Scenes::of(deck, activity).shows_worst_case()
+                && is_after_fault(run.recording(), run.position())
+        };
+        if stage.comparison().is_some() {
+            Self::RightSide
+        } else if stage.shows_guarantees()
+            || stage.view() == Some(StageView::QUORUM)
+            || !activity.plays_out(run)
+            || keeps_faults()
+        {
+            Self::Stay
+        } else {
+            Self::WorstCase
+        }
+    }
+}
+
+/// Follows a slider during its drag, where that is quick to draw. The run does not change.
+pub(crate) fn slide(deck: &mut Deck, activity: &mut Activity, slider: Option<(Quorum, u32)>) {
+    if slider.is_some() && Response::of(deck, activity) == Response::WorstCase {
+        clock::pause_at_outcome(deck, activity);
+        views::show_worst_case(deck, activity);
+    }
+    // The sliders of an embed or a lesson show the session's value, so they follow in any case.
+    let has_own_sliders = activity.is_playground(&deck.run) || activity.is_workbench();
+    let follows = Scenes::of(deck, activity).shows_worst_case() || !has_own_sliders;
+    deck.stage.preview_slider(&deck.run, slider.filter(|_| follows));
+}
+
+/// Changes a setting. The playground replaces a `continued` move of the same control, so that its timeline gets one chapter.
+pub(super) fn change_setting(
+    deck: &mut Deck,
+    activity: &mut Activity,
+    setting: &Setting,
+    motion: Motion,
+    continued: Option<&Checkpoint>,
+) -> Result<(), Refusal> {
+    let response = Response::of(deck, activity);
+    let mut change = Change::of(deck, setting);
+    let shown = deck.stage.tuned_config(&deck.run);
+    let wanted = change.change.apply(&shown);
+    if wanted != shown {
+        if response == Response::RightSide {
+            return deck.change_right_side(&change.change);
+        }
+        let is_playground = activity.is_playground(&deck.run);
+        if let Some(before) = continued.filter(|_| is_playground) {
+            before.rewind(deck, activity)?;
+        }
+        guide::leave_balance(deck, activity);
+        turn::wait_for(deck, activity, &Turn::Next);
+        // The clock has moved, so other settings than the shown ones may be in force.
+        let now = deck.run.snapshot().config.clone();
+        if is_playground && change.change.apply(&now) != wanted {
+            change.change = ConfigChange::between(&now, &wanted);
+        }
+        if change.change.apply(&now) == now {
+            deck.playback.say(change.sentence());
+        } else {
+            turn::act_and_play(deck, activity, motion, |deck, _| change.make(deck))?;
+        }
+    }
+    if response == Response::WorstCase {
+        views::show_worst_case(deck, activity);
+    }
+    Ok(())
+}
+
+/// Ends a comparison before an action. The controls show the right side's settings, so the run takes those.
+pub(super) fn adopt_right_side(deck: &mut Deck, activity: &mut Activity) -> Result<(), Refusal> {
+    let Some(shown) = deck.stage.comparison().map(Comparison::config) else { return Ok(()) };
+    turn::wait_for(deck, activity, &Turn::Next);
+    let now = deck.run.snapshot().config.clone();
+    let change = ConfigChange::between(&now, &shown);
+    if change.apply(&now) != now {
+        deck.act(Act::Set(change))?;
+        deck.play_out(activity.extent(&deck.run), Motion::Jumps);
+    }
+    Ok(())
+}

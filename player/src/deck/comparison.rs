@@ -1,0 +1,110 @@
+//! Opening, changing and ending a comparison.
+
+use super::Deck;
+use crate::refusal::Refusal;
+use crate::stage::Picture;
+use crate::stage::compared::Compared;
+use ringside_scene::compare::{Comparison, Progress};
+use ringside_sim::ConfigChange;
+
+/// The number of phases in a chapter of a comparison's timeline.
+const PHASES_PER_CHAPTER: f64 = 1_000.0;
+
+impl Deck {
+    /// Compares the latest story from position `origin` on, and goes to the comparison's point. `versus` lists the changed settings;
+    /// without it, the suggested change is used, or else the most instructive one. The error is a clause.
+    pub(crate) fn compare(&mut self, origin: u64, versus: Option<&str>) -> Result<(), String> {
+        self.end_comparison();
+        self.skip_to_outcome();
+        self.playback.stop();
+        let versus = versus.or(self.run.remedy()).map(str::to_owned);
+        let comparison = Comparison::new(self.run.simulation(), origin, versus.as_deref())?;
+        // When the comparison ends, the clock should return to an outcome, not to the middle of the story.
+        let left = |stop| comparison.spots(self.run.recording(), Progress::at(stop))[0];
+        let has_seen_point = self.run.position() >= left(comparison.point()).position;
+        let return_spot = if has_seen_point { self.run.spot() } else { left(comparison.last()) };
+        self.open_comparison(Compared::new(comparison, return_spot));
+        Ok(())
+    }
+
+    /// As [`Deck::compare`], for the whole story.
+    pub(crate) fn compare_story(&mut self, versus: Option<&str>) -> Result<(), Refusal> {
+        if self.run.is_preloaded() {
+            while self.run.last_step().is_none() && self.playback.run_a_slice(&mut self.run) {}
+        }
+        self.compare(self.run.origin(), versus).map_err(|why| Refusal::because("There is no comparison", why))
+    }
+
+    pub(crate) fn open_comparison(&mut self, mut compared: Compared) {
+        self.playback.stop();
+        compared.go_to_point(&mut self.run);
+        self.stage.show(Picture::Compared(Box::new(compared)));
+        self.playback.say("");
+    }
+
+    /// Ends the comparison, if there is one. The clock goes back to where it stood.
+    pub(crate) fn end_comparison(&mut self) {
+        if let Some(spot) = self.stage.compared().map(Compared::return_spot) {
+            self.playback.stop();
+            self.run.move_to_spot(spot);
+            self.stage.show(Picture::Run);
+        }
+    }
+
+    /// Changes settings of the right side, and goes to the new point.
+    pub(crate) fn change_right_side(&mut self, change: &ConfigChange) -> Result<(), Refusal> {
+        let Some(compared) = self.stage.compared() else { return Ok(()) };
+        let changed = compared.with_change(self.run.recording(), change);
+        self.open_comparison(changed.map_err(|why| Refusal::because("There is no such comparison", why))?);
+        Ok(())
+    }
+
+    /// Makes a change to the run, and compares the new story as the old one was. An embed's comparison is its author's, so it stays.
+    pub(crate) fn on_both_sides(
+        &mut self,
+        change: impl FnOnce(&mut Self) -> Result<(), Refusal>,
+    ) -> Result<(), Refusal> {
+        let versus = self.stage.versus();
+        self.end_comparison();
+        change(self)?;
+        versus.map_or(Ok(()), |versus| self.compare_story(Some(&versus)))
+    }
+
+    /// Pauses the comparison at a moment.
+    pub(crate) fn go_to_progress(&mut self, progress: Progress) {
+        self.playback.halt();
+        if let Some(compared) = self.stage.compared_mut() {
+            compared.go_to(&mut self.run, progress);
+        }
+    }
+
+    /// Pauses the comparison at a place on its timeline, in chapters.
+    pub(crate) fn scrub_comparison(&mut self, reached: f64) {
+        if let Some(comparison) = self.stage.comparison() {
+            let mut progress = Progress::at((reached as usize).min(comparison.last()));
+            progress.elapsed = comparison.span(progress.stop) * reached.fract();
+            self.go_to_progress(progress);
+        }
+    }
+
+    /// The [phase](crate::Bookmark::phase) of the picture; `None` if the clock's place alone identifies the picture.
+    pub(crate) fn phase(&self) -> Option<u32> {
+        let Some((comparison, progress)) = self.stage.compared_progress(&self.run) else {
+            let step = self.playback.narrated_step(&self.run)?;
+            return self.run.story().phase_number(self.run.recording(), step);
+        };
+        let by_clock = comparison.progress(self.run.spot());
+        let share = progress.elapsed / comparison.span(progress.stop).max(1.0);
+        let within_chapter = (share * PHASES_PER_CHAPTER).ceil().min(PHASES_PER_CHAPTER - 1.0);
+        let differs = by_clock.stop != progress.stop || by_clock.elapsed != progress.elapsed.floor();
+        differs.then_some((progress.stop as f64 * PHASES_PER_CHAPTER + within_chapter) as u32)
+    }
+
+    pub(crate) fn go_to_phase(&mut self, phase: u32) {
+        if self.stage.comparison().is_some() {
+            self.scrub_comparison(f64::from(phase) / PHASES_PER_CHAPTER);
+        } else {
+            self.playback.go_to_phase(&mut self.run, phase);
+        }
+    }
+}

@@ -1,0 +1,243 @@
+//! The state in which a session was left, as a link or a saved visit holds it.
+
+use super::{Entry, History};
+use crate::actions::{challenge, clock, guide, lesson, views};
+use crate::activity::Activity;
+use crate::activity::answers::Answers;
+use crate::activity::guide::Course;
+use crate::deck::Deck;
+use crate::playback::{Motion, To};
+use crate::refusal::Refusal;
+use crate::scenes::Scenes;
+use ringside_scene::StageView;
+use ringside_scene::compare::story_end;
+use ringside_sim::lesson::Spot;
+use ringside_sim::share::link::{FileLink, Place};
+use ringside_sim::{Act, Placed, Recording, ScenarioFile};
+
+/// A run, and what the stage shows of it. See [`Session::bookmark`](crate::Session::bookmark) and
+/// [`Intent::Resume`](crate::Intent::Resume).
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Bookmark {
+    /// The run, and the clock's place in it.
+    pub link: FileLink,
+    /// See [`Recording::picked`].
+    pub picked: Vec<usize>,
+    /// Distinguishes pictures that have the same place of the clock. It is the [step](ringside_scene::Story::phase_number) of a request or,
+    /// while the left side of a comparison waits for the right, the place on its timeline in thousandths of a chapter.
+    pub phase: Option<u32>,
+    /// The index of a lesson's stop, for a link without a place.
+    pub stop: Option<usize>,
+    /// The key of the next request; `None` for that of the last manual request, or else the scenario's first.
+    pub key: Option<String>,
+    /// Whether the stage shows where that key lives.
+    pub looks_up: bool,
+    /// The settings of a comparison's right side.
+    pub versus: Option<String>,
+    /// The reader's settings in a challenge. `link` then has the challenge's own file.
+    pub tune: Option<String>,
+    /// See [`Session::picked_view`](crate::Session::picked_view).
+    pub view: Option<StageView>,
+    /// Whether the Guarantees view covers the stage.
+    pub shows_guarantees: bool,
+    /// Whether the visitor is in the workbench.
+    pub is_workbench: bool,
+}
+
+/// What a reload keeps besides the bookmark.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Past {
+    /// The file that *Start over* returns to; `None` for that of the bookmark.
+    pub opened: Option<ScenarioFile>,
+    /// The last actions, oldest first: the label of each, and what was there before it.
+    pub actions: Vec<(String, Bookmark)>,
+    /// The answers in a lesson.
+    pub answers: Answers,
+}
+
+impl Bookmark {
+    pub(crate) fn of(deck: &Deck, activity: &Activity) -> Self {
+        let Deck { run, stage, .. } = deck;
+        let mut link = FileLink::to_run(run.name().map(str::to_owned), run.recording(), Some(run.place()));
+        let tune =
+            activity.challenge().and_then(|challenge| challenge.changed_design(run)).map(ToString::to_string);
+        if tune.is_some() {
+            link.file = run.file().clone();
+            link.acts.clear();
+        }
+        // An author's callouts may not be true under a reader's choices.
+        if stage.tuning().is_some_and(|tuning| !tuning.is_of_last_stop() && !tuning.choices().is_empty()) {
+            link.file = link.file.without_callouts();
+        }
+        let mut bookmark = Self {
+            link,
+            picked: run.recording().picked().to_vec(),
+            phase: deck.phase(),
+            stop: None,
+            key: None,
+            looks_up: stage.looks_up(),
+            versus: stage.versus(),
+            tune,
+            view: Scenes::of(deck, activity).chosen_view(),
+            shows_guarantees: stage.shows_guarantees(),
+            is_workbench: activity.is_workbench(),
+        };
+        let key = stage.key(run);
+        let is_usual = key == bookmark.usual_key().unwrap_or_else(|| run.first_key());
+        bookmark.key = (bookmark.looks_up || !is_usual).then(|| key.to_owned());
+        bookmark
+    }
+
+    pub(super) fn typed_key(&self) -> Option<String> {
+        self.key.as_deref().or(self.usual_key()).map(str::to_owned)
+    }
+
+    /// The key of the last manual request.
+    fn usual_key(&self) -> Option<&str> {
+        fn key(placed: &Placed) -> Option<&str> {
+            if let Act::Operation(request) = &placed.act { Some(request.key.as_str()) } else { None }
+        }
+        self.link.acts.iter().rev().find_map(key)
+    }
+}
+
+impl History {
+    /// The history after a reload, from [`Past::actions`].
+    pub(crate) fn of_saved(actions: Vec<(String, Bookmark)>) -> Self {
+        let entries =
+            actions.into_iter().map(|(label, bookmark)| Entry { label, bookmark, checkpoint: None });
+        Self { entries: entries.collect(), ..Self::default() }
+    }
+
+    /// What a reload keeps besides the bookmark, with at most this many actions.
+    pub(crate) fn past(&self, opened: &ScenarioFile, answers: &Answers, actions: usize) -> Past {
+        let last = &self.entries[self.entries.len().saturating_sub(actions)..];
+        Past {
+            opened: Some(opened.clone()),
+            actions: last.iter().map(|entry| (entry.label.clone(), entry.bookmark.clone())).collect(),
+            answers: answers.clone(),
+        }
+    }
+
+    /// Replaces the run by that of a bookmark, and shows what the bookmark was left at.
+    pub(super) fn reopen(
+        &self,
+        deck: &mut Deck,
+        activity: &mut Activity,
+        bookmark: &Bookmark,
+        motion: Motion,
+    ) -> Result<(), Refusal> {
+        let mut recording = Recording::open(bookmark.link.file.clone(), bookmark.link.acts.clone());
+        recording.mark_picked(bookmark.picked.iter().copied());
+        deck.replace_recording(recording);
+        if let Some(challenge) = activity.challenge_mut() {
+            challenge.start_over().map_err(Refusal::failed)?;
+        }
+        self.resume(deck, activity, bookmark, motion);
+        deck.stage.leave_worst_case();
+        Ok(())
+    }
+
+    /// Shows what a bookmark of the current run was left at. A part that cannot be shown becomes a warning.
+    pub(crate) fn resume(
+        &self,
+        deck: &mut Deck,
+        activity: &mut Activity,
+        bookmark: &Bookmark,
+        motion: Motion,
+    ) {
+        let tuned = bookmark.tune.as_ref().map_or(Ok(()), |tune| challenge::tune_all(deck, activity, tune));
+        let mut result =
+            tuned.map_err(|why| Refusal::because("The settings of this link cannot be used", why));
+        deck.stage.set_key_text(bookmark.typed_key());
+        self.go_to_place(deck, activity, bookmark, motion);
+        views::pick(deck, activity, bookmark.view);
+        if bookmark.shows_guarantees {
+            views::show_guarantees(deck);
+        } else if let Some(versus) = &bookmark.versus {
+            let compared = resume_comparison(deck, activity, bookmark, versus);
+            if compared.is_ok() {
+                self.go_to_place(deck, activity, bookmark, motion);
+            }
+            result = result.and(compared);
+        } else if bookmark.looks_up {
+            activity.end_tour(deck);
+            views::look_up(deck);
+        }
+        if let Err(refusal) = result {
+            clock::pause(deck, activity);
+            deck.playback.warn(refusal.to_string());
+        }
+    }
+
+    /// Moves the clock to a bookmark's place and phase.
+    fn go_to_place(&self, deck: &mut Deck, activity: &mut Activity, bookmark: &Bookmark, motion: Motion) {
+        match bookmark.link.place {
+            Some(Place::Moment(at)) => deck.playback.head_for(&mut deck.run, To::Time(at)),
+            Some(Place::Event(position)) => go_to_event(deck, position),
+            None if let Some(stop) = bookmark.stop => lesson::resume(deck, stop),
+            None if deck.run.is_preloaded() && deck.stage.comparison().is_none() => {
+                guide::begin_opening(deck, activity, motion);
+            }
+            None => {
+                let is_plain =
+                    !activity.is_workbench() && bookmark.link.acts.is_empty() && bookmark.versus.is_none();
+                if let Some(challenge) = activity.challenge().filter(|_| is_plain) {
+                    challenge::show_attempt(deck, challenge);
+                }
+            }
+        }
+        // The phase of a comparison means something else than that of a single run.
+        let has_its_picture = bookmark.versus.is_some() == deck.stage.comparison().is_some();
+        let Some(phase) = bookmark.phase.filter(|_| has_its_picture) else { return };
+        deck.go_to_phase(phase);
+        // Before the visitor's first action, *Next* goes on through the opening as it did before the reload.
+        if deck.run.is_preloaded()
+            && self.entries.is_empty()
+            && let Some(course) = Course::of_opening(deck.run.recording())
+        {
+            activity.follow(deck, course);
+        }
+    }
+}
+
+fn go_to_event(deck: &mut Deck, position: u64) {
+    let Deck { run, playback, .. } = deck;
+    playback.head_for(run, To::Event(position));
+    // A link names an event if the next one is due at once, as after a stop at which the reader has acted.
+    let next = position.saturating_add(1).min(run.recording().len());
+    let spot = Spot { position, at: run.recording().trace().time_of(next) };
+    if run.spots().contains(&Some(spot)) {
+        run.move_to_spot(spot);
+    }
+}
+
+/// Opens the comparison from the end of the visitor's actions, since ending it returns there. The bookmark's place may lie earlier.
+fn resume_comparison(
+    deck: &mut Deck,
+    activity: &Activity,
+    bookmark: &Bookmark,
+    versus: &str,
+) -> Result<(), Refusal> {
+    let last_action = bookmark.link.acts.last().map(|last| last.after + 1);
+    if let Some(last_action) = last_action.filter(|last| *last > deck.run.position())
+        && go_past_story(deck)
+        && last_action == deck.run.position()
+    {
+        deck.play_out_from(last_action, activity.extent(&deck.run), Motion::Jumps);
+    }
+    deck.compare_story(Some(versus))
+}
+
+/// Goes past the latest story and all manual actions. Returns false, and stays, if the story is too long to compare.
+fn go_past_story(deck: &mut Deck) -> bool {
+    let origin = deck.run.origin();
+    let Ok(end) = story_end(deck.run.simulation(), origin) else { return false };
+    let end = deck.run.recording().acts().last().map_or(end, |last| end.max(last.after + 1));
+    if end > deck.run.position() {
+        deck.playback.go_to(&mut deck.run, end);
+    }
+    true
+}

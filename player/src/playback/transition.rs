@@ -1,0 +1,71 @@
+//! The way from one stop of a topic to the next. It has one caption, and belongs to the stop that it leads to.
+
+use super::{Playback, reading};
+use crate::run::Run;
+use ringside_core::Kind;
+use ringside_scene::{StageView, markdown};
+use ringside_sim::{MessageRecord, What};
+use std::ops::RangeInclusive;
+
+impl Playback {
+    /// The index of the stop that the clock is on its way to; `None` while it rests at a stop, and after the last one.
+    pub(crate) fn stop_ahead(&self, run: &Run) -> Option<usize> {
+        let lesson = run.lesson().filter(|_| self.playing || run.stop_here().is_none())?;
+        Some(run.lesson_step()).filter(|next| *next < lesson.stops.len())
+    }
+
+    /// Plays the way to a stop under one caption, and not faster than that can be read.
+    pub(crate) fn keep_one_caption(&mut self, run: &Run, stop: usize) {
+        let caption = said_on_the_way(run, stop).unwrap_or_default();
+        self.one_caption = Some(reading(&markdown::plain(&caption), ""));
+    }
+}
+
+/// The Markdown of the caption on the way to a stop: what the steps on the way say, or else the text of the stop.
+pub(crate) fn caption(run: &Run, stop: usize) -> Option<String> {
+    said_on_the_way(run, stop).or_else(|| Some(run.lesson()?.stops[stop].say.clone()))
+}
+
+/// The view on the way to a stop, if that stop and the one before it have the same view.
+pub(crate) fn view(run: &Run, stop: usize) -> Option<StageView> {
+    let view = run.file().view_at(stop)?;
+    (run.file().view_at(stop.checked_sub(1)?) == Some(view)).then(|| StageView::named(view))?
+}
+
+/// Whether the way to a stop shows a message in flight. Only one side of a comparison could play, so the clock jumps from a stop
+/// with a comparison, and to one whose own text would be the caption.
+pub(crate) fn has_motion(run: &Run, stop: usize) -> bool {
+    let Some(way) = way_to(run, stop) else { return true };
+    let file = run.file();
+    let shows_gossip = file.view_at(stop).and_then(StageView::named) == Some(StageView::GOSSIP);
+    let is_shown = |message: &MessageRecord| {
+        message.sent_at <= *way.end()
+            && message.fate.is_none_or(|fate| fate.position >= *way.start())
+            && (shows_gossip || message.envelope.message.kind() != Kind::Gossip)
+    };
+    let compares = file.versus_at(stop - 1).is_some()
+        || file.versus_at(stop).is_some() && said_on_the_way(run, stop).is_none();
+    !compares && run.recording().trace().messages.iter().any(is_shown)
+}
+
+/// The positions of the events between a stop and the one before it.
+fn way_to(run: &Run, stop: usize) -> Option<RangeInclusive<u64>> {
+    let spots = run.spots();
+    let from = (*spots.get(stop.checked_sub(1)?)?)?;
+    let to = (*spots.get(stop)?)?;
+    Some(from.position + 1..=to.position)
+}
+
+/// What the steps on the way to a stop say. `None` also if no message arrives on the way, which is then too short for a text of its own.
+fn said_on_the_way(run: &Run, stop: usize) -> Option<String> {
+    let way = way_to(run, stop)?;
+    let trace = run.recording().trace();
+    trace.messages.iter().find(|message| message.fate.is_some_and(|fate| way.contains(&fate.position)))?;
+    let steps = &run.recording().scenario().steps;
+    let acts = trace.acts().filter(|(position, _)| way.contains(position));
+    let says = acts.filter_map(|(_, event)| {
+        let What::Act { step, .. } = event.what else { return None };
+        steps.get(step? as usize)?.say.as_deref()
+    });
+    Some(says.map(str::trim).collect::<Vec<_>>().join(" ")).filter(|said| !said.is_empty())
+}

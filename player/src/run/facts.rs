@@ -1,0 +1,107 @@
+//! What the controls need to know about a run and the clock's place in it.
+
+use super::Run;
+use ringside_core::{NodeId, RequestId};
+use ringside_scene::{Selection, Thing};
+use ringside_sim::names::node_name;
+use ringside_sim::share::link::Place;
+use ringside_sim::{Act, Deed, MessageId, NodeState, What};
+
+/// Simulating more events than this takes noticeably long.
+const NOTICED: u64 = 2_000;
+/// Copying the records of more events than this takes noticeably long.
+const NOTICED_COPIES: u64 = 40_000;
+
+impl Run {
+    /// The position of the scenario's last step; `None` if it has no steps, or the last is not simulated yet.
+    pub(crate) fn last_step(&self) -> Option<u64> {
+        let last = self.recording().scenario().steps.len().checked_sub(1)? as u32;
+        let mut acts = self.recording().trace().acts();
+        acts.find(|(_, event)| matches!(event.what, What::Act { step, .. } if step == Some(last)))
+            .map(|(position, _)| position)
+    }
+
+    /// The position at which the story and its timeline begin.
+    pub(crate) fn origin(&self) -> u64 {
+        self.is_preloaded().then(|| self.last_step()).flatten().unwrap_or(0)
+    }
+
+    /// The clock's place as a link encodes it: the time or, if only some events of that time have happened, the event count.
+    pub(crate) fn place(&self) -> Place {
+        let is_whole_moment = self.recording().position_at(self.time()) == self.position();
+        if is_whole_moment { Place::Moment(self.time()) } else { Place::Event(self.position()) }
+    }
+
+    /// The key of the scenario's first request; without one, the first key that the file places or preloads.
+    pub(crate) fn first_key(&self) -> &str {
+        let requested = self.opened().steps.iter().filter_map(|step| {
+            if let Act::Operation(operation) = &step.act { Some(&operation.key) } else { None }
+        });
+        let placed = self.file().ring_options().keys().map(|(key, _)| key);
+        let preloaded = self.file().data().iter().map(|(key, _)| key);
+        requested.chain(placed).chain(preloaded).next().map_or("cart", |key| key.as_str())
+    }
+
+    /// The part of a selection that exists in this run: another run may have had more nodes, requests and messages.
+    pub(crate) fn existing(&self, selection: &Selection) -> Selection {
+        let trace = self.recording().trace();
+        let has_node = |node: &NodeId| self.has_node(*node);
+        let has_message = |id: &MessageId| (id.0 as usize) < trace.messages.len();
+        let has_request = |request: &RequestId| trace.op(*request).is_some();
+        let mut selection = selection.clone();
+        selection.node = selection.node.filter(has_node);
+        selection.message = selection.message.filter(has_message);
+        selection.request = selection.request.filter(has_request);
+        selection.rumour = selection.rumour.filter(|rumour| has_node(&rumour.of));
+        selection.hover = selection.hover.filter(|thing| match thing {
+            Thing::Node(id) => has_node(id),
+            Thing::Message(id) => has_message(id),
+            Thing::Request(id) => has_request(id),
+            Thing::Key(_) => true,
+        });
+        selection
+    }
+
+    pub(crate) fn has_node(&self, node: NodeId) -> bool {
+        node.index() < self.recording().setup().names.len()
+    }
+
+    /// Whether the run has a manual action or a second branch.
+    pub(crate) fn is_touched(&self) -> bool {
+        self.branches().len() > 1 || !self.recording().acts().is_empty()
+    }
+
+    /// Whether a manual action at the clock's position would take noticeably long.
+    pub(crate) fn acts_slowly(&self) -> bool {
+        self.position() > NOTICED_COPIES || self.recording().run_again(self.position()) > NOTICED
+    }
+
+    /// Whether replaying the run up to the clock's position takes noticeably long.
+    pub(crate) fn returns_slowly(&self) -> bool {
+        self.position() > NOTICED
+    }
+
+    /// The action that applies to a message: hold if it is in flight, release if it is held, and otherwise `None`.
+    pub(crate) fn hold_or_release(&self, message: MessageId) -> Option<Deed> {
+        let record = self.recording().trace().messages.get(message.0 as usize)?;
+        let position = self.position();
+        let has_ended = record.fate.is_some_and(|fate| fate.position <= position);
+        let deed = if record.way(position).is_none() { Deed::Release } else { Deed::Hold };
+        (record.sent_at <= position && !has_ended).then_some(deed)
+    }
+
+    /// The name for the next node to join: a joiner of the scenario that is not a member now, or else the first unused default name.
+    pub(crate) fn next_name(&self) -> String {
+        let setup = self.recording().setup();
+        let mut joiners = setup.nodes().skip(setup.founding().count());
+        match joiners.find(|node| self.has_left(*node)) {
+            Some(joiner) => setup.name(joiner).to_owned(),
+            None => (0..).map(node_name).find(|name| !setup.names.contains(name)).unwrap_or_default(),
+        }
+    }
+
+    /// Whether a node is outside the cluster where the clock stands. A node that has not joined yet is too.
+    pub(crate) fn has_left(&self, node: NodeId) -> bool {
+        self.snapshot().nodes.get(node.index()).is_some_and(|node| node.state == NodeState::Left)
+    }
+}

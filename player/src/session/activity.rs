@@ -1,0 +1,190 @@
+//! What a host reads of the visitor's activity: the playground's guide, the workbench, a lesson, a topic or a challenge.
+
+use super::Session;
+use crate::activity::answers::Answers;
+use crate::activity::challenge::ChallengeState;
+use crate::activity::lesson_step::{self, LessonStep, Reader};
+use crate::activity::workbench::Sender;
+use crate::playback::transition;
+use ringside_core::{Key, NodeId};
+use ringside_scene::Selection;
+use ringside_scene::narrate::Sentence;
+use ringside_sim::Act;
+use ringside_sim::challenge::Design;
+use ringside_sim::lesson::{Lesson, Question, Spot, Stop};
+
+impl Session {
+    const fn reader<'b>(&self, answers: &'b Answers) -> Reader<'_, 'b> {
+        Reader { deck: &self.deck, verdicts: &self.verdicts, answers }
+    }
+
+    /// Whether the visitor has the playground's controls, and not those of a lesson, a challenge, the workbench or an embed.
+    pub const fn is_playground(&self) -> bool {
+        self.activity.is_playground(&self.deck.run)
+    }
+
+    /// Whether [`Seek::Next`](crate::Seek::Next) has somewhere to go.
+    pub fn has_next(&self) -> bool {
+        self.activity.has_next(&self.deck)
+    }
+
+    /// The number of stops that the running experiment has reached, and the number of all its stops.
+    pub fn experiment_progress(&self) -> Option<(usize, usize)> {
+        self.activity.experiment_progress(&self.deck)
+    }
+
+    /// Whether the guide goes on by itself, while the clock stands at each step.
+    pub fn is_touring(&self) -> bool {
+        self.activity.is_touring(&self.deck)
+    }
+
+    /// The caption of the opening's last step, while the clock stands there.
+    pub fn invitation(&self) -> Option<Sentence> {
+        self.activity.invitation(&self.deck)
+    }
+
+    /// What the last action did before it began. An experiment says so up to its first stop.
+    pub fn prelude(&self) -> Option<&'static str> {
+        self.activity.prelude(&self.deck)
+    }
+
+    /// Whether the visitor is in the workbench.
+    pub const fn is_workbench(&self) -> bool {
+        self.activity.is_workbench()
+    }
+
+    /// How the next request is sent. Outside the workbench, that is the default.
+    pub fn sender(&self) -> Sender {
+        self.activity.sender()
+    }
+
+    /// The nodes chosen for one side of a new partition; `None` while none is being made.
+    pub fn chosen_side(&self) -> Option<&[NodeId]> {
+        self.activity.chosen_side()
+    }
+
+    /// The lesson that the run on the page belongs to.
+    pub fn lesson(&self) -> Option<&Lesson> {
+        self.deck.run.lesson()
+    }
+
+    /// The places of the lesson's stops in this run, as far as it is simulated.
+    pub fn spots(&self) -> Vec<Option<Spot>> {
+        self.deck.run.spots().to_vec()
+    }
+
+    /// The number of stops that the clock has reached. The last of them is the visitor's current step.
+    pub fn lesson_step(&self) -> usize {
+        self.deck.run.lesson_step()
+    }
+
+    /// The last stop that the clock has reached, with its index.
+    pub fn stop(&self) -> Option<(usize, &Stop)> {
+        self.deck.run.stop()
+    }
+
+    /// The stop at exactly this moment.
+    pub fn stop_here(&self) -> Option<&Stop> {
+        self.lesson()?.stops.get(self.deck.run.stop_here()?)
+    }
+
+    /// Whether this stop, or the next one if none is given, is not simulated yet, so that going there may take long.
+    pub fn is_far(&self, number: Option<usize>) -> bool {
+        self.deck.run.is_far(number)
+    }
+
+    /// The key of the scenario's next request, if the current task is to select nodes; otherwise `None`.
+    pub fn key_ahead(&self) -> Option<Key> {
+        self.deck.run.key_ahead()
+    }
+
+    /// Whether every action that a stop asks for was performed manually, whatever its effect.
+    pub fn has_tried(&self, number: usize) -> bool {
+        self.deck.run.has_tried(number)
+    }
+
+    /// The reader's answers; none outside a lesson.
+    pub fn answers(&self) -> &Answers {
+        self.activity.answers()
+    }
+
+    /// The step that the clock has reached; `None` before the first stop, or without a lesson.
+    pub fn current_step(&self, answers: &Answers) -> Option<LessonStep<'_>> {
+        self.reader(answers).current_step()
+    }
+
+    /// Whether the task of a stop is done; `None` if it has no task.
+    pub fn is_task_done(&self, number: usize, answers: &Answers) -> Option<bool> {
+        self.reader(answers).is_task_done(number)
+    }
+
+    /// Whether playback is paused at the lesson's end, or at its last step with no attempt at the task still to play out.
+    pub fn is_lesson_over(&self, answers: &Answers) -> bool {
+        self.reader(answers).is_at_end()
+    }
+
+    /// The label of the forward button: "Skip" while playing, `at_end` once the lesson is over, and otherwise "Next".
+    pub fn forward_label<'a>(&self, answers: &Answers, at_end: &'a str) -> &'a str {
+        self.reader(answers).forward_label(at_end)
+    }
+
+    /// [`LessonStep::verdict`] in the author's words.
+    pub fn verdict_on(&self, question: &Question, chosen: u32) -> String {
+        lesson_step::verdict(&self.recording().file().look().words, question, chosen)
+    }
+
+    /// The nodes that the current task asks for, until the reader has selected them.
+    pub fn nodes_to_select(&self, answers: &Answers) -> Option<&[NodeId]> {
+        lesson_step::nodes_to_select(&self.deck.run, answers)
+    }
+
+    /// The label of the button for one action of a task.
+    pub fn task_button(&self, act: &Act) -> String {
+        lesson_step::task_button(self.recording(), act)
+    }
+
+    /// Adds the current key to a selection, and flags what the picture must hide so as not to reveal an answer. `typed` is the key to show
+    /// before the first request.
+    pub fn complete_selection(&self, selection: Selection, answers: &Answers, typed: &str) -> Selection {
+        lesson_step::complete_selection(&self.deck.run, selection, answers, typed)
+    }
+
+    /// Whether it shows a topic.
+    pub const fn is_topic(&self) -> bool {
+        self.activity.is_topic()
+    }
+
+    /// The visitor's choices in a topic, such as `r=2 w=1`, `down=A,C` or `token.F=60`. Empty without any.
+    pub fn topic_choices(&self) -> String {
+        self.activity.written_choices(self.opened_file())
+    }
+
+    /// The number of the stop that a topic shows or is on its way to, from 1.
+    pub fn topic_step(&self) -> usize {
+        self.lesson_step() + usize::from(self.scenes().stop_ahead().is_some())
+    }
+
+    /// The Markdown of a topic's caption. Between two stops, that is what the steps on the way say, or else the text of the next stop.
+    /// `None` outside a topic, and where the visitor's choice needs a generated caption.
+    pub fn topic_caption(&self) -> Option<String> {
+        match self.scenes().stop_ahead() {
+            Some(next) => transition::caption(&self.deck.run, next),
+            None => self.current_step(self.answers()).filter(|_| self.is_topic())?.say.map(str::to_owned),
+        }
+    }
+
+    /// The state of the challenge; `None` without one.
+    pub fn challenge(&self) -> Option<ChallengeState<'_>> {
+        Some(self.activity.challenge()?.state(&self.deck.run))
+    }
+
+    /// The reader's settings, if the run on the stage is theirs and they are not the file's own.
+    pub fn design(&self) -> Option<&Design> {
+        self.activity.challenge()?.changed_design(&self.deck.run)
+    }
+
+    /// Whether [`Intent::Watch`](crate::Intent::Watch) has begun a search that is not over.
+    pub fn is_searching(&self) -> bool {
+        self.activity.challenge().is_some_and(|challenge| challenge.is_searching(&self.deck))
+    }
+}

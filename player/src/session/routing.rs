@@ -1,0 +1,198 @@
+//! Routes each intent to its handler, with the parts that the handler needs.
+
+use super::Session;
+use crate::actions::rings::RingChange;
+use crate::actions::seek::Seek;
+use crate::actions::{Action, challenge, choices, clock, lesson, response, seek, views};
+use crate::activity::answers::Answer;
+use crate::activity::challenge::Reply;
+use crate::history::bookmark::Bookmark;
+use crate::intent::Intent;
+use crate::refusal::Refusal;
+use ringside_core::NodeId;
+use ringside_sim::tuning::Choices;
+
+impl Session {
+    /// Carries out an intent.
+    ///
+    /// # Errors
+    /// Why it is not possible now. The session is then as it was.
+    pub fn handle(&mut self, intent: impl Into<Intent>) -> Result<(), Refusal> {
+        let intent = intent.into();
+        let meant = if self.is_topic() { self.meant_in_topic(intent)? } else { Some(intent) };
+        let Some(intent) = meant else { return Ok(()) };
+        self.route(intent)?;
+        self.activity.forget_missing_nodes(&self.deck.run);
+        // The offer below covers a stop that the intent has reached.
+        self.deck.playback.take_stop_reached();
+        choices::offer_at_last_stop(&mut self.deck, &self.activity);
+        // Before its first stop, a lesson begins again.
+        if self.lesson_step() == 0 && !self.is_seeking() {
+            self.activity.record(Answer::Reset);
+        }
+        Ok(())
+    }
+
+    fn route(&mut self, intent: Intent) -> Result<(), Refusal> {
+        let Self { deck, activity, history, motion, .. } = self;
+        let motion = *motion;
+        match intent {
+            Intent::Do(action) => self.carry_out(*action)?,
+            Intent::Undo => {
+                history.all_or_nothing(deck, activity, |history, deck, activity| {
+                    history.undo(deck, activity, motion)
+                })?;
+            }
+            Intent::Seek(seek) => {
+                if seek.returns_to_run(deck) {
+                    history.end_move();
+                }
+                seek::seek(deck, activity, seek, motion);
+            }
+            Intent::Speed(speed) => deck.playback.set_speed(speed),
+            Intent::Loop(true) => deck.playback.begin_looping(),
+            Intent::Loop(false) => deck.playback.end_looping(),
+            Intent::Resume(bookmark) => self.resume(&bookmark),
+            Intent::View(view) => views::pick(deck, activity, view),
+            Intent::Guarantees => self.show_guarantees(),
+            Intent::Counterexample(file, remedy) => self.open_counterexample(file, remedy),
+            Intent::Topic(Some(topic)) => self.open_topic(&topic)?,
+            Intent::Topic(None) => self.leave_topic(),
+            Intent::Touch(node) => self.touch(node)?,
+            Intent::Drag(drag) if deck.stage.tuning().is_some() => choices::drag(deck, activity, drag)?,
+            Intent::Drag(drag) => views::drag(deck, activity, drag),
+            Intent::Slide(slider) => response::slide(deck, activity, slider),
+            Intent::TypeKey(text) => views::type_key(deck, activity, text),
+            Intent::Workbench(true) => self.open_workbench(),
+            Intent::Workbench(false) => self.close_workbench(),
+            Intent::Sender(sender) => activity.set_sender(sender)?,
+            Intent::ChooseSide(side) => activity.choose_side(side)?,
+            Intent::BeginLesson => lesson::begin(deck, activity),
+            Intent::Answer(choice) => lesson::answer(deck, activity, choice)?,
+            Intent::BeginChallenge => challenge::begin(deck, activity).map_err(Refusal::failed)?,
+            Intent::Impossible => {
+                challenge::reply(deck, activity, Reply::Impossible).map_err(Refusal::failed)?;
+            }
+            Intent::Watch(requirement) => challenge::watch(deck, activity, requirement, motion),
+            Intent::BeginTuning(tune) => choices::begin(deck, activity, tune)?,
+            Intent::BeginCases(cases) => choices::begin_cases(deck, activity, cases)?,
+            Intent::Choose(picks) => choices::choose(deck, activity, picks)?,
+            Intent::ResetChoices => choices::reset(deck, activity)?,
+            Intent::Apply(acts, setup) => history.all_or_nothing(deck, activity, |_, deck, _| {
+                deck.on_both_sides(|deck| deck.apply(acts, setup.map(|setup| *setup)).map_err(Refusal::new))
+            })?,
+            Intent::Say(status) => deck.playback.say(status),
+            Intent::Warn(warning) => {
+                clock::pause_at_outcome(deck, activity);
+                deck.playback.warn(warning);
+            }
+        }
+        Ok(())
+    }
+
+    fn carry_out(&mut self, action: Action) -> Result<(), Refusal> {
+        let Self { deck, activity, history, motion, .. } = self;
+        // In a figure, a move is a choice, which Undo does not take back.
+        if let Action::Ring(RingChange::Move(what, position)) = &action
+            && deck.stage.tuning().is_some()
+        {
+            return choices::move_to(deck, activity, what.clone(), *position);
+        }
+        history.all_or_nothing(deck, activity, |history, deck, activity| {
+            history.carry_out(deck, activity, action, *motion)
+        })
+    }
+
+    fn touch(&mut self, node: Option<NodeId>) -> Result<(), Refusal> {
+        let Self { deck, activity, history, motion, .. } = self;
+        if let Some(pick) = node.and_then(|node| deck.stage.tuning()?.toggled(node)) {
+            choices::choose(deck, activity, vec![pick])
+        } else if activity.is_playground(&deck.run) && deck.stage.comparison().is_some() {
+            history.carry_out(deck, activity, Action::EndComparison, *motion)
+        } else {
+            views::touch(deck, activity, node);
+            Ok(())
+        }
+    }
+
+    fn resume(&mut self, bookmark: &Bookmark) {
+        if bookmark.is_workbench {
+            self.open_workbench();
+        } else {
+            self.close_workbench();
+        }
+        self.history.resume(&mut self.deck, &mut self.activity, bookmark, self.motion);
+        if bookmark.shows_guarantees && self.set_aside().is_some() {
+            self.show_guarantees();
+        }
+    }
+
+    pub(super) fn open_workbench(&mut self) {
+        if !self.is_workbench() {
+            self.history.end_move();
+            views::open_workbench(&mut self.deck, &mut self.activity);
+        }
+    }
+
+    pub(super) fn close_workbench(&mut self) {
+        if self.is_workbench() {
+            self.history.end_move();
+            views::close_workbench(&mut self.deck, &mut self.activity);
+        }
+    }
+
+    /// What an intent means in a topic, whose clock only goes from stop to stop and whose run nothing changes. `None` if it has no effect.
+    fn meant_in_topic(&mut self, intent: Intent) -> Result<Option<Intent>, Refusal> {
+        let step = self.lesson_step();
+        let stops = self.lesson().map_or(0, |lesson| lesson.stops.len());
+        let is_at_stop = self.stop_here().is_some();
+        Ok(match intent {
+            Intent::Seek(Seek::Play | Seek::Next | Seek::NextStop | Seek::Forward(_)) => {
+                (step < stops).then_some(Seek::NextStop.into())
+            }
+            Intent::Seek(Seek::Back(_) | Seek::PreviousStop) => {
+                Some(Seek::Stop(step.saturating_sub(1 + usize::from(is_at_stop))).into())
+            }
+            Intent::Seek(Seek::Start) => {
+                self.activity.keep_choices(Choices::default());
+                Some(Seek::Stop(0).into())
+            }
+            Intent::Seek(Seek::End | Seek::TowardsEnd) => Some(Seek::Stop(stops - 1).into()),
+            Intent::Seek(Seek::Pause | Seek::Stop(_))
+            | Intent::Topic(_)
+            | Intent::Speed(_)
+            | Intent::Say(_)
+            | Intent::Warn(_) => Some(intent),
+            Intent::Choose(_) | Intent::ResetChoices | Intent::Drag(_) | Intent::Touch(_) => {
+                self.tuning().is_some().then_some(intent)
+            }
+            Intent::Do(ref action)
+                if matches!(**action, Action::Ring(RingChange::Move(..))) && self.tuning().is_some() =>
+            {
+                Some(intent)
+            }
+            Intent::Workbench(_) | Intent::Resume(_) | Intent::Guarantees => {
+                self.leave_topic();
+                Some(intent)
+            }
+            Intent::Seek(_)
+            | Intent::Do(_)
+            | Intent::Undo
+            | Intent::View(_)
+            | Intent::Counterexample(..)
+            | Intent::Slide(_)
+            | Intent::TypeKey(_)
+            | Intent::Sender(_)
+            | Intent::ChooseSide(_)
+            | Intent::Answer(_)
+            | Intent::Impossible
+            | Intent::Watch(_)
+            | Intent::BeginLesson
+            | Intent::BeginChallenge
+            | Intent::BeginTuning(_)
+            | Intent::BeginCases(_)
+            | Intent::Loop(_)
+            | Intent::Apply(..) => return Err(Refusal::new("a topic has no such control; your cluster has")),
+        })
+    }
+}

@@ -1,0 +1,164 @@
+//! What a host reads of the stage and the controls beside it.
+
+use super::Session;
+use crate::scenes::Scenes;
+use crate::stage::sliders::Quorum;
+use crate::stage::tuning::Tuning;
+use ringside_core::Config;
+use ringside_scene::compare::{Comparison, Pair};
+use ringside_scene::narrate::Sentence;
+use ringside_scene::{Presentation, Scene, Selection, StageView, Timeline, View};
+use ringside_sim::Snapshot;
+use ringside_sim::lesson::Spot;
+use std::rc::Rc;
+
+impl Session {
+    pub(super) const fn scenes(&self) -> Scenes<'_> {
+        Scenes::of(&self.deck, &self.activity)
+    }
+
+    /// Looks at the scene where the clock stands.
+    pub fn scene<T>(&self, selection: &Selection, look: impl FnOnce(&Scene<'_>) -> T) -> T {
+        self.scenes().now(selection, look)
+    }
+
+    /// Looks at the scene at any simulated moment, as for an animation towards the clock.
+    pub fn show<T>(&self, spot: Spot, selection: &Selection, look: impl FnOnce(&Scene<'_>) -> T) -> T {
+        self.scenes().at(spot, selection, look)
+    }
+
+    /// Calls `look` with the view at the clock's position, independent of the story.
+    pub fn view<T>(&self, selection: &Selection, look: impl FnOnce(&View<'_>) -> T) -> T {
+        self.deck.run.view(self.deck.run.spot(), selection, look)
+    }
+
+    /// Calls `look` with both sides of the comparison, or of the comparison at a lesson's stop; `None` if there is neither.
+    pub fn pair<T>(&self, look: impl FnOnce(&Pair<'_>) -> T) -> Option<T> {
+        self.scenes().pair(look)
+    }
+
+    /// The selection to draw with: the part of the visitor's that exists in this run, and what a lesson adds or hides.
+    pub fn selection(&self, selected: &Selection) -> Selection {
+        self.scenes().selection(selected)
+    }
+
+    /// The caption of [`Session::staged_view`].
+    pub fn caption(&self, selection: &Selection) -> Sentence {
+        self.scenes().caption(selection)
+    }
+
+    /// The view on the stage: the visitor's pick, or else that of the story.
+    pub fn staged_view(&self, selection: &Selection) -> StageView {
+        self.scenes().staged_view(selection)
+    }
+
+    /// The view that the visitor has asked for, with a tab or a slider; `None` while the stage follows the story.
+    pub fn picked_view(&self) -> Option<StageView> {
+        self.scenes().picked_view()
+    }
+
+    /// As [`Session::picked_view`], without the views that a lesson's stops bring: a link must not keep those.
+    pub fn chosen_view(&self) -> Option<StageView> {
+        self.scenes().chosen_view()
+    }
+
+    /// The chapters from position `origin` on, or those of the comparison.
+    pub fn timeline(&self, origin: u64) -> Timeline {
+        self.activity.timeline(&self.deck, origin)
+    }
+
+    /// A number that changes whenever the stage turns to something else, such as another sketch or comparison.
+    pub const fn stage_revision(&self) -> u64 {
+        self.deck.stage.revision()
+    }
+
+    /// Whether the stage shows the worst case for the settings, on the ring or in the Quorum view.
+    pub fn shows_worst_case(&self) -> bool {
+        self.scenes().shows_worst_case()
+    }
+
+    /// Whether the Guarantees view covers the stage.
+    pub const fn shows_guarantees(&self) -> bool {
+        self.deck.stage.shows_guarantees()
+    }
+
+    /// Whether an embed still shows its first picture.
+    pub const fn shows_still(&self) -> bool {
+        self.deck.stage.still().is_some()
+    }
+
+    /// Whether a sketch is shown in place of the run.
+    pub const fn is_sketching(&self) -> bool {
+        self.deck.stage.is_sketching()
+    }
+
+    /// The text of the field for the key: what was typed, or else the scenario's first key.
+    pub fn key_text(&self) -> &str {
+        self.deck.stage.key_text(&self.deck.run)
+    }
+
+    /// The key of the next request. Spaces around a typed key cannot be seen, so they do not belong to it.
+    pub fn key(&self) -> &str {
+        self.deck.stage.key(&self.deck.run)
+    }
+
+    /// Whether the stage shows where that key lives, instead of the story.
+    pub const fn looks_up(&self) -> bool {
+        self.deck.stage.looks_up()
+    }
+
+    /// The comparison that is shown.
+    pub fn comparison(&self) -> Option<&Comparison> {
+        self.deck.stage.comparison()
+    }
+
+    /// A number that changes whenever the settings of the comparison's right side change.
+    pub fn comparison_revision(&self) -> Option<u64> {
+        self.comparison().map(|_| self.stage_revision())
+    }
+
+    /// Whether a changed setting would be shown by a comparison.
+    pub fn compares_settings(&self) -> bool {
+        self.comparison().is_some()
+    }
+
+    /// The world that the next action meets: where the clock stands or, in a comparison, where it returns to.
+    pub fn own_snapshot(&self) -> Rc<Snapshot> {
+        self.deck.run.snapshot_at(self.deck.stage.own_spot(&self.deck.run).position)
+    }
+
+    /// The slider that is being dragged, and its value.
+    pub const fn previewed(&self) -> Option<(Quorum, u32)> {
+        self.deck.stage.slider()
+    }
+
+    /// The settings that the controls change: those where the clock stands, or those of the right side of a comparison.
+    pub fn tuned_config(&self) -> Config {
+        self.deck.stage.tuned_config(&self.deck.run)
+    }
+
+    /// [`Session::tuned_config`], with the value of the slider that is being dragged.
+    pub fn shown_config(&self) -> Config {
+        self.deck.stage.shown_config(&self.deck.run)
+    }
+
+    /// The replicas that requests use under [`Session::shown_config`]: fewer than N while the new ones lack their copies.
+    pub fn replicas_in_use(&self) -> u32 {
+        self.deck.stage.replicas_in_use(&self.deck.run)
+    }
+
+    /// Why requests use fewer replicas than N, as a sentence; `None` if they do not.
+    pub fn awaited_replicas(&self) -> Option<String> {
+        self.deck.stage.awaited_replicas(&self.deck.run)
+    }
+
+    /// The reader's choices in a figure or at a lesson's last stop; `None` unless that has a `tune`, or a program has chosen something.
+    pub fn tuning(&self) -> Option<&Tuning> {
+        self.deck.stage.tuning()
+    }
+
+    /// An author's options, with what the reader's choices add to them.
+    pub fn presentation(&self, authored: Presentation) -> Presentation {
+        self.tuning().map_or(authored, |tuning| tuning.presentation(authored))
+    }
+}
