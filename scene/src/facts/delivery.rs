@@ -213,3 +213,13 @@ pub(crate) fn is_late(trace: &Trace, message: &MessageRecord) -> bool {
     matches!(content.kind(), Kind::WriteAck | Kind::ReadReply | Kind::RepairAck)
         && delivered_at(message).zip(end).is_some_and(|(arrival, end)| arrival > end.position)
 }
+
+/// Whether a message is lost anywhere in the recorded run, even after the moment that is shown.
+pub(crate) fn was_lost(message: &MessageRecord) -> bool {
+    is_lost_by(message, u64::MAX)
+}
+
+/// Whether a message has been lost by the time that `position` events have happened.
+pub(crate) fn is_lost_by(message: &MessageRecord, position: u64) -> bool {
+    message.fate.is_some_and(|fate| fate.lost.is_some() && fate.position <= position)
+}

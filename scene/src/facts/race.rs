@@ -65,7 +65,7 @@ pub(crate) fn side_by_side(nodes: &[NodeId], written: &[NodeId], read: &[NodeId]
 /// The client names and values in a scenario's last put and last get of a key. Each is `None` if the scenario has no such
 /// request.
 #[derive(Default)]
-pub(crate) struct Cast<'a> {
+pub(crate) struct Participants<'a> {
     pub(crate) writer: Option<&'a str>,
     pub(crate) reader: Option<&'a str>,
     /// The value before `new`.
@@ -73,7 +73,7 @@ pub(crate) struct Cast<'a> {
     pub(crate) new: Option<&'a str>,
 }
 
-impl<'a> Cast<'a> {
+impl<'a> Participants<'a> {
     pub(crate) fn of(recording: &'a Recording, key: &Key) -> Self {
         let stored = recording.file().data().iter().find(|(of, _)| of == key);
         let mut cast = Self { old: stored.map(|(_, value)| value.as_str()), ..Self::default() };

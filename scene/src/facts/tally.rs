@@ -1,6 +1,6 @@
 //! The tally of a request: for each replica and each fallback, what became of its response.
 
-use super::delivery::{asks_only_needed, delivered_at, fan_out};
+use super::delivery::{asks_only_needed, delivered_at, fan_out, is_lost_by};
 use super::event;
 use super::probe::is_probe;
 use crate::View;
@@ -162,9 +162,7 @@ impl<'a> Traffic<'a> {
 
     /// Whether no response can arrive: the node was not asked, or all messages to it or all its responses are lost.
     fn cannot_respond(&self) -> bool {
-        let is_lost = |message: &&MessageRecord| {
-            message.fate.is_some_and(|fate| fate.position <= self.position && fate.lost.is_some())
-        };
+        let is_lost = |message: &&MessageRecord| is_lost_by(message, self.position);
         let unlost = self.asks.iter().filter(|ask| !is_lost(ask)).count();
         unlost <= self.responses.len() && self.responses.iter().all(is_lost)
     }

@@ -434,7 +434,7 @@ fn unreached(view: &View<'_>, op: &Op) -> Vec<NodeId> {
     };
     let reaches = |node: NodeId| {
         op.sent.iter().map(|id| view.trace().message(*id)).any(|message| {
-            let lost = message.fate.is_some_and(|fate| fate.lost.is_some() && fate.position <= view.position);
+            let lost = delivery::is_lost_by(message, view.position);
             let meant = matches!(message.envelope.message, Message::Write { hint_for, .. } if hint_for.unwrap_or(message.envelope.to) == node);
             meant && !lost && message.sent_at <= view.position
         })

@@ -10,6 +10,7 @@ use crate::draw::canvas::Canvas;
 use crate::draw::chip::{Chip, Finish};
 use crate::draw::geometry::Rect;
 use crate::draw::mark::{Ink, Point, Stroke, arrowhead, cross};
+use crate::facts::delivery::is_lost_by;
 use crate::facts::news::{News, Report, is_digest, sent_by};
 use crate::facts::swap::Swap;
 use crate::facts::transit::Stand;
@@ -88,7 +89,7 @@ impl Arrows<'_> {
     }
 
     fn is_lost(&self, message: &MessageRecord) -> bool {
-        message.fate.is_some_and(|fate| fate.lost.is_some() && fate.position <= self.view.position)
+        is_lost_by(message, self.view.position)
     }
 
     /// The position of a message's chip as a fraction of the arrow's length, and whether the message is still in flight.

@@ -4,7 +4,7 @@
 use super::card::CardStyle;
 use crate::draw::canvas::Canvas;
 use crate::draw::geometry::{Circle, Rect};
-use crate::draw::mark::{Ink, Point};
+use crate::draw::mark::Point;
 use crate::draw::parts::is_narrow;
 use crate::draw::placer::Placer;
 use crate::story::Scene;
@@ -179,7 +179,7 @@ impl Layout {
     }
 
     pub(super) fn draw_ring(&self, canvas: &mut Canvas) {
-        canvas.underlay([self.ring().mark().line_of(Ink::Hair, 3.0)]);
+        canvas.underlay([self.dial.plain_ring()]);
     }
 
     /// Keeps labels and callouts away from the cards or tables, and from the headline.

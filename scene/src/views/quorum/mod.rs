@@ -20,7 +20,7 @@ use super::Row;
 use crate::draw::canvas::Canvas;
 use crate::draw::geometry::Rect;
 use crate::facts::answer::Flaw;
-use crate::facts::race::{Case, Cast, Outcome, operations};
+use crate::facts::race::{Case, Outcome, Participants, operations};
 use crate::narration::narrate::Sentence;
 use crate::narration::{label, shorten, text};
 use crate::story::{Experiment, Scene};
@@ -94,7 +94,7 @@ struct Roles {
 
 impl Roles {
     fn of(view: &View<'_>) -> Self {
-        let Cast { writer, reader, old, new } = Cast::of(view.recording, &key(view));
+        let Participants { writer, reader, old, new } = Participants::of(view.recording, &key(view));
         let other_than = |taken: Option<&str>, [one, other]: [&'static str; 2]| {
             view.word(if taken.is_some_and(|taken| taken.eq_ignore_ascii_case(one)) { other } else { one })
         };

@@ -41,7 +41,7 @@ enum Dot {
 
 impl Belt {
     pub(super) fn around(dial: &Dial) -> Self {
-        let gap = if dial.is_seated() { dial.disc } else { 4.0 };
+        let gap = if dial.has_nodes_at_tokens() { dial.disc } else { 4.0 };
         let inner = dial.band_outer + gap;
         // The band is limited to the space above the ring, which is small if the ring is as large as in the Ring view.
         let free = (dial.centre.y - inner - 2.0).max(dial.band_outer * 0.1);

@@ -22,7 +22,7 @@ const MOST_RANGES: usize = 4;
 /// Draws a dot and a name for each key. The names lie on a circle outside all nodes, so dragging a node moves no name.
 pub(super) fn keys(view: &View<'_>, dial: &Dial, listed: &[Reassignment], canvas: &mut Canvas) {
     let plain = Lettering::plain(dial.small - 0.5).mono();
-    let clear = GAP + if dial.is_seated() { dial.orbit + dial.disc } else { dial.band_outer };
+    let clear = GAP + if dial.has_nodes_at_tokens() { dial.orbit + dial.disc } else { dial.band_outer };
     let mut dots = Vec::new();
     let mut crowded = Vec::new();
     for row in listed {

@@ -69,7 +69,7 @@ pub(super) fn discs(scene: &Scene<'_>, size: Size) -> Vec<Disc> {
 /// The nodes' circles beside the bars, if the ring is to have none. That is so when the picture is about shares and the nodes
 /// are not drawn at their tokens, since circles inside the ring would be mistaken for tokens. `None` also if a node has no bar.
 fn discs_at_bars(scene: &Scene<'_>, layout: &Layout) -> Option<Vec<Disc>> {
-    let room = layout.bars.filter(|_| !layout.dial.is_seated() && is_about_shares(scene))?;
+    let room = layout.bars.filter(|_| !layout.dial.has_nodes_at_tokens() && is_about_shares(scene))?;
     let discs = Bars::of_shares(scene, unaborted_movement(scene).as_deref()).discs(room);
     Some(discs).filter(|discs| discs.len() == scene.view.setup().names.len())
 }
@@ -140,7 +140,8 @@ fn draw_headline(scene: &Scene<'_>, layout: &Layout, canvas: &mut Canvas) {
     }
     // The headline must leave space for the tokens' positions, which are written inside the ring if the scenario sets its size.
     let dial = &layout.dial;
-    let has_numbers = dial.is_seated() && scene.view.snapshot.plan.ring().options().size().is_some();
+    let has_numbers =
+        dial.has_nodes_at_tokens() && scene.view.snapshot.plan.ring().options().size().is_some();
     let numbers = if has_numbers { dial.small * 2.2 } else { 0.0 };
     let overhangs = scene.view.setup().nodes().map(|node| dial.overhang(&scene.view, node, dial.disc));
     let beside = overhangs.fold(numbers, f64::max);

@@ -83,7 +83,8 @@ impl Dial {
     pub(crate) fn of(scene: &Scene<'_>, size: Size) -> Self {
         let Circle { centre, radius } = Self::circle(&scene.view, size);
         let seated = Self::around(&scene.view, size, centre, radius);
-        let dial = if seated.is_seated() { seated } else { Self::within_band(&scene.view, size, radius) };
+        let dial =
+            if seated.has_nodes_at_tokens() { seated } else { Self::within_band(&scene.view, size, radius) };
         Self { bare: scene.presentation.bare, hidden: scene.presentation.hidden, ..dial }
     }
 
@@ -186,7 +187,7 @@ impl Dial {
 
     /// If the nodes are evenly spaced rather than at their tokens, moves them inside the band.
     pub(crate) fn inset(mut self) -> Self {
-        if !self.is_seated() {
+        if !self.has_nodes_at_tokens() {
             self.layout.disc *= 0.85;
             self.layout.orbit -= self.disc + 14.0;
         }
@@ -199,7 +200,7 @@ impl Dial {
     }
 
     /// Whether the nodes are drawn at their tokens, rather than spaced evenly.
-    pub(crate) const fn is_seated(&self) -> bool {
+    pub(crate) const fn has_nodes_at_tokens(&self) -> bool {
         !self.seats.is_empty()
     }
 
@@ -278,7 +279,7 @@ impl Dial {
 
     /// The nodes, clockwise.
     pub(crate) fn order(&self) -> Vec<NodeId> {
-        if self.is_seated() {
+        if self.has_nodes_at_tokens() {
             self.seats.iter().filter(|seat| seat.is_main).map(|seat| seat.node).collect()
         } else {
             (0..self.nodes).map(NodeId).collect()
@@ -287,6 +288,11 @@ impl Dial {
 
     pub(crate) fn discs(&self) -> Vec<(NodeId, Point, f64)> {
         (0..self.nodes).map(NodeId).map(|node| (node, self.node(node), self.disc)).collect()
+    }
+
+    /// A thin circle through the nodes, for a view that does not show which node owns which range.
+    pub(crate) fn plain_ring(&self) -> Mark {
+        Circle::new(self.centre, self.orbit).mark().line_of(Ink::Hair, 3.0)
     }
 
     /// The direction of a ring position from the centre. Discs may have been moved off their tokens, so the angle is interpolated
@@ -311,7 +317,7 @@ impl Dial {
 
     /// The ownership band.
     pub(crate) fn band(&self, view: &View<'_>) -> Vec<Mark> {
-        if !self.is_seated() {
+        if !self.has_nodes_at_tokens() {
             return band::marks(&view.snapshot.plan, view.setup(), self);
         }
         let ranges = view.snapshot.plan.ring().ranges();

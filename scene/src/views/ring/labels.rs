@@ -161,9 +161,13 @@ impl NodeLabel {
         const NARROW_CHIPS: usize = 2;
         /// How many directions, from straight outwards, are tried outside the band. Only these are still close to the node.
         const OUTSIDE_DIRECTIONS: usize = 3;
-        let mut places =
-            self.places(dial, placer, size, if dial.is_seated() { &[0.0, 8.0, 15.0] } else { &[0.0, 8.0] });
-        if (1..=NARROW_CHIPS).contains(&form_index) && !dial.is_seated() {
+        let mut places = self.places(
+            dial,
+            placer,
+            size,
+            if dial.has_nodes_at_tokens() { &[0.0, 8.0, 15.0] } else { &[0.0, 8.0] },
+        );
+        if (1..=NARROW_CHIPS).contains(&form_index) && !dial.has_nodes_at_tokens() {
             let band = Circle::new(dial.node(self.node), dial.band_outer + 5.0 - dial.orbit);
             places.extend(placer.around(band, dial.direction(self.node), size).take(OUTSIDE_DIRECTIONS));
         }
@@ -192,7 +196,8 @@ impl NodeLabel {
         });
         let joined = joined.filter(|rect| self.belongs_to_node(dial, *rect, 0.0));
         let is_with_its_node = |rect: &Rect| {
-            let is_across_the_band = !dial.is_seated() && rect.centre.distance(dial.centre) > dial.band_outer;
+            let is_across_the_band =
+                !dial.has_nodes_at_tokens() && rect.centre.distance(dial.centre) > dial.band_outer;
             !is_across_the_band && self.belongs_to_node(dial, *rect, 10.0)
         };
         let apart = self.places(dial, placer, size, &[0.0, 8.0, 17.0]).into_iter().filter(is_with_its_node);

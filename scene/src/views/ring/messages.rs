@@ -71,13 +71,15 @@ impl Course {
         let apart = from.0.abs_diff(to.0);
         let neighbours = dial.nodes > 3 && (apart == 1 || apart + 1 == dial.nodes);
         let upright = neighbours && (end.y - start.y).abs() > (end.x - start.x).abs();
-        let bend = match off_centre.abs() - if dial.is_seated() { 0.0 } else { least_bend } < clear_radius {
-            true if dial.is_seated() => {
+        let bend = match off_centre.abs() - if dial.has_nodes_at_tokens() { 0.0 } else { least_bend }
+            < clear_radius
+        {
+            true if dial.has_nodes_at_tokens() => {
                 (clear_radius - off_centre.abs()).max(dial.orbit * 0.04) + return_bend
             }
             true => base_bend.max(clear_radius - off_centre.abs()) + return_bend,
             // Only lines near the ownership band bend much, so that the lines from one coordinator do not cross each other.
-            false if dial.is_seated() => {
+            false if dial.has_nodes_at_tokens() => {
                 let bow = (off_centre.abs() - dial.orbit * 0.73).clamp(dial.orbit * 0.04, dial.orbit * 0.15);
                 -bow.min(off_centre.abs() - clear_radius) - return_bend * 0.5
             }

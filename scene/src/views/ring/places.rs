@@ -122,7 +122,7 @@ pub(crate) fn numbers(view: &View<'_>, dial: &Dial, canvas: &mut Canvas) {
         canvas.placer().take_disc(dot);
     }
     let mut numbered: Vec<(u64, f64)> = dial.tokens().map(|token| (token.position, token.radius)).collect();
-    if !dial.is_seated() {
+    if !dial.has_nodes_at_tokens() {
         let placed = options.tokens().map(|(_, at)| options.to_ring(at));
         let is_held = |at: &u64| {
             view.snapshot

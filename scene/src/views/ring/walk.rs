@@ -47,7 +47,7 @@ pub(crate) fn draw(view: &View<'_>, dial: &Dial, canvas: &mut Canvas) {
     let Some(key) = view.key() else { return };
     let start = dial.angle(view.position_of(key));
     let mut names = [LONGEST, 12, 8, 5].map(|letters| clipped(key.as_str(), letters));
-    let (hub, wanted) = if dial.is_seated() {
+    let (hub, wanted) = if dial.has_nodes_at_tokens() {
         names = [view.say("hash({key})", &[&names[0]]), names[0].clone(), names[1].clone(), names[3].clone()];
         let dot = dial.key_dot(view, key);
         draw_arrows(view, dial, key, canvas);
@@ -61,7 +61,7 @@ pub(crate) fn draw(view: &View<'_>, dial: &Dial, canvas: &mut Canvas) {
         (dial.centre.polar(dial.band_outer, start), start - 0.8)
     };
     canvas.pin(Pinned::Key(key.clone()), Rect::square(hub, 6.0));
-    if !dial.is_seated() && !view.snapshot.plan.moves().is_empty() {
+    if !dial.has_nodes_at_tokens() && !view.snapshot.plan.moves().is_empty() {
         // Keep labels off the hatching of moving ranges, just outside the band.
         canvas.placer().take_band(Circle::new(dial.centre, dial.band_outer + 8.0), dial.band_outer);
     }
@@ -125,7 +125,7 @@ fn draw_arrows(view: &View<'_>, dial: &Dial, key: &Key, canvas: &mut Canvas) {
 
 /// Labels the tokens that the walk skips, where there is room outside the ring.
 pub(crate) fn skipped(view: &View<'_>, dial: &Dial, canvas: &mut Canvas) {
-    let Some(key) = view.key().filter(|_| dial.is_seated()) else { return };
+    let Some(key) = view.key().filter(|_| dial.has_nodes_at_tokens()) else { return };
     let lettering = Lettering::plain(dial.small - 0.5);
     for (token, visit) in drawn_visits(view, key).into_iter().filter(|(_, visit)| *visit != Visit::Replica) {
         let disc = dial.on_band(token.position);
@@ -221,7 +221,7 @@ pub(super) fn spokes(view: &View<'_>, dial: &Dial, canvas: &mut Canvas) {
     let chosen = |node: &NodeId| {
         view.selection.node == Some(*node) || view.selection.hover == Some(Thing::Node(*node))
     };
-    for node in view.setup().nodes().filter(|node| !dial.is_seated() && chosen(node)) {
+    for node in view.setup().nodes().filter(|node| !dial.has_nodes_at_tokens() && chosen(node)) {
         let hub = dial.node(node);
         for token in view.snapshot.plan.ring().tokens_of(node).take(MOST) {
             let tip = dial.centre.polar(dial.band_inner - 1.0, direction(token.position));

@@ -4,6 +4,7 @@ use super::episodes::{Party, Tick};
 use crate::View;
 use crate::draw::mark::Thing;
 use crate::facts::answer::{Reply, last_write};
+use crate::facts::delivery::was_lost;
 use crate::facts::delivery::{carried, discards, hint_changed, is_counted, repairs};
 use crate::facts::event;
 use crate::facts::movement::keys_in;
@@ -181,11 +182,6 @@ fn own_response<'a>(view: &View<'a>, op: &Op) -> Option<Arrow<'a>> {
         role: Role::Counted,
         ..Arrow::local(Thing::Request(op.request), node, counted, Label::default())
     })
-}
-
-/// Whether a message is lost anywhere in the recorded run, even after the view's position.
-pub(super) fn was_lost(message: &MessageRecord) -> bool {
-    message.fate.is_some_and(|fate| fate.lost.is_some())
 }
 
 fn client(op: &Op) -> Party<'_> {

@@ -1,9 +1,10 @@
 //! Folds background traffic for a crowded diagram: an anti-entropy exchange, a handoff or a transfer keeps only
 //! the arrows that carry data.
 
-use super::arrows::{Arrow, Label, Labeller, Role, Tone, was_lost};
+use super::arrows::{Arrow, Label, Labeller, Role, Tone};
 use crate::View;
 use crate::facts::delivery::carried;
+use crate::facts::delivery::was_lost;
 use crate::narration::label;
 use ringside_core::node::anti_entropy::Comparison;
 use ringside_core::{Kind, Message};

@@ -1,11 +1,12 @@
 //! Measures the labels of arrows, draws their value chips, and lists the places at which a label is tried.
 
-use super::arrows::{Arrow, Label, Role, Tone, was_lost};
+use super::arrows::{Arrow, Label, Role, Tone};
 use crate::draw::chip::{Chip, Finish};
 use crate::draw::geometry::Rect;
 use crate::draw::mark::{Ink, Lettering, Mark, Point};
 use crate::draw::parts::wrapped;
 use crate::facts::answer::Flaw;
+use crate::facts::delivery::was_lost;
 use crate::{Size, View};
 
 /// The height of a line of text, as a multiple of its font size.

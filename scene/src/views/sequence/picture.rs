@@ -5,7 +5,7 @@ mod backdrop;
 mod playhead;
 mod responses;
 
-use super::arrows::{Arrow, Role, Tone, was_lost};
+use super::arrows::{Arrow, Role, Tone};
 use super::diagram::Diagram;
 use super::episodes::{Party, Tick};
 use super::labels::{LINE, beside};
@@ -18,6 +18,7 @@ use crate::draw::placer::Clearance;
 use crate::draw::placer::{ANY_LINES, Placer};
 use crate::facts::answer::Flaw;
 use crate::facts::delivery::is_late;
+use crate::facts::delivery::was_lost;
 use crate::facts::probe::is_probe;
 use crate::narration::label;
 use crate::views::callouts;

@@ -71,7 +71,7 @@ impl<'a> Replicas<'a> {
         let key = &writes[0].op.key;
         let ring = Circle::new(dial.centre, dial.orbit);
         let mut part = canvas.part(dial.size);
-        part.underlay([ring.mark().line_of(Ink::Hair, 3.0)]);
+        part.underlay([dial.plain_ring()]);
         reach::draw_walls(view, dial, &mut part);
         let owners = view.snapshot.owners(key);
         for (node, at, radius) in dial.discs() {
