@@ -18,6 +18,17 @@
 //! ```
 //!
 //! The session's other methods that change it are a host's own work, such as [`Session::frame`], or deprecated.
+//!
+//! # Terms
+//!
+//! - A *position* in a run is the number of events so far. A *spot* is a position with a time.
+//! - A *whole position* is a place on the ring as a whole number, as a scenario file writes it.
+//! - The *stage* is the area that shows the picture. The *workbench* is the layout of the page that has every control.
+//! - A *scripted* run is driven by a program, as in an embed.
+//! - The *opening* is the put and the get through which the playground leads a new visitor.
+//! - A *stop* is a place at which a lesson, an experiment or a comparison rests.
+//! - The *point* of a story or a comparison is the moment that it is meant to show, such as a stale answer.
+//! - An error that is *a clause* has no capital and no full stop, so that a caller can put it into a sentence.
 
 #![cfg_attr(not(test), warn(clippy::disallowed_methods))]
 

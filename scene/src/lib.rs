@@ -136,19 +136,19 @@ impl<'a> View<'a> {
         Performed::race_until(self.recording, self.position).is_some()
     }
 
-    /// Whether the node is up at this position.
+    /// Whether the node is up at the view's moment.
     #[must_use]
     pub fn is_up(&self, node: NodeId) -> bool {
         matches!(self.state(node), NodeState::Up | NodeState::Joining | NodeState::Leaving)
     }
 
-    /// Whether the node's process is running at this position, whether or not the node is a member of the cluster.
+    /// Whether the node's process is running at the view's moment, whether or not the node is a member of the cluster.
     #[must_use]
     pub fn runs(&self, node: NodeId) -> bool {
         self.snapshot.nodes.get(node.index()).is_some_and(ringside_sim::NodeSnapshot::runs)
     }
 
-    /// The condition of the node at this position. A node that does not exist counts as down.
+    /// The condition of the node at the view's moment. A node that does not exist counts as down.
     #[must_use]
     pub fn state(&self, node: NodeId) -> NodeState {
         self.snapshot.nodes.get(node.index()).map_or(NodeState::Down, |node| node.state)

@@ -44,7 +44,7 @@ export function mistakeIn(name, value) {
 export function misspelt(name) {
   const shortened = (/** @type {string} */ word) => [word, ...Array.from(word, (_, at) => word.slice(0, at) + word.slice(at + 1))];
   if (name.length < 4 || ATTRIBUTES.includes(name)) return undefined;
-  // Hosts have attributes such as `mode`, `side`, `tone`, `logo`, `base` and `class`.
+  // Hosts have attributes such as `mode`, `side`, `tone`, `logo` and `class`.
   const guessed = ATTRIBUTES.filter((known) => !["hide", "node", "tune", "loop", "cases"].includes(known));
   return guessed.find((known) => shortened(known).some((word) => shortened(name).includes(word)));
 }

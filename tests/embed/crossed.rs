@@ -27,16 +27,16 @@ fn figure(around: &str, options: &str, scenario: &str) -> Host {
 
 fn in_a_column(around: &str, block: &str) -> Host {
     let host = Host::with_script(&format!(
-        "<main style='max-width: 700px'><div {around}>{block}</div><p style='height: 3000px'>More</p></main>"
+        "<main style='max-width: 700px'><h1>Replicas</h1><div {around}>{block}</div><p style='height: 3000px'>More</p></main>"
     ));
     host.wait_ready(1);
     host
 }
 
-/// The box of the largest text of the picture with these words.
+/// The box of the first text of the picture with these words. A node's name on its disc comes before its name in a chart.
 fn text(words: &str) -> String {
     format!(
-        "[...part(0, 'drawing').querySelectorAll('text')].filter((it) => it.textContent === '{words}').map(box).sort((one, other) => other[2] - one[2])[0]"
+        "[...part(0, 'drawing').querySelectorAll('text')].filter((it) => it.textContent === '{words}').map(box)[0]"
     )
 }
 
@@ -131,7 +131,7 @@ fn a_finger_drags_a_key_downwards_at_once_and_two_taps_move_it_too() {
 #[ignore = "needs dist/ and Chromium: cargo xtask test"]
 fn a_name_is_not_broken_at_its_hyphen_and_a_hosts_class_is_no_misspelling() {
     let host = figure("", &format!("tune=r caption='{}'", "missed by db-3, ".repeat(30)), PLACED);
-    host.value("players[0].setAttribute('class', 'wide'), players[0].setAttribute('base', '/'), players[0].setAttribute('palette', 'tol')");
+    host.value("players[0].setAttribute('class', 'wide'), players[0].setAttribute('palette', 'tol')");
     for width in [340, 365, 390] {
         host.page.resize(width, 844);
         let broken = "[...part(0, 'caption').querySelectorAll('[translate=no]')].filter((it) => box(it)[3] > 20 || it.getClientRects().length > 1)";

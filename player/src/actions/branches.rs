@@ -21,7 +21,7 @@ pub(crate) fn start_over(deck: &mut Deck) {
 /// As [`start_over`], and also resets the activity, the stage and the controls. The playground returns to its opening.
 pub(super) fn reset(deck: &mut Deck, activity: &mut Activity) -> Result<(), Refusal> {
     deck.end_comparison();
-    // A link to the playground has its sender's ring and added nodes in its file.
+    // The file of a shared link has the ring and the added nodes of whoever shared it, so the built-in file replaces it.
     if let Some(original) = deck.run.name().filter(|_| deck.run.is_preloaded()).and_then(builtin) {
         deck.run.set_file(ScenarioFile::parse(original).expect("built-in files are valid"));
     }
@@ -29,7 +29,7 @@ pub(super) fn reset(deck: &mut Deck, activity: &mut Activity) -> Result<(), Refu
     deck.stage.show(Picture::Run);
     deck.stage.set_view(None);
     deck.stage.release_slider();
-    // The workbench keeps its whole form for the next request.
+    // The workbench keeps all input fields of the next request, including the key.
     if !activity.is_workbench() {
         deck.stage.set_key_text(None);
     }

@@ -1,4 +1,4 @@
-//! The controls of a challenge. They put its attempts and counterexamples on the stage. An error is a clause.
+//! The controls of a challenge. They put its attempts and counterexamples on the stage. An error is a clause, not a sentence.
 
 use crate::activity::challenge::{Challenge, Finding, Reply};
 use crate::activity::{Activity, Mode};
@@ -26,7 +26,7 @@ fn current(activity: &mut Activity) -> Result<&mut Challenge, String> {
     activity.challenge_mut().ok_or_else(|| "there is no challenge".to_owned())
 }
 
-/// Begins the file's challenge, unless that is done.
+/// Begins the file's challenge, unless it has begun already.
 pub(crate) fn begin(deck: &mut Deck, activity: &mut Activity) -> Result<(), String> {
     if activity.challenge().is_none() {
         activity.begin(Mode::Challenge(Box::new(Challenge::new(deck.run.file())?)));
@@ -72,7 +72,7 @@ pub(crate) fn reply(deck: &mut Deck, activity: &mut Activity, reply: Reply) -> R
 }
 
 fn try_design(deck: &mut Deck, challenge: &mut Challenge, design: &Design) -> Result<(), String> {
-    // The challenge knows its old attempt only until it has the new one.
+    // This is asked first, because `Challenge::try_design` replaces the attempt by which the challenge recognises its run.
     let owned = challenge.owns(&deck.run);
     challenge.try_design(design)?;
     let old_run = if owned { OldRun::Replaced } else { OldRun::of(deck, challenge) };
@@ -88,6 +88,7 @@ pub(crate) fn show_attempt(deck: &mut Deck, challenge: &Challenge) {
     deck.playback.go_to(&mut deck.run, challenge.point());
 }
 
+/// Ends a comparison, and makes the challenge's attempt the current run, unless all of it is there already.
 fn stage_attempt(deck: &mut Deck, challenge: &Challenge, old_run: OldRun) {
     deck.end_comparison();
     let attempt = challenge.attempt();
@@ -96,6 +97,7 @@ fn stage_attempt(deck: &mut Deck, challenge: &Challenge, old_run: OldRun) {
     }
 }
 
+/// Makes `recording` the current run, on a branch with this name.
 fn stage(deck: &mut Deck, name: String, recording: Recording, old_run: OldRun) {
     deck.change_run(|run| match old_run {
         OldRun::Replaced => run.replace(name, recording),

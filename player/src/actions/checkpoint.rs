@@ -1,4 +1,4 @@
-//! The state before an action, to which Undo returns. So does a further move of the same control, which replaces the last one.
+//! The state before an action, to which Undo returns. A further move of the same control may return there too, to replace the last move.
 
 use crate::activity::{Activity, Progress};
 use crate::deck::Deck;
@@ -7,13 +7,14 @@ use crate::run::Mark;
 use ringside_scene::Waypoint;
 use ringside_sim::lesson::Spot;
 
-/// The part of that state that a bookmark does not hold.
+/// The part of the state before an action that a bookmark does not hold.
 #[derive(Clone, Debug)]
 pub(crate) struct Checkpoint {
     /// The branch that the action renames or removes, if any, and then the current one.
     branches: Vec<Mark>,
     /// Where the clock stood or, in a comparison, where it would have returned to.
     spot: Spot,
+    /// The step of the story that was being narrated, if any.
     step: Option<Waypoint>,
     progress: Progress,
 }

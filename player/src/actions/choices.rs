@@ -56,7 +56,8 @@ pub(crate) fn reset(deck: &mut Deck, activity: &mut Activity) -> Result<(), Refu
     retell(deck, activity, opening)
 }
 
-/// In a figure, a drag shows its result at once. Its end takes that back, and its release chooses it.
+/// In a figure, a drag shows its result at once. `None` returns to the choices from before the drag. After a release,
+/// the host then sends the move as an action, which reaches [`move_to`].
 pub(crate) fn drag(deck: &mut Deck, activity: &mut Activity, drag: Option<Drag>) -> Result<(), Refusal> {
     match drag {
         Some(Drag::Move(what, position)) => {
@@ -106,7 +107,7 @@ fn retell(deck: &mut Deck, activity: &mut Activity, choices: Choices) -> Result<
     Ok(())
 }
 
-/// Replaces an embed's run by its story under new choices. A comparison or a first picture stays one.
+/// Replaces an embed's run by its story under new choices. If the stage showed a comparison or the embed's first picture, it still does.
 fn show_retold(deck: &mut Deck, retold: Retold) {
     let Retold { tuning, recording, comparison, spot } = retold;
     let still = deck.stage.still();
@@ -126,7 +127,7 @@ fn show_retold(deck: &mut Deck, retold: Retold) {
 }
 
 /// Shows the lesson's figure if the clock stands at its last stop, and the run again if the clock has left. The workbench has controls
-/// of its own.
+/// of its own, so the figure is not shown there.
 pub(crate) fn offer_at_last_stop(deck: &mut Deck, activity: &Activity) {
     let last = deck.run.lesson().map(|lesson| lesson.stops.len() - 1);
     let is_offered = !deck.run.file().lesson_tune().is_empty()

@@ -19,8 +19,8 @@ impl ClientGroups {
             let at = setup.centres.iter().position(|centre| centre.nodes.binary_search(&node.id).is_ok());
             at.unwrap_or_default() as u32
         };
-        let split = setup.centres.is_empty();
-        let of: Vec<u32> = if !split {
+        let has_no_datacenters = setup.centres.is_empty();
+        let of: Vec<u32> = if !has_no_datacenters {
             snapshot.nodes.iter().map(centre).collect()
         } else if snapshot.is_split() {
             snapshot.nodes.iter().map(|node| snapshot.side(node.id)).collect()
@@ -35,7 +35,7 @@ impl ClientGroups {
                 None => running.push((*place, 1)),
             }
         }
-        if split {
+        if has_no_datacenters {
             // The larger side comes first: there a request has the best chance.
             by_number(&mut running, |(_, count)| u64::MAX - *count as u64);
         } else {
@@ -44,7 +44,7 @@ impl ClientGroups {
         let up: Vec<u32> = running.into_iter().map(|(place, _)| place).collect();
         let home = up.first().copied();
         // The client of a datacenter keeps its name while no node runs there.
-        let order = if split { up } else { (0..setup.centres.len() as u32).collect() };
+        let order = if has_no_datacenters { up } else { (0..setup.centres.len() as u32).collect() };
         Self { of, order, home }
     }
 

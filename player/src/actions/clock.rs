@@ -41,7 +41,8 @@ pub(crate) fn pause_at_outcome(deck: &mut Deck, activity: &mut Activity) {
     pause(deck, activity);
 }
 
-/// Lets a frame pass for the clock, for the rest of a loop, or for the guide's tour. Returns whether anything changed.
+/// Lets a frame pass for the clock, for the pause before a loop starts again, or for the guide's tour.
+/// Returns whether anything changed.
 pub(crate) fn frame(deck: &mut Deck, activity: &mut Activity, verdicts: &Verdicts, frame_ms: f64) -> bool {
     let frame_ms = frame_ms.clamp(0.0, LONGEST_FRAME_MS);
     if !deck.playback.playing() {
@@ -100,7 +101,7 @@ pub(crate) fn scrub(deck: &mut Deck, activity: &mut Activity, origin: u64, reach
 /// Goes to the moment that the scenario's figure shows, or that of one of its views.
 pub(crate) fn go_to_figure(deck: &mut Deck, view: Option<StageView>) {
     let tuned_view = deck.stage.tuned_view(&deck.run);
-    let recording = deck.run.simulation();
+    let recording = deck.run.recording_mut();
     let spot = match view.or(tuned_view) {
         Some(view) if tuned_view.is_some() => figure::moment_to_tune(recording, view),
         Some(view) => figure::moment_for(recording, view),

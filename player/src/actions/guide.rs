@@ -12,7 +12,7 @@ use ringside_core::Time;
 use ringside_scene::{Opening, Selection, Waypoint};
 use ringside_sim::{Act, Recording, plural};
 
-/// The prelude of an action that has ended the experiment on balance.
+/// The sentence that is shown before an action that has ended `Experiment::Balance`, and so has restored the earlier ring.
 pub(super) const TOKENS_ARE_BACK: &str = "First, the nodes got their earlier tokens back.";
 
 /// Goes to the first step of the scenario's last put. Unless the clock jumps, a tour then leads through that put and a get.
@@ -48,7 +48,7 @@ pub(super) fn end_opening(deck: &mut Deck, activity: &mut Activity) {
 pub(crate) fn next(deck: &mut Deck, activity: &mut Activity, origin: u64, motion: Motion) {
     activity.end_tour(deck);
     if let Some(step) = activity.next_step(deck) {
-        return take(deck, activity, step);
+        return take_step(deck, activity, step);
     }
     match experiment_stops(deck).into_iter().find(|stop| *stop > deck.run.position()) {
         Some(stop) => play_to_stop(deck, stop, deck.playback.jumping_if_playing(motion)),
@@ -65,12 +65,13 @@ pub(super) fn play_to_stop(deck: &mut Deck, position: u64, motion: Motion) {
 /// Takes the guide's next step, and lets its tour go on from there. Returns whether the guide had a further step.
 pub(super) fn resume_tour(deck: &mut Deck, activity: &mut Activity) -> bool {
     let Some(step) = activity.next_step(deck) else { return false };
-    take(deck, activity, step);
+    take_step(deck, activity, step);
     rest(deck, activity);
     true
 }
 
-fn take(deck: &mut Deck, activity: &mut Activity, step: Step) {
+/// Carries out a step that the guide has asked for.
+fn take_step(deck: &mut Deck, activity: &mut Activity, step: Step) {
     match step {
         Step::GoTo(waypoint) => deck.playback.go_to_waypoint(&mut deck.run, waypoint),
         Step::SendGet(at, get) => send_get(deck, activity, at, get),

@@ -88,7 +88,7 @@ pub(crate) fn for_task(run: &Run, act: Act) -> Act {
     Deed { plus: Span::ZERO, act }.act(run.recording())
 }
 
-/// Does the task of a stop for the reader, also one of selecting nodes.
+/// Does the task of a stop for the reader. Unlike [`do_task`], it also selects the nodes that a task asks for.
 pub(super) fn solve_task(deck: &mut Deck, activity: &mut Activity, number: usize, motion: Motion) {
     let wanted = deck.run.lesson().and_then(|lesson| wanted_nodes(lesson.stops.get(number)?));
     if let Some((answers, nodes)) = activity.answers_mut().zip(wanted) {
@@ -115,7 +115,7 @@ pub(crate) fn do_task(deck: &mut Deck, number: usize, motion: Motion) {
 
 /// Performs the actions of a task, jumping over the delay before each, and goes to their result.
 fn perform_at_once(deck: &mut Deck, deeds: Vec<Deed>) {
-    let first_request = deck.run.asked();
+    let first_request = deck.run.requests_begun();
     for deed in deeds {
         if deed.plus > Span::ZERO {
             let due = deck.run.time() + deed.plus;
@@ -123,6 +123,6 @@ fn perform_at_once(deck: &mut Deck, deeds: Vec<Deed>) {
         }
         deck.act_or_say(deed.act(deck.run.recording()));
     }
-    let asked = first_request..deck.run.asked();
+    let asked = first_request..deck.run.requests_begun();
     deck.playback.go_to_result_of_task(&mut deck.run, &asked);
 }

@@ -46,13 +46,13 @@ pub enum Action {
     Ask(Request),
     /// Performs a manual action, such as a fault.
     Act(Act),
-    /// Performs several manual actions at one moment, with a label for them together.
+    /// Performs several manual actions at one moment. The label becomes part of the name of their new branch.
     ActAll(Vec<Act>, String),
     /// Acts on one message.
     OnMessage(MessageId, Deed),
     /// Separates [`Session::chosen_side`](crate::Session::chosen_side) from the other nodes.
     Cut,
-    /// Has the node of this name join, or replace a dead one.
+    /// Makes the node with this name join the cluster or, if a dead node is given, replace that node.
     Join(String, Option<NodeId>),
     /// Changes a setting.
     Set(Setting),
@@ -111,7 +111,7 @@ pub(crate) fn carry_out(
             add_to_story(deck, activity, &turn, motion, |deck, _| deck.act_all(acts, &label))?;
         }
         Action::OnMessage(message, deed) => {
-            // The message might arrive on the way to an earlier action's outcome, so this action does not wait for its turn.
+            // The message might arrive on the way to an earlier action's outcome, so this action happens where the clock stands.
             clock::pause(deck, activity);
             turn::act_and_play(deck, activity, motion, |deck, _| deck.act(Act::ToMessage { message, deed }))?;
         }
@@ -133,7 +133,7 @@ pub(crate) fn carry_out(
         Action::Restart(restart) => restarts::restart(deck, restart),
         Action::Compare(versus) => {
             deck.compare_story(versus.as_deref())?;
-            // The Quorum view describes settings, not a story.
+            // The Quorum view describes settings, not a story, so its tab does not stay picked.
             deck.stage.set_view(deck.stage.view().filter(|view| *view != StageView::QUORUM));
         }
         Action::EndComparison => deck.end_comparison(),

@@ -43,7 +43,7 @@ impl Request {
     /// Checks its key and value.
     ///
     /// # Errors
-    /// No store would take one of them.
+    /// The key or the value is not valid.
     pub fn check(&self) -> Result<(), Refusal> {
         checked_key(&self.key)?;
         self.kind.value().map_or(Ok(()), |value| check_value(value.as_str())).map_err(Refusal::new)
@@ -98,7 +98,7 @@ struct Addressed {
     is_picked: bool,
 }
 
-/// A typed key, unless no store would take it.
+/// A typed key. The error says why it is not valid.
 pub(super) fn checked_key(text: &str) -> Result<Key, Refusal> {
     check_key(text).map(|()| Key::new(text)).map_err(Refusal::new)
 }
@@ -143,7 +143,8 @@ fn address(run: &Run, sender: Sender, request: &Request) -> Result<Addressed, Re
     let is_named = from
         .as_ref()
         .map_or_else(|| sender::node_of_task(run, &key).is_some(), |(_, nodes)| nodes.len() == 1);
-    // A group's own client counts as not chosen, so that its writes get the group's context.
+    // Each datacenter or side of a partition has its own client. That client is passed as `None`, so that `operation` gives its
+    // writes the context of its group.
     let client = from.map_or(sender.client, |(client, _)| {
         Some(client).filter(|client| *client != sender::client_at(run, via))
     });

@@ -6,7 +6,7 @@ use ringside_sim::names::node_name;
 use ringside_sim::{Act, Matcher, Scenario};
 
 /// The same scenario on `nodes` nodes, and how many of its steps were left out: those that name a removed node, or wait
-/// for an operation that was left out. N, R and W are lowered where they exceed the number of nodes.
+/// for an operation that was left out. N, R and W are lowered where they exceed the number of nodes. The expectations are dropped.
 pub(super) fn nodes(scenario: &Scenario, nodes: u32) -> (Scenario, usize) {
     let mut scenario = scenario.clone();
     let count = nodes as usize;

@@ -21,14 +21,15 @@ enum Response {
     Stay,
     /// The setting applies, and the stage shows its worst case.
     WorstCase,
-    /// The right side of the open comparison follows. The setting applies with the next action.
+    /// Only the right side of the open comparison changes. The run takes the setting with the next action.
     RightSide,
 }
 
 impl Response {
     fn of(deck: &Deck, activity: &Activity) -> Self {
         let Deck { run, stage, .. } = deck;
-        // A visitor who looks at the worst case asks about the settings, and not about the faults.
+        // After a fault, the playground goes on showing the run, unless the visitor is looking at the worst case already: that visitor
+        // asks about the settings, and not about the faults.
         let keeps_faults = || {
             activity.is_playground(run)
                 && !Scenes::of(deck, activity).shows_worst_case()
@@ -54,7 +55,7 @@ pub(crate) fn slide(deck: &mut Deck, activity: &mut Activity, slider: Option<(Qu
         clock::pause_at_outcome(deck, activity);
         views::show_worst_case(deck, activity);
     }
-    // The sliders of an embed or a lesson show the session's value, so they follow in any case.
+    // The sliders of an embed or a lesson show the session's value, so the session always previews the dragged value for them.
     let has_own_sliders = activity.is_playground(&deck.run) || activity.is_workbench();
     let follows = Scenes::of(deck, activity).shows_worst_case() || !has_own_sliders;
     deck.stage.preview_slider(&deck.run, slider.filter(|_| follows));

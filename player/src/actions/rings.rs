@@ -13,7 +13,7 @@ use ringside_core::ring::Placement;
 use ringside_scene::{Experiment, Movable, Performed, instructive_salt};
 use ringside_sim::{Act, Recording, ScenarioFile, Setup, plural};
 
-/// The number of keys in the experiment on balance. With this many, each node's keys follow its share of the ring.
+/// The number of keys in [`Experiment::Balance`]. With this many, each node's keys follow its share of the ring.
 const KEYS_TO_BALANCE: u32 = 1_000;
 
 /// Another ring for the same steps.
@@ -24,7 +24,7 @@ pub enum RingChange {
     Move(Movable, u64),
     /// This many hashed tokens per node.
     Tokens(u32),
-    /// As many tokens, at other hashed positions.
+    /// The same number of tokens, at other hashed positions.
     HashAgain,
     /// The tokens of another file.
     TokensOf(ScenarioFile),
@@ -68,8 +68,8 @@ pub(super) fn change(
     if let Some(before) = continued {
         before.rewind(deck, activity)?;
     }
-    turn::finish(deck, activity);
-    // The actions after the clock are repeated too, and those of a link may not have happened yet.
+    turn::finish_last_action(deck, activity);
+    // The actions after the clock are repeated too, and those that came with a shared link may not be simulated yet.
     deck.run
         .run_until(|run| run.recording().acts().last().is_none_or(|last| last.after < run.recording().len()));
     // An experiment chose its faults for the key's replicas, so it no longer makes its point once a key or a node has moved.

@@ -70,13 +70,13 @@ impl Seek {
 
 pub(crate) fn seek(deck: &mut Deck, activity: &mut Activity, seek: Seek, motion: Motion) {
     if seek == Seek::Play && deck.run.is_scripted() {
-        // An embed has no tabs, so only this lets it follow the story again.
+        // An embed has no tabs, so Play is the only way to drop a picked view and follow the story again.
         deck.stage.set_view(None);
     }
     if seek == Seek::Play && deck.stage.still() == Some(Still::Point) {
         deck.playback.go_to(&mut deck.run, 0);
     }
-    // The worst case is a step of its own. Going further back at once would take back the setting that it shows.
+    // From the worst case, Back only returns to the run. Moving the clock too would go to before the setting that was shown.
     let only_returns = seek == Seek::Back(None) && deck.stage.shows_worst_case();
     if seek.returns_to_run(deck) {
         deck.stage.return_to_run();

@@ -13,7 +13,7 @@ use ringside_sim::{Act, Carried, NodeState, Op, OpOutcome, Placed, What};
 
 /// The most nodes of a side that are listed by name; a larger side is given as a count.
 const NAMED: usize = 6;
-/// The clients on the further sides of a partition in the playground, whose opening has introduced the first of them.
+/// The playground's names for the clients on the second and later sides of a partition. Its opening introduces the first name.
 const PEOPLE: [&str; 4] = [Race::READER, "Carol", "Dave", "Erin"];
 
 /// The node that a request for this key goes to; `None` if the ring has no nodes.
@@ -64,7 +64,7 @@ fn in_turn(run: &Run, wanted: impl Fn(NodeId) -> bool) -> Option<NodeId> {
     let snapshot = run.snapshot();
     let nodes = snapshot.nodes.iter().filter(|node| node.runs() && wanted(node.id));
     let nodes: Vec<NodeId> = nodes.map(|node| node.id).collect();
-    nodes.get(run.asked() % nodes.len().max(1)).copied()
+    nodes.get(run.requests_begun() % nodes.len().max(1)).copied()
 }
 
 /// The client that asks this node, unless the visitor chose one.

@@ -18,7 +18,7 @@ use ringside_sim::{Act, What};
 pub(crate) enum Turn {
     /// The action always waits.
     Next,
-    /// A fault strikes where the visitor has paused.
+    /// The action is a fault. It does not wait, but happens where the visitor has paused.
     Fault,
     /// A get of this key is sent where the visitor has paused, if a replica is stale there.
     Get(Key),
@@ -94,7 +94,7 @@ pub(super) fn act_and_play(
 }
 
 /// Ends a comparison and the opening, and jumps to the awaited outcome. It also completes a race, whose slow links would otherwise stay.
-pub(crate) fn finish(deck: &mut Deck, activity: &mut Activity) {
+pub(crate) fn finish_last_action(deck: &mut Deck, activity: &mut Activity) {
     deck.end_comparison();
     guide::end_opening(deck, activity);
     deck.skip_to_outcome();
@@ -105,12 +105,12 @@ pub(crate) fn finish(deck: &mut Deck, activity: &mut Activity) {
 
 /// Ends what the stage is busy with, and moves the clock to where an action happens. Outside the playground, that is where it stands.
 pub(super) fn wait_for(deck: &mut Deck, activity: &mut Activity, turn: &Turn) {
-    finish(deck, activity);
+    finish_last_action(deck, activity);
     let Deck { run, playback, .. } = deck;
     if !activity.is_playground(run) {
         return;
     }
-    // An action at the first step of a request would replace the request that is on show.
+    // The first step of a request is shown before its event. An action there would replace that request, so the clock passes it.
     let begun = playback.waypoint(run).begun();
     if begun > run.position() {
         playback.go_to(run, begun);
@@ -140,7 +140,7 @@ pub(crate) fn go_to_end_of_action(run: &mut Run, playback: &mut Playback) {
 /// The position of the answer to a client's pending request; `None` if the client has no such request.
 pub(super) fn answer_awaited_by(run: &mut Run, client: &str) -> Option<u64> {
     let here = run.position();
-    let begun = &run.recording().trace().ops[..run.asked()];
+    let begun = &run.recording().trace().ops[..run.requests_begun()];
     let request = begun.iter().rfind(|op| op.client == client && op.end_by(here).is_none())?.request;
     let answer = |run: &Run| Some(run.recording().trace().op(request)?.end.as_ref()?.position);
     run.run_until(|run| answer(run).is_some());
@@ -160,7 +160,7 @@ fn end_of_recovery(run: &mut Run) -> Option<u64> {
 
 /// Whether the clock stands at a stale answer. Playback pauses there by itself, so the visitor has not chosen that moment.
 fn rests_at_stale_answer(run: &Run) -> bool {
-    let latest = run.recording().trace().ops[..run.asked()].last();
+    let latest = run.recording().trace().ops[..run.requests_begun()].last();
     latest.is_some_and(|op| {
         op.end.as_ref().is_some_and(|end| end.position == run.position())
             && run.recording().missed_write(op).is_some()

@@ -68,7 +68,7 @@ pub(crate) fn type_key(deck: &mut Deck, activity: &mut Activity, text: String) {
         deck.skip_to_outcome();
     }
     deck.stage.return_to_run();
-    // The story's own key needs no lookup. The key that was typed before would hide which key that is.
+    // The story's own key needs no lookup. The earlier typed key is cleared first, or `shown_key` could return it instead.
     deck.stage.set_key_text(None);
     let of_story = Scenes::of(deck, activity).shown_key();
     deck.stage.set_key_text(Some(text));

@@ -75,7 +75,7 @@ impl Challenge {
         self.attempt = self.trial.attempt(design)?;
         self.counterexamples = Counterexamples::default();
         self.requirements = Requirement::all(self.trial.challenge(), &self.attempt);
-        // A right reply that the challenge cannot be done stays right under other settings.
+        // Without a solution the reply stays, since "it cannot be done" is right under any settings.
         if self.solution().is_some() {
             self.reply = None;
         }

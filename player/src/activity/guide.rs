@@ -11,7 +11,7 @@ use ringside_sim::race::Race;
 use ringside_sim::{Act, Recording, plural};
 use std::ops::RangeInclusive;
 
-/// The tokens per node at the stops of the experiment on balance.
+/// The tokens per node at the stops of the experiment on balance, `Experiment::Balance`.
 const TOKENS: [u32; 3] = [1, 8, 64];
 /// The least time for which a step stays during a tour, in milliseconds.
 const LEAST_REST: f64 = 2_600.0;
@@ -26,7 +26,7 @@ pub(crate) struct Guide {
     course: Option<Course>,
     /// The step at which a tour rests, and the milliseconds that are left of the rest.
     rest: Option<(Waypoint, f64)>,
-    /// A sentence about what an action did before it began, with the positions at which it is shown.
+    /// A sentence about what was done first to prepare an action, such as a heal, with the positions at which it is shown.
     prelude: Option<(RangeInclusive<u64>, &'static str)>,
 }
 
@@ -102,7 +102,7 @@ impl Activity {
         }
     }
 
-    /// The course is suspended during a comparison.
+    /// The course that the guide follows; `None` during a comparison, which suspends it.
     fn course(&self, deck: &Deck) -> Option<&Course> {
         self.guide(deck)?.course.as_ref().filter(|_| deck.stage.comparison().is_none())
     }
@@ -140,7 +140,7 @@ impl Activity {
             || run.story().step(run.recording(), deck.playback.waypoint(run), true, &[]).is_some()
     }
 
-    /// Whether the run has nothing but the opening, whose get is not the visitor's.
+    /// Whether the guide is leading through the opening. The run's only manual action is then the guide's get, if that has been sent.
     pub(crate) fn is_opening(&self, deck: &Deck) -> bool {
         matches!(self.course(deck), Some(Course::Put(_) | Course::Get(_)))
     }
@@ -178,7 +178,7 @@ impl Activity {
         (!stops.is_empty()).then(|| (stops.partition_point(|stop| *stop <= deck.run.position()), stops.len()))
     }
 
-    /// What the last action did before it began. An experiment says so up to its first stop.
+    /// A sentence about what was done first to prepare the last action. For an experiment, it is shown up to the first stop.
     pub(crate) fn prelude(&self, deck: &Deck) -> Option<&'static str> {
         if !deck.stage.shows_run() {
             return None;

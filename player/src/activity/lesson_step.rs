@@ -79,7 +79,7 @@ impl<'a> Reader<'a, '_> {
         let previous_result = previous.and_then(|before| Some(stops[before].task.as_ref()?.then.as_str()));
         let is_shown = |text: &&str| is_here && !text.is_empty();
         let has_chosen = self.deck.stage.tuning().is_some_and(|tuning| !tuning.choices().is_empty());
-        let concludes = number + 1 == stops.len() && !is_open(number, stop, self.answers);
+        let concludes = number + 1 == stops.len() && !has_open_question(number, stop, self.answers);
         Some(LessonStep {
             number,
             stop,
@@ -193,15 +193,15 @@ pub(crate) fn complete_selection(
         let fits = !typed.is_empty() && typed.len() <= Key::MAX_BYTES;
         selection.key = fits.then(|| Key::new(typed));
     }
-    selection.quiz =
-        run.stop_here().is_some() && run.stop().is_some_and(|(number, stop)| is_open(number, stop, answers));
+    selection.quiz = run.stop_here().is_some()
+        && run.stop().is_some_and(|(number, stop)| has_open_question(number, stop, answers));
     // Only in a lesson with a task of selecting nodes could the ring give away the answer.
     let lesson = run.lesson().filter(|lesson| lesson.stops.iter().any(|stop| wanted_nodes(stop).is_some()));
     if let Some((number, stop)) = lesson.and_then(|lesson| run.stop().or(Some((0, lesson.stops.first()?)))) {
         let wanted = wanted_nodes(stop);
         selection.picked = wanted.map(|_| answers.picked(number).to_vec()).unwrap_or_default();
-        let asks =
-            is_open(number, stop, answers) || wanted.is_some_and(|nodes| !answers.has_picked(number, nodes));
+        let asks = has_open_question(number, stop, answers)
+            || wanted.is_some_and(|nodes| !answers.has_picked(number, nodes));
         // A request for the key has shown its replicas already.
         let mut begun = requests.iter().take_while(|op| op.start_at <= run.position());
         let is_unknown = selection.key.as_ref().is_some_and(|key| begun.all(|op| op.key != *key));
@@ -218,7 +218,7 @@ fn stops_name_keys(run: &Run) -> bool {
 }
 
 /// Whether the stop has a question that is not answered yet.
-fn is_open(number: usize, stop: &Stop, answers: &Answers) -> bool {
+fn has_open_question(number: usize, stop: &Stop, answers: &Answers) -> bool {
     stop.question.is_some() && answers.answer(number).is_none()
 }
 

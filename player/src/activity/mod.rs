@@ -126,7 +126,7 @@ impl Activity {
     pub(crate) fn return_to(&mut self, deck: &Deck, progress: Progress) -> Result<(), Refusal> {
         match (&mut self.mode, progress) {
             (Mode::Free(guide), Progress::Guide(earlier)) => *guide = OfRecording::new(deck, earlier),
-            // An answer is not an action, so the answers that were given since then stay.
+            // An answer is not an action, so the present answers stay. The earlier ones return only if there are none, as after a reset.
             (Mode::Lesson(answers), Progress::Answers(earlier)) if answers.all().next().is_none() => {
                 *answers = earlier;
             }

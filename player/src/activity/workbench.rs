@@ -11,12 +11,12 @@ pub(super) struct Workbench {
     sender: Sender,
     /// The nodes chosen for one side of a new partition; `None` while none is being made.
     side: Option<Vec<NodeId>>,
-    /// The place at which the workbench has covered the worst case.
-    worst_case: Option<Place>,
+    /// Where the clock stood when the workbench opened, if the stage showed the worst case then. Closing it there shows that again.
+    worst_case: Option<GenerationSpot>,
 }
 
 /// The generation of a run, and the clock's spot in it.
-pub(crate) type Place = (u64, Spot);
+pub(crate) type GenerationSpot = (u64, Spot);
 
 /// The node that a client sends its requests to.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -51,12 +51,12 @@ impl Activity {
     }
 
     /// Opens the workbench. `worst_case` is the clock's place, if the stage was showing the worst case there.
-    pub(crate) fn open_workbench(&mut self, worst_case: Option<Place>) {
+    pub(crate) fn open_workbench(&mut self, worst_case: Option<GenerationSpot>) {
         self.workbench = Some(Workbench { sender: Sender::default(), side: None, worst_case });
     }
 
-    /// Closes the workbench. Returns the place at which it has covered the worst case.
-    pub(crate) fn close_workbench(&mut self) -> Option<Place> {
+    /// Closes the workbench. Returns the `worst_case` with which it was opened.
+    pub(crate) fn close_workbench(&mut self) -> Option<GenerationSpot> {
         self.workbench.take()?.worst_case
     }
 

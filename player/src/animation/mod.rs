@@ -22,11 +22,13 @@ const TICK: u32 = 50;
 const OPENING: u32 = 1_000;
 /// How long the last frame, the outcome, is shown.
 const REST: u32 = 3_000;
-/// The limits of a GIF: its duration, the events of its story, and each side in pixels.
+/// The longest duration of a GIF.
 const LONGEST: u32 = 120_000;
 /// How long a story may take at its own pace, if it is fitted into a `duration`.
 const LONGEST_FITTED: u32 = 600_000;
+/// The most events in the story of a GIF.
 const MOST_EVENTS: u64 = 100_000;
+/// The longest side of a GIF, in pixels.
 const LARGEST: f64 = 2_000.0;
 
 /// A picture with its caption.
@@ -80,7 +82,7 @@ impl Animation {
         if let Some(recording) = run {
             deck.replace_recording(recording);
         }
-        let end = simulate(deck.run.simulation(), request)?;
+        let end = simulate(deck.run.recording_mut(), request)?;
         if let Some(versus) = &request.versus {
             deck.compare(0, Some(versus))?;
         }
@@ -238,6 +240,7 @@ fn too_long(limit: &str, remedy: &str) -> String {
     format!("this story is too long for a GIF: the limit is {limit}; end it earlier with \"at\"{remedy}")
 }
 
+/// Calls `look` with what the frame shows: the comparison if there is one, or else the run.
 fn look(scenes: Scenes<'_>, look: &mut dyn FnMut(Shot<'_>)) {
     if scenes.pair(|pair| look(Shot::Pair(pair))).is_none() {
         scenes.now(&Selection::default(), |scene| look(Shot::Run(scene)));

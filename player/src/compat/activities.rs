@@ -19,7 +19,7 @@ impl Session {
         self.with_parts(|deck, _| lesson::do_task(deck, number, still.into()));
     }
 
-    /// Begins the file's challenge, unless that is done. Only a scripted session needs this.
+    /// Begins the file's challenge, unless it has begun already. Only a scripted session needs this.
     ///
     /// # Errors
     /// A clause that says why: the file has no challenge, or its story is too long.

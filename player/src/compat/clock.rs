@@ -195,6 +195,6 @@ impl Session {
     /// It also ends a comparison, and completes a race, whose slow links would otherwise stay.
     #[deprecated(note = "an intent lets the last action play out before the next")]
     pub fn finish(&mut self) {
-        self.with_parts(turn::finish);
+        self.with_parts(turn::finish_last_action);
     }
 }

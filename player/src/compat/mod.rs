@@ -13,7 +13,7 @@ use crate::activity::Activity;
 use crate::deck::Deck;
 use crate::session::Session;
 
-// A session was released with this trait. It would lose it only for the caches that it shares through `Rc`.
+// `Session` was `UnwindSafe` when it was released, so it must stay so. Only its caches, shared through `Rc`, prevent the automatic impl.
 impl std::panic::UnwindSafe for Session {}
 
 impl Session {

@@ -32,7 +32,7 @@ impl Session {
         if proposal.change().is_none() {
             return;
         }
-        let comparison = Comparison::under(self.deck.run.simulation(), origin, &proposal.config());
+        let comparison = Comparison::under(self.deck.run.recording_mut(), origin, &proposal.config());
         let Some(comparison) = comparison.ok().filter(|both| both.versus().keys().next().is_some()) else {
             return self.adopt(&proposal);
         };

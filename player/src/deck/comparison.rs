@@ -7,7 +7,7 @@ use crate::stage::compared::Compared;
 use ringside_scene::compare::{Comparison, Progress};
 use ringside_sim::ConfigChange;
 
-/// The number of phases in a chapter of a comparison's timeline.
+/// A bookmark's phase gives a place on a comparison's timeline in this many parts of a chapter.
 const PHASES_PER_CHAPTER: f64 = 1_000.0;
 
 impl Deck {
@@ -18,7 +18,7 @@ impl Deck {
         self.skip_to_outcome();
         self.playback.stop();
         let versus = versus.or(self.run.remedy()).map(str::to_owned);
-        let comparison = Comparison::new(self.run.simulation(), origin, versus.as_deref())?;
+        let comparison = Comparison::new(self.run.recording_mut(), origin, versus.as_deref())?;
         // When the comparison ends, the clock should return to an outcome, not to the middle of the story.
         let left = |stop| comparison.spots(self.run.recording(), Progress::at(stop))[0];
         let has_seen_point = self.run.position() >= left(comparison.point()).position;

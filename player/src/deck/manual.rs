@@ -7,7 +7,8 @@ use ringside_core::NodeId;
 use ringside_sim::{Act, Recording, Setup};
 
 impl Deck {
-    /// Performs a manual action at the clock's position. The future that it replaces is kept as another branch.
+    /// Performs a manual action at the clock's position. The future that it replaces is kept as another branch, unless the run is
+    /// scripted.
     pub(crate) fn act(&mut self, act: Act) -> Result<(), Refusal> {
         let label = label(self.run.recording(), &act);
         self.act_all(vec![act], &label)
@@ -22,7 +23,7 @@ impl Deck {
 
     /// Performs several actions at one moment. `label` describes them together.
     pub(crate) fn act_all(&mut self, acts: Vec<Act>, label: &str) -> Result<(), Refusal> {
-        let (position, at) = self.run.here();
+        let (position, at) = self.run.place_of_action();
         let count = acts.len() as u64;
         let recording = self.run.recording().branch_all(position, at, acts).map_err(Refusal::new)?;
         self.take(recording, label, count);
@@ -31,7 +32,7 @@ impl Deck {
 
     /// Performs a program's actions. `setup` is the run's own, or has one more machine. The error says why one of them is impossible.
     pub(crate) fn apply(&mut self, acts: Vec<Act>, setup: Option<Setup>) -> Result<(), String> {
-        let (position, at) = self.run.here();
+        let (position, at) = self.run.place_of_action();
         let count = acts.len() as u64;
         let grown = setup
             .filter(|setup| setup != self.run.recording().setup())
@@ -51,7 +52,7 @@ impl Deck {
         }
         let mut setup = self.run.recording().setup().clone();
         let act = act_of(setup.welcome(name)?);
-        let (position, at) = self.run.here();
+        let (position, at) = self.run.place_of_action();
         let recording = self.run.with_setup(setup);
         let label = label(&recording, &act);
         self.take(recording.branch(position, at, act)?, &label, 1);

@@ -79,7 +79,7 @@ impl Deck {
 
     /// Plays out the action that was just performed.
     pub(crate) fn play_out(&mut self, extent: Extent, motion: Motion) {
-        // Only a scripted run is not simulated ahead already.
+        // A visitor's run is simulated ahead of the clock already, but a scripted run is not.
         if self.run.is_scripted() {
             self.playback.run_a_slice(&mut self.run);
         }

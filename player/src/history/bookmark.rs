@@ -31,7 +31,7 @@ pub struct Bookmark {
     pub stop: Option<usize>,
     /// The key of the next request; `None` for that of the last manual request, or else the scenario's first.
     pub key: Option<String>,
-    /// Whether the stage shows where that key lives.
+    /// Whether the stage shows the replicas of that key.
     pub looks_up: bool,
     /// The settings of a comparison's right side.
     pub versus: Option<String>,
@@ -206,7 +206,8 @@ impl History {
 fn go_to_event(deck: &mut Deck, position: u64) {
     let Deck { run, playback, .. } = deck;
     playback.head_for(run, To::Event(position));
-    // A link names an event if the next one is due at once, as after a stop at which the reader has acted.
+    // A link names an event, not a time, if the next event is due at once, as at a stop where the reader has acted. The position alone
+    // would leave the clock before the time of that stop, so it moves on to the stop's spot.
     let next = position.saturating_add(1).min(run.recording().len());
     let spot = Spot { position, at: run.recording().trace().time_of(next) };
     if run.spots().contains(&Some(spot)) {
@@ -234,7 +235,7 @@ fn resume_comparison(
 /// Goes past the latest story and all manual actions. Returns false, and stays, if the story is too long to compare.
 fn go_past_story(deck: &mut Deck) -> bool {
     let origin = deck.run.origin();
-    let Ok(end) = story_end(deck.run.simulation(), origin) else { return false };
+    let Ok(end) = story_end(deck.run.recording_mut(), origin) else { return false };
     let end = deck.run.recording().acts().last().map_or(end, |last| end.max(last.after + 1));
     if end > deck.run.position() {
         deck.playback.go_to(&mut deck.run, end);

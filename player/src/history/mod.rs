@@ -22,14 +22,14 @@ use std::mem::{Discriminant, discriminant};
 
 pub(crate) const NOTHING_TO_UNDO: &str = "Nothing to undo: there was no manual action.";
 /// The most actions that are remembered. Beyond them, Undo takes back the run's manual actions one by one.
-const MOST: usize = 200;
+const MOST_ENTRIES: usize = 200;
 
 /// The actions that Undo can take back, oldest first.
 #[derive(Debug, Default)]
 pub(crate) struct History {
     entries: Vec<Entry>,
     /// The control that the last action moved, while a further move of it counts as the same action.
-    moving: OfRecording<Option<Moved>>,
+    moving: OfRecording<Option<MovedControl>>,
 }
 
 /// The state before an action.
@@ -44,7 +44,7 @@ struct Entry {
 
 /// A control with several values. Consecutive moves of one such control count as one action.
 #[derive(Clone, Debug, PartialEq, Eq)]
-enum Moved {
+enum MovedControl {
     Quorum(Quorum),
     Named(String),
     Position(Movable),
@@ -53,7 +53,7 @@ enum Moved {
     Tunable(Tunable),
 }
 
-impl Moved {
+impl MovedControl {
     #[expect(clippy::wildcard_enum_match_arm, reason = "the other actions are buttons")]
     fn by(action: &Action) -> Option<Self> {
         Some(match action {
@@ -70,16 +70,16 @@ impl Moved {
     }
 }
 
-/// What differs after any action that had an effect.
+/// The state that is compared before and after an action. If it is equal, the action had no effect and gets no entry.
 #[derive(PartialEq, Eq)]
-struct Standing {
+struct Digest {
     generation: u64,
     versus: Option<String>,
-    /// The name of the branch that the action is about.
+    /// The name of the branch that the action renames or removes.
     other_name: Option<String>,
 }
 
-impl Standing {
+impl Digest {
     fn of(deck: &Deck, other: Option<u32>) -> Self {
         let other = deck.run.branches().iter().find(|branch| Some(branch.id) == other);
         Self {
@@ -96,7 +96,7 @@ impl History {
         self.moving = OfRecording::default();
     }
 
-    fn moving(&self, deck: &Deck) -> Option<Moved> {
+    fn moving(&self, deck: &Deck) -> Option<MovedControl> {
         self.moving.get(deck)?.clone()
     }
 
@@ -131,7 +131,7 @@ impl History {
         motion: Motion,
     ) -> Result<(), Refusal> {
         deck.stage.release_slider();
-        let moved = Moved::by(&action);
+        let moved = MovedControl::by(&action);
         let continues = moved.is_some() && moved == self.moving(deck) && !deck.run.branch().is_named();
         let other =
             if let Action::RenameBranch(id, _) | Action::RemoveBranch(id) = action { Some(id) } else { None };
@@ -142,11 +142,11 @@ impl History {
         let checkpoint = Checkpoint::of(deck, activity, other);
         let fixed_label = fixed_label(deck.run.recording(), &action);
         let branch = deck.run.branch().id;
-        let before = Standing::of(deck, other);
+        let before = Digest::of(deck, other);
         let continued = self.entries.last_mut().filter(|_| continues);
         let earlier = continued.as_ref().and_then(|entry| entry.checkpoint.as_ref());
         actions::carry_out(deck, activity, action, motion, earlier)?;
-        if Standing::of(deck, other) == before {
+        if Digest::of(deck, other) == before {
             return Ok(());
         }
         let label = fixed_label.unwrap_or_else(|| label_of_result(&deck.run, activity, branch));
@@ -154,7 +154,7 @@ impl History {
             Some(last) => last.label = label,
             None => self.entries.push(Entry { label, bookmark, checkpoint: Some(checkpoint) }),
         }
-        self.entries.drain(..self.entries.len().saturating_sub(MOST));
+        self.entries.drain(..self.entries.len().saturating_sub(MOST_ENTRIES));
         self.moving = OfRecording::new(deck, moved);
         Ok(())
     }
@@ -244,7 +244,7 @@ fn label_of_result(run: &Run, activity: &Activity, before: u32) -> String {
     }
 }
 
-/// The label of an action in the visitor's words; `None` if it is named after its branch, or after the manual action that it adds.
+/// The label that follows "Undone:" for an action; `None` if it is named after its branch, or after the manual action that it adds.
 #[expect(clippy::wildcard_enum_match_arm, reason = "the other actions are named after their result")]
 fn fixed_label(recording: &Recording, action: &Action) -> Option<String> {
     Some(match action {

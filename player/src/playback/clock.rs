@@ -99,10 +99,10 @@ pub(super) fn advance(
             at.at_end = true;
             break;
         };
-        let said = 1_000.0 / speed.slower();
+        let chosen_rate = 1_000.0 / speed.slower();
         let needed = (next - before) / LONGEST_GAP_MS;
         at.shortened = shortens(speed, next - before);
-        let rate = said.max(needed);
+        let rate = chosen_rate.max(needed);
         let wait = (next - at.now) / rate;
         if wait > left {
             at.now += left * rate;

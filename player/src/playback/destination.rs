@@ -147,6 +147,6 @@ fn run_towards(run: &mut Run, to: Option<To>, events: u64) -> bool {
     if !(is_ahead && run.is_complete()) {
         return run.run_on(events);
     }
-    run.simulation().run(events);
+    run.recording_mut().run(events);
     true
 }

@@ -1,4 +1,4 @@
-//! The steps of a lecture: the steps of the scenario that have a text.
+//! Moving between the steps of a scenario that have a `say` text. The names in this file call such a text *words*.
 
 use super::{Playback, To};
 use crate::run::Run;

@@ -42,7 +42,8 @@ pub(crate) struct Playback {
     skips: Option<Span>,
     /// Factor on the automatic pace, so that an outcome or a stop of a lesson is reached soon; `None` until it is computed.
     hurry: Option<f64>,
-    /// If one caption stays up to the next stop: the milliseconds that it takes to read. The beats on the way then do not wait.
+    /// In a topic, one caption stays up to the next stop, and this is its reading time in milliseconds. The beats on the way then get
+    /// no reading time of their own.
     one_caption: Option<f64>,
     /// The outcome to pause at. Without one, playback continues until something else stops it.
     aim: Option<Aim>,
@@ -200,14 +201,14 @@ impl Playback {
         self.rest = Some(LOOP_REST_MS);
     }
 
-    /// Counts a frame of a loop's rest. Returns whether the rest is over, or `None` if there is none.
+    /// Counts a frame of the pause before a loop starts again. Returns whether that pause is over, or `None` outside it.
     pub(crate) fn rest_for(&mut self, frame_ms: f64) -> Option<bool> {
         let left = self.rest.as_mut()?;
         *left -= frame_ms;
         Some(*left <= 0.0)
     }
 
-    /// Drops the places of a recording that has been replaced. A running clock keeps its aim, so that a workload plays on during a fault.
+    /// Drops all positions in a recording that has been replaced. A running clock keeps its aim, so that a workload plays on during a fault.
     pub(crate) fn forget_run(&mut self) {
         self.aim.take_if(|_| !self.playing);
         self.destination = None;
@@ -222,7 +223,7 @@ impl Playback {
     }
 
     /// Plays at the usual pace, however far the next outcome or stop is.
-    const fn take_time(&mut self) {
+    const fn use_normal_pace(&mut self) {
         self.hurry = Some(1.0);
     }
 

@@ -10,7 +10,7 @@ use ringside_scene::text;
 use ringside_sim::{Act, MessageId, MessageRecord, Op, Recording, What};
 
 /// A workload is played until this many of its requests have ended, or all of them if it has fewer.
-const MOST: u64 = 1_000;
+const MOST_REQUESTS: u64 = 1_000;
 
 /// The event that shows that a manual action has had its effect.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -36,7 +36,7 @@ pub(crate) enum Outcome {
     CaughtUp { from: u64, to: u64 },
     /// The membership change is complete at this position.
     Rebalanced(u64),
-    /// An experiment ends at this position.
+    /// The clock has reached this position, such as a stop of an experiment or the failure of a requirement.
     Reached(u64),
     /// It is time for the next action of a task.
     Due(Time),
@@ -51,7 +51,7 @@ impl Outcome {
         match event.map(|event| &event.what) {
             Some(What::Act { request: Some(request), .. }) => Self::Answered(*request),
             Some(What::Act { act: Act::Workload(load), .. }) => {
-                Self::Served { from: position, requests: load.operations().min(MOST) as usize }
+                Self::Served { from: position, requests: load.operations().min(MOST_REQUESTS) as usize }
             }
             // Only these actions wait for their messages. After the others, traffic continues for as long as the cluster runs.
             Some(What::Act {

@@ -30,9 +30,10 @@ const MOST_WORDS: usize = 60;
 /// The time per event of a workload, and the longest that one of its beats takes.
 const WORKLOAD_EVENT: f64 = 25.0;
 const LONGEST_WORKLOAD: f64 = 3_000.0;
-/// The least time for a level of two Merkle trees. Its caption hardly differs from the last, but its hashes have to be read.
+/// The least time for comparing one level of two Merkle trees. Its caption hardly differs from the last, but its hashes have to be read.
 const LEVEL: f64 = 3_000.0;
 /// How many times faster than real time a failure detector's suspicion rises, and the longest that the rise takes.
+/// The second also limits the idle time between two beats of gossip.
 const SUSPICION_SPEED: f64 = 4.5;
 const LONGEST_SUSPICION: f64 = 4_500.0;
 /// How long playback rests at a stale answer, a failed request or a violation, before anything moves on.
@@ -49,7 +50,7 @@ const HORIZON: u64 = 6_000;
 const EVENT: f64 = 0.45;
 /// The largest factor on [`EVENT`] for a large cluster, whose events take longer to replay.
 const MOST_SLOWNESS: u64 = 8;
-/// The most messages of a beat that the pace follows. No picture shows more of them apart.
+/// The most messages of a beat that the pace follows. No picture draws more of them individually.
 const MOST_FOLLOWED: usize = 64;
 
 /// The playback plan up to the next beat.
@@ -143,7 +144,7 @@ impl Playback {
         (position, now)
     }
 
-    /// The factor on the pace at which the goal is reached within [`LONGEST`] or [`TO_STOP`], and not before its one caption is read.
+    /// The factor on the pace at which the goal is reached within [`LONGEST`] or [`TO_STOP`], but not before `one_caption` is read.
     fn hurry(&mut self, run: &Run) -> f64 {
         /// The most beats that are planned; the duration of the rest is extrapolated.
         const PLANNED: usize = 40;

@@ -9,7 +9,7 @@ impl Playback {
     /// Runs until the cluster is quiet or, with `span`, for that long. The span also elapses while the cluster is quiet.
     pub(crate) fn run_for(&mut self, run: &mut Run, span: Option<Span>) {
         let Some(until) = span.map(|span| run.time() + span) else {
-            run.simulation().run_to_end();
+            run.recording_mut().run_to_end();
             return self.go_to(run, u64::MAX);
         };
         while run.recording().trace().time_of(run.recording().len()) <= until && run.go_beyond(1) {}
@@ -32,7 +32,7 @@ impl Playback {
                 continue;
             }
             position = run.recording().len();
-            let finished = run.simulation().run(1);
+            let finished = run.recording_mut().run(1);
             beyond = beyond.saturating_sub(finished.into());
             if finished && (beyond == 0 || !run.go_beyond(1)) {
                 break;

@@ -32,8 +32,8 @@ pub(crate) fn view(run: &Run, stop: usize) -> Option<StageView> {
     (run.file().view_at(stop.checked_sub(1)?) == Some(view)).then(|| StageView::named(view))?
 }
 
-/// Whether the way to a stop shows a message in flight. Only one side of a comparison could play, so the clock jumps from a stop
-/// with a comparison, and to one whose own text would be the caption.
+/// Whether the way to a stop shows a message in flight. Only one side of a comparison could play, so the result is false if the
+/// previous stop has a comparison, or if this stop has one and the steps on the way have no text of their own.
 pub(crate) fn has_motion(run: &Run, stop: usize) -> bool {
     let Some(way) = way_to(run, stop) else { return true };
     let file = run.file();

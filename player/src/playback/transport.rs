@@ -33,7 +33,7 @@ impl Playback {
         self.aim.take_if(|aim| !matches!(aim.outcome, Outcome::Reached(_)));
         self.resume();
         self.destination = None;
-        self.take_time();
+        self.use_normal_pace();
         self.restart_pace_after_caption(run);
         self.beyond |= passes_end;
         self.say(if passes_end {
@@ -176,7 +176,7 @@ impl Playback {
         // `play_to` would jump over steps that all happen at one moment, as they can with R = W = 1.
         self.aim_at(Outcome::Reached(end), Vec::new());
         // Do not speed up: every step has a text to read.
-        self.take_time();
+        self.use_normal_pace();
         if motion == Motion::Jumps || end <= run.position() {
             self.jump_to_aim(run);
         }

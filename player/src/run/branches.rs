@@ -6,7 +6,7 @@ use ringside_scene::Performed;
 use ringside_sim::{Recording, Scenario, ScenarioFile, Setup};
 
 /// The name of a new run of the scenario as it was opened.
-const OVER: &str = "started over";
+const STARTED_OVER: &str = "started over";
 /// The longest name of a branch, in characters.
 const LONGEST_NAME: usize = 60;
 
@@ -42,14 +42,15 @@ impl Run {
 
     /// Switches to `recording`, which is this run with more actions, and moves the clock past the first `done` of them.
     pub(crate) fn take(&mut self, mut recording: Recording, label: &str, done: u64) -> &'static str {
-        let (position, at) = self.here();
+        let (position, at) = self.place_of_action();
         while recording.len() < position + done && !recording.run(1) {}
         let after = (position + done).min(recording.len());
-        // Several actions, or a new node, become a branch of their own: one Undo takes back a whole branch.
-        let at_once = done == 1
+        // Several actions, or a new node, become a branch of their own, so that `Run::undo` takes them back together. `at_once` is true
+        // for a single action at the clock's position that adds no machine.
+        let is_single_action = done == 1
             && recording.acts().last().is_some_and(|last| last.after == position)
             && recording.setup() == self.recording().setup();
-        let forks = !self.is_scripted() && (position < self.recording().len() || !at_once);
+        let forks = !self.is_scripted() && (position < self.recording().len() || !is_single_action);
         if forks {
             self.fork(format!("{at}: {label}"), recording);
             self.prune();
@@ -119,7 +120,8 @@ impl Run {
             self.current = at;
         } else {
             let before = self.branches.iter().filter(|branch| branch.started_over && !branch.named).count();
-            let name = if before == 0 { OVER.to_owned() } else { format!("{OVER}, {}", before + 1) };
+            let name =
+                if before == 0 { STARTED_OVER.to_owned() } else { format!("{STARTED_OVER}, {}", before + 1) };
             self.add(name, Recording::open(self.file.clone(), Vec::new()));
             self.branch_mut().started_over = true;
         }

@@ -100,7 +100,7 @@ impl Run {
         }
     }
 
-    /// Whether a node is outside the cluster where the clock stands. A node that has not joined yet is too.
+    /// Whether a node is outside the cluster where the clock stands: it has left, or has not joined yet.
     pub(crate) fn has_left(&self, node: NodeId) -> bool {
         self.snapshot().nodes.get(node.index()).is_some_and(|node| node.state == NodeState::Left)
     }

@@ -53,7 +53,7 @@ pub(crate) struct Run {
     stop_comparison: StopComparison,
     /// The name of the built-in scenario that the file began as.
     name: Option<String>,
-    /// The change of settings with which a comparison opens.
+    /// The change of settings with which a comparison opens, such as the one that prevents a counterexample's violation.
     remedy: Option<String>,
     /// The file of the last run with placed tokens, so that a visitor can return to them from a hashed ring.
     placed_ring: Option<ScenarioFile>,
@@ -155,7 +155,7 @@ impl Run {
         self.generation
     }
 
-    /// Moves to a generation that neither run has had, so that no cache of either one matches.
+    /// Prepares this run to replace `other`. It gets a generation that neither run has had, so that no cache of either one matches.
     pub(crate) fn succeed(&mut self, other: &Self) {
         self.generation = self.generation.max(other.generation) + 1;
     }
@@ -183,7 +183,7 @@ impl Run {
     }
 
     /// The current recording, for a caller that simulates more of it.
-    pub(crate) fn simulation(&mut self) -> &mut Recording {
+    pub(crate) fn recording_mut(&mut self) -> &mut Recording {
         &mut self.branch_mut().recording
     }
 
@@ -205,7 +205,7 @@ impl Run {
     }
 
     /// The position, and the time of an action performed there.
-    pub(crate) fn here(&self) -> (u64, Time) {
+    pub(crate) fn place_of_action(&self) -> (u64, Time) {
         let position = self.position();
         (position, self.time().max(self.recording().trace().time_of(position)))
     }
@@ -232,7 +232,7 @@ impl Run {
     /// Notes that the session has picked the coordinator of the last action, so that it is picked again on another ring.
     pub(crate) fn mark_last_picked(&mut self) {
         let last = self.recording().acts().len().checked_sub(1);
-        self.simulation().mark_picked(last);
+        self.recording_mut().mark_picked(last);
     }
 
     /// The action that leads to a position.
@@ -247,7 +247,7 @@ impl Run {
     }
 
     /// The number of requests that have begun.
-    pub(crate) fn asked(&self) -> usize {
+    pub(crate) fn requests_begun(&self) -> usize {
         self.recording().trace().ops.partition_point(|op| op.start_at <= self.position())
     }
 
@@ -256,7 +256,7 @@ impl Run {
         /// More requests than this are hardly ever in flight at a time.
         const LAST: usize = 256;
         let ops = &self.recording().trace().ops;
-        let begun = self.asked();
+        let begun = self.requests_begun();
         let old = begun.saturating_sub(LAST);
         old + ops[old..begun].iter().filter(|op| op.end_by(self.position()).is_some()).count()
     }
@@ -268,6 +268,7 @@ impl Run {
         AT_ONCE * SMALL / (self.recording().setup().names.len() as u64).max(SMALL)
     }
 
+    /// Simulates the first events of a recording, unless the run is scripted.
     fn begin(&mut self) {
         if !self.is_scripted() {
             self.run_on(self.at_once());
@@ -284,7 +285,7 @@ impl Run {
     pub(crate) fn run_on(&mut self, events: u64) -> bool {
         let goes_on = events > 0 && !self.recording().story_is_over();
         if goes_on {
-            self.simulation().run_story(events);
+            self.recording_mut().run_story(events);
         }
         goes_on
     }
@@ -311,7 +312,7 @@ impl Run {
     /// Simulates past the end of the run, where nodes do only their routine work. Returns whether anything happened.
     pub(crate) fn go_beyond(&mut self, events: u64) -> bool {
         let before = self.recording().len();
-        self.simulation().run_on(events);
+        self.recording_mut().run_on(events);
         self.recording().len() > before
     }
 

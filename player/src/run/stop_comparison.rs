@@ -7,15 +7,15 @@ use std::cell::RefCell;
 use std::rc::Rc;
 
 /// A comparison, or why there is none.
-type Made = Rc<Result<StepsSoFar, String>>;
+type ComparisonResult = Rc<Result<StepsSoFar, String>>;
 
 /// Caches the last comparison, with the generation of its run and the index of its stop.
 #[derive(Debug, Default)]
-pub(super) struct StopComparison(RefCell<Option<(u64, usize, Made)>>);
+pub(super) struct StopComparison(RefCell<Option<(u64, usize, ComparisonResult)>>);
 
 impl Run {
     /// The comparison of the stop at which the clock stands; `None` unless that stop has a `versus`.
-    pub(crate) fn stop_comparison(&self) -> Option<Made> {
+    pub(crate) fn stop_comparison(&self) -> Option<ComparisonResult> {
         let number = self.stop_here()?;
         let versus = self.recording().file().versus_at(number)?;
         let mut cached = self.stop_comparison.0.borrow_mut();

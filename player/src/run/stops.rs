@@ -11,11 +11,11 @@ use std::rc::Rc;
 
 type Spots = Rc<[Option<Spot>]>;
 /// A run's generation, its number of events, its last moment, and whether it has finished.
-type Extent = (u64, u64, Time, bool);
+type CacheKey = (u64, u64, Time, bool);
 
 /// The places of the stops. Every frame asks for them, but they change only with the run's extent.
 #[derive(Debug, Default)]
-pub(super) struct SpotCache(RefCell<Option<(Extent, Spots)>>);
+pub(super) struct SpotCache(RefCell<Option<(CacheKey, Spots)>>);
 
 impl Run {
     pub(crate) fn lesson(&self) -> Option<&Lesson> {
@@ -73,7 +73,7 @@ impl Run {
         self.run_until(|run| run.spots().get(number).is_none_or(Option::is_some));
     }
 
-    /// Whether the next stop is a last one that looks back. Such a stop lies just past the end of the run, where playback cannot reach it.
+    /// Whether the next stop lies just past the end of the run, where playback cannot reach it. Such a last stop looks back on the run.
     pub(crate) fn looks_back_next(&self) -> bool {
         let next = self.spots().get(self.lesson_step()).copied().flatten();
         next.is_some_and(|spot| spot.at > self.recording().ended())

@@ -45,7 +45,7 @@ impl<'a> Scenes<'a> {
             return last_stop.show(look);
         }
         let selection = &self.with_typed_key(spot, selection);
-        // Other views than these two have captions of their own, and follow the selected key.
+        // Only these two views get the caption of a lookup. The others have captions of their own, and follow the selected key.
         let shows_nodes =
             stage.view().is_none_or(|view| [StageView::RING, StageView::DATACENTERS].contains(&view));
         let is_about_key = stage.looks_up() && shows_nodes && selection.request.is_none();

@@ -43,7 +43,7 @@ impl Session {
         self.activity.invitation(&self.deck)
     }
 
-    /// What the last action did before it began. An experiment says so up to its first stop.
+    /// A sentence about what was done first to prepare the last action. For an experiment, it is shown up to the first stop.
     pub fn prelude(&self) -> Option<&'static str> {
         self.activity.prelude(&self.deck)
     }

@@ -54,7 +54,7 @@ impl Session {
         }
     }
 
-    /// Guarantees is about the visitor's own run.
+    /// Opens the Guarantees view. That view is about the visitor's own run, so a counterexample is left first.
     pub(super) fn show_guarantees(&mut self) {
         self.leave_counterexample();
         views::show_guarantees(&mut self.deck);

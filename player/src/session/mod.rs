@@ -1,4 +1,5 @@
-//! The session: it holds the parts, opens them, routes intents to their handlers, and forwards getters. It has no rules of its own.
+//! The session: it holds the parts, opens them, routes intents to their handlers, and forwards getters.
+//! Its own rules are in `routing` and `aside`, such as what an intent means in a topic.
 
 mod activity;
 mod aside;
@@ -86,7 +87,7 @@ impl Session {
     /// With these manual requests among [`Recording::picked`](ringside_sim::Recording::picked).
     #[must_use]
     pub fn with_picked(mut self, picked: &[usize]) -> Self {
-        self.deck.run.simulation().mark_picked(picked.iter().copied());
+        self.deck.run.recording_mut().mark_picked(picked.iter().copied());
         self
     }
 

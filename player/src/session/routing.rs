@@ -23,7 +23,7 @@ impl Session {
         let Some(intent) = meant else { return Ok(()) };
         self.route(intent)?;
         self.activity.forget_missing_nodes(&self.deck.run);
-        // The offer below covers a stop that the intent has reached.
+        // `offer_at_last_stop` runs after every intent, so this clears the flag that would make the next frame call it again.
         self.deck.playback.take_stop_reached();
         choices::offer_at_last_stop(&mut self.deck, &self.activity);
         // Before its first stop, a lesson begins again.

@@ -38,7 +38,7 @@ impl Session {
         self.deck.run.file()
     }
 
-    /// The file of the last run with placed tokens that was repeated on a hashed ring.
+    /// The file of the last run with placed tokens that was left for another ring, so that a visitor can return to those tokens.
     pub const fn placed_ring(&self) -> Option<&ScenarioFile> {
         self.deck.run.placed_ring()
     }
@@ -63,7 +63,7 @@ impl Session {
         self.deck.run.last_step()
     }
 
-    /// Whether the run has any manual action.
+    /// Whether the run has a manual action or a second branch.
     pub fn is_touched(&self) -> bool {
         self.deck.run.is_touched()
     }
@@ -163,7 +163,7 @@ impl Session {
         self.deck.playback.status().text()
     }
 
-    /// What the status line begins with.
+    /// The kind of the first sentence of the status line.
     pub const fn status_kind(&self) -> StatusKind {
         self.deck.playback.status().kind()
     }

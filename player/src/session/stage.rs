@@ -102,7 +102,7 @@ impl Session {
         self.deck.stage.key(&self.deck.run)
     }
 
-    /// Whether the stage shows where that key lives, instead of the story.
+    /// Whether the stage shows the replicas of [`Session::key`], instead of the story.
     pub const fn looks_up(&self) -> bool {
         self.deck.stage.looks_up()
     }

@@ -23,7 +23,7 @@ pub(crate) struct Compared {
     stretch: Option<Stretch>,
     /// Whether the comparison still shows the point at which it opened. Play then starts from the beginning.
     is_untouched: bool,
-    /// The proposal that opened the comparison. Only released programs make one.
+    /// The proposal that opened the comparison. Only the deprecated `Session::propose` makes one.
     proposal: Option<Proposal>,
 }
 

@@ -16,7 +16,7 @@ impl Stage {
         self.key.as_deref().map_or_else(|| run.first_key(), str::trim)
     }
 
-    /// The key that was typed; `None` without one, or if no store would take it.
+    /// The key that was typed; `None` without one, or if it is not a valid key.
     pub(crate) fn typed_key(&self) -> Option<Key> {
         let typed = self.key.as_deref()?.trim();
         check_key(typed).is_ok().then(|| Key::new(typed))

@@ -1,4 +1,5 @@
-//! What the stage shows in place of the run, and the values of the controls beside it. This layer only reads the run.
+//! What the stage shows in place of the run, and the values of the controls beside it. This layer never replaces the run's
+//! recording; only a comparison moves its clock.
 
 pub(crate) mod compared;
 pub(crate) mod control;

@@ -68,8 +68,8 @@ pub struct Palette {
 
 const WONG: [u32; 6] = [0x00_72_B2, 0xE6_9F_00, 0x00_9E_73, 0x56_B4_E9, 0xF0_E4_42, 0xCC_79_A7];
 const TOL: [u32; 6] = [0x44_AA_99, 0x11_77_33, 0x88_CC_EE, 0xAA_44_99, 0xDD_CC_77, 0x44_77_AA];
-/// The hues of nodes 7 to 12, in either set. They need their own hues, since a pattern alone is hard to see on a thin band, a bar
-/// or a disc with a long name.
+/// The hues of nodes 7 to 12, which extend both [`WONG`] and [`TOL`]. Repeating the first six hues with a pattern on top would not do:
+/// a pattern is hard to see on a thin band, on a bar, or on a disc with a long name.
 const FURTHER: [u32; 6] = [0x8E_5B_D0, 0xA3_B5_2B, 0x96_69_3A, 0xA8_E6_CF, 0x7F_8C_9B, 0xC9_B8_F5];
 const DARK_INK: u32 = 0x0B_0D_10;
 const WHITE: u32 = 0xFF_FF_FF;

@@ -29,8 +29,8 @@ fn decided_at(trace: &Trace, write: &Op) -> Option<u64> {
     forward.map(|forward| forward.sent_at).or(write.coordinator.map(|(_, since)| since))
 }
 
-/// Whether a message is a probe or a probe's reply that has become irrelevant, since its write was forwarded or coordinated by
-/// `position`.
+/// Whether a message is a probe, or the reply to one, that no longer matters at `position`. A probe finds a coordinator for a write,
+/// so it stops mattering once that write has been forwarded or coordinated.
 pub(crate) fn is_over(trace: &Trace, message: &MessageRecord, position: u64) -> bool {
     write_of(trace, &message.envelope.message)
         .and_then(|write| decided_at(trace, write))

@@ -29,7 +29,8 @@ const MOST_SLICES: u64 = 20;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Until {
-    /// To its first stop, in the playground. Elsewhere there is no *Next*, so it plays to its outcome and ends no earlier fault.
+    /// To its first stop, in the playground. Elsewhere there is no *Next* button, so the experiment plays to its outcome, and does not
+    /// first end the fault of the previous experiment.
     FirstStop,
     /// To its outcome.
     Outcome,
@@ -76,7 +77,7 @@ pub(crate) fn run_as_things_are(
     key: &Key,
     motion: Motion,
 ) -> Result<(), String> {
-    turn::finish(deck, activity);
+    turn::finish_last_action(deck, activity);
     if experiment == Experiment::Balance {
         return rings::repeat_unbalanced(deck);
     }
@@ -94,7 +95,7 @@ pub(crate) fn run_after_remedy(
     until: Until,
     motion: Motion,
 ) -> Result<(), String> {
-    // A node that joins shows what the tokens of the experiment on balance are good for, so they stay for that.
+    // `Experiment::Balance` leaves a ring with other tokens. That ring stays for `AddNode`, since a joining node shows their benefit.
     let has_left_balance = experiment != Experiment::AddNode && leave_balance(deck, activity);
     turn::wait_for(deck, activity, &Turn::Next);
     if let Some(running) = running_experiment(deck) {

@@ -6,7 +6,7 @@ use ringside_core::{Key, Kind, NodeId, ReadRepair, RequestId};
 use ringside_sim::race::{Race, Timing};
 use ringside_sim::{Act, Snapshot};
 
-/// Plays the race of the Quorum view, and its read repair.
+/// Performs the worst case that the Quorum view draws: a get races a put over slowed links. The get's read repair is included.
 pub(super) fn race(rehearsal: &mut Rehearsal, key: &Key) -> Result<(), String> {
     rehearsal.settle_latest(key)?;
     let snapshot = rehearsal.snapshot();
@@ -52,10 +52,10 @@ pub(super) fn fallback(rehearsal: &mut Rehearsal, key: &Key) -> Result<(), Strin
         if waits {
             await_suspicion(&mut attempt, [writer, reader])?;
         }
-        attempt.pause()?;
+        attempt.wait_a_moment()?;
         let put = write(&mut attempt, writer, key)?;
         await_fallbacks(&mut attempt, put)?;
-        attempt.pause()?;
+        attempt.wait_a_moment()?;
         let get = attempt.get(Race::READER, reader, key)?;
         attempt.await_answer(get)?;
         if attempt.is_stale(get) {
@@ -94,7 +94,7 @@ pub(super) fn read_repair(rehearsal: &mut Rehearsal, key: &Key) -> Result<(), St
         let put = attempt.put(Race::WRITER, via, key, attempt.context(key, via, &snapshot))?;
         let deadline = attempt.here().at + snapshot.config.timeout.times(timeouts);
         lose_writes(&mut attempt, &[put], stale, deadline)?;
-        attempt.pause()?;
+        attempt.wait_a_moment()?;
         let get = attempt.get(Race::READER, via, key)?;
         attempt.settle(get)?;
         let trace = attempt.trace();

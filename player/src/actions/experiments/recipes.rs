@@ -78,7 +78,7 @@ pub(super) fn crash(rehearsal: &mut Rehearsal, key: &Key) -> Result<(), String> 
             running(now).flat_map(|node| &node.mind).all(|mind| !mind.detector.believes_up(now.at, victim))
         })?;
     }
-    rehearsal.pause()?;
+    rehearsal.wait_a_moment()?;
     let request = put(rehearsal, key)?;
     await_fallbacks(rehearsal, request)
 }
@@ -120,11 +120,11 @@ pub(super) fn split(rehearsal: &mut Rehearsal, key: &Key) -> Result<(), String> 
     rehearsal.act(Act::Partition(vec![side]))?;
     let other = &rehearsal.other_client.clone();
     for (client, via) in [(other.as_str(), first), (CLIENT, second)] {
-        rehearsal.pause()?;
+        rehearsal.wait_a_moment()?;
         let request = rehearsal.put(client, via, key, context.clone())?;
         await_fallbacks(rehearsal, request)?;
     }
-    rehearsal.pause()?;
+    rehearsal.wait_a_moment()?;
     let get = rehearsal.get(other, first, key)?;
     rehearsal.await_answer(get)
 }
@@ -137,7 +137,7 @@ pub(super) fn heal(rehearsal: &mut Rehearsal, key: &Key) -> Result<(), String> {
     recover(rehearsal)?;
     // A get with a low R may miss one side. Its read repair brings the sides together for a second get.
     for _ in 0..2 {
-        rehearsal.pause()?;
+        rehearsal.wait_a_moment()?;
         let via = coordinator(&rehearsal.snapshot(), key)?;
         let request = rehearsal.get(CLIENT, via, key)?;
         rehearsal.settle(request)?;
@@ -164,7 +164,7 @@ pub(super) fn repair(rehearsal: &mut Rehearsal, key: &Key) -> Result<(), String>
     let group = connected_replicas(&snapshot, key);
     let [via, ref peers @ ..] = group[..] else { return Err(needs_two(&snapshot, "A repair")) };
     // Periodic anti-entropy may repair the stale replica first, so retry with another replica or a later start. The coordinator's hint may
-    // too, so retry with its replays dropped for four timeouts: the next replay is then as long away.
+    // too, so retry with its replays dropped for four timeouts: the next replay is then another four timeouts away.
     for (later, timeouts) in [(false, 1), (false, 4), (true, 1)] {
         for (at, stale) in peers.iter().enumerate().rev().take(MOST_TRIED) {
             let mut attempt = rehearsal.fork();
@@ -172,7 +172,7 @@ pub(super) fn repair(rehearsal: &mut Rehearsal, key: &Key) -> Result<(), String>
                 attempt.postpone(snapshot.config.timeout.times(2))?;
             }
             miss_writes(&mut attempt, key, via, *stale, timeouts)?;
-            if compare(&mut attempt, group[at], *stale)? {
+            if run_repair(&mut attempt, group[at], *stale)? {
                 *rehearsal = attempt;
                 return Ok(());
             }
@@ -199,7 +199,7 @@ fn miss_writes(
     }
     let deadline = rehearsal.here().at + snapshot.config.timeout.times(timeouts);
     lose_writes(rehearsal, &requests, stale, deadline)?;
-    rehearsal.pause()?;
+    rehearsal.wait_a_moment()?;
     let mut ends = requests.iter().filter_map(|request| rehearsal.trace().op(*request)?.end.as_ref());
     if ends.any(|end| end.refused().is_some()) {
         return Err(
@@ -211,7 +211,7 @@ fn miss_writes(
 }
 
 /// Runs a repair to its end. Returns whether it brought the stale replica a key.
-fn compare(rehearsal: &mut Rehearsal, fresh: NodeId, stale: NodeId) -> Result<bool, String> {
+fn run_repair(rehearsal: &mut Rehearsal, fresh: NodeId, stale: NodeId) -> Result<bool, String> {
     let from = rehearsal.here().position as usize;
     rehearsal.act(Act::Repair(fresh))?;
     let compares = |message: &Message| matches!(message, Message::Merkle { exchange, .. } if exchange.asked);

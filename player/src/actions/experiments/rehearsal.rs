@@ -117,7 +117,7 @@ impl Rehearsal {
     }
 
     /// Lets a moment pass, so that the next action is narrated apart from the last.
-    pub(super) fn pause(&mut self) -> Result<(), String> {
+    pub(super) fn wait_a_moment(&mut self) -> Result<(), String> {
         self.wait_until(self.here.at + Span::from_millis(1))
     }
 
@@ -224,7 +224,7 @@ impl Rehearsal {
                     && op.sent.iter().all(|id| !snapshot.under_way.contains(id))
             })
         })?;
-        // A message that is held never arrives.
+        // A held message never arrives, so the wait above may have rewound. The clock then goes to where the request is `settled`.
         if let Some(position) = self
             .trace()
             .op(request)

@@ -54,7 +54,7 @@ impl Playback {
         };
         let outcome = awaited.unwrap_or_else(|| Outcome::of(run.recording(), position));
         let Outcome::Answered(request) = outcome else { return outcome };
-        // Read repair would hide the cause of a stale answer.
+        // Playback goes past the answer only if that is fresh, since read repair would hide the cause of a stale one.
         let is_fresh = || {
             run.recording().trace().op(request).is_some_and(|op| run.recording().missed_write(op).is_none())
         };

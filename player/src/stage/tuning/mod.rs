@@ -34,7 +34,7 @@ pub struct Tuning {
     offered_latencies: Latencies,
     /// Those requests, and the ones whose latency the present choices change.
     latencies: Latencies,
-    /// Whether the story under the choices is another one than the file's.
+    /// Whether the story under the choices differs from the file's.
     differs: bool,
     /// The picture of a lesson's last stop; `None` in an embed, whose run itself is replaced by each choice.
     last_stop: Option<LastStop>,

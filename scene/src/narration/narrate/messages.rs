@@ -273,8 +273,8 @@ pub(super) fn lost(view: &View<'_>, record: &MessageRecord, loss: Loss) -> Sente
         Loss::Corrupted => format!("{to} discarded it: bad checksum."),
     };
     let then = match envelope.message.kind() {
-        // No consequence is named if the sender is down, since it waits for nothing, or for a probe, since any other replica's
-        // reply will do.
+        // Two losses have no consequence to name. A sender that is down waits for nothing. A probe needs only one reply, which any
+        // other replica can give.
         _ if !view.is_up(envelope.from) || is_probe(view.trace(), record) => String::new(),
         Kind::Write => format!(" {from} will wait for an ack that never comes."),
         Kind::WriteAck => format!(" {from} has the write, but {to} does not know that."),

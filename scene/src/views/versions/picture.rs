@@ -32,7 +32,8 @@ const WIDTH_FOR_RING: f64 = 700.0;
 const RING_FRACTION: f64 = 0.5;
 /// The minimum height of a picture that has the table of two version vectors.
 const HEIGHT_FOR_TABLE: f64 = 330.0;
-/// A history of at most this many writes is short enough to share the space with the table even if it has no conflict.
+/// The picture has the table of two version vectors if the history has a conflict, or at most this many writes. A longer history
+/// without a conflict needs the whole height.
 const FEW_WRITES: usize = 4;
 
 struct Picture<'a> {
