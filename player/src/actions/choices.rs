@@ -7,7 +7,7 @@ use crate::refusal::Refusal;
 use crate::stage::Picture;
 use crate::stage::compared::Compared;
 use crate::stage::sketch::Drag;
-use crate::stage::tuning::{Retold, Tuning};
+use crate::stage::tuning::{LastStop, Retold, Tuning};
 use ringside_scene::Movable;
 use ringside_sim::tuning::{Cases, Choices, Pick, Tune};
 use std::rc::Rc;
@@ -21,7 +21,7 @@ pub(crate) fn begin(deck: &mut Deck, activity: &mut Activity, tune: Tune) -> Res
 
 /// Adds cases to what the reader may change, and shows the first of them.
 pub(crate) fn begin_cases(deck: &mut Deck, activity: &mut Activity, cases: Cases) -> Result<(), Refusal> {
-    let tuning = match deck.stage.tuning().filter(|tuning| !tuning.is_of_last_stop()) {
+    let tuning = match deck.stage.tuning_of_figure() {
         Some(tuning) => tuning.with_cases(cases),
         None => new_tuning(deck, activity, Tune::default())?.with_cases(cases),
     };
@@ -89,13 +89,13 @@ fn retell(deck: &mut Deck, activity: &mut Activity, choices: Choices) -> Result<
     let Some(tuning) = deck.stage.tuning().filter(|tuning| *tuning.choices() != choices) else {
         return Ok(());
     };
-    if tuning.is_of_last_stop() {
-        let tuning = tuning.last_stop_under(choices.clone()).map_err(Refusal::new)?;
+    if let Some(stop) = deck.stage.last_stop() {
+        let stop = stop.under(choices.clone()).map_err(Refusal::new)?;
         // A drag is no choice until it is released, and the page writes each choice into its URL.
         if !tuning.is_dragged() {
             activity.keep_choices(choices);
         }
-        deck.stage.show_last_stop(Rc::new(tuning));
+        deck.stage.show_last_stop(Rc::new(stop));
         return Ok(());
     }
     let retold = tuning.retell(choices, &deck.run, deck.stage.still()).map_err(Refusal::new)?;
@@ -139,11 +139,9 @@ pub(crate) fn offer_at_last_stop(deck: &mut Deck, activity: &Activity) {
         deck.stage.show(Picture::Run);
     } else if is_offered && deck.stage.shows_run() {
         let kept = activity.kept_choices();
-        let tuning = Tuning::of_last_stop(deck.run.file());
-        match tuning
-            .and_then(|tuning| if kept.is_empty() { Ok(tuning) } else { tuning.last_stop_under(kept) })
-        {
-            Ok(tuning) => deck.stage.show_last_stop(Rc::new(tuning)),
+        let stop = LastStop::of(deck.run.file());
+        match stop.and_then(|stop| if kept.is_empty() { Ok(stop) } else { stop.under(kept) }) {
+            Ok(stop) => deck.stage.show_last_stop(Rc::new(stop)),
             Err(why) => deck.playback.warn(format!("This step has nothing to try: {why}.")),
         }
     }

@@ -62,6 +62,9 @@ pub struct Animation {
     ahead: Option<Frame>,
 }
 
+// An animation was released with this trait. It would lose it only for the caches that it shares through `Rc`.
+impl std::panic::UnwindSafe for Animation {}
+
 impl Animation {
     /// Plays the story once without drawing it, to find its duration and its longest caption.
     ///

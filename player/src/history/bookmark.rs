@@ -68,7 +68,7 @@ impl Bookmark {
             link.acts.clear();
         }
         // An author's callouts may not be true under a reader's choices.
-        if stage.tuning().is_some_and(|tuning| !tuning.is_of_last_stop() && !tuning.choices().is_empty()) {
+        if stage.tuning_of_figure().is_some_and(|tuning| !tuning.choices().is_empty()) {
             link.file = link.file.without_callouts();
         }
         let mut bookmark = Self {

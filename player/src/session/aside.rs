@@ -6,7 +6,7 @@ use crate::actions::{choices, clock, seek, views};
 use crate::activity::Mode;
 use crate::activity::topic::Topic;
 use crate::refusal::Refusal;
-use crate::stage::tuning::Tuning;
+use crate::stage::tuning::LastStop;
 use ringside_sim::ScenarioFile;
 
 impl Session {
@@ -24,8 +24,7 @@ impl Session {
     pub fn figure_of_topic(&self) -> Option<Self> {
         let file =
             Some(self.opened_file()).filter(|file| self.is_topic() && !file.lesson_tune().is_empty())?;
-        let tuning = Tuning::of_last_stop(file).ok()?;
-        let stop = tuning.last_stop()?;
+        let stop = LastStop::of(file).ok()?;
         let mut figure = Self::open_scripted(file.clone(), Vec::new()).named(self.name().map(str::to_owned));
         let Self { deck, activity, motion, .. } = &mut figure;
         deck.run.run_to_end();

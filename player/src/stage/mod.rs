@@ -16,13 +16,13 @@ use ringside_sim::lesson::Spot;
 use sketch::Sketch;
 use sliders::Quorum;
 use std::rc::Rc;
-use tuning::Tuning;
+use tuning::Tuned;
 
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Stage {
     picture: Picture,
     /// The reader's choices: those of an embed, or those of a lesson's last stop, whose picture then replaces [`Picture::Run`].
-    tuning: Option<Rc<Tuning>>,
+    tuned: Option<Tuned>,
     /// The key as typed; `None` for the scenario's first one.
     key: Option<String>,
     /// The view whose tab is picked; `None` while the stage follows the story.
@@ -75,15 +75,15 @@ impl Stage {
     pub(crate) fn show(&mut self, picture: Picture) {
         let is_unchanged = self.shows_run() && matches!(picture, Picture::Run);
         self.revision += u64::from(!is_unchanged);
-        self.tuning.take_if(|tuning| tuning.is_of_last_stop());
+        self.tuned.take_if(|tuned| matches!(tuned, Tuned::LastStop(_)));
         self.picture = picture;
     }
 
     /// Returns to an earlier state of this stage, after a refusal. The choices of an embed are no part of that state.
     pub(crate) fn restore(&mut self, earlier: Self) {
-        match earlier.tuning.filter(|tuning| tuning.is_of_last_stop()) {
-            Some(tuning) => self.show_last_stop(tuning),
-            None => self.show(earlier.picture),
+        match earlier.tuned {
+            Some(Tuned::LastStop(stop)) => self.show_last_stop(stop),
+            Some(Tuned::Figure(_)) | None => self.show(earlier.picture),
         }
         self.key = earlier.key;
         self.view = earlier.view;

@@ -52,3 +52,15 @@ fn the_path_of_the_last_request_outlasts_the_selection_of_another_key() {
         playground().scene(&other, |scene| [scene.path().is_some(), scene.path_of_subject().is_some()]);
     assert_eq!(paths, [true, false]);
 }
+
+#[test]
+fn released_types_keep_their_auto_traits() {
+    use ringside_player::{Animation, Session, Tuning};
+    use std::panic::{RefUnwindSafe, UnwindSafe};
+    const fn unwinds<T: UnwindSafe>() {}
+    const fn crosses_threads<T: Send + Sync + UnwindSafe + RefUnwindSafe>() {}
+    // The compiler makes the assertions.
+    unwinds::<Session>();
+    unwinds::<Animation>();
+    crosses_threads::<Tuning>();
+}

@@ -5,11 +5,11 @@ mod figure;
 mod last_stop;
 
 pub(crate) use figure::Retold;
+pub(crate) use last_stop::LastStop;
 
 use super::control::Control;
 use super::{Picture, Stage};
 use crate::run::Run;
-use last_stop::{LastStop, StopPicture};
 use ringside_core::NodeId;
 use ringside_scene::{Landmark, Latencies, Movable, Presentation, StageView};
 use ringside_sim::Versus;
@@ -36,8 +36,6 @@ pub struct Tuning {
     latencies: Latencies,
     /// Whether the story under the choices differs from the file's.
     differs: bool,
-    /// The picture of a lesson's last stop; `None` in an embed, whose run itself is replaced by each choice.
-    last_stop: Option<LastStop>,
 }
 
 /// The moment that the reader is looking at. It is kept until the clock moves, so that the order of choices does not matter.
@@ -71,7 +69,6 @@ impl Tuning {
             offered_latencies: Latencies::default(),
             latencies: Latencies::default(),
             differs: false,
-            last_stop: None,
         }
     }
 
@@ -79,10 +76,6 @@ impl Tuning {
     fn under(&self, choices: Choices, telling: Telling) -> Self {
         let latencies = self.offered_latencies.and_between(self.tuner.original().run(), telling.run());
         Self { differs: self.tuner.differs(&choices), latencies, choices, telling, ..self.clone() }
-    }
-
-    pub(crate) const fn is_of_last_stop(&self) -> bool {
-        self.last_stop.is_some()
     }
 
     /// Whether a drag is in progress. Its choices count only once it is released.
@@ -184,47 +177,71 @@ impl Tuning {
     }
 }
 
+/// The place at which a reader chooses.
+#[derive(Clone, Debug)]
+pub(super) enum Tuned {
+    /// An embed. Each choice replaces its run.
+    Figure(Rc<Tuning>),
+    /// A lesson's last stop, whose picture stands in for the run.
+    LastStop(Rc<LastStop>),
+}
+
 impl Stage {
     pub(crate) fn tuning(&self) -> Option<&Tuning> {
-        self.tuning.as_deref()
+        Some(match self.tuned.as_ref()? {
+            Tuned::Figure(tuning) => tuning,
+            Tuned::LastStop(stop) => &stop.tuning,
+        })
     }
 
-    /// The picture of a lesson's last stop, while that is shown.
-    pub(crate) fn last_stop(&self) -> Option<StopPicture<'_>> {
-        self.tuning()?.last_stop()
+    fn tuning_mut(&mut self) -> Option<&mut Tuning> {
+        Some(match self.tuned.as_mut()? {
+            Tuned::Figure(tuning) => Rc::make_mut(tuning),
+            Tuned::LastStop(stop) => &mut Rc::make_mut(stop).tuning,
+        })
     }
 
-    pub(crate) fn show_last_stop(&mut self, tuning: Rc<Tuning>) {
+    /// The choices of an embed; `None` at a lesson's last stop.
+    pub(crate) fn tuning_of_figure(&self) -> Option<&Tuning> {
+        self.tuning().filter(|_| self.last_stop().is_none())
+    }
+
+    /// A lesson's last stop, while its picture is shown.
+    pub(crate) fn last_stop(&self) -> Option<&LastStop> {
+        if let Some(Tuned::LastStop(stop)) = &self.tuned { Some(stop) } else { None }
+    }
+
+    pub(crate) fn show_last_stop(&mut self, stop: Rc<LastStop>) {
         self.picture = Picture::Run;
-        self.tuning = Some(tuning);
+        self.tuned = Some(Tuned::LastStop(stop));
         self.revision += 1;
     }
 
     /// Sets the choices of an embed. Its picture stays as it is.
     pub(crate) fn tune_figure(&mut self, tuning: Tuning) {
-        self.tuning = Some(Rc::new(tuning));
+        self.tuned = Some(Tuned::Figure(Rc::new(tuning)));
     }
 
     pub(crate) fn end_tuning_of_figure(&mut self) {
-        self.tuning.take_if(|tuning| !tuning.is_of_last_stop());
+        self.tuned.take_if(|tuned| matches!(tuned, Tuned::Figure(_)));
     }
 
     /// Notes the choices to which a cancelled drag returns, unless the drag has begun already.
     pub(crate) fn begin_drag(&mut self) {
-        if let Some(tuning) = self.tuning.as_mut().filter(|tuning| !tuning.is_dragged()).map(Rc::make_mut) {
-            tuning.before_drag = Some(tuning.choices.clone());
+        if let Some(tuning) = self.tuning_mut() {
+            tuning.before_drag.get_or_insert_with(|| tuning.choices.clone());
         }
     }
 
     /// Ends a drag, and returns the choices from before it.
     pub(crate) fn end_drag(&mut self) -> Option<Choices> {
-        Rc::make_mut(self.tuning.as_mut()?).before_drag.take()
+        self.tuning_mut()?.before_drag.take()
     }
 
     /// The view that suits what the reader may change, unless the last stop asks for another.
     pub(crate) fn tuned_view(&self, run: &Run) -> Option<StageView> {
         let tuning = self.tuning()?;
         let suited = || ringside_scene::figure::view_to_tune(tuning.changeable(), run.recording().setup());
-        tuning.view_of_last_stop().or_else(suited)
+        self.last_stop().and_then(LastStop::view).or_else(suited)
     }
 }
