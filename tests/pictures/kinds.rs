@@ -289,3 +289,15 @@ fn a_link_to_a_node_that_is_down_is_not_called_slow() {
     says("view=ring at=500ms", file, &["slow|"]);
     says("view=ring at=end", file, &["!slow|"]);
 }
+
+#[test]
+fn another_clients_failure_is_no_longer_news_once_its_node_is_back() {
+    let file = |then: &str| {
+        format!(
+            "RING\nstep = [{{ crash = 'A' }}, {{ put = {{ key = 'cart', value = 'x', via = 'A', client = 'Alice' }} }}, {then}
+                {{ get = {{ key = 'hat', via = 'B', client = 'Bob' }} }}]"
+        )
+    };
+    says("view=ring at=end", &file(""), &["Alice’s put"]);
+    says("view=ring at=end", &file("{ wipe = 'A' },"), &["!Alice’s put"]);
+}

@@ -53,7 +53,7 @@ pub fn most_copies(setup: &Setup) -> u32 {
 /// Assigns the nodes of each datacenter round-robin to `count` racks. A count of 1 removes all racks.
 pub fn racks(setup: &mut Setup, count: usize) {
     setup.zones.clear();
-    if count == 1 {
+    if count <= 1 {
         return;
     }
     // If every datacenter has fewer nodes than racks, the round-robin runs across datacenters, so the setup still shows the rack count.

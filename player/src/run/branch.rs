@@ -1,6 +1,6 @@
 //! A branch of the session, and the short labels of manual actions.
 
-use ringside_core::Time;
+use ringside_core::{NodeId, Time};
 use ringside_scene::text;
 use ringside_sim::{Act, Deed, MessageId, Recording};
 
@@ -84,13 +84,14 @@ impl Branch {
 
 /// A short label for a manual action.
 pub fn label(recording: &Recording, act: &Act) -> String {
-    let setup = recording.setup();
+    // An action gets its label before it is checked, so it may name a node that does not exist.
+    let name = |node: NodeId| recording.setup().names.get(node.index()).map_or("?", String::as_str);
     match act {
         Act::Operation(operation) => format!("{} {} {}", operation.id, operation.kind.name(), operation.key),
         Act::Crash(node) | Act::Restart(node) | Act::Wipe(node) | Act::Pause(node) | Act::Repair(node) => {
-            format!("{} {}", act.name(), setup.name(*node))
+            format!("{} {}", act.name(), name(*node))
         }
-        Act::RestartOld(node) => format!("restart {} from an old snapshot", setup.name(*node)),
+        Act::RestartOld(node) => format!("restart {} from an old snapshot", name(*node)),
         Act::Set(change) => {
             let settings = [("N", change.n), ("R", change.r), ("W", change.w)];
             let words: Vec<String> =
@@ -110,14 +111,14 @@ pub fn label(recording: &Recording, act: &Act) -> String {
         Act::StopWorkloads => "end of the workloads".to_owned(),
         Act::Network(_) => "a changed network".to_owned(),
         Act::Corrupt { .. } => "corruption".to_owned(),
-        Act::Resume(node) => format!("resume {}", setup.name(*node)),
-        Act::Slow { node, .. } => format!("slow links of {}", setup.name(*node)),
-        Act::Skew { node, .. } | Act::Drift { node, .. } => format!("clock of {}", setup.name(*node)),
-        Act::Join(node) => format!("{} joins", setup.name(*node)),
-        Act::Leave(node) => format!("{} leaves", setup.name(*node)),
-        Act::Abort(node) => format!("membership change of {} aborted", setup.name(*node)),
-        Act::Remove(node) => format!("{} is removed", setup.name(*node)),
-        Act::Replace { dead, new } => format!("{} replaces {}", setup.name(*new), setup.name(*dead)),
+        Act::Resume(node) => format!("resume {}", name(*node)),
+        Act::Slow { node, .. } => format!("slow links of {}", name(*node)),
+        Act::Skew { node, .. } | Act::Drift { node, .. } => format!("clock of {}", name(*node)),
+        Act::Join(node) => format!("{} joins", name(*node)),
+        Act::Leave(node) => format!("{} leaves", name(*node)),
+        Act::Abort(node) => format!("membership change of {} aborted", name(*node)),
+        Act::Remove(node) => format!("{} is removed", name(*node)),
+        Act::Replace { dead, new } => format!("{} replaces {}", name(*new), name(*dead)),
         Act::ToMessage { message, deed } => to_message(recording, *message, *deed),
     }
 }

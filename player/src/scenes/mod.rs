@@ -36,6 +36,14 @@ impl<'a> Scenes<'a> {
 
     /// Calls `look` with the scene at any simulated moment.
     pub(crate) fn at<T>(self, spot: Spot, selection: &Selection, look: impl FnOnce(&Scene<'_>) -> T) -> T {
+        // A host has dozens of callers. Without `dyn`, each would get its own copy of the code that builds a scene.
+        let mut look = Some(look);
+        let mut result = None;
+        self.visit(spot, selection, &mut |scene| result = look.take().map(|look| look(scene)));
+        result.expect("every picture has one scene")
+    }
+
+    fn visit(self, spot: Spot, selection: &Selection, look: &mut dyn FnMut(&Scene<'_>)) {
         let Deck { run, playback, stage, .. } = self.deck;
         let keys = &if self.is_playground() { playground::keys_put(run, spot.position) } else { Vec::new() };
         if let Picture::Dragging(sketch) = stage.picture() {
@@ -52,7 +60,7 @@ impl<'a> Scenes<'a> {
         let look = |scene: &Scene<'_>| {
             let scene = if is_about_key { scene.about_key() } else { *scene }.with_keys(keys);
             let scene = if playback.playing() { scene.in_motion() } else { scene };
-            look(&if self.activity.is_workbench() { scene.with_every_message() } else { scene })
+            look(&if self.activity.is_workbench() { scene.with_every_message() } else { scene });
         };
         self.view_with_slider(spot, selection, |view| {
             let step = playback
@@ -62,7 +70,7 @@ impl<'a> Scenes<'a> {
                 Some(step) => run.story().show_step(view, step, look),
                 None => run.story().show(view, playback.narrates_event(run), look),
             }
-        })
+        });
     }
 
     /// Calls `look` with the view at a spot, whose settings have the value of the slider that is being dragged.

@@ -90,7 +90,7 @@ impl Sketch {
 pub(crate) fn name_of<'a>(file: &'a ScenarioFile, what: &'a Movable) -> Option<&'a str> {
     match what {
         Movable::Key(key) => Some(key.as_str()),
-        Movable::Node(node) => Some(file.setup().name(*node)),
+        Movable::Node(node) => file.setup().names.get(node.index()).map(String::as_str),
         _ => None,
     }
 }

@@ -80,3 +80,25 @@ fn a_node_of_a_new_name_joins_a_run_that_is_as_it_was() {
     session.send(Intent::Undo);
     assert_eq!(session.recording().setup().names.len(), 6, "one Undo takes it back");
 }
+
+#[test]
+fn an_action_on_a_node_that_does_not_exist_is_refused() {
+    let mut session = sandbox();
+    let stranger = NodeId(99);
+    let moved = ringside_player::RingChange::Move(ringside_scene::Movable::Node(stranger), 5);
+    for action in [Action::Act(Act::Crash(stranger)), Action::Ring(moved)] {
+        assert!(session.handle(action).is_err());
+        assert!(session.recording().acts().is_empty());
+    }
+}
+
+#[test]
+fn a_playground_with_only_preloaded_data_has_no_opening() {
+    let mut bookmark = ringside_player::Bookmark::default();
+    bookmark.link.name = Some(ringside_sim::scenario::PLAYGROUND.to_owned());
+    bookmark.link.file = ringside_sim::ScenarioFile::parse("ringside = 2\ndata = { hat = 'red' }").unwrap();
+    let mut session = ringside_player::Session::of_bookmark(&bookmark, ringside_player::Past::default());
+    session.send(Intent::Resume(Box::new(bookmark)));
+    assert!(!session.is_touring());
+    assert_eq!(session.position(), 0);
+}

@@ -61,9 +61,8 @@ pub(crate) fn has_failed(view: &View<'_>, op: &Op) -> bool {
 /// The latest request of each other client, if that request failed and its client would presumably fail again: no fault has ended
 /// and no setting has changed since it began.
 pub(crate) fn standing_failures<'a>(view: &View<'a>, own: &Op) -> Vec<&'a Op> {
-    let ends_fault = |act: &Act| {
-        matches!(act, Act::Restart(_) | Act::RestartOld(_) | Act::Resume(_) | Act::Heal | Act::Set(_))
-    };
+    let ends_fault =
+        |act: &Act| act.starts().is_some() || matches!(act, Act::Resume(_) | Act::Heal | Act::Set(_));
     let changed_at =
         recent_actions(view).find(|(_, act, _)| ends_fault(act)).map_or(0, |(position, ..)| position);
     let mut failures = of_others(view, own);

@@ -71,7 +71,6 @@ impl Suspicion {
             return format!("No node suspects {observed}.");
         }
         let head = format!("{believer} has the highest phi for {observed}: {phi}");
-        let threshold = |limit: f64| crate::narration::text::thousandths(libm::round(limit * 1_000.0) as u32);
         match self.limit {
             Some(limit) if now >= limit => {
                 format!("{head}, above the threshold of {}.", threshold(limit))
@@ -112,7 +111,7 @@ impl Suspicion {
             let line = Mark::line(Point::new(scale.left, y(limit)), Point::new(scale.right, y(limit)));
             marks.push(line.stroke(Stroke::dashed(Ink::Text, 1.2)));
             let at = Point::new(scale.left - 6.0, y(limit));
-            marks.push(Mark::text(at, (limit as u64).to_string(), small.anchor(Anchor::End), Ink::Text));
+            marks.push(Mark::text(at, threshold(limit), small.anchor(Anchor::End), Ink::Text));
         }
         for points in self.line.split(|(_, phi)| phi.is_none()) {
             let place = |(at, phi): &(Time, Option<f64>)| phi.map(|phi| Point::new(scale.x(*at), y(phi)));
@@ -123,6 +122,11 @@ impl Suspicion {
         }
         marks
     }
+}
+
+/// A threshold of phi as its setting has it, such as `8` or `8.5`.
+fn threshold(limit: f64) -> String {
+    crate::narration::text::thousandths(libm::round(limit * 1_000.0) as u32)
 }
 
 #[cfg(test)]
@@ -144,6 +148,9 @@ mod tests {
             let phis: Vec<f64> = suspicion.line.iter().filter_map(|(_, phi)| *phi).collect();
             assert!(phis.windows(2).all(|pair| pair[1] >= pair[0] - 1e-9), "it only rises: {phis:?}");
             assert!(!suspicion.marks(Size { width: 300.0, height: 110.0 }).is_empty());
+            let finer = Suspicion { limit: Some(8.5), ..Suspicion::of(view, NodeId(1)).unwrap() };
+            let marks = finer.marks(Size { width: 300.0, height: 110.0 });
+            assert!(marks.iter().filter_map(crate::testing::extent).any(|(text, _)| text == "8.5"));
             let other = Suspicion::of(view, NodeId(0)).unwrap();
             assert!(other.told(view).contains("at 8 it is suspected"), "{}", other.told(view));
         });

@@ -193,7 +193,7 @@ pub const fn read_repair(mode: ReadRepair) -> &'static str {
     match mode {
         ReadRepair::Async => "After a get, the stale replicas it found are repaired.",
         ReadRepair::Blocking => {
-            "A get answers only after so many replicas hold its result that any R of them include one."
+            "A get answers only once enough replicas hold its result that any R replicas include one of them."
         }
         ReadRepair::Off => "A get does not repair stale replicas.",
     }

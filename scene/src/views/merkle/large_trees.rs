@@ -11,6 +11,7 @@ use crate::draw::mark::{Ink, Lettering, Mark, Point};
 use crate::draw::parts::{SMALLEST_TEXT, bar};
 use crate::facts::difference::Difference;
 use crate::facts::exchange::Hash;
+use crate::narration::text;
 
 /// The width in pixels that one expanded path from the root to a leaf needs. It limits how many paths a tree expands.
 const PATH: f64 = 90.0;
@@ -133,7 +134,7 @@ impl Tree<'_> {
 
         let Some(sides) = Difference::in_leaf(view, replicas, bucket) else { return };
         let difference = &sides[self.side];
-        let name = Label::new(difference.key.as_str(), grid.mono().bold(), Ink::Text);
+        let name = Label::new(text::visible(difference.key.as_str()), grid.mono().bold(), Ink::Text);
         let name = canvas.label(&name, at.moved(0.0, grid.font_size * 3.6), width - 6.0);
         canvas.pin(Pinned::Key(difference.key.clone()), name);
 

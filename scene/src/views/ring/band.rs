@@ -39,7 +39,7 @@ pub fn pieces(ring: &Ring, pixels: u32) -> Vec<Piece> {
             add(Piece { node: range.node, start, sweep });
         }
     } else {
-        let step = u64::MAX / u64::from(pixels);
+        let step = u64::MAX / u64::from(pixels.max(1));
         for pixel in 0..pixels {
             // Each pixel shows the owner of the ring position at the pixel's centre.
             if let Some(node) = ring.owner(u64::from(pixel) * step + step / 2) {
