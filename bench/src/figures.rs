@@ -1,4 +1,4 @@
-//! The controls of figures with `tune`: how soon the picture answers them.
+//! The controls of figures with `tune` or `cases`: how soon the picture answers them.
 
 use crate::table::{Table, log, quantile};
 use ringside_tests::browser::{Browser, Site, dist, root};
@@ -9,6 +9,7 @@ const SCRIPT: &str = "const [of, done] = arguments, root = document.querySelecto
     const middle = (element) => { const box = element.getBoundingClientRect(); return [box.x + box.width / 2, box.y + box.height / 2]; };
     const frame = () => new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve)));
     const [slider, grip, drawing] = ['.knob input', '.grip', '.drawing'].map((part) => root.querySelector(part));
+    const cases = root.querySelectorAll('[role=radio]');
     const point = (kind, [clientX, clientY]) =>
         grip.dispatchEvent(new PointerEvent(kind, { bubbles: true, isPrimary: true, pointerId: 1, pointerType: 'mouse', clientX, clientY }));
     const move = (step) => {
@@ -18,6 +19,8 @@ const SCRIPT: &str = "const [of, done] = arguments, root = document.querySelecto
         } else if (grip) {
             const [x, y] = middle(drawing), angle = step / 45 * 2 * Math.PI;
             point('pointermove', [x + 150 * Math.sin(angle), y - 150 * Math.cos(angle)]);
+        } else if (cases.length > 0) {
+            cases[step % cases.length].click();
         } else {
             root.querySelectorAll('.nodes button')[step % 3].click();
         }
@@ -37,12 +40,14 @@ const SCRIPT: &str = "const [of, done] = arguments, root = document.querySelecto
         done(took);
     })();";
 
-/// Uses each figure with `tune` in the manual.
+/// Uses each figure with `tune` or `cases` in the manual.
 pub(crate) fn controls(table: &mut Table) {
     let manual =
         std::fs::read_to_string(root().join("docs/guides/tuning.md")).expect("the manual has this page");
     let fences = manual.split("```ringside\n").skip(1).filter_map(|part| Some(part.split_once("```")?.0));
-    let fences: Vec<&str> = fences.filter(|fence| fence.starts_with("#:player tune=")).collect();
+    let fences: Vec<&str> = fences
+        .filter(|fence| ["#:player tune=", "#:player cases="].iter().any(|start| fence.starts_with(start)))
+        .collect();
     let blocks: String = fences.iter().map(|fence| format!("<pre class='ringside'>{fence}</pre>")).collect();
     let article = format!(
         "<!doctype html><link rel='icon' href='data:,'><script type='module' src='ringside.js'></script><body style='width: 640px'>{blocks}"
