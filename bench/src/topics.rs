@@ -63,11 +63,15 @@ pub(crate) fn measure(table: &mut Table) {
     let links = page
         .execute("return [...document.querySelectorAll('#app .topics li a')].map(({ hash }) => hash)", &[]);
     let choose = |link: &serde_json::Value| {
+        // Each choice is written into the URL, and Chromium ignores a tab's navigations after 200 in ten seconds.
+        let page = hooked(&site, "");
+        page.slider("Position of cart").wait();
         page.execute("location.hash = arguments[0] + '&stop=99'", std::slice::from_ref(link));
         let is_open = format!("document.querySelector('.topics [aria-current]')?.hash === {link}");
         page.wait_until("the last stop is shown", &format!("{is_open} && document.querySelector('.knobs')"));
         let took = numbers(&page.execute_async(&format!("{WAITING}{CHOOSE}"), &[]));
         assert!(!took.is_empty(), "the control of {link} has changed nothing");
+        page.assert_no_errors();
         log("ms", &format!("control of {link}, p95"), quantile(&took, 0.95));
         quantile(&took, 0.95)
     };
