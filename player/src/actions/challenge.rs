@@ -29,10 +29,16 @@ fn current(activity: &mut Activity) -> Result<&mut Challenge, String> {
 /// Begins the file's challenge, unless it has begun already.
 pub(crate) fn begin(deck: &mut Deck, activity: &mut Activity) -> Result<(), String> {
     if activity.challenge().is_none() {
-        activity.begin(Mode::Challenge(Box::new(Challenge::new(deck.run.file())?)));
-        deck.stage.end_tuning_of_figure();
+        let challenge = Challenge::new(deck.run.file())?;
+        take_up(deck, activity, challenge);
     }
     Ok(())
+}
+
+/// Makes a challenge the activity. Its controls replace those of a figure.
+fn take_up(deck: &mut Deck, activity: &mut Activity, challenge: Challenge) {
+    activity.begin(Mode::Challenge(Box::new(challenge)));
+    deck.stage.end_tuning_of_figure();
 }
 
 /// Changes one setting, repeats the challenge's steps, and shows the result.
@@ -49,10 +55,18 @@ pub(crate) fn tune(
 
 /// As [`tune`], for changes to the file's own settings as a link has them: `r=2 w=2`.
 pub(crate) fn tune_all(deck: &mut Deck, activity: &mut Activity, settings: &str) -> Result<(), String> {
-    begin(deck, activity)?;
-    let challenge = current(activity)?;
-    let design = challenge.parse_design(settings, deck.run.file())?;
-    try_design(deck, challenge, &design)
+    let try_settings = |deck: &mut Deck, challenge: &mut Challenge| {
+        let design = challenge.parse_design(settings, deck.run.file())?;
+        try_design(deck, challenge, &design)
+    };
+    if let Some(challenge) = activity.challenge_mut() {
+        return try_settings(deck, challenge);
+    }
+    // The challenge begins only once the settings have worked, since a refusal must change nothing.
+    let mut challenge = Challenge::new(deck.run.file())?;
+    try_settings(deck, &mut challenge)?;
+    take_up(deck, activity, challenge);
+    Ok(())
 }
 
 /// Takes the author's solution, or says that there is none.

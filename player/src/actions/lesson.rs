@@ -70,6 +70,10 @@ pub(crate) fn resume(deck: &mut Deck, number: usize) {
 pub(crate) fn answer(deck: &mut Deck, activity: &mut Activity, choice: u32) -> Result<(), Refusal> {
     let asked = deck.run.stop().and_then(|(number, stop)| Some((number, stop.question.as_ref()?)));
     let (number, question) = asked.ok_or_else(|| Refusal::new("This step has no question."))?;
+    let choices = question.choices.len();
+    if !(1..=choices).contains(&(choice as usize)) {
+        return Err(Refusal::new(format!("This question has the choices 1 to {choices}, not {choice}.")));
+    }
     let verdict = verdict(&deck.run.recording().file().look().words, question, choice);
     deck.playback.say(markdown::plain(&verdict));
     activity.record(Answer::Choice(number, choice));

@@ -31,9 +31,9 @@ pub enum RingChange {
 }
 
 impl RingChange {
-    /// The name and the file of the run on the changed ring; `None` if the ring refuses the change.
-    fn applied_to(&self, file: &ScenarioFile) -> Option<(String, ScenarioFile)> {
-        Some(match self {
+    /// The name and the file of the run on the changed ring. The error is a clause.
+    fn applied_to(&self, file: &ScenarioFile) -> Result<(String, ScenarioFile), String> {
+        Ok(match self {
             Self::Move(what, position) => {
                 let name = format!("{} at {}", name_of(file, what)?, file.ring_options().number(*position));
                 (name, with_moved(file, what, *position)?)
@@ -63,8 +63,7 @@ pub(super) fn change(
     change: &RingChange,
     continued: Option<&Checkpoint>,
 ) -> Result<(), Refusal> {
-    let changed = change.applied_to(deck.run.recording().file());
-    let (name, file) = changed.ok_or_else(|| Refusal::new("Another node has its token there."))?;
+    let (name, file) = change.applied_to(deck.run.recording().file()).map_err(Refusal::new)?;
     if let Some(before) = continued {
         before.rewind(deck, activity)?;
     }

@@ -55,7 +55,8 @@ pub(crate) fn close_workbench(deck: &mut Deck, activity: &mut Activity) {
 pub(crate) fn touch(deck: &mut Deck, activity: &mut Activity, node: Option<NodeId>) {
     deck.stage.leave_worst_case();
     activity.end_tour(deck);
-    if let Some(node) = node
+    // The other side of a comparison may have nodes that the run lacks.
+    if let Some(node) = node.filter(|node| deck.run.has_node(*node))
         && !activity.toggle_in_side(node)
     {
         lesson::pick_node(&deck.run, activity, node);

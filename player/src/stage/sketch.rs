@@ -1,6 +1,7 @@
 //! The picture during a gesture: while a key or a node is dragged, or a line is drawn across the ring.
 
 use crate::run::Run;
+use ringside_core::ring::OptionError;
 use ringside_core::{Key, NodeId, Time};
 use ringside_scene::{Gesture, Movable, Scene, Selection, Story, View};
 use ringside_sim::{Act, Recording, ScenarioFile, Snapshot};
@@ -36,7 +37,7 @@ impl Sketch {
                     Movable::Node(node) => Gesture::of_node(snapshot.plan.ring(), *node),
                     _ => None,
                 };
-                match gesture.zip(with_moved(run.recording().file(), &what, position)) {
+                match gesture.zip(with_moved(run.recording().file(), &what, position).ok()) {
                     Some((gesture, file)) => Self::on_ring_of(run, &file, gesture, None),
                     None => Ok(None),
                 }
@@ -87,16 +88,17 @@ impl Sketch {
     }
 }
 
-pub(crate) fn name_of<'a>(file: &'a ScenarioFile, what: &'a Movable) -> Option<&'a str> {
-    match what {
+pub(crate) fn name_of<'a>(file: &'a ScenarioFile, what: &'a Movable) -> Result<&'a str, String> {
+    let name = match what {
         Movable::Key(key) => Some(key.as_str()),
         Movable::Node(node) => file.setup().names.get(node.index()).map(String::as_str),
         _ => None,
-    }
+    };
+    name.ok_or_else(|| "only a key or a node of this cluster can move".to_owned())
 }
 
-/// The file with a key or a node at a whole position; `None` if the ring refuses that position.
-pub(crate) fn with_moved(file: &ScenarioFile, what: &Movable, position: u64) -> Option<ScenarioFile> {
+/// The file with a key or a node at a whole position. The error is a clause that says why the ring refuses that.
+pub(crate) fn with_moved(file: &ScenarioFile, what: &Movable, position: u64) -> Result<ScenarioFile, String> {
     let options = file.ring_options().clone();
     let moved = if let Movable::Key(key) = what {
         options.with_key(key.clone(), position)
@@ -104,5 +106,9 @@ pub(crate) fn with_moved(file: &ScenarioFile, what: &Movable, position: u64) -> 
         let name = name_of(file, what)?;
         options.for_nodes(&|other| other != name).with_token(name, position)
     };
-    Some(file.with_ring_options(moved.ok()?))
+    match moved {
+        Ok(moved) => Ok(file.with_ring_options(moved)),
+        Err(OptionError::Taken(..)) => Err("another node has its token there".to_owned()),
+        Err(error) => Err(error.to_string()),
+    }
 }

@@ -5,6 +5,7 @@ mod embeds;
 mod ends;
 mod experiments;
 mod moves;
+mod refusals;
 mod rules;
 mod sequences;
 
