@@ -131,6 +131,16 @@ fn a_drag_shows_its_result_at_once_and_a_cancelled_one_leaves_nothing() {
 }
 
 #[test]
+fn with_several_keys_the_caption_answers_a_move_with_the_replicas_of_each() {
+    let file = format!("ringside = 2\n{}", RING.replace("cart = 99", "cart = 99, hat = 40"));
+    let mut session = Session::open_scripted(ScenarioFile::parse(&file).unwrap(), Vec::new());
+    send(&mut session, [Intent::BeginTuning(Tune::parse("keys").unwrap()), Seek::Figure(None).into()]);
+    assert_shows(&session, "The key cart lives on A, B and C; hat on C, D and E.");
+    send(&mut session, [Intent::Choose(vec![Pick::Key(Key::new("hat"), 80)])]);
+    assert_shows(&session, "The key cart lives on A, B and C; hat on E, A and B.");
+}
+
+#[test]
 fn a_choice_applies_to_both_sides_and_cannot_be_their_difference() {
     let mut session = embed(STALE);
     send(&mut session, [Action::Compare(Some("n=2".to_owned())).into()]);

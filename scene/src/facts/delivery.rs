@@ -170,7 +170,7 @@ pub(super) fn delivered(trace: &Trace, position: u64) -> Option<&MessageRecord> 
 }
 
 /// The position at which a message is delivered; `None` if it is lost, or its arrival has not been simulated.
-pub(super) fn delivered_at(message: &MessageRecord) -> Option<u64> {
+pub(crate) fn delivered_at(message: &MessageRecord) -> Option<u64> {
     Some(message.fate.filter(|fate| fate.lost.is_none())?.position)
 }
 

@@ -2,6 +2,7 @@
 //!
 //! A *beat* is an event at which the caption changes. A `say` text is a caption that the scenario's author wrote for a step.
 
+use super::ring::places;
 use super::{gossip, merkle, rebalancing};
 use crate::View;
 use crate::facts::event;
@@ -11,13 +12,15 @@ use crate::narration::text;
 use crate::story::path::{self, Phase};
 use crate::story::violation::Violation;
 use crate::story::{Gesture, Scene, Subject, conclusions, requests, stop_at};
-use ringside_core::{Change, Message, Note};
+use ringside_core::{Change, Key, Message, Note};
 use ringside_sim::challenge::Tunable;
 use ringside_sim::tuning::Knob;
 use ringside_sim::{Act, MessageId, NodeState, Op, What};
 
 /// The most crashed nodes whose names fit into a headline.
 const MOST_NAMED_DOWN: usize = 3;
+/// The most keys whose replicas fit into a caption.
+const MOST_NAMED_KEYS: usize = 3;
 
 impl Scene<'_> {
     /// What is happening, in a sentence or two.
@@ -76,13 +79,12 @@ impl Scene<'_> {
         Some(Styled::parse(self.view.recording.scenario().steps.get(step as usize)?.say.as_deref()?.trim()))
     }
 
-    /// Whether the scene only shows which nodes are a key's replicas: the reader has a control that changes the replicas, and
+    /// Whether the scene only shows which nodes are the replicas of keys: the reader has a control that changes the replicas, and
     /// the run has no request and no current fault.
     fn is_about_placement(&self) -> bool {
         self.presentation.tune.moves_replicas()
             && self.beat.subject == Subject::Cluster
             && matches!(self.action(), None | Some(Act::Note))
-            && self.view.key().is_some()
             && self.view.trace().requests().is_empty()
     }
 
@@ -141,9 +143,7 @@ impl Scene<'_> {
                 Some(Sentence::new("A workload is running.", "Its requests are shown in fast forward."))
             }
             Subject::Workload => Some(Sentence::new("The workload has sent all its requests.", "")),
-            Subject::Cluster if self.is_about_placement() => {
-                Some(Sentence::new(Gesture::Lookup.caption(&self.view).lead, ""))
-            }
+            Subject::Cluster if self.is_about_placement() => placement_caption(&self.view),
             Subject::Cluster => {
                 self.action().and_then(|act| fault_caption(&then, act)).or_else(|| raised_n_caption(&then))
             }
@@ -175,7 +175,8 @@ impl Scene<'_> {
     /// request's quorum in place of a headline.
     pub(crate) fn headline(&self) -> Option<[String; 2]> {
         let view = &self.view;
-        let looks_up = || (self.is_about_placement() || self.introduces_key()).then_some(Gesture::Lookup);
+        let places_key = || self.is_about_placement() && view.key().is_some();
+        let looks_up = || (places_key() || self.introduces_key()).then_some(Gesture::Lookup);
         if let Some(gesture) = self.gesture.or_else(looks_up) {
             return Some(gesture.headline(view));
         }
@@ -291,4 +292,23 @@ fn handoff_caption(view: &View<'_>, id: MessageId) -> Option<Sentence> {
         _ => format!("{owner} now has the writes it missed."),
     };
     Some(Sentence::new(format!("{holder} replayed {kept} to {owner}."), rest))
+}
+
+/// The caption that names the replicas of the view's key, or else of each key that the file places. `None` if it places none, or too
+/// many.
+fn placement_caption(view: &View<'_>) -> Option<Sentence> {
+    if view.key().is_some() {
+        return Some(Sentence::new(Gesture::Lookup.caption(view).lead, ""));
+    }
+    let keys: Vec<&Key> = places::placed(view).collect();
+    if !(1..=MOST_NAMED_KEYS).contains(&keys.len()) {
+        return None;
+    }
+    let mut clauses = Vec::new();
+    for key in keys {
+        let owners = Some(view.snapshot.owners(key)).filter(|owners| !owners.is_empty())?;
+        let verb = if clauses.is_empty() { " lives" } else { "" };
+        clauses.push(format!("{}{verb} on {}", text::brief(key.as_str()), text::few(view, &owners)));
+    }
+    Some(Sentence::new(format!("The key {}.", clauses.join("; ")), ""))
 }

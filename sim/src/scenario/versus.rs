@@ -184,7 +184,7 @@ impl Versus {
             let may = listed([names(&format::set()), FIXED.to_vec()].concat().into_iter());
             let name = quoted(item.spelt());
             return Err(
-                item.error(format_args!("{name} is the same on both sides; what can differ is {may}"))
+                item.error(format_args!("{name} must stay as the file has it; what can differ is {may}"))
             );
         }
         let change = ConfigChange::read(&table)?;
@@ -300,7 +300,7 @@ mod tests {
             ("r=4", "make r at most 3"),
             ("quorom=strict", "\"quorum\""),
             ("quorum=é", "\"sloppy\""),
-            ("nodes=7", "is the same on both sides; what can differ is"),
+            ("nodes=7", "must stay as the file has it; what can differ is"),
             ("n={east=3}", "there are none"),
         ] {
             let error = read("", text).unwrap_err();

@@ -5,8 +5,9 @@ use super::diagram::Options;
 use super::episodes::{Episode, Topic};
 use crate::View;
 use crate::facts;
-use crate::facts::answer::last_write;
+use crate::facts::answer::{last_write, writers};
 use crate::views::callouts;
+use ringside_core::order::by_number;
 use ringside_sim::Op;
 
 /// The most data losses that are shown even if they do not fit. With the usual three replicas, collecting one
@@ -14,12 +15,15 @@ use ringside_sim::Op;
 const NEEDED_LOSSES: usize = 3;
 
 /// The episodes by importance, as indices into the list of episodes.
+#[derive(Default)]
 pub(super) struct Order {
     /// The episodes that are shown even if they do not fit.
     pub(super) needed: Vec<usize>,
     /// The losses of data and the repair that have caused a violation, which would otherwise seem to come from nowhere. They are
     /// shown even if they do not fit, unless the picture is too low to stack their labels.
     pub(super) causes: Vec<usize>,
+    /// The episodes from which a get has its answer; see [`sources`]. The arrows are shortened if that makes space for them.
+    pub(super) sources: Vec<usize>,
     /// Groups of optional episodes, the most important group first. Each group stops at its first episode that does not fit.
     pub(super) wanted: Vec<Vec<usize>>,
 }
@@ -34,9 +38,7 @@ impl Order {
     ) -> Self {
         let Options { violation, is_tuned, .. } = options;
         let index = |request| episodes.iter().position(|episode| episode.topic == Topic::Request(request));
-        let Some(current) = episodes.get(anchor) else {
-            return Self { needed: Vec::new(), causes: Vec::new(), wanted: Vec::new() };
-        };
+        let Some(current) = episodes.get(anchor) else { return Self::default() };
         let violation: Vec<usize> = violation.iter().copied().filter_map(index).collect();
         let get = current.op(view).filter(|op| !op.kind.is_write() && !op.is_of_workload());
         let read = get.and_then(|get| index(last_write(view.trace(), get)?.request));
@@ -52,10 +54,13 @@ impl Order {
         } else {
             violation
         };
-        let causes = causes(view, episodes, &violation);
+        let shows_violation = !violation.is_empty() && (is_over || violation.contains(&anchor));
+        let answered = violation.iter().max().filter(|_| shows_violation);
+        let sources = answered.map_or_else(Vec::new, |get| sources(view, episodes, *get));
+        let mut causes = causes(view, episodes, &violation);
+        by_number(&mut causes, |cause| (!sources.contains(cause)).into());
         let losses = causes.iter().copied().filter(|index| matches!(episodes[*index].topic, Topic::Loss(_)));
         let repairs = causes.iter().copied().filter(|index| episodes[*index].is_background(view));
-        let shows_violation = !violation.is_empty() && (is_over || violation.contains(&anchor));
         let first_causes =
             losses.take(NEEDED_LOSSES).chain(repairs.take(1)).filter(|_| shows_violation).collect();
         let (needed, mut wanted) = match violation.first() {
@@ -66,7 +71,7 @@ impl Order {
         let has_callout =
             |index: &usize| episodes[*index].op(view).is_some_and(|op| callouts::is_about(view, op));
         let annotated = (0..episodes.len()).rev().filter(has_callout).collect();
-        wanted.extend([vec![anchor], causes, Vec::from_iter(read), annotated]);
+        wanted.extend([vec![anchor], sources.clone(), causes, Vec::from_iter(read), annotated]);
 
         let begun = episodes.partition_point(|episode| episode.start <= view.position).max(anchor + 1);
         let matters =
@@ -76,7 +81,7 @@ impl Order {
         wanted.push((begun..episodes.len()).filter(matters).collect());
         wanted.push((0..begun).rev().filter(|index| !matters(index)).collect());
         wanted.push((begun..episodes.len()).filter(|index| !matters(index)).collect());
-        Self { needed, causes: first_causes, wanted }
+        Self { needed, causes: first_causes, sources, wanted }
     }
 }
 
@@ -92,6 +97,25 @@ fn causes<'a>(view: &View<'a>, episodes: &[Episode<'a>], violation: &[usize]) ->
         None => episodes[*index].concerns(view, key),
     };
     (first + 1..last).rev().filter(is_cause).collect()
+}
+
+/// The episodes from which the get with the index `get` has its answer: the writes of the siblings that it returned, and the latest
+/// repair of a node that replied to it. Without that repair, the node's reply would contradict the arrows that lead to the node.
+fn sources<'a>(view: &View<'a>, episodes: &[Episode<'a>], get: usize) -> Vec<usize> {
+    let Some(op) = episodes[get].op(view).filter(|op| !op.kind.is_write()) else { return Vec::new() };
+    let Some(end) = op.end_by(view.position) else { return Vec::new() };
+    let repairs_a_reply = |index: &usize| {
+        end.replies.iter().any(|node| episodes[*index].repairs(view, &op.key, *node, end.position))
+    };
+    let is_write =
+        |index: &usize| episodes[*index].op(view).is_some_and(|it| it.kind.is_write() && it.key == op.key);
+    let repair = (0..get).rev().take_while(|index| !is_write(index)).find(repairs_a_reply);
+    let writes = writers(view.trace(), end);
+    let is_sibling = |index: &usize| {
+        writes.clone().count() > 1
+            && writes.clone().any(|write| episodes[*index].topic == Topic::Request(write.request))
+    };
+    repair.into_iter().chain((0..get).rev().filter(is_sibling)).collect()
 }
 
 /// Whether the last action up to the start of an episode was a manual one, rather than a step of the scenario.

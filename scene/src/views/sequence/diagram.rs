@@ -9,6 +9,7 @@ use super::episodes::{self, Episode, Party, Tick, Topic};
 use super::labels::Style;
 use super::lanes::Lanes;
 use crate::draw::parts::is_narrow;
+use crate::facts::delivery::repairs;
 use crate::facts::timing::Period;
 use crate::narration::text;
 use crate::story::Beat;
@@ -229,7 +230,7 @@ impl<'a> Source<'_, 'a> {
         let has_cause = plan.shown.iter().any(|index| self.episodes[*index].op(self.view).is_none());
         plan.drops_acks =
             has_cause && plan.shown.len() > 1 && !self.fits(&Plan { style: small, ..plan.clone() });
-        let plan = self.fill(plan, &order.wanted);
+        let plan = self.fill(self.with_sources(plan, &order.sources), &order.wanted);
         let all = Plan { shown: (0..self.episodes.len()).collect(), ..plan };
         let mut better = Vec::new();
         if plan.shown == all.shown {
@@ -254,6 +255,17 @@ impl<'a> Source<'_, 'a> {
             .find(has_room_for_callouts)
             .or_else(|| better.iter().find(|plan| !is_whole && self.fits(plan)));
         found.cloned().unwrap_or(smallest)
+    }
+
+    /// Adds all `sources` to a plan if they fit, if necessary with the short arrows of a phone.
+    fn with_sources(&self, plan: Plan, sources: &[usize]) -> Plan {
+        let mut longer = plan.clone();
+        sources.iter().for_each(|index| longer.add(*index));
+        if longer.shown == plan.shown {
+            return plan;
+        }
+        let tightest = (plan.style != Style::FLAT).then(|| Plan { style: Style::PHONE, ..longer.clone() });
+        [longer].into_iter().chain(tightest).find(|longer| self.fits(longer)).unwrap_or(plan)
     }
 
     /// Adds episodes to a plan, group by group. Each group stops at its first episode that does not fit.
@@ -357,10 +369,11 @@ impl<'a> Source<'_, 'a> {
         };
         let unfolded = shown().filter(|episode| !(plan.folds && episode.is_folded(view)));
         let between: Vec<&Op> = between.filter(|op| !op.is_of_workload()).collect();
+        let until = shown().next_back().map_or(0, |last| last.start).min(view.position);
         let requests = [
-            omitted_requests(ops[..earlier].iter(), "earlier"),
-            omitted_requests(ops[ops.len() - later..].iter(), "later"),
-            omitted_requests(between.into_iter(), "intervening"),
+            omitted_requests(view, until, ops[..earlier].iter(), "earlier"),
+            omitted_requests(view, until, ops[ops.len() - later..].iter(), "later"),
+            omitted_requests(view, until, between.into_iter(), "intervening"),
         ];
         let counts = [
             (of_workloads, "workload request"),
@@ -395,12 +408,20 @@ impl<'a> Source<'_, 'a> {
     }
 }
 
-/// A phrase for requests that a diagram leaves out: `Bob’s later get`, or `2 later requests`. `None` if there are none.
-fn omitted_requests<'o>(mut requests: impl ExactSizeIterator<Item = &'o Op>, when: &str) -> Option<String> {
+/// A phrase for requests that a diagram leaves out: `Bob’s later get`, or `2 later requests`. `None` if there are none. A
+/// read repair before the position `until` is named, since its replica would otherwise seem to have changed by itself.
+fn omitted_requests<'o>(
+    view: &View<'_>,
+    until: u64,
+    mut requests: impl ExactSizeIterator<Item = &'o Op>,
+    when: &str,
+) -> Option<String> {
     let count = requests.len();
     let first = requests.next()?;
     Some(if count == 1 && !first.is_of_workload() {
-        format!("{}’s {when} {}", text::client(&first.client), first.kind.name())
+        let has_repaired = repairs(view.trace(), first).iter().any(|(_, at)| *at < until);
+        let repair = if has_repaired { " with read repair" } else { "" };
+        format!("{}’s {when} {}{repair}", text::client(&first.client), first.kind.name())
     } else {
         text::counted(count, &format!("{when} request"))
     })

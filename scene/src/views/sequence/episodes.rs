@@ -4,7 +4,7 @@
 use super::arrows::{self, Arrow, Labeller, Wording};
 use super::folded;
 use crate::View;
-use crate::facts::delivery::{carried, hint_changed};
+use crate::facts::delivery::{carried, delivered_at, hint_changed, repairs};
 use crate::facts::event;
 use crate::facts::exchange::Exchange;
 use crate::narration::label;
@@ -297,6 +297,20 @@ impl<'a> Episode<'a> {
     pub(super) fn concerns(&self, view: &View<'_>, key: &Key) -> bool {
         let carries = |id: &MessageId| carried(&view.trace().message(*id).envelope.message, key).is_some();
         matches!(self.topic, Topic::Loss(_)) || self.messages.iter().any(carries)
+    }
+
+    /// Whether the episode is a read repair, a handoff, an exchange or a transfer that brought versions of `key` to `node` before the
+    /// position `until`.
+    pub(super) fn repairs(&self, view: &View<'a>, key: &Key, node: NodeId, until: u64) -> bool {
+        let trace = view.trace();
+        if let Some(op) = self.op(view) {
+            return op.key == *key && repairs(trace, op).iter().any(|(to, at)| *to == node && *at < until);
+        }
+        self.messages.iter().map(|id| trace.message(*id)).any(|sent| {
+            sent.envelope.to == node
+                && carried(&sent.envelope.message, key).is_some()
+                && delivered_at(sent).is_some_and(|at| at < until)
+        })
     }
 
     pub(super) fn concerns_key(&self, view: &View<'_>) -> bool {

@@ -1,6 +1,7 @@
 //! Tests of the Sequence view, which inspect its marks.
 
 use super::arrows::{Arrow, Role};
+use super::episodes::Party;
 use crate::draw::gaps::Line;
 use crate::draw::mark::{Ink, Mark, Point, Shape, Thing};
 use crate::facts::delivery::counts;
@@ -9,6 +10,8 @@ use crate::testing::{Run, builtin, extent, ms, overlap, random, stale_read};
 use crate::views::StageView;
 use crate::views::ring::verdict::flaw;
 use crate::{Selection, Size};
+use ringside_core::NodeId;
+use ringside_sim::tuning::Tune;
 use ringside_sim::{Recording, ScenarioFile, scenario};
 
 const FENCE: Size = Size { width: 700.0, height: 400.0 };
@@ -114,6 +117,67 @@ fn a_phone_shows_the_latest_requests_with_whole_names_and_counts_the_others() {
             .iter()
             .all(|mark| !matches!(mark.shape, Shape::Text { lettering, .. } if lettering.size < 10.0))
     );
+}
+
+/// The marks of a figure with a slider for R, at the end of its story.
+fn tuned(file: &str, size: Size) -> Vec<Mark> {
+    let run = run(file);
+    let presentation = Presentation { tune: Tune::parse("r").unwrap(), ..Presentation::default() };
+    look(&run, run.end(), |scene| StageView::SEQUENCE.marks(&scene.presented(presentation), size))
+}
+
+#[test]
+fn of_several_repairs_a_phone_shows_the_one_that_reached_the_replica_that_answers() {
+    for via in ["db-1", "db-2"] {
+        let file = format!(
+            r#"ringside = 2
+            data = {{ "cart:7" = "book" }}
+            cluster = {{ preset = "cassandra", nodes = ["db-1", "db-2", "db-3"], gossip = "off", hinted_handoff = false, gc_grace_seconds = 86400 }}
+            step = [
+              {{ crash = "db-3" }},
+              {{ delete = {{ key = "cart:7", via = "db-1", client = "checkout" }} }},
+              {{ plus = "5d", restart = "db-3" }},
+              {{ repair = "db-3" }},
+              {{ get = {{ key = "cart:7", via = "{via}", client = "checkout", r = "one" }} }},
+            ]"#
+        );
+        let run = run(&file);
+        let repaired = look(&run, run.end(), |scene| {
+            let diagram = super::diagram(scene, Size { width: 358.0, height: 330.0 });
+            assert!(diagram.omitted.contains(&"1 anti-entropy exchange".to_owned()), "{:?}", diagram.omitted);
+            let from_db_3 = diagram.arrows.iter().filter(|arrow| arrow.from == Party::Node(NodeId(2)));
+            from_db_3
+                .map(|arrow| arrow.to == Party::Node(scene.view.setup().node(via).unwrap()))
+                .collect::<Vec<_>>()
+        });
+        assert_eq!(repaired, [true], "{via}");
+    }
+}
+
+#[test]
+fn the_writes_of_both_siblings_are_shown_in_a_column_of_text() {
+    let file = r#"ringside = 2
+        cluster = { preset = "cassandra", versions = "dotted", nodes = ["db-1", "db-2", "db-3"], gossip = "off" }
+        step = [
+          { put = { key = "profile:9", value = "Berlin", via = "db-1", client = "web-1" } },
+          { plus = "200ms", put = { key = "profile:9", value = "Lisbon", via = "db-2", client = "web-2" } },
+          { get = { key = "profile:9", via = "db-2", client = "web-2" } },
+        ]"#;
+    assert_shows(&tuned(file, FENCE), &["put profile:9 = Berlin", "put profile:9 = Lisbon", "get profile:9"]);
+}
+
+#[test]
+fn a_get_that_is_left_out_is_named_with_its_read_repair() {
+    let file = r#"ringside = 2
+        data = { "session:42" = "guest" }
+        cluster = { preset = "cassandra", nodes = ["db-1", "db-2", "db-3"], hinted_handoff = false, gossip = "off" }
+        step = [
+          { drop = { kind = "write", to = "db-3" } },
+          { put = { key = "session:42", value = "signed-in", via = "db-1", client = "web-1" } },
+          { get = { key = "session:42", via = "db-3", client = "web-2" } },
+          { plus = "1s", get = { key = "session:42", via = "db-3", client = "web-2", r = "one" } },
+        ]"#;
+    assert_shows(&tuned(file, PHONE), &["Not shown: web-2’s intervening get with read repair"]);
 }
 
 #[test]
@@ -402,7 +466,7 @@ fn a_message_that_outlasts_the_right_side_is_drawn_to_its_time() {
         comparison.show(&story, view, progress, |pair| {
             pair.scenes().map(|scene| {
                 let diagram = super::diagram(&scene, FENCE);
-                let slow = diagram.lanes.y(super::episodes::Party::Node(ringside_core::NodeId(1))).unwrap();
+                let slow = diagram.lanes.y(Party::Node(NodeId(1))).unwrap();
                 let tips = StageView::SEQUENCE.marks(&scene, FENCE).into_iter().filter_map(|mark| {
                     let Shape::Path { points, closed: true } = mark.shape else { return None };
                     points.into_iter().find(|point| (point.y - slow).abs() < 0.5).map(|tip| tip.x)
