@@ -310,5 +310,6 @@ fn placement_caption(view: &View<'_>) -> Option<Sentence> {
         let verb = if clauses.is_empty() { " lives" } else { "" };
         clauses.push(format!("{}{verb} on {}", text::brief(key.as_str()), text::few(view, &owners)));
     }
-    Some(Sentence::new(format!("The key {}.", clauses.join("; ")), ""))
+    // The sentence has no bold lead, since it may fill three lines.
+    Some(Sentence::new("", format!("The key {}.", clauses.join("; "))))
 }
