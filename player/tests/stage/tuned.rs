@@ -141,6 +141,15 @@ fn with_several_keys_the_caption_answers_a_move_with_the_replicas_of_each() {
 }
 
 #[test]
+fn a_figure_without_placed_keys_still_says_that_a_step_has_raised_n() {
+    let file = ScenarioFile::parse("ringside = 2\nstep = [{ set = { n = 4 } }]").unwrap();
+    let mut session = Session::open_scripted(file, Vec::new());
+    send(&mut session, [Intent::BeginTuning(Tune::parse("vnodes").unwrap()), Seek::End.into()]);
+    send(&mut session, [Intent::View(Some(StageView::RING))]);
+    assert_shows(&session, "N is now 4.");
+}
+
+#[test]
 fn a_choice_applies_to_both_sides_and_cannot_be_their_difference() {
     let mut session = embed(STALE);
     send(&mut session, [Action::Compare(Some("n=2".to_owned())).into()]);

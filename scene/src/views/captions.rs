@@ -143,7 +143,9 @@ impl Scene<'_> {
                 Some(Sentence::new("A workload is running.", "Its requests are shown in fast forward."))
             }
             Subject::Workload => Some(Sentence::new("The workload has sent all its requests.", "")),
-            Subject::Cluster if self.is_about_placement() => placement_caption(&self.view),
+            Subject::Cluster if self.is_about_placement() => {
+                placement_caption(&self.view).or_else(|| raised_n_caption(&then))
+            }
             Subject::Cluster => {
                 self.action().and_then(|act| fault_caption(&then, act)).or_else(|| raised_n_caption(&then))
             }
