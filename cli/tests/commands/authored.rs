@@ -186,7 +186,7 @@ fn hide_leaves_out_each_detail_in_the_views_that_have_it() {
         ("timestamps", &["--view", "spacetime", "lww"], "@ "),
         ("timestamps", &["--view", "versions", "lww"], "@ "),
         ("vectors", &["--view", "versions"], "[A:"),
-        ("tally", &["--view", "ring"], "get, R = 2"),
+        ("tally", &["--view", "ring"], "R = 2"),
         ("late", &["--view", "spacetime"], "ack"),
         ("background", &["--view", "spacetime"], "hinted handoff"),
     ];
@@ -200,7 +200,7 @@ fn hide_leaves_out_each_detail_in_the_views_that_have_it() {
             "{detail}, {options:?}: {with}, {without}"
         );
     }
-    // The ring has vectors only where a get repairs a replica with siblings.
+    // The ring has vectors only where the replies to a get differ.
     let siblings = b"ringside = 1\ncluster = { nodes = 3, gossip = 'off', quorum = 'strict', hinted_handoff = false }
         step = [{ put = { key = 'k', value = 'v' } }, { drop = { kind = 'write', to = 'C' } },
                 { put = { key = 'k', value = 'w', via = 'A', context = 'none' } }, { get = { key = 'k', via = 'A' } }]";
@@ -210,7 +210,7 @@ fn hide_leaves_out_each_detail_in_the_views_that_have_it() {
         texts(&String::from_utf8_lossy(&output.stdout)).iter().any(|text| text.contains("[A:"))
     };
     assert!(has_vector("-", &[]) && !has_vector("-", &["--hide", "vectors"]));
-    assert!(!has_vector("read-path", &[]));
+    assert!(has_vector("read-path", &[]) && !has_vector("write-path", &[]));
 }
 
 #[test]

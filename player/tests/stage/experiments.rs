@@ -265,7 +265,7 @@ fn a_put_that_is_answered_or_refused_at_once_says_so() {
         (
             [5, 1, 5],
             Crash,
-            "Too few nodes are left to meet W. The put failed. Only 4 of 5 required replicas are available.",
+            "Too few nodes are left to meet W. The put failed. Only 4 of 5 required replicas are available. Node A suspects E.",
         ),
     ] {
         let mut session = tuned(quorum);

@@ -265,6 +265,19 @@ impl Canvas {
         &mut self.taken.insert(taken).placer
     }
 
+    /// A placer whose obstacles are only the marks of this canvas and of the layers below, and not the space that is reserved. All
+    /// filled boxes are solid in it.
+    pub(crate) fn visible(&self) -> Placer {
+        let mut placer = self.below.as_ref().map_or_else(|| Placer::new(self.size), |below| below.visible());
+        for mark in &self.marks {
+            placer.take_mark(mark);
+            if let (Shape::Path { points, .. }, Some(Ink::Ground)) = (&mark.shape, mark.fill) {
+                placer.take(Rect::around(points));
+            }
+        }
+        placer
+    }
+
     /// A placer with the obstacles of the layers below, and none of this canvas's marks.
     fn taken_below(&self) -> Taken {
         let placer = self.below.as_ref().map_or_else(

@@ -20,6 +20,10 @@ pub(crate) enum Finish {
     Hatched,
     /// Hollow with a solid rim, for a value where the picture must not reveal whether it is stale.
     Outlined,
+    /// Lightly shaded, for a current value that came too late to matter.
+    Pale,
+    /// Hollow with a faint dashed rim, for an outdated value that came too late to matter.
+    PaleDashed,
 }
 
 impl Finish {
@@ -67,6 +71,14 @@ impl<'a> Chip<'a> {
                 marks.push(plate.fill(Ink::Ground).line_of(Ink::Text, RIM));
                 Ink::Text
             }
+            Finish::Pale => {
+                marks.push(plate.fill(Ink::Shade).line_of(Ink::Hair, RIM));
+                Ink::Muted
+            }
+            Finish::PaleDashed => {
+                marks.push(plate.stroke(Stroke::dashed(Ink::Muted, RIM)).faded(0.45));
+                Ink::Muted
+            }
         };
         marks.push(Mark::text(at, self.text, self.lettering, ink));
         marks
@@ -80,7 +92,8 @@ impl<'a> Chip<'a> {
     /// The marks that draw the chip as a tombstone: never filled like a value, and with a cross before its text.
     pub(crate) fn tombstone(self, at: Point, finish: Finish) -> Vec<Mark> {
         let finish = if finish == Finish::Filled { Finish::Outlined } else { finish };
-        let ink = if finish == Finish::Dashed { Ink::Muted } else { Ink::Text };
+        let is_muted = matches!(finish, Finish::Dashed | Finish::Pale | Finish::PaleDashed);
+        let ink = if is_muted { Ink::Muted } else { Ink::Text };
         let size = self.lettering.size;
         let mut marks = Self { text: "", ..self }.marks(at, finish);
         let word = at.moved(Self::cross_width(size) / 2.0, 0.0);

@@ -160,7 +160,7 @@ impl Placer {
         Rect::new(self.size.centre(), self.size).grown(-self.clearance.edge)
     }
 
-    fn is_inside(&self, rect: Rect) -> bool {
+    pub(crate) fn is_inside(&self, rect: Rect) -> bool {
         /// A box that was moved to the edge may lie beyond it by a rounding error.
         const ROUNDING: f64 = 1e-6;
         self.room()
@@ -213,6 +213,11 @@ impl Placer {
             .filter(|obstacle| obstacle.touches(rect))
             .map(|obstacle| obstacle.weight)
             .max()
+    }
+
+    /// Whether a box touches a solid obstacle or a text.
+    pub(crate) fn is_solid(&self, rect: Rect) -> bool {
+        self.heaviest(rect) >= Some(Weight::Solid)
     }
 
     /// Whether a straight line stays clear of all solid obstacles and texts.

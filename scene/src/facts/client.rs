@@ -1,8 +1,9 @@
 //! The clients of a run, and the latest request of each.
 
-use super::{SEARCHED, event};
+use super::answer::reflects;
+use super::{SEARCHED, before, event, succeeded};
 use crate::View;
-use ringside_sim::{Act, Op, OpOutcome, What, Workload};
+use ringside_sim::{Act, NodeState, Op, OpOutcome, What, Workload};
 
 /// The default name of a client.
 pub(crate) const USUAL_CLIENT: &str = "client";
@@ -56,6 +57,26 @@ pub(crate) fn of_others<'a>(view: &View<'a>, own: &Op) -> Vec<&'a Op> {
 /// Whether a request has ended without success by the view's position.
 pub(crate) fn has_failed(view: &View<'_>, op: &Op) -> bool {
     op.end_by(view.position).is_some_and(|end| end.outcome != OpOutcome::Ok)
+}
+
+/// Whether a successful get could be mistaken for a current answer: the node that it asked has gone down since, or a write of its key
+/// has succeeded since it began, and its answer lacks that write.
+pub(crate) fn is_old_answer(view: &View<'_>, get: &Op) -> bool {
+    let Some(end) =
+        get.end_by(view.position).filter(|end| !get.kind.is_write() && end.outcome == OpOutcome::Ok)
+    else {
+        return false;
+    };
+    let mut later = recent_actions(view).take_while(|(position, ..)| *position > end.position);
+    let is_news = |write: &Op| {
+        write.kind.is_write()
+            && succeeded(write, view.position)
+            && !succeeded(write, get.start_at)
+            && (write.start_at > end.position || !reflects(view.recording, end, write))
+    };
+    view.state(get.via) == NodeState::Down
+        || later.any(|(_, act, _)| act.stops() == Some(get.via))
+        || before(view.trace(), &get.key, view.position + 1).any(is_news)
 }
 
 /// The latest request of each other client, if that request failed and its client would presumably fail again: no fault has ended

@@ -87,6 +87,21 @@ pub(crate) fn carried<'m>(message: &'m Message, key: &Key) -> Option<&'m Sibling
     keys.iter().find(|(of, _)| of == key).map(|(_, versions)| versions)
 }
 
+/// Whether a message brings a value to another node: a write, a forwarded request, a reply, a repair, hints, or keys that are
+/// synchronised or transferred.
+pub(crate) const fn carries_value(message: &Message) -> bool {
+    matches!(
+        message,
+        Message::Write { .. }
+            | Message::Forward { .. }
+            | Message::ReadReply { .. }
+            | Message::Repair { .. }
+            | Message::Hint { .. }
+            | Message::Transfer(Transfer::Batch { .. } | Transfer::Owed { .. })
+            | Message::Merkle { comparison: Comparison::Versions { .. }, .. }
+    )
+}
+
 /// The nodes that discard a write under last-write-wins, in the order in which they do. All simulated events are searched.
 pub(crate) fn discards<'a>(recording: &'a Recording, op: &'a Op) -> Vec<Discard<'a>> {
     let trace = recording.trace();

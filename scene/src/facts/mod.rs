@@ -2,6 +2,7 @@
 
 pub(crate) mod answer;
 pub(crate) mod balance;
+pub(crate) mod belief;
 pub(crate) mod cause;
 pub(crate) mod client;
 pub(crate) mod delivery;
@@ -17,6 +18,7 @@ pub(crate) mod news;
 pub(crate) mod probe;
 pub mod progress;
 pub(crate) mod race;
+pub(crate) mod siblings;
 pub mod spells;
 pub(crate) mod swap;
 pub(crate) mod tally;

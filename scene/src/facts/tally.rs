@@ -1,10 +1,10 @@
 //! The tally of a request: for each replica and each fallback, what became of its response.
 
-use super::delivery::{asks_only_needed, delivered_at, fan_out, is_lost_by};
+use super::delivery::{delivered_at, fan_out, has_own_copy, is_lost_by};
 use super::event;
 use super::probe::is_probe;
 use crate::View;
-use ringside_core::{Kind, NodeId, Note};
+use ringside_core::{Kind, Message, NodeId, Note, Siblings};
 use ringside_sim::{MessageRecord, Op, What};
 
 /// The state of a node's response to a request, as the coordinator sees it.
@@ -13,9 +13,11 @@ pub(crate) enum Response {
     /// The response can still arrive.
     Awaited,
     Counted,
-    /// The response arrived, but the quorum did not need it.
+    /// The response arrived after the quorum was met, or after the timeout.
     Late,
-    /// The response cannot arrive, or did not arrive before the timeout.
+    /// The response arrived in time, but the level does not count it, or it only declines the request.
+    Uncounted,
+    /// The node was asked, and its response cannot arrive or did not arrive before the timeout.
     Missing,
     /// A fallback acked a hint, which does not count towards W.
     Hint,
@@ -30,13 +32,27 @@ pub(crate) struct Fallback {
     pub(crate) counts: bool,
 }
 
+/// The versions with which a node has replied to a get. The coordinator's own copy counts as a reply.
 #[derive(Clone, Debug)]
+pub(crate) struct ReadReply {
+    pub(crate) node: NodeId,
+    pub(crate) versions: Siblings,
+    /// Whether the reply came too late to be part of the answer.
+    pub(crate) is_late: bool,
+    is_of_fallback: bool,
+}
+
+#[derive(Clone, Debug, Default)]
 pub(crate) struct Tally {
     /// In the order of the preference list.
     pub(crate) replicas: Vec<NodeId>,
     /// In the order in which they were asked.
     pub(crate) fallbacks: Vec<Fallback>,
+    /// The replies that have arrived; none for a write.
+    pub(crate) replies: Vec<ReadReply>,
     responses: Vec<(NodeId, Response)>,
+    /// Whether the coordinator has the request.
+    has_begun: bool,
 }
 
 /// What the coordinator's notes in the trace say about a request.
@@ -45,6 +61,8 @@ struct Notes {
     fallbacks: Vec<Fallback>,
     counted: Vec<NodeId>,
     uncounted: Vec<NodeId>,
+    /// The position at which the quorum was met, or the coordinator gave up on it.
+    decided_at: Option<u64>,
     /// Whether the coordinator has finished the request, or has crashed.
     is_over: bool,
 }
@@ -55,55 +73,78 @@ impl Tally {
     pub(crate) fn of(view: &View<'_>, op: &Op) -> Option<Self> {
         let (coordinator, since) = op.coordinator?;
         let replicas = view.trace().preference(op, view.position)?.to_vec();
-        // A refused get asks no node because too few replicas are available, so its unasked replicas are not spare ones.
-        let is_refused = op.end.as_ref().is_some_and(|end| end.refused().is_some());
-        let has_reserve = asks_only_needed(view, op) && !is_refused;
         if view.position < since {
             let asked = fan_out(view, op);
-            let is_awaited = |node: &&NodeId| !has_reserve || **node == coordinator || asked.contains(node);
+            let has_own_copy = has_own_copy(view.trace(), op);
+            let is_awaited = |node: &&NodeId| **node == coordinator && has_own_copy || asked.contains(node);
             let responses =
                 replicas.iter().filter(is_awaited).map(|node| (*node, Response::Awaited)).collect();
-            return Some(Self { replicas, fallbacks: Vec::new(), responses });
+            return Some(Self { replicas, responses, ..Self::default() });
         }
         let notes = Notes::of(view, op, coordinator, since);
-        let is_local = view.trace().level(view.setup(), op).is_local();
-        let response = |node: NodeId| {
+        let mut responses = Vec::new();
+        let mut replies = Vec::new();
+        let fallbacks = notes.fallbacks.iter().map(|fallback| fallback.node);
+        for node in replicas.iter().copied().chain(fallbacks.filter(|node| !replicas.contains(node))) {
             let traffic = Traffic::of(view, op, node);
-            let is_elsewhere = is_local && view.setup().centre(node) != view.setup().centre(coordinator);
-            let response = if notes.counted.contains(&node) {
-                Response::Counted
-            } else if notes.uncounted.contains(&node) || traffic.has_answered() {
-                let is_hint =
-                    notes.fallbacks.iter().any(|fallback| fallback.node == node && !fallback.counts);
-                if is_hint { Response::Hint } else { Response::Late }
-            } else if (is_elsewhere || has_reserve) && traffic.asks.is_empty() {
-                return None;
-            } else if is_refused {
-                // A refused request asked no node, so only the unreachable replicas are shown as missing.
-                (!view.snapshot.reachable(coordinator, node)).then_some(Response::Missing)?
-            } else if notes.is_over || node != coordinator && traffic.cannot_respond() {
-                Response::Missing
-            } else {
-                Response::Awaited
-            };
-            Some((node, response))
-        };
-        let nodes = replicas.iter().copied().chain(notes.fallbacks.iter().map(|fallback| fallback.node));
-        let responses = nodes.filter_map(response).collect();
-        Some(Self { replicas, fallbacks: notes.fallbacks, responses })
+            let Some(response) = notes.response(node, &traffic) else { continue };
+            responses.push((node, response));
+            let own = op.own.as_ref().filter(|_| node == coordinator).map(|versions| (versions, since));
+            let reply = own.or_else(|| traffic.reply()).filter(|_| !op.kind.is_write());
+            replies.extend(reply.map(|(versions, arrival)| ReadReply {
+                node,
+                versions: versions.clone(),
+                is_late: notes.is_late(arrival),
+                is_of_fallback: !replicas.contains(&node),
+            }));
+        }
+        Some(Self { replicas, fallbacks: notes.fallbacks, replies, responses, has_begun: true })
     }
 
     /// `None` for a node that has no part in the request.
     pub(crate) fn response(&self, node: NodeId) -> Option<Response> {
         self.responses.iter().find(|(of, _)| *of == node).map(|(_, response)| *response)
     }
+
+    pub(crate) fn reply(&self, node: NodeId) -> Option<&ReadReply> {
+        self.replies.iter().find(|reply| reply.node == node)
+    }
+
+    /// Whether a node is a replica that the coordinator has not asked so far.
+    pub(crate) fn is_unasked(&self, node: NodeId) -> bool {
+        self.has_begun && self.replicas.contains(&node) && self.response(node).is_none()
+    }
+
+    /// Whether the coordinator has to compare a reply with a different one: for its answer or, `with_late` replies, for read repair.
+    /// A late reply that only repeats an earlier one adds nothing to compare.
+    pub(crate) fn is_compared(&self, reply: &ReadReply, with_late: bool) -> bool {
+        let copies = || self.replies.iter().filter(|reply| !reply.is_without_copy());
+        let in_time = || copies().filter(|reply| !reply.is_late);
+        let differs =
+            |one: &ReadReply, other: &ReadReply| one.versions.versions() != other.versions.versions();
+        let is_news = |late: &ReadReply| {
+            with_late && in_time().next().is_some() && in_time().all(|earlier| differs(late, earlier))
+        };
+        if reply.is_late {
+            return is_news(reply);
+        }
+        in_time().any(|other| differs(reply, other)) || copies().any(|other| other.is_late && is_news(other))
+    }
+}
+
+impl ReadReply {
+    /// Whether the reply is empty because its node is only a fallback. Unlike a replica's empty reply, it is not stale.
+    pub(crate) fn is_without_copy(&self) -> bool {
+        self.is_of_fallback && self.versions.versions().is_empty()
+    }
 }
 
 impl Notes {
     fn of(view: &View<'_>, op: &Op, coordinator: NodeId, since: u64) -> Self {
         let mut notes = Self::default();
-        for event in (since..=view.position).map_while(|position| event(view.trace(), position)) {
-            event.notes.iter().for_each(|note| notes.record(op, note));
+        for position in since..=view.position {
+            let Some(event) = event(view.trace(), position) else { break };
+            event.notes.iter().for_each(|note| notes.record(op, note, position));
             notes.is_over |= matches!(&event.what, What::Act { act, .. } if act.stops() == Some(coordinator));
             if notes.is_over {
                 break;
@@ -112,10 +153,43 @@ impl Notes {
         notes
     }
 
+    fn is_late(&self, arrival: u64) -> bool {
+        self.decided_at.is_some_and(|decided| decided < arrival)
+    }
+
+    /// `None` for a node that has not been asked.
+    fn response(&self, node: NodeId, traffic: &Traffic<'_>) -> Option<Response> {
+        if self.counted.contains(&node) {
+            return Some(Response::Counted);
+        }
+        let arrival = traffic.arrival();
+        if arrival.is_none() && !self.uncounted.contains(&node) {
+            traffic.asks.first()?;
+            return Some(if self.is_over || traffic.cannot_respond() {
+                Response::Missing
+            } else {
+                Response::Awaited
+            });
+        }
+        Some(if self.fallbacks.iter().any(|fallback| fallback.node == node && !fallback.counts) {
+            Response::Hint
+        } else if arrival.is_some_and(|arrival| self.is_late(arrival)) {
+            Response::Late
+        } else {
+            Response::Uncounted
+        })
+    }
+
     #[expect(clippy::wildcard_enum_match_arm, reason = "no other note is about a response")]
-    fn record(&mut self, op: &Op, note: &Note) {
+    fn record(&mut self, op: &Op, note: &Note, position: u64) {
         match *note {
-            Note::Counted { request, from, .. } if request == op.request => self.counted.push(from),
+            Note::Counted { request, from, have, need } if request == op.request => {
+                self.counted.push(from);
+                self.decided_at = self.decided_at.or((have >= need).then_some(position));
+            }
+            Note::Answered { request, .. } if request == op.request => {
+                self.decided_at.get_or_insert(position);
+            }
             Note::CountedLate { request, from } | Note::NotCounted { request, from, .. }
                 if request == op.request =>
             {
@@ -156,11 +230,27 @@ impl<'a> Traffic<'a> {
         traffic
     }
 
-    fn has_answered(&self) -> bool {
-        self.responses.iter().any(|message| delivered_at(message).is_some_and(|at| at <= self.position))
+    /// The responses that have arrived, each with the position of its arrival.
+    fn arrived(&self) -> impl Iterator<Item = (&'a MessageRecord, u64)> {
+        let delivered = self.responses.iter().filter_map(|message| Some((*message, delivered_at(message)?)));
+        delivered.filter(|(_, arrival)| *arrival <= self.position)
     }
 
-    /// Whether no response can arrive: the node was not asked, or all messages to it or all its responses are lost.
+    /// The position at which the node's reply arrived, or else its latest ack or decline.
+    fn arrival(&self) -> Option<u64> {
+        self.reply().map(|(_, arrival)| arrival).or_else(|| self.arrived().map(|(_, arrival)| arrival).max())
+    }
+
+    /// The versions in the first reply that has arrived, and the position of its arrival.
+    fn reply(&self) -> Option<(&'a Siblings, u64)> {
+        let replies = self.arrived().filter_map(|(message, arrival)| {
+            let Message::ReadReply { versions, .. } = &message.envelope.message else { return None };
+            Some((versions, arrival))
+        });
+        replies.min_by_key(|(_, arrival)| *arrival)
+    }
+
+    /// Whether no response can arrive: all messages to the node or all its responses are lost.
     fn cannot_respond(&self) -> bool {
         let is_lost = |message: &&MessageRecord| is_lost_by(message, self.position);
         let unlost = self.asks.iter().filter(|ask| !is_lost(ask)).count();

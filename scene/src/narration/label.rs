@@ -5,7 +5,7 @@ use crate::View;
 use crate::facts::answer::Flaw;
 use crate::facts::client::Client;
 use crate::narration::text;
-use ringside_core::{Level, NodeId};
+use ringside_core::{Actor, Level, NodeId};
 use ringside_sim::Op;
 use ringside_sim::look::Words;
 use ringside_sim::vocabulary::{LEVELS, level_name};
@@ -80,6 +80,11 @@ pub(crate) fn client(view: &View<'_>, name: &str) -> String {
         Client::OfWorkload => view.word("workload"),
         Client::Named => name.to_owned(),
     }
+}
+
+/// What a primed name in a clock means: `B′ is B after a restart`.
+pub(crate) fn restarted(view: &View<'_>, actor: Actor) -> String {
+    view.say("{actor} is {node} after a restart", &[&text::actor_label(view, actor), view.label(actor.node)])
 }
 
 pub(crate) fn level(view: &View<'_>, level: Level) -> String {

@@ -1,6 +1,7 @@
 //! The run in words: what happened, why, and what can happen next.
 
 pub mod absence;
+mod causes;
 pub mod explain;
 pub(crate) mod label;
 pub mod markdown;

@@ -66,7 +66,10 @@ fn result(recording: &Recording, op: &Op) -> String {
         (Some(Reply::Found(found)), None) => values(found),
         (_, Some(flaw)) => marked(flaw),
         (Some(Reply::Written(others)), None) if !others.is_empty() => {
-            format!("ok, returns {}", values(others))
+            match recording.write_order().timestamp(op) {
+                Some(_) => format!("ok, but {} wins", values(others)),
+                None => format!("ok, kept beside {}", values(others)),
+            }
         }
         (_, None) => "ok".to_owned(),
     }

@@ -299,8 +299,6 @@ fn read_repair(view: &View<'_>, get: &Op) -> Option<Sentence> {
         };
         let [only] = held.versions() else { return None };
         let write = view.trace().op(only.request)?;
-        // The text gives a timestamp, because the Ring view shows those. It gives no version vector, which that view shows only
-        // for siblings.
         let stamp = text::timestamp(view.recording, write).map(|stamp| format!(" @ {stamp}"));
         Some(text::written(view.trace(), write) + &stamp.unwrap_or_default())
     };
@@ -346,11 +344,11 @@ fn healed(view: &View<'_>, get: &Op) -> Option<Sentence> {
         )),
         _ if values.len() > 1 && writers.clone().any(is_timed_out) => Some(Sentence::new(
             format!("A put that timed out took effect: the get returned {} siblings.", values.len()),
-            "Its coordinator had stored it. Vector clocks detect the conflict.",
+            "Its coordinator had stored it.",
         )),
         _ if values.len() > 1 && are_concurrent => Some(Sentence::new(
             format!("Vector clocks detect the conflict: the get returned {} siblings.", values.len()),
-            "Neither write saw the other, so a client must put a merged value.",
+            "",
         )),
         Versions::Dotted | Versions::Plain => None,
     }

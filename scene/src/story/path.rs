@@ -4,6 +4,7 @@ use super::requests::repaired;
 use super::{Scene, Subject, Waypoint, answers, requests};
 use crate::View;
 use crate::facts::answer::{Failure, Flaw};
+use crate::facts::belief::Beliefs;
 use crate::facts::harm::Harm;
 use crate::facts::progress::Progress;
 use crate::facts::walk::Strategy;
@@ -277,6 +278,9 @@ pub(crate) fn caption(view: &View<'_>, op: &Op, phase: Phase) -> Option<Sentence
             ),
         ),
         Phase::Preference => Sentence::new(lead, placement(view, replicas.len())),
+        Phase::FanOut if let Some(beliefs) = Beliefs::of(view, op, node) => {
+            Sentence::new(lead, format!("It {}.", beliefs.skips(view)))
+        }
         Phase::FanOut if delivery::asks_only_needed(view, op) => {
             Sentence::new(lead, "It asks only as many replicas as it needs, the nearest first.")
         }
@@ -292,7 +296,7 @@ pub(crate) fn caption(view: &View<'_>, op: &Op, phase: Phase) -> Option<Sentence
         {
             Sentence::new(lead, "It asks all replicas at once, and waits only for a quorum.")
         }
-        Phase::FanOut => Sentence::new(lead, "It leaves out the replicas that it suspects or avoids."),
+        Phase::FanOut => Sentence::new(lead, ""),
         Phase::Acks => {
             let acked = Progress::outline(view, op)?.counted();
             let so_far = if op.end_by(view.position).is_some() { "" } else { " so far" };

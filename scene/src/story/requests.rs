@@ -2,13 +2,14 @@
 
 use crate::View;
 use crate::facts::answer::{self, Failure, Flaw, Reply};
+use crate::facts::belief::Beliefs;
 use crate::facts::client::standing_failures;
 use crate::facts::delivery::{self, Discard};
 use crate::facts::harm::Harm;
 use crate::facts::latency::Latencies;
 use crate::facts::probe::probed;
 use crate::facts::progress::Progress;
-use crate::facts::versions::Conflict;
+use crate::facts::siblings::SiblingCause;
 use crate::facts::writes::{self, Defeat};
 use crate::narration::narrate::Sentence;
 use crate::narration::{label, text, wording};
@@ -82,14 +83,21 @@ fn progress(view: &View<'_>, op: &Op, after: &str) -> Sentence {
     let why = cause_of_failure(view, op).map(|why| format!("{}.", text::capital(&why))).unwrap_or_default();
     match reply {
         Reply::Failed => Sentence::new(format!("The {kind} failed."), why)
+            .and(&refusing_beliefs(view, op))
             .and(&wording::no_fallback(view, op).unwrap_or_default()),
         Reply::TimedOut => Sentence::new(format!("The {kind} timed out."), why)
             .and(&discarded(view, op).unwrap_or_else(|| "It may still take effect.".to_owned()))
             .and(&hints(view, op))
             .and(&missed(view, op)),
-        Reply::Written(others) => written(view, op, end, &others, after),
+        Reply::Written(_) => written(view, op, end, after),
         Reply::Found(values) => read(view, op, end, &values, after),
     }
+}
+
+/// A sentence on the beliefs for which a request was refused; empty for any other request.
+fn refusing_beliefs(view: &View<'_>, op: &Op) -> String {
+    let beliefs = Beliefs::behind(view, op).into_iter().find(|beliefs| beliefs.has_refused);
+    beliefs.map(|beliefs| beliefs.sentence(view)).unwrap_or_default()
 }
 
 /// What a client asks for, without a full stop: `Alice puts cart = milk with W = one`.
@@ -112,7 +120,8 @@ fn pending(view: &View<'_>, op: &Op) -> Sentence {
             "is not a replica, and looks for one that is up"
         };
         let rest = forwarding(view, op).unwrap_or_else(|| format!("{} {does}.", view.name(op.via)));
-        return Sentence::new(lead, rest);
+        let skips = Beliefs::of(view, op, op.via).map(|beliefs| beliefs.sentence(view));
+        return Sentence::new(lead, skips.unwrap_or_default()).and(&rest);
     };
     let others = delivery::fan_out(view, op);
     let kept = discarded(view, op).unwrap_or_else(|| hints(view, op));
@@ -120,6 +129,14 @@ fn pending(view: &View<'_>, op: &Op) -> Sentence {
     let coordinator = view.name(progress.coordinator);
     let mut further = delivery::receivers(delivery::sent(view, op, Kind::Read));
     further.retain(|node| !op.kind.is_write() && !others.contains(node));
+    if kept.is_empty()
+        && let Some(beliefs) = Beliefs::of(view, op, progress.coordinator)
+    {
+        let stands_in = fallback.map(|(fallback, owner)| {
+            format!("{} is the fallback for {}.", view.name(fallback), view.name(owner))
+        });
+        return Sentence::new(lead, beliefs.sentence(view)).and(&stands_in.unwrap_or_default());
+    }
     let rest = match fallback {
         _ if !kept.is_empty() => kept,
         None if !further.is_empty() => {
@@ -203,8 +220,8 @@ fn discarded(view: &View<'_>, op: &Op) -> Option<String> {
     Some(format!("{} discarded {own}: {why}.", text::few(view, &nodes)))
 }
 
-/// The caption of a successful write. `others` are the siblings that its answer returned, and `after` is empty or its latency.
-fn written(view: &View<'_>, op: &Op, end: &OpEnd, others: &[&Value], after: &str) -> Sentence {
+/// The caption of a successful write. `after` is empty or its latency.
+fn written(view: &View<'_>, op: &Op, end: &OpEnd, after: &str) -> Sentence {
     // A write that is answered at once had no earlier caption, so this one must also say what was asked.
     let lead = if end.position == op.start_at && view.position == op.start_at && after.is_empty() {
         format!("{}, and it succeeds at once.", asked(view.trace(), op))
@@ -214,22 +231,15 @@ fn written(view: &View<'_>, op: &Op, end: &OpEnd, others: &[&Value], after: &str
     if let Some(discarded) = discarded(view, op) {
         return Sentence::new(lead, format!("But {discarded}"));
     }
-    let siblings = match others.len() {
-        0 => String::new(),
-        1 => format!("Its answer returned the sibling {}.", wording::values(view.trace(), others)),
-        2..=wording::MOST_VALUES => {
-            format!("Its answer returned the siblings {}.", wording::values(view.trace(), others))
-        }
-        many => format!("Its answer returned {many} siblings."),
-    };
     // Under a strict quorum a hint does not count. The caption first names the acks that met W, or the hint would seem to have
     // met it.
     let mut hints = hints(view, op);
     if !hints.is_empty() && view.snapshot.config.quorum == Quorum::Strict && !is_level_any(view, op) {
         hints = format!("{} {hints}", quorum_met(view, op, end));
     }
-    let trouble = Sentence::new(&lead, hints).and(&missed(view, op)).and(&siblings);
-    if !trouble.rest.is_empty() {
+    let trouble = Sentence::new(&lead, hints).and(&missed(view, op));
+    // The cause of siblings follows in the scene's caption, and matters more than who acked.
+    if !trouble.rest.is_empty() || SiblingCause::of_request(view, op).is_some() {
         return trouble;
     }
     let versions = |op: &Op| Some(op.end.as_ref()?.returned.as_ref()?.versions().len());
@@ -296,12 +306,9 @@ fn read(view: &View<'_>, op: &Op, end: &OpEnd, values: &[&Value], after: &str) -
     if let Some(harm) = Harm::of_read_repair(view, op) {
         return Sentence::new(lead, harm.sentence(view).whole());
     }
+    // The cause of siblings follows in the scene's caption.
     if values.len() > 1 && flaw.is_none() {
-        let why = match end.returned.as_ref().and_then(|found| Conflict::among(view.recording, found)) {
-            Some(Conflict::Undetected) => "The replicas cannot tell which write saw which.",
-            Some(Conflict::Concurrent) | None => "No vector clock covers another.",
-        };
-        return Sentence::new(lead, why).and("Put a merged value to resolve them.");
+        return Sentence::new(lead, "");
     }
     if let Some(write) = missed
         && let Some(cause @ (Staleness::Outranked { .. } | Staleness::Resurrected { .. })) = cause

@@ -7,6 +7,7 @@ use crate::facts::client::is_outdated;
 use crate::facts::event;
 use crate::facts::exchange::Exchange;
 use crate::facts::harm::Harm;
+use crate::facts::siblings::SiblingCause;
 use crate::facts::timing::Period;
 use crate::{Selection, View};
 use ringside_core::{Key, Kind, Message, RequestId};
@@ -189,6 +190,24 @@ impl<'a> Scene<'a> {
             Subject::Cluster | Subject::Request(_) | Subject::Workload | Subject::Suspicion(_) => None,
         };
         self.story.harm.get(self.beat, find).as_ref().clone()
+    }
+
+    /// The cause of the siblings that the beat's request, handoff, exchange or membership change has met, up to the beat's position.
+    pub(crate) fn sibling_cause(&self) -> Option<SiblingCause<'a>> {
+        let then = View { position: self.beat.position, ..self.view };
+        let trace = then.trace();
+        match self.beat.subject {
+            Subject::Request(request) => SiblingCause::of_request(&then, trace.op(request)?),
+            Subject::Handoff(id) => {
+                SiblingCause::of_messages(&then, then.key()?, [trace.message(id)].into_iter())
+            }
+            Subject::Exchange(root) => {
+                let messages = Exchange::of(trace, root, then.position).messages.into_iter();
+                SiblingCause::of_messages(&then, then.key()?, messages.map(|id| trace.message(id)))
+            }
+            Subject::Rebalance(begun) => SiblingCause::of_transfers(&then, then.key()?, begun),
+            Subject::Cluster | Subject::Workload | Subject::Suspicion(_) => None,
+        }
     }
 
     /// The same moment with the latest request as the subject, for a figure whose reader can change settings: the choice is about

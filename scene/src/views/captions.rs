@@ -35,6 +35,18 @@ impl Scene<'_> {
         if self.exact {
             return narrate::sentence(&self.view);
         }
+        let caption = self.narration();
+        match self.sibling_cause().filter(|_| self.beat.say.is_none() && !self.view.selection.quiz) {
+            Some(cause) => {
+                let subject = self.view.op().filter(|op| self.beat.subject == Subject::Request(op.request));
+                caption.and(&cause.sentence(&self.view, subject))
+            }
+            None => caption,
+        }
+    }
+
+    /// The caption of the request's phase, the violation, the experiment's conclusion or the beat.
+    fn narration(&self) -> Sentence {
         let stepped_request = self.stepped_request().filter(|_| self.beat.say.is_none());
         if let Some(caption) = stepped_request.and_then(|(op, phase)| path::caption(&self.view, op, phase)) {
             return caption;

@@ -10,6 +10,7 @@ const LABELS: &[&str] = &[
     "client", "client {n}", "workload", "put", "get", "delete", "put {value}", "get {key}", "delete {key}",
     "put {key} = {value}", "ok", "ok, returns {value}", "not found", "failed", "timeout", "stale", "older",
     "missed the tombstone", "misses {value}", "misses the delete",
+    "ok, kept beside {value}", "ok, as a sibling", "ok, but {value} wins", "ok, but discarded",
     // Consistency levels.
     "one", "quorum", "all", "local-one", "local-quorum", "each-quorum", "any",
     // What a node holds.
@@ -20,7 +21,10 @@ const LABELS: &[&str] = &[
     "clock {offset}", "{share} lost",
     // A node's part in a request.
     "coordinator", "fallback", "fallback for {node}", "does not count", "late", "acked late", "repaired",
-    "acked", "stored", "answered",
+    "acked", "stored", "answered", "not asked", "no copy", "{actor} is {node} after a restart",
+    // What a node believes.
+    "no response from {nodes} last time", "avoids {nodes}", "suspects {node}: its heartbeat stopped",
+    "suspects {nodes}: their heartbeats stopped",
     // Keys on the ring.
     "hash({key})", "{key} at {position}", "on {nodes}", "maps to {nodes}", "lost", "skipped",
     "skipped: {name} again",

@@ -16,7 +16,7 @@ use crate::views::Row;
 use crate::views::ring::cards::{self, Client, Form, Line};
 use crate::views::ring::dial::Dial;
 use crate::views::ring::middle::{Middle, Surroundings};
-use crate::views::ring::tally::{self, Table};
+use crate::views::ring::tally::{Said, Series, Table};
 use crate::views::ring::{self, clients, labels, layers, node, places, walk};
 use crate::{Selection, View};
 use ringside_core::{Level, NodeId};
@@ -52,7 +52,9 @@ fn draw(scene: &Scene<'_>, case: &Case, canvas: &mut Canvas) {
     walk::pale_rest(view, &dial, canvas);
     layers::reserve(view, &dial, canvas);
     let middle = middle(view, case, &roles);
-    middle.draw(view, &dial, &middle, &Surroundings::default(), canvas);
+    let values = labels::usual_places(&dial, canvas.placer(), &case.replicas, dial.small * 4.0);
+    let around = Surroundings::at_rest(&dial, values, case.coordinators.into_iter().flatten());
+    middle.draw(view, &dial, &middle, &around, canvas);
 
     let mut values = Vec::new();
     for node in view.snapshot.plan.ring().members().iter().copied() {
@@ -81,21 +83,22 @@ fn draw(scene: &Scene<'_>, case: &Case, canvas: &mut Canvas) {
 /// The content inside the ring: the verdict, the table of the replicas in each quorum, and the reason.
 fn middle(view: &View<'_>, case: &Case, roles: &Roles) -> Middle {
     let config = &view.snapshot.config;
-    let columns = view.snapshot.owners(&key(view));
-    let row = |request: String, kind, letter: &str, level: Level, counted: &[NodeId]| tally::Row {
-        labels: tally::Row::labels(
-            request,
-            view.word(kind),
-            &format!("{letter} = {}", label::level(view, level)),
-        ),
-        cells: columns.iter().map(|node| counted.contains(node).then_some(Response::Counted)).collect(),
+    let nodes = view.snapshot.owners(&key(view));
+    let series = |request: String, kind, letter: &str, level: Level, counted: &[NodeId]| Series {
+        request,
+        kind: view.word(kind),
+        level: format!("{letter} = {}", label::level(view, level)),
+        cells: nodes.iter().map(|node| counted.contains(node).then_some(Response::Counted)).collect(),
         pins: Vec::new(),
     };
     let put = view.say("put {value}", &[&roles.chip(view, Age::New, clients::LETTERS)]);
-    let rows = vec![
-        row(put, "put", "W", config.writes(), &case.written),
-        row(view.word("get"), "get", "R", config.reads(), &case.read),
+    let requests = vec![
+        series(put, "put", "W", config.writes(), &case.written),
+        series(view.word("get"), "get", "R", config.reads(), &case.read),
     ];
+    let reply = |node: &NodeId| case.read.contains(node).then(|| case.held_value(view, roles, *node));
+    let said = nodes.iter().map(|node| reply(node).map_or(Said::Blank, |it| Said::Value(it, None))).collect();
+    let table = Table { nodes, requests, said, note: None, shows_overlap: true };
     let (short, cause) = match case.result {
         Outcome::Fresh => ("Fresh", format!("{}: the quorums overlap", case.reason(view))),
         Outcome::Stale => ("Can be stale", format!("{}: no node is in both", case.reason(view))),
@@ -106,7 +109,7 @@ fn middle(view: &View<'_>, case: &Case, roles: &Roles) -> Middle {
     Middle {
         headings: [case.headline(), short].map(|words| format!("{sign}{words}")).into(),
         is_alarm,
-        table: (case.result != Outcome::Unavailable).then_some(Table { columns, rows, shows_overlap: true }),
+        table: (case.result != Outcome::Unavailable).then_some(table),
         cause: if super::are_counts(view) { cause } else { case.reason(view) },
     }
 }
@@ -122,7 +125,7 @@ fn racing_clients(view: &View<'_>, case: &Case, roles: &Roles) -> Option<[Client
         label: label::client(view, name),
         request: None,
         via,
-        cut_off: Vec::new(),
+        walls: Vec::new(),
         forms: cards.map(|lines| Form { now: lines.clone(), last: lines }).into(),
         is_answered: true,
         is_alarm,

@@ -40,8 +40,8 @@ pub(crate) struct Client {
     pub(crate) request: Option<RequestId>,
     /// The node that the client contacts.
     pub(crate) via: NodeId,
-    /// The nodes that a partition separates from `via`. If there is space, the client is drawn nearer to `via` than to any of them.
-    pub(crate) cut_off: Vec<NodeId>,
+    /// The lines between the sides of a partition. The client stands on the side of `via`, unless that side has no room at all.
+    pub(crate) walls: Vec<Segment>,
     /// The alternative texts of the client's card, from the most detailed to the shortest.
     pub(crate) forms: Vec<Form>,
     pub(crate) is_answered: bool,
@@ -89,7 +89,7 @@ struct Place<'a> {
 /// How many compromises are accepted when a client is placed.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Compromise {
-    /// The client covers nothing, and its arrow crosses no disc or text.
+    /// The client covers nothing, is nearer to its node than to any other, and its arrow crosses no disc or text.
     Clean,
     /// The client's arrow may pass behind discs and texts.
     Passing,
@@ -97,11 +97,13 @@ enum Compromise {
     Covering,
     /// The client may be inside the ring, provided that it covers nothing.
     Inside,
+    /// The client may also stand on another side of a partition than its node.
+    Anywhere,
 }
 
 impl Compromise {
     /// All variants, from the strictest to the most permissive.
-    const ALL: [Self; 4] = [Self::Clean, Self::Passing, Self::Covering, Self::Inside];
+    const ALL: [Self; 5] = [Self::Clean, Self::Passing, Self::Covering, Self::Inside, Self::Anywhere];
 }
 
 impl Line {
@@ -229,7 +231,8 @@ impl Client {
     ) -> Option<Place<'a>> {
         let node = Circle::new(dial.node(self.via), dial.disc + 5.0);
         let size = form.size(dial.small);
-        let limit = if compromise == Compromise::Covering { ANY_LINES } else { 0 };
+        let limit =
+            if matches!(compromise, Compromise::Covering | Compromise::Anywhere) { ANY_LINES } else { 0 };
         let has_room = |rect: Rect| {
             (compromise == Compromise::Inside || rect.distance(dial.centre) > dial.band_outer)
                 && placer.allows(rect, limit)
@@ -244,7 +247,10 @@ impl Client {
             let Some(arrow) = self.arrow(dial, placer, figure, node, compromise) else { continue };
             for side in Side::in_order_of_preference(figure.centre, dial.centre) {
                 let card = side.card(figure, size, placer.size());
-                if has_room(card) && !card.overlaps(figure) && !arrow.crosses(card.grown(3.0)) {
+                if has_room(card)
+                    && !card.overlaps(figure.grown(GAP - 1.0))
+                    && !arrow.crosses(card.grown(3.0))
+                {
                     return Some(Place { form, figure, card, side, arrow });
                 }
             }
@@ -264,11 +270,11 @@ impl Client {
     ) -> Option<Segment> {
         let start = figure.grown(3.0).nearest(node.centre);
         let arrow = Segment::new(start, Segment::new(node.centre, start).along(node.radius));
-        let is_on_own_side = |at: Point| {
-            self.cut_off.iter().all(|other| at.distance(node.centre) < at.distance(dial.node(*other)))
-        };
+        let is_beyond_a_wall =
+            self.walls.iter().any(|wall| wall.meets(Segment::new(node.centre, figure.centre)));
+        let is_nearer = |other: NodeId| figure.distance(dial.node(other)) < figure.distance(node.centre);
         let is_clean = || {
-            is_on_own_side(figure.centre)
+            !(dial.has_nodes_at_tokens() && (0..dial.nodes).map(NodeId).any(is_nearer))
                 && placer.is_open(Segment::new(arrow.from, arrow.reversed().along(2.0)))
         };
         // An arrow across the ring would look like a message between nodes.
@@ -276,6 +282,7 @@ impl Client {
             arrow.at(0.5).distance(dial.centre) < dial.orbit && compromise != Compromise::Inside;
         if arrow.length() < SHORTEST_ARROW
             || crosses_the_ring
+            || is_beyond_a_wall && compromise != Compromise::Anywhere
             || compromise == Compromise::Clean && !is_clean()
         {
             return None;
@@ -357,6 +364,20 @@ impl Side {
         };
         Rect::from_corner(corner, size)
     }
+}
+
+/// The rectangles that a client would take if it were placed now, beside `kept_free`. Empty if it has no good place.
+pub(super) fn usual_place(
+    dial: &Dial,
+    client: &Client,
+    kept_free: &[Rect],
+    placer: &mut Placer,
+) -> Vec<Rect> {
+    let place = placer.trying(|placer| {
+        kept_free.iter().for_each(|rect| placer.take(*rect));
+        client.roomy_place(dial, placer)
+    });
+    place.iter().flat_map(|it| [it.figure, it.card, Rect::between(it.arrow.from, it.arrow.to)]).collect()
 }
 
 /// Places and draws `client`, and returns the names of the clients that were drawn. The `earlier` client, whose write came before, is

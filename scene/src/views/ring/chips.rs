@@ -21,6 +21,8 @@ pub(crate) struct Chips {
     pub(crate) is_hint: bool,
     /// Whether there is no version, so that the only chip is the placeholder `nothing`.
     pub(crate) is_nothing: bool,
+    /// Whether the versions are a reply that came too late to be part of the answer.
+    pub(crate) is_pale: bool,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -53,7 +55,7 @@ impl Chips {
             is_tombstone: matches!(version.content, Content::Tombstone),
             is_current: newest.versions().iter().any(|new| new.request == version.request),
         });
-        Self { versions: versions.collect(), is_hint: false, is_nothing: false }
+        Self { versions: versions.collect(), is_hint: false, is_nothing: false, is_pale: false }
     }
 
     pub(crate) fn of_value(words: String, is_current: bool) -> Self {
@@ -61,6 +63,7 @@ impl Chips {
             versions: vec![Version { words, is_tombstone: false, is_current }],
             is_hint: false,
             is_nothing: false,
+            is_pale: false,
         }
     }
 
@@ -109,6 +112,13 @@ impl Chips {
     const fn finish(&self, view: &View<'_>, version: &Version) -> Finish {
         match version.is_current {
             _ if self.is_hint => Finish::Hatched,
+            is_current if self.is_pale => {
+                if is_current || view.selection.quiz {
+                    Finish::Pale
+                } else {
+                    Finish::PaleDashed
+                }
+            }
             // During a quiz question, a dashed rim would give away that the node is stale.
             false if view.selection.quiz => Finish::Outlined,
             is_current => Finish::current(is_current),

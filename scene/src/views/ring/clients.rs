@@ -35,9 +35,7 @@ impl Answered {
             Reply::Failed => view.word(Flaw::Failed.word()),
             Reply::TimedOut => view.word(Flaw::TimedOut.word()),
             Reply::Written(others) if others.is_empty() => view.word("ok"),
-            Reply::Written(others) => {
-                view.say("ok, returns {value}", &[&values(view, &others, most, "nothing")])
-            }
+            Reply::Written(others) => beside_others(view, op, &others, most),
             Reply::Found(found) => values(view, &found, most, "not found"),
         };
         Some(Self { words, flaw })
@@ -77,12 +75,13 @@ enum Shape {
 }
 
 /// The levels of detail that are tried for a card, in order of preference. `TERSEST` is the last resort.
-const VERBOSITIES: [Verbosity; 8] = [
+const VERBOSITIES: [Verbosity; 9] = [
     Verbosity { letters: text::LONGEST, shape: Shape::Wide },
     Verbosity { letters: text::LONGEST, shape: Shape::Narrow },
     Verbosity { letters: 22, shape: Shape::Narrow },
     Verbosity { letters: LETTERS, shape: Shape::Wide },
     Verbosity { letters: LETTERS, shape: Shape::Narrow },
+    Verbosity { letters: text::LONGEST, shape: Shape::Low },
     Verbosity { letters: LETTERS, shape: Shape::Low },
     Verbosity { letters: FEWEST_LETTERS, shape: Shape::Narrow },
     Verbosity { letters: FEWEST_LETTERS, shape: Shape::Low },
@@ -103,13 +102,12 @@ pub(crate) fn client(view: &View<'_>, op: &Op) -> Client {
     }
     forms.push(form(TERSEST));
     let answer = Answered::of(view, op, LETTERS);
-    let is_cut_off = |node: &_| view.snapshot.side(*node) != view.snapshot.side(op.via);
     Client {
         name: op.client.clone(),
         label: text::clipped(&label::client(view, &op.client), NAME_LETTERS),
         request: Some(op.request),
         via: op.via,
-        cut_off: view.setup().nodes().filter(is_cut_off).collect(),
+        walls: Vec::new(),
         forms,
         is_answered: answer.is_some(),
         is_alarm: answer.is_some_and(|answer| answer.ink() == Ink::Alarm),
@@ -137,17 +135,18 @@ pub(super) fn with_any_answer(view: &View<'_>, op: &Op) -> Client {
 /// The card of `op` while it is pending, and with the widest answer that it could get: a failure, or a value that another put wrote.
 fn largest_form(view: &View<'_>, op: &Op, Verbosity { letters, shape }: Verbosity) -> Form {
     let puts = view.trace().ops.iter().filter(|other| other.key == op.key && other.request != op.request);
-    let values = puts.filter(|put| !put.is_of_workload()).filter_map(|put| {
-        let OpKind::Put(value) = &put.kind else { return None };
-        Some(text::visible(&shorten::value(view.trace(), value.as_str(), letters)))
-    });
-    let longest = values.max_by_key(|value| text::cells(value));
+    let values = puts
+        .filter(|put| !put.is_of_workload())
+        .filter_map(|put| if let OpKind::Put(value) = &put.kind { Some(value) } else { None });
+    let shown = |value: &Value| text::visible(&shorten::value(view.trace(), value.as_str(), letters));
+    let longest_value = values.max_by_key(|value| text::cells(&shown(value)));
+    let longest = longest_value.map(shown);
     let mut answers =
         [Flaw::Failed, Flaw::TimedOut].map(|flaw| Line::Answer(label::marked(view, flaw))).to_vec();
     let mut remark = None;
     if op.kind.is_write() {
-        let returned = longest.filter(|_| shape == Shape::Wide);
-        answers.extend(returned.map(|value| Line::Answer(view.say("ok, returns {value}", &[&value]))));
+        let returned = longest_value.filter(|_| shape == Shape::Wide);
+        answers.extend(returned.map(|value| Line::Answer(beside_others(view, op, &[value], letters))));
     } else if shape != Shape::Least {
         let found =
             [view.word("not found"), view.say_number("{n} siblings", 2)].into_iter().chain(longest.clone());
@@ -164,7 +163,9 @@ fn largest_form(view: &View<'_>, op: &Op, Verbosity { letters, shape }: Verbosit
 
 /// The lines of the card of `op`: its request, its own consistency level if it has one, and its answer once that has arrived.
 fn card(view: &View<'_>, op: &Op, Verbosity { letters, shape }: Verbosity) -> Vec<Line> {
-    let answer = Answered::of(view, op, letters);
+    // Where space is short, a put's own value matters more than a long value of its sibling.
+    let spares_siblings = op.kind.is_write() && letters < text::LONGEST;
+    let answer = Answered::of(view, op, if spares_siblings { letters.min(LETTERS) } else { letters });
     let mut lines = Vec::new();
     match (&op.kind, shape) {
         (_, Shape::Least) => lines.extend(answer.is_none().then(|| Line::Request(view.word(op.kind.name())))),
@@ -208,12 +209,32 @@ fn answer_lines(
             let why = missed(view, op, verbosity.letters).filter(|_| flaw == Flaw::Stale);
             let why = why.unwrap_or_else(|| view.word(flaw.word()));
             let answer = format!("✕ {words}");
-            if verbosity.shape == Shape::Wide {
+            // Two cut values on one line would run into each other.
+            if verbosity.shape == Shape::Wide && verbosity.letters == text::LONGEST {
                 vec![Line::Answer(label::joined([answer, why], ", "))]
             } else {
                 vec![Line::Answer(answer), Line::Remark(why)]
             }
         }
+    }
+}
+
+/// The answer to a write that has left `others` in place: as its siblings or, under last-write-wins, as the winner. A value of more
+/// than `most` characters is not named, since the nodes show it.
+fn beside_others(view: &View<'_>, write: &Op, others: &[&Value], most: usize) -> String {
+    const OLDER: &str = "ok, returns {value}";
+    let [named, unnamed] = match view.recording.write_order().timestamp(write) {
+        Some(_) => ["ok, but {value} wins", "ok, but discarded"],
+        None => ["ok, kept beside {value}", "ok, as a sibling"],
+    };
+    let is_long = matches!(others, [only] if text::cells(only.as_str()) > most);
+    let others = values(view, others, most, "nothing");
+    if !view.has_word_like(named, OLDER) {
+        view.say(OLDER, &[&others])
+    } else if is_long && view.has_word_like(unnamed, named) {
+        view.word(unnamed)
+    } else {
+        view.say(named, &[&others])
     }
 }
 

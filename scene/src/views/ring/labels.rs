@@ -84,6 +84,23 @@ impl Row {
         transform(&mut self.marks, 1.0, at);
         self.marks
     }
+
+    /// The row's marks, with the middle of its left edge at `start`.
+    pub(super) fn starting_at(mut self, start: Point) -> Vec<Mark> {
+        if self.anchor_text(Anchor::Start) {
+            return self.at(start);
+        }
+        let centre = start.moved(self.width / 2.0, 0.0);
+        self.at(centre)
+    }
+
+    /// Gives the row an anchor if it is only a text, and returns whether it is. A text is aligned by its anchor rather than by its
+    /// estimated width, since the real width depends on the font.
+    fn anchor_text(&mut self, anchor: Anchor) -> bool {
+        let [Mark { shape: Shape::Text { lettering, .. }, .. }] = &mut self.marks[..] else { return false };
+        lettering.anchor = anchor;
+        true
+    }
 }
 
 impl Form {
@@ -97,11 +114,7 @@ impl Form {
         let mut y = at.y - down * self.size.height / 2.0;
         for mut row in self.rows.iter().cloned() {
             let mut x = at.x + side * (self.size.width - row.width) / 2.0;
-            // Align a text by its anchor rather than by its estimated width, since the real width depends on the font.
-            if let [Mark { shape: Shape::Text { lettering, .. }, .. }] = &mut row.marks[..]
-                && side != 0.0
-            {
-                lettering.anchor = if side < 0.0 { Anchor::Start } else { Anchor::End };
+            if side != 0.0 && row.anchor_text(if side < 0.0 { Anchor::Start } else { Anchor::End }) {
                 x = at.x + side * self.size.width / 2.0;
             }
             let middle = Point::new(x, y + down * row.height / 2.0);
@@ -227,6 +240,7 @@ pub(crate) fn draw(dial: &Dial, labels: &[NodeLabel], canvas: &mut Canvas) {
     {
         // The rows stack away from the node, so that its chips stay next to it.
         form.draw(rect.centre, Alignment::facing(dial.node(label.node), rect), canvas);
+        canvas.mask(rect);
     }
     let notes = arrange_notes(canvas.placer(), labels, |index, _, size, placer| {
         labels[index].notes_place(dial, placer, size, values[index].map(|value| value.rect))

@@ -11,10 +11,10 @@ use super::routes::{Lane, Routes};
 use super::staging::Staging;
 use super::tally::Table;
 use super::values::Values;
-use super::{cards, clients, labels, messages, middle, node, part, places, reach, walk};
+use super::{beliefs, cards, clients, labels, messages, middle, node, part, places, reach, walk};
 use crate::draw::advances::MONO;
 use crate::draw::canvas::{Canvas, Pinned};
-use crate::draw::geometry::{Circle, Rect};
+use crate::draw::geometry::{Circle, Rect, Segment};
 use crate::draw::mark::{Ink, Lettering, Mark, Thing};
 use crate::draw::placer::Placer;
 use crate::facts::progress;
@@ -30,6 +30,8 @@ pub use crate::draw::canvas::Layer;
 
 /// The width of a typical value's chip including its padding, in characters.
 const USUAL_LETTERS: f64 = 6.5;
+/// A value can be truncated, so clients and bubbles make way for no more than this many of its characters.
+const LETTERS_BESIDE_CLIENTS: usize = 9;
 /// The most cut, slow or lossy links that the text in the ring's middle makes way for. Each link is routed again for every position
 /// that is tried for the text.
 const MOST_AVOIDED_FAULTS: usize = 4;
@@ -122,9 +124,10 @@ pub(super) fn draw_still<'a>(view: &View<'a>, dial: &Dial, staging: &Staging<'a>
     let lines = Lines::of(view, staging);
     let faulty = reach::faulty_links(view);
     let replicas = replicas_and_fallbacks(view, staging);
-    let chip_width = value_width(view, dial, staging);
+    let chip_width = value_width(view, dial, staging, LETTERS_BESIDE_CLIENTS);
     if !dial.bare {
-        let values = labels::usual_places(dial, canvas.placer(), &replicas, chip_width);
+        let whole_width = value_width(view, dial, staging, text::LONGEST);
+        let values = labels::usual_places(dial, canvas.placer(), &replicas, whole_width);
         let others = lines
             .earlier
             .iter()
@@ -132,13 +135,16 @@ pub(super) fn draw_still<'a>(view: &View<'a>, dial: &Dial, staging: &Staging<'a>
             .chain(faulty.iter().map(reach::FaultyLink::link).take(MOST_AVOIDED_FAULTS));
         let links =
             lines.links.iter().copied().chain(others.filter(|link| !lines.links.contains(link))).collect();
-        let around = Surroundings { links, values, walls: walls.clone() };
+        let asked = staging.request.into_iter().chain(staging.other_writer(view)).map(|op| op.via);
+        let around =
+            Surroundings { links, walls: walls.clone(), ..Surroundings::at_rest(dial, values, asked) };
         middle::draw(view, dial, staging, &around, canvas);
     }
     let middle = canvas.kept_clear();
     let routes = Routes::new(dial, &middle, &walls);
     partition.draw_walls(dial.picture(), canvas);
     lines.reserve(routes, canvas);
+    Lines::reserve_crosses(view, staging, routes, &partition, canvas);
     let course = |faulty: &reach::FaultyLink<'_>| routes.course(faulty.from, faulty.to, Lane::First);
     // Each link gets only one line, and a message's line takes precedence over the line that shows a link fault.
     for faulty in faulty.iter().filter(|faulty| !lines.is_drawn(faulty.link())) {
@@ -150,18 +156,23 @@ pub(super) fn draw_still<'a>(view: &View<'a>, dial: &Dial, staging: &Staging<'a>
     let further = places::further_dots(view, dial, staging.keys, canvas);
     key_and_walk_except(view, dial, &further, canvas);
     let kept_free = space_for_labels(view, dial, staging, &replicas, chip_width, canvas.placer());
+    if !dial.bare {
+        let unplaced = staging.request.filter(|_| fixed_places.is_none());
+        let client = || unplaced.map(|op| staged_client(view, staging, &walls, op));
+        beliefs::draw(view, dial, staging, client, &walls, &kept_free, canvas);
+    }
     let drawn = match fixed_places {
         Some(fixed_places) => {
             fixed_places
                 .iter()
-                .for_each(|(op, place)| place.draw(dial, &staged_client(view, staging, op), canvas));
+                .for_each(|(op, place)| place.draw(dial, &staged_client(view, staging, &walls, op), canvas));
             fixed_places.iter().map(|(op, _)| op.client.clone()).collect()
         }
-        None => draw_clients(view, dial, staging, &kept_free, canvas),
+        None => draw_clients(view, dial, staging, &walls, &kept_free, canvas),
     };
     let left_out = staging.other_clients(view).into_iter().filter(|op| !drawn.contains(&op.client));
     let (failed, others): (Vec<_>, Vec<_>) =
-        left_out.map(|op| staged_client(view, staging, op)).partition(|client| client.is_alarm);
+        left_out.map(|op| staged_client(view, staging, &walls, op)).partition(|client| client.is_alarm);
     // Other clients with a failed or wrong answer are placed before the labels. The remaining clients get the space that is left at
     // the end.
     failed.iter().for_each(|client| cards::draw_aside(dial, client, canvas));
@@ -230,17 +241,15 @@ fn replicas_and_fallbacks<'a>(view: &View<'a>, staging: &Staging<'a>) -> Vec<Nod
     let owners = || {
         view.key().filter(|_| staging.follows_key).map(|key| view.snapshot.owners(key)).unwrap_or_default()
     };
-    Table::of(&last, staging).map_or_else(owners, |table| table.columns)
+    Table::of(&last, staging).map_or_else(owners, |table| table.nodes)
 }
 
-/// The width to reserve beside a replica for the value of the put that the scene shows.
-fn value_width<'a>(view: &View<'a>, dial: &Dial, staging: &Staging<'a>) -> f64 {
+/// The width to reserve beside a replica for the value of the put that the scene shows, or for its first `most` characters.
+fn value_width<'a>(view: &View<'a>, dial: &Dial, staging: &Staging<'a>, most: usize) -> f64 {
     /// Short values get the space of this many characters, so that most values have the same layout.
     const FEWEST_LETTERS: usize = 4;
-    /// A longer value can be truncated, so it gets no more space than this many characters.
-    const MOST_LETTERS: usize = 9;
     let letters = |op: &Op| if let OpKind::Put(value) = &op.kind { text::cells(value.as_str()) } else { 0 };
-    let letters = staging.requests(view).map(letters).max().unwrap_or(0).clamp(FEWEST_LETTERS, MOST_LETTERS);
+    let letters = staging.requests(view).map(letters).max().unwrap_or(0).clamp(FEWEST_LETTERS, most);
     (letters as f64 + 1.5) * dial.small * MONO
 }
 
@@ -270,7 +279,7 @@ fn reserve_fixed_places<'a>(
         let is_needed = op.request == request.request;
         let place = FixedPlace::find(
             dial,
-            &clients::with_any_answer(view, op),
+            &cards::Client { walls: partition.walls(dial.picture()), ..clients::with_any_answer(view, op) },
             &kept_free,
             is_needed,
             plan.placer(),
@@ -283,9 +292,10 @@ fn reserve_fixed_places<'a>(
 
 /// The client of `op`. It is marked as secondary, unless `op` is the scene's request or the other client's write that is shown with
 /// it.
-fn staged_client<'a>(view: &View<'a>, staging: &Staging<'a>, op: &Op) -> cards::Client {
+fn staged_client<'a>(view: &View<'a>, staging: &Staging<'a>, walls: &[Segment], op: &Op) -> cards::Client {
     let mut central = staging.request.into_iter().chain(staging.other_writer(view));
-    cards::Client { is_aside: central.all(|own| own.request != op.request), ..clients::client(view, op) }
+    let is_aside = central.all(|own| own.request != op.request);
+    cards::Client { is_aside, walls: walls.to_vec(), ..clients::client(view, op) }
 }
 
 /// Draws the client of the scene's request and, if there is space, the client of the write that is shown with it. Returns the names
@@ -294,12 +304,13 @@ fn draw_clients<'a>(
     view: &View<'a>,
     dial: &Dial,
     staging: &Staging<'a>,
+    walls: &[Segment],
     kept_free: &[Rect],
     canvas: &mut Canvas,
 ) -> Vec<String> {
     let Some(request) = staging.request.filter(|op| !op.is_preloaded()) else { return Vec::new() };
-    let earlier = staging.other_writer(view).map(|write| clients::client(view, write));
-    cards::draw(dial, &clients::client(view, request), earlier.as_ref(), kept_free, canvas)
+    let client = |op| staged_client(view, staging, walls, op);
+    cards::draw(dial, &client(request), staging.other_writer(view).map(client).as_ref(), kept_free, canvas)
 }
 
 fn draw_labels<'a>(

@@ -60,11 +60,11 @@ fn of_the_tally() -> Vec<Entry> {
     vec![
         (
             sign(Response::Counted),
-            "In the tally: the response counted. A shaded column counted for both requests.",
+            "In the tally: the response counted. A shaded node counted for both requests.",
         ),
         (sign(Response::Late), "In the tally: the response came, but did not count."),
         (sign(Response::Awaited), "In the tally: no response yet."),
-        (sign(Response::Missing), "In the tally: no response came."),
+        (sign(Response::Missing), "In the tally: the node was asked, and no response came."),
     ]
 }
 
@@ -75,6 +75,7 @@ fn of_values() -> Vec<Entry> {
     vec![
         (chip(Finish::Filled), "The newest value. Two side by side are siblings."),
         (chip(Finish::Dashed), "Stale: an older value, or nothing yet."),
+        (chip(Finish::Pale), "In the tally: a reply that came too late for the answer."),
         (chip(Finish::Hatched), "A hint, kept for another node."),
         (
             Chip { text: "", lettering: letters, size: Size::new(22.0, 18.0) }

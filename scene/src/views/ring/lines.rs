@@ -1,5 +1,6 @@
-//! The lines for the request, handoff or repair that a scene is about. Each link that it uses gets one line, which points in the
-//! direction of the latest message on that link.
+//! The lines for the request, handoff or repair that a scene is about. Each link that it uses gets one line. At rest, the line shows
+//! the last message on that link that carried a value or was lost. An ack travels back along the line of its write, and does not
+//! turn it.
 
 use super::dial::Dial;
 use super::labels::Row;
@@ -12,6 +13,7 @@ use crate::draw::geometry::{Circle, Rect};
 use crate::draw::label::Label;
 use crate::draw::mark::{Ink, Lettering, Mark, Point, arrowhead, cross};
 use crate::draw::placer::Weight;
+use crate::facts::delivery::{carries_value, delivered_at, is_lost_by};
 use crate::facts::probe;
 use crate::{Size, View};
 use ringside_core::Kind;
@@ -24,6 +26,8 @@ pub(super) const BOLD: f64 = 2.4;
 const PROBE_WIDTH: f64 = 1.0;
 /// The length of a bold line's arrowhead.
 pub(super) const HEAD: f64 = 11.0;
+/// Half the width of the cross of a lost message.
+const CROSS: f64 = 6.0;
 /// The section of a line in which the cross of a lost message is drawn, so that the cross stays off the nodes.
 const LOSS_SECTION: std::ops::Range<f64> = 0.3..0.85;
 
@@ -32,8 +36,10 @@ pub(super) struct Lines<'a> {
     pub(super) links: Vec<Link>,
     /// If the scene shows a get: the links on which the preceding write was still in flight when the get began.
     pub(super) earlier: Vec<Link>,
-    /// The latest message on each link so far.
+    /// The message that each link's line shows.
     latest: BTreeMap<Link, (MessageId, &'a MessageRecord)>,
+    /// The acks of writes that have been sent so far.
+    acks: Vec<MessageId>,
 }
 
 pub(super) fn link(message: &MessageRecord) -> Link {
@@ -48,19 +54,34 @@ impl<'a> Lines<'a> {
             let arrives_later = message.fate.is_none_or(|fate| fate.position > began && fate.lost.is_none());
             message.envelope.message.kind() == Kind::Write && message.sent_at <= began && arrives_later
         });
-        let mut lines =
-            Self { links: Vec::new(), earlier: in_flight.map(link).collect(), latest: BTreeMap::new() };
-        // Ignore the ack of a repair: it would reverse the arrow, and so hide which node was repaired.
-        let turns_a_line = |message: &MessageRecord| {
-            message.envelope.from != message.envelope.to && message.envelope.message.kind() != Kind::RepairAck
-        };
-        for (id, message) in staging.messages(view).filter(|(_, message)| turns_a_line(message)) {
+        let earlier = in_flight.map(link).collect();
+        let mut lines = Self { links: Vec::new(), earlier, latest: BTreeMap::new(), acks: Vec::new() };
+        for (id, message) in staging.messages(view).filter(|(_, sent)| sent.envelope.from != sent.envelope.to)
+        {
             lines.links.extend(Some(link(message)).filter(|link| !lines.links.contains(link)));
-            if message.sent_at <= view.position && !probe::is_over(view.trace(), message, view.position) {
+            if message.sent_at > view.position || probe::is_over(view.trace(), message, view.position) {
+                continue;
+            }
+            lines.acks.extend((message.envelope.message.kind() == Kind::WriteAck).then_some(id));
+            if lines.is_turned_by(view, message) {
                 lines.latest.insert(link(message), (id, message));
             }
         }
         lines
+    }
+
+    /// Whether a message takes over its link's line from the messages that were sent before it.
+    fn is_turned_by(&self, view: &View<'_>, message: &MessageRecord) -> bool {
+        let content = &message.envelope.message;
+        let is_ack = matches!(content.kind(), Kind::WriteAck | Kind::RepairAck | Kind::HintAck);
+        let has_arrived = delivered_at(message).is_some_and(|position| position <= view.position);
+        is_lost_by(message, view.position)
+            || !is_ack && (carries_value(content) || !has_arrived || !self.is_drawn(link(message)))
+    }
+
+    /// Whether a message is an ack that travels along the line of its write.
+    pub(super) fn carries(&self, id: MessageId) -> bool {
+        self.acks.contains(&id)
     }
 
     /// Whether a message is the one that its link's line shows.
@@ -90,6 +111,21 @@ impl<'a> Lines<'a> {
         }
     }
 
+    /// Reserves the place of the ✕ of each message that is lost at any time, so that no label hides it.
+    pub(super) fn reserve_crosses(
+        view: &View<'a>,
+        staging: &Staging<'a>,
+        routes: Routes<'_>,
+        partition: &Partition,
+        canvas: &mut Canvas,
+    ) {
+        for (_, message) in staging.messages(view).filter(|(_, it)| !probe::is_probe(view.trace(), it)) {
+            let course = course(view, routes, partition, message, Lane::First);
+            let place = point_of_loss(view, message).map(|part| Rect::square(course.at(part), CROSS * 2.0));
+            place.into_iter().for_each(|place| canvas.placer().take(place));
+        }
+    }
+
     /// Draws the lines of delivered messages, lost messages and probes. The lines of other messages in flight belong to the moving
     /// layer.
     pub(super) fn draw(&self, view: &View<'_>, dial: &Dial, routes: Routes<'_>, canvas: &mut Canvas) {
@@ -99,7 +135,7 @@ impl<'a> Lines<'a> {
             let course = course(view, routes, &partition, message, Lane::First);
             let is_probe = probe::is_probe(view.trace(), message);
             let (ink, width) = if is_probe { (Ink::Muted, PROBE_WIDTH) } else { (Ink::Text, BOLD) };
-            let Some(fate) = fate.filter(|fate| fate.lost.is_some()) else {
+            let Some(end) = fate.and_then(|_| point_of_loss(view, message)) else {
                 if is_probe {
                     canvas.underlay([course.mark().line_of(ink, width)]);
                 } else if fate.is_some() {
@@ -110,16 +146,17 @@ impl<'a> Lines<'a> {
                 }
                 continue;
             };
-            let flown = message.travel.map_or(0.0, |travel| part(travel.from, travel.due, fate.at));
-            let end = if is_blocked(view, message) {
-                1.0
-            } else {
-                flown.clamp(LOSS_SECTION.start, LOSS_SECTION.end)
-            };
             canvas.underlay([course.until(end).mark().line_of(ink, width)]);
-            canvas.underlay(cross(course.at(end), 6.0, ink, 1.0));
+            canvas.underlay(cross(course.at(end), CROSS, ink, 1.0));
         }
     }
+}
+
+/// The fraction of its curve at which a message gets its ✕; `None` unless it is lost at some time.
+fn point_of_loss(view: &View<'_>, message: &MessageRecord) -> Option<f64> {
+    let fate = message.fate.filter(|fate| fate.lost.is_some())?;
+    let flown = message.travel.map_or(0.0, |travel| part(travel.from, travel.due, fate.at));
+    Some(if is_blocked(view, message) { 1.0 } else { flown.clamp(LOSS_SECTION.start, LOSS_SECTION.end) })
 }
 
 /// Draws a chip near the midpoint of a line, unless it would cover a text, a disc or another chip.

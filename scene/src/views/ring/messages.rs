@@ -153,6 +153,7 @@ pub(super) fn draw<'a>(view: &View<'a>, dial: &Dial, staging: &Staging<'a>, canv
     for (id, stand) in all {
         let message = view.trace().message(id);
         let has_line = lines.shows(id, message);
+        let is_carried = lines.carries(id) && !matches!(stand, Stand::Lost(..));
         if has_line && matches!(stand, Stand::Lost(..)) || !has_line && is_confusing(view, id, stand) {
             continue;
         }
@@ -166,12 +167,15 @@ pub(super) fn draw<'a>(view: &View<'a>, dial: &Dial, staging: &Staging<'a>, canv
         // distract.
         let arrives = message.fate.is_none_or(|fate| fate.lost.is_none());
         if has_line
+            || is_carried
             || is_selected_or_hovered(view, id)
             || staging.follows_key && !is_crowded && arrives && carries_key(view, message)
         {
-            let lane = if has_line { Lane::First } else { lines.other_lane(lines::link(message)) };
+            let lane =
+                if has_line || is_carried { Lane::First } else { lines.other_lane(lines::link(message)) };
             let course = lines::course(view, routes, &partition, message, lane);
-            flights.push(Flight { id, message, course, stand, is_blocked: lines::is_blocked(view, message) });
+            let is_blocked = lines::is_blocked(view, message);
+            flights.push(Flight { id, message, course, stand, is_blocked, is_carried });
         } else if !is_crowded
             && (stand == Stand::Held || !staging.is_stray(view, id))
             && (staging.has_specks || !is_speck(message, stand))
@@ -190,7 +194,7 @@ pub(super) fn draw<'a>(view: &View<'a>, dial: &Dial, staging: &Staging<'a>, canv
         let courses: Vec<Course> =
             lines.links.iter().map(|link| routes.of_link(*link, Lane::First)).collect();
         let newest = view.key().map(|key| writes::newest(view.snapshot, key)).unwrap_or_default();
-        strong::draw(view, dial, &flights, &courses, &newest, canvas);
+        strong::draw(view, dial, &flights, &courses, &newest, staging.is_in_motion, canvas);
     }
     // The dots are added last, so that the chips of the highlighted messages need not avoid them.
     canvas.underlay(dots);

@@ -5,7 +5,8 @@
 //! - The *band*: the hash ring, with each token range in the colour of its owner.
 //! - A *disc* for each node. Beside a disc, *chips* (small boxes) show the node's versions of the selected key.
 //! - The key's *walk*: the clockwise path from the key's position to its replicas.
-//! - The *middle*: a heading, the *tally* (a table of the replicas' responses), and the cause of the request's outcome.
+//! - The *middle*: a heading, the *tally* (a table of the replicas' responses and replies), and the cause of the request's outcome.
+//! - A *bubble* beside a node that has left a replica out of the request, with the belief that made it do so.
 //! - The clients, outside the ring. Each has a *card* with its request and the answer.
 //! - A line for each link that the request uses, the messages in flight, and the *walls* between the sides of a partition.
 //!
@@ -16,18 +17,19 @@
 //! show.
 //!
 //! [`layers::draw_still`] then places the parts one after another, each in space that the canvas's placer still has free: the middle,
-//! the lines, the keys, the clients, and the nodes' labels. The middle and the cards are sized for the end of the request, so that
+//! the lines, the keys, the bubbles, the clients, and the nodes' labels. The middle, the bubbles and the cards are sized for the end of the request, so that
 //! they do not move during playback.
 //!
 //! # When space is short
 //!
 //! Most texts have several *forms*, from full to terse, and get the fullest form that fits. The parts that are placed last are
 //! dropped first: other clients' earlier answers, the names of extra keys, link labels, and token positions. A node's label loses its
-//! role, then its other notes; its chips are truncated, and finally become a dot. The middle shortens the tally's labels, then drops
-//! the cause, and then the tally. With more than 200 nodes, discs become dots, and more than 200 messages in flight are bundled by
-//! link.
+//! role, then its other notes; its chips are truncated, and finally become a dot. The middle shrinks and drops the cause. Then
+//! the tally moves outside the ring, cuts its replies, becomes compact, and is dropped. With more than 200 nodes, discs become dots,
+//! and more than 200 messages in flight are bundled by link.
 
 pub mod band;
+mod beliefs;
 pub(crate) mod cards;
 pub(crate) mod chips;
 pub(crate) mod clients;
@@ -142,6 +144,7 @@ pub(super) fn describe(scene: &Scene<'_>) -> Vec<String> {
     for (node, role) in part::roles(view, &staging) {
         lines.push(format!("{}: {}.", view.name(node), role.words(view, false).join(", ")));
     }
+    lines.extend(beliefs::shown(view, &staging).iter().map(|beliefs| beliefs.sentence(view)));
     if let Some(key) = view.key().filter(|_| !view.selection.asked && !view.selection.quiz) {
         lines.push(format!(
             "Replicas of {}: {}.",
@@ -149,8 +152,13 @@ pub(super) fn describe(scene: &Scene<'_>) -> Vec<String> {
             text::nodes(view, &view.snapshot.owners(key))
         ));
         let values = values::Values::of_key(view);
-        let holds = |node| Some(format!("{} {}.", view.name(node), values.as_ref()?.describe(view, node)?));
-        lines.extend(view.setup().nodes().filter_map(holds));
+        for (values, node) in
+            values.iter().flat_map(|values| view.setup().nodes().map(move |node| (values, node)))
+        {
+            let clauses = [values.describe(view, node), values.describe_further_hint(view, node)];
+            lines
+                .extend(clauses.into_iter().flatten().map(|clause| format!("{} {clause}.", view.name(node))));
+        }
     }
     lines.extend(places::describe(view));
     lines

@@ -321,15 +321,8 @@ pub(super) fn halo(view: &View<'_>, dial: &Dial, node: NodeId, radius: f64) -> V
     let at = dial.node(node);
     let ring = Mark::circle(at, radius + 4.0);
     if view.selection.node == Some(node) || view.selection.picked.contains(&node) {
-        // The selection is marked with four corner brackets, since a circle already means that the node is cut off, joining or
-        // leaving.
-        let out = dial.edge().max(radius + 3.0) + 2.0;
-        let long = (radius * 0.5).max(4.0);
-        for (x, y) in [(-1.0, -1.0), (1.0, -1.0), (1.0, 1.0), (-1.0, 1.0)] {
-            let corner = at.moved(x * out, y * out);
-            let ends = [corner.moved(-x * long, 0.0), corner, corner.moved(0.0, -y * long)];
-            marks.push(Mark::path(&ends).line_of(Ink::Text, 2.6));
-        }
+        // The selection is a solid ring inside the margin that labels keep from a disc, so that it crosses none of them.
+        marks.push(Mark::circle(at, radius + 2.8).line_of(Ink::Text, 2.6));
     } else if view.selection.node.is_some_and(|selected| reach::is_cut_off(view, selected, node)) {
         marks.push(ring.stroke(Stroke::dashed(Ink::Muted, 1.6)));
     } else if view.state(node).is_moving() {
@@ -426,12 +419,8 @@ pub(super) fn whole_label(
     state.extend(values.and_then(|values| values.word(view, node)));
     let has_hint = chips.as_ref().is_some_and(|chips| chips.is_hint);
     let role = if dial.around { role.words(view, has_hint) } else { Vec::new() };
-    let stamp = values.and_then(|values| {
-        let vector = || values.vector(view, node).filter(|_| !dial.bare && !dial.hidden.has(Detail::Vectors));
-        values
-            .timestamp(view, node)
-            .map_or_else(vector, |stamp| (!dial.hidden.has(Detail::Timestamps)).then_some(stamp))
-    });
+    let stamp =
+        values.filter(|_| !dial.hidden.has(Detail::Timestamps)).and_then(|it| it.timestamp(view, node));
     let stamp = Vec::from_iter(stamp);
 
     let small = Lettering::plain(dial.small - 0.5);

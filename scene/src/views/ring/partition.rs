@@ -101,7 +101,8 @@ impl Partition {
         const STEPS: u32 = 48;
         let part = |step: u32| f64::from(step) / f64::from(STEPS);
         let meets = |step: &u32| {
-            let piece = Segment::new(course.at(part(step - 1)), course.at(part(*step)));
+            // The pieces overlap, since a wall may pass exactly between two of them.
+            let piece = Segment::new(course.at(part(step - 1) - part(1) / 4.0), course.at(part(*step)));
             self.unclipped_walls().any(|wall| piece.meets(wall))
         };
         (1..=STEPS).find(meets).map_or(course, |step| course.until(part(step) - part(1) / 2.0))

@@ -2,9 +2,10 @@
 
 use crate::View;
 use crate::facts::answer::counterpart;
-use crate::facts::delivery::carried;
+use crate::facts::delivery::{carried, carries_value, delivered_at};
 use crate::facts::event;
 use crate::facts::exchange::Exchange;
+use crate::facts::transit::Stand;
 use crate::facts::{before, client};
 use crate::story::detail::Hidden;
 use crate::story::path::Phase;
@@ -24,7 +25,7 @@ pub(crate) struct Staging<'a> {
     pub(crate) headline: Option<[String; 2]>,
     /// Whether `headline` reports a violated property.
     pub(crate) is_violation: bool,
-    /// The messages to show without a request: that of a hinted handoff, or those of an anti-entropy repair that carry the key.
+    /// The messages to show without a request: those of a hinted handoff, or those of an anti-entropy repair that carry the key.
     background: Vec<MessageId>,
     pub(crate) hidden: Hidden,
     /// Whether the scene is about one key. If so, the key's walk to its replicas and the messages that carry the key are highlighted.
@@ -38,6 +39,8 @@ pub(crate) struct Staging<'a> {
     only_of: Option<Subject>,
     /// Whether background messages, such as gossip and fading lost messages, are drawn. See [`Scene::has_specks`].
     pub(crate) has_specks: bool,
+    /// Whether the picture is a frame of playback.
+    pub(crate) is_in_motion: bool,
 }
 
 impl<'a> Staging<'a> {
@@ -58,12 +61,16 @@ impl<'a> Staging<'a> {
             only_of: Some(scene.beat.subject)
                 .filter(|subject| *subject != Subject::Workload && !scene.exact && !scene.has_every_message),
             has_specks: scene.has_specks(),
+            is_in_motion: scene.is_in_motion,
         };
         match scene.beat.subject {
             Subject::Request(_) => staging.request = Self::of_view(view).request,
-            Subject::Handoff(id) => staging.background = vec![id],
+            Subject::Handoff(id) => staging.background = handoff_messages(view, id),
             Subject::Exchange(root) => staging.background = repair_messages(view, root),
             Subject::Workload => staging.follows_key = false,
+            Subject::Cluster if scene.action().is_some() && scene.gesture.is_none() && coming.is_none() => {
+                staging.request = Self::of_view(view).request.filter(|op| is_interrupted(view, op));
+            }
             Subject::Cluster | Subject::Suspicion(_) | Subject::Rebalance(_) => {}
         }
         staging
@@ -83,6 +90,7 @@ impl<'a> Staging<'a> {
             keys: &[],
             only_of: None,
             has_specks: true,
+            is_in_motion: true,
         }
     }
 
@@ -110,7 +118,9 @@ impl<'a> Staging<'a> {
     /// If the scene's request is a get, the earlier write that its result is compared with. Preloaded data does not count as a write.
     pub(crate) fn counterpart(&self, view: &View<'a>) -> Option<&'a Op> {
         let get = self.request.filter(|op| !op.kind.is_write())?;
-        counterpart(view, get).filter(|write| !write.is_preloaded())
+        // The answer may decide which write that is. Choosing it for the end of the get keeps the tally the same throughout.
+        let at_the_end = View { position: self.last_position(view), ..*view };
+        counterpart(&at_the_end, get).filter(|write| !write.is_preloaded())
     }
 
     /// Another client's write to show beside the scene's request. For a get, this is the latest write by the client of its
@@ -134,7 +144,7 @@ impl<'a> Staging<'a> {
     }
 
     /// One request to show for each of the other clients: the write from [`other_writer`](Self::other_writer), and the latest request
-    /// of every remaining client. Failed requests come first.
+    /// of every remaining client, unless that is an outdated get. Failed requests come first.
     pub(crate) fn other_clients(&self, view: &View<'a>) -> Vec<&'a Op> {
         /// More clients around the ring would distract from the scene's own request.
         const MOST: usize = 3;
@@ -142,6 +152,7 @@ impl<'a> Staging<'a> {
             return Vec::new();
         };
         let mut latest = client::of_others(view, own);
+        latest.retain(|op| !client::is_old_answer(view, op));
         if let Some(write) = self.other_writer(view) {
             latest.retain(|op| op.client != write.client);
             latest.insert(0, write);
@@ -170,6 +181,26 @@ impl<'a> Staging<'a> {
         let fates = self.messages(view).filter_map(|(_, message)| Some(message.fate?.position));
         fates.chain(end).fold(view.position, u64::max)
     }
+}
+
+/// Whether a request is still going on, so that a fault interrupts it: its client waits, or a value of it is in flight.
+fn is_interrupted(view: &View<'_>, op: &Op) -> bool {
+    let is_flying = |id: &MessageId| {
+        let message = view.trace().message(*id);
+        carries_value(&message.envelope.message) && matches!(Stand::of(view, message), Stand::Moving(_))
+    };
+    !op.is_of_workload() && (op.end_by(view.position).is_none() || op.sent.iter().any(is_flying))
+}
+
+/// The message that replays hints, followed by its ack.
+fn handoff_messages(view: &View<'_>, hint: MessageId) -> Vec<MessageId> {
+    let trace = view.trace();
+    let arrival = delivered_at(trace.message(hint)).and_then(|position| event(trace, position));
+    let sent = arrival.into_iter().flat_map(|event| event.sent.iter().copied());
+    [hint]
+        .into_iter()
+        .chain(sent.filter(|id| trace.message(*id).envelope.message.kind() == Kind::HintAck))
+        .collect()
 }
 
 /// The message `root`, which begins a Merkle tree exchange, followed by the messages that carry the selected key in any exchange

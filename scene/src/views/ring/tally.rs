@@ -1,104 +1,94 @@
-//! The tally: a table in the middle of the ring that shows which nodes have responded. It has a column for each replica and each
-//! fallback, and a row each for the put and the get.
+//! The tally: a table that shows how each replica and each fallback has responded to the request. For a get, it also shows the
+//! responses to the put before it. [`rows`] draws its full form, and [`compact`] the form for a picture without room for that.
 
+pub(super) mod compact;
+mod replies;
+pub(super) mod rows;
+
+pub(crate) use replies::Said;
+
+use super::clients;
 use super::staging::Staging;
-use super::{clients, node};
-use crate::draw::canvas::{Canvas, Pinned};
+use crate::View;
+use crate::draw::canvas::Pinned;
 use crate::draw::geometry::{Circle, Rect};
-use crate::draw::label::Label;
-use crate::draw::mark::{Ink, Lettering, Mark, Point, Stroke, cross};
-use crate::draw::parts::{left, right};
+use crate::draw::mark::{Ink, Mark, Stroke, cross};
 use crate::facts::tally::{Response, Tally};
 use crate::narration::{label, text};
-use crate::{Size, View};
 use ringside_core::NodeId;
 use ringside_sim::Op;
+use std::ops::Range;
 
-/// The most node columns. With more nodes, the table shows only the number of responses of each kind.
-const MOST_COLUMNS: usize = 7;
-/// The most characters of a request in a row's label: `put `, and a value of the default length. A longer request shows only its kind.
+/// The most characters of a request in a heading: `put `, and a value of the default length. A longer request shows only its kind.
 const LONGEST_REQUEST: usize = clients::LETTERS + 4;
-/// The space between a row's label and its first cell.
-const GAP: f64 = 6.0;
-/// The least space between the words in two cells.
-const WORD_SPACE: f64 = 3.5;
-/// The width of a response's symbol together with its count, as a multiple of the row height.
-const COUNT_WIDTH: f64 = 1.9;
 /// The responses in the order in which they are counted and described.
-const RESPONSES: [Response; 5] =
-    [Response::Counted, Response::Late, Response::Hint, Response::Missing, Response::Awaited];
+const RESPONSES: [Response; 6] = [
+    Response::Counted,
+    Response::Late,
+    Response::Uncounted,
+    Response::Hint,
+    Response::Missing,
+    Response::Awaited,
+];
 
 #[derive(Clone)]
 pub(crate) struct Table {
     /// The replicas, then the fallbacks.
-    pub(crate) columns: Vec<NodeId>,
-    pub(crate) rows: Vec<Row>,
-    /// Whether the columns that counted in both rows are shaded.
+    pub(crate) nodes: Vec<NodeId>,
+    /// The scene's request, preceded by the write that it is compared with if it is a get.
+    pub(crate) requests: Vec<Series>,
+    /// What each node has said in the scene's request.
+    pub(crate) said: Vec<Said>,
+    /// A line that explains the notation of a clock.
+    pub(crate) note: Option<String>,
+    /// Whether the nodes that counted for both requests are shaded.
     pub(crate) shows_overlap: bool,
 }
 
+/// The responses to one request.
 #[derive(Clone)]
-pub(crate) struct Row {
-    /// The row's label in each [`Wording`], from the longest to the shortest.
-    pub(crate) labels: [String; 3],
-    /// A response for each column; `None` for a node that has no part in the request.
+pub(crate) struct Series {
+    /// The request, such as `put milk`.
+    pub(crate) request: String,
+    /// The request in the fewest words, such as `put`.
+    pub(crate) kind: String,
+    /// The consistency level, such as `W = 2`; empty if the figure's author has hidden it.
+    pub(crate) level: String,
+    /// A response for each node of the table; `None` for a node that has no part in the request.
     pub(crate) cells: Vec<Option<Response>>,
-    /// The request and the client that the row stands for, so that callouts about them can point at its label.
+    /// The request and its client, so that callouts about them can point at its heading.
     pub(crate) pins: Vec<Pinned>,
 }
 
-/// How much the label of a row says.
+/// How much the heading of a request says.
 #[derive(Clone, Copy)]
 pub(super) enum Wording {
     /// `put milk, W = 2`
     Full,
     /// `put, W = 2`
     Level,
-    /// `put`
+    /// `put`. Only the compact form has to drop the level.
     Kind,
 }
 
-/// The sizes of a table's parts.
-#[derive(Clone, Copy)]
-pub(super) struct Metrics {
-    pub(super) wording: Wording,
-    /// The distance between rows.
-    pub(super) pitch: f64,
-    /// The distance between columns. It exceeds `pitch` if the column headings are long node names.
-    pub(super) column: f64,
-    /// The font size.
-    pub(super) font_size: f64,
-    /// Whether the table shows the number of responses of each kind, instead of a column for each node.
-    pub(super) counts: bool,
-}
-
-impl Row {
-    /// The three labels of a row, longest first: `request` with `level`, `kind` with `level`, and `kind` alone. Examples of the
-    /// arguments are `put milk`, `put` and `W = 2`.
-    pub(crate) fn labels(request: String, kind: String, level: &str) -> [String; 3] {
-        let with_level = |words: String| label::joined([words, level.to_owned()], ", ");
-        [with_level(request), with_level(kind.clone()), kind]
+impl Series {
+    fn name(&self, wording: Wording) -> &str {
+        match wording {
+            Wording::Full => &self.request,
+            Wording::Level | Wording::Kind => &self.kind,
+        }
     }
 
-    fn count(&self, response: Response) -> usize {
-        self.cells.iter().filter(|cell| **cell == Some(response)).count()
+    /// The heading as one line.
+    fn label(&self, wording: Wording) -> String {
+        let level = (!matches!(wording, Wording::Kind)).then(|| self.level.clone());
+        label::joined([self.name(wording).to_owned()].into_iter().chain(level), ", ")
     }
 
-    fn has_adjacent_words(&self) -> bool {
-        let is_word = |cell: &Option<Response>| matches!(cell, Some(Response::Late | Response::Hint));
-        self.cells.windows(2).any(|pair| pair.iter().all(is_word))
-    }
-
-    /// The most kinds of response that the row may have shown at once, for sizing the table. That includes "awaited", which was shown
-    /// until the last response arrived.
-    fn most_counts(&self) -> usize {
-        let settled = self.counts().filter(|(response, _)| *response != Response::Awaited).count();
-        (settled + 1).min(self.cells.iter().flatten().count())
-    }
-
-    /// Each kind of response that occurs in the row, with its count.
+    /// Each kind of response that occurs, with its count.
     fn counts(&self) -> impl Iterator<Item = (Response, usize)> {
-        RESPONSES.into_iter().map(|response| (response, self.count(response))).filter(|(_, count)| *count > 0)
+        let count = |response| self.cells.iter().filter(|cell| **cell == Some(response)).count();
+        RESPONSES.into_iter().map(move |response| (response, count(response))).filter(|(_, count)| *count > 0)
     }
 }
 
@@ -106,135 +96,77 @@ impl Table {
     /// The table of responses to the scene's request and, for a get, to the write that it is compared with. `None` if there is no
     /// quorum to show.
     pub(super) fn of<'a>(view: &View<'a>, staging: &Staging<'a>) -> Option<Self> {
-        let own = Tally::of(view, staging.request?).filter(|_| !view.has_single_copies())?;
-        let earlier = staging.counterpart(view).and_then(|write| Some((write, Tally::of(view, write)?)));
-        let tallies: Vec<(&Op, Tally)> = earlier.into_iter().chain([(staging.request?, own)]).collect();
-        let replicas = tallies.iter().rev().flat_map(|(_, tally)| tally.replicas.iter().copied());
-        let fallbacks =
-            tallies.iter().flat_map(|(_, tally)| tally.fallbacks.iter().map(|fallback| fallback.node));
-        let mut columns = Vec::new();
+        let request = staging.request?;
+        let own = Tally::of(view, request).filter(|_| !view.has_single_copies())?;
+        // A write that was refused has no responses to show.
+        let earlier = staging.counterpart(view).filter(|write| write.dot.is_some());
+        let earlier = earlier.and_then(|write| Some((write, Tally::of(view, write)?)));
+        let tallies = || earlier.iter().map(|(write, tally)| (*write, tally)).chain([(request, &own)]);
+        let replicas = tallies().rev().flat_map(|(_, tally)| tally.replicas.iter().copied());
+        let fallbacks = tallies().flat_map(|(_, tally)| tally.fallbacks.iter().map(|fallback| fallback.node));
+        let mut nodes = Vec::new();
         for node in replicas.chain(fallbacks) {
-            columns.extend(Some(node).filter(|node| !columns.contains(node)));
+            nodes.extend(Some(node).filter(|node| !nodes.contains(node)));
         }
-        let is_one_of_two = staging.request?.kind.is_write() && staging.other_writer(view).is_some();
-        let row = |(op, tally): &(&Op, Tally)| {
+        let is_one_of_two = request.kind.is_write() && staging.other_writer(view).is_some();
+        let series = |(op, tally): (&Op, &Tally)| {
             let kind = view.word(op.kind.name());
             let request =
                 if op.kind.is_write() { clients::request(view, op, text::LONGEST) } else { kind.clone() };
-            let is_long = text::cells(&request) > LONGEST_REQUEST;
-            let request = if is_long { kind.clone() } else { request };
-            // If two clients are writing, the label "put" alone would not say whose write the row shows, so the short label keeps the
-            // value.
-            let short = if is_one_of_two { request.clone() } else { kind };
-            Row {
-                labels: Row::labels(request, short, &level(view, op)),
-                cells: columns.iter().map(|node| tally.response(*node)).collect(),
+            let request = if text::cells(&request) > LONGEST_REQUEST { kind.clone() } else { request };
+            Series {
+                // If two clients are writing, the heading "put" alone would not say whose write it is, so it keeps the value.
+                kind: if is_one_of_two { request.clone() } else { kind },
+                request,
+                level: level(view, op),
+                cells: nodes.iter().map(|node| tally.response(*node)).collect(),
                 pins: vec![Pinned::Request(op.request), Pinned::Client(op.client.clone())],
             }
         };
-        let rows = tallies.iter().map(row).collect();
-        Some(Self { columns, rows, shows_overlap: !view.selection.quiz })
+        let requests = tallies().map(series).collect();
+        let said = Said::all(view, request, &own, &nodes, staging.hidden);
+        let note = replies::restart_note(view, &own, &nodes, &said);
+        Some(Self { nodes, requests, said, note, shows_overlap: !view.selection.quiz })
     }
 
-    /// Whether the table shows counts instead of node columns even if there is space: with too many nodes, or with datacenters.
-    pub(super) fn must_count(&self, view: &View<'_>) -> bool {
-        self.columns.len() > MOST_COLUMNS || !view.setup().centres.is_empty()
+    fn index_of(&self, node: NodeId) -> Option<usize> {
+        self.nodes.iter().position(|own| *own == node)
     }
 
-    fn is_in_both(&self, column: usize) -> bool {
-        self.rows.len() > 1 && self.rows.iter().all(|row| row.cells[column] == Some(Response::Counted))
+    /// The runs of adjacent `nodes` that counted towards both quorums, as ranges of indices.
+    fn overlap(&self, nodes: &[NodeId]) -> Vec<Range<usize>> {
+        let has_counted =
+            |index: usize| self.requests.iter().all(|it| it.cells[index] == Some(Response::Counted));
+        let is_shown = self.shows_overlap && self.requests.len() > 1;
+        let shared: Vec<usize> = (0..nodes.len())
+            .filter(|at| is_shown && self.index_of(nodes[*at]).is_some_and(has_counted))
+            .collect();
+        shared.chunk_by(|one, next| one + 1 == *next).map(|run| run[0]..run[run.len() - 1] + 1).collect()
     }
 
-    /// A sentence for each row, for a text alternative.
+    /// A sentence for each request and one for the replies, for a text alternative.
     pub(crate) fn describe(&self, view: &View<'_>) -> Vec<String> {
-        let sentence = |row: &Row| {
+        let sentence = |series: &Series| {
             let clause = |(response, _): (Response, usize)| {
-                let columns =
-                    self.columns.iter().zip(&row.cells).filter(|(_, cell)| **cell == Some(response));
-                let nodes: Vec<NodeId> = columns.map(|(node, _)| *node).collect();
+                let cells = self.nodes.iter().zip(&series.cells).filter(|(_, cell)| **cell == Some(response));
+                let nodes: Vec<NodeId> = cells.map(|(node, _)| *node).collect();
                 format!("{}: {}", description(response), text::nodes(view, &nodes))
             };
-            let clauses: Vec<String> = row.counts().map(clause).collect();
-            format!("Tally of {}; {}.", row.labels[Wording::Full as usize], clauses.join("; "))
+            let heading = format!("Tally of {}", series.label(Wording::Full));
+            format!("{}.", label::joined([heading].into_iter().chain(series.counts().map(clause)), "; "))
         };
-        self.rows.iter().map(sentence).collect()
+        let said = self.nodes.iter().zip(&self.said).filter_map(|(node, said)| {
+            Some(format!("{}: {}", view.name(*node), said.describe().filter(|words| !words.is_empty())?))
+        });
+        let said = Some(label::joined(said, "; ")).filter(|said| !said.is_empty());
+        let notes = said.map(|said| format!("In the tally, {said}")).into_iter().chain(self.note.clone());
+        self.requests.iter().map(sentence).chain(notes.map(|note| note + ".")).collect()
     }
+}
 
-    fn labels_width(&self, metrics: Metrics) -> f64 {
-        let widths =
-            self.rows.iter().map(|row| metrics.lettering().width(&row.labels[metrics.wording as usize]));
-        widths.fold(0.0, f64::max) + GAP
-    }
-
-    pub(super) fn size(&self, metrics: Metrics) -> Size {
-        let most_counts = self.rows.iter().map(Row::most_counts).fold(2, usize::max);
-        let across = if metrics.counts {
-            most_counts as f64 * COUNT_WIDTH * metrics.pitch
-        } else {
-            self.columns.len() as f64 * metrics.column
-        };
-        let down = self.rows.len() + usize::from(!metrics.counts);
-        Size::new(self.labels_width(metrics) + across, down as f64 * metrics.pitch)
-    }
-
-    /// Draws the table in `room`, which was sized for `last`, the table as it will be when the request is over.
-    pub(super) fn draw(
-        &self,
-        view: &View<'_>,
-        last: &Self,
-        metrics: Metrics,
-        room: Rect,
-        canvas: &mut Canvas,
-    ) {
-        let pitch = metrics.pitch;
-        let corner = room.corner().moved(self.labels_width(metrics).max(last.labels_width(metrics)), 0.0);
-        let cell = |column: usize, row: usize| {
-            let width = if metrics.counts { pitch } else { metrics.column };
-            corner.moved((column as f64 + 0.5) * width, (row as f64 + 0.5) * pitch)
-        };
-        if !metrics.counts {
-            self.shade_overlap(
-                |column, row| Rect::new(cell(column, row), Size::new(metrics.column, pitch)),
-                canvas,
-            );
-            for (column, node) in self.columns.iter().enumerate() {
-                node::small_disc(
-                    view,
-                    *node,
-                    Circle::new(cell(column, 0), metrics.radius()),
-                    metrics.column,
-                    canvas,
-                );
-            }
-        }
-        for (line, row) in (usize::from(!metrics.counts)..).zip(&self.rows) {
-            let at = Point::new(corner.x - GAP, cell(0, line).y);
-            let label =
-                canvas.text(at, &row.labels[metrics.wording as usize], metrics.lettering(), Ink::Text);
-            row.pins.iter().for_each(|pin| canvas.pin(pin.clone(), label));
-            if metrics.counts {
-                draw_counts(view, row, cell(0, line), metrics, canvas);
-                continue;
-            }
-            let room = metrics.column - if row.has_adjacent_words() { WORD_SPACE } else { 1.0 };
-            for (column, response) in row.cells.iter().enumerate() {
-                canvas.draw_all(
-                    response.iter().flat_map(|it| metrics.sign(view, *it, cell(column, line), room)),
-                );
-            }
-        }
-    }
-
-    /// Shades the columns of the nodes that counted towards both quorums. Adjacent columns share one shaded box.
-    fn shade_overlap(&self, cell: impl Fn(usize, usize) -> Rect, canvas: &mut Canvas) {
-        let shared: Vec<usize> =
-            (0..self.columns.len()).filter(|column| self.shows_overlap && self.is_in_both(*column)).collect();
-        for run in shared.chunk_by(|one, next| one + 1 == *next) {
-            let last = cell(run[run.len() - 1], self.rows.len());
-            let rect = Rect::between(cell(run[0], 0).corner(), Point::new(last.right(), last.bottom()));
-            canvas.draw(rect.padded(0.0, 1.5).plaque().fill(Ink::Text).faded(0.16));
-        }
-    }
+/// The shading behind the nodes that counted towards both quorums.
+fn shading(rect: Rect) -> Mark {
+    rect.plaque().fill(Ink::Text).faded(0.16)
 }
 
 /// A request's consistency level, such as `W = 2`; empty if the figure's author has hidden the label of that level.
@@ -248,56 +180,21 @@ const fn description(response: Response) -> &'static str {
     match response {
         Response::Counted => "counted",
         Response::Late => "late",
+        Response::Uncounted => "did not count",
         Response::Hint => "a hint that does not count",
         Response::Missing => "no response",
         Response::Awaited => "awaited",
     }
 }
 
-/// Draws a symbol and a count for each kind of response in a row, starting at `first`.
-fn draw_counts(view: &View<'_>, row: &Row, first: Point, metrics: Metrics, canvas: &mut Canvas) {
-    for (index, (response, count)) in (0..).zip(row.counts()) {
-        let at = first.moved(f64::from(index) * COUNT_WIDTH * metrics.pitch, 0.0);
-        canvas.draw_all(metrics.sign(view, response, at, metrics.pitch - 1.0));
-        canvas.text(
-            at.moved(metrics.pitch * 0.58, 0.0),
-            count.to_string(),
-            left(metrics.font_size).bold(),
-            Ink::Text,
-        );
-    }
-}
-
-impl Metrics {
-    /// The same metrics, with columns that are wide enough for the names of a table's nodes.
-    pub(super) fn widened_for_names(self, view: &View<'_>, table: &Table) -> Self {
-        let names = node::column_width(view, table.columns.iter().copied(), self.radius());
-        Self { column: self.pitch.max(names), ..self }
-    }
-
-    const fn lettering(self) -> Lettering {
-        right(self.font_size).bold()
-    }
-
-    const fn radius(self) -> f64 {
-        (self.pitch * 0.41).max(super::layout::LETTERED)
-    }
-
-    /// The marks in a table cell: the word "late" or "hint" if it applies and is at most `room` wide, and otherwise the response's
-    /// symbol.
-    fn sign(self, view: &View<'_>, response: Response, at: Point, room: f64) -> Vec<Mark> {
-        let word = match response {
-            Response::Late => Some(view.word("late")),
-            Response::Hint => Some(view.word("hint")),
-            Response::Counted | Response::Missing | Response::Awaited => None,
-        };
-        let label = word.filter(|word| !word.is_empty()).and_then(|word| {
-            Label::new(word, Lettering::plain(self.font_size - 1.0), Ink::Muted)
-                .down_to(10.0)
-                .whole_within(room)
-        });
-        label.map_or_else(|| sign(response, Circle::new(at, self.radius())), |word| vec![word.at(at)])
-    }
+/// The word that is drawn in place of a response's symbol where there is room; `None` if it has none.
+fn word(view: &View<'_>, response: Response) -> Option<String> {
+    let word = match response {
+        Response::Late => view.word("late"),
+        Response::Hint => view.word("hint"),
+        Response::Counted | Response::Uncounted | Response::Missing | Response::Awaited => return None,
+    };
+    Some(word).filter(|word| !word.is_empty())
 }
 
 /// The symbol for a response: a tick in a disc if it counted, a pale tick if it did not, a cross if none came, and a dashed circle
@@ -309,7 +206,7 @@ pub(crate) fn sign(response: Response, circle: Circle) -> Vec<Mark> {
     );
     match response {
         Response::Counted => vec![circle.mark().fill(Ink::Text), tick.line_of(Ink::Ground, 2.0)],
-        Response::Late | Response::Hint => vec![tick.line_of(Ink::Muted, 1.3)],
+        Response::Late | Response::Uncounted | Response::Hint => vec![tick.line_of(Ink::Muted, 1.3)],
         Response::Missing => cross(centre, radius * 0.42, Ink::Muted, 1.0).to_vec(),
         Response::Awaited => vec![circle.grown(-1.0).mark().stroke(Stroke::dashed(Ink::Muted, 1.2))],
     }

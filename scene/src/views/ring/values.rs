@@ -3,10 +3,9 @@
 use super::chips::{Chips, content_text};
 use crate::View;
 use crate::draw::chip::Finish;
-use crate::facts::delivery::carried;
 use crate::facts::writes::{Defeat, newest};
-use crate::narration::{label, text, wording};
-use ringside_core::{Key, Kind, NodeId, Siblings};
+use crate::narration::{label, text};
+use ringside_core::{Key, NodeId, Siblings};
 use ringside_sim::{NodeSnapshot, Op};
 
 /// The selected key and its newest versions, which are the versions that its replicas would converge on.
@@ -101,19 +100,6 @@ impl Values {
         Some(format!("@ {}", text::timestamp(view.recording, self.write_at(view, node)?)?))
     }
 
-    /// A node's version vector, such as `[A:2]`. It is shown only during a get whose read repair sends siblings, since only the
-    /// vectors explain why no sibling wins. For a single version, the text in the ring's middle says what it supersedes.
-    pub(super) fn vector(&self, view: &View<'_>, node: NodeId) -> Option<String> {
-        /// The most entries that fit beside a node.
-        const MOST: usize = 3;
-        let get = view.op().filter(|op| !op.kind.is_write() && op.key == self.key && !view.selection.quiz)?;
-        let messages = get.sent.iter().map(|id| &view.trace().message(*id).envelope.message);
-        let repairs = messages.filter(|message| message.kind() == Kind::Repair);
-        repairs.filter_map(|repair| carried(repair, &self.key)).find(|sent| sent.versions().len() > 1)?;
-        let clock = view.snapshot.nodes.get(node.index())?.store.get(&self.key)?.clock();
-        (clock.iter().count() <= MOST).then(|| wording::vector(view, clock))
-    }
-
     /// The note beside a node's value: the owner of its hint, or why its version will be discarded, such as `stale`. That reason is
     /// hidden during a quiz question, whose answer it would give away.
     pub(crate) fn word(&self, view: &View<'_>, node: NodeId) -> Option<String> {
@@ -162,6 +148,14 @@ impl Values {
                 format!("{words}, {note}")
             }),
         )
+    }
+
+    /// A clause for the text alternative on the hints that a node keeps besides its own copy; `None` if it has no such hint.
+    pub(super) fn describe_further_hint(&self, view: &View<'_>, node: NodeId) -> Option<String> {
+        self.own_copy(view.snapshot.nodes.get(node.index())?)?;
+        let (versions, hint_for) = self.best_hint(view, node)?;
+        let versions = versions.versions().iter().map(|it| (content_text(view, &it.content), true)).collect();
+        Some(Holding { versions, hint_for, behind: false }.words(view))
     }
 
     /// The placeholder `nothing` for a replica that lacks the key. It is hidden during a question, whose answer it could give away.

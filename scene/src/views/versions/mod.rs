@@ -8,6 +8,7 @@
 
 mod comparison;
 pub mod history;
+mod notes;
 mod picture;
 mod replicas;
 #[cfg(test)]
@@ -19,7 +20,6 @@ use crate::facts::versions::{Conflict, Loss, Summary};
 use crate::facts::writes::{self, Write};
 use crate::narration::narrate::Sentence;
 use crate::narration::text;
-use crate::story::detail::Detail;
 use crate::story::{Scene, Subject};
 use crate::views::highlight::Highlight;
 use comparison::Comparison;
@@ -61,7 +61,7 @@ fn describe(scene: &Scene<'_>) -> Vec<String> {
     let tree = Tree::of(view, &writes, ROW.size.width, scene.presentation.hidden);
 
     let mut lines: Vec<String> = versions.sentences(view).collect();
-    lines.extend(counter_note(scene, &versions));
+    lines.extend(notes::on_notation(scene, &versions, &cards));
     lines.extend(Comparison::of(view, &versions, &writes, &cards).map(|compared| compared.conclusion()));
     for fork in tree.iter().flat_map(Tree::forks) {
         lines.extend(waiting::describe(view, fork, &writes));
@@ -112,26 +112,4 @@ fn summary(scene: &Scene<'_>, writes: &[Write<'_>]) -> [String; 2] {
         }
     };
     [format!("{} has {has}", text::brief(key.as_str())), why]
-}
-
-/// A sentence that explains a version's counter if it is higher than the number of the key's writes: a node counts its writes
-/// of all keys. `None` if no such counter is shown.
-fn counter_note(scene: &Scene<'_>, versions: &Versions) -> Option<String> {
-    let is_hidden = scene.presentation.hidden.has(Detail::Vectors);
-    if is_hidden || scene.view.snapshot.config.versions == ringside_core::Versions::LastWriteWins {
-        return None;
-    }
-    let writes = (versions.earlier + versions.shown.len()) as u64;
-    let is_node = |dot: &ringside_core::Dot| dot.actor.node.index() < scene.view.setup().names.len();
-    let dot = versions
-        .shown
-        .iter()
-        .rev()
-        .map(|version| version.dot)
-        .filter(is_node)
-        .find(|dot| dot.counter > writes)?;
-    let name = text::dot_label(&scene.view, dot);
-    let node = scene.view.label(dot.actor.node);
-    let since = if dot.actor.boot > 0 { " since a restart" } else { "" };
-    Some(format!("{name} is {node}’s write no. {}{since}, counting all keys.", dot.counter))
 }

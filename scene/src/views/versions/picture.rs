@@ -7,7 +7,7 @@ use super::history::card::{BoxStyle, Card};
 use super::history::graph::{Graph, LEAST_SPACING, USUAL_SPACING};
 use super::history::tree::{Fit, Tree};
 use super::replicas::Replicas;
-use super::{counter_note, history, summary, waiting};
+use super::{history, notes, summary, waiting};
 use crate::Size;
 use crate::draw::canvas::Canvas;
 use crate::draw::geometry::Rect;
@@ -20,6 +20,8 @@ use crate::story::Scene;
 
 /// The height of one line of the notes below the history.
 const NOTE_HEIGHT: f64 = 16.0;
+/// A picture of less height has a small headline, and a single note on notation.
+const LOW: f64 = 260.0;
 /// The least space above and below the history.
 const MARGIN: f64 = 6.0;
 /// The smallest scale of the compact graph before versions are left out.
@@ -41,6 +43,8 @@ struct Picture<'a> {
     versions: Versions,
     writes: Vec<Write<'a>>,
     compared: Option<Comparison>,
+    /// The most notes on notation that the picture has room for.
+    most_notes: usize,
 }
 
 pub(super) fn draw(scene: &Scene<'_>, canvas: &mut Canvas) {
@@ -51,7 +55,8 @@ pub(super) fn draw(scene: &Scene<'_>, canvas: &mut Canvas) {
         Comparison::of(&scene.view, &versions, &writes, &cards)
     };
     let compared = has_room_for_table(scene, size).then(compare).flatten();
-    let picture = Picture { scene, versions, writes, compared };
+    let most_notes = if size.height < LOW { 1 } else { usize::MAX };
+    let picture = Picture { scene, versions, writes, compared, most_notes };
     if picture.draw_tree(canvas).is_none() {
         picture.draw_compact(canvas);
     }
@@ -167,7 +172,7 @@ impl Picture<'_> {
     fn headline_height(&self, column: Rect) -> f64 {
         match column.size.height {
             _ if self.scene.presentation.bare => MARGIN,
-            ..260.0 => 34.0,
+            ..LOW => 34.0,
             ..420.0 => 56.0,
             _ => 76.0,
         }
@@ -188,16 +193,11 @@ impl Picture<'_> {
 
     /// The notes below the history, which explain unusual notation and count the versions that are left out.
     fn notes(&self, versions: &Versions, cards: &[Card]) -> Vec<String> {
-        let dot = cards.iter().rev().find_map(|card| card.vector.dot.as_ref());
-        let notes = [
-            dot.map(|dot| format!("+ {dot}: its context lacks that node’s previous write.")),
-            counter_note(self.scene, &self.versions),
-            (cards.iter().any(|card| card.vector.has_forgotten()))
-                .then(|| "Struck out: seen, but the replicas cannot tell.".to_owned()),
-            (versions.earlier > 0)
-                .then(|| format!("Not shown: {}.", text::counted(versions.earlier, "earlier version"))),
-        ];
-        notes.into_iter().flatten().filter(|_| !self.scene.presentation.bare).collect()
+        let earlier = (versions.earlier > 0)
+            .then(|| format!("Not shown: {}.", text::counted(versions.earlier, "earlier version")));
+        let all =
+            notes::on_notation(self.scene, versions, cards).into_iter().take(self.most_notes).chain(earlier);
+        all.filter(|_| !self.scene.presentation.bare).collect()
     }
 }
 

@@ -7,8 +7,8 @@ use crate::View;
 use crate::draw::canvas::Canvas;
 use crate::draw::geometry::{Rect, Segment};
 use crate::draw::label::Label;
-use crate::draw::mark::{Ink, Lettering, Point, Stroke, Thing, arrowhead, cross};
-use crate::draw::placer::{Placer, Weight};
+use crate::draw::mark::{Ink, Lettering, Mark, Point, Stroke, Thing, arrowhead, cross};
+use crate::draw::placer::Placer;
 use crate::facts::delivery;
 use crate::narration::text;
 use crate::views::ring::chips::Chips;
@@ -38,6 +38,8 @@ pub(super) struct Flight<'a> {
     pub(super) stand: Stand,
     /// Whether a network partition stops the message.
     pub(super) is_blocked: bool,
+    /// Whether the message travels against the arrow of another one. It then has no line, but a small arrowhead on its chip.
+    pub(super) is_carried: bool,
 }
 
 /// Where on its line a message is drawn.
@@ -55,16 +57,34 @@ pub(super) fn draw(
     flights: &[Flight<'_>],
     lines: &[Course],
     newest: &Siblings,
+    is_in_motion: bool,
     canvas: &mut Canvas,
 ) {
     // Find each chip's section of its line before any chip is drawn, so that the section does not change while other chips pass.
     let placer = canvas.placer();
     let sections: Vec<_> =
         flights.iter().map(|flight| flight.section(view, dial, lines, newest, placer)).collect();
-    let mut drawn: Vec<(&Flight<'_>, Rect)> = Vec::new();
+    let mut placements = Vec::new();
+    let mut taken: Vec<(&Flight<'_>, Rect)> = Vec::new();
     for (flight, section) in flights.iter().zip(sections) {
-        let placement = flight.placement(section, &drawn);
-        drawn.extend(placement.chip.as_ref().map(|chip| (flight, flight.rect(chip, placement.part))));
+        let placement = flight.placement(section, &taken);
+        taken.extend(flight.bounds(&placement).map(|rect| (flight, rect)));
+        placements.push(placement);
+    }
+    for (flight, mut placement) in flights.iter().zip(placements) {
+        // In motion, a chip keeps one width for its whole way. At rest, it may use the room that it has where it stands.
+        let mut fuller = if is_in_motion { Vec::new() } else { flight.chips(view, dial, newest) };
+        fuller.truncate(fuller.iter().position(|chip| Some(chip) == placement.chip.as_ref()).unwrap_or(0));
+        if !fuller.is_empty() {
+            taken.retain(|(other, _)| other.id != flight.id);
+            let visible = canvas.visible();
+            let is_free = |chip: &Row| {
+                let rect = flight.rect(chip, placement.part);
+                flight.has_room(rect, &visible) && taken.iter().all(|(_, it)| !it.grown(1.0).overlaps(rect))
+            };
+            placement.chip = fuller.into_iter().find(is_free).or(placement.chip);
+            taken.extend(flight.bounds(&placement).map(|rect| (flight, rect)));
+        }
         flight.draw(view, dial, placement, canvas);
     }
 }
@@ -84,12 +104,24 @@ impl Flight<'_> {
             view.word(if message.kind() == Kind::Forward { "forward" } else { text::kind(message.kind()) });
         let word = (!word.is_empty()).then(|| Row::word(&word, size));
         let Some(versions) = versions else { return Vec::from_iter(word) };
+        if replied.is_some() && self.is_of_fallback(view) && versions.versions().is_empty() {
+            let words = Some(view.word("no copy")).filter(|words| !words.is_empty());
+            return words.map(|words| Row::word(&words, size)).or(word).into_iter().collect();
+        }
         let chips = Chips { is_hint: message.kind() == Kind::Hint, ..Chips::of(view, versions, newest) };
         let values = WIDTHS.map(|letters| chips.row(view, size, letters * size));
         // Only a repair shows its kind above or instead of its value, since it would otherwise look like a write.
         let word = word.filter(|_| message.kind() == Kind::Repair);
         let named = word.clone().map(|word| word.above(values[0].clone()));
         named.into_iter().chain(word).chain(values).collect()
+    }
+
+    /// Whether the message's sender is not on the preference list of its request.
+    fn is_of_fallback(&self, view: &View<'_>) -> bool {
+        let envelope = &self.message.envelope;
+        let op = envelope.message.request().and_then(|request| view.trace().op(request));
+        let replicas = op.and_then(|op| view.trace().preference(op, view.position));
+        replicas.is_some_and(|replicas| !replicas.contains(&envelope.from))
     }
 
     /// Chooses the message's chip, and the section of its line along which that chip covers no text or disc. `None` if no chip fits
@@ -114,9 +146,7 @@ impl Flight<'_> {
                     let padded = rect.padded(chip.width * share, chip.height * share);
                     others.iter().any(|other| other.crosses(padded))
                 });
-                !is_on_a_line
-                    && rect.distance(self.course.to) > HEAD * 0.6
-                    && placer.heaviest(rect.grown(2.0)) < Some(Weight::Solid)
+                !is_on_a_line && self.has_room(rect, placer)
             })
         };
         let chips = self.chips(view, dial, newest);
@@ -130,6 +160,20 @@ impl Flight<'_> {
         let (chip, section) =
             found.or_else(|| chips.iter().find_map(|chip| Some((chip, section(chip, None)?))))?;
         Some((chip.clone(), section))
+    }
+
+    /// Whether a chip in `rect` is inside the picture, covers no text or disc, and leaves the arrowhead of its line free.
+    fn has_room(&self, rect: Rect, placer: &Placer) -> bool {
+        rect.distance(self.course.to) > HEAD * 0.6
+            && placer.is_inside(rect)
+            && !placer.is_solid(rect.grown(2.0))
+    }
+
+    /// The box of the message's chip or symbol; `None` if it has neither.
+    fn bounds(&self, Placement { part, chip }: &Placement) -> Option<Rect> {
+        let symbol = || Rect::square(self.course.at(*part), SYMBOL_SIZE);
+        matches!(self.stand, Stand::Held | Stand::Moving(_))
+            .then(|| chip.as_ref().map_or_else(symbol, |chip| self.rect(chip, *part)))
     }
 
     fn rect(&self, chip: &Row, part: f64) -> Rect {
@@ -174,15 +218,13 @@ impl Flight<'_> {
             Stand::Held | Stand::Moving(_) => {}
         }
         let at = course.at(part);
-        let shaft = course.until(lines::shaft(course));
-        canvas.underlay([
-            shaft.mark().stroke(Stroke::dashed(Ink::Muted, 1.3)),
-            course.until(part).mark().line_of(Ink::Text, BOLD),
-        ]);
-        canvas.underlay((!self.is_blocked).then(|| arrowhead(shaft.to, course.to, HEAD * 0.8, Ink::Muted)));
+        if !self.is_carried {
+            self.draw_line(part, canvas);
+        }
         let mut width = SYMBOL_SIZE;
         if let Some(chip) = chip {
             width = chip.width;
+            canvas.draw_all(self.is_carried.then(|| self.pointer(self.rect(&chip, part), part)));
             canvas.draw_all(chip.at(at));
         } else if !canvas.hides_a_text(Rect::square(at, SYMBOL_SIZE)) {
             let kind = self.message.envelope.message.kind();
@@ -192,6 +234,24 @@ impl Flight<'_> {
             mark_as_held(view, dial, Rect::new(at, Size::new(width, dial.chip())), canvas);
         }
         canvas.spot(Thing::Message(self.id), at, 14.0_f64.max(width / 2.0));
+    }
+
+    /// Draws the line in bold as far as the message has come, and dashed for the rest of its way.
+    fn draw_line(&self, part: f64, canvas: &mut Canvas) {
+        let course = self.course;
+        let shaft = course.until(lines::shaft(course));
+        canvas.underlay([
+            shaft.mark().stroke(Stroke::dashed(Ink::Muted, 1.3)),
+            course.until(part).mark().line_of(Ink::Text, BOLD),
+        ]);
+        canvas.underlay((!self.is_blocked).then(|| arrowhead(shaft.to, course.to, HEAD * 0.8, Ink::Muted)));
+    }
+
+    /// The hollow arrowhead in front of a chip, which shows the direction in which it travels.
+    fn pointer(&self, chip: Rect, part: f64) -> Mark {
+        let ahead = Segment::new(chip.centre, chip.centre.polar(chip.size.width, self.course.heading(part)));
+        let edge = ahead.within(chip).map_or(0.0, Segment::length);
+        arrowhead(chip.centre, ahead.along(edge + HEAD + 2.0), HEAD, Ink::Ground).line_of(Ink::Text, 1.2)
     }
 }
 

@@ -41,7 +41,7 @@ pub(crate) struct Card {
     pub(super) holders: Option<String>,
     pub(crate) fate: Fate,
     pub(super) is_lost: bool,
-    pub(super) request: RequestId,
+    pub(crate) request: RequestId,
     coordinator: NodeId,
     // The widths of the texts are cached, since a graph is laid out many times to find what fits.
     value_width: f64,
