@@ -4,7 +4,7 @@ use ringside_core::{Kind, Message, NodeId, Quorum};
 use ringside_sim::Op;
 
 use super::reading::{Reading, replies};
-use super::statement::{Rule, Subject};
+use super::statement::{Rule, Subject, parts};
 
 pub(crate) const RULES: &[Rule] = &[
     ("{} asks the coordinator, {}: any node can coordinate a {}", |s, said| {
@@ -46,6 +46,8 @@ pub(crate) const RULES: &[Rule] = &[
                 && s.reading.replicas(&write.key).contains(&to),
         )
     }),
+    ("Node {} skips {}.", |s, said| believes(s, s.node(said[0])?, said[1])),
+    ("Node {} suspects {}.", |s, said| believes(s, s.node(said[0])?, &format!("suspects {}", said[1]))),
     ("No replica replied in time.", |s, _| Some(nobody_replied(s.reading, s.op?))),
     ("{} still believed {} to be up, and only a put turns to fallbacks while it waits.", |s, said| {
         let get = s.op?;
@@ -63,6 +65,26 @@ pub(crate) const RULES: &[Rule] = &[
         )
     }),
 ];
+
+/// Whether clauses such as `C, which it suspects` or `suspects C` held for a node when it forwarded, coordinated or refused the request.
+fn believes(s: &Subject<'_>, holder: NodeId, clauses: &str) -> Option<bool> {
+    let op = s.op?;
+    let position = op.coordinator.filter(|(node, _)| *node == holder).map_or(op.start_at, |(_, since)| since);
+    let then = s.reading.run.snapshot(position);
+    let detector = &then.nodes[holder.index()].mind.as_ref()?.detector;
+    let is_true = |clause: &str| {
+        let first = |patterns: [&str; 2]| patterns.into_iter().find_map(|pattern| parts(pattern, clause));
+        match first(["{}, which it suspects", "suspects {}"]) {
+            Some(nodes) => s.all(nodes[0], |node| !detector.up(node)),
+            None => {
+                let nodes =
+                    first(["{}, which did not respond last time", "had no response from {} last time"])?;
+                s.all(nodes[0], |node| detector.avoids(node))
+            }
+        }
+    };
+    Some(clauses.split(", and ").all(|clause| is_true(clause) == Some(true)))
+}
 
 /// Whether a write was probed for, and had ended before any reply arrived.
 pub(crate) fn nobody_replied(reading: &Reading<'_>, write: &Op) -> bool {

@@ -2,15 +2,12 @@
 
 use std::f64::consts::TAU;
 
-use ringside_scene::{Ink, Mark, Point, Scene, Shape, Size, StageView};
+use ringside_scene::{Ink, Mark, Point, Scene, Shape, StageView};
 use ringside_sim::vocabulary::level_name;
 
-use super::layout::shows;
-use super::reading::{succeeded, value};
+use super::reading::{shows, succeeded, value};
+pub(crate) use super::ring::ROOM;
 use super::statement::Subject;
-
-/// Large enough for every label.
-pub(crate) const ROOM: Size = Size { width: 1400.0, height: 900.0 };
 
 pub(crate) fn untrue(scene: &Scene<'_>, subject: &Subject<'_>) -> Vec<String> {
     let ring = StageView::RING.marks(scene, ROOM);

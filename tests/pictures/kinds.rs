@@ -83,7 +83,7 @@ fn the_answer_to_a_put_shows_its_siblings_and_long_values_stay_whole() {
     says(
         "view=spacetime at=end",
         file,
-        &["ok|[rice, beans, oats, lemon]|[salt]|", "returned the sibling “[rice, beans, oats, lemon]”", "!…"],
+        &["ok|[rice, beans, oats, lemon]|[salt]|", "had not seen Ann’s “[rice, beans, oats, lemon]”", "!…"],
     );
     says("view=versions at=end", file, &["[rice, beans, oats, lemon]|", "!…"]);
 }

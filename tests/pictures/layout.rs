@@ -8,6 +8,8 @@ use skrifa::metrics::GlyphMetrics;
 use skrifa::{FontRef, MetadataProvider};
 use std::sync::LazyLock;
 
+use super::reading::shows;
+
 /// The sizes of figures, each with the least font size: a phone, a document and a slide.
 pub(crate) const ROOMS: [(Size, f64); 3] = [
     (Size { width: 360.0, height: 420.0 }, 9.0),
@@ -145,16 +147,6 @@ fn solid(mark: &Mark) -> Option<Letters> {
     }
 }
 
-/// Whether a value looks like this when it is whole or cut.
-pub(crate) fn shows(shown: &str, value: &str) -> bool {
-    match shown.trim_matches(['“', '”']).split('…').collect::<Vec<_>>()[..] {
-        [whole] => whole == value,
-        [head, tail] => value.starts_with(head) && value.ends_with(tail),
-        ["", inner, ""] => value.contains(inner),
-        _ => false,
-    }
-}
-
 /// A text with its cut value whole; `None` if something else is cut.
 fn restored(text: &str, values: &[&str]) -> Option<String> {
     let (first, last) = (text.find('…')?, text.rfind('…')? + '…'.len_utf8());
@@ -162,8 +154,10 @@ fn restored(text: &str, values: &[&str]) -> Option<String> {
     let ends =
         || (last..=text.len()).rev().filter(|at| *at == text.len() || b" ,:".contains(&text.as_bytes()[*at]));
     starts.flat_map(|start| ends().map(move |end| (start, end))).find_map(|(start, end)| {
-        let value =
-            values.iter().find(|value| end - start > '…'.len_utf8() && shows(&text[start..end], value))?;
+        let shown = &text[start..end];
+        // `cart…` is the beginning of a value, and not the key `cart`.
+        let is_cut = |value: &&&str| shown != "…" && shows(shown, value) && **value != shown.replace('…', "");
+        let value = values.iter().find(is_cut)?;
         Some(format!("{}{value}{}", &text[..start], &text[end..]))
     })
 }
@@ -205,5 +199,7 @@ fn each_kind_of_fault_is_found() {
     assert_eq!(found(&[text(100.0, "milk", 8.0)]), "small: \"milk\" has 8.0 px");
     assert_eq!(found(&[text(100.0, "put oat…", 12.0)]), "cut: \"put oat…\"");
     assert_eq!(found(&[text(100.0, "put oat…", 12.0), text(160.0, "tea", 12.0)]), "");
+    let at_the_edge = [text(335.0, "oat…", 12.0)];
+    assert_eq!(faults(&at_the_edge, ROOMS[0], &["oat", "oat milk and honey"]), [""; 0]);
     assert_eq!(found(&[text(100.0, "A has jo…", 12.0), text(160.0, "tea", 12.0)]), "cut: \"A has jo…\"");
 }

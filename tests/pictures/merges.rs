@@ -95,7 +95,7 @@ fn log(story: &str) -> String {
 fn the_verdict_and_the_drawing_are_about_the_same_put() {
     let overlap = "the quorums overlap at A and B";
     says("view=overlap at=end", TIMED_OUT_PUT, &[overlap, "Alice puts milk → ok", "in both", "!puts tea"]);
-    says("view=ring at=end", TIMED_OUT_PUT, &["overlap at A and B|", "put milk, W = 2|", "!put tea"]);
+    says("view=ring at=end", TIMED_OUT_PUT, &["overlap at A and B|", "put milk|W = 2|", "!put tea"]);
     let returned = TIMED_OUT_PUT.replace("via = 'A', client = 'Bob'", "via = 'C', r = 1");
     says(
         "view=overlap at=end",
@@ -149,7 +149,11 @@ fn anti_entropy_and_transfers_that_destroy_a_write_say_so() {
 #[test]
 fn deleted_data_that_comes_back_is_blamed_on_the_collection() {
     let story = COLLECTED.replace("LAST", REPAIR_AND_GET);
-    says("view=ring at=end", &story, &["✕ Resurrected data|the tombstone|was collected", "!did not keep"]);
+    says(
+        "view=ring at=end",
+        &story,
+        &["✕ Deleted data came back|the tombstone was collected", "!did not keep"],
+    );
     says("view=merkle", &story, &["Anti-entropy brought the deleted Ann back to"]);
     let words = why(&story);
     assert!(

@@ -8,6 +8,7 @@
 
 mod authored;
 mod balance;
+mod causes;
 mod clients;
 mod coordinators;
 mod crossed;
@@ -24,11 +25,11 @@ mod outlooks;
 mod overlap;
 mod reading;
 mod repairs;
+mod ring;
 mod rules;
 mod settings;
 mod statement;
 mod story;
-mod tally;
 mod topics;
 mod trees;
 mod tuned;
@@ -134,6 +135,20 @@ struct Findings {
 }
 
 impl Findings {
+    /// These findings, followed by those of later stories.
+    fn and(mut self, later: Self) -> Self {
+        self.untrue.extend(later.untrue);
+        self.illegible.extend(later.illegible);
+        self.figures += later.figures;
+        later.checked.into_iter().for_each(|(kind, count)| *self.checked.entry(kind).or_default() += count);
+        later
+            .unchecked
+            .into_iter()
+            .for_each(|(kind, count)| *self.unchecked.entry(kind).or_default() += count);
+        self.noticed.extend(later.noticed);
+        self
+    }
+
     fn examine(&mut self, name: &str, file: &str, versus: &str) {
         let parsed = ScenarioFile::parse(file).unwrap_or_else(|error| panic!("{error}\n{file}"));
         let mut run = Recording::open(parsed, Vec::new());
@@ -182,7 +197,9 @@ impl Findings {
         }
         let mut faults = drawn::untrue(scene, &subject);
         faults.extend(overlap::untrue(scene, &subject));
-        faults.extend(tally::untrue(scene, &subject));
+        let mut on_the_ring = ring::Checked::default();
+        ring::check(scene, reading, &mut on_the_ring);
+        faults.extend(on_the_ring.faults);
         faults.extend(repairs::untold(scene, &then));
         if let Some(op) = op {
             let why = why::answer(scene.view(), op);
@@ -281,25 +298,38 @@ fn all_rules() -> impl Iterator<Item = &'static Rule> {
 }
 
 fn examine(seeds: Range<u64>) -> Findings {
-    let mut findings = Findings::default();
     let stories = seeds.clone().map(|seed| (format!("seed {seed}"), story::Story::of(seed)));
     let incidents =
         seeds.clone().step_by(8).map(|seed| (format!("incident {seed}"), story::Story::of_incident(seed)));
     let repairs = seeds.step_by(2).map(|seed| (format!("repairs {seed}"), story::Story::of_repairs(seed)));
-    for (name, story) in stories.chain(repairs).chain(incidents) {
-        findings.examine(&name, &story.file, story.versus);
-    }
-    findings
+    let all: Vec<(String, story::Story)> = stories.chain(repairs).chain(incidents).collect();
+    let examine_some = |some: &[(String, story::Story)]| {
+        let mut findings = Findings::default();
+        some.iter().for_each(|(name, story)| findings.examine(name, &story.file, story.versus));
+        findings
+    };
+    let threads = std::thread::available_parallelism().map_or(1, usize::from);
+    std::thread::scope(|scope| {
+        let shares = all.chunks(all.len().div_ceil(threads).max(1));
+        let running: Vec<_> = shares.map(|share| scope.spawn(|| examine_some(share))).collect();
+        running
+            .into_iter()
+            .map(|it| it.join().expect("no story panics"))
+            .fold(Findings::default(), Findings::and)
+    })
+}
+
+/// The seeds that `RINGSIDE_STORIES` asks for in place of the usual ones.
+fn chosen_seeds() -> Option<Range<u64>> {
+    let seeds = std::env::var("RINGSIDE_STORIES").ok()?;
+    let bounds = seeds.split_once("..").and_then(|(from, to)| Some(from.parse().ok()?..to.parse().ok()?));
+    Some(bounds.expect("RINGSIDE_STORIES is a range of seeds, such as 1000..6000"))
 }
 
 #[test]
 fn generated_stories_are_drawn_truthfully_and_legibly() {
-    let chosen = std::env::var("RINGSIDE_STORIES");
-    let seeds = chosen.as_ref().map_or(SEEDS, |seeds| {
-        let bounds = seeds.split_once("..").and_then(|(from, to)| Some(from.parse().ok()?..to.parse().ok()?));
-        bounds.expect("RINGSIDE_STORIES is a range of seeds, such as 1000..6000")
-    });
-    let mut findings = examine(seeds);
+    let chosen = chosen_seeds();
+    let mut findings = examine(chosen.clone().unwrap_or(SEEDS));
     for (index, file) in RARE.iter().chain([&TOO_SOON, &trees::ONE_KEY]).enumerate() {
         findings.examine(&format!("rare {index}"), file, "w=1");
     }
@@ -319,7 +349,7 @@ fn generated_stories_are_drawn_truthfully_and_legibly() {
         illegible.len()
     );
     assert!(untrue.is_empty());
-    if chosen.is_ok() {
+    if chosen.is_some() {
         // Other seeds have no list of their faults.
         assert!(illegible.len() * 100 <= figures);
     } else {
@@ -330,7 +360,7 @@ fn generated_stories_are_drawn_truthfully_and_legibly() {
         all_rules().map(|rule| rule.0).filter(|pattern| !checked.contains_key(pattern)).collect();
     // Other seeds may lack a rare sentence.
     assert!(
-        chosen.is_ok() || unused.is_empty(),
+        chosen.is_some() || unused.is_empty(),
         "no figure has these sentences; has their wording changed? {unused:?}"
     );
 }

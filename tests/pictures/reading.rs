@@ -247,3 +247,13 @@ pub(crate) fn replies(op: &Op) -> Vec<NodeId> {
 pub(crate) fn value(op: &Op) -> Option<&str> {
     if let OpKind::Put(value) = &op.kind { Some(value.as_str()) } else { None }
 }
+
+/// Whether a value looks like this when it is whole or cut.
+pub(crate) fn shows(shown: &str, value: &str) -> bool {
+    match shown.trim_matches(['“', '”']).split('…').collect::<Vec<_>>()[..] {
+        [whole] => whole == value,
+        [head, tail] => value.starts_with(head) && value.ends_with(tail),
+        ["", inner, ""] => value.contains(inner),
+        _ => false,
+    }
+}

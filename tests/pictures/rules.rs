@@ -5,6 +5,7 @@ use ringside_sim::scenario::span;
 use ringside_sim::{Act, Op, OpOutcome, What};
 
 use super::reading::{Reading, replies, succeeded, value};
+use super::ring::siblings::true_reason;
 use super::statement::{Rule, Subject, lists};
 
 pub(crate) const RULES: [&[Rule]; 6] = [ANSWERS, CAUSES, PATHS, HOLDINGS, COMPARISONS, MECHANISMS];
@@ -85,7 +86,7 @@ const ANSWERS: &[Rule] = &[
     ("The get returned {}.", |s, said| {
         Some(lists(said[0], &s.reading.returned(s.op?)) && s.reading.missed(s.op?).is_empty())
     }),
-    ("Its answer returned the sibling {}.", |s, said| Some(lists(said[0], &others(s.reading, s.op?)))),
+    ("{}, so both are kept.", |s, said| Some(true_reason(s.reading, s.key?, said[0]).is_some())),
     ("It reached {} too.", |s, said| {
         let (put, run) = (s.op?, s.reading.run);
         let has_it = |at, node| {
@@ -294,11 +295,6 @@ const COMPARISONS: &[Rule] =
             }))
         }),
     ];
-
-/// The other writes in the answer to a put.
-fn others<'a>(reading: &Reading<'a>, put: &Op) -> Vec<&'a Op> {
-    reading.returned(put).into_iter().filter(|write| *write != put).collect()
-}
 
 /// Whether a get's values would be the same if it had missed nothing.
 fn is_as_expected(reading: &Reading<'_>, get: &Op) -> bool {

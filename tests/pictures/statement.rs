@@ -3,8 +3,7 @@
 use ringside_core::{Key, NodeId};
 use ringside_sim::Op;
 
-use super::layout::shows;
-use super::reading::{Reading, value};
+use super::reading::{Reading, shows, value};
 
 /// What a sentence is about.
 pub(crate) struct Subject<'a> {

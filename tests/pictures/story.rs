@@ -93,6 +93,22 @@ const INCIDENTS: [&[&str]; 4] = [
     &["partition X", "put Y one", "get Y one", "wait", "get X one", "heal", "repair Y", "wait", "put", "get"],
     &["put all", "wait", "wipe X", "get Y one", "get X one", "wait", "repair X", "put Y", "get"],
 ];
+/// Stories about causes that messages do not show. A `pause` lets a node give up on a silent replica, and a `lull` lets it suspect
+/// one. A `blind` put carries no context, and `lose` drops the next message of a kind.
+const CAUSES: [&[&str]; 12] = [
+    &["crash X", "put Y", "pause", "restart X", "get Y", "put"],
+    &["partition X", "put Y", "pause", "get Y", "heal", "put Y", "get"],
+    &["crash X", "lull", "get", "put", "get Y all", "get Y"],
+    &["crash X", "crash Y", "lull", "get", "put all", "get one"],
+    &["partition X", "lull", "get X", "put X", "get Y", "heal", "get"],
+    &["lose write-ack", "put X", "lose write", "put Y", "lose read-reply", "get"],
+    &["put X", "blind X", "get", "put Y", "put X", "get"],
+    &["partition X", "put X one", "put Y one", "heal", "pause", "repair X", "get"],
+    &["crash X", "restart X", "partition X", "put X one", "put Y one", "heal", "get Y all"],
+    &["partition X", "put X all", "put X one", "heal", "get"],
+    &["get X", "put Y", "get Y", "crash Y", "get X", "put X"],
+    &["put X", "put X", "put X", "get X", "put Y", "put X", "get"],
+];
 const CLIENTS: [&str; 3] = ["Alice", "Bob", "Carol"];
 
 /// A scenario file, and settings to compare it with.
@@ -135,6 +151,18 @@ impl Story {
         if dice.below(2) == 0 {
             story.file = story.file.replace("[cluster]\n", "[cluster]\nread_fanout = \"needed\"\n");
         }
+        story
+    }
+
+    /// A story about beliefs, lost messages or siblings.
+    pub(crate) fn of_causes(seed: u64) -> Self {
+        let mut story = Self::with_plot(seed, |author| author.dice.pick(&CAUSES));
+        let mut dice = Dice::new(seed ^ u64::MAX);
+        let reads = dice.pick(&["", "read_fanout = \"needed\"\n"]);
+        let clocks = dice.pick(&["", "", "versions = \"plain\"\n", "clock_limit = 1\n"]);
+        let clocks = if story.file.contains("versions = ") { "" } else { clocks };
+        story.file =
+            story.file.replace("[cluster]\n", &format!("[cluster]\nanti_entropy = \"off\"\n{reads}{clocks}"));
         story
     }
 
@@ -269,6 +297,10 @@ impl Author {
             "race" => format!("{}, after = \"op1\"", self.request("get", self.keys[0], node, level)),
             "overlap" => format!("{}, plus = \"1ms\"", self.request("put", self.keys[0], node, level)),
             "wait" => "plus = \"6s\", note = true".to_owned(),
+            "pause" => "plus = \"600ms\", note = true".to_owned(),
+            "lull" => "plus = \"25s\", note = true".to_owned(),
+            "blind" => self.request("put", self.keys[0], node, level).replace(" }", ", context = \"none\" }"),
+            "lose" => format!("drop = {{ kind = {:?} }}", words[1]),
             fault => self.fault(fault, node),
         }
     }

@@ -5,7 +5,13 @@ mod embeds;
 mod ends;
 mod experiments;
 mod moves;
+#[path = "../../../tests/pictures/reading.rs"]
+#[expect(dead_code, clippy::wildcard_enum_match_arm, reason = "the tests of generated stories share it")]
+mod reading;
 mod refusals;
+#[path = "../../../tests/pictures/ring/mod.rs"]
+#[expect(dead_code, clippy::wildcard_enum_match_arm, reason = "the tests of generated stories share it")]
+mod ring;
 mod rules;
 mod sequences;
 
@@ -45,12 +51,13 @@ fn for_any<S: Strategy>(input: &S, cases: u32, property: impl Fn(S::Value) -> Te
     }
 }
 
-/// Checks the rules on random sequences.
+/// Checks the rules on random sequences, and those of the Ring view on a get after each.
 fn check(start: &Bookmark, cases: u32) {
     let sequences = (proptest::bool::ANY, vec(moves::any(&start.link.file), 2..9));
     for_any(&sequences, cases, |(jumps, moves)| {
         let mut visitor = rules::Visitor::new(start, jumps);
-        moves.iter().try_for_each(|next| visitor.make(next))
+        moves.iter().try_for_each(|next| visitor.make(next))?;
+        visitor.end_with_a_get()
     });
 }
 

@@ -2,7 +2,8 @@
 
 use crate::ends::{self, Before};
 use crate::moves::{Move, caption, shown_key};
-use crate::{built_in, open};
+use crate::reading::Reading;
+use crate::{built_in, open, ring};
 use proptest::prelude::*;
 use proptest::test_runner::TestCaseResult;
 use ringside_core::{Config, Key};
@@ -131,6 +132,24 @@ impl Visitor {
             self.session = reloaded;
             self.moving = None;
         }
+        Ok(())
+    }
+
+    /// Sends a get, and checks the rules of the Ring view where it comes to rest. A lesson hides what its questions ask about.
+    pub(crate) fn end_with_a_get(&mut self) -> TestCaseResult {
+        self.session.reduce_motion(true);
+        for intent in Move::Get.intents(&self.session) {
+            self.send(&intent)?;
+        }
+        let selection = self.session.selection(&Selection::default());
+        let mut checked = ring::Checked::default();
+        self.session.scene(&selection, |scene| {
+            let view = scene.view();
+            if !view.selection.quiz && !view.selection.asked {
+                ring::check(scene, &Reading::at(view.recording, view.position), &mut checked);
+            }
+        });
+        prop_assert!(checked.faults.is_empty(), "{:?}", checked.faults);
         Ok(())
     }
 

@@ -198,8 +198,11 @@ fn siblings_are_concurrent_only_if_no_writer_saw_another() {
                 { put = { key = 'k', value = 'eggs', via = 'A', client = 'Alice' } },
                 { get = { key = 'k', via = 'A', client = 'Bob' } }]";
     says(file, &["k has 3 siblings", "the replicas cannot tell which write saw which"]);
-    says(file, &["The replicas cannot tell which write saw which.", "!covers another"]);
-    says(&file.replace("plain", "dotted"), &["No vector clock covers another."]);
+    says(
+        &file.replace("plain", "dotted"),
+        &["Alice had not seen Bob’s tea when putting eggs, so both are kept."],
+    );
+    says(file, &["Alice had seen milk when putting eggs, but plain version vectors cannot tell"]);
 }
 
 #[test]

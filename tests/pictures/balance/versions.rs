@@ -6,8 +6,9 @@ use ringside_sim::Op;
 use ringside_sim::check::words;
 
 use super::number;
-use crate::pictures::layout::shows;
+use crate::pictures::reading::shows;
 use crate::pictures::reading::{succeeded, value};
+use crate::pictures::ring::siblings::true_reason;
 use crate::pictures::statement::{Rule, Subject};
 
 pub(super) const RULES: &[Rule] = &[
@@ -79,13 +80,14 @@ pub(super) const RULES: &[Rule] = &[
         let mut nodes = reading.run.setup().nodes();
         Some(nodes.any(|node| reading.stored(node, key).iter().any(|write| forgets(node, write))))
     }),
-    ("+ {}: its context lacks that node’s previous write.", |s, said| {
+    ("+ {}: {}.", |s, said| {
         let writes = s.reading.writes(s.key?);
         let lacks = |write: &&Op, dot: Dot| {
             let own = writes.iter().filter_map(|other| other.dot).map(|(other, _)| other);
             let previous = own.filter(|other| other.actor == dot.actor && other.counter < dot.counter).max();
             previous.is_some_and(|previous| !covers(write, previous))
         };
+        true_reason(s.reading, s.key?, said[1])?;
         Some(writes.iter().any(|write| dot_named(s, write, said[0]).is_some_and(|dot| lacks(write, dot))))
     }),
     ("{} is {}’s write no. {} since a restart, counting all keys.", |s, said| {

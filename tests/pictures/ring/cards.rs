@@ -1,0 +1,56 @@
+//! The clients' cards: an old answer never looks current, and a card says nothing false about its answer.
+
+use ringside_sim::{NodeState, Op};
+
+use super::super::reading::{shows, succeeded, value};
+use super::{Checked, Picture};
+
+/// `own` is the request that the scene is about.
+pub(super) fn check(picture: &Picture<'_>, own: Option<&Op>, checked: &mut Checked) {
+    let reading = picture.reading;
+    let now = reading.now.position;
+    let begun = || reading.run.trace().requests().iter().filter(|op| op.start_at <= now);
+    let is_latest = |op: &Op| !begun().any(|later| later.client == op.client && later.start_at > op.start_at);
+    let is_aside = |op: &Op| own.is_some_and(|own| own.client != op.client && picture.cards.contains(&own));
+    for get in begun().filter(|op| !op.kind.is_write() && succeeded(op, now) && is_latest(op) && is_aside(op))
+    {
+        let is_later = |put: &&Op| succeeded(get, put.start_at) && succeeded(put, now);
+        let has_card = picture.cards.contains(&get);
+        let detail = || format!("{} still has its card", get.id);
+        if reading.writes(&get.key).iter().any(is_later) {
+            checked.expect("an answer before a later put", !has_card, detail);
+        } else if reading.now.nodes[get.via.index()].state == NodeState::Down {
+            checked.expect("an answer of a node that is down", !has_card, detail);
+        } else if has_card {
+            checked.cases.insert("an answer that is still current");
+        }
+    }
+
+    let gets = picture.cards.iter().filter(|op| !op.kind.is_write());
+    let missed: Vec<&Op> = gets.flat_map(|get| reading.missed(get)).collect();
+    for named in picture.texts().filter_map(|text| Some(text.split_once("misses ")?.1)) {
+        let is_missed = |write: &&Op| value(write).map_or(named == "the delete", |value| shows(named, value));
+        checked
+            .expect("a missed write", missed.iter().any(is_missed), || format!("no answer misses {named:?}"));
+    }
+    for put in picture.cards.iter().filter(|op| op.kind.is_write() && succeeded(op, now)) {
+        let others: Vec<&str> =
+            reading.returned(put).into_iter().filter(|it| it != put).filter_map(value).collect();
+        let shows_others = |shown: &str| match others[..] {
+            [only] => shows(shown, only),
+            _ => shown == format!("{} siblings", others.len()),
+        };
+        let mut shown = picture.texts().filter_map(|text| match reading.last_write_wins() {
+            true => text.strip_prefix("ok, but ")?.strip_suffix(" wins"),
+            false => text.strip_prefix("ok, kept beside "),
+        });
+        if !others.is_empty() && own == Some(*put) {
+            // A card without room for a long value leaves it to the nodes.
+            let is_unnamed = |text: &str| {
+                others[0].len() > 14 && ["ok, as a sibling", "ok, but discarded"].contains(&text)
+            };
+            let is_told = shown.any(shows_others) || picture.texts().any(is_unnamed);
+            checked.expect("a put beside other values", is_told, || format!("{others:?}"));
+        }
+    }
+}
