@@ -21,10 +21,15 @@ pub(super) fn settled(page: &Browser) -> String {
     text(&page.execute(&format!("return {VIEW}.state.doc.toString()"), &[]))
 }
 
-/// Pastes over the whole text.
+/// Pastes over the whole text, once the picture has caught up.
 #[track_caller]
 pub(super) fn paste(page: &Browser, text: &str) {
     settled(page);
+    paste_at_once(page, text);
+}
+
+#[track_caller]
+fn paste_at_once(page: &Browser, text: &str) {
     page.textbox("Scenario").focus();
     page.execute(
         &format!("{VIEW}.dispatch({{ selection: {{ anchor: 0, head: {VIEW}.state.doc.length }} }})"),
@@ -234,10 +239,22 @@ fn a_heavy_scenario_gets_a_still_and_the_next_text_does_not_wait_for_it() {
     let heavy = "ringside = 1\n[cluster]\nnodes = 1000\nvnodes = 1024\n[[step]]\nput = { key = \"k\", value = \"v\" }\n# end";
     paste(page, heavy);
     page.button("Load the player").wait();
-    page.press("\n[[step]]\nworkload = { rate = 1000, keys = 1000, for = \"600s\" }");
-    paste(page, OWN);
+    let workload = "workload = { rate = 1000, keys = 1000, for = \"600s\" }";
+    let watch_heavy_run = "const [workload] = arguments, post = Worker.prototype.postMessage;
+      Worker.prototype.postMessage = function (trial) {
+        if (trial.text?.includes(workload)) {
+          globalThis.heavyRun ??= 'begun';
+          this.addEventListener('message', () => { globalThis.heavyRun = 'ended'; });
+        }
+        post.call(this, trial);
+      };";
+    page.execute(watch_heavy_run, &[workload.into()]);
+    paste(page, &format!("{heavy}\n[[step]]\n{workload}"));
+    page.wait_until("the heavy run has begun", "globalThis.heavyRun");
+    paste_at_once(page, OWN);
     wait_caption(page, "The put succeeded.");
     page.button("Load the player").wait_gone();
+    assert_eq!(page.execute("return heavyRun", &[]), "begun", "the heavy run is abandoned");
     page.assert_no_errors();
 }
 
