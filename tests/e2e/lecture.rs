@@ -81,6 +81,9 @@ fn a_drag_and_a_click_hit_their_places_on_the_enlarged_stage() {
         page.next_frame();
     };
     lecture();
+    let sharp = "[...document.querySelectorAll('.stage canvas')].every((canvas) =>
+        Math.abs(canvas.width - canvas.getBoundingClientRect().width * devicePixelRatio) < 2 && canvas.currentCSSZoom === 1)";
+    page.wait_until("the canvases are sharp, and enlarged without `zoom`", sharp);
     let grip = |node: &str| page.slider(&format!("Position of {node}"));
     let to = between(middle(&grip("A")), middle(&grip("B")), 0.5);
     Hand::Mouse.pull(page, middle(&grip("F")), to);

@@ -15,7 +15,7 @@ const RESTORED: &str = "contextrestored";
 pub(crate) struct Surface {
     canvas: HtmlCanvasElement,
     context: CanvasRenderingContext2d,
-    /// The size of the element, and its CSS zoom.
+    /// The size of the element, and the factor by which CSS enlarges it.
     size: Rc<Cell<(Size, f64)>>,
     /// The size and the device pixel ratio that the canvas has now.
     fitted: Rc<Cell<(Size, f64)>>,
@@ -85,10 +85,12 @@ impl Surface {
     }
 }
 
-/// The size and the CSS zoom of an element. Measured only when the size changes, since it forces a layout.
+/// The size of an element, and the factor by which CSS enlarges it. Measured only when the size changes, since it forces a layout.
 fn measure(canvas: &HtmlCanvasElement) -> (Size, f64) {
     let size = Size { width: f64::from(canvas.client_width()), height: f64::from(canvas.client_height()) };
-    (size, zoom(canvas))
+    // The width is in whole pixels, so the quotient is rounded. A smaller scale may be the start of an animation, and is ignored.
+    let scale = (canvas.get_bounding_client_rect().width() / size.width.max(1.0) * 10.0).round() / 10.0;
+    (size, if scale > 1.0 { scale.max(zoom(canvas)) } else { zoom(canvas) })
 }
 
 /// The CSS zoom of an element; 1 if the browser does not report it.
