@@ -50,6 +50,12 @@ impl Press {
         self.has_moved
     }
 
+    /// Whether it is on a key or a node, which it drags in any direction.
+    #[must_use]
+    pub const fn holds_grip(&self) -> bool {
+        matches!(self.release, Release::Move { .. })
+    }
+
     /// The key or node that it selects if it is released now: the one that it is on, unless it has moved.
     #[must_use]
     pub const fn selects(&self) -> Option<&Movable> {

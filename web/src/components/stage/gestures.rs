@@ -3,8 +3,12 @@
 use super::pointer::place_on;
 use crate::hooks::{Page, use_zoomed};
 use crate::state::{Mode, UiAction};
+use gloo_events::{EventListener, EventListenerOptions};
+use js_sys::Reflect;
 use ringside_player::{Intent, Press};
 use ringside_scene::{Grips, Movable, Point, Size, StageView};
+use std::cell::RefCell;
+use std::rc::Rc;
 use web_sys::Element;
 use yew::prelude::*;
 
@@ -43,6 +47,32 @@ fn send(page: &Page, intents: Vec<Intent>) {
     intents.into_iter().for_each(|intent| page.send(intent));
 }
 
+/// Keeps a finger that drags a key or a node from scrolling the page. WebKit ignores the `touch-action` of the handles, because
+/// their `svg` takes no pointer events. Yew's own listeners are passive, and so cannot prevent scrolling.
+#[hook]
+fn use_grip_without_scrolling(stage: &NodeRef, press: &Rc<RefCell<Option<(i32, Press)>>>) {
+    let press = Rc::clone(press);
+    use_effect_with(stage.clone(), move |stage| {
+        let options = EventListenerOptions::enable_prevent_default();
+        let listening = stage.get().map(|stage| {
+            EventListener::new_with_options(&stage, "touchmove", options, move |event| {
+                let holds_grip = press.borrow().as_ref().is_some_and(|(_, press)| press.holds_grip());
+                // A second finger pinches.
+                if holds_grip && event.cancelable() && fingers(event) == Some(1.0) {
+                    event.prevent_default();
+                }
+            })
+        });
+        move || drop(listening)
+    });
+}
+
+/// The number of fingers on the screen; `None` for an event that is no touch.
+fn fingers(event: &Event) -> Option<f64> {
+    let touches = Reflect::get(event, &"touches".into()).ok()?;
+    Reflect::get(&touches, &"length".into()).ok()?.as_f64()
+}
+
 #[hook]
 pub(super) fn use_gestures(page: &Page, stage: &NodeRef, room: Size) -> Gestures {
     // With the id of its pointer.
@@ -53,6 +83,7 @@ pub(super) fn use_gestures(page: &Page, stage: &NodeRef, room: Size) -> Gestures
     let generation = page.session().generation();
     let selected = (*selection).clone().filter(|(_, since)| *since == generation).map(|(what, _)| what);
     let is_zoomed = use_zoomed();
+    use_grip_without_scrolling(stage, &press);
     let place = {
         let stage = stage.clone();
         move |event: &PointerEvent| Some(place_on(&stage.cast()?, event))
