@@ -22,6 +22,9 @@ const showStep = (step) => {
   if (!content) return;
   for (const [index, part] of parts.entries()) part.replaceChildren(...content[index]);
   globalThis.ringsideStep = step;
+  const back = document.querySelector('#first [data-step="-1"]');
+  if (step === 0) back?.setAttribute("aria-disabled", "true");
+  else back?.removeAttribute("aria-disabled");
 };
 
 /** The stills are at the end of the document. @param {() => void} act */

@@ -4,7 +4,7 @@
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum StatusKind {
-    /// What a control did, or how a request ended.
+    /// What a control did, or how a request ended. The picture and its caption show the same.
     #[default]
     Plain,
     /// Something that could not be done or opened.
@@ -15,8 +15,10 @@ pub enum StatusKind {
     Stop,
     /// What Undo has taken back.
     Undone,
-    /// A notice that the run has been repeated, because a key or a node was moved.
+    /// A notice that the run has been repeated on another ring.
     Repeated,
+    /// Something that neither the picture nor its caption shows, such as why a key had no effect.
+    Notice,
 }
 
 /// What the last control did, or the last notable event while playing.
@@ -42,6 +44,14 @@ impl Status {
 
     pub(crate) fn text(&self) -> &str {
         &self.text
+    }
+
+    /// The text, if it tells something that neither the picture nor its caption shows. A warning has a place of its own.
+    pub(crate) fn unseen(&self) -> Option<&str> {
+        match self.kind {
+            StatusKind::Notice | StatusKind::Undone | StatusKind::Repeated => Some(&self.text),
+            StatusKind::Plain | StatusKind::Warning | StatusKind::Violation | StatusKind::Stop => None,
+        }
     }
 
     /// Joins two statuses into one line, which has the kind of the first. An empty status is left out.

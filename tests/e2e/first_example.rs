@@ -9,6 +9,7 @@ fn a_put_leaves_a_hint_for_a_crashed_replica_and_its_restart_delivers_it() {
     let page = &visit.page;
     visit.select_node("C", "up");
     page.button("Crash C").click();
+    page.status().wait_text("Time stands still; Play lets it go on.");
 
     visit.type_request("cart", "jam");
     page.button("Put").click();
@@ -23,9 +24,8 @@ fn a_put_leaves_a_hint_for_a_crashed_replica_and_its_restart_delivers_it() {
     assert!(ring.contains("C holds jam") && !ring.contains("keeps jam"), "{ring}");
 
     page.slider("R").set_value("1");
-    page.status().wait_text("No get has been made since C crashed.");
-    visit.picture("Ring").wait_text("C holds jam");
+    visit.picture("What if").wait_text("can be stale");
     page.button("Undo").click();
-    page.status().wait_text("Undone: R = 1. D replayed its hint");
+    page.status().wait_text("Undone: R = 1. In force again: R = 2. D replayed its hint");
     page.assert_no_errors();
 }

@@ -145,14 +145,34 @@ fn a_swipe_that_scrolls_cuts_nothing() {
 
 #[test]
 #[ignore = "needs dist/ and Chromium: cargo xtask test"]
+fn a_finger_drags_a_node_downwards_where_the_handles_touch_action_is_ignored() {
+    let visit = playground(Hand::Finger);
+    let page = &visit.page;
+    page.execute("document.querySelectorAll('.nodes').forEach((svg) => svg.style.touchAction = 'auto')", &[]);
+    let to = between(place(page, "A"), place(page, "B"), 0.5);
+    Hand::Finger.pull(page, place(page, "A"), to);
+    Hand::Finger.release(page, to);
+    page.status().wait_text("Replayed on the changed ring, as if A had always been at 20.");
+    page.assert_no_errors();
+}
+
+#[test]
+#[ignore = "needs dist/ and Chromium: cargo xtask test"]
 fn the_keyboard_cuts_nodes_off_and_heals() {
     let visit = Visit::to("");
     let page = &visit.page;
+    let off = || {
+        ["Step back", "Undo", "Start over"].map(|name| page.button(name).attribute("aria-disabled").is_some())
+    };
+    assert_eq!(off(), [true; 3]);
     for node in ["A", "E"] {
         page.button(&format!("Node {node}, up")).press(keys::ENTER);
         page.button(&format!("Cut off {node}")).press(keys::ENTER);
     }
     page.status().wait_text("A and E cannot reach the others.");
+    assert_eq!(off(), [false; 3]);
+    page.button("Node A, up").press(keys::ENTER);
+    page.get("group", "Actions of A").wait_text("On this side, requests are Bob’s.");
     page.button("Heal the partition").press(keys::ENTER);
     page.button("Heal the partition").wait_gone();
     page.assert_no_errors();

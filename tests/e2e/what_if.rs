@@ -120,7 +120,10 @@ fn after_a_fault_a_setting_applies_and_the_ring_stays_until_compare_is_pressed()
     page.button("Compare").click();
     page.status().wait_text("CAP: the same partition, two choices.");
     assert_eq!(page.accessibility_violations(), Vec::<String>::new());
-    page.button("Compare").click();
+    page.button("Compare").wait_gone();
+    let tabs = page.get("tablist", "View").eval("return this.scrollWidth - this.clientWidth");
+    assert_eq!(tabs, 0, "no tab is cut");
+    page.button("Back to your run").click();
     visit.picture("Ring");
     assert_eq!(sloppy.eval("return this.checked"), false);
     page.assert_no_errors();
@@ -141,13 +144,10 @@ fn the_stale_read_and_its_comparison_fit_a_phone_and_have_no_accessibility_viola
                 return words.scrollHeight <= words.clientHeight && (innerWidth > 899 || box('.meaning').bottom <= box('.transport').top)";
             assert_eq!(page.execute(clear, &[]), true, "{stage}, {size:?}: a text is cut");
             assert_eq!(page.accessibility_violations(), Vec::<String>::new(), "{stage}, {size:?}");
-            if page.button("Compare").exists() {
-                page.button("Compare").click();
-            } else {
-                visit.pop_up("More controls");
-                page.button("Compare").click();
+            if !page.button("Compare").exists() {
                 visit.pop_up("More controls");
             }
+            page.button("Compare").click();
         }
     }
     visit.pick("Rebalancing");

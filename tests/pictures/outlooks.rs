@@ -25,6 +25,11 @@ pub(crate) const RULES: &[Rule] = &[
         Some(said[0].parse() == Ok(replicas) && (is_too_few(config.reads()) || is_too_few(config.writes())))
     }),
     ("The root hashes of {} and {} match.", |s, said| Some(comparisons(s, said)?.contains(&true))),
+    ("Nodes {} and {} share no key.", |s, said| {
+        Some(
+            of_shared_keys(s, said, |sent, received| sent.is_empty() && received.is_empty())?.contains(&true),
+        )
+    }),
     ("The roots of {} and {} differ.", |s, said| Some(comparisons(s, said)?.contains(&false))),
     ("{} cannot reach the others.", |s, said| {
         let (now, side) = (&s.reading.now, nodes(s, said[0])?);
@@ -70,6 +75,11 @@ fn answered<'a>(s: &Subject<'a>, client: &str, outcome: OpOutcome) -> impl Itera
 
 /// For each root hash that has passed between two nodes, whether they held the same versions of the keys that they shared.
 fn comparisons(s: &Subject<'_>, names: &[&str]) -> Option<Vec<bool>> {
+    of_shared_keys(s, names, |sent, received| sent == received)
+}
+
+/// For each root hash that has passed between two nodes, whether `holds` for the writes that they stored of each key that they shared.
+fn of_shared_keys(s: &Subject<'_>, names: &[&str], holds: fn(&[&Op], &[&Op]) -> bool) -> Option<Vec<bool>> {
     let (run, pair) = (s.reading.run, [s.node(names[0])?, s.node(names[1])?]);
     let mut results = Vec::new();
     for sent in &run.trace().messages {
@@ -83,7 +93,7 @@ fn comparisons(s: &Subject<'_>, names: &[&str]) -> Option<Vec<bool>> {
         let (sender, receiver) = (Reading::at(run, sent.sent_at), Reading::at(run, arrival.position));
         let keys = run.trace().ops.iter().map(|op| &op.key);
         let mut shared = keys.filter(|key| pair.iter().all(|node| receiver.replicas(key).contains(node)));
-        results.push(shared.all(|key| sender.stored(from, key) == receiver.stored(to, key)));
+        results.push(shared.all(|key| holds(&sender.stored(from, key), &receiver.stored(to, key))));
     }
     Some(results)
 }

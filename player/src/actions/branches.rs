@@ -1,5 +1,6 @@
 //! The controls of branches: start over, choose, rename, copy and remove.
 
+use super::seek::{self, Seek};
 use super::{challenge, guide};
 use crate::activity::Activity;
 use crate::activity::answers::Answer;
@@ -22,8 +23,8 @@ pub(crate) fn start_over(deck: &mut Deck) {
 pub(super) fn reset(deck: &mut Deck, activity: &mut Activity) -> Result<(), Refusal> {
     deck.end_comparison();
     // The file of a shared link has the ring and the added nodes of whoever shared it, so the built-in file replaces it.
-    if let Some(original) = deck.run.name().filter(|_| deck.run.is_preloaded()).and_then(builtin) {
-        deck.run.set_file(ScenarioFile::parse(original).expect("built-in files are valid"));
+    if let Some(original) = playgrounds_file(&deck.run) {
+        deck.run.set_file(original);
     }
     start_over(deck);
     deck.stage.show(Picture::Run);
@@ -47,17 +48,36 @@ pub(super) fn reset(deck: &mut Deck, activity: &mut Activity) -> Result<(), Refu
     Ok(())
 }
 
+/// Whether the playground shows the first step of its opening as it was built, so that [`reset`] would change nothing.
+pub(crate) fn is_reset(deck: &Deck, activity: &Activity) -> bool {
+    let Deck { run, stage, .. } = deck;
+    activity.is_opening(deck)
+        && activity.is_playground(run)
+        && run.recording().acts().is_empty()
+        && stage.shows_run()
+        && stage.view().is_none()
+        && stage.key_text(run) == run.first_key()
+        && !seek::has_effect(deck, activity, Seek::Back(None))
+        && playgrounds_file(run).as_ref() == Some(run.recording().file())
+}
+
+/// The built-in file of the playground; `None` for any other run.
+fn playgrounds_file(run: &Run) -> Option<ScenarioFile> {
+    let text = run.name().filter(|_| run.is_preloaded()).and_then(builtin)?;
+    Some(ScenarioFile::parse(text).expect("built-in files are valid"))
+}
+
 /// Switches to another branch, at the position where it was left.
 pub(crate) fn choose(deck: &mut Deck, id: u32) {
     if let Some(said) = deck.change_run(|run| run.choose(id)) {
         deck.playback.stop();
-        deck.playback.say(said);
+        deck.playback.notify(said);
     }
 }
 
 pub(crate) fn rename(deck: &mut Deck, id: u32, name: &str) {
     if let Some(said) = deck.run.rename(id, name) {
-        deck.playback.say(said);
+        deck.playback.notify(said);
     }
 }
 
@@ -65,7 +85,7 @@ pub(crate) fn rename(deck: &mut Deck, id: u32, name: &str) {
 pub(crate) fn remove(deck: &mut Deck, id: u32) {
     let before = deck.run.generation();
     if let Some(said) = deck.change_run(|run| run.remove(id)) {
-        deck.playback.say(said);
+        deck.playback.notify(said);
     }
     if deck.run.generation() != before {
         deck.playback.stop();
@@ -75,5 +95,5 @@ pub(crate) fn remove(deck: &mut Deck, id: u32) {
 /// Switches to a copy of the current branch, at the same position.
 pub(crate) fn copy(deck: &mut Deck) {
     let said = deck.change_run(Run::copy);
-    deck.playback.say(said);
+    deck.playback.notify(said);
 }

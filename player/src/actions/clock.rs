@@ -83,6 +83,18 @@ pub(crate) fn step_story(deck: &mut Deck, activity: &mut Activity, direction: Di
     }
 }
 
+/// Whether [`step_story`] would show another step.
+pub(super) fn has_step(deck: &Deck, activity: &Activity, direction: Direction) -> bool {
+    let is_forward = direction == Direction::Forward;
+    if let Some((comparison, Progress { stop, elapsed, .. })) = deck.stage.compared_progress(&deck.run) {
+        if is_forward { stop < comparison.last() } else { stop > 0 || elapsed > 0.0 }
+    } else if let Some(stop) = activity.tokens_stop(deck) {
+        if is_forward { tokens_at(stop + 1) != tokens_at(stop) } else { stop > 0 }
+    } else {
+        deck.playback.has_step(&deck.run, direction, deck.run.origin())
+    }
+}
+
 /// Pauses at a place on the timeline, in chapters from position `origin` on.
 pub(crate) fn scrub(deck: &mut Deck, activity: &mut Activity, origin: u64, reached: f64) {
     if deck.stage.comparison().is_some() {

@@ -11,13 +11,13 @@ use crate::refusal::Refusal;
 use crate::scenes::Scenes;
 use crate::stage::sliders::Quorum;
 use ringside_scene::StageView;
-use ringside_scene::compare::{Comparison, is_after_fault};
+use ringside_scene::compare::{Comparison, has_trouble};
 use ringside_sim::{Act, ConfigChange};
 
 /// How the stage shows the effect of a changed setting.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Response {
-    /// The setting applies, and the stage stays as it is. After a fault, the playground's caption tells what it would have changed.
+    /// The setting applies, and the stage stays as it is. The playground's caption tells what it would have changed.
     Stay,
     /// The setting applies, and the stage shows its worst case.
     WorstCase,
@@ -28,19 +28,19 @@ enum Response {
 impl Response {
     fn of(deck: &Deck, activity: &Activity) -> Self {
         let Deck { run, stage, .. } = deck;
-        // After a fault, the playground goes on showing the run, unless the visitor is looking at the worst case already: that visitor
-        // asks about the settings, and not about the faults.
-        let keeps_faults = || {
+        // Under a fault, or after a request that failed or was stale, the playground goes on showing the run. A visitor who is looking
+        // at the worst case already asks about the settings, and not about that run.
+        let keeps_run = || {
             activity.is_playground(run)
                 && !Scenes::of(deck, activity).shows_worst_case()
-                && is_after_fault(run.recording(), run.position())
+                && has_trouble(run.recording(), run.position())
         };
         if stage.comparison().is_some() {
             Self::RightSide
         } else if stage.shows_guarantees()
             || stage.view() == Some(StageView::QUORUM)
             || !activity.plays_out(run)
-            || keeps_faults()
+            || keeps_run()
         {
             Self::Stay
         } else {

@@ -72,7 +72,7 @@ pub(crate) fn set_nodes(deck: &mut Deck, nodes: u32) {
         1 => said.push_str(" 1 step was left out because it does not fit the new ring."),
         more => said.push_str(&format!(" {more} steps were left out because they do not fit the new ring.")),
     }
-    deck.playback.say(said);
+    deck.playback.notify(said);
 }
 
 /// Gives each node this many hashed tokens. They replace fixed partitions and placed tokens.
@@ -84,7 +84,7 @@ pub(crate) fn set_vnodes(deck: &mut Deck, vnodes: u32) {
     }
     let file = file.with_scenario(next_scenario(&deck.run)).with_vnodes(vnodes);
     let kept = deck.restart(plural::count(vnodes, "virtual node"), Recording::open(file, Vec::new()));
-    deck.playback.say(format!("A new run with {} per node{kept}.", plural::count(vnodes, "token")));
+    deck.playback.notify(format!("A new run with {} per node{kept}.", plural::count(vnodes, "token")));
 }
 
 /// As [`set_vnodes`], and goes to the stop of the lesson with this index.
@@ -99,7 +99,7 @@ pub(crate) fn set_seed(deck: &mut Deck, seed: u64) {
     let mut scenario = next_scenario(&deck.run);
     scenario.setup.seed = seed;
     let kept = deck.restart(format!("seed {seed}"), recording_of(&deck.run, scenario));
-    deck.playback.say(format!("A new run with seed {seed}{kept}."));
+    deck.playback.notify(format!("A new run with seed {seed}{kept}."));
 }
 
 /// Changes a setting that is fixed for a whole run. The status calls the setting `name`, and its new value `word`.
@@ -121,13 +121,13 @@ fn restart_from(deck: &mut Deck, name: &str, word: &str, file: ScenarioFile) {
     if nodes > most as usize {
         return deck
             .playback
-            .say(format!("Each node needs a partition: {most} are too few for {nodes} nodes."));
+            .notify(format!("Each node needs a partition: {most} are too few for {nodes} nodes."));
     }
     let is_unchanged = *file.setup() == next_scenario(&deck.run).setup
         && file.ring_options() == deck.run.recording().file().ring_options();
     if !is_unchanged {
         let kept = deck.restart(word.to_owned(), Recording::open(file, Vec::new()));
-        deck.playback.say(format!("A new run with {name}: {word}{kept}."));
+        deck.playback.notify(format!("A new run with {name}: {word}{kept}."));
     }
 }
 

@@ -3,14 +3,14 @@
 use super::checkpoint::Checkpoint;
 use super::turn;
 use crate::activity::Activity;
-use crate::activity::guide::{REPEATED, running_experiment};
+use crate::activity::guide::REPEATED;
 use crate::deck::Deck;
 use crate::playback::To;
 use crate::refusal::Refusal;
 use crate::stage::sketch::{name_of, with_moved};
 use crate::status::{Status, StatusKind};
 use ringside_core::ring::Placement;
-use ringside_scene::{Experiment, Movable, Performed, instructive_salt};
+use ringside_scene::{Experiment, Movable, Performed, instructive_salt, text};
 use ringside_sim::{Act, Recording, ScenarioFile, Setup, plural};
 
 /// The number of keys in [`Experiment::Balance`]. With this many, each node's keys follow its share of the ring.
@@ -53,6 +53,16 @@ impl RingChange {
             }
         })
     }
+
+    /// The sentence that leads the caption after the change. Without it, a drag looks as if data had moved at once.
+    fn notice(&self, file: &ScenarioFile) -> Result<String, String> {
+        /// The most letters of a key's or a node's name.
+        const LETTERS: usize = 16;
+        let Self::Move(what, position) = self else { return Ok(REPEATED.to_owned()) };
+        let name = text::clipped(name_of(file, what)?, LETTERS);
+        let position = file.ring_options().number(*position);
+        Ok(format!("Replayed on the changed ring, as if {name} had always been at {position}."))
+    }
 }
 
 /// Repeats the run on the changed ring. After a `continued` move of the same control, the run from before that move is repeated, so that
@@ -64,6 +74,7 @@ pub(super) fn change(
     continued: Option<&Checkpoint>,
 ) -> Result<(), Refusal> {
     let (name, file) = change.applied_to(deck.run.recording().file()).map_err(Refusal::new)?;
+    let said = change.notice(&file).map_err(Refusal::new)?;
     if let Some(before) = continued {
         before.rewind(deck, activity)?;
     }
@@ -73,17 +84,15 @@ pub(super) fn change(
         .run_until(|run| run.recording().acts().last().is_none_or(|last| last.after < run.recording().len()));
     // An experiment chose its faults for the key's replicas, so it no longer makes its point once a key or a node has moved.
     let is_move = matches!(change, RingChange::Move(..));
-    let ended = running_experiment(deck).filter(|_| is_move);
     let recording = deck.run.recording();
+    let has_own_story = activity.is_playground(&deck.run) && !recording.acts().is_empty();
     let keeps = |position, act: &Act| !(is_move && is_of_experiment(recording, position, act));
     let repeated = recording
         .repeated_on(file, u64::MAX, &keeps)
         .map_err(|why| Refusal::because("The ring stays as it is", format!("on the other one, {why}")))?;
     switch_ring(deck, name, repeated);
-    if let Some(experiment) = ended {
-        deck.playback.warn(format!("“{}” has ended, since the ring has changed.", experiment.kind().label()));
-    } else if is_move {
-        deck.playback.prepend_status(Status::new(StatusKind::Repeated, REPEATED));
+    if is_move || has_own_story {
+        deck.playback.set_status(Status::new(StatusKind::Repeated, said));
     }
     Ok(())
 }

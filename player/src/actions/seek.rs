@@ -68,6 +68,21 @@ impl Seek {
     }
 }
 
+/// Whether a seek would do anything. Only steps and the jump to the start are examined; any other seek counts as possible.
+#[expect(clippy::wildcard_enum_match_arm, reason = "the other seeks say why they do nothing")]
+pub(crate) fn has_effect(deck: &Deck, activity: &Activity, seek: Seek) -> bool {
+    // A seek also stops the clock, and ends a picture that stands in for the run.
+    if deck.playback.playing() || deck.stage.stands_in_for_run() {
+        return true;
+    }
+    match seek {
+        Seek::Back(None) => clock::has_step(deck, activity, Direction::Back),
+        Seek::Forward(None) => clock::has_step(deck, activity, Direction::Forward),
+        Seek::Back(Some(_)) | Seek::Start => deck.run.position() > 0 || deck.run.now() > 0.0,
+        _ => true,
+    }
+}
+
 pub(crate) fn seek(deck: &mut Deck, activity: &mut Activity, seek: Seek, motion: Motion) {
     if seek == Seek::Play && deck.run.is_scripted() {
         // An embed has no tabs, so Play is the only way to drop a picked view and follow the story again.

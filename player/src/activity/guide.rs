@@ -17,7 +17,7 @@ const TOKENS: [u32; 3] = [1, 8, 64];
 const LEAST_REST: f64 = 2_600.0;
 /// The same for a stop of the experiment on balance, which also has bars and a curve to look at.
 const LEAST_REST_AT_TOKENS: f64 = LEAST_REST * 3.0;
-/// The notice after a key or a node was moved. Without it, a drag looks as if data had moved at once.
+/// The notice after the run was repeated on another ring.
 pub(crate) const REPEATED: &str = "Replayed on the changed ring.";
 
 /// What is being shown step by step. During a *tour*, the guide takes the next step by itself, after a rest at each.

@@ -17,7 +17,7 @@ impl Deck {
     /// As [`Deck::act`], but an impossible action only leaves its reason on the status line.
     pub(crate) fn act_or_say(&mut self, act: Act) {
         if let Err(refusal) = self.act(act) {
-            self.playback.say(refusal.reason());
+            self.playback.notify(refusal.reason());
         }
     }
 

@@ -1,6 +1,7 @@
 //! Undo, and the rule that a refusal changes nothing. Both return to what was noted before an action.
 
 pub(crate) mod bookmark;
+mod replaced;
 
 use crate::actions::checkpoint::Checkpoint;
 use crate::actions::restarts::Restart;
@@ -15,6 +16,7 @@ use crate::run::{Run, label};
 use crate::stage::sliders::Quorum;
 use crate::status::{Status, StatusKind};
 use bookmark::Bookmark;
+use replaced::AtStake;
 use ringside_scene::{Movable, StageView};
 use ringside_sim::Recording;
 use ringside_sim::challenge::Tunable;
@@ -30,6 +32,8 @@ pub(crate) struct History {
     entries: Vec<Entry>,
     /// The control that the last action moved, while a further move of it counts as the same action.
     moving: OfRecording<Option<MovedControl>>,
+    /// What the last action has replaced of the visitor's run or settings, until the visitor moves on.
+    replaced: OfRecording<Option<String>>,
 }
 
 /// The state before an action.
@@ -91,9 +95,22 @@ impl Digest {
 }
 
 impl History {
-    /// Makes the next move of a control an action of its own.
+    /// Notes that the visitor has moved on from the last action. The next move of a control is an action of its own.
     pub(crate) fn end_move(&mut self) {
         self.moving = OfRecording::default();
+        self.replaced = OfRecording::default();
+    }
+
+    /// The sentence about what the last action has replaced of the visitor's run or settings.
+    pub(crate) fn replaced(&self, deck: &Deck) -> Option<&str> {
+        self.replaced.get(deck)?.as_deref()
+    }
+
+    /// Whether [`History::undo`] has something to take back.
+    pub(crate) fn can_undo(&self, deck: &Deck, activity: &Activity) -> bool {
+        !self.entries.is_empty()
+            || deck.stage.comparison().is_some()
+            || has_visitors_actions(deck, activity) && deck.run.can_undo()
     }
 
     fn moving(&self, deck: &Deck) -> Option<MovedControl> {
@@ -141,6 +158,7 @@ impl History {
         let bookmark = Bookmark::of(deck, activity);
         let checkpoint = Checkpoint::of(deck, activity, other);
         let fixed_label = fixed_label(deck.run.recording(), &action);
+        let at_stake = AtStake::in_action(&action);
         let branch = deck.run.branch().id;
         let before = Digest::of(deck, other);
         let continued = self.entries.last_mut().filter(|_| continues);
@@ -150,8 +168,10 @@ impl History {
             return Ok(());
         }
         let label = fixed_label.unwrap_or_else(|| label_of_result(&deck.run, activity, branch));
+        let first = continued.as_ref().map_or(&bookmark, |entry| &entry.bookmark);
+        self.replaced = OfRecording::new(deck, at_stake.lost(first, deck.run.recording()));
         match continued {
-            Some(last) => last.label = label,
+            Some(last) => last.label = format!("{label}, and the moves before it"),
             None => self.entries.push(Entry { label, bookmark, checkpoint: Some(checkpoint) }),
         }
         self.entries.drain(..self.entries.len().saturating_sub(MOST_ENTRIES));
@@ -171,13 +191,21 @@ impl History {
         let Some(Entry { label, bookmark, checkpoint }) = self.entries.last() else {
             return undo_from_link(deck, activity);
         };
+        let settings = deck.stage.tuned_config(&deck.run);
+        let compared = deck.stage.comparison().is_some();
         if let Some(checkpoint) = checkpoint {
             checkpoint.rewind(deck, activity)?;
             restage(deck, activity, bookmark)?;
         } else {
             self.reopen(deck, activity, bookmark, motion)?;
         }
-        deck.playback.set_status(Status::new(StatusKind::Undone, format!("Undone: {label}.")));
+        let mut said = Status::new(StatusKind::Undone, format!("Undone: {label}."));
+        // In a comparison, the controls show the right side's settings, which are not in force.
+        if !compared && deck.stage.comparison().is_none() {
+            let restored = replaced::restored(&settings, &deck.stage.tuned_config(&deck.run));
+            said = said.followed_by(Status::plain(restored));
+        }
+        deck.playback.set_status(said);
         self.entries.pop();
         Ok(())
     }
@@ -200,16 +228,19 @@ fn undo_from_link(deck: &mut Deck, activity: &Activity) -> Result<(), Refusal> {
         "Undone: Compare.".to_owned()
     } else {
         deck.playback.halt();
-        // The manual actions of the opening and of a challenge are not the visitor's.
-        let is_attempt = activity.challenge().is_some_and(|challenge| challenge.is_attempt(&deck.run));
-        let is_visitors = !activity.is_opening(deck) && !is_attempt;
-        is_visitors
+        has_visitors_actions(deck, activity)
             .then(|| deck.change_run(Run::undo))
             .flatten()
             .ok_or_else(|| Refusal::new(NOTHING_TO_UNDO))?
     };
     deck.playback.set_status(Status::new(StatusKind::Undone, said));
     Ok(())
+}
+
+/// Whether the run's manual actions are the visitor's. Those of the opening and of a challenge are not.
+fn has_visitors_actions(deck: &Deck, activity: &Activity) -> bool {
+    let is_attempt = activity.challenge().is_some_and(|challenge| challenge.is_attempt(&deck.run));
+    !activity.is_opening(deck) && !is_attempt
 }
 
 /// Shows what the stage showed before an action. A tab that was picked since then stays. So does a typed key, except in the

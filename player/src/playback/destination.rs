@@ -79,7 +79,7 @@ impl Playback {
                     // The next search begins where this one ended.
                     *from = run.recording().len();
                     self.go_to(run, *from);
-                    self.say(format!("No {} follows: this is the end of the run.", unit.name()));
+                    self.notify(format!("No {} follows: this is the end of the run.", unit.name()));
                 }
             },
             To::End if is_there => self.stop_at_end(run),
@@ -89,13 +89,13 @@ impl Playback {
                 let end = run.recording().ended();
                 run.move_to(run.position(), end.min(*time).as_micros() as f64);
                 if is_there && end < *time {
-                    self.say(format!("Nothing happens after {end}: this is the end of the run."));
+                    self.notify(format!("Nothing happens after {end}: this is the end of the run."));
                 }
             }
         }
         if !is_there {
             self.destination = Some(to);
-            self.say(to.progress(run));
+            self.notify(to.progress(run));
         }
     }
 }

@@ -153,6 +153,11 @@ impl Playback {
         self.status = Status::plain(text);
     }
 
+    /// Reports something that neither the picture nor its caption shows.
+    pub(crate) fn notify(&mut self, text: impl Into<String>) {
+        self.status = Status::new(StatusKind::Notice, text);
+    }
+
     pub(crate) fn warn(&mut self, text: impl Into<String>) {
         self.status = Status::new(StatusKind::Warning, text);
     }

@@ -21,11 +21,7 @@ impl Playback {
         self.halt();
         let is_forward = direction == Direction::Forward;
         let from = self.waypoint(run);
-        let next = |run: &Run| {
-            let stops: Vec<Spot> = run.spots().iter().copied().flatten().collect();
-            let to = run.story().step(run.recording(), from, is_forward, &stops);
-            to.filter(|to| is_forward || to.spot().position + 1 >= origin)
-        };
+        let next = |run: &Run| next_step(run, from, direction, origin);
         for _ in 0..SLICES {
             if !is_forward || next(run).is_some() || !self.run_a_slice(run) {
                 break;
@@ -33,10 +29,16 @@ impl Playback {
         }
         match next(run) {
             Some(to) => self.go_to_waypoint(run, to),
-            None if !is_forward => self.say("This is the beginning of the story."),
-            None if run.is_complete() => self.say("This is the end of the story."),
+            None if !is_forward => self.notify("This is the beginning of the story."),
+            None if run.is_complete() => self.notify("This is the end of the story."),
             None => self.go_to(run, u64::MAX),
         }
+    }
+
+    /// Whether [`Playback::step_story`] would move the clock.
+    pub(crate) fn has_step(&self, run: &Run, direction: Direction, origin: u64) -> bool {
+        direction == Direction::Forward && !run.is_complete()
+            || next_step(run, self.waypoint(run), direction, origin).is_some()
     }
 
     /// Pauses at a waypoint of the run.
@@ -70,4 +72,12 @@ impl Playback {
     pub(crate) fn waypoint(&self, run: &Run) -> Waypoint {
         self.narrated_step(run).unwrap_or_else(|| Waypoint::at(run.spot()))
     }
+}
+
+/// The waypoint beside `from` in the story that begins at position `origin`, as far as the run is simulated.
+fn next_step(run: &Run, from: Waypoint, direction: Direction, origin: u64) -> Option<Waypoint> {
+    let is_forward = direction == Direction::Forward;
+    let stops: Vec<Spot> = run.spots().iter().copied().flatten().collect();
+    let to = run.story().step(run.recording(), from, is_forward, &stops);
+    to.filter(|to| is_forward || to.spot().position + 1 >= origin)
 }

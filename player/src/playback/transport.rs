@@ -27,7 +27,7 @@ impl Playback {
         }
         let passes_end = run.at_end() && !run.is_scripted();
         if passes_end && !run.go_beyond(BEYOND) {
-            return self.say("This is the end of the run: there is nothing left to play.");
+            return self.notify("This is the end of the run: there is nothing left to play.");
         }
         // An experiment that was paused goes on to its outcome.
         self.aim.take_if(|aim| !matches!(aim.outcome, Outcome::Reached(_)));
@@ -36,11 +36,12 @@ impl Playback {
         self.use_normal_pace();
         self.restart_pace_after_caption(run);
         self.beyond |= passes_end;
-        self.say(if passes_end {
-            "Playing past the end of the run: nodes still gossip and compare their data."
+        // While the cluster has something to notice, the captions tell what goes on.
+        if passes_end && !run.has_unnoticed_change() {
+            self.notify("Playing past the end of the run: nodes still gossip and compare their data.");
         } else {
-            "Playing."
-        });
+            self.say("Playing.");
+        }
     }
 
     /// Stops the clock where it stands.
@@ -82,7 +83,7 @@ impl Playback {
         } else if at_end && run.is_complete() && !(self.beyond && run.go_beyond(BEYOND)) {
             self.halt();
             let over = format!("The run is over at {}: nothing is left to happen.", run.time());
-            self.say(standstill(run).map_or(over, str::to_owned));
+            self.report_end(run, &over);
         }
         Advance::Moved
     }
@@ -115,7 +116,7 @@ impl Playback {
         }
         match next(run) {
             Some(to) => self.step_to(run, to),
-            None if run.at_end() => self.say("This is the end of the run."),
+            None if run.at_end() => self.notify("This is the end of the run."),
             None => self.head_for(run, To::Next(unit, position)),
         }
     }
@@ -126,7 +127,7 @@ impl Playback {
         match unit.back(run.recording().trace(), position) {
             Some(to) => self.step_to(run, to),
             None if position == 0 && run.now() <= 0.0 => {
-                self.say("This is the beginning: nothing has happened yet.");
+                self.notify("This is the beginning: nothing has happened yet.");
             }
             None => self.go_to_start(run),
         }
@@ -145,7 +146,15 @@ impl Playback {
         } else {
             "The run is over."
         };
-        self.say(standstill(run).unwrap_or(over));
+        self.report_end(run, over);
+    }
+
+    /// Says what the run waits for at the end of its story, or else `over`.
+    fn report_end(&mut self, run: &Run, over: &str) {
+        match standstill(run) {
+            Some(awaited) => self.notify(awaited),
+            None => self.say(over),
+        }
     }
 
     /// Stops the clock where `position` events have happened, or at the last simulated event if there are fewer.

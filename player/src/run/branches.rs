@@ -80,19 +80,28 @@ impl Run {
         self.next_generation();
     }
 
+    /// Whether [`Run::undo`] has something to take back.
+    pub(crate) fn can_undo(&self) -> bool {
+        self.fork_to_undo().is_some() || !self.recording().acts().is_empty()
+    }
+
+    /// The parent of the current branch with its index, if neither has changed since the fork.
+    fn fork_to_undo(&self) -> Option<(Parent, usize)> {
+        let parent = self.branch().parent.filter(|parent| parent.acts == self.recording().acts().len())?;
+        let at = self.index(parent.id).filter(|at| self.branches[*at].changes == parent.changes)?;
+        Some((parent, at))
+    }
+
     /// Takes back the last manual action or the last fork; `None` if there is neither.
     pub(crate) fn undo(&mut self) -> Option<String> {
-        let branch = self.branch();
-        let acts = branch.recording.acts().len();
-        if let Some(parent) = branch.parent.filter(|parent| parent.acts == acts)
-            && let Some(at) = self.index(parent.id).filter(|at| self.branches[*at].changes == parent.changes)
-        {
+        if let Some((parent, at)) = self.fork_to_undo() {
             let gone = self.branches.remove(self.current);
             self.current = at - usize::from(at > self.current);
             self.generation += 1;
             self.move_to(parent.position, parent.now);
             return Some(format!("Undone: {}.", gone.name));
         }
+        let branch = self.branch();
         let acts = branch.recording.acts();
         let ends = acts.last().map_or(0, |last| last.after + 1);
         // An experiment that was opened from a link has no branch of its own, so undo all its actions together.

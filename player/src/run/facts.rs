@@ -1,11 +1,11 @@
 //! What the controls need to know about a run and the clock's place in it.
 
 use super::Run;
-use ringside_core::{NodeId, RequestId};
+use ringside_core::{Detector, NodeId, RequestId};
 use ringside_scene::{Selection, Thing};
 use ringside_sim::names::node_name;
 use ringside_sim::share::link::Place;
-use ringside_sim::{Act, Deed, MessageId, NodeState, What};
+use ringside_sim::{Act, Deed, MessageId, NodeSnapshot, NodeState, What};
 
 /// Simulating more events than this takes noticeably long.
 const NOTICED: u64 = 2_000;
@@ -98,6 +98,25 @@ impl Run {
             Some(joiner) => setup.name(joiner).to_owned(),
             None => (0..).map(node_name).find(|name| !setup.names.contains(name)).unwrap_or_default(),
         }
+    }
+
+    /// Whether gossip has yet to show a node that another one is gone, or is back, where the clock stands.
+    pub(crate) fn has_unnoticed_change(&self) -> bool {
+        /// The most nodes whose beliefs are examined. Each has one about every other node, so more would cost a frame.
+        const MOST_OBSERVERS: usize = 32;
+        let now = self.snapshot();
+        let detects = now.config.failure_detector != Detector::Off;
+        let members = || now.nodes.iter().filter(|node| now.plan.has(node.id));
+        let has_yet_to_notice = |observer: &NodeSnapshot| {
+            let Some(mind) = &observer.mind else { return false };
+            members().filter(|peer| peer.id != observer.id).any(|peer| {
+                let is_used = mind.detector.believes_up(now.at, peer.id) && !mind.detector.avoids(peer.id);
+                let is_gone = !peer.runs() || now.side(peer.id) != now.side(observer.id);
+                if is_gone { is_used && detects } else { !is_used && now.reachable(observer.id, peer.id) }
+            })
+        };
+        now.config.gossip.is_some()
+            && members().filter(|node| node.runs()).take(MOST_OBSERVERS).any(has_yet_to_notice)
     }
 
     /// Whether a node is outside the cluster where the clock stands: it has left, or has not joined yet.

@@ -165,11 +165,9 @@ impl<'a> Scenes<'a> {
         if let Some(compared) = self.pair(|pair| pair.caption(view)) {
             return compared;
         }
-        let is_home = self.is_playground()
-            && self.deck.stage.shows_run()
-            && view == StageView::home(self.deck.run.recording().setup());
+        let is_playgrounds_run = self.is_playground() && self.deck.stage.shows_run();
         self.now(selection, |scene| {
-            if is_home {
+            if is_playgrounds_run {
                 playground::caption(self.deck, self.activity, scene, view)
             } else {
                 view.caption(scene)

@@ -30,8 +30,26 @@ pub(super) fn keys_put(run: &Run, position: u64) -> Vec<Key> {
     keys
 }
 
-/// The caption of the ring, which may tell of the opening, of the effect of a setting, or of a new client.
+/// The caption of a view of the run. In a view of the nodes' doings, it ends by saying that the cluster waits for the clock.
 pub(super) fn caption(deck: &Deck, activity: &Activity, scene: &Scene<'_>, view: StageView) -> Sentence {
+    let is_home = view == StageView::home(deck.run.recording().setup());
+    let caption = if is_home { home_caption(deck, activity, scene, view) } else { view.caption(scene) };
+    let follows_nodes = is_home || [StageView::SEQUENCE, StageView::GOSSIP].contains(&view);
+    if follows_nodes && scene.step().is_none() && waits_for_play(deck) {
+        return caption.and("Time stands still; Play lets it go on.");
+    }
+    caption
+}
+
+/// Whether the clock rests after the visitor's last action, while the cluster has yet to notice something.
+fn waits_for_play(deck: &Deck) -> bool {
+    let Deck { run, playback, .. } = deck;
+    let is_after_last_action = run.recording().acts().last().is_none_or(|last| last.after < run.position());
+    !playback.playing() && is_after_last_action && run.has_unnoticed_change()
+}
+
+/// The caption of the ring, which may tell of the opening, of the effect of a setting, or of a new client.
+fn home_caption(deck: &Deck, activity: &Activity, scene: &Scene<'_>, view: StageView) -> Sentence {
     let introduction = || deck.run.is_preloaded().then(|| Opening::introduction(scene)).flatten();
     let hindsight = || scene.step().is_none().then(|| deck.run.hindsight(scene.beat().position())).flatten();
     activity.invitation(deck).or_else(introduction).or_else(hindsight).unwrap_or_else(|| {

@@ -1,6 +1,8 @@
 //! What a host reads of the visitor's activity: the playground's guide, the workbench, a lesson, a topic or a challenge.
 
 use super::Session;
+use crate::actions::branches;
+use crate::actions::seek::{self, Seek};
 use crate::activity::answers::Answers;
 use crate::activity::challenge::ChallengeState;
 use crate::activity::lesson_step::{self, LessonStep, Reader};
@@ -28,6 +30,21 @@ impl Session {
         self.activity.has_next(&self.deck)
     }
 
+    /// Whether a seek would do anything. Only steps and the jump to the start are examined; any other seek counts as possible.
+    pub fn can_seek(&self, seek: Seek) -> bool {
+        seek::has_effect(&self.deck, &self.activity, seek)
+    }
+
+    /// Whether [`Intent::Undo`](crate::Intent::Undo) has something to take back.
+    pub fn can_undo(&self) -> bool {
+        self.history.can_undo(&self.deck, &self.activity)
+    }
+
+    /// Whether [`Action::StartOver`](crate::Action::StartOver) may change anything. It cannot at the playground's first picture.
+    pub fn can_start_over(&self) -> bool {
+        !branches::is_reset(&self.deck, &self.activity)
+    }
+
     /// The number of stops that the running experiment has reached, and the number of all its stops.
     pub fn experiment_progress(&self) -> Option<(usize, usize)> {
         self.activity.experiment_progress(&self.deck)
@@ -46,6 +63,13 @@ impl Session {
     /// A sentence about what was done first to prepare the last action. For an experiment, it is shown up to the first stop.
     pub fn prelude(&self) -> Option<&'static str> {
         self.activity.prelude(&self.deck)
+    }
+
+    /// What leads the playground's caption: a status that the picture does not show, or what the last action has replaced of the
+    /// visitor's run or settings, or else the [prelude](Session::prelude).
+    pub fn notice(&self) -> Option<&str> {
+        let status = self.deck.playback.status().unseen();
+        status.or_else(|| self.history.replaced(&self.deck)).or_else(|| self.prelude())
     }
 
     /// Whether the visitor is in the workbench.

@@ -81,7 +81,7 @@ impl Session {
             Intent::Apply(acts, setup) => history.all_or_nothing(deck, activity, |_, deck, _| {
                 deck.on_both_sides(|deck| deck.apply(acts, setup.map(|setup| *setup)).map_err(Refusal::new))
             })?,
-            Intent::Say(status) => deck.playback.say(status),
+            Intent::Say(status) => deck.playback.notify(status),
             Intent::Warn(warning) => {
                 clock::pause_at_outcome(deck, activity);
                 deck.playback.warn(warning);

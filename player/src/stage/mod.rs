@@ -97,13 +97,18 @@ impl Stage {
         }
     }
 
-    /// Ends a picture that stands in for the run only until the clock moves.
-    pub(crate) fn return_to_run(&mut self) {
+    /// Whether the picture stands in for the run only until the clock moves.
+    pub(crate) const fn stands_in_for_run(&self) -> bool {
         match self.picture {
-            Picture::Still(_) | Picture::Lookup | Picture::WorstCase | Picture::Dragging(_) => {
-                self.show(Picture::Run);
-            }
-            Picture::Run | Picture::Compared(_) | Picture::Guarantees => {}
+            Picture::Still(_) | Picture::Lookup | Picture::WorstCase | Picture::Dragging(_) => true,
+            Picture::Run | Picture::Compared(_) | Picture::Guarantees => false,
+        }
+    }
+
+    /// Ends a picture that [stands in for the run](Stage::stands_in_for_run).
+    pub(crate) fn return_to_run(&mut self) {
+        if self.stands_in_for_run() {
+            self.show(Picture::Run);
         }
     }
 

@@ -1,10 +1,12 @@
 //! The rules of the state machine, on random sequences of intents and on those that visitors are likely to try.
 
+mod controls;
 mod counterexamples;
 mod embeds;
 mod ends;
 mod experiments;
 mod moves;
+mod notices;
 mod refusals;
 mod rules;
 mod sequences;

@@ -18,7 +18,7 @@ use ringside_sim::{Act, OpOutcome};
 
 const FINISH: Move = Go(Seek::End);
 
-fn after(moves: &[Move]) -> Session {
+pub(crate) fn after(moves: &[Move]) -> Session {
     let mut visitor = Visitor::new(&built_in(PLAYGROUND), true);
     for next in moves {
         visitor.make(next).unwrap_or_else(|failure| panic!("{next:?}: {failure}"));
@@ -27,7 +27,7 @@ fn after(moves: &[Move]) -> Session {
 }
 
 #[track_caller]
-fn assert_says(moves: &[Move], wanted: &str) {
+pub(crate) fn assert_says(moves: &[Move], wanted: &str) {
     let said = caption(&after(moves));
     assert!(said.contains(wanted), "{said}");
 }
@@ -37,7 +37,7 @@ fn coordinators(session: &Session) -> String {
     run.trace().requests().iter().map(|op| run.setup().name(op.via)).collect()
 }
 
-fn chapters(session: &Session) -> Vec<String> {
+pub(crate) fn chapters(session: &Session) -> Vec<String> {
     session.timeline(session.origin()).chapters.into_iter().map(|chapter| chapter.label).collect()
 }
 
@@ -230,14 +230,11 @@ fn a_drag_leaves_the_requests_of_a_race_without_its_slow_links() {
     assert_eq!(chapters[2..], ["put tea", "get"]);
 }
 
-const BACK: Move = Go(Seek::Back(None));
+pub(crate) const BACK: Move = Go(Seek::Back(None));
 
 #[test]
 fn a_slider_after_a_fault_tells_of_the_last_request_under_it() {
-    assert_says(
-        &[Crash(1), Put("jam"), Restart(1), Slide(R, 1)],
-        "R = 1. No get has been made since B crashed.",
-    );
+    assert_says(&[Crash(1), Put("jam"), Slide(R, 1)], "R = 1. No get has been made since B crashed.");
     assert_says(
         &[Crash(1), Put("jam"), Slide(W, 3)],
         "The last put would still have succeeded, counting the fallback D.",
@@ -260,10 +257,16 @@ fn a_slider_after_a_fault_tells_of_the_last_request_under_it() {
         assert_says(moves, "No request has been made since A crashed.");
     }
     assert_eq!(chapters(&after(&[Put("tea"), Crash(1), Cut(2), Compare])), ["put tea", "crash B", "split"]);
-    assert!(
-        after(&[Crash(1), Put("jam"), Restart(1), Get, Slide(R, 1)]).shows_worst_case(),
-        "the fault is history"
-    );
+}
+
+#[test]
+fn a_slider_after_a_fault_has_ended_tells_only_of_a_request_that_failed_or_was_stale() {
+    assert!(after(&[Crash(1), Put("jam"), Restart(1), Slide(R, 1)]).shows_worst_case());
+    let failed = [Sloppy(false), Crash(1), Crash(2), Put("jam"), Restart(1), Restart(2)];
+    assert_says(&[&failed[..], &[Slide(W, 1)]].concat(), "The last put would instead have succeeded.");
+    assert_says(&[&failed[..], &[Slide(R, 1)]].concat(), "That applies from the next get on.");
+    let stale = [Slide(R, 1), Try(Experiment::Race), FINISH, Slide(R, 3)];
+    assert_says(&stale, "The last get would instead have returned tea.");
 }
 
 #[test]
@@ -320,17 +323,13 @@ fn captions_explain_a_forward_a_new_client_and_the_circles() {
 }
 
 #[test]
-fn an_added_node_has_a_whole_position_and_the_caption_says_why_the_key_stays() {
+fn an_added_node_has_a_whole_position_and_takes_a_copy_of_the_key() {
     let add = [Try(Experiment::AddNode), Go(Seek::Play), Move::Wait(400)];
     for before in [&[][..], &[Put("tea"), Crash(1)]] {
         let session = after(&[before, &add].concat());
         let mut tokens = session.recording().file().ring_options().tokens();
-        assert_eq!(tokens.find(|(name, _)| *name == "F"), Some(("F", 60)));
-        assert!(
-            caption(&session).contains("cart lies outside F’s ranges, and stays on A, B and C"),
-            "{}",
-            caption(&session)
-        );
+        assert_eq!(tokens.find(|(name, _)| *name == "F"), Some(("F", 40)));
+        assert!(caption(&session).contains("a copy of cart moved, from C to F"), "{}", caption(&session));
         let timeline = session.timeline(session.origin());
         let passed = &chapters(&session)[..=timeline.current()];
         assert!(!passed.contains(&"gossip".to_owned()), "{passed:?}");

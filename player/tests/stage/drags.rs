@@ -61,12 +61,12 @@ fn what_followed_an_answer_still_follows_it_and_a_link_has_the_same_run() {
 }
 
 #[test]
-fn an_experiment_ends_with_a_drag_and_says_so() {
+fn a_drag_replays_an_experiment_without_its_conclusion() {
     let mut session = playground();
     jump(&mut session, Experiment::Crash);
     let point = caption(&session);
     repeat(&mut session, RingChange::Move(Movable::Key(cart()), 60));
-    assert_eq!(session.status(), "“Crash a replica” has ended, since the ring has changed.");
+    assert_eq!(session.status(), "Replayed on the changed ring, as if cart had always been at 60.");
     assert!(!caption(&session).contains("Fault tolerance"), "{}", caption(&session));
     session.send(Intent::Undo);
     assert_eq!(caption(&session), point);

@@ -142,7 +142,7 @@ macro_rules! cases {
 cases! {
     in_order: playground(), ALL => [];
     in_reverse: playground(), [AddNode, Repair, Split, Heal, Crash, Restart] => [];
-    with_a_node_down: playground(), [Crash, Repair, AddNode, Split, Heal, Restart] => [];
+    with_a_node_down: playground(), [Crash, Repair, AddNode, Split, Heal, Restart, AddNode] => [AddNode];
     while_split: playground(), [Split, AddNode, Repair, Crash, Restart, Heal] => [AddNode];
     twice: playground(), [Repair, Repair, AddNode, AddNode, Split, Heal, Split, Heal] => [];
     with_one_replica: tuned([1, 1, 1]), ALL => [Split, Heal, Repair];

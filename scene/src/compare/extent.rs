@@ -60,7 +60,7 @@ pub fn follows_fault(run: &Recording, origin: u64, position: u64) -> bool {
 }
 
 /// Whether a request was in flight at some time between the positions `from` and `to`.
-pub(super) fn ran_during(op: &Op, from: u64, to: u64) -> bool {
+pub(crate) fn ran_during(op: &Op, from: u64, to: u64) -> bool {
     op.start_at < to && op.end_by(from).is_none()
 }
 

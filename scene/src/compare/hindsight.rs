@@ -1,8 +1,8 @@
-//! How the last request under a fault would have ended with settings that the user changed afterwards.
+//! How a request that met a fault, failed or was stale would have ended with settings that the user changed afterwards.
 
 use super::difference::{at_the_end, differs, remark};
-use super::extent::{most_events, ran_during};
-use crate::facts::answer::Reply;
+use super::extent::most_events;
+use crate::facts::answer::{Flaw, Reply};
 use crate::facts::{cause, spells};
 use crate::narration::narrate::Sentence;
 use crate::narration::{text, wording};
@@ -49,35 +49,48 @@ impl Governed {
     }
 }
 
-/// Whether a fault is in force at a position, or was during the last request before that position. A fault is a node that is down
-/// or paused, a partition or a changed link. Links that an experiment slows down to time a race do not count.
+/// Whether a fault is in force at a position, or the last request before it fails or is stale. The run then says more about a
+/// change of settings than the worst case does.
+///
+/// A fault is a node that is down or paused, a partition or a changed link. Links that an experiment slows down to time a race do
+/// not count.
 #[must_use]
-pub fn is_after_fault(run: &Recording, position: u64) -> bool {
-    let last = last_request(run, position, Governed::All);
-    let mut faults = spells::of_all(run.trace()).into_iter();
-    faults.any(|(from, to)| {
-        let lasted = to.is_none_or(|to| to > position || last.is_some_and(|op| ran_during(op, from, to)));
-        from <= position && lasted && Performed::race_until(run, from).is_none()
+pub fn has_trouble(run: &Recording, position: u64) -> bool {
+    has_fault(run, position) || flawed_request(run, position).is_some()
+}
+
+fn has_fault(run: &Recording, position: u64) -> bool {
+    spells::of_all(run.trace()).into_iter().any(|(from, to)| {
+        from <= position && to.is_none_or(|to| to > position) && Performed::race_until(run, from).is_none()
     })
 }
 
-/// The caption for a change of settings at `position`. It says how the last request under the latest fault would have ended with
-/// the new settings, or that no request has been made since the fault.
+/// The last request up to a position, if it fails or is stale.
+fn flawed_request(run: &Recording, position: u64) -> Option<&Op> {
+    last_request(run, position, Governed::All).filter(|op| Flaw::of(run, op).is_some_and(Flaw::is_alarm))
+}
+
+/// The caption for a change of settings at `position`. It says how the last request under the fault, or the one that failed or was
+/// stale, would have ended with the new settings; or that no request has been made since the fault.
 ///
-/// `None` if the event is no change of settings, or does not [follow a fault](is_after_fault).
+/// `None` if the event is no change of settings, or the run has no [trouble](has_trouble) there.
 #[must_use]
 pub fn hindsight(run: &Recording, position: u64) -> Option<Sentence> {
-    let Some(Act::Set(change)) = super::action(run, position).filter(|_| is_after_fault(run, position))
-    else {
-        return None;
-    };
+    let Some(Act::Set(change)) = super::action(run, position) else { return None };
     let news = SETTINGS.iter().filter_map(|setting| setting.said(change)).collect();
     let lead = format!("The settings change: {}.", text::list(news));
     let governed = Governed::by(change);
-    let (begun, fault) = latest_fault(run, position)?;
-    let rest = match last_request(run, position, governed).filter(|op| op.end_by(begun).is_none()) {
-        Some(op) => repeated(run, op, position)?,
-        None => format!("No {} has been made since {fault}.", governed.noun()),
+    let rest = if has_fault(run, position) {
+        let (begun, fault) = latest_fault(run, position)?;
+        match last_request(run, position, governed).filter(|op| op.end_by(begun).is_none()) {
+            Some(op) => repeated(run, op, position)?,
+            None => format!("No {} has been made since {fault}.", governed.noun()),
+        }
+    } else {
+        match flawed_request(run, position)? {
+            op if governed.includes(op) => repeated(run, op, position)?,
+            _ => format!("That applies from the next {} on.", governed.noun()),
+        }
     };
     Some(Sentence::new(lead, rest))
 }

@@ -11,8 +11,11 @@ mod sides;
 mod so_far;
 mod suggestions;
 
+#[expect(deprecated, reason = "released programs use it")]
+pub use crate::compat::faults::is_after_fault;
+pub(crate) use extent::ran_during;
 pub use extent::{follows_fault, story_end};
-pub use hindsight::{hindsight, is_after_fault};
+pub use hindsight::{has_trouble, hindsight};
 pub use picture::Pair;
 pub use so_far::StepsSoFar;
 

@@ -1,7 +1,8 @@
 //! The two sides of a comparison in one picture. Each side has a panel with a heading that names its settings.
 //!
 //! The panels are side by side, or stacked if the space is narrow and tall. When space is short, a heading drops N, R and W
-//! first. If a panel is too small for a legible picture, it shows the picture's text alternative instead.
+//! first. If a panel is too small for a legible picture, it shows the picture's text alternative instead or, if that is too long, the
+//! view's caption.
 
 use super::sides::Side;
 use crate::Size;
@@ -203,15 +204,22 @@ impl<'a> Pair<'a> {
 /// Draws words in place of a picture that is empty, or would be illegible.
 fn draw_substitute(view: StageView, scene: &Scene<'_>, panel: Rect, canvas: &mut Canvas) {
     let room = inside(panel);
+    let wrapped = |sentence: &String| parts::wrapped(sentence, SMALL, panel.size.width - INSET * 2.0);
     let sentences = match view.empty(scene) {
         Some(why) => vec![text::capital(why)],
-        None if view.scale_in_panel(room.size).is_none() => view.describe(scene),
+        None if view.scale_in_panel(room.size).is_none() => {
+            let described = view.describe(scene);
+            let height = described.iter().flat_map(wrapped).count() as f64 * LINE;
+            // A description that is cut off may lose its result, which the caption has.
+            match view.own_caption(scene).filter(|_| height > room.size.height) {
+                Some(Sentence { lead, rest }) => vec![lead, rest],
+                None => described,
+            }
+        }
         None => return,
     };
     let mut lines: Vec<String> = Vec::new();
-    for sentence in
-        sentences.iter().map(|sentence| parts::wrapped(sentence, SMALL, panel.size.width - INSET * 2.0))
-    {
+    for sentence in sentences.iter().filter(|sentence| !sentence.is_empty()).map(wrapped) {
         if !lines.is_empty() && (lines.len() + sentence.len()) as f64 * LINE > room.size.height {
             break;
         }

@@ -12,6 +12,9 @@ use ringside_sim::{Act, Op, Recording, Trace};
 use std::mem::discriminant;
 use std::ops::Range;
 
+/// The label of settings that are too long to list below a chapter.
+const SEVERAL_SETTINGS: &str = "settings";
+
 /// A part of a timeline.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
@@ -181,11 +184,7 @@ impl Story {
     fn chapter(&self, recording: &Recording, beats: &Range<usize>, position: u64) -> Chapter {
         let beat = &self.beats[beats.start];
         let plain = |label: &str| Chapter { label: label.to_owned(), alarm: false };
-        let actions = self.beats[beats.clone()].iter().filter_map(|beat| action(recording, beat));
-        let sets = actions.clone().filter(|act| matches!(act, Act::Set(_))).count();
-        let only_sets = sets == actions.count();
         match (beat.subject, action(recording, beat)) {
-            (_, Some(Act::Set(_))) if sets > 1 && only_sets => plain("settings"),
             (Subject::Request(request), Some(Act::Operation(_)) | None)
                 if let Some(op) = recording.trace().op(request) =>
             {
@@ -230,7 +229,14 @@ fn labels(recording: &Recording, beats: &[Beat]) -> String {
     const NAMED: usize = 3;
     let acts = beats.iter().filter_map(|beat| action(recording, beat)).enumerate();
     let named = acts.filter(|(at, act)| *at == 0 || !matches!(act, Act::ToMessage { .. } | Act::Note));
-    let mut labels: Vec<String> = named.map(|(_, act)| label(recording, act)).collect();
+    let acts: Vec<&Act> = named.map(|(_, act)| act).collect();
+    let sets = acts.iter().filter(|act| matches!(act, Act::Set(_))).count();
+    let short_label = |act: &&Act| {
+        let label = label(recording, act);
+        let is_crowded = sets > 1 || acts.len() > 1 && label.len() > SEVERAL_SETTINGS.len();
+        if matches!(act, Act::Set(_)) && is_crowded { SEVERAL_SETTINGS.to_owned() } else { label }
+    };
+    let mut labels: Vec<String> = acts.iter().map(short_label).collect();
     labels.dedup();
     if labels.len() > NAMED {
         format!("{} and {} more", labels[0], labels.len() - 1)
@@ -257,11 +263,13 @@ pub(crate) fn label(recording: &Recording, act: &Act) -> String {
         Act::Set(change) => {
             /// The longest label for a change of settings, in characters.
             const LETTERS: usize = 24;
+            /// The longest label that lists several settings.
+            const LONGEST_LIST: &str = "R = 1, W = 1";
             let named = |setting: &Setting| Some(format!("{} = {}", setting.label, setting.value(change)?));
             let all: Vec<String> = SETTINGS.iter().filter_map(named).collect();
             let label = all.join(", ");
-            if all.len() > 1 && label.len() > LETTERS {
-                "settings".to_owned()
+            if all.len() > 1 && label.len() > LONGEST_LIST.len() {
+                SEVERAL_SETTINGS.to_owned()
             } else {
                 text::clipped(&label, LETTERS)
             }

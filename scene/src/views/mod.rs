@@ -277,6 +277,11 @@ impl StageView {
         self.0.shows_levels
     }
 
+    /// The view's own sentence about what it shows, whatever the story is about.
+    pub(crate) fn own_caption(self, scene: &Scene<'_>) -> Option<Sentence> {
+        (self.0.caption)(scene)
+    }
+
     /// The view's fixed caption for a side-by-side comparison, if it has one.
     pub(crate) fn compared_caption(self) -> Option<Sentence> {
         self.0.compared.map(|[lead, rest]| Sentence::new(lead, rest))
@@ -370,7 +375,7 @@ impl StageView {
         }
         match self.empty(scene) {
             Some(why) => Sentence::new(format!("{}.", text::capital(why)), ""),
-            None => (self.0.caption)(scene).unwrap_or_else(|| scene.caption()),
+            None => self.own_caption(scene).unwrap_or_else(|| scene.caption()),
         }
     }
 

@@ -18,9 +18,9 @@ use crate::playback::Motion;
 use crate::refusal::Refusal;
 use crate::run::Run;
 use rehearsal::Rehearsal;
-use ringside_core::{Key, NodeId, Span, hash};
+use ringside_core::{Key, NodeId, Span};
 use ringside_scene::{Experiment, Performed, StageView};
-use ringside_sim::{Act, Recording, ScenarioFile};
+use ringside_sim::{Act, Recording, ScenarioFile, Snapshot};
 
 /// The most events that an experiment may simulate, as a multiple of [`Run::at_once`]. It bounds how long the page blocks.
 const MOST_SLICES: u64 = 20;
@@ -145,7 +145,7 @@ fn add_to_run(
 ) -> Result<u64, String> {
     let run = &deck.run;
     let (recording, joiner) = if experiment == Experiment::AddNode {
-        with_joiner(run).map(|(recording, joiner)| (recording, Some(joiner)))?
+        with_joiner(run, key).map(|(recording, joiner)| (recording, Some(joiner)))?
     } else {
         (run.recording().clone(), None)
     };
@@ -164,7 +164,7 @@ fn add_to_run(
 }
 
 /// The next node to join, and the run up to the clock's position on a cluster that has a machine for that node.
-fn with_joiner(run: &Run) -> Result<(Recording, NodeId), String> {
+fn with_joiner(run: &Run, key: &Key) -> Result<(Recording, NodeId), String> {
     let name = run.next_name();
     let mut setup = run.recording().setup().clone();
     if let Some(known) = setup.node(&name) {
@@ -172,25 +172,32 @@ fn with_joiner(run: &Run) -> Result<(Recording, NodeId), String> {
     }
     let joiner = setup.welcome(&name).map_err(|why| format!("No node can be added: {why}."))?;
     let file = run.recording().file().edited(|scenario| scenario.setup = setup);
-    Ok((run.with_file(with_placed_token(&file, joiner)), joiner))
+    let placed = with_token_for_key(&run.snapshot(), &file, &name, key);
+    Ok((run.with_file(placed.unwrap_or(file)), joiner))
 }
 
-/// On a ring of placed tokens, gives a new node a whole position too: the middle of the range into which its name hashes.
-fn with_placed_token(file: &ScenarioFile, node: NodeId) -> ScenarioFile {
+/// Places the token of a new node so that the node becomes a replica of `key`: in the middle of the widest gap between the key and
+/// its last replica. `None` on a ring without positions, or without a free one there; the token then stays hashed.
+fn with_token_for_key(now: &Snapshot, file: &ScenarioFile, name: &str, key: &Key) -> Option<ScenarioFile> {
     let options = file.ring_options();
-    let name = file.setup().name(node);
-    let place = || {
-        let size = options.size().filter(|_| file.setup().vnodes == 1)?;
-        let hashed = options.to_whole(hash::token(name, 0, options.salt().unwrap_or(0)));
-        let positions = || options.tokens().map(|(_, position)| position);
-        let start = positions().filter(|at| *at < hashed).max().or_else(|| positions().max())?;
-        let end = positions().find(|at| *at >= hashed).or_else(|| positions().next())?;
-        let length = (end + size - start - 1) % size + 1;
-        let middle = (start + length / 2) % size;
-        options.clone().with_token(name, middle - middle % options.unit()).ok()
-    };
-    // Where the range has no free position, the token stays hashed.
-    place().map_or_else(|| file.clone(), |placed| file.with_ring_options(placed))
+    let size = options.size().filter(|_| file.setup().vnodes == 1 && options.tokens().next().is_some())?;
+    let ring = now.plan.ring();
+    let origin = options.to_whole(ring.position(key));
+    let from_key = |position: u64| (position + size - origin) % size;
+    let mut ends: Vec<u64> =
+        ring.tokens().iter().map(|token| from_key(options.to_whole(token.position))).collect();
+    ends.sort_unstable();
+    // While there are fewer tokens than N, the gap after the last one counts too.
+    ends.push(size);
+    ends.truncate(now.config.n as usize);
+    let starts = [0].into_iter().chain(ends.iter().copied());
+    let placed = starts.zip(&ends).filter_map(|(start, end)| {
+        let middle = (origin + start.midpoint(*end)) % size;
+        let position = middle - middle % options.unit();
+        let placed = options.clone().with_token(name, position).ok()?;
+        (start..*end).contains(&from_key(position)).then_some((end - start, placed))
+    });
+    placed.max_by_key(|(gap, _)| *gap).map(|(_, placed)| file.with_ring_options(placed))
 }
 
 /// Carries out an experiment between its two notes. `joiner` is the node that it adds.

@@ -74,6 +74,7 @@ impl Playback {
             return caught_up;
         }
         let handed_off = run.end_of(Effect::Handoffs, from).filter(|end| *end > from);
+        let handed_off = handed_off.map(|end| after_hints_in_flight(run, from, end));
         let is_last = |end: &u64| {
             caught_up.as_ref().and_then(|outcome| outcome.position(run.recording())) <= Some(*end)
         };
@@ -178,13 +179,18 @@ impl Playback {
 /// The outcome at which the request that begins at position `from` has finished; `None` if that is not soon.
 fn end_of_request(run: &mut Run, request: RequestId, from: u64) -> Option<Outcome> {
     let end = run.end_of(Effect::Request(request), from)?;
-    // A node tries to deliver a new hint at once. If that attempt were still in flight, a restart would make it appear halfway.
-    let trace = run.recording().trace();
-    let sent = |position| trace.messages.partition_point(|message| message.sent_at <= position);
-    let messages = trace.messages[sent(from)..sent(end)].iter();
-    let attempts = messages.filter(|message| message.envelope.message.kind() == Kind::Hint);
-    let losses = attempts.filter_map(|attempt| attempt.fate.filter(|fate| fate.lost.is_some()));
-    Some(Outcome::Finished { request, to: losses.map(|loss| loss.position).fold(end, u64::max) })
+    Some(Outcome::Finished { request, to: after_hints_in_flight(run, from, end) })
+}
+
+/// The first position from `end` on at which the hints that were replayed since `from`, and their acks, have arrived or are lost.
+/// A node tries to deliver a new hint at once, so playback would otherwise rest with that hint halfway.
+fn after_hints_in_flight(run: &Run, from: u64, end: u64) -> u64 {
+    let messages = &run.recording().trace().messages;
+    let sent = |position| messages.partition_point(|message| message.sent_at <= position);
+    [Kind::Hint, Kind::HintAck].into_iter().fold(end, |end, kind| {
+        let of_kind = messages[sent(from)..sent(end)].iter().filter(|it| it.envelope.message.kind() == kind);
+        of_kind.filter_map(|message| message.fate).map(|fate| fate.position).fold(end, u64::max)
+    })
 }
 
 /// The position of the last ring switch or range drop between the action at `from` and the next action; `None` if there is none.

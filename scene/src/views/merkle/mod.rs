@@ -190,6 +190,10 @@ fn progress(scene: &Scene<'_>, exchange: &Exchange) -> (String, &'static str) {
             (format!("{one} and {other} exchange the {sent} that differed."), "")
         }
         (Some(level), _) if level.different == 0 && exchange.levels.len() == 1 => {
+            if replicas(scene, exchange).shared.is_empty() {
+                let lead = format!("Nodes {one} and {other} share no key.");
+                return (lead, "There is nothing to repair between them.");
+            }
             let rest = match view.snapshot.config.counters {
                 Counters::PerActor => "One hash shows that all their shared keys are equal.",
                 Counters::PerKey => "With per-key counters, two different writes can have the same hash.",

@@ -302,8 +302,10 @@ impl Case {
         self.with_caveats(view, Sentence::new("The worst case while no node fails.", happens))
     }
 
-    /// Appends the caveats to a caption.
+    /// Appends the caveats to a caption, and says so if the values are not those of a put in the run.
     fn with_caveats(&self, view: &View<'_>, sentence: Sentence) -> Sentence {
+        let is_example = Participants::of(view.recording, &key(view)).new.is_none();
+        let sentence = if is_example { sentence.and("The values are an example.") } else { sentence };
         // The exceptions of the guarantee are left out of the caption, since the picture lists them.
         self.caveats(view)
             .iter()

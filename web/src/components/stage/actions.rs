@@ -7,7 +7,7 @@ use crate::components::workbench::request::ask_near;
 use crate::hooks::{Page, use_page};
 use crate::state::{Mode, UiAction};
 use ringside_core::NodeId;
-use ringside_player::Action;
+use ringside_player::{Action, Session};
 use ringside_scene::{Point, Size, StageView};
 use ringside_sim::{Act, Deed, MessageId, NodeState, Snapshot};
 use std::rc::Rc;
@@ -133,10 +133,21 @@ fn of_node(page: &Page, node: NodeId, name: &str) -> Html {
             let onclick = page.on(Action::Act(Act::Crash(node)));
             let crashes = html! { <button type="button" {onclick}>{ format!("Crash {name}") }</button> };
             html! {
-                <>{ asks("Put via", true) }{ asks("Get via", false) }{ crashes }{ for side.map(cuts) }{ repairs }</>
+                <>
+                    if let Some(words) = other_client(&page.session(), node) { <p class="asker">{ words }</p> }
+                    { asks("Put via", true) }{ asks("Get via", false) }{ crashes }{ for side.map(cuts) }{ repairs }
+                </>
             }
         }
     }
+}
+
+/// Says who sends the requests through a node, if that is not the visitor's own client.
+fn other_client(session: &Session, node: NodeId) -> Option<String> {
+    let client = Some(session.client_at(node)).filter(|client| client != Session::CLIENT)?;
+    let has_datacenters = !session.recording().setup().centres.is_empty();
+    let place = if has_datacenters { "In this datacenter" } else { "On this side" };
+    Some(format!("{place}, requests are {client}’s."))
 }
 
 /// The nodes that are outside the largest side, together with `node`. `None` if it is among them, or nobody would be left.
@@ -147,4 +158,22 @@ fn cut_off_with(snapshot: &Snapshot, node: NodeId) -> Option<Vec<NodeId>> {
     let is_largest = all().all(|other| members(snapshot.side(other)) <= members(own));
     (is_largest && members(own) > 1)
         .then(|| all().filter(|other| *other == node || snapshot.side(*other) != own).collect())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::state::route::Route;
+    use ringside_player::{Intent, Past};
+
+    #[test]
+    fn only_the_far_side_of_a_partition_names_its_client() {
+        let (bookmark, _) = Route::parse("").bookmark();
+        let mut session = Session::of_bookmark(&bookmark, Past::default());
+        session.handle(Intent::Resume(Box::new(bookmark))).unwrap();
+        assert_eq!(other_client(&session, NodeId(0)), None);
+        session.handle(Action::Act(Act::Partition(vec![vec![NodeId(0), NodeId(4)]]))).unwrap();
+        assert_eq!(other_client(&session, NodeId(0)).as_deref(), Some("On this side, requests are Bob’s."));
+        assert_eq!(other_client(&session, NodeId(1)), None);
+    }
 }

@@ -14,6 +14,8 @@ use yew::prelude::*;
 
 /// Sentences of more bytes than this are set smaller, so that they are seen whole (static/stage.css).
 const LONG: usize = 130;
+/// Sentences of more bytes than this are set smaller still on a phone (static/story.css).
+const VERY_LONG: usize = 175;
 
 #[function_component]
 pub(crate) fn Narration() -> Html {
@@ -24,8 +26,8 @@ pub(crate) fn Narration() -> Html {
     let compares = session.pair(|_| ()).is_some();
     let mut sentence = session.caption(&page.selection());
     // A view may have a caption of its own, which takes the place of the scene's.
-    let is_alarm =
-        !compares && page.with_scene(|scene| scene.announces_violation() && sentence == scene.caption());
+    let is_alarm = !compares
+        && page.with_scene(|scene| scene.announces_violation() && sentence.lead == scene.caption().lead);
     // The rest of the sentence may answer the question that is asked here.
     let open = |number| page.session().answers().answer(number).is_none();
     let asks = session.stop().is_some_and(|(number, stop)| stop.question.is_some() && open(number));
@@ -43,13 +45,13 @@ pub(crate) fn Narration() -> Html {
     let (parts, quoted) =
         page.with_scene(|scene| (scene.styled(&sentence), has_lang.then(|| scene.said()).flatten()));
     let [lead, rest] = markdown::caption(&page, &parts, &quoted.unwrap_or_default(), help::explained);
-    // After Undo, the caption is that of an earlier action, and does not say what is gone. The workbench shows its status anyway.
-    let undone = Some(session.status())
-        .filter(|_| session.status_kind() == StatusKind::Undone && mode == Mode::Playground);
-    let prelude = undone.or(session.prelude());
+    // The workbench shows its status anyway.
+    let prelude = if mode == Mode::Playground { session.notice() } else { session.prelude() };
+    // While the clock runs, the caption is outside the live region, so the status repeats the notice.
+    let is_status_in_caption = prelude == Some(session.status()) && !session.playing();
     let length = prelude.map_or(0, str::len) + sentence.lead.len() + sentence.rest.len();
-    let long = (length > LONG).then_some("long");
-    let prelude = prelude.map(|words| html! { <span class="prelude">{ words }{ " " }</span> });
+    let long = (length > LONG).then_some(if length > VERY_LONG { "long very" } else { "long" });
+    let prelude = prelude.map(|words| html! { <strong class="prelude">{ words }{ " " }</strong> });
     let sentence = html! { <>{ for prelude }<b {class}>{ lead }</b>{ " " }{ rest }</> };
     let step = session.current_step(session.answers());
     // A topic has no panel for the text of its stop.
@@ -59,10 +61,10 @@ pub(crate) fn Narration() -> Html {
     let differs = use_memo((session.generation(), session.position(), playing), |(.., playing)| {
         !playing && !differences(session.recording(), &session.snapshot()).is_empty()
     });
-    // Hide the status visually where it is redundant: at a stop the lesson panel says the same, and in the playground or a lesson the
-    // caption is enough.
-    let plain = matches!(mode, Mode::Playground | Mode::Topic | Mode::Lesson | Mode::Challenge)
-        && !page.handle.busy();
+    // Hide the status visually where it is redundant: at a stop the lesson panel says the same, in a lesson the caption is enough, and
+    // in the playground the caption leads with whatever the picture does not show.
+    let plain = mode == Mode::Playground
+        || matches!(mode, Mode::Topic | Mode::Lesson | Mode::Challenge) && !page.handle.busy();
     let repeats = plain || at_stop && session.status_kind() == StatusKind::Stop;
     let said = match (session.warns(), repeats) {
         (true, _) => "said warning",
@@ -87,7 +89,7 @@ pub(crate) fn Narration() -> Html {
             if playing { <p class={classes!("sentence", long)}>{ sentence.clone() }</p> }
             <p class="status" role="status">
                 if !playing { <span class={classes!("sentence", long)}>{ sentence }</span>{ " " } }
-                <span class={classes!(said, alarm)}>{ if undone.is_some() { "" } else { session.status() } }</span>
+                <span class={classes!(said, alarm)}>{ if is_status_in_caption { "" } else { session.status() } }</span>
                 if !playing && !page.session().is_preloaded() {
                     { for obstacles(session.recording(), &session.snapshot()).into_iter().map(warning) }
                 }

@@ -9,6 +9,8 @@ const GAPS: [f64; 6] = [12.0, 26.0, 44.0, 68.0, 96.0, 128.0];
 const PLACES_PER_SIDE: u32 = 8;
 /// The space between a card and the edge of its room, and between a card and a text, in pixels.
 const MARGIN: f64 = 4.0;
+/// The most space between a value and a text that labels it, in pixels.
+const LABEL_REACH: f64 = 10.0;
 
 /// An upright rectangle on the stage.
 #[derive(Clone, Copy, Debug)]
@@ -31,6 +33,10 @@ enum Kind {
     Node,
     /// A text beside a value that says what it is, such as `hint for C`.
     Label,
+    /// A bold phrase, such as `B is down` in the middle of the ring.
+    Headline,
+    /// A position, or a single character such as a replica's number. It is no label, even beside a value.
+    Sign,
     /// Any other text.
     Words,
 }
@@ -48,9 +54,10 @@ impl Kind {
     /// The cost of hiding one, as the pixels that a card would rather move away from its subject.
     const fn cost(self) -> f64 {
         match self {
-            Self::Data => 1_000.0,
-            Self::Node | Self::Label => 600.0,
-            Self::Words => 30.0,
+            Self::Data => 2_000.0,
+            Self::Label => 1_500.0,
+            Self::Node | Self::Headline => 600.0,
+            Self::Sign | Self::Words => 30.0,
         }
     }
 }
@@ -107,7 +114,7 @@ pub(super) fn obstacles(scene: &Scene<'_>, view: StageView, room: Size) -> Vec<O
 fn with_labels(texts: &[Obstacle]) -> impl Iterator<Item = Obstacle> {
     texts.iter().map(move |&text| {
         let is_beside =
-            |other: &Obstacle| other.kind == Kind::Data && other.bounds.distance(text.bounds) <= MARGIN;
+            |other: &Obstacle| other.kind == Kind::Data && other.bounds.distance(text.bounds) <= LABEL_REACH;
         let is_label = text.kind == Kind::Words && texts.iter().any(is_beside);
         if is_label { Obstacle { kind: Kind::Label, ..text } } else { text }
     })
@@ -125,7 +132,15 @@ fn text(mark: &Mark) -> Option<Obstacle> {
     // Letters of a fixed width are for keys and values, and for the pale numbers of positions.
     let is_position =
         mark.fill == Some(Ink::Muted) && text.chars().all(|it| it.is_ascii_digit() || it == '.');
-    let kind = if lettering.mono && !is_position { Kind::Data } else { Kind::Words };
+    let kind = if lettering.mono && !is_position {
+        Kind::Data
+    } else if lettering.bold && text.contains(' ') {
+        Kind::Headline
+    } else if is_position || text.chars().count() == 1 {
+        Kind::Sign
+    } else {
+        Kind::Words
+    };
     Some(Obstacle { bounds: Bounds { centre: at.moved(to_centre, 0.0), size }, kind })
 }
 
@@ -136,8 +151,11 @@ pub(super) fn beside(subject: Bounds, card: Size, room: Size, obstacles: &[Obsta
         let cost = place.distance(subject) + hidden.map(|obstacle| obstacle.kind.cost()).sum::<f64>();
         if place.overlaps(subject) { f64::INFINITY } else { cost }
     };
+    // On a phone, only a corner of the room may be free.
+    let corners = [0.0, room.width].into_iter().flat_map(|x| [0.0, room.height].map(|y| Point::new(x, y)));
+    let near = GAPS.into_iter().flat_map(|gap| places(subject, card, gap));
     let places =
-        GAPS.into_iter().flat_map(|gap| places(subject, card, gap)).map(|place| place.kept_within(room));
+        near.chain(corners.map(|centre| Bounds { centre, size: card })).map(|place| place.kept_within(room));
     let best = places.map(|place| (cost(place), place)).min_by(|(one, _), (other, _)| one.total_cmp(other));
     best.map_or(subject.centre, |(_, place)| place.centre.moved(-card.width / 2.0, -card.height / 2.0))
 }
@@ -165,7 +183,7 @@ mod tests {
     /// The stage and the card of a node that is down: in a window of 1366 × 768, and on a phone.
     const LAYOUTS: [(Size, Size); 2] = [
         (Size { width: 766.0, height: 536.0 }, Size { width: 172.0, height: 104.0 }),
-        (Size { width: 390.0, height: 340.0 }, Size { width: 172.0, height: 116.0 }),
+        (Size { width: 390.0, height: 340.0 }, Size { width: 130.0, height: 94.0 }),
     ];
 
     fn playground() -> Session {
@@ -176,7 +194,7 @@ mod tests {
         session
     }
 
-    /// Fails if the card of a node hides a key, a value or the label of a hint.
+    /// Fails if the card of a node hides a key, a value, the label of a hint, or the headline that the node is down.
     fn assert_data_is_free(session: &Session, node: NodeId) {
         let selection = session.selection(&Selection { node: Some(node), ..Selection::default() });
         for (room, card) in LAYOUTS {
@@ -190,7 +208,8 @@ mod tests {
             let hidden = data.iter().find(|obstacle| obstacle.bounds.overlaps(card_at(corner, card)));
             assert!(hidden.is_none(), "{node:?} in {room:?}: {hidden:?}");
             for mark in session.scene(&selection, |scene| StageView::RING.marks(scene, size)) {
-                if matches!(&mark.shape, Shape::Text { text, .. } if text.starts_with("hint")) {
+                if matches!(&mark.shape, Shape::Text { text, .. } if text.starts_with("hint") || text.ends_with("is down"))
+                {
                     let label = text(&mark).unwrap().on_stage(fit).bounds;
                     assert!(!label.overlaps(card_at(corner, card)), "{node:?} in {room:?}: {mark:?}");
                 }
@@ -199,7 +218,7 @@ mod tests {
     }
 
     #[test]
-    fn the_card_of_a_crashed_node_hides_no_key_value_or_hint() {
+    fn the_card_of_a_crashed_node_hides_no_key_value_hint_or_headline() {
         for node in (0..5).map(NodeId) {
             let mut session = playground();
             session.handle(Action::Act(Act::Crash(node))).unwrap();

@@ -22,28 +22,26 @@ pub(crate) fn Transport() -> Html {
         let page = page.clone();
         Callback::from(move |_: MouseEvent| page.play_or_pause())
     };
-    let to_end = page.on(Seek::End);
-    let button = |name: &'static str, path: &'static str, onclick: Callback<MouseEvent>| {
-        html! { <button type="button" class="square" aria-label={name} title={name} {onclick}>{ icon(path) }</button> }
+    let button = |name: &'static str, path: &'static str, seek: Seek| {
+        html! {
+            <button type="button" class="square" aria-label={name} title={name} aria-disabled={off_unless(page.session().can_seek(seek))}
+                onclick={page.on(seek)}>{ icon(path) }</button>
+        }
     };
     let (play_name, play_icon) = if playing { ("Pause", icons::PAUSE) } else { ("Play", icons::PLAY) };
-    let rewind = page.on(Seek::Start);
-    let step = |forward| {
-        let page = page.clone();
-        Callback::from(move |_: MouseEvent| page.step(forward, false))
-    };
+    let unit = page.steps_by_events().then_some(page.ui.unit);
     // The playground and comparisons use chapters, which reach the start and the end without extra buttons.
     let has_chapters = mode == Mode::Playground || page.compares();
     let title = if page.session().speed().is_some() { "Speed: manual" } else { "Speed: auto" };
     html! {
         <section class="transport" aria-label="Transport">
             <div class="buttons">
-                if mode != Mode::Playground { { button("To start", icons::START, rewind) } }
-                { button("Step back", icons::BACK, step(false)) }
+                if mode != Mode::Playground { { button("To start", icons::START, Seek::Start) } }
+                { button("Step back", icons::BACK, Seek::Back(unit)) }
                 <button type="button" class={classes!("square", (mode != Mode::Playground).then_some("primary"))} aria-label={play_name} title={play_name}
                     onclick={play}>{ icon(play_icon) }</button>
-                { button("Step forward", icons::FORWARD, step(true)) }
-                if mode == Mode::Playground { { next(&page) } } else { { button("To end", icons::END, to_end) } }
+                { button("Step forward", icons::FORWARD, Seek::Forward(unit)) }
+                if mode == Mode::Playground { { next(&page) } } else { { button("To end", icons::END, Seek::End) } }
             </div>
             if has_chapters { <Chapters/> } else { <Timeline/> }
             if wide && mode == Mode::Workbench {
@@ -53,7 +51,7 @@ pub(crate) fn Transport() -> Html {
                 if mode == Mode::Playground { { history(&page) }{ compare(&page) } }
                 <Popover class="options" {title}>{ options(&page) }</Popover>
             } else {
-                <Popover class="options" title="More controls">
+                <Popover class="options" title="More controls" closes_on_press=true>
                     { history(&page) }
                     if matches!(mode, Mode::Playground | Mode::Workbench) { { compare(&page) } }
                     { options(&page) }
@@ -63,12 +61,16 @@ pub(crate) fn Transport() -> Html {
     }
 }
 
+/// The value of `aria-disabled`. A button with the attribute `disabled` would lose the focus.
+fn off_unless(has_effect: bool) -> Option<&'static str> {
+    (!has_effect).then_some("true")
+}
+
 fn next(page: &Page) -> Html {
     let session = page.session();
     let progress = session.experiment_progress().map(|(reached, all)| format!("Stop {reached} of {all}"));
-    // A disabled button would lose the focus.
     html! {
-        <button type="button" class="next-step primary" aria-disabled={(!session.has_next()).then_some("true")}
+        <button type="button" class="next-step primary" aria-disabled={off_unless(session.has_next())}
             title={progress} onclick={page.on(Seek::Next)}>{ "Next" }</button>
     }
 }
@@ -90,11 +92,15 @@ fn compare(page: &Page) -> Html {
 
 fn history(page: &Page) -> Html {
     let restarted = page.clone();
-    let start_over = Callback::from(move |_: MouseEvent| restarted.switch_run(Action::StartOver));
+    let start_over = Callback::from(move |_: MouseEvent| {
+        if restarted.session().can_start_over() {
+            restarted.switch_run(Action::StartOver);
+        }
+    });
     html! {
         <>
-            <button type="button" class="minor" onclick={page.on(Intent::Undo)}>{ "Undo" }</button>
-            <button type="button" class="minor" onclick={start_over}>{ "Start over" }</button>
+            <button type="button" class="minor" aria-disabled={off_unless(page.session().can_undo())} onclick={page.on(Intent::Undo)}>{ "Undo" }</button>
+            <button type="button" class="minor" aria-disabled={off_unless(page.session().can_start_over())} onclick={start_over}>{ "Start over" }</button>
         </>
     }
 }

@@ -106,7 +106,7 @@ pub(crate) fn Slider(props: &SliderProps) -> Html {
             { readout(props, value, words.clone()) }
             // Going back in history, a browser would restore the values of other controls into this one.
             <input ref={input} type="range" autocomplete="off" aria-label={&props.name} aria-valuetext={words}
-                aria-describedby={props.described_by.clone()}
+                aria-describedby={props.described_by.clone()} aria-disabled={(props.min == props.max).then_some("true")}
                 min={props.min.to_string()} max={props.max.to_string()} step="1" value={value.to_string()}
                 {oninput} onchange={(!props.live).then_some(onchange)} {onkeydown} {onblur}/>
         </div>

@@ -9,7 +9,7 @@ use yew::prelude::*;
 pub(crate) struct PopoverProps {
     pub(crate) class: &'static str,
     pub(crate) title: AttrValue,
-    /// Whether pressing a button in it closes it, so that the effect can be seen.
+    /// Whether pressing a button in it closes it, so that the effect can be seen. The buttons of a popover within it do not.
     #[prop_or_default]
     pub(crate) closes_on_press: bool,
     pub(crate) children: Html,
@@ -43,7 +43,8 @@ pub(crate) fn Popover(props: &PopoverProps) -> Html {
     let onclick = props.closes_on_press.then(|| {
         let details = details.clone();
         Callback::from(move |event: MouseEvent| {
-            if event.target_dyn_into::<Element>().is_some_and(|pressed| pressed.tag_name() == "BUTTON") {
+            let button = event.target_dyn_into::<Element>().filter(|pressed| pressed.tag_name() == "BUTTON");
+            if button.is_some_and(|button| button.closest(".popover") == Ok(details.cast())) {
                 close(&details);
             }
         })

@@ -1,5 +1,6 @@
 //! A tab list: one tab stop, arrow keys between the tabs.
 
+use crate::hooks::use_size;
 use crate::paint::{after_a_frame, after_layout};
 use std::rc::Rc;
 use web_sys::{HtmlElement, ScrollIntoViewOptions, ScrollLogicalPosition};
@@ -40,9 +41,13 @@ pub(crate) fn Tabs(props: &TabsProps) -> Html {
     // Choosing a tab scrolls its panel into view; a tab that opens by itself scrolls nothing.
     let asked = use_mut_ref(|| false);
     {
-        let (asked, shown, list) = (Rc::clone(&asked), shown.clone(), list.clone());
+        // A button that appears beside the list makes it narrower, which could cut the open tab.
+        let (width, list) = (use_size(&list).width, list.clone());
+        use_effect_with((open, width), move |_| after_layout(move || centre(&list, open)));
+    }
+    {
+        let (asked, shown) = (Rc::clone(&asked), shown.clone());
         use_effect_with(open, move |_| {
-            after_layout(move || centre(&list, open));
             if asked.replace(false) {
                 scroll_into_view(&shown);
                 // Drawings get their height only after measuring their container, so scroll again two frames later.

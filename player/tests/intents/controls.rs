@@ -1,0 +1,121 @@
+//! The playground's controls, on random sequences: which of them are off, what a slider shows, and where an added node goes.
+
+use crate::moves::{self, Move, caption};
+use crate::{for_any, open, short_playground};
+use proptest::collection::vec;
+use proptest::prelude::*;
+use proptest::test_runner::TestCaseResult;
+use ringside_core::Key;
+use ringside_player::{Action, Intent, Past, Quorum, Seek, Session, Setting, Until};
+use ringside_scene::Experiment;
+use ringside_sim::{NodeState, OpOutcome};
+
+/// Checks a property at the end of random sequences in the playground, which is then paused.
+pub(crate) fn after_any_moves(cases: u32, property: impl Fn(Session) -> TestCaseResult) {
+    let start = short_playground();
+    let any_move =
+        moves::any(&start.link.file).prop_filter("stays here", |next| *next != Move::Workbench(true));
+    for_any(&vec(any_move, 0..7), cases, |moves| {
+        let mut session = open(&start, Past::default());
+        for next in moves {
+            for intent in next.intents(&session) {
+                // The page shows a refusal as a warning.
+                if let Err(refusal) = session.handle(intent) {
+                    session.handle(Intent::Warn(refusal.to_string())).expect("it is never refused");
+                }
+            }
+        }
+        session.handle(Seek::Pause).expect("it is never refused");
+        property(session)
+    });
+}
+
+#[test]
+fn a_step_button_is_on_exactly_if_it_changes_the_picture() {
+    for seek in [Seek::Back(None), Seek::Forward(None)] {
+        after_any_moves(150, |mut session| {
+            let shown = |session: &Session| {
+                let reached = session.timeline(session.origin()).reached.to_bits();
+                // A comparison's timeline alone decides what it shows.
+                (reached, session.comparison().is_none().then(|| (session.bookmark(), session.waypoint())))
+            };
+            let before = shown(&session);
+            let is_on = session.can_seek(seek);
+            session.handle(seek).expect("it is never refused");
+            prop_assert_eq!(is_on, shown(&session) != before, "{:?}", seek);
+            Ok(())
+        });
+    }
+}
+
+#[test]
+fn undo_is_on_exactly_if_it_is_not_refused() {
+    after_any_moves(150, |mut session| {
+        let is_on = session.can_undo();
+        prop_assert_eq!(is_on, session.handle(Intent::Undo).is_ok());
+        let mut linked = open(&session.bookmark(), Past::default());
+        let is_on = linked.can_undo();
+        prop_assert_eq!(is_on, linked.handle(Intent::Undo).is_ok(), "after following a link");
+        Ok(())
+    });
+}
+
+#[test]
+fn start_over_is_off_only_at_the_first_picture() {
+    let mut session = open(&crate::built_in(ringside_sim::scenario::PLAYGROUND), Past::default());
+    for next in
+        [Move::Go(Seek::Next), Move::Type("dog"), Move::Tab("sequence"), Move::Crash(1), Move::DragKey(40)]
+    {
+        assert!(!session.can_start_over() && !session.can_seek(Seek::Back(None)), "before {next:?}");
+        next.intents(&session).into_iter().for_each(|intent| session.handle(intent).unwrap());
+        assert!(session.can_start_over(), "{next:?}");
+        session.handle(Action::StartOver).unwrap();
+    }
+}
+
+#[test]
+fn without_a_fault_a_slider_shows_the_worst_case_unless_the_last_request_failed_or_was_stale() {
+    after_any_moves(400, |mut session| {
+        let now = session.snapshot();
+        let has_fault = now.needs_healing() || now.nodes.iter().any(|node| node.state == NodeState::Down);
+        if has_fault
+            || session.comparison().is_some()
+            || session.shows_guarantees()
+            || session.shows_worst_case()
+        {
+            return Ok(());
+        }
+        let run = session.recording();
+        let last = run.trace().requests().iter().rfind(|op| op.start_at <= session.position());
+        let is_flawed = last.is_some_and(|op| {
+            op.end.as_ref().is_some_and(|end| end.outcome != OpOutcome::Ok) || run.missed_write(op).is_some()
+        });
+        let other = if now.config.r == 1 { 2 } else { 1 };
+        session.handle(Action::Set(Setting::Quorum(Quorum::R, other))).expect("it is never refused");
+        prop_assert_eq!(session.shows_worst_case(), !is_flawed, "{}", caption(&session));
+        Ok(())
+    });
+}
+
+#[test]
+fn an_added_node_becomes_a_replica_of_the_visitors_key() {
+    after_any_moves(100, |mut session| {
+        let file = session.recording().file();
+        let is_new = file.setup().node(&session.next_name()).is_none();
+        let has_positions = file.ring_options().tokens().next().is_some();
+        let key = Key::new(session.key());
+        // A fault may keep a node from joining, and an empty key is not valid.
+        if session.handle(Action::Experiment(Experiment::AddNode, key.to_string(), Until::Outcome)).is_err() {
+            return Ok(());
+        }
+        let added = session.recording().setup().nodes().last().expect("there are nodes");
+        let ring = session.snapshot().plan.ring().clone();
+        let replicas = ring.preference(&key, session.tuned_config().n);
+        // A key that lies on the token of its only replica leaves no position between the two.
+        let whole = |position| ring.options().to_whole(position);
+        let has_no_room = replicas.len() == 1
+            && ring.tokens_of(replicas[0]).any(|it| whole(it.position) == whole(ring.position(&key)));
+        prop_assert!(replicas.contains(&added) || !is_new || !has_positions || has_no_room, "{replicas:?}");
+        Ok(())
+    });
+}
