@@ -81,17 +81,32 @@ fn a_drag_and_a_click_hit_their_places_on_the_enlarged_stage() {
         page.next_frame();
     };
     lecture();
-    let sharp = "[...document.querySelectorAll('.stage canvas')].every((canvas) =>
-        Math.abs(canvas.width - canvas.getBoundingClientRect().width * devicePixelRatio) < 2 && canvas.currentCSSZoom === 1)";
-    page.wait_until("the canvases are sharp, and enlarged without `zoom`", sharp);
     let grip = |node: &str| page.slider(&format!("Position of {node}"));
-    let to = between(middle(&grip("A")), middle(&grip("B")), 0.5);
-    Hand::Mouse.pull(page, middle(&grip("F")), to);
-    Hand::Mouse.release(page, to);
-    page.poll(|| match grip("F").attribute("aria-valuenow") {
-        Some(position) if position == "20" => Ok(()),
-        position => Err(format!("F is at {position:?}, not halfway between A and B")),
-    });
+    let drag_f_between = |one: &str, other: &str, wanted: &str| {
+        let to = between(middle(&grip(one)), middle(&grip(other)), 0.5);
+        Hand::Mouse.pull(page, middle(&grip("F")), to);
+        Hand::Mouse.release(page, to);
+        page.poll(|| match grip("F").attribute("aria-valuenow") {
+            Some(position) if position == wanted => Ok(()),
+            position => Err(format!("F is at {position:?}, not halfway between {one} and {other}")),
+        });
+    };
+    page.wait_until("the stage is zoomed", "document.querySelector('.stage').currentCSSZoom === 1.5");
+    drag_f_between("A", "B", "20");
+
+    // A browser that leaves `zoom` out of an element's bounds gets a transform.
+    page.button("Leave lecture mode").click();
+    let without_zoom = "const bounds = Element.prototype.getBoundingClientRect;
+        Element.prototype.getBoundingClientRect = function () {
+          const { x, y, width, height } = bounds.call(this), zoom = this.currentCSSZoom;
+          return new DOMRect(x / zoom, y / zoom, width / zoom, height / zoom);
+        };";
+    page.execute(without_zoom, &[]);
+    lecture();
+    let has_all_pixels = "[...document.querySelectorAll('.stage canvas')].every((canvas) =>
+        canvas.currentCSSZoom === 1 && Math.abs(canvas.width - canvas.clientWidth * 1.5 * devicePixelRatio) < 2)";
+    page.wait_until("the canvases have a pixel for each of the screen's", has_all_pixels);
+    drag_f_between("C", "D", "60");
 
     // Without the nodes' buttons, the canvas finds what is under the pointer.
     visit.reload_at("#s=five-nodes");

@@ -6,7 +6,7 @@ use crate::state::UiAction;
 use ringside_player::{Intent, Seek};
 use ringside_scene::narrate;
 use wasm_bindgen::JsCast;
-use web_sys::HtmlElement;
+use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
 /// Replaces the header during a lecture. Its keys work wherever the focus is.
@@ -85,14 +85,26 @@ pub(crate) fn words(page: &Page) -> Html {
     }
 }
 
-/// Switches large type, by an attribute of the root element.
+/// Switches large type, by attributes of the root element.
 fn large(large: bool) {
     let root =
         web_sys::window().and_then(|window| window.document()).and_then(|page| page.document_element());
     if let Some(root) = root {
-        // This fails only for a malformed attribute name.
+        // These fail only for a malformed attribute name.
+        let _ = root.toggle_attribute_with_force("data-zooms", large && measures_zoom(&root) == Some(true));
         let _ = root.toggle_attribute_with_force("data-lecture", large);
     }
+}
+
+/// Whether `getBoundingClientRect` includes the CSS `zoom`, as pointer input assumes. It does not in Chrome before 128 and in older
+/// WebKit. `None` if the browser refuses the probe.
+fn measures_zoom(root: &Element) -> Option<bool> {
+    let probe: HtmlElement = root.owner_document()?.create_element("div").ok()?.unchecked_into();
+    probe.style().set_css_text("position: absolute; width: 10px; zoom: 2");
+    root.append_child(&probe).ok()?;
+    let width = probe.get_bounding_client_rect().width();
+    probe.remove();
+    Some(width > 15.0)
 }
 
 /// Moves the focus to the ring, where keys keep working: the element that had it may be gone.

@@ -79,7 +79,7 @@ impl Pointer {
 }
 
 /// Where a pointer is on an element, in the pixels of the element's layout. Those of an event are the window's, which differ under
-/// the CSS `transform` of lecture mode.
+/// the CSS `zoom` or `transform` of lecture mode.
 pub(super) fn place_on(element: &HtmlElement, event: &MouseEvent) -> Point {
     let bounds = element.get_bounding_client_rect();
     let scale = bounds.width().max(1.0) / f64::from(element.offset_width().max(1));
