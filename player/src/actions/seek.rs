@@ -68,7 +68,7 @@ impl Seek {
     }
 }
 
-/// Whether a seek would do anything. Only steps and the jump to the start are examined; any other seek counts as possible.
+/// Whether a seek would do anything. Only steps through the story are examined; any other seek counts as possible.
 #[expect(clippy::wildcard_enum_match_arm, reason = "the other seeks say why they do nothing")]
 pub(crate) fn has_effect(deck: &Deck, activity: &Activity, seek: Seek) -> bool {
     // A seek also stops the clock, and ends a picture that stands in for the run.
@@ -78,7 +78,6 @@ pub(crate) fn has_effect(deck: &Deck, activity: &Activity, seek: Seek) -> bool {
     match seek {
         Seek::Back(None) => clock::has_step(deck, activity, Direction::Back),
         Seek::Forward(None) => clock::has_step(deck, activity, Direction::Forward),
-        Seek::Back(Some(_)) | Seek::Start => deck.run.position() > 0 || deck.run.now() > 0.0,
         _ => true,
     }
 }

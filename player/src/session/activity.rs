@@ -30,7 +30,7 @@ impl Session {
         self.activity.has_next(&self.deck)
     }
 
-    /// Whether a seek would do anything. Only steps and the jump to the start are examined; any other seek counts as possible.
+    /// Whether a seek would do anything. Only steps through the story are examined; any other seek counts as possible.
     pub fn can_seek(&self, seek: Seek) -> bool {
         seek::has_effect(&self.deck, &self.activity, seek)
     }

@@ -24,7 +24,7 @@ pub(crate) fn Transport() -> Html {
     };
     let button = |name: &'static str, path: &'static str, seek: Seek| {
         html! {
-            <button type="button" class="square" aria-label={name} title={name} aria-disabled={off_unless(page.session().can_seek(seek))}
+            <button type="button" class="square" aria-label={name} title={name} aria-disabled={off_unless(&page, page.session().can_seek(seek))}
                 onclick={page.on(seek)}>{ icon(path) }</button>
         }
     };
@@ -61,16 +61,17 @@ pub(crate) fn Transport() -> Html {
     }
 }
 
-/// The value of `aria-disabled`. A button with the attribute `disabled` would lose the focus.
-fn off_unless(has_effect: bool) -> Option<&'static str> {
-    (!has_effect).then_some("true")
+/// The value of `aria-disabled`; a button with the attribute `disabled` would lose the focus. Outside the playground a button stays
+/// on, and the status line says why it did nothing.
+fn off_unless(page: &Page, has_effect: bool) -> Option<&'static str> {
+    (!has_effect && page.mode() == Mode::Playground).then_some("true")
 }
 
 fn next(page: &Page) -> Html {
     let session = page.session();
     let progress = session.experiment_progress().map(|(reached, all)| format!("Stop {reached} of {all}"));
     html! {
-        <button type="button" class="next-step primary" aria-disabled={off_unless(session.has_next())}
+        <button type="button" class="next-step primary" aria-disabled={off_unless(page, session.has_next())}
             title={progress} onclick={page.on(Seek::Next)}>{ "Next" }</button>
     }
 }
@@ -99,8 +100,8 @@ fn history(page: &Page) -> Html {
     });
     html! {
         <>
-            <button type="button" class="minor" aria-disabled={off_unless(page.session().can_undo())} onclick={page.on(Intent::Undo)}>{ "Undo" }</button>
-            <button type="button" class="minor" aria-disabled={off_unless(page.session().can_start_over())} onclick={start_over}>{ "Start over" }</button>
+            <button type="button" class="minor" aria-disabled={off_unless(page, page.session().can_undo())} onclick={page.on(Intent::Undo)}>{ "Undo" }</button>
+            <button type="button" class="minor" aria-disabled={off_unless(page, page.session().can_start_over())} onclick={start_over}>{ "Start over" }</button>
         </>
     }
 }
