@@ -1,10 +1,12 @@
 //! The rules of the state machine, on random sequences of intents and on those that visitors are likely to try.
 
+mod controls;
 mod counterexamples;
 mod embeds;
 mod ends;
 mod experiments;
 mod moves;
+mod notices;
 #[path = "../../../tests/pictures/reading.rs"]
 #[expect(dead_code, clippy::wildcard_enum_match_arm, reason = "the tests of generated stories share it")]
 mod reading;
