@@ -18,7 +18,7 @@ use super::story;
 const SEEDS: u64 = 100;
 
 /// What the rules must have met in some story.
-const CASES: [&str; 28] = [
+const CASES: [&str; 29] = [
     "a late reply",
     "a stale reply",
     "no copy",
@@ -47,6 +47,7 @@ const CASES: [&str; 28] = [
     "an answer before a later put",
     "an answer of a node that is down",
     "an answer that is still current",
+    "a superseded put",
 ];
 
 fn at<T>(

@@ -46,7 +46,20 @@ pub(crate) const RULES: &[Rule] = &[
                 && s.reading.replicas(&write.key).contains(&to),
         )
     }),
+    ("Node {} skips {}, and asks {}.", |s, said| {
+        let op = s.op?;
+        let fallback = s.node(said[2])?;
+        let is_asked = op.sent.iter().any(|id| s.reading.run.trace().message(*id).envelope.to == fallback);
+        Some(
+            believes(s, s.node(said[0])?, said[1])?
+                && is_asked
+                && !s.reading.preference(op).contains(&fallback),
+        )
+    }),
     ("Node {} skips {}.", |s, said| believes(s, s.node(said[0])?, said[1])),
+    ("Node {} skipped {}.", |s, said| {
+        believes(s, s.node(said[0])?, &said[1].replace("suspected", "suspects"))
+    }),
     ("Node {} suspects {}.", |s, said| believes(s, s.node(said[0])?, &format!("suspects {}", said[1]))),
     ("No replica replied in time.", |s, _| Some(nobody_replied(s.reading, s.op?))),
     ("{} still believed {} to be up, and only a put turns to fallbacks while it waits.", |s, said| {

@@ -54,8 +54,8 @@ const SEEDS: Range<u64> = 0..160;
 const LAID_OUT: usize = 2;
 
 /// Stories for sentences that generated ones hardly ever have: a datacenter without a quorum, an ack before a sync, a forward to
-/// a fallback, and stale reads by a hint, a pending owner and a lower N.
-const RARE: [&str; 7] = [
+/// a fallback, stale reads by a hint, a pending owner and a lower N, and a refusal.
+const RARE: [&str; 8] = [
     "ringside = 1
     cluster = { preset = 'cassandra', datacenters = { east = ['A', 'B', 'C'], west = ['D', 'E', 'F'] }, n = 3 }
     step = [{ partition = [['east'], ['west']] }, { put = { key = 'cart', value = 'tea', w = 'each-quorum', via = 'A' } }]",
@@ -86,6 +86,9 @@ const RARE: [&str; 7] = [
     ring = { tokens = { A = 10, B = 50, C = 90 }, keys = { cart = 5 } }
     step = [{ drop = { kind = 'write', to = 'A' } }, { put = { key = 'cart', value = 'tea', via = 'B' } },
             { hold = { kind = 'transfer' } }, { set = { n = 1, r = 1, w = 1 } }, { get = { key = 'cart', via = 'A' } }, { release = {} }]",
+    "ringside = 2
+    cluster = { nodes = 3, w = 3 }
+    step = [{ crash = 'C' }, { plus = '40s', put = { key = 'cart', value = 'tea', via = 'A' } }]",
 ];
 
 /// With W = 1, its put does not wait for the replicas that are cut off, so its get begins before A avoids them.

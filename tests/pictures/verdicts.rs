@@ -60,7 +60,20 @@ pub(crate) const RULES: &[Rule] = &[
         let (missed, about) = (s.reading.missed(get), Subject { op: Some(get), key: Some(&get.key), ..*s });
         Some(about.writes(said[2]).iter().any(|write| missed.contains(write)))
     }),
-    ("No vector clock covers another.", |s, _| Some(are_concurrent(s.reading, &s.reading.returned(s.op?)))),
+    ("The put of {} had timed out, but took effect.", |s, said| {
+        let get = s.op?;
+        let has_timed_out =
+            |put: &Op| put.end_by(get.start_at).is_some_and(|end| end.outcome == OpOutcome::Unknown);
+        Some(
+            s.writes(said[0])
+                .into_iter()
+                .any(|put| has_timed_out(put) && s.reading.returned(get).contains(&put)),
+        )
+    }),
+    ("It misses {}.", |s, said| {
+        let missed = s.reading.missed(s.op?);
+        Some(s.writes(said[0]).iter().any(|write| missed.contains(write)))
+    }),
     ("It supersedes the {} siblings, which resolves the conflict.", |s, said| {
         let (put, writes) = (s.op?, s.reading.writes(s.key?));
         let superseded = writes.iter().filter(|write| s.reading.supersedes(put, write)).count();

@@ -25,7 +25,7 @@ use crate::run::verdicts::Moment;
 use crate::status::{Status, StatusKind};
 use clock::Speed;
 use outcome::Aim;
-use pace::Pace;
+use pace::{Hurry, Pace};
 use ringside_core::Span;
 use ringside_scene::Waypoint;
 
@@ -40,8 +40,8 @@ pub(crate) struct Playback {
     pace: Pace,
     /// The simulated time that the last frame was skipping through.
     skips: Option<Span>,
-    /// Factor on the automatic pace, so that an outcome or a stop of a lesson is reached soon; `None` until it is computed.
-    hurry: Option<f64>,
+    /// How the automatic pace is sped up, so that an outcome or a stop of a lesson is reached soon; `None` until it is computed.
+    hurry: Option<Hurry>,
     /// In a topic, one caption stays up to the next stop, and this is its reading time in milliseconds. The beats on the way then get
     /// no reading time of their own.
     one_caption: Option<f64>,
@@ -89,7 +89,7 @@ impl Playback {
             speed: None,
             pace: Pace::default(),
             skips: None,
-            hurry: Some(1.0),
+            hurry: Some(Hurry::NONE),
             one_caption: None,
             aim: None,
             destination: None,
@@ -229,7 +229,7 @@ impl Playback {
 
     /// Plays at the usual pace, however far the next outcome or stop is.
     const fn use_normal_pace(&mut self) {
-        self.hurry = Some(1.0);
+        self.hurry = Some(Hurry::NONE);
     }
 
     /// Whether single events are narrated instead of the story, as after a step by events.

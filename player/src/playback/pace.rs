@@ -40,6 +40,11 @@ const LONGEST_SUSPICION: f64 = 4_500.0;
 const REST: f64 = 3_000.0;
 /// The longest that an action takes to its outcome.
 const LONGEST: f64 = 18_500.0;
+/// When playback hurries, a beat keeps this share of its time, and at least the time to skim its caption: per new word, and in all.
+/// Only if that is still too long do all beats shrink further.
+const ESSENTIAL: f64 = 0.4;
+const SKIMMED_WORD: f64 = 145.0;
+const LEAST_SKIMMING: f64 = 1_000.0;
 /// The longest that a lesson takes to its next stop. The stop's own text does the explaining.
 const TO_STOP: f64 = 7_000.0;
 /// The least factor on the pace while one caption is read. Any slower, a message would seem to stand.
@@ -59,6 +64,8 @@ pub(super) struct Pace {
     /// The generation, position and time from which the legs continue. If the clock is anywhere else, they are planned again.
     from: Option<(u64, u64, f64)>,
     legs: VecDeque<Leg>,
+    /// The share of the legs' time that they keep when playback hurries.
+    essential: f64,
     /// The position at the end of the legs.
     to: u64,
     /// The last caption that was given time to be read.
@@ -67,6 +74,31 @@ pub(super) struct Pace {
     shown: f64,
     /// The real time spent playing towards the goal, which may not have been simulated yet when playback started.
     spent: f64,
+}
+
+/// How playback is sped up, to reach its goal in time.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Hurry {
+    /// The share that each beat keeps of the time that it can spare.
+    kept: f64,
+    /// The further factor on the pace of all beats.
+    factor: f64,
+}
+
+impl Hurry {
+    pub(super) const NONE: Self = Self { kept: 1.0, factor: 1.0 };
+
+    /// The hurry at which beats of `total` milliseconds take `left`. `essential` is the part of `total` that they cannot spare.
+    fn to_fit(total: f64, essential: f64, left: f64) -> Self {
+        let kept = ((left - essential) / (total - essential).max(1.0)).clamp(0.0, 1.0);
+        Self { kept, factor: (essential / left).max(1.0) }
+    }
+
+    /// The factor on the pace of a beat.
+    fn of(self, pace: &Pace) -> f64 {
+        let essential = pace.essential.max(ESSENTIAL);
+        self.factor / (essential + self.kept * (1.0 - essential))
+    }
 }
 
 /// A part of playback in which simulated time passes at a constant rate.
@@ -130,7 +162,7 @@ impl Playback {
         if self.pace.from != Some((run.generation(), position, now)) || self.pace.legs.is_empty() {
             self.pace = self.plan(run, run.spot(), &self.pace);
         }
-        let left = frame_ms * self.hurry(run);
+        let left = frame_ms * self.hurry(run).of(&self.pace);
         self.pace.spent += frame_ms;
         let (now, last) = Leg::advance(&mut self.pace.legs, now, left);
         self.skips = last.map_or(self.skips, |leg| leg.skips);
@@ -144,8 +176,8 @@ impl Playback {
         (position, now)
     }
 
-    /// The factor on the pace at which the goal is reached within [`LONGEST`] or [`TO_STOP`], but not before `one_caption` is read.
-    fn hurry(&mut self, run: &Run) -> f64 {
+    /// The hurry at which the goal is reached within [`LONGEST`] or [`TO_STOP`], but not before `one_caption` is read.
+    fn hurry(&mut self, run: &Run) -> Hurry {
         /// The most beats that are planned; the duration of the rest is extrapolated.
         const PLANNED: usize = 40;
         if let Some(hurry) = self.hurry {
@@ -153,12 +185,15 @@ impl Playback {
         }
         let recording = run.recording();
         let end = recording.story_is_over().then(|| recording.len());
-        let Some(goal) = self.goal(run).map(|goal| goal.position).or(end) else { return 1.0 };
+        let Some(goal) = self.goal(run).map(|goal| goal.position).or(end) else { return Hurry::NONE };
         let mut from = run.spot();
         let mut pace = self.pace.clone();
         let mut total = 0.0;
+        let mut essential = 0.0;
         for _ in 0..PLANNED {
-            total += pace.legs.iter().map(|leg| leg.lasts).sum::<f64>();
+            let lasts: f64 = pace.legs.iter().map(|leg| leg.lasts).sum();
+            total += lasts;
+            essential += lasts * pace.essential;
             from = Spot { position: pace.to, at: recording.trace().time_of(pace.to) };
             if from.position >= goal {
                 break;
@@ -168,9 +203,14 @@ impl Playback {
         let longest = if run.stop_on_the_way(f64::INFINITY).is_some() { TO_STOP } else { LONGEST };
         let left = (longest - self.pace.spent).max(longest / 4.0);
         let rest = run.story().around(from.position).1.partition_point(|beat| beat.position() <= goal);
-        let total = total * (1.0 + rest as f64 / PLANNED as f64);
+        let [total, essential] = [total, essential].map(|time| time * (1.0 + rest as f64 / PLANNED as f64));
         let slowest = self.one_caption.map_or(1.0, |reading| (total / reading.max(1.0)).clamp(SLOWEST, 1.0));
-        *self.hurry.insert((total / left).max(slowest))
+        let hurry = if total > left {
+            Hurry::to_fit(total, essential, left)
+        } else {
+            Hurry { factor: (total / left).max(slowest), ..Hurry::NONE }
+        };
+        *self.hurry.insert(hurry)
     }
 
     /// Where playback will pause: at the outcome of an action, or at the next stop of a lesson.
@@ -195,6 +235,7 @@ impl Playback {
         }
         let mut read = before.read.clone();
         let mut shown = before.shown + legs.iter().map(|leg| leg.lasts).sum::<f64>();
+        let mut skimming = 0.0;
         if next.is_some_and(|next| next.position() == to.position && !beat.prepares(trace, &next))
             && let Some(caption) =
                 Some(caption_at(run, from)).filter(|caption| *caption != caption_at(run, to))
@@ -203,10 +244,16 @@ impl Playback {
             let reading = if has_own_captions { reading(&caption, &read) } else { 0.0 };
             let least = reading.max(looking) - before.shown;
             stretch(&mut legs, start, least, |leg| leg.skips.is_none() || beat.watches());
+            if has_own_captions {
+                skimming =
+                    ((reading - NOTICE) / WORD * SKIMMED_WORD).max(LEAST_SKIMMING) - before.shown * ESSENTIAL;
+            }
             read = caption;
             shown = 0.0;
         }
-        Pace { from: None, legs: legs.into(), to: to.position, read, shown, spent: before.spent }
+        let lasts: f64 = legs.iter().map(|leg| leg.lasts).sum();
+        let essential = (skimming / lasts.max(1.0)).clamp(ESSENTIAL, 1.0);
+        Pace { from: None, legs: legs.into(), essential, to: to.position, read, shown, spent: before.spent }
     }
 
     /// The legs that show a beat's events, without any time for reading, and the spot at which they end.

@@ -124,6 +124,23 @@ fn a_put_leaves_no_hint_in_flight() {
 }
 
 #[test]
+fn playback_rests_only_once_a_delivered_hint_is_deleted() {
+    let split = Action::Act(Act::Partition(vec![vec![NodeId(0), NodeId(4)]]));
+    let mut session = after(&[Slide(R, 1), Crash(1), Put("honey"), Restart(1)]);
+    session.handle(split).expect("the network can be split");
+    session.reduce_motion(false);
+    for next in [PutVia(0, "rice"), PutVia(2, "salt"), Get, Heal, Get, Put("oats")] {
+        next.intents(&session).into_iter().for_each(|intent| session.handle(intent).expect("it is possible"));
+        while session.playing() {
+            session.look_ahead(400);
+            session.frame(100.0);
+        }
+        let hints: usize = session.snapshot().nodes.iter().map(|node| node.hints.len()).sum();
+        assert!(hints == 0 || session.snapshot().is_split(), "{hints} after {next:?}: {:?}", in_flight(&session));
+    }
+}
+
+#[test]
 fn a_repair_between_nodes_without_a_shared_key_says_so() {
     assert_says(&[Repair(3)], " share no key. There is nothing to repair between them.");
     assert_says(&[Repair(0)], "The root hashes of A and ");

@@ -1,11 +1,14 @@
 //! The beliefs behind a request: the nodes that it left out because its forwarder or its coordinator avoided or suspected them.
 
 use super::answer::Failure;
-use super::delivery::{asks_only_needed, fan_out, receivers, sent};
+use super::client::is_outdated;
+use super::delivery::{asks_only_needed, carried, fan_out, receivers, sent};
+use super::tally::Tally;
+use super::writes::has;
 use crate::View;
 use ringside_core::node::outbox::Refusal;
 use ringside_core::{Kind, Level, NodeId, Quorum, Ring};
-use ringside_sim::Op;
+use ringside_sim::{MessageRecord, Op};
 
 /// The beliefs on which one node has acted in a request. At least one of the lists has a node.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -54,6 +57,16 @@ impl Beliefs {
     /// The beliefs on which one node has acted in a request; `None` if it has left out no node.
     pub(crate) fn of(view: &View<'_>, op: &Op, holder: NodeId) -> Option<Self> {
         Self::behind(view, op).into_iter().find(|beliefs| beliefs.holder == holder)
+    }
+
+    /// The beliefs for which the latest write skipped the replica that a message now replays its hint to. `None` if a fault has
+    /// begun or ended since, which then explains the handoff.
+    pub(crate) fn behind_handoff(view: &View<'_>, hint: &MessageRecord) -> Option<Self> {
+        let write = view.op().filter(|op| !op.is_of_workload() && !is_outdated(view, op))?;
+        carried(&hint.envelope.message, &write.key).filter(|versions| has(versions, write))?;
+        let owner = &hint.envelope.to;
+        Self::of(view, write, write.coordinator?.0)
+            .filter(|it| it.avoided.contains(owner) || it.suspected.contains(owner))
     }
 }
 
@@ -196,7 +209,7 @@ impl<'a> Choice<'a> {
 
     /// The fallbacks that the coordinator chose when the request began.
     fn fallbacks(self, view: &View<'_>) -> Vec<NodeId> {
-        let tally = super::tally::Tally::of(&View { position: self.position, ..*view }, self.op);
+        let tally = Tally::of(&View { position: self.position, ..*view }, self.op);
         tally.iter().flat_map(|tally| &tally.fallbacks).map(|fallback| fallback.node).collect()
     }
 

@@ -59,24 +59,24 @@ pub(crate) fn has_failed(view: &View<'_>, op: &Op) -> bool {
     op.end_by(view.position).is_some_and(|end| end.outcome != OpOutcome::Ok)
 }
 
-/// Whether a successful get could be mistaken for a current answer: the node that it asked has gone down since, or a write of its key
-/// has succeeded since it began, and its answer lacks that write.
-pub(crate) fn is_old_answer(view: &View<'_>, get: &Op) -> bool {
-    let Some(end) =
-        get.end_by(view.position).filter(|end| !get.kind.is_write() && end.outcome == OpOutcome::Ok)
-    else {
-        return false;
-    };
+/// Whether a successful request could be mistaken for a current one. A write could once a successful write supersedes it. A get
+/// could once the node that it asked has gone down, or a write has succeeded since it began that its answer lacks.
+pub(crate) fn is_old_answer(view: &View<'_>, op: &Op) -> bool {
+    let Some(end) = op.end_by(view.position).filter(|end| end.outcome == OpOutcome::Ok) else { return false };
+    let begun = before(view.trace(), &op.key, view.position + 1);
+    let mut writes = begun.filter(|write| write.kind.is_write() && succeeded(write, view.position));
+    if op.kind.is_write() {
+        let order = view.recording.write_order();
+        return writes.any(|write| order.supersedes(write, op));
+    }
     let mut later = recent_actions(view).take_while(|(position, ..)| *position > end.position);
     let is_news = |write: &Op| {
-        write.kind.is_write()
-            && succeeded(write, view.position)
-            && !succeeded(write, get.start_at)
+        !succeeded(write, op.start_at)
             && (write.start_at > end.position || !reflects(view.recording, end, write))
     };
-    view.state(get.via) == NodeState::Down
-        || later.any(|(_, act, _)| act.stops() == Some(get.via))
-        || before(view.trace(), &get.key, view.position + 1).any(is_news)
+    view.state(op.via) == NodeState::Down
+        || later.any(|(_, act, _)| act.stops() == Some(op.via))
+        || writes.any(is_news)
 }
 
 /// The latest request of each other client, if that request failed and its client would presumably fail again: no fault has ended

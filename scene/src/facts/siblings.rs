@@ -1,8 +1,9 @@
 //! Why two versions of a key are siblings, and the messages that bring them together.
 
+use super::answer::{missed, writers};
 use super::delivery::{carried, delivered, delivered_at, sent};
 use super::tally::Tally;
-use super::writes::{has, includes, made};
+use super::writes::{has, includes, made, newest};
 use super::{SEARCHED, before, event};
 use crate::View;
 use ringside_core::{Key, Kind, NodeId, Note, Siblings, Versions};
@@ -61,7 +62,7 @@ impl<'a> SiblingCause<'a> {
     pub(crate) fn of_request(view: &View<'a>, op: &'a Op) -> Option<Self> {
         let answer = op.end_by(view.position).and_then(|end| end.returned.as_ref());
         if !op.kind.is_write() {
-            return Self::of_get(view, op, answer);
+            return Self::of_get(view, op, answer).or_else(|| Self::of_stale_get(view, op));
         }
         let coordinator = op.coordinator.filter(|(_, since)| *since <= view.position).map(|(node, _)| node);
         let arrived = sent(view, op, Kind::Write).filter(|write| has_arrived(view, write));
@@ -82,6 +83,16 @@ impl<'a> SiblingCause<'a> {
         Self::across(view, merged, fullest).or_else(|| {
             Self::of_write(view, made(view.trace(), merged).max_by_key(|write| made_at(write))?, merged)
         })
+    }
+
+    /// Why a get is stale although it returned a later write than the one that it missed: the two are siblings.
+    pub(crate) fn of_stale_get(view: &View<'a>, get: &'a Op) -> Option<Self> {
+        let end = get.end_by(view.position)?;
+        let missed = *missed(view.recording, get).first()?;
+        let current = newest(view.snapshot, &get.key);
+        let is_later_sibling = |write: &&Op| made_at(write) > made_at(missed) && has(&current, write);
+        let later = writers(view.trace(), end).find(is_later_sibling).filter(|_| has(&current, missed))?;
+        Some(Self::between(view, later, missed))
     }
 
     /// The cause for a write and the latest of its `siblings`. One that its client had seen comes first, since it is the surprise.

@@ -45,11 +45,21 @@ impl Beliefs {
 
     /// What the holder does, as the words after its name: `skips C, which did not respond last time`.
     pub(crate) fn skips(&self, view: &View<'_>) -> String {
-        let kinds = [(&self.avoided, "did not respond last time"), (&self.suspected, "it suspects")];
+        format!("skips {}", self.skipped_nodes(view, "it suspects"))
+    }
+
+    /// What the holder did, as a sentence: `Node A skipped C, which it suspected.`
+    pub(crate) fn in_retrospect(&self, view: &View<'_>) -> String {
+        format!("Node {} skipped {}.", view.name(self.holder), self.skipped_nodes(view, "it suspected"))
+    }
+
+    fn skipped_nodes(&self, view: &View<'_>, suspicion: &str) -> String {
+        let kinds = [(&self.avoided, "did not respond last time"), (&self.suspected, suspicion)];
         let clauses = kinds.into_iter().filter(|(nodes, _)| !nodes.is_empty());
-        let clauses: Vec<String> =
-            clauses.map(|(nodes, why)| format!("{}, which {why}", text::few(view, nodes))).collect();
-        format!("skips {}", clauses.join(", and "))
+        label::joined(
+            clauses.map(|(nodes, why)| format!("{}, which {why}", text::few(view, nodes))),
+            ", and ",
+        )
     }
 
     /// The beliefs as a sentence: `Node A skips C, which it suspects.` or, for a refusal, `Node A suspects B and C.`

@@ -3,6 +3,7 @@
 use crate::View;
 use crate::facts::answer::{self, Failure, Flaw, Reply};
 use crate::facts::belief::Beliefs;
+use crate::facts::cause::Freshness;
 use crate::facts::client::standing_failures;
 use crate::facts::delivery::{self, Discard};
 use crate::facts::harm::Harm;
@@ -83,7 +84,7 @@ fn progress(view: &View<'_>, op: &Op, after: &str) -> Sentence {
     let why = cause_of_failure(view, op).map(|why| format!("{}.", text::capital(&why))).unwrap_or_default();
     match reply {
         Reply::Failed => Sentence::new(format!("The {kind} failed."), why)
-            .and(&refusing_beliefs(view, op))
+            .and(&beliefs_behind_outcome(view, op).unwrap_or_default())
             .and(&wording::no_fallback(view, op).unwrap_or_default()),
         Reply::TimedOut => Sentence::new(format!("The {kind} timed out."), why)
             .and(&discarded(view, op).unwrap_or_else(|| "It may still take effect.".to_owned()))
@@ -94,10 +95,10 @@ fn progress(view: &View<'_>, op: &Op, after: &str) -> Sentence {
     }
 }
 
-/// A sentence on the beliefs for which a request was refused; empty for any other request.
-fn refusing_beliefs(view: &View<'_>, op: &Op) -> String {
-    let beliefs = Beliefs::behind(view, op).into_iter().find(|beliefs| beliefs.has_refused);
-    beliefs.map(|beliefs| beliefs.sentence(view)).unwrap_or_default()
+/// A sentence on the beliefs for which a request was refused, or its coordinator left out replicas; `None` if there were none.
+fn beliefs_behind_outcome(view: &View<'_>, op: &Op) -> Option<String> {
+    let beliefs = Beliefs::of(view, op, op.coordinator.map_or(op.via, |(node, _)| node))?;
+    Some(if beliefs.has_refused { beliefs.sentence(view) } else { beliefs.in_retrospect(view) })
 }
 
 /// What a client asks for, without a full stop: `Alice puts cart = milk with W = one`.
@@ -132,10 +133,9 @@ fn pending(view: &View<'_>, op: &Op) -> Sentence {
     if kept.is_empty()
         && let Some(beliefs) = Beliefs::of(view, op, progress.coordinator)
     {
-        let stands_in = fallback.map(|(fallback, owner)| {
-            format!("{} is the fallback for {}.", view.name(fallback), view.name(owner))
-        });
-        return Sentence::new(lead, beliefs.sentence(view)).and(&stands_in.unwrap_or_default());
+        let other = fallback.map(|(fallback, _)| fallback).filter(|node| *node != progress.coordinator);
+        let asks = other.map(|fallback| format!(", and asks {}", view.name(fallback))).unwrap_or_default();
+        return Sentence::new(lead, format!("Node {coordinator} {}{asks}.", beliefs.skips(view)));
     }
     let rest = match fallback {
         _ if !kept.is_empty() => kept,
@@ -326,7 +326,22 @@ fn read(view: &View<'_>, op: &Op, end: &OpEnd, values: &[&Value], after: &str) -
         ([], nodes) => format!("Read repair updated {}.", text::few(view, nodes)),
         (nodes, _) => format!("Read repair sends the newest version to {}.", text::few(view, nodes)),
     };
-    Sentence::new(lead, quorum_met(view, op, end)).and(&repair)
+    let why = match missed {
+        // The cause of siblings follows in the scene's caption.
+        Some(write) if SiblingCause::of_stale_get(view, op).is_some() => {
+            Some(format!("It misses {}.", text::written(view.trace(), write)))
+        }
+        Some(_) => beliefs_behind_outcome(view, op),
+        None => took_effect(view, op),
+    };
+    Sentence::new(lead, why.unwrap_or_else(|| quorum_met(view, op, end))).and(&repair)
+}
+
+/// A sentence on the put that a get has returned although that put had timed out; `None` if there is none.
+fn took_effect(view: &View<'_>, get: &Op) -> Option<String> {
+    let put = answer::counterpart(view, get).filter(|write| matches!(write.kind, OpKind::Put(_)))?;
+    matches!(Freshness::of(view, put, get)?, Freshness::TookEffect)
+        .then(|| format!("The put of {} had timed out, but took effect.", text::written(view.trace(), put)))
 }
 
 /// For a get that is not stale, a sentence on the latest acknowledged write that last-write-wins discarded in favour of the

@@ -5,6 +5,7 @@
 use super::ring::places;
 use super::{gossip, merkle, rebalancing};
 use crate::View;
+use crate::facts::belief::Beliefs;
 use crate::facts::event;
 use crate::narration::markdown::Styled;
 use crate::narration::narrate::{self, Sentence};
@@ -288,7 +289,9 @@ fn handoff_caption(view: &View<'_>, id: MessageId) -> Option<Sentence> {
     let kept = if hints.len() == 1 { "its hint".to_owned() } else { format!("{} hints", hints.len()) };
     let Some(fate) = message.fate.filter(|fate| fate.position <= view.position) else {
         let is_back = view.snapshot.reachable(message.envelope.from, message.envelope.to);
-        let rest = if is_back { format!("{owner} is reachable again.") } else { String::new() };
+        let skipped = Beliefs::behind_handoff(view, message).map(|beliefs| beliefs.in_retrospect(view));
+        let rest =
+            skipped.or_else(|| is_back.then(|| format!("{owner} is reachable again."))).unwrap_or_default();
         return Some(Sentence::new(format!("{holder} replays {kept} to {owner}."), rest));
     };
     let notes = &event(view.trace(), fate.position)?.notes;
@@ -302,6 +305,7 @@ fn handoff_caption(view: &View<'_>, id: MessageId) -> Option<Sentence> {
         _ if fate.lost.is_some() => "The message was lost.".to_owned(),
         (0, 0) => format!("{owner} did not take it."),
         (0, _) => format!("That changed nothing at {owner}."),
+        _ if let Some(beliefs) = Beliefs::behind_handoff(view, message) => beliefs.in_retrospect(view),
         (1, _) => format!("{owner} now has the write it missed."),
         _ => format!("{owner} now has the writes it missed."),
     };

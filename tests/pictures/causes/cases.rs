@@ -162,3 +162,27 @@ fn the_mark_of_a_selected_node_crosses_no_label() {
         });
     }
 }
+
+#[test]
+fn a_handoff_right_after_its_put_keeps_the_belief_that_caused_the_hint() {
+    let story =
+        "step = [{ partition = [['C']] }, { get = { key = 'cart' } }, { plus = '600ms', heal = true },
+        { plus = '1ms', put = { key = 'cart', value = 'tea' } }, { plus = '50ms', note = true }]";
+    after(story, |scene| {
+        assert_eq!(
+            scene.caption().whole(),
+            "D replayed its hint to C. Node A skipped C, which did not respond last time."
+        );
+        assert!(words(scene, StageView::RING).contains("no response from C last time|"));
+    });
+}
+
+#[test]
+fn a_get_that_is_stale_with_the_later_value_says_why_the_earlier_one_still_counts() {
+    let story = "step = [{ partition = [['A', 'E']] }, { put = { key = 'cart', value = 'rice', via = 'A', client = 'Bob' } },
+        { put = { key = 'cart', value = 'salt', via = 'C' } }, { get = { key = 'cart', via = 'B' } }]";
+    assert_eq!(
+        after(story, |scene| scene.caption().whole()),
+        "Stale read: the get returned salt. It misses rice. The client had not seen Bob’s rice when putting salt, so both are kept."
+    );
+}

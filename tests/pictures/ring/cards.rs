@@ -26,6 +26,18 @@ pub(super) fn check(picture: &Picture<'_>, own: Option<&Op>, checked: &mut Check
         }
     }
 
+    for put in begun().filter(|op| op.kind.is_write() && succeeded(op, now) && is_latest(op) && is_aside(op))
+    {
+        // The write that a get has missed or found is shown with that get.
+        let is_superseded =
+            reading.writes(&put.key).iter().any(|it| succeeded(it, now) && reading.supersedes(it, put));
+        if is_superseded && own.is_some_and(|own| own.kind.is_write() || own.key != put.key) {
+            checked.expect("a superseded put", !picture.cards.contains(&put), || {
+                format!("{} has a card", put.id)
+            });
+        }
+    }
+
     let gets = picture.cards.iter().filter(|op| !op.kind.is_write());
     let missed: Vec<&Op> = gets.flat_map(|get| reading.missed(get)).collect();
     for named in picture.texts().filter_map(|text| Some(text.split_once("misses ")?.1)) {

@@ -126,7 +126,7 @@ fn racing_clients(view: &View<'_>, case: &Case, roles: &Roles) -> Option<[Client
         request: None,
         via,
         walls: Vec::new(),
-        forms: cards.map(|lines| Form { now: lines.clone(), last: lines }).into(),
+        forms: cards.map(|lines| Form { first: lines.clone(), now: lines.clone(), last: lines }).into(),
         is_answered: true,
         is_alarm,
         is_aside: false,

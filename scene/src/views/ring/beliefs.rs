@@ -10,7 +10,7 @@ use crate::draw::parts::wrapped;
 use crate::draw::placer::{ANY_LINES, Placer};
 use crate::facts::belief::Beliefs;
 use crate::{Size, View};
-use ringside_core::NodeId;
+use ringside_core::{Kind, NodeId};
 
 /// The space between a bubble's text and its outline: at the sides, and above and below.
 const PADDING: Size = Size::new(8.0, 4.0);
@@ -19,7 +19,7 @@ const LINE: f64 = 1.25;
 /// The distances from a node's disc at which a bubble is tried, in pixels. The least leaves room for the bubble's tail.
 const GAPS: [f64; 4] = [14.0, 22.0, 34.0, 50.0];
 /// The greatest widths of a line that are tried, as multiples of its font size.
-const WIDTHS: [f64; 3] = [24.0, 12.0, 8.0];
+const WIDTHS: [f64; 4] = [24.0, 12.0, 8.0, 4.5];
 /// The radii of the two small circles that lead from a node to its bubble.
 const TAIL: [f64; 2] = [1.8, 3.0];
 /// The least distance of a bubble from the edges of the picture.
@@ -52,10 +52,19 @@ struct Bubble {
     tail: Segment,
 }
 
-/// The beliefs that the scene's request has acted on so far. A quiz question hides them, since they could give its answer away.
-pub(super) fn shown(view: &View<'_>, staging: &Staging<'_>) -> Vec<Beliefs> {
-    let request = staging.request.filter(|_| !view.selection.quiz && !view.selection.asked);
-    request.map(|op| Beliefs::behind(view, op)).unwrap_or_default()
+/// The beliefs that the scene's request has acted on so far, or those that have led to its handoff. A quiz question hides them,
+/// since they could give its answer away.
+pub(super) fn shown<'a>(view: &View<'a>, staging: &Staging<'a>) -> Vec<Beliefs> {
+    if view.selection.quiz || view.selection.asked {
+        return Vec::new();
+    }
+    match staging.request {
+        Some(op) => Beliefs::behind(view, op),
+        None => {
+            let hint = staging.messages(view).find(|(_, sent)| sent.envelope.message.kind() == Kind::Hint);
+            Vec::from_iter(hint.and_then(|(_, hint)| Beliefs::behind_handoff(view, hint)))
+        }
+    }
 }
 
 /// Draws the bubbles. Each has its place from the start of the request, so that it displaces nothing when it appears. If possible,

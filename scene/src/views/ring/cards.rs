@@ -30,7 +30,7 @@ const SHORTEST_ARROW: f64 = 14.0;
 const LOW_PICTURE: f64 = 300.0;
 
 /// The empty card of a client that has space only for its icon.
-static NO_CARD: Form = Form { now: Vec::new(), last: Vec::new() };
+static NO_CARD: Form = Form { first: Vec::new(), now: Vec::new(), last: Vec::new() };
 
 pub(crate) struct Client {
     /// The client's name in the scenario, by which callouts refer to it.
@@ -52,9 +52,10 @@ pub(crate) struct Client {
     pub(crate) is_aside: bool,
 }
 
-/// The lines of a client's card at one level of detail: as they are now, and as they will be once the request has ended.
+/// The lines of a client's card at one level of detail: while its request is pending, as they are now, and once the request has ended.
 #[derive(Clone, PartialEq)]
 pub(crate) struct Form {
+    pub(crate) first: Vec<Line>,
     pub(crate) now: Vec<Line>,
     pub(crate) last: Vec<Line>,
 }
@@ -125,14 +126,16 @@ impl Line {
 impl Form {
     /// The size that the card needs both before and after the answer arrives. `small` is the font size of small text.
     pub(crate) fn size(&self, small: f64) -> Size {
-        let [now, last] = [&self.now, &self.last].map(|lines| card_size(small, lines));
-        Size::new(now.width.max(last.width), now.height.max(last.height))
+        let sizes = [&self.first, &self.now, &self.last].map(|lines| card_size(small, lines));
+        sizes.into_iter().fold(Size::new(0.0, 0.0), |all, size| {
+            Size::new(all.width.max(size.width), all.height.max(size.height))
+        })
     }
 
     /// A copy of the card's text without `line`.
     pub(crate) fn without(&self, line: Option<&Line>) -> Self {
         let others = |lines: &[Line]| lines.iter().filter(|own| Some(*own) != line).cloned().collect();
-        Self { now: others(&self.now), last: others(&self.last) }
+        Self { first: others(&self.first), now: others(&self.now), last: others(&self.last) }
     }
 }
 
@@ -400,8 +403,15 @@ pub(crate) fn draw(
         });
         both.or_else(|| Some(vec![(client, client.roomy_place(dial, placer)?)]))
     });
+    // If the client gets only its shortest card anyway, it need not take the place of a value.
+    let modest = |placer: &mut Placer| {
+        kept_free.iter().for_each(|rect| placer.take(*rect));
+        client.place(dial, placer, Compromise::Clean)
+    };
     let fallback = || {
         let place = client.best_place(dial, placer);
+        let is_shortest = place.as_ref().is_some_and(|place| client.forms.last() == Some(place.form));
+        let place = is_shortest.then(|| placer.trying(modest)).flatten().or(place);
         place.or_else(|| client.place_without_card(dial, placer)).map(|place| vec![(client, place)])
     };
     let placed = tidy.or_else(fallback).unwrap_or_default();

@@ -95,7 +95,12 @@ pub(crate) fn client(view: &View<'_>, op: &Op) -> Client {
     let selection = Selection { quiz: false, ..view.selection.clone() };
     let position = op.end.as_ref().map_or(view.position, |end| end.position.max(view.position));
     let later = View { position, selection: &selection, ..*view };
-    let form = |verbosity| Form { now: card(view, op, verbosity), last: card(&later, op, verbosity) };
+    // A request that is answered at once is never seen pending.
+    let earlier = View { position: op.start_at.min(view.position), ..*view };
+    let form = |verbosity| {
+        let [first, now, last] = [&earlier, view, &later].map(|view| card(view, op, verbosity));
+        Form { first, now, last }
+    };
     let mut forms: Vec<Form> = Vec::new();
     for form in VERBOSITIES.map(form) {
         forms.extend(Some(form).filter(|form| !forms.contains(form)));
@@ -158,7 +163,7 @@ fn largest_form(view: &View<'_>, op: &Op, Verbosity { letters, shape }: Verbosit
     let pending = View { position: 0, ..*view };
     let now = card(&pending, op, Verbosity { letters, shape });
     let kept = now.iter().filter(|_| !matches!(shape, Shape::Low | Shape::Least)).cloned();
-    Form { last: kept.chain(answer).chain(remark).collect(), now }
+    Form { last: kept.chain(answer).chain(remark).collect(), first: now.clone(), now }
 }
 
 /// The lines of the card of `op`: its request, its own consistency level if it has one, and its answer once that has arrived.

@@ -6,7 +6,7 @@ use crate::facts::answer::counterpart;
 use crate::facts::cause::acked_before;
 use crate::facts::harm::Harm;
 use crate::facts::progress::{Answered, Progress, Slot};
-use crate::facts::tally::{Fallback, Tally};
+use crate::facts::tally::{Fallback, Response, Tally};
 use ringside_core::NodeId;
 use ringside_sim::Op;
 use std::collections::BTreeMap;
@@ -100,9 +100,11 @@ pub(crate) fn roles<'a>(view: &View<'a>, staging: &Staging<'a>) -> BTreeMap<Node
     for op in staging.requests(view) {
         let has_hint =
             |node: NodeId| view.snapshot.nodes[node.index()].hints.of_key(&op.key).next().is_some();
-        for fallback in Tally::of(view, op).into_iter().flat_map(|tally| tally.fallbacks) {
+        let Some(tally) = Tally::of(view, op) else { continue };
+        for fallback in tally.fallbacks.iter().copied() {
             // A fallback of the earlier write that did not count, and has handed its hint on, has no part in the get.
-            if op.request == request.request || fallback.counts || has_hint(fallback.node) {
+            let has_counted = tally.response(fallback.node) == Some(Response::Counted);
+            if op.request == request.request || has_counted || has_hint(fallback.node) {
                 roles.entry(fallback.node).or_default().fallback = Some(fallback);
             }
         }

@@ -144,7 +144,7 @@ impl<'a> Staging<'a> {
     }
 
     /// One request to show for each of the other clients: the write from [`other_writer`](Self::other_writer), and the latest request
-    /// of every remaining client, unless that is an outdated get. Failed requests come first.
+    /// of every remaining client, unless its answer is outdated. Failed requests come first.
     pub(crate) fn other_clients(&self, view: &View<'a>) -> Vec<&'a Op> {
         /// More clients around the ring would distract from the scene's own request.
         const MOST: usize = 3;

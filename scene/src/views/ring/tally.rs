@@ -33,7 +33,7 @@ const RESPONSES: [Response; 6] = [
 
 #[derive(Clone)]
 pub(crate) struct Table {
-    /// The replicas, then the fallbacks.
+    /// The request's replicas, then its fallbacks, then the further nodes that counted for the write before it.
     pub(crate) nodes: Vec<NodeId>,
     /// The scene's request, preceded by the write that it is compared with if it is a get.
     pub(crate) requests: Vec<Series>,
@@ -102,10 +102,16 @@ impl Table {
         let earlier = staging.counterpart(view).filter(|write| write.dot.is_some());
         let earlier = earlier.and_then(|write| Some((write, Tally::of(view, write)?)));
         let tallies = || earlier.iter().map(|(write, tally)| (*write, tally)).chain([(request, &own)]);
-        let replicas = tallies().rev().flat_map(|(_, tally)| tally.replicas.iter().copied());
-        let fallbacks = tallies().flat_map(|(_, tally)| tally.fallbacks.iter().map(|fallback| fallback.node));
+        let nodes_of = |tally: &Tally| {
+            let fallbacks = tally.fallbacks.iter().map(|fallback| fallback.node);
+            tally.replicas.iter().copied().chain(fallbacks).collect::<Vec<_>>()
+        };
         let mut nodes = Vec::new();
-        for node in replicas.chain(fallbacks) {
+        // A node that has no part in the get matters only if it counted for the write before it.
+        let of_earlier = earlier.iter().flat_map(|(_, tally)| {
+            nodes_of(tally).into_iter().filter(|node| tally.response(*node) == Some(Response::Counted))
+        });
+        for node in nodes_of(&own).into_iter().chain(of_earlier) {
             nodes.extend(Some(node).filter(|node| !nodes.contains(node)));
         }
         let is_one_of_two = request.kind.is_write() && staging.other_writer(view).is_some();

@@ -133,7 +133,7 @@ fn with_refusal(view: &View<'_>, op: &Op, forms: &[Form]) -> Vec<Form> {
     let has_ended = op.end_by(view.position).is_some();
     let explained = |form: &Form| {
         let last = [form.last.clone(), vec![Line::Remark(why.clone())]].concat();
-        Form { now: if has_ended { last.clone() } else { form.now.clone() }, last }
+        Form { now: if has_ended { last.clone() } else { form.now.clone() }, last, ..form.clone() }
     };
     let with_request = forms.iter().filter(|form| matches!(form.last.first(), Some(Line::Request(_))));
     with_request.map(explained).chain(forms.iter().cloned()).collect()

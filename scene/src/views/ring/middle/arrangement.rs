@@ -24,8 +24,8 @@ const WHOLE: Replies = Replies { widest: f64::INFINITY, has_clocks: true };
 /// The ways to shorten the replies in the tally, each with its cost.
 const REPLIES: [(Replies, f64); 6] = [
     (WHOLE, 0.0),
-    (Replies { widest: 13.0, ..WHOLE }, 300.0),
-    (Replies { widest: 9.0, ..WHOLE }, 340.0),
+    (Replies { widest: 11.0, ..WHOLE }, 300.0),
+    (Replies { widest: 8.0, ..WHOLE }, 340.0),
     (Replies { widest: 6.0, ..WHOLE }, 380.0),
     (Replies { widest: 9.0, has_clocks: false }, 480.0),
     (Replies { widest: 6.0, has_clocks: false }, 520.0),
@@ -57,21 +57,23 @@ enum Form {
 
 const ROOMY: Style =
     Style { cost: 0.0, width: 1.3, scale: 1.0, form: Form::Rows, wording: Wording::Full, has_cause: true };
-const NARROW: Style = Style { cost: 130.0, width: 0.85, scale: 0.8, wording: Wording::Level, ..ROOMY };
+const NARROW: Style = Style { cost: 130.0, width: 0.85, scale: 0.8, ..ROOMY };
 const OUTSIDE: Style = Style { cost: 280.0, width: 1.05, scale: 0.9, form: Form::RowsOutside, ..ROOMY };
 const COMPACT: Style =
     Style { cost: 900.0, form: Form::Compact(Heads::Names), wording: Wording::Kind, ..NARROW };
 const LEAST: Style = Style { cost: 1_900.0, form: Form::Omitted, has_cause: false, ..NARROW };
-const STYLES: [Style; 18] = [
+const STYLES: [Style; 20] = [
     ROOMY,
     Style { cost: 25.0, width: 1.05, scale: 0.9, ..ROOMY },
     Style { cost: 60.0, width: 0.95, scale: 0.85, ..NARROW },
     NARROW,
     Style { cost: 150.0, width: 1.25, ..NARROW },
     Style { cost: 190.0, has_cause: false, ..NARROW },
+    Style { cost: 230.0, wording: Wording::Level, ..NARROW },
+    Style { cost: 290.0, wording: Wording::Level, has_cause: false, ..NARROW },
     OUTSIDE,
     Style { cost: 320.0, form: Form::RowsOutside, ..NARROW },
-    Style { cost: 380.0, form: Form::RowsOutside, has_cause: false, ..NARROW },
+    Style { cost: 380.0, form: Form::RowsOutside, wording: Wording::Level, has_cause: false, ..NARROW },
     Style { cost: 830.0, width: 0.95, scale: 0.85, wording: Wording::Level, ..COMPACT },
     COMPACT,
     Style { cost: 920.0, width: 1.25, ..COMPACT },

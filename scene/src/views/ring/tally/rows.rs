@@ -117,7 +117,12 @@ impl Columns {
     /// The left edge of what a node has said.
     fn start_of(&self, said: &Said) -> f64 {
         let own = self.last();
-        if matches!(said, Said::Unasked(_)) { own.left } else { own.right() + GAP / 2.0 }
+        match said {
+            Said::Unasked(_) => own.left,
+            // A remark may follow the word "late".
+            Said::Remark(_) => own.right() + GAP * 1.5,
+            Said::Value(..) | Said::Blank => own.right() + GAP / 2.0,
+        }
     }
 }
 
