@@ -136,7 +136,11 @@ fn playback_rests_only_once_a_delivered_hint_is_deleted() {
             session.frame(100.0);
         }
         let hints: usize = session.snapshot().nodes.iter().map(|node| node.hints.len()).sum();
-        assert!(hints == 0 || session.snapshot().is_split(), "{hints} after {next:?}: {:?}", in_flight(&session));
+        assert!(
+            hints == 0 || session.snapshot().is_split(),
+            "{hints} after {next:?}: {:?}",
+            in_flight(&session)
+        );
     }
 }
 

@@ -80,7 +80,7 @@ pub(super) fn check(picture: &Picture<'_>, op: &Op, checked: &mut Checked) {
                 (true, _) => checked.expect("a refusal", is_named, detail),
                 (false, true) => checked.expect("a skipped replica", is_named, detail),
                 _ if choice.chosen.iter().any(is_replaced) => {
-                    checked.expect("a replica in reserve", is_named, detail)
+                    checked.expect("a replica in reserve", is_named, detail);
                 }
                 _ if succeeded(op, u64::MAX)
                     && replicas.contains(&choice.node)

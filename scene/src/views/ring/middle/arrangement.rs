@@ -24,8 +24,8 @@ const WHOLE: Replies = Replies { widest: f64::INFINITY, has_clocks: true };
 /// The ways to shorten the replies in the tally, each with its cost.
 const REPLIES: [(Replies, f64); 6] = [
     (WHOLE, 0.0),
-    (Replies { widest: 11.0, ..WHOLE }, 300.0),
-    (Replies { widest: 8.0, ..WHOLE }, 340.0),
+    (Replies { widest: 13.0, ..WHOLE }, 300.0),
+    (Replies { widest: 9.0, ..WHOLE }, 340.0),
     (Replies { widest: 6.0, ..WHOLE }, 380.0),
     (Replies { widest: 9.0, has_clocks: false }, 480.0),
     (Replies { widest: 6.0, has_clocks: false }, 520.0),
