@@ -83,14 +83,22 @@ pub(super) fn draw<'a>(
         return;
     }
     let so_far = shown(view, staging);
-    let for_client = client().map(|client| cards::usual_place(dial, &client, kept_free, canvas.placer()));
-    let with_client = [kept_free, &for_client.unwrap_or_default()].concat();
+    let (mut usual, mut least) = (Vec::new(), Vec::new());
+    if let Some(client) = client() {
+        usual = cards::usual_place(dial, &client, kept_free, canvas.placer());
+        // In a crowded picture, a bubble could take the only place that is left for the client.
+        if usual.is_empty() {
+            least = cards::least_place(dial, &client, canvas.placer());
+        }
+    }
+    let kept_free = &[kept_free, &least].concat();
+    let with_client = [&kept_free[..], &usual].concat();
     let compromises = [
         Compromise { lines: 0, kept_free: &with_client, walls, may_be_short: false },
         Compromise { lines: 0, kept_free, walls, may_be_short: false },
         Compromise { lines: 0, kept_free, walls: &[], may_be_short: true },
         Compromise { lines: ANY_LINES, kept_free, walls: &[], may_be_short: true },
-        Compromise { lines: ANY_LINES, kept_free: &[], walls: &[], may_be_short: true },
+        Compromise { lines: ANY_LINES, kept_free: &least, walls: &[], may_be_short: true },
     ];
     for beliefs in last {
         let placer = canvas.placer();

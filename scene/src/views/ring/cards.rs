@@ -383,6 +383,12 @@ pub(super) fn usual_place(
     place.iter().flat_map(|it| [it.figure, it.card, Rect::between(it.arrow.from, it.arrow.to)]).collect()
 }
 
+/// The rectangles that a client needs to be drawn at all: those of its icon and its arrow.
+pub(super) fn least_place(dial: &Dial, client: &Client, placer: &Placer) -> Vec<Rect> {
+    let place = client.place_without_card(dial, placer);
+    place.iter().flat_map(|it| [it.figure, Rect::between(it.arrow.from, it.arrow.to)]).collect()
+}
+
 /// Places and draws `client`, and returns the names of the clients that were drawn. The `earlier` client, whose write came before, is
 /// placed first so that it keeps its position; it is omitted if either client would get only its shortest card. If possible, both
 /// avoid `kept_free`, the space for the nodes' values.
