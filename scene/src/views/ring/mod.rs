@@ -17,8 +17,8 @@
 //! show.
 //!
 //! [`layers::draw_still`] then places the parts one after another, each in space that the canvas's placer still has free: the middle,
-//! the lines, the keys, the bubbles, the clients, and the nodes' labels. The middle, the bubbles and the cards are sized for the end of the request, so that
-//! they do not move during playback.
+//! the lines, the keys, the bubbles, the clients, and the nodes' labels. The middle, the bubbles and the cards are sized for
+//! the end of the request, so that they do not move during playback.
 //!
 //! # When space is short
 //!

@@ -8,6 +8,7 @@ pub(super) mod rows;
 pub(crate) use replies::Said;
 
 use super::clients;
+use super::layout::LETTERED;
 use super::staging::Staging;
 use crate::View;
 use crate::draw::canvas::Pinned;
@@ -168,6 +169,11 @@ impl Table {
         let notes = said.map(|said| format!("In the tally, {said}")).into_iter().chain(self.note.clone());
         self.requests.iter().map(sentence).chain(notes.map(|note| note + ".")).collect()
     }
+}
+
+/// The radius of a node's disc in a table whose lines are `pitch` apart.
+const fn radius(pitch: f64) -> f64 {
+    (pitch * 0.41).max(LETTERED)
 }
 
 /// The shading behind the nodes that counted towards both quorums.

@@ -1,14 +1,13 @@
 //! The compact form of the tally, for a picture that has no room for its rows. It has a column for each node and a line for each
 //! request, and shows no replies. In the least space, it only counts the responses of each kind.
 
-use super::{Series, Table, Wording, sign, word};
+use super::{Series, Table, Wording, radius, sign, word};
 use crate::draw::canvas::Canvas;
 use crate::draw::geometry::{Circle, Rect};
 use crate::draw::label::Label;
 use crate::draw::mark::{Ink, Lettering, Mark, Point};
 use crate::draw::parts::{left, right};
 use crate::facts::tally::Response;
-use crate::views::ring::layout::LETTERED;
 use crate::views::ring::node;
 use crate::{Size, View};
 
@@ -143,10 +142,6 @@ impl Compact {
 
 const fn lettering(font_size: f64) -> Lettering {
     right(font_size).bold()
-}
-
-const fn radius(pitch: f64) -> f64 {
-    (pitch * 0.41).max(LETTERED)
 }
 
 fn has_adjacent_words(series: &Series) -> bool {

@@ -3,7 +3,7 @@
 use crate::View;
 use crate::facts::tally::{ReadReply, Tally};
 use crate::facts::writes::{made, newest};
-use crate::narration::{text, wording};
+use crate::narration::{label, text, wording};
 use crate::story::detail::{Detail, Hidden};
 use crate::views::ring::chips::Chips;
 use ringside_core::{Actor, NodeId, Siblings};
@@ -90,5 +90,5 @@ pub(super) fn restart_note(
         let is_named = move |actor: &Actor| decider.contains(&text::actor_label(view, *actor));
         reply.versions.clock().iter().map(|dot| dot.actor).filter(|actor| actor.boot > 0).filter(is_named)
     });
-    actors.next().map(|actor| crate::narration::label::restarted(view, actor)).filter(|note| !note.is_empty())
+    actors.next().map(|actor| label::restarted(view, actor)).filter(|note| !note.is_empty())
 }

@@ -1,13 +1,12 @@
 //! The full form of the tally. Each node has a row: its disc, a sign for each request, and then its reply with that reply's clock.
 //! Above each column of signs stand the request and its consistency level.
 
-use super::{Said, Series, Table, Wording, sign, word};
+use super::{Said, Series, Table, Wording, radius, sign, word};
 use crate::draw::canvas::Canvas;
 use crate::draw::geometry::{Circle, Rect};
 use crate::draw::mark::{Ink, Lettering, Mark, Point};
 use crate::facts::tally::Response;
 use crate::views::ring::labels::Row;
-use crate::views::ring::layout::LETTERED;
 use crate::views::ring::node;
 use crate::{Size, View};
 use ringside_core::NodeId;
@@ -216,7 +215,7 @@ impl Rows {
 
 impl Scale {
     const fn radius(self) -> f64 {
-        (self.pitch * 0.41).max(LETTERED)
+        radius(self.pitch)
     }
 
     const fn request_lettering(self) -> Lettering {
