@@ -7,7 +7,9 @@ use crate::act::Act;
 use crate::causality::{WriteId, Writes};
 use crate::trace::{Event, MessageRecord, Op, What};
 use ringside_core::node::anti_entropy::Comparison;
-use ringside_core::{Change, Dot, Key, Message, NodeId, Note, RequestId, Siblings, Transfer, Version};
+use ringside_core::{
+    Change, Dot, Key, Message, NodeId, Note, RequestId, Siblings, Transfer, Version, VersionVector,
+};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// What has reached one replica of one key.
@@ -16,6 +18,9 @@ pub(super) struct Reached {
     pub(super) writes: Writes,
     /// The writes that any of `writes` had seen, and so supersedes.
     pub(super) seen: Writes,
+    /// The causal contexts of those versions, joined. A context also covers the earlier dots of each actor in it, even those of
+    /// writes that had been deleted and collected, which its writer never saw. The replica drops a version that it covers.
+    covered: VersionVector,
     /// The position at which the last of `writes` began.
     began: u64,
     /// Whether `writes` may be incomplete, because the node may have merged a hint that it held itself into its data.
@@ -293,8 +298,16 @@ impl<'a> DiskTracker<'a> {
         let first = op.dot.is_some_and(|(of, _)| of == dot);
         let again = || self.evidence.trace.again.get(&(request, dot)).copied();
         let hinted = self.hinted.contains(&(dot.actor.node, key));
+        let trace = self.evidence.trace;
+        let sent = op.sent.iter().filter_map(|id| of_key(&trace.message(*id).envelope.message, key));
+        let version = sent
+            .flat_map(Siblings::versions)
+            .find(|version| (version.request, version.dot) == (request, dot));
         let reached = self.reached(dot.actor.node, key);
         reached.unsure |= hinted;
+        if let Some(version) = version {
+            reached.covered.join(&version.seen);
+        }
         if let Some(write) = if first { op.write } else { again() } {
             reached.take(write, op);
         }
@@ -330,11 +343,13 @@ impl<'a> DiskTracker<'a> {
 
 impl Reached {
     /// Records that the write which made `version` has reached this replica. Returns that write if the replica gained it: the
-    /// replica had received neither the write nor one that had seen it.
+    /// replica had received neither the write, nor one that had seen it or whose context covers it.
     pub(super) fn add<'e>(&mut self, evidence: Evidence<'e>, version: &Version) -> Option<(WriteId, &'e Op)> {
         let op = evidence.trace.op(version.request)?;
         let write = evidence.trace.write_of(version)?;
-        let gained = !self.writes.contains(write) && !self.seen.contains(write);
+        let gained =
+            !self.writes.contains(write) && !self.seen.contains(write) && !self.covered.covers(version.dot);
+        self.covered.join(&version.seen);
         self.take(write, op);
         gained.then_some((write, op))
     }

@@ -1,5 +1,7 @@
 //! Checks reasons against the traces of runs.
 
+mod necessary;
+
 use super::super::{Claim, Evidence, Finding, Judgement, Misorder, Removal};
 use super::super::{
     fresh_reads, linearizable, monotonic_reads, no_resurrection, noted::noted, read_your_writes,
@@ -29,8 +31,9 @@ fn checked(recording: &Recording, claim: Claim) -> Judgement {
     checked.into_iter().find(|checked| checked.claim == claim).unwrap()
 }
 
-/// Checks each reason that the request checkers give for a run against its trace. Returns the number of reasons.
-fn holds_reasons_to_facts(name: &str, recording: &Recording) -> usize {
+/// Checks each reason that the request checkers give for a run against its trace. Returns the kind of each reason: one of
+/// [`necessary::KINDS`], or else `common`.
+fn holds_reasons_to_facts(name: &str, recording: &Recording) -> Vec<&'static str> {
     let (position, snapshot) = (recording.len(), recording.snapshot(recording.len()));
     let evidence =
         Evidence { setup: recording.setup(), trace: recording.trace(), position, snapshot: &snapshot };
@@ -38,17 +41,23 @@ fn holds_reasons_to_facts(name: &str, recording: &Recording) -> usize {
     let checkers = [fresh_reads::check, read_your_writes::check, monotonic_reads::check, linearizable::check];
     let findings = checkers.map(|check| check(&history)).into_iter();
     let broken = findings.chain([no_resurrection::check(&history, evidence)]).filter_map(|finding| {
-        let Finding { claim, occurrence, why, .. } = finding;
-        occurrence.map(|shown| (claim, shown, why))
+        let Finding { claim, occurrence, why, ops, .. } = finding;
+        occurrence.map(|shown| (claim, shown, why, ops))
     });
-    let broken = broken.map(|(claim, (shown, reason), why)| {
+    let broken = broken.map(|(claim, (shown, reason), why, ops)| {
         let claim = claim.name();
         let reason = reason.unwrap_or_else(|| panic!("{name}, {claim}: no reason. {why}"));
         let reason_given =
             reason.clause(&history).unwrap_or_else(|| panic!("{name}, {claim}: {reason:?}. {why}"));
-        assert!(Facts { recording, shown }.hold(&reason), "{name}, {claim}: {reason_given}. {why}");
+        let facts = Facts { recording, shown };
+        assert!(facts.hold(&reason), "{name}, {claim}: {reason_given}. {why}");
+        let named = |id: &String| recording.trace().ops.iter().find(|op| op.id == *id).unwrap();
+        let ops: Vec<&Op> = ops.iter().map(named).collect();
+        let (kind, has_mattered) = facts.has_mattered(&reason, &ops).unwrap_or(("common", true));
+        assert!(has_mattered, "{name}, {claim}, made no difference: {reason_given}. {why}");
+        kind
     });
-    broken.count()
+    broken.collect()
 }
 
 /// A run up to the position at which a property is violated.
@@ -269,14 +278,14 @@ impl Facts<'_> {
 #[test]
 fn every_reason_is_a_fact_from_before_the_end_of_what_it_explains() {
     let check = |seed| holds_reasons_to_facts(&format!("seed {seed}"), &run(draw::scenario(seed)));
-    let reasons: usize = (0..SEEDS).map(check).sum();
+    let reasons: usize = (0..SEEDS).flat_map(check).count();
     assert!(reasons > 100, "{reasons} of {SEEDS} runs");
 }
 
 #[test]
 fn the_reasons_of_every_story_are_facts() {
     let mut folders = vec![Path::new(env!("CARGO_MANIFEST_DIR")).join("../tests/scenarios")];
-    let mut reasons = 0;
+    let mut reasons = Vec::new();
     while let Some(folder) = folders.pop() {
         for entry in std::fs::read_dir(&folder).unwrap() {
             let path = entry.unwrap().path();
@@ -284,21 +293,58 @@ fn the_reasons_of_every_story_are_facts() {
                 folders.push(path);
             } else if path.extension().is_some_and(|extension| extension == "toml") {
                 let scenario = ScenarioFile::parse(&std::fs::read_to_string(&path).unwrap()).unwrap();
-                reasons += holds_reasons_to_facts(&path.to_string_lossy(), &run(scenario));
+                reasons.extend(holds_reasons_to_facts(&path.to_string_lossy(), &run(scenario)));
             }
         }
     }
-    assert!(reasons > 10, "{reasons}");
+    reasons.extend(holds_reasons_to_facts("a lower R", &strict_run(LOWER_R.0, &LOWER_R.1)));
+    reasons
+        .extend(holds_reasons_to_facts("disjoint reads", &strict_run(DISJOINT_READS.0, &DISJOINT_READS.1)));
+    let lacking: Vec<_> = necessary::KINDS.into_iter().filter(|kind| !reasons.contains(kind)).collect();
+    assert!(reasons.len() > 10 && lacking.is_empty(), "{} reasons, and none of {lacking:?}", reasons.len());
 }
 
-/// The reason that a run in a strict cluster of three gives for a violated property.
-fn reason_given(claim: Claim, cluster: &str, steps: &[(&str, &str)]) -> String {
+/// Settings and steps with which a get misses what the get before it had found, after R was lowered.
+const LOWER_R: (&str, [(&str, &str); 10]) = (
+    "r = 3\nread_repair = \"blocking\"\nanti_entropy = \"off\"",
+    [
+        ("1ms", "link = { from = \"k#1\", to = \"k#2\", cut = true }"),
+        ("1ms", "link = { from = \"k#1\", to = \"k#3\", cut = true }"),
+        ("2ms", "put = { id = \"w1\", key = \"k\", value = \"v\", via = \"k#1\" }"),
+        ("1s", "heal = true"),
+        ("2s", "drop = { kind = \"repair\", count = 2 }"),
+        ("2s", "get = { id = \"r1\", key = \"k\", via = \"k#1\" }"),
+        ("3s", "set = { r = 2 }"),
+        ("3s", "hold = { kind = \"read-reply\", from = \"k#1\" }"),
+        ("4s", "get = { id = \"r2\", key = \"k\", via = \"k#2\" }"),
+        ("5s", "release = {}"),
+    ],
+);
+
+/// Settings and steps with which two gets each read one replica, and only the first of these has the write.
+const DISJOINT_READS: (&str, [(&str, &str); 4]) = (
+    "r = 1\nw = 3\nread_repair = \"blocking\"\nread_fanout = \"needed\"\nanti_entropy = \"off\"",
+    [
+        ("1ms", "drop = { kind = \"write\", to = \"C\" }"),
+        ("2ms", "put = { key = \"k\", value = \"v\", via = \"A\" }"),
+        ("1s", "get = { key = \"k\", via = \"A\" }"),
+        ("2s", "get = { key = \"k\", via = \"C\" }"),
+    ],
+);
+
+/// A run in a strict cluster of three.
+fn strict_run(cluster: &str, steps: &[(&str, &str)]) -> Recording {
     let steps = steps.iter().map(|(at, step)| format!("[[step]]\nat = \"{at}\"\n{step}\n"));
     let text = format!(
         "ringside = 1\n[cluster]\nnodes = 3\nquorum = \"strict\"\nhinted_handoff = false\n{cluster}\n{}",
         steps.collect::<String>()
     );
-    let checked = checked(&run(Scenario::parse(&text).unwrap()), claim);
+    run(ScenarioFile::parse(&text).unwrap())
+}
+
+/// The reason that a run in a strict cluster of three gives for a violated property.
+fn reason_given(claim: Claim, cluster: &str, steps: &[(&str, &str)]) -> String {
+    let checked = checked(&strict_run(cluster, steps), claim);
     assert!(!checked.owed, "{}", checked.why);
     let (_, reason) = checked.why.split_once("It is not guaranteed here: ").expect(&checked.why);
     reason.to_owned()
@@ -354,20 +400,7 @@ fn another_n_is_named_with_its_moment() {
 
 #[test]
 fn a_lower_r_is_named_where_it_let_a_get_miss_what_the_one_before_had_found() {
-    let steps = [
-        ("1ms", "link = { from = \"k#1\", to = \"k#2\", cut = true }"),
-        ("1ms", "link = { from = \"k#1\", to = \"k#3\", cut = true }"),
-        ("2ms", "put = { id = \"w1\", key = \"k\", value = \"v\", via = \"k#1\" }"),
-        ("1s", "heal = true"),
-        ("2s", "drop = { kind = \"repair\", count = 2 }"),
-        ("2s", "get = { id = \"r1\", key = \"k\", via = \"k#1\" }"),
-        ("3s", "set = { r = 2 }"),
-        ("3s", "hold = { kind = \"read-reply\", from = \"k#1\" }"),
-        ("4s", "get = { id = \"r2\", key = \"k\", via = \"k#2\" }"),
-        ("5s", "release = {}"),
-    ];
-    let cluster = "r = 3\nread_repair = \"blocking\"\nanti_entropy = \"off\"";
-    let reason = reason_given(Claim::MonotonicReads, cluster, &steps);
+    let reason = reason_given(Claim::MonotonicReads, LOWER_R.0, &LOWER_R.1);
     assert_eq!(reason, "R went from 3 to 2, so a get may miss what earlier ones left on too few replicas.");
 }
 
@@ -407,4 +440,19 @@ fn a_local_quorum_misses_a_write_of_its_datacenter_by_a_fallback() {
     let steps: String = [put.to_owned()].into_iter().chain(crashes).chain([get.to_owned()]).collect();
     let why = checked(&run(Scenario::parse(&format!("{text}{steps}")).unwrap()), Claim::ReadYourWrites).why;
     assert!(why.contains("a fallback for"), "{why}");
+}
+
+#[test]
+fn a_snapshot_from_before_the_write_is_no_cause() {
+    let why = checked(&run(draw::file(8092)), Claim::NoResurrection).why;
+    assert!(why.contains("deleted data came back") && !why.contains("old snapshot at 241.82 ms"), "{why}");
+}
+
+/// In this run, a delayed write reaches A with a deleted value that the context of a later version at A covers.
+#[test]
+fn an_old_message_whose_value_is_dropped_brings_nothing_back() {
+    let recording = run(draw::file(3533));
+    holds_reasons_to_facts("seed 3533", &recording);
+    let why = checked(&recording, Claim::NoResurrection).why;
+    assert!(!why.contains("A got o15"), "{why}");
 }
