@@ -14,7 +14,7 @@ use crate::draw::parts::{self, left, right, transform};
 use crate::narration::narrate::Sentence;
 use crate::narration::text;
 use crate::story::{Presentation, Scene};
-use crate::views::{StageView, slide_scale};
+use crate::views::{StageView, needs, slide_scale};
 
 /// The space around and between the panels, in pixels.
 const GAP: f64 = 8.0;
@@ -26,6 +26,8 @@ const HEADING: f64 = 30.0;
 const LINE: f64 = 17.0;
 /// The space between a panel's frame and its text, in pixels.
 const INSET: f64 = 12.0;
+/// The largest fraction of the height that the key of names may take.
+const MOST_FOR_KEY: f64 = 0.16;
 const SMALL: Lettering = Lettering::plain(12.5);
 
 /// Both sides of a comparison at one moment.
@@ -80,7 +82,7 @@ impl<'a> Pair<'a> {
     pub fn base(&self, view: StageView, room: Size) -> Vec<Mark> {
         let frame = |panel: Rect| panel.plaque().line_of(Ink::Hair, 1.2);
         filling(room, |room| {
-            [panels(room).map(frame).to_vec(), self.both(view, room, StageView::base)].concat()
+            [self.panels(room).map(frame).to_vec(), self.both(view, room, StageView::base)].concat()
         })
     }
 
@@ -90,12 +92,25 @@ impl<'a> Pair<'a> {
         filling(room, |room| {
             let mut canvas = self.scenes[0].presentation.canvas(room);
             canvas.draw_all(self.both(view, room, |view, scene, size| view.still(scene, size).marks));
-            for (side, panel) in panels(room).into_iter().enumerate() {
+            for (side, panel) in self.panels(room).into_iter().enumerate() {
                 self.draw_heading(side, panel, &mut canvas);
                 draw_substitute(view, &self.scenes[side], panel, &mut canvas);
             }
+            let (mut key, height) = self.key(room);
+            transform(&mut key, 1.0, Point::new(0.0, room.height - height));
+            canvas.draw_all(key);
             canvas.into_layer().marks
         })
+    }
+
+    /// The key below the panels, which have no room for long names, and its height.
+    fn key(&self, room: Size) -> (Vec<Mark>, f64) {
+        let key = needs::key_of_names(&self.scenes[0].view, room.width);
+        if key.1 <= room.height * MOST_FOR_KEY { key } else { (Vec::new(), 0.0) }
+    }
+
+    fn panels(&self, room: Size) -> [Rect; 2] {
+        panels(room, self.key(room).1)
     }
 
     fn draw_heading(&self, side: usize, panel: Rect, canvas: &mut Canvas) {
@@ -163,7 +178,7 @@ impl<'a> Pair<'a> {
     /// The sides whose picture is neither empty nor illegible when the pair has the size `room`, each with the size of its
     /// layout.
     fn drawn(&self, view: StageView, room: Size) -> impl Iterator<Item = (Scene<'a>, Size)> {
-        let [panel, _] = panels(room.before_scaling(slide_scale(room)));
+        let [panel, _] = self.panels(room.before_scaling(slide_scale(room)));
         let room = inside(panel).size;
         let scenes = self.scenes;
         (0..2).filter_map(move |side| {
@@ -187,7 +202,7 @@ impl<'a> Pair<'a> {
         layer: fn(StageView, &Scene<'_>, Size) -> Vec<Mark>,
     ) -> Vec<Mark> {
         let mut all = Vec::new();
-        for (side, panel) in panels(room).into_iter().enumerate() {
+        for (side, panel) in self.panels(room).into_iter().enumerate() {
             let scene = Scene { side: Some(side), ..self.scenes[side] };
             let room = inside(panel);
             let Some(scale) = view.scale_in_panel(room.size).filter(|_| view.empty(&scene).is_none()) else {
@@ -248,10 +263,10 @@ fn inside(panel: Rect) -> Rect {
     Rect::from_corner(panel.corner().moved(PADDING, HEADING), size)
 }
 
-/// The left and the right panel, or the upper and the lower one.
-fn panels(room: Size) -> [Rect; 2] {
+/// The left and the right panel, or the upper and the lower one, above a key of this height.
+fn panels(room: Size, key: f64) -> [Rect; 2] {
     let width = (room.width - GAP * 2.0).max(20.0);
-    let height = (room.height - GAP).max(20.0);
+    let height = (room.height - key - GAP).max(20.0);
     let corner = Point::new(GAP, GAP / 2.0);
     if parts::is_narrow(room) && room.height > room.width * 0.75 {
         let size = Size::new(width, (height - GAP) / 2.0);

@@ -4,7 +4,7 @@ use super::actions;
 use ringside_core::{Key, Value};
 use ringside_sim::{Act, OperationKind, Recording};
 
-const MOST_NODES: usize = 8;
+pub(crate) const MOST_NODES: usize = 8;
 const MOST_CLIENTS: usize = 3;
 const MOST_REQUESTS: usize = 6;
 const MOST_STEPS: usize = 12;

@@ -158,7 +158,7 @@ impl Extent {
         let (size, fit) = self.fit(shown).filter(|_| shown.empty(scene).is_none())?;
         let scene = &self.presented(scene, shown);
         let mut marks = shown.marks(scene, size);
-        let mut table = shown.table(scene, &marks, size.width).0;
+        let mut table = shown.table(scene, &marks, size).0;
         transform(&mut table, 1.0, Point::new(0.0, size.height));
         marks.append(&mut table);
         enlarge(&mut marks, fit.scale);
@@ -213,7 +213,7 @@ impl Share {
         if share.below != Parts::NONE {
             each(share, &mut |scene| {
                 let picture = view.marks(scene, share.picture);
-                table = table.max(view.table(scene, &picture, share.picture.width).1);
+                table = table.max(view.table(scene, &picture, share.picture).1);
             });
         }
         let picture =

@@ -14,7 +14,7 @@ pub(crate) mod highlight;
 mod layers;
 mod members;
 pub(crate) mod merkle;
-mod needs;
+pub(crate) mod needs;
 mod quorum;
 mod rail;
 mod rebalancing;

@@ -2,11 +2,12 @@
 
 use super::StageView;
 use super::below::{self, Entry, Table, Written, entries};
-use crate::Size;
-use crate::draw::canvas::Pinned;
+use crate::draw::canvas::{Canvas, Pinned};
 use crate::draw::mark::Mark;
 use crate::draw::needs::{Needs, Part, Parts};
+use crate::facts::small;
 use crate::story::Scene;
+use crate::{Size, View};
 use ringside_core::NodeId;
 
 /// The height that a picture asks for in addition if a callout has found no place, in pixels.
@@ -22,11 +23,7 @@ impl StageView {
         let still = self.draw_and_cache(scene, size).canvas;
         let marks = [still.layer().marks, self.moving(scene, size).marks].concat();
         let written = Written::of(&marks);
-        let is_drawn = |node: NodeId| {
-            written.has(scene.view.label(node))
-                || still.pins().iter().any(|pin| pin.what == Pinned::Node(node))
-        };
-        let entries = self.entries(scene, size.width, is_drawn);
+        let entries = self.entries(scene, size.width, |node| is_drawn(&scene.view, node, &written, &still));
         let asked = still.needs();
         let strip = size.height - still.size().height;
         let lacks_callout = self.callouts(scene, size).lacks_room;
@@ -41,20 +38,24 @@ impl StageView {
         Needs { height, below }
     }
 
-    /// The marks of the table below a `picture` of this width, and the table's height.
-    pub(crate) fn table(self, scene: &Scene<'_>, picture: &[Mark], width: f64) -> (Vec<Mark>, f64) {
-        let (below, view) = (scene.presentation.below, &scene.view);
+    /// The marks of the table below a `picture` of this size, and the table's height.
+    pub(crate) fn table(self, scene: &Scene<'_>, picture: &[Mark], size: Size) -> (Vec<Mark>, f64) {
+        let below = scene.presentation.below;
+        if below == Parts::NONE {
+            return (Vec::new(), 0.0);
+        }
+        let view = &scene.view;
         let written = Written::of(picture);
-        // The key explains short labels, and names the nodes that have no name in the picture.
+        let still = self.draw_and_cache(scene, size).canvas;
+        // The key explains short labels, and names the nodes that are drawn without a name.
         let is_in_key = |node: NodeId| {
-            !written.has(view.name(node))
+            !written.has(view.name(node)) && is_drawn(view, node, &written, &still)
                 || view.label(node) != view.name(node) && written.has(view.label(node))
         };
-        let mut entries =
-            if below == Parts::NONE { Vec::new() } else { self.entries(scene, width, is_in_key) };
+        let mut entries = self.entries(scene, size.width, is_in_key);
         let are_all_named = view.setup().nodes().all(|node| written.has_alone(view.name(node)));
         entries.retain(|entry| entry.part != Part::Names || !entry.texts.is_empty() && !are_all_named);
-        let Table { marks, height } = Table::of(entries, below, width);
+        let Table { marks, height } = Table::of(entries, below, size.width);
         (marks, height)
     }
 
@@ -63,4 +64,18 @@ impl StageView {
         entries.extend(entries::names(&scene.view, is_drawn));
         entries
     }
+}
+
+/// The marks of a key with the whole name for each short label, and the key's height. It is empty if the cluster is too large for
+/// a key.
+pub(crate) fn key_of_names(view: &View<'_>, width: f64) -> (Vec<Mark>, f64) {
+    let mut entries = entries::names(view, |node| view.label(node) != view.name(node));
+    entries.retain(|entry| !entry.texts.is_empty() && view.setup().names.len() <= small::MOST_NODES);
+    let Table { marks, height } = Table::of(entries, Parts::NONE.with(Part::Names), width);
+    (marks, height)
+}
+
+/// Whether a picture has a node's label or its disc.
+fn is_drawn(view: &View<'_>, node: NodeId, written: &Written<'_>, picture: &Canvas) -> bool {
+    written.has(view.label(node)) || picture.pins().iter().any(|pin| pin.what == Pinned::Node(node))
 }

@@ -54,6 +54,14 @@ pub(in crate::views) fn holdings(view: &View<'_>, held: impl Iterator<Item = (No
     groups.into_iter().map(entry).collect()
 }
 
+/// An entry for a node that keeps a hint: its disc, its chips, and the `note` that says for whom.
+pub(in crate::views) fn hint(view: &View<'_>, node: NodeId, held: &Chips, note: String) -> Entry {
+    let mut pieces = vec![disc(view, node)];
+    pieces.extend(chips(view, held));
+    pieces.push(Row::text(&note, PLAIN, Ink::Muted));
+    Entry { part: Part::Values, pieces, texts: held.values().map(str::to_owned).chain([note]).collect() }
+}
+
 /// An entry for a key, followed by `notes` such as its position.
 pub(in crate::views) fn key(part: Part, key: &Key, notes: impl IntoIterator<Item = String>) -> Entry {
     let name = Row::text(text::visible(key.as_str()), PLAIN.mono().bold(), Ink::Text);

@@ -65,7 +65,7 @@ fn omitted_clients(scene: &Scene<'_>, size: Size) -> usize {
 }
 
 fn below(scene: &Scene<'_>, width: f64) -> Vec<Entry> {
-    let mut entries = super::ring::holdings_and_requests(scene, width);
+    let mut entries = super::ring::holdings_and_requests(scene, width, super::ring::HintOwners::Optional);
     // Only a card names the key here. The scene's own request is the last entry.
     if let Some((entry, op)) = entries.last_mut().zip(Staging::of(scene).request) {
         entry.texts.push(op.key.to_string());

@@ -111,7 +111,11 @@ impl Layout {
         };
         let has_one_token_each = dial.further().next().is_none();
         dial.has_long_tags = has_one_token_each;
-        Some(Self { table: Some(table), ..Self::of(dial) })
+        Some(Self {
+            table: Some(table),
+            needed_height: table::needed_height(&movement, size),
+            ..Self::of(dial)
+        })
     }
 
     /// Lays out a ring in the left fraction `part` of a low drawing, and also returns the rectangle to its right. `radius` is a

@@ -21,6 +21,7 @@ use super::ring::grips::Grips;
 use super::ring::places;
 use super::{Experiment, Row};
 use crate::View;
+use crate::draw::needs::Part;
 use crate::draw::parts::is_narrow;
 use crate::facts::actions;
 use crate::facts::balance::{Balance, percent};
@@ -51,7 +52,7 @@ pub(super) const ROW: Row = Row {
     caption,
     describe,
     below: |scene, _| places::entries(scene, places::placed(&scene.view)),
-    roomy: |_, size, _| if is_narrow(size) { size.width * 1.5 } else { 0.0 },
+    roomy: |_, size, below| if is_narrow(size) && below.has(Part::Keys) { size.width * 1.5 } else { 0.0 },
     ..Row::BLANK
 };
 

@@ -24,6 +24,11 @@ const RING_COLUMN: f64 = 8.2;
 const MODULO_COLUMN: f64 = 10.0;
 /// The height of the table on a phone, where it has a column instead of a row for each key.
 const PHONE_HEIGHT: f64 = 98.0;
+/// The height of a row on a phone, where keys whose names are too long for columns get rows.
+const PHONE_ROW: f64 = 24.0;
+/// The space to the left and to the right of the table on a phone, together.
+const PHONE_MARGINS: f64 = 16.0;
+const IN_COLUMN: Lettering = Lettering::plain(SMALLEST_TEXT).mono();
 /// The maximum width of a node's name. If any name is wider, the table is left out.
 const WIDEST_TAG: f64 = 36.0;
 /// The opacity of a node's circle if the key stays on that node.
@@ -39,7 +44,10 @@ pub(super) fn size(view: &View<'_>, movement: &Movement, drawing: Size) -> Optio
         return None;
     }
     if is_narrow(drawing) {
-        return Some(Size::new(drawing.width - 16.0, PHONE_HEIGHT));
+        let has_rows =
+            !names_fit_columns(movement, drawing) && drawing.height >= needed_height(movement, drawing);
+        let height = if has_rows { height_of_phone_rows(movement) } else { PHONE_HEIGHT };
+        return Some(Size::new(drawing.width - PHONE_MARGINS, height));
     }
     let font = font(drawing);
     let names =
@@ -51,6 +59,26 @@ pub(super) fn size(view: &View<'_>, movement: &Movement, drawing: Size) -> Optio
     Some(Size::new(width, height))
 }
 
+/// The height of a drawing in which the table can name its keys; 0 if any height will do.
+pub(super) fn needed_height(movement: &Movement, drawing: Size) -> f64 {
+    /// The height that the ring keeps above the table.
+    const RING: f64 = 300.0;
+    if is_narrow(drawing) && !names_fit_columns(movement, drawing) {
+        RING + height_of_phone_rows(movement)
+    } else {
+        0.0
+    }
+}
+
+fn names_fit_columns(movement: &Movement, drawing: Size) -> bool {
+    let pitch = (drawing.width - PHONE_MARGINS) / movement.listed.len() as f64;
+    movement.listed.iter().all(|listed| IN_COLUMN.width(listed.key.as_str()) <= pitch - 3.0)
+}
+
+fn height_of_phone_rows(movement: &Movement) -> f64 {
+    PHONE_ROW * (movement.listed.len() + 1) as f64 + 4.0
+}
+
 fn font(drawing: Size) -> f64 {
     /// The smallest drawing that has space for the table in the larger font.
     const LARGE: Size = Size::new(860.0, 440.0);
@@ -60,7 +88,14 @@ fn font(drawing: Size) -> f64 {
 pub(super) fn draw(scene: &Scene<'_>, movement: &Movement, room: Rect, canvas: &mut Canvas) {
     let has_hashes = !scene.presentation.hidden.has(Detail::Positions);
     let table = Table { view: &scene.view, movement, room, has_hashes };
-    if is_narrow(canvas.size()) { table.draw_columns(canvas) } else { table.draw_rows(canvas) }
+    let drawing = canvas.size();
+    if !is_narrow(drawing) {
+        table.draw_rows(canvas);
+    } else if names_fit_columns(movement, drawing) || drawing.height < needed_height(movement, drawing) {
+        table.draw_columns(canvas);
+    } else {
+        table.draw_phone_rows(canvas);
+    }
 }
 
 struct Table<'a> {
@@ -144,12 +179,14 @@ impl Table<'_> {
     fn draw_cell(&self, cell: Cell, middle: Circle, canvas: &mut Canvas) {
         let Circle { centre, radius } = middle;
         let [from, to] = cell.nodes;
-        let reach = radius * 2.3;
+        let half_width =
+            cell.nodes.map(|node| node::tag_width(self.view, node) / 2.0).into_iter().fold(radius, f64::max);
+        let reach = radius * 1.3 + half_width;
         let font = font(canvas.size()) - 1.0;
         let number = |canvas: &mut Canvas, index: usize, side: f64| {
             let Some(remainders) = cell.remainders else { return };
             let lettering = if side < 0.0 { right(font) } else { left(font) };
-            let at = centre.moved((reach + radius + 5.0) * side, 0.0);
+            let at = centre.moved((reach + half_width + 5.0) * side, 0.0);
             canvas.text(at, remainders[index].to_string(), lettering.mono(), Ink::Muted);
         };
         number(canvas, 0, -1.0);
@@ -167,33 +204,54 @@ impl Table<'_> {
         number(canvas, 1, 1.0);
     }
 
-    /// Draws the table for a phone, with a column for each key. It shows only `hash mod nodes`, since the ring above it shows
-    /// the moves on the ring.
-    fn draw_columns(&self, canvas: &mut Canvas) {
+    /// Draws the first line of a table for a phone. Such a table shows only `hash mod nodes`, since the ring above it shows the
+    /// moves on the ring.
+    fn draw_phone_title(&self, canvas: &mut Canvas) {
         const TITLE: f64 = 12.5;
-        /// The distances from the table's top to its lines: the title, the keys' names, their hashes, and their nodes before
-        /// and after the change.
-        const LINES: [f64; 5] = [9.0, 27.0, 39.5, 57.0, 84.0];
         let Self { movement, room, .. } = *self;
-        let [title, names, hashes, before, after] = LINES.map(|down| room.top() + down);
-        canvas.text(
-            Point::new(room.left(), title),
-            format!("hash {}", divisors(movement)),
-            left(TITLE).bold(),
-            Ink::Text,
-        );
-        canvas.text(Point::new(room.right(), title), self.total_by_modulo(), right(TITLE).bold(), Ink::Text);
+        let at = |x: f64| Point::new(x, room.top() + 9.0);
+        canvas.text(at(room.left()), format!("hash {}", divisors(movement)), left(TITLE).bold(), Ink::Text);
+        canvas.text(at(room.right()), self.total_by_modulo(), right(TITLE).bold(), Ink::Text);
+    }
+
+    /// Draws the table for a phone, with a row for each key.
+    fn draw_phone_rows(&self, canvas: &mut Canvas) {
+        let Self { movement, room, .. } = *self;
+        self.draw_phone_title(canvas);
+        let font = font(canvas.size());
+        let modulo = room.right() - font * MODULO_COLUMN / 2.0;
+        let hash = room.right() - font * (MODULO_COLUMN + 0.6);
+        for (index, listed) in (1..).zip(&movement.listed) {
+            let at = |x: f64| Point::new(x, room.top() + PHONE_ROW * (f64::from(index) + 0.5));
+            let name = Label::new(listed.key.as_str(), left(font).mono(), Ink::Text).down_to(SMALLEST_TEXT);
+            canvas.label(&name, at(room.left()), hash - font * HASH_COLUMN - room.left());
+            if self.has_hashes {
+                canvas.text(at(hash), listed.hash.to_string(), right(font).mono(), Ink::Muted);
+            }
+            let cell =
+                Cell { nodes: listed.modulo, remainders: self.has_hashes.then_some(listed.remainders) };
+            self.draw_cell(cell, Circle::new(at(modulo), LETTERED), canvas);
+        }
+    }
+
+    /// Draws the table for a phone, with a column for each key.
+    fn draw_columns(&self, canvas: &mut Canvas) {
+        /// The distances from the table's top to its lines: the keys' names, their hashes, and their nodes before and after the
+        /// change.
+        const LINES: [f64; 4] = [27.0, 39.5, 57.0, 84.0];
+        let Self { movement, room, .. } = *self;
+        let [names, hashes, before, after] = LINES.map(|down| room.top() + down);
+        self.draw_phone_title(canvas);
 
         let pitch = room.size.width / movement.listed.len() as f64;
-        let small = Lettering::plain(SMALLEST_TEXT).mono();
         let mut line = |y: f64, words: fn(&Reassignment) -> String, ink: Ink| {
             // The whole line is left out if the text of any key is too wide for its column.
-            if movement.listed.iter().all(|listed| small.width(&words(listed)) <= pitch - 3.0) {
+            if movement.listed.iter().all(|listed| IN_COLUMN.width(&words(listed)) <= pitch - 3.0) {
                 for (index, listed) in (0..).zip(&movement.listed) {
                     canvas.text(
                         Point::new(room.left() + pitch * (f64::from(index) + 0.5), y),
                         words(listed),
-                        small,
+                        IN_COLUMN,
                         ink,
                     );
                 }

@@ -98,7 +98,7 @@ pub(super) const ROW: Row = Row {
         let view = &scene.view;
         let tally =
             middle::tally_below(view, &Staging::of(scene), width).filter(|_| !scene.presentation.bare);
-        let mut entries = holdings_and_requests(scene, width);
+        let mut entries = holdings_and_requests(scene, width, HintOwners::Required);
         entries.extend(tally.map(|rows| Entry { part: Part::Tally, pieces: vec![rows], texts: Vec::new() }));
         let others = places::placed(view).filter(|key| Some(*key) != view.key());
         entries.extend(places::entries(scene, view.key().into_iter().chain(others)));
@@ -135,12 +135,28 @@ fn draw_moving(scene: &Scene<'_>, canvas: &mut Canvas) {
     messages::draw(&scene.view, &Dial::of(scene, canvas.size()), &Staging::of(scene), canvas);
 }
 
+/// Whether a picture has to say for whom a node keeps a hint.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum HintOwners {
+    /// The picture has no other word for a hint, so its hatched chip would be unexplained.
+    Required,
+    /// The picture counts a node's hints where their owners do not fit.
+    Optional,
+}
+
 /// The entries for the table below a picture of nodes and clients: what each node holds, and the request of each client.
-pub(super) fn holdings_and_requests(scene: &Scene<'_>, width: f64) -> Vec<Entry> {
+pub(super) fn holdings_and_requests(scene: &Scene<'_>, width: f64, owners: HintOwners) -> Vec<Entry> {
     let view = &scene.view;
     let values = values::Values::of_key(view);
-    let held = view.setup().nodes().filter_map(|node| Some((node, values.as_ref()?.chips(view, node)?)));
-    let mut entries = entries::holdings(view, held);
+    let held = || view.setup().nodes().filter_map(|node| Some((node, values.as_ref()?.chips(view, node)?)));
+    let note = |node| {
+        values
+            .as_ref()?
+            .hint_note(view, node)
+            .filter(|note| !note.is_empty() && owners == HintOwners::Required)
+    };
+    let mut entries = entries::holdings(view, held().filter(|(node, _)| note(*node).is_none()));
+    entries.extend(held().filter_map(|(node, chips)| Some(entries::hint(view, node, &chips, note(node)?))));
     let staging = Staging::of(scene);
     let own = staging.request.filter(|op| !op.is_preloaded() && op.start_at <= view.position);
     for op in staging.other_clients(view).into_iter().rev() {

@@ -11,10 +11,13 @@ use crate::facts::writes::Write;
 use crate::narration::text;
 use crate::{Size, View};
 use ringside_core::Actor;
+use ringside_sim::check::words;
 use std::cmp::Ordering;
 
 const SMALL: Lettering = Lettering::plain(11.0);
 const BOLD: Lettering = Lettering::plain(13.0).bold();
+/// The lettering of a whole name that is longer than its label.
+const NAME: Lettering = Lettering::plain(11.5).bold();
 const VALUE_SIZE: f64 = 12.0;
 // The y coordinates of the drawing's rows.
 const RULE: f64 = 7.0;
@@ -23,15 +26,25 @@ const VECTORS: [f64; 2] = [46.0, 88.0];
 const CONCLUSION: f64 = 116.0;
 /// The most vector entries whose labels fit side by side. Longer vectors get no table.
 const MOST_ENTRIES: usize = 4;
-/// The most characters of a value or a writer that is used as the name of a row.
+/// The most characters of a value or a writer that is used as the name of a row, beside more than two entries and beside fewer.
 const LONGEST_NAME: usize = 11;
+const LONGEST_NAME_BESIDE_TWO: usize = 17;
 
 pub(super) struct Comparison {
     /// The names of the earlier and the later version.
     values: [String; 2],
-    /// Each actor's name, with its counter in both vectors.
-    entries: Vec<(String, [u64; 2])>,
+    /// Whether these names can stand in a sentence. A writer's name, or a dot with a short label, cannot.
+    are_quotable: bool,
+    entries: Vec<Entry>,
     pub(super) are_concurrent: bool,
+}
+
+/// One actor's column of the table.
+struct Entry {
+    name: String,
+    label: String,
+    /// The actor's counter in the earlier and in the later vector.
+    counters: [u64; 2],
 }
 
 impl Comparison {
@@ -58,9 +71,13 @@ impl Comparison {
         let counters = |actor: Actor| {
             vectors.map(|vector| vector.iter().find(|dot| dot.actor == actor).map_or(0, |dot| dot.counter))
         };
-        let entries: Vec<_> =
-            both.iter().map(|dot| (text::actor_label(view, dot.actor), counters(dot.actor))).collect();
-        let is_ahead = |side: usize| entries.iter().any(|(_, counters)| counters[side] > counters[1 - side]);
+        let entry = |actor: Actor| Entry {
+            name: format!("{}{}", view.name(actor.node), words::primes(actor)),
+            label: text::actor_label(view, actor),
+            counters: counters(actor),
+        };
+        let entries: Vec<Entry> = both.iter().map(|dot| entry(dot.actor)).collect();
+        let is_ahead = |side: usize| entries.iter().any(|it| it.counters[side] > it.counters[1 - side]);
         let value = |at: usize| {
             versions.shown[at].value.as_deref().map_or_else(|| "deleted".to_owned(), text::visible)
         };
@@ -69,18 +86,24 @@ impl Comparison {
             (Client::of(&op.client) == Client::Named && !op.is_preloaded())
                 .then(|| format!("{}’s", op.client))
         };
+        let longest = if entries.len() <= 2 { LONGEST_NAME_BESIDE_TWO } else { LONGEST_NAME };
         let are_names = |names: &[String; 2]| {
-            names[0] != names[1] && names.iter().all(|name| text::cells(name) <= LONGEST_NAME)
+            names[0] != names[1] && names.iter().all(|name| text::cells(name) <= longest)
         };
         // Concurrent writes cannot be called "first" and "second". So the rows are named by their values if these are short and
         // distinct, else by their writers, else by their dots.
-        let values = Some([earlier, later].map(value))
-            .filter(are_names)
-            .or_else(|| Some([writer(earlier)?, writer(later)?]).filter(are_names))
-            .unwrap_or_else(|| [earlier, later].map(|at| text::dot_label(view, versions.shown[at].dot)));
+        let by_values = Some([earlier, later].map(value)).filter(are_names);
+        let by_writers = || Some([writer(earlier)?, writer(later)?]).filter(are_names);
+        let by_dots = || [earlier, later].map(|at| text::dot_label(view, versions.shown[at].dot));
+        let (values, are_quotable) = match (by_values, by_writers()) {
+            (Some(values), _) => (values, true),
+            (None, Some(writers)) => (writers, false),
+            (None, None) => (by_dots(), entries.iter().all(|entry| entry.label == entry.name)),
+        };
         let is_true = is_ahead(1) && is_ahead(0) == sibling.is_some();
         (is_true && entries.len() <= MOST_ENTRIES).then_some(Self {
             values,
+            are_quotable,
             entries,
             are_concurrent: sibling.is_some(),
         })
@@ -90,7 +113,13 @@ impl Comparison {
         if self.are_concurrent {
             return "Each is ahead somewhere: keep both.".to_owned();
         }
-        format!("No counter is lower: {} supersedes {}.", self.values[1], self.values[0])
+        let named = format!("No counter is lower: {} supersedes {}.", self.values[1], self.values[0]);
+        let is_short = self.values.iter().all(|name| text::cells(name) <= LONGEST_NAME);
+        if self.are_quotable && is_short {
+            named
+        } else {
+            "No counter is lower: keep the newer one.".to_owned()
+        }
     }
 
     pub(super) fn draw(&self, canvas: &mut Canvas) {
@@ -114,28 +143,33 @@ impl Comparison {
             SMALL,
             Ink::Muted,
         );
-        for (column, (name, counters)) in (0..).zip(&self.entries) {
+        // All columns use the same form of each text.
+        let room = pitch - 4.0;
+        let have_names = self.entries.iter().all(|entry| NAME.width(&entry.name) <= room);
+        let fits = |name: &String| SMALL.width(&format!("{name} is ahead")) <= room;
+        let names_rows = self.are_quotable && self.values.iter().all(fits);
+        for (column, Entry { name, label, counters }) in (0..).zip(&self.entries) {
             let at = |y| Point::new(left + heads_width + pitch * (f64::from(column) + 0.5), y);
-            canvas.label(&Label::new(name, BOLD, Ink::Text), at(ACTORS), pitch - 4.0);
+            let head = if have_names && name != label {
+                Label::new(name, NAME, Ink::Text)
+            } else {
+                Label::new(label, BOLD, Ink::Text)
+            };
+            canvas.label(&head, at(ACTORS), room);
             for side in [0, 1] {
                 let number =
                     Lettering { bold: counters[side] > counters[1 - side], ..Lettering::plain(17.0).mono() };
                 canvas.text(at(VECTORS[side]), counters[side].to_string(), number, Ink::Text);
             }
-            canvas.label(&self.who_is_ahead(*counters), at(VECTORS[0].midpoint(VECTORS[1])), pitch - 4.0);
+            let ahead = match counters[0].cmp(&counters[1]) {
+                Ordering::Equal => "equal".to_owned(),
+                order if names_rows => format!("{} is ahead", self.values[usize::from(order.is_lt())]),
+                Ordering::Greater => "↑ ahead".to_owned(),
+                Ordering::Less => "↓ ahead".to_owned(),
+            };
+            canvas.label(&Label::new(ahead, SMALL, Ink::Muted), at(VECTORS[0].midpoint(VECTORS[1])), room);
         }
         let conclusion = Label::new(self.conclusion(), BOLD, Ink::Text).down_to(0.0);
         canvas.label(&conclusion, Point::new(width / 2.0, CONCLUSION), width);
-    }
-
-    fn who_is_ahead(&self, [earlier, later]: [u64; 2]) -> Label {
-        let ahead = |value: &str, arrow: &str| {
-            Label::new(format!("{value} is ahead"), SMALL, Ink::Muted).or(format!("{arrow} ahead"))
-        };
-        match earlier.cmp(&later) {
-            Ordering::Greater => ahead(&self.values[0], "↑"),
-            Ordering::Less => ahead(&self.values[1], "↓"),
-            Ordering::Equal => Label::new("equal", SMALL, Ink::Muted),
-        }
     }
 }
