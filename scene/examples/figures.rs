@@ -177,11 +177,15 @@ fn step_at(recording: &Recording, step: Waypoint) -> Step {
     let title = &recording.scenario().title;
     let two_boards: Vec<Board> =
         Board::ALL.into_iter().filter(|board| ["window", "phone"].contains(&board.name)).collect();
-    Story::of(recording).show_step(&view, step, |scene| Step {
-        figure: figure::inline_scene(scene, title, &Board::ALL[..Board::ALL.len() - 1]),
-        small_figure: figure::inline_scene(scene, title, &two_boards),
-        sentence: sentence(&Opening::introduction(scene).unwrap_or_else(|| scene.caption())),
-        path: scene.path().map(|path| path_list(&path)).unwrap_or_default(),
+    Story::of(recording).show_step(&view, step, |scene| {
+        let scene = &Opening::present(scene);
+        let caption = Opening::introduction(scene).or_else(|| Opening::caption(scene));
+        Step {
+            figure: figure::inline_scene(scene, title, &Board::ALL[..Board::ALL.len() - 1]),
+            small_figure: figure::inline_scene(scene, title, &two_boards),
+            sentence: sentence(&caption.unwrap_or_else(|| scene.caption())),
+            path: scene.path_of_subject().map(|path| path_list(&path)).unwrap_or_default(),
+        }
     })
 }
 

@@ -272,7 +272,9 @@ impl<'a> View<'a> {
         let stop = &lesson.stops[stop];
         let quoted = || {
             let is_first = shown.is_none_or(Op::is_preloaded);
-            views::ring::places::placed(self).find(|key| is_first && stop.quotes(key))
+            let mut keys = views::ring::places::placed(self).filter(|key| is_first && stop.quotes(key));
+            // A text about several keys singles none of them out.
+            keys.next().filter(|_| keys.next().is_none())
         };
         lesson.key_named(stop, &scenario.steps, shown.map(|op| &op.key)).or_else(quoted)
     }

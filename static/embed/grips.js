@@ -48,13 +48,18 @@ export class Grips {
   show(positions, select) {
     this.#positions = positions;
     this.#select = select;
-    const elements = positions.map(({ index, name, label, value, max, disc }) => {
+    const elements = positions.map(({ index, name, label, value, max, disc, words }) => {
       const element = this.#elements.get(index) ?? make("div", { class: "grip", role: "slider", tabindex: "0", "aria-valuemin": "0" });
       this.#elements.set(index, element);
       Object.assign(element, { ariaLabel: label || name, ariaValueMax: max, ariaValueNow: value });
       const [x, y, radius] = disc ?? [0, 0, 0];
       Object.assign(element.style, { left: `${x}px`, top: `${y}px` });
       element.style.setProperty("--radius", `${radius}px`);
+      element.replaceChildren(...words.map(([left, top, width, height]) => {
+        const word = make("span", { class: "word" });
+        Object.assign(word.style, { left: `calc(50% + ${left - x}px)`, top: `calc(50% + ${top - y}px)`, width: `${width}px`, height: `${height}px` });
+        return word;
+      }));
       return element;
     });
     for (const child of [...this.#layer.children]) if (!elements.some((element) => element === child)) child.remove();
@@ -83,7 +88,8 @@ export class Grips {
 
   /** @param {PointerEvent} event */
   #down(event) {
-    const { target: grip, pointerId: pointer, clientX: x, clientY: y } = event;
+    const { target, pointerId: pointer, clientX: x, clientY: y } = event;
+    const grip = target instanceof Element && target.closest(".grip");
     if (!(grip instanceof HTMLElement) || !event.isPrimary || event.button !== 0) return;
     this.#press = { pointer, grip, x, y, hasMoved: false };
     grip.setPointerCapture(pointer);

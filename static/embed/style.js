@@ -183,6 +183,7 @@ input { flex: 1 1 0; width: 0; height: var(--control); margin: 0; }
 .grip:is(:hover, .held)::before { border: 2.5px solid var(--ink); }
 .grip.selected::before { border: 3px solid var(--ink); box-shadow: 0 0 0 5px color-mix(in srgb, var(--ink) 18%, transparent); }
 .stage:has(.grip.selected) { cursor: crosshair; }
+.grip .word { position: absolute; }
 .grip.held { cursor: grabbing; }
 /* A loop without a transport keeps its one button, in the corner. */
 .player.looping:is([data-controls="none"], [data-controls="sliders"]) .controls { display: flex; position: absolute; top: 2px; left: 2px; }

@@ -89,6 +89,8 @@ export interface Position {
   node: boolean;
   /** Centre and radius in pixels; null if the view has no ring to drag it on. */
   disc: [number, number, number] | null;
+  /** The left, top, width and height of each word in the picture at which it can also be taken. */
+  words: [number, number, number, number][];
 }
 
 /** The controls of `tune` and `cases`. */

@@ -184,7 +184,7 @@ fn a_message_in_flight_is_dropped_from_a_card_beside_it() {
     for hand in [Some(Hand::Mouse), Some(Hand::Finger), None] {
         let visit = playground(hand.unwrap_or(Hand::Mouse));
         let page = &visit.page;
-        page.button("A writes, and sends it to B and C").click();
+        page.button("Node A writes, and sends it to B and C").click();
         let handles = page.get("group", "Handles");
         let name =
             page.poll(|| handles.all("button").names().pop().ok_or("no message has a button".to_owned()));
@@ -209,7 +209,7 @@ fn right_after_a_replica_has_crashed_a_node_that_is_no_replica_serves_a_put_and_
     let visit = playground(Hand::Mouse);
     let page = &visit.page;
     for (node, action, result) in [
-        ("A", "Crash A", "A crashes."),
+        ("A", "Crash A", "Node A crashes."),
         ("D", "Put via D", "The put succeeded."),
         ("D", "Get via D", "The get returned honey."),
     ] {

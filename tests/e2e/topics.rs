@@ -157,3 +157,39 @@ fn a_key_is_selected_on_the_ring_and_a_node_lists_what_it_holds() {
     visit.picture("Rebalancing").wait_text("F has joined");
     page.assert_no_errors();
 }
+
+#[test]
+#[ignore = "needs dist/ and Chromium: cargo xtask test"]
+fn a_phone_shows_the_step_of_the_path_a_menu_below_the_ring_and_the_way_to_the_first_topic() {
+    let visit = Visit::to("");
+    let page = &visit.page;
+    page.resize(390, 844);
+    visit.ask("Get");
+    let step = page.get("list", "Read path").all("button");
+    assert_in_sight(&step);
+    visit.select_node("B", "up");
+    let is_below =
+        "return this.getBoundingClientRect().top >= this.parentElement.getBoundingClientRect().bottom - 1";
+    assert_eq!(page.get("group", "Actions of B").eval(is_below), true);
+    page.press(keys::ESCAPE);
+    page.get("link", "Start here").click();
+    wait_open(page, TOPICS[0]);
+    page.assert_no_errors();
+}
+
+#[test]
+#[ignore = "needs dist/ and Chromium: cargo xtask test"]
+fn a_key_of_a_merkle_tree_is_dragged_by_its_word() {
+    let visit = Visit::to("#topic=merkle-repair&stop=9");
+    let page = &visit.page;
+    page.slider("Position of cart").wait();
+    let centre =
+        "const { x, y, width, height } = document.querySelector('.handles .word').getBoundingClientRect();
+                  return [x + width / 2, y + height / 2]";
+    let from: [f64; 2] = serde_json::from_value(page.execute(centre, &[])).unwrap();
+    let to = [from[0] - 300.0, from[1]];
+    Hand::Mouse.pull(page, from, to);
+    Hand::Mouse.release(page, to);
+    page.status().wait_text("The hashes led to cart");
+    page.assert_no_errors();
+}

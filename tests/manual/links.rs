@@ -19,7 +19,13 @@ fn targets(html: &str) -> Vec<&str> {
 fn leads_somewhere(page: &Path, target: &str) -> bool {
     let (path, fragment) = target.split_once('#').unwrap_or((target, ""));
     let file = if path.is_empty() { page.to_owned() } else { page.with_file_name(path) };
-    file.is_file() && (fragment.is_empty() || read(&file).contains(&format!(" id=\"{fragment}\"")))
+    let has_element = || read(&file).contains(&format!(" id=\"{fragment}\""));
+    // A fragment of the page names its lessons, or one of the topics that it lists.
+    let is_route = || {
+        path.ends_with("../index.html")
+            && (fragment == "lessons" || read(&file).contains(&format!(" href=\"#{fragment}\"")))
+    };
+    file.is_file() && (fragment.is_empty() || has_element() || is_route())
 }
 
 #[test]

@@ -65,12 +65,32 @@ fn the_article_works_at_both_widths_and_in_both_themes() {
         assert_eq!(page.execute("return document.documentElement.scrollWidth <= innerWidth", &[]), true);
         assert_eq!(page.accessibility_violations(), [""; 0], "{width} pixels");
         page.execute("scrollTo(0, 0)", &[]);
+        for name in ["Playground", "Lessons"] {
+            page.all("banner").get("link", name).wait();
+        }
+        assert!(!page.get("link", "Traces").exists(), "the manual's contents are beside it");
+        page.all("banner").get("link", "Manual").click();
         page.button("Toggle Table of Contents").press(keys::ENTER);
         let is_open = "document.documentElement.classList.contains('sidebar-visible')";
         page.wait_until("the sidebar has toggled", &format!("{is_open} === {}", width < 1_000));
+        assert_eq!(
+            page.all("banner").get("link", "Playground").eval("return this.href"),
+            site.url("index.html")
+        );
         page.assert_no_errors();
     }
     assert!(!site.asked().iter().any(|path| path.starts_with("missing")), "{:?}", site.asked());
+}
+
+#[test]
+fn each_section_of_the_article_with_a_figure_ends_with_a_link_to_its_topic() {
+    let article = read(&root().join("docs/how-it-works.md"));
+    let sections =
+        article.split("\n## ").filter_map(|section| Some((section, section.split_once(" scenario=\"")?.1)));
+    let ends_with_link = |(section, rest): (&str, &str)| {
+        section.trim_end().ends_with(&format!("(../index.html#topic={})", rest.split('"').next().unwrap()))
+    };
+    assert_eq!(sections.map(ends_with_link).collect::<Vec<_>>(), [true; 10]);
 }
 
 #[test]

@@ -289,6 +289,13 @@ impl Findings {
 
 /// The pattern of the first rule for a sentence, and whether the sentence is true by that rule.
 fn verdict(sentence: &str, subject: &Subject<'_>) -> Option<(&'static str, bool)> {
+    // Any sentence that begins with the node A has "Node" before it, but only some have it before other nodes.
+    let has_own_rule =
+        all_rules().any(|(pattern, _)| pattern.starts_with("Node ") && parts(pattern, sentence).is_some());
+    let sentence = sentence
+        .strip_prefix("Node ")
+        .filter(|rest| rest.starts_with("A ") && !has_own_rule)
+        .unwrap_or(sentence);
     let mut rules = all_rules().chain(balance::RULES.into_iter().flatten()).chain(topics::RULES);
     rules
         .find_map(|(pattern, rule)| Some((*pattern, rule(subject, &parts(pattern, sentence)?) == Some(true))))

@@ -81,11 +81,22 @@ fn choices(tuning: &Tuning) -> Vec<Vec<Pick>> {
     all
 }
 
+/// Whether a sentence begins with the node A, which reads as an article. What follows a real article is a noun of this list.
+fn begins_with_node_a(caption: &str) -> bool {
+    const NOUNS: [&str; 9] = ["hash", "key", "new", "put", "get", "node", "*CP*", "replica", "and"];
+    let plain = caption.replace("**", "");
+    let mut after_a = plain.split(". ").filter_map(|sentence| sentence.strip_prefix("A ")?.split(' ').next());
+    after_a.any(|word| !NOUNS.contains(&word))
+}
+
 impl Findings {
     fn topic(&mut self, session: &Session, name: &str) {
         let selection = &session.selection(&Selection::default());
         let shown = session.staged_view(selection);
         name.clone_into(&mut self.place);
+        let caption = session.topic_caption().unwrap_or_else(|| session.caption(selection).whole());
+        self.untrue
+            .extend(begins_with_node_a(&caption).then(|| format!("{caption:?} begins with A; {name}")));
         let is_compared = session.pair(|pair| {
             let [left, right] = pair.scenes().each_ref().map(Scene::view);
             let [one, other] = [left, right].map(|view| Reading::at(view.recording, view.position));

@@ -15,7 +15,7 @@ use ringside_sim::{Act, Recording, plural};
 /// The sentence that is shown before an action that has ended `Experiment::Balance`, and so has restored the earlier ring.
 pub(super) const TOKENS_ARE_BACK: &str = "First, the nodes got their earlier tokens back.";
 
-/// Goes to the first step of the scenario's last put. Unless the clock jumps, a tour then leads through that put and a get.
+/// Goes to the moment before the scenario's last put. Unless the clock jumps, a tour then leads through that put and a get.
 pub(crate) fn begin_opening(deck: &mut Deck, activity: &mut Activity, motion: Motion) {
     deck.run.run_to_end();
     let Some(opening) = Opening::of(deck.run.recording()) else {
@@ -110,6 +110,6 @@ pub(super) fn leave_balance(deck: &mut Deck, activity: &Activity) -> bool {
 
 /// Lets the tour rest at the current step until its caption can have been read.
 fn rest(deck: &Deck, activity: &mut Activity) {
-    let caption = Scenes::of(deck, activity).now(&Selection::default(), |scene| scene.caption().whole());
+    let caption = Scenes::of(deck, activity).caption(&Selection::default()).whole();
     activity.begin_rest(deck, &caption);
 }

@@ -3,7 +3,7 @@
 
 use super::Playback;
 use crate::run::Run;
-use ringside_scene::Waypoint;
+use ringside_scene::{Opening, Waypoint};
 use ringside_sim::lesson::Spot;
 
 /// How many slices of events are simulated in search of the next step.
@@ -77,7 +77,8 @@ impl Playback {
 /// The waypoint beside `from` in the story that begins at position `origin`, as far as the run is simulated.
 fn next_step(run: &Run, from: Waypoint, direction: Direction, origin: u64) -> Option<Waypoint> {
     let is_forward = direction == Direction::Forward;
-    let stops: Vec<Spot> = run.spots().iter().copied().flatten().collect();
+    let start = run.is_preloaded().then(|| Opening::start(run.recording())).flatten();
+    let stops: Vec<Spot> = run.spots().iter().copied().flatten().chain(start).collect();
     let to = run.story().step(run.recording(), from, is_forward, &stops);
     to.filter(|to| is_forward || to.spot().position + 1 >= origin)
 }

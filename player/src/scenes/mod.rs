@@ -10,7 +10,7 @@ use crate::stage::Picture;
 use ringside_core::Key;
 use ringside_scene::compare::Pair;
 use ringside_scene::narrate::Sentence;
-use ringside_scene::{Scene, Selection, StageView, View};
+use ringside_scene::{Opening, Scene, Selection, StageView, View};
 use ringside_sim::lesson::Spot;
 
 /// A deck, as the visitor's activity presents it.
@@ -50,7 +50,7 @@ impl<'a> Scenes<'a> {
             return sketch.show(|scene| look(&scene.with_keys(keys)));
         }
         if let Some(last_stop) = stage.last_stop() {
-            return last_stop.show(look);
+            return last_stop.show(|scene| look(&self.of_stop(scene)));
         }
         let selection = &self.with_typed_key(spot, selection);
         // Only these two views get the caption of a lookup. The others have captions of their own, and follow the selected key.
@@ -60,6 +60,11 @@ impl<'a> Scenes<'a> {
         let look = |scene: &Scene<'_>| {
             let scene = if is_about_key { scene.about_key() } else { *scene }.with_keys(keys);
             let scene = if self.is_playground() { scene.without_earlier_answers() } else { scene };
+            let scene = if self.is_playground() && run.is_preloaded() {
+                Opening::present(&scene)
+            } else {
+                self.of_stop(&scene)
+            };
             let scene = if playback.playing() { scene.in_motion() } else { scene };
             look(&if self.activity.is_workbench() { scene.with_every_message() } else { scene });
         };
@@ -72,6 +77,15 @@ impl<'a> Scenes<'a> {
                 None => run.story().show(view, playback.narrates_event(run), look),
             }
         });
+    }
+
+    /// The scene for the stop at which the reader of a lesson or a topic is, or to which the clock is on its way.
+    fn of_stop<'s>(self, scene: &Scene<'s>) -> Scene<'s> {
+        let Deck { run, playback, .. } = self.deck;
+        let follows_stops =
+            (self.activity.is_lesson() || self.activity.is_topic()) && !self.activity.is_workbench();
+        let stop = || playback.stop_ahead(run).or_else(|| Some(run.stop()?.0));
+        follows_stops.then(stop).flatten().map_or(*scene, |stop| scene.of_stop(stop))
     }
 
     /// Calls `look` with the view at a spot, whose settings have the value of the slider that is being dragged.

@@ -51,11 +51,14 @@ fn waits_for_play(deck: &Deck) -> bool {
 /// The caption of the ring, which may tell of the opening, of the effect of a setting, or of a new client.
 fn home_caption(deck: &Deck, activity: &Activity, scene: &Scene<'_>, view: StageView) -> Sentence {
     let introduction = || deck.run.is_preloaded().then(|| Opening::introduction(scene)).flatten();
+    let explanation = || deck.run.is_preloaded().then(|| Opening::caption(scene)).flatten();
     let hindsight = || scene.step().is_none().then(|| deck.run.hindsight(scene.beat().position())).flatten();
-    activity.invitation(deck).or_else(introduction).or_else(hindsight).unwrap_or_else(|| {
-        let Sentence { lead, rest } = view.caption(scene);
-        Sentence { lead, rest: new_client(deck, scene).unwrap_or_default() }.and(&rest)
-    })
+    activity.invitation(deck).or_else(introduction).or_else(explanation).or_else(hindsight).unwrap_or_else(
+        || {
+            let Sentence { lead, rest } = view.caption(scene);
+            Sentence { lead, rest: new_client(deck, scene).unwrap_or_default() }.and(&rest)
+        },
+    )
 }
 
 /// Says who sends the scene's request, if that is the first request of a client that a partition has brought.

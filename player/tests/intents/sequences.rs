@@ -311,13 +311,13 @@ fn a_drag_repeats_what_lies_after_the_clock_and_keeps_each_action_after_the_last
 }
 
 #[test]
-fn captions_explain_a_forward_a_new_client_and_the_circles() {
+fn captions_explain_a_forward_a_new_client_and_the_problem() {
     assert_says(&[PutVia(3, "jam")], "A replica gives a write its version, so D forwarded it to ");
     assert_says(&[Cut(1), PutVia(0, "jam")], "Bob is a client on A’s side of the partition.");
     assert!(!caption(&after(&[Cut(1), PutVia(0, "jam"), GetVia(0)])).contains("is a client"));
     assert_eq!(after(&[PutVia(2, "jam")]).recording().trace().ops.last().unwrap().client, Session::CLIENT);
     for moves in [&[][..], &[Put("jam"), StartOver], &[Put("jam"), StartOver, Reload]] {
-        assert_says(moves, "The client puts cart = eggs. The circles are servers");
+        assert_says(moves, "One server can fail, so five keep three copies of each key.");
         assert!(after(moves).has_next());
     }
 }

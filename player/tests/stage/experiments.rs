@@ -261,7 +261,7 @@ fn only_branches_that_the_current_one_continues_are_pruned() {
 #[test]
 fn a_put_that_is_answered_or_refused_at_once_says_so() {
     for (quorum, experiment, caption) in [
-        ([1, 1, 1], Put, "The client puts cart = tea, and it succeeds at once. A stored it."),
+        ([1, 1, 1], Put, "The client puts cart = tea, and it succeeds at once. Node A stored it."),
         (
             [5, 1, 5],
             Crash,

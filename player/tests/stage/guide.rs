@@ -3,7 +3,7 @@
 use crate::common::{FRAME, Visit, caption, cart, look, open, playground, repeat, tuned};
 use ringside_player::{Action, Intent, Refusal, RingChange, Seek, Session, Until};
 use ringside_scene::Experiment::{AddNode, Balance, Crash, Race, ReadRepair, Repair, Split};
-use ringside_scene::{Experiment, StageView};
+use ringside_scene::{Experiment, Selection, Shape, Size, StageView};
 use ringside_sim::scenario::PLAYGROUND;
 use ringside_sim::{Act, NodeState};
 
@@ -14,6 +14,11 @@ fn opening() -> Session {
     let mut session = open(PLAYGROUND).named(Some(PLAYGROUND.to_owned()));
     session.send(Intent::Resume(Box::default()));
     session
+}
+
+/// The caption as the page shows it.
+fn said(session: &Session) -> String {
+    session.caption(&session.selection(&Selection::default())).whole()
 }
 
 fn play_on(session: &mut Session) {
@@ -46,17 +51,39 @@ fn stops(session: &mut Session, experiment: Experiment, still: bool) -> Vec<(u64
 #[test]
 fn the_opening_rests_at_each_step_of_a_put_and_a_get_and_ends_with_an_invitation() {
     let mut session = opening();
-    let mut seen = vec![(caption(&session), 0)];
+    let mut seen = vec![(said(&session), 0)];
     while session.is_touring() {
         assert!(session.invitation().is_none());
         seen.last_mut().expect("there is one").1 += FRAME;
         if session.frame(FRAME.into()) {
-            seen.push((caption(&session), 0));
+            seen.push((said(&session), 0));
         }
     }
-    assert!(seen[0].0.starts_with("The client puts") && seen[5].0.starts_with("Bob gets"), "{seen:#?}");
+    assert!(
+        seen[0].0.starts_with("One server can fail, so five keep three copies of each key."),
+        "{seen:#?}"
+    );
+    assert!(seen.iter().map(|(_, ms)| ms).sum::<u32>() <= 30_000, "{seen:#?}");
+    assert!(seen[1].0.starts_with("The client puts") && seen[5].0.starts_with("Bob gets"), "{seen:#?}");
     assert!(seen.len() == 9 && seen[..8].iter().all(|(_, ms)| *ms >= 2_500), "{seen:#?}");
     assert!(session.invitation().is_some() && !session.has_next());
+}
+
+#[test]
+fn the_opening_shows_the_copies_before_the_put_and_steps_back_to_them() {
+    let mut session = opening();
+    let copies = |session: &Session| {
+        let size = Size { width: 720.0, height: 450.0 };
+        let marks = session
+            .scene(&session.selection(&Selection::default()), |scene| StageView::RING.marks(scene, size));
+        marks.iter().filter(|mark| matches!(&mark.shape, Shape::Text { text, .. } if text == "milk")).count()
+    };
+    let first = said(&session);
+    assert_eq!(copies(&session), 3);
+    session.send(Seek::Next);
+    assert_eq!((copies(&session), said(&session).starts_with("The client puts")), (3, true));
+    session.send(Seek::Back(None));
+    assert_eq!(said(&session), first);
 }
 
 #[test]

@@ -6,6 +6,7 @@ use ringside_player::{Intent, Press, Session, Topic};
 use ringside_scene::{Grips, Movable, Point, Selection, Shape, Size, StageView};
 use ringside_sim::tuning::Pick;
 use ringside_sim::{ScenarioFile, scenario};
+use std::collections::BTreeMap;
 
 const PHONE: Size = Size { width: 360.0, height: 400.0 };
 
@@ -51,7 +52,8 @@ fn wherever_the_new_node_is_dragged_only_its_keys_move_and_no_name_does() {
     let file = session.recording().file().clone();
     let options = file.ring_options();
     let new = NodeId(5);
-    let opened = [PHONE, DESKTOP].map(|room| (room, texts(&session, view, room)));
+    // A key is named in the table, and beside the ring while it moves.
+    let mut opened = [PHONE, DESKTOP].map(|room| (room, BTreeMap::new()));
     for position in (0..100).filter(|position| position % 20 != 10) {
         choose(&mut session, Pick::Token(new, position));
         let behind = |at: u64| (position + 100 - at) % 100;
@@ -59,18 +61,17 @@ fn wherever_the_new_node_is_dragged_only_its_keys_move_and_no_name_does() {
         let moved = options.keys().filter(|(_, at)| behind(*at) < range).count();
         assert!(described(&session, view).contains(&format!(" {moved} of 12 keys moved")), "{position}");
         assert!(caption(&session).ends_with("With hash mod nodes, 10 of 12 keys would have."), "{position}");
-        for (room, before) in &opened {
+        for (room, before) in &mut opened {
             let grips = grips(&session, view, *room);
             assert!(
                 grips.all().iter().any(|grip| grip.of == Movable::Node(new) && grip.position == position)
             );
             let now = texts(&session, view, *room);
             for (key, _) in options.keys() {
-                assert_eq!(
-                    places_of(&now, key.as_str()),
-                    places_of(before, key.as_str()),
-                    "{key}, F at {position}"
-                );
+                let places = places_of(&now, key.as_str());
+                for (index, place) in places.into_iter().enumerate() {
+                    assert_eq!(*before.entry((key, index)).or_insert(place), place, "{key}, F at {position}");
+                }
             }
         }
     }

@@ -29,6 +29,9 @@ fn steps_follow_a_put_and_a_get_and_pass_over_gossip() {
     let mut session = preloaded(playground());
     session.send_still(get("cart"));
     walk(&mut session, false);
+    // The first step shows the copies, before any request.
+    assert_eq!(look(&session, |scene| scene.path()), None);
+    session.send(Seek::Forward(None));
     let mut paths = Vec::new();
     for _ in 0..10 {
         let path = look(&session, |scene| scene.path()).unwrap();
@@ -45,8 +48,8 @@ fn steps_follow_a_put_and_a_get_and_pass_over_gossip() {
         [
             "The client asks the coordinator, A: it is a replica",
             "Preference list: A, B and C",
-            "A writes, and sends it to B and C",
-            "A needs W = 2 acks",
+            "Node A writes, and sends it to B and C",
+            "Node A needs W = 2 acks",
             "The put succeeded"
         ]
     );
@@ -54,8 +57,8 @@ fn steps_follow_a_put_and_a_get_and_pass_over_gossip() {
         lines("Read path"),
         [
             "The client asks the coordinator, A: any node can coordinate a get",
-            "A asks the replicas A, B and C",
-            "A answers after R = 2 replies",
+            "Node A asks the replicas A, B and C",
+            "Node A answers after R = 2 replies",
             "No read repair took place"
         ]
     );

@@ -1,9 +1,9 @@
 //! Topics, and the last stop of a lesson with a `tune`.
 
 use crate::common::{open, playground, total, watch};
-use ringside_core::NodeId;
+use ringside_core::{Key, NodeId};
 use ringside_player::{Action, Intent, Request, Seek, Session, Topic};
-use ringside_scene::{Selection, Shape, Size, StageView};
+use ringside_scene::{Grips, Movable, Selection, Shape, Size, StageView};
 use ringside_sim::ScenarioFile;
 use ringside_sim::challenge::Tunable;
 use ringside_sim::scenario::{builtin, builtins};
@@ -48,12 +48,60 @@ fn written(session: &Session, width: f64) -> Vec<String> {
 }
 
 #[test]
+fn a_stop_names_only_the_keys_that_it_speaks_of_and_no_node_before_it_joins() {
+    let has = |stop, word: &str| {
+        written(&topic("hash-ring", stop), 1040.0).iter().any(|text| text.split(' ').next() == Some(word))
+    };
+    let named = |stop| ["team", "cart", "news", "bank", "F"].map(|word| has(stop, word));
+    assert_eq!(named(0), [true, false, false, false, false]);
+    assert_eq!(named(1), [false, true, false, false, false]);
+    assert_eq!(named(2), [false, false, true, false, true]);
+}
+
+#[test]
+fn a_blocking_read_repair_reaches_the_replica_before_the_answer() {
+    for (choice, is_before) in [("async", false), ("blocking", true)] {
+        let mut session = topic("read-path", 3);
+        choose(&mut session, &[(Tunable::ReadRepair, choice)]);
+        session.scene(&Selection::default(), |scene| {
+            let (run, get) = (scene.view().recording, scene.view().op().unwrap());
+            let then = run.snapshot(get.end.as_ref().unwrap().position);
+            assert_eq!(
+                then.nodes[2].store.get(&get.key) == then.nodes[1].store.get(&get.key),
+                is_before,
+                "{choice}"
+            );
+        });
+    }
+}
+
+#[test]
+fn a_key_in_a_merkle_tree_is_taken_by_its_word_too() {
+    let size = Size { width: 1040.0, height: 450.0 };
+    let cart = [Movable::Key(Key::new("cart"))];
+    topic("merkle-repair", 4).scene(&Selection::default(), |scene| {
+        let grips = Grips::among(scene, StageView::MERKLE, size, &cart).unwrap();
+        let word = |shape| if let Shape::Text { text, at, .. } = shape { Some((text, at)) } else { None };
+        let words: Vec<_> =
+            StageView::MERKLE.marks(scene, size).into_iter().filter_map(|mark| word(mark.shape)).collect();
+        let is_taken = |wanted| {
+            words
+                .iter()
+                .filter(|(text, _)| text == wanted)
+                .map(|(_, at)| grips.near(*at, 1.0).is_some())
+                .collect::<Vec<_>>()
+        };
+        assert_eq!((is_taken("cart"), is_taken("game")), (vec![true; 3], vec![false]));
+    });
+}
+
+#[test]
 fn the_pictures_have_the_words_that_their_topics_turn_on() {
     for (name, stop, wanted) in [
         ("hash-ring", 0, "hash(team) = 56"),
         ("hash-ring", 1, "hash(cart) = 99"),
         ("read-path", 2, "repair"),
-        ("read-path", 3, "repair"),
+        ("read-path", 3, "read repair"),
     ] {
         for width in [390.0, 1040.0] {
             let texts = written(&topic(name, stop), width);
@@ -64,7 +112,7 @@ fn the_pictures_have_the_words_that_their_topics_turn_on() {
 
 #[test]
 fn a_question_about_a_preloaded_key_does_not_show_where_its_value_is() {
-    let has_value = |session: &Session| written(session, 1040.0).iter().any(|text| text == "red");
+    let has_value = |session: &Session| written(session, 1040.0).iter().any(|text| text == "owls");
     assert!(has_value(&topic("hash-ring", 0)));
     let mut lesson = open("hash-ring");
     lesson.handle(Seek::Stop(0)).unwrap();
@@ -148,7 +196,13 @@ fn the_embedded_figure_is_the_picture_of_the_last_stop() {
     for name in names() {
         let figure = topic(name, 0).figure_of_topic().expect(name);
         assert_eq!(figure.tuning().map(ringside_player::Tuning::tune), Some(file(name).lesson_tune()));
-        assert_eq!(texts(&figure), texts(&topic(name, 9)), "{name}");
+        let [(view, mut embedded), (stop_view, mut at_stop)] = [&figure, &topic(name, 9)].map(texts);
+        // Only a figure names every placed key on its ring.
+        let is_key = |text: &String| file(name).ring_options().keys().any(|(key, _)| key.as_str() == text);
+        assert!(at_stop.iter().all(|text| embedded.contains(text)), "{name}");
+        embedded.retain(|text| !is_key(text));
+        at_stop.retain(|text| !is_key(text));
+        assert_eq!((view, embedded), (stop_view, at_stop), "{name}");
     }
     assert!(playground().figure_of_topic().is_none());
 }
@@ -276,7 +330,7 @@ fn a_client_whose_node_the_reader_has_crashed_asks_another() {
         caption(&session)
     };
     assert!(
-        with_down(&[0]).starts_with("The put succeeded. A is down, so Alice asks B."),
+        with_down(&[0]).starts_with("The put succeeded. Node A is down, so Alice asks B."),
         "{}",
         with_down(&[0])
     );

@@ -76,7 +76,16 @@ pub(crate) fn opening(view: &View<'_>, clause: &str) -> String {
     let word = clause.split([' ', '’', ',']).next().unwrap_or_default();
     let is_client = || view.trace().requests().iter().rev().take(View::RECENT).any(|op| op.client == word);
     let is_name = view.setup().node(word).is_some() || client_first(word) == word && is_client();
-    if is_name { clause.to_owned() } else { capital(clause) }
+    if is_name { of_node(clause.to_owned()) } else { capital(clause) }
+}
+
+/// A sentence that begins with the name of a node. The name A gets the word "Node" before it, since it would read as an article.
+pub(crate) fn of_node(sentence: String) -> String {
+    if sentence.starts_with("A ") && !sentence.starts_with("A and ") {
+        format!("Node {sentence}")
+    } else {
+        sentence
+    }
 }
 
 /// Values with the names of their versions, as in `milk (A:1) and eggs (C:1)`, or `nothing`; only their number if they

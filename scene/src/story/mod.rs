@@ -13,7 +13,7 @@ mod gesture;
 mod holdings;
 mod landmark;
 pub(crate) mod member;
-mod opening;
+pub(crate) mod opening;
 pub(crate) mod path;
 mod point;
 pub(crate) mod presentation;

@@ -186,14 +186,14 @@ fn line(view: &View<'_>, op: &Op, phase: Phase, is_reached: bool) -> String {
             )
         }
         Phase::Preference => format!("Preference list: {}", names(view, &replicas)),
-        Phase::FanOut => format!("{coordinator} {}", fans_out(view, op, is_reached)),
-        Phase::Acks => format!("{coordinator} needs W = {}", text::counted(need, "ack")),
+        Phase::FanOut => text::of_node(format!("{coordinator} {}", fans_out(view, op, is_reached))),
+        Phase::Acks => text::of_node(format!("{coordinator} needs W = {}", text::counted(need, "ack"))),
         Phase::Answer if flaw == Some(Flaw::Failed) => format!("The {} failed", op.kind.name()),
         Phase::Answer if flaw == Some(Flaw::TimedOut) => format!("The {} timed out", op.kind.name()),
         Phase::Answer if op.kind.is_write() && is_reached => format!("The {} succeeded", op.kind.name()),
         Phase::Answer if op.kind.is_write() || need == 0 => "The client gets its answer".to_owned(),
         Phase::Answer => {
-            format!("{coordinator} answers after R = {}", plural::count(need, "reply"))
+            text::of_node(format!("{coordinator} answers after R = {}", plural::count(need, "reply")))
         }
         Phase::Repair if view.snapshot.config.read_repair == ReadRepair::Off => {
             "Read repair is off".to_owned()
@@ -301,7 +301,7 @@ pub(crate) fn caption(view: &View<'_>, op: &Op, phase: Phase) -> Option<Sentence
             let acked = Progress::outline(view, op)?.counted();
             let so_far = if op.end_by(view.position).is_some() { "" } else { " so far" };
             let acks = if acked.is_empty() { "No replica".to_owned() } else { few(view, &acked) };
-            Sentence::new(lead, format!("{acks} acked{so_far}."))
+            Sentence::new(lead, text::of_node(format!("{acks} acked{so_far}.")))
         }
         Phase::Answer => return None,
         Phase::Repair if let Some(harm) = Harm::of_read_repair(view, op) => harm.sentence(view),

@@ -28,7 +28,12 @@ pub(crate) fn caption(view: &View<'_>, op: &Op, latencies: Latencies) -> Sentenc
     let usual = progress(view, op, &after);
     let Sentence { lead, rest } = with_other_failures(view, op, &after, &usual).unwrap_or(usual);
     let detour = view.recording.passed_over(op).map(|down| {
-        format!("{} is down, so {} asks {}.", view.name(down), text::client(&op.client), view.name(op.via))
+        text::of_node(format!(
+            "{} is down, so {} asks {}.",
+            view.name(down),
+            text::client(&op.client),
+            view.name(op.via)
+        ))
     });
     Sentence::new(lead, detour.unwrap_or_default()).and(&rest)
 }
@@ -122,7 +127,8 @@ fn pending(view: &View<'_>, op: &Op) -> Sentence {
         } else {
             "is not a replica, and looks for one that is up"
         };
-        let rest = forwarding(view, op).unwrap_or_else(|| format!("{} {does}.", view.name(op.via)));
+        let rest =
+            forwarding(view, op).unwrap_or_else(|| text::of_node(format!("{} {does}.", view.name(op.via))));
         let skips = Beliefs::of(view, op, op.via).map(|beliefs| beliefs.sentence(view));
         return Sentence::new(lead, skips.unwrap_or_default()).and(&rest);
     };
@@ -158,7 +164,7 @@ fn pending(view: &View<'_>, op: &Op) -> Sentence {
         None if op.kind.is_write() => format!("{coordinator} sends it to {}.", text::few(view, &others)),
         None => format!("{coordinator} asks {}.", text::few(view, &others)),
     };
-    Sentence::new(lead, rest)
+    Sentence::new(lead, text::of_node(rest))
 }
 
 /// Where a request was forwarded to, and why; `None` unless it has been.
@@ -392,7 +398,7 @@ fn is_level_any(view: &View<'_>, op: &Op) -> bool {
 /// A sentence on the nodes that met a request's quorum: `B and C acked, which meets W = 2.`
 fn quorum_met(view: &View<'_>, op: &Op, end: &OpEnd) -> String {
     if op.kind.is_write() && view.has_single_copies() {
-        return format!("{} stored it.", text::few(view, &end.replies));
+        return text::of_node(format!("{} stored it.", text::few(view, &end.replies)));
     }
     let (did, letter) = if op.kind.is_write() { ("acked", "W") } else { ("replied", "R") };
     let level = match view.trace().level(view.setup(), op) {
@@ -412,7 +418,7 @@ fn quorum_met(view: &View<'_>, op: &Op, end: &OpEnd) -> String {
                 .unwrap_or_else(|| level_name(named))
         }
     };
-    format!("{} {did}, which meets {letter} = {level}.", text::few(view, &end.replies))
+    text::of_node(format!("{} {did}, which meets {letter} = {level}.", text::few(view, &end.replies)))
 }
 
 /// The receivers of the request's messages of one kind, filtered by `wanted`. It is given each message's fate as of the view's
@@ -437,7 +443,7 @@ fn hints(view: &View<'_>, op: &Op) -> String {
         (1, _) => "stores it as hints",
         _ => "store it as hints",
     };
-    format!("{} {stores} for {}.", text::few(view, &holders), text::few(view, &owners))
+    text::of_node(format!("{} {stores} for {}.", text::few(view, &holders), text::few(view, &owners)))
 }
 
 /// The replicas that a write has missed: no message to them is in flight or has arrived, and no node keeps a hint for them.
@@ -469,7 +475,7 @@ fn missed(view: &View<'_>, op: &Op) -> String {
         Some(other) => format!(", and also a write to “{}”", text::brief(other.key.as_str())),
         None => String::new(),
     };
-    format!("{} missed it{more}.", text::few(view, &nodes))
+    text::of_node(format!("{} missed it{more}.", text::few(view, &nodes)))
 }
 
 /// The nodes without repetitions, in the order of their first appearance.

@@ -9,6 +9,7 @@ use crate::facts::exchange::Exchange;
 use crate::facts::harm::Harm;
 use crate::facts::siblings::SiblingCause;
 use crate::facts::timing::Period;
+use crate::facts::writes::newest;
 use crate::{Selection, View};
 use ringside_core::{Key, Kind, Message, RequestId};
 use ringside_sim::lesson::{Spot, Stop};
@@ -39,6 +40,10 @@ pub struct Scene<'a> {
     pub(crate) is_in_motion: bool,
     /// Whether other clients keep their cards after a fault or another change. See [`Scene::without_earlier_answers`].
     pub(crate) has_earlier_answers: bool,
+    /// Whether the scene is the first step of the page's opening. See [`Opening::present`](super::Opening::present).
+    pub(crate) is_introduction: bool,
+    /// The index of the lesson's stop that the scene belongs to. See [`Scene::of_stop`].
+    pub(crate) stop: Option<usize>,
 }
 
 impl Story {
@@ -100,7 +105,8 @@ impl Story {
         let selection = Selection {
             request: Some(op.request),
             key: Some(op.key.clone()),
-            asked: view.selection.asked || phase == Phase::Asks,
+            // The replicas of a new key are found in the next phase. Those of a stored key are known by their values.
+            asked: view.selection.asked || phase == Phase::Asks && newest(view.snapshot, &op.key).is_empty(),
             ..view.selection.clone()
         };
         // The `say` text of the scenario step that sent the request is shown at the fan-out, the first phase after the request
@@ -128,6 +134,8 @@ impl<'a> Scene<'a> {
             has_every_message: false,
             is_in_motion: false,
             has_earlier_answers: true,
+            is_introduction: false,
+            stop: None,
         }
     }
 
@@ -161,6 +169,13 @@ impl<'a> Scene<'a> {
     #[must_use]
     pub const fn without_earlier_answers(&self) -> Self {
         Self { has_earlier_answers: false, ..*self }
+    }
+
+    /// The same scene for a reader at the lesson's stop with this index, or on the way there. The ring leaves out nodes that have
+    /// not joined yet, and the names of the keys that the stop does not speak of.
+    #[must_use]
+    pub const fn of_stop(&self, stop: usize) -> Self {
+        Self { stop: Some(stop), ..*self }
     }
 
     /// Whether the picture also draws minor messages that the caption does not mention: gossip and other background traffic, and

@@ -33,6 +33,8 @@ pub(crate) struct Stamp {
     gesture: Option<Gesture>,
     keys: Vec<Key>,
     phase: Option<(RequestId, Phase)>,
+    is_introduction: bool,
+    stop: Option<usize>,
     presentation: Presentation,
     selection: Selection,
     /// The settings. They can differ at one position, because a slider previews a change before it is part of the run.
@@ -58,6 +60,8 @@ impl Stamp {
             gesture: scene.gesture,
             keys: scene.keys.to_vec(),
             phase: scene.phase,
+            is_introduction: scene.is_introduction,
+            stop: scene.stop,
             presentation: scene.presentation,
             selection: scene.view.selection.clone(),
             config: scene.view.snapshot.config.clone(),

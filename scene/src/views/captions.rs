@@ -12,7 +12,7 @@ use crate::narration::narrate::{self, Sentence};
 use crate::narration::text;
 use crate::story::path::{self, Phase};
 use crate::story::violation::Violation;
-use crate::story::{Gesture, Scene, Subject, conclusions, requests, stop_at};
+use crate::story::{Gesture, Scene, Subject, conclusions, opening, requests, stop_at};
 use ringside_core::{Change, Key, Message, Note};
 use ringside_sim::challenge::Tunable;
 use ringside_sim::tuning::Knob;
@@ -99,6 +99,14 @@ impl Scene<'_> {
             && self.beat.subject == Subject::Cluster
             && matches!(self.action(), None | Some(Act::Note))
             && self.view.trace().requests().is_empty()
+    }
+
+    /// Whether the scene is about the way from the selected key to its replicas.
+    pub(crate) fn looks_up_key(&self) -> bool {
+        match self.gesture {
+            Some(gesture) => matches!(gesture, Gesture::Key(_) | Gesture::Lookup),
+            None => self.is_about_placement() && self.view.key().is_some() || self.introduces_key(),
+        }
     }
 
     /// Whether the current lesson stop mentions the selected key before any request or fault.
@@ -190,9 +198,10 @@ impl Scene<'_> {
     /// request's quorum in place of a headline.
     pub(crate) fn headline(&self) -> Option<[String; 2]> {
         let view = &self.view;
-        let places_key = || self.is_about_placement() && view.key().is_some();
-        let looks_up = || (places_key() || self.introduces_key()).then_some(Gesture::Lookup);
-        if let Some(gesture) = self.gesture.or_else(looks_up) {
+        if self.is_introduction {
+            return opening::headline(self);
+        }
+        if let Some(gesture) = self.gesture.or_else(|| self.looks_up_key().then_some(Gesture::Lookup)) {
             return Some(gesture.headline(view));
         }
         if let Some((op, phase)) = self.stepped_request().filter(|(_, phase)| *phase != Phase::Answer) {
@@ -246,7 +255,10 @@ impl Scene<'_> {
 /// Captions for the most common faults and for joins, shorter than their lines in the event log.
 fn fault_caption(view: &View<'_>, act: &Act) -> Option<Sentence> {
     if let Act::Crash(node) = act {
-        return Some(Sentence::new(format!("{} crashes.", view.name(*node)), "The others do not know yet."));
+        return Some(Sentence::new(
+            text::of_node(format!("{} crashes.", view.name(*node))),
+            "The others do not know yet.",
+        ));
     }
     if *act == Act::Heal {
         return Some(Sentence::new("The network heals.", ""));

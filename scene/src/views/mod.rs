@@ -379,10 +379,10 @@ impl StageView {
         (self.0.has_low_layout || most >= LEGIBLE_SCALE).then_some(usual.min(most))
     }
 
-    /// The view's caption: the story's caption, unless the story is about something that this view does not show.
+    /// The view's caption: the story's caption, unless that is generated and about something that this view does not show.
     #[must_use]
     pub fn caption(self, scene: &Scene<'_>) -> Sentence {
-        if scene.presentation.bare || self == scene.best_view() {
+        if scene.presentation.bare || scene.beat.say.is_some() || self == scene.best_view() {
             return scene.caption();
         }
         match self.empty(scene) {

@@ -59,7 +59,7 @@ const LABELS: &[&str] = &[
     "Suspicion of {node}", "Suspicion of {node} (phi)", "was {hash}", "missing", "{n} hashes", "key list", "request",
     // The Gossip and Members views.
     "{node} is down", "knows", "threshold {phi}", "timeout {time}", "actual",
-    "heartbeat {n}", "phi {phi}", "suspects {node}", "suspects", "{node}’s table",
+    "heartbeat {n}", "phi {phi}", "usual gap {time}", "suspects {node}", "suspects", "{node}’s table",
     "{first} to {last}; rows: observers, columns: observed",
     // The Datacenters view.
     "partition", "owns {share}", "{n} nodes, {down} down", "refused", "{have} of {need} available",

@@ -95,6 +95,7 @@ const EARLIER: &[(&str, &str)] = scenarios![
     "read-path" in "earlier/5725c8a2",
     "sloppy-quorum" in "earlier/5725c8a2",
     "merkle-repair" in "earlier/1a4e93e2",
+    "read-path" in "earlier/a533a42d",
 ];
 
 /// The earlier editions of the built-in scenario of that name.
@@ -138,6 +139,7 @@ mod tests {
             "#v1.p.AQlyZWFkLXBhdGimqLGfBwAAAAEAAAAAZAEBQQoBAUIeAQFDMgEBREYBAUVaAwRjYXJ0YwUEY2FydARtaWxrUIMESw",
             "#v1.p.AQ1zbG9wcHktcXVvcnVtvv7JiwkAAAABAAAAAGQBAUEKAQFCHgEBQzIBAURGAQFFWgMEY2FydGMFBGNhcnQEbWlsaxSIevs",
             "#v1.d.Lc6xDoIwEIBhTstiQnwDdwcHfAMVfQEn3Q44oKHlSKlBR3dfyLfxUfSKQ_M1Tf7eQWLJtYY2jnrU7vV-fpIoiuB3ohJgtwDYrwAOW4DsBHC8zlWBzmdqNo_DTVlt2lh1aAnSWBndtWKh_UOsmEsxN1yLFrURPd29WDI7seGpz5mnHl3oRt1qsWcTuooovN8GCl2O07yBu_B_R-MQ-gb9NAetWP_367EODg33kC4v-fr8BQ",
+            "#v1.p.AQlyZWFkLXBhdGjrvuu6BwAAAAEAAAAAZAEBQQoBAUIeAQFDMgEBREYBAUVaAwRjYXJ0YwUEY2FydARtaWxrD_sMHlE",
         ];
         assert_eq!(links.len(), super::EARLIER.len());
         for (link, (name, file)) in links.into_iter().zip(super::EARLIER) {

@@ -63,10 +63,16 @@ impl Cluster {
                 }
                 None => (index < MOST_SLIDERS).then_some(Json::Null)?,
             };
+            let words = on_ring.iter().flat_map(|(grips, fit)| {
+                let words = grips.all().iter().filter(|grip| grip.of == what).flat_map(|grip| &grip.words);
+                words.map(|corners| corners.map(|corner| fit.place(corner)))
+            });
+            let words: Json =
+                words.map(|[from, to]| json!([from.x, from.y, to.x - from.x, to.y - from.y])).collect();
             let name = name_of(run, &what);
             Some(json!({
                 "index": index, "name": name, "label": run.file().look().words.say("Position of {name}", &[name]),
-                "value": number(run, position), "max": number(run, options.size()? - 1), "disc": disc,
+                "value": number(run, position), "max": number(run, options.size()? - 1), "disc": disc, "words": words,
                 "node": matches!(what, Movable::Node(_)),
             }))
         };

@@ -34,7 +34,10 @@ pub(super) fn Topics() -> Html {
     };
     html! {
         <div class="topics">
-            <h2 id="topics">{ "Topics" }</h2>
+            <div class="topics-head">
+                <h2 id="topics">{ "Topics" }</h2>
+                if open.is_none() { <a href={topic::link(TOPICS[0].0)}>{ "Start here" }</a> }
+            </div>
             <ul aria-labelledby="topics">{ for TOPICS.into_iter().enumerate().map(entry) }</ul>
             <p class="quiet">{ "The whole design: " }<a href={Screen::Recap.fragment()}>{ "Recap" }</a></p>
         </div>

@@ -155,7 +155,7 @@ mod tests {
     #[test]
     fn a_link_has_the_step_the_worst_case_and_the_picked_coordinators() {
         let session = &mut open("");
-        assert!(after(session, Seek::Pause).ends_with("&phase=0"));
+        assert!(after(session, Seek::Next).ends_with("&phase=0"));
         assert!(after(session, Action::Set(Setting::Quorum(Quorum::R, 1))).ends_with("&view=quorum&on=ring"));
         after(session, Action::Ask(Request::get("cart")));
         assert!(after(session, Action::Ask(Request::get("cart"))).ends_with("&picked=1,2"));

@@ -5,6 +5,7 @@
 use std::fs;
 use std::path::{Path, PathBuf};
 
+use super::article;
 use crate::failure::Failure;
 use crate::folders;
 use crate::steps::run;
@@ -21,7 +22,7 @@ const LINK: &str = "href=\"manual/";
 
 /// The files and folders that the manual is built from.
 pub(super) fn sources(root: &Path) -> Vec<PathBuf> {
-    TOP_LEVEL.into_iter().chain(["docs"]).map(|name| root.join(name)).collect()
+    TOP_LEVEL.into_iter().chain(["docs"]).chain(article::SHEETS).map(|name| root.join(name)).collect()
 }
 
 /// Builds the manual into `folder`. It works as the folder `manual/` of a page, whose player draws its figures.
@@ -34,12 +35,14 @@ pub(super) fn write(tools: &mut Toolbox, folder: &Path) -> Result<(), Failure> {
     let book = tools.root().join("target").join("books").join(folder.file_name().unwrap_or_default());
     stage(tools.root(), &book)?;
     run(tools.command("mdbook").arg("build").arg(&book).arg("--dest-dir").arg(folder))?;
-    let has_bar =
-        |file: &&PathBuf| file.extension().is_some_and(|end| end == "html") && *file != Path::new(CONTENTS);
+    let has_bar = |file: &&PathBuf| {
+        file.extension().is_some_and(|end| end == "html")
+            && ![CONTENTS, article::FILE].map(Path::new).contains(&file.as_path())
+    };
     for file in folders::files(folder)?.iter().filter(has_bar) {
-        try_rewrite(&folder.join(file), with_accessible_bar)?;
+        try_rewrite(&folder.join(file), |html| with_way_back(&with_accessible_bar(html)?, file))?;
     }
-    Ok(())
+    article::write(tools.root(), folder)
 }
 
 /// Removes the links to the manual from the page in `site`, which gets no manual.
@@ -133,14 +136,21 @@ fn with_accessible_bar(html: &str) -> Result<String, String> {
     Ok([before_bar, BANNER, before_toggle, BUTTON, toggle, "</button>", rest].concat())
 }
 
+/// Adds a link to the playground to the menu bar of the page `file` of the manual.
+///
+/// # Errors
+/// When the menu bar has no place for it.
+fn with_way_back(html: &str, file: &Path) -> Result<String, String> {
+    const BUTTONS: &str = r#"<div class="right-buttons">"#;
+    let (before, after) = split_at_tag(html, BUTTONS)?;
+    let up = "../".repeat(file.components().count());
+    Ok(format!(r#"{before}{BUTTONS}<a class="way-back" href="{up}index.html">Playground</a>{after}"#))
+}
+
 /// The HTML before and after the first `tag`.
 fn split_at_tag<'a>(html: &'a str, tag: &str) -> Result<(&'a str, &'a str), String> {
-    html.split_once(tag).ok_or_else(|| {
-        format!(
-            "mdBook's HTML has changed: its menu bar has no `{tag}`; adapt `with_accessible_bar` in {}",
-            file!()
-        )
-    })
+    html.split_once(tag)
+        .ok_or_else(|| format!("mdBook's HTML has changed: its menu bar has no `{tag}`; adapt {}", file!()))
 }
 
 #[cfg(test)]
@@ -177,6 +187,15 @@ mod tests {
             r#"<label>Before</label><div role="banner" id="mdbook-menu-bar" class="menu-bar"><button "#;
         assert!(html.starts_with(start), "{html}");
         assert!(html.ends_with(">Toggle</button></div>"), "{html}");
+    }
+
+    #[test]
+    fn each_page_leads_back_to_the_playground() {
+        let bar = r#"<div class="right-buttons"></div>"#;
+        for (file, href) in [("index.html", "../index.html"), ("guides/page.html", "../../index.html")] {
+            let html = with_way_back(bar, Path::new(file)).unwrap();
+            assert!(html.contains(&format!(r#" href="{href}">Playground</a></div>"#)), "{html}");
+        }
     }
 
     #[test]

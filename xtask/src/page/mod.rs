@@ -2,6 +2,7 @@
 //!
 //! xtask does not call trunk: where trunk cannot be downloaded, compiling it takes longer than all the rest.
 
+mod article;
 mod editor;
 mod manual;
 mod serve;

@@ -64,7 +64,7 @@ fn filled(template: &str, styles: &str, compiled: &Compiled) -> String {
 }
 
 /// A style sheet without comments and indentation.
-fn plain(css: &str) -> String {
+pub(super) fn plain(css: &str) -> String {
     let mut plain = String::with_capacity(css.len());
     for (at, part) in css.split("/*").enumerate() {
         // Each part but the first begins inside a comment.

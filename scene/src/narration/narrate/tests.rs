@@ -413,5 +413,8 @@ fn a_get_that_asks_only_what_it_needs_is_not_said_to_ask_all() {
     }
     let get = run.recording.trace().op_named("first").unwrap();
     let fan_out = run.at(get.start_at, |view| caption(view, get, Phase::FanOut).unwrap().whole());
-    assert_eq!(fan_out, "A reads, and asks B. It asks only as many replicas as it needs, the nearest first.");
+    assert_eq!(
+        fan_out,
+        "Node A reads, and asks B. It asks only as many replicas as it needs, the nearest first."
+    );
 }

@@ -1,5 +1,6 @@
 //! The card beside a node in the Gossip view. It shows the watched member's heartbeat counter as that node knows it, the time
-//! since the counter last rose, and the node's suspicion: as a bar, or in words once the node considers the member down.
+//! since the counter last rose, and the node's suspicion: as a bar, or in words once the node considers the member down. A last
+//! line may give the usual time between two rises, which is why nodes differ after the same silence.
 
 use super::suspicion::{Observer, Suspicion};
 use super::words;
@@ -8,9 +9,10 @@ use crate::draw::geometry::Rect;
 use crate::draw::label::Label;
 use crate::draw::mark::{Ink, Lettering, Point};
 use crate::draw::parts::{SMALLEST_TEXT, bar, left, right};
-use crate::narration::label;
+use crate::narration::{label, text};
+use crate::story::Scene;
 use crate::{Size, View};
-use ringside_core::Span;
+use ringside_core::{Detector, Span};
 
 /// How many characters fit on a card after the member's name: the `: 100` of `C: 100`.
 const COUNTER_CHARACTERS: usize = 5;
@@ -20,6 +22,8 @@ const GAP: f64 = 5.0;
 const COUNTER_LINE: f64 = 0.32;
 /// The vertical centre of the suspicion's line, as a fraction of the card's height.
 const SUSPICION_LINE: f64 = 0.72;
+
+const USUAL_GAP: &str = "usual gap {time}";
 
 /// A second and a minute, in µs.
 const SECOND: u64 = 1_000_000;
@@ -35,16 +39,37 @@ pub(super) struct CardStyle {
     padding: f64,
     /// The width for the time since the counter last rose. If it is 0, the card also omits the member's name.
     age: f64,
+    /// The height of the lines for the counter and the suspicion.
     height: f64,
+    /// The height of the line for the usual gap below them; 0 if there is none.
+    gap_line: f64,
 }
 
 impl CardStyle {
-    /// All styles, from the largest and most detailed to the smallest.
-    pub(super) const ALL: [Self; 3] = [
-        Self { counter: 15.0, small: 12.5, padding: 9.0, age: 58.0, height: 52.0 },
-        Self { counter: 12.5, small: 11.0, padding: 5.0, age: 22.0, height: 38.0 },
-        Self { counter: 12.0, small: SMALLEST_TEXT, padding: 4.0, age: 0.0, height: 30.0 },
-    ];
+    const LARGE: Self =
+        Self { counter: 15.0, small: 12.5, padding: 9.0, age: 58.0, height: 52.0, gap_line: 0.0 };
+    const MEDIUM: Self =
+        Self { counter: 12.5, small: 11.0, padding: 5.0, age: 22.0, height: 38.0, gap_line: 0.0 };
+    const SMALL: Self =
+        Self { counter: 12.0, small: SMALLEST_TEXT, padding: 4.0, age: 0.0, height: 30.0, gap_line: 0.0 };
+
+    /// The styles that suit a scene, from the largest and most detailed to the smallest.
+    pub(super) fn all(scene: &Scene<'_>) -> Vec<Self> {
+        let view = &scene.view;
+        let has_gap = matches!(view.setup().config.failure_detector, Detector::Phi { .. })
+            && scene.explains()
+            && view.has_word_like(USUAL_GAP, "phi {phi}")
+            && !view.say(USUAL_GAP, &[""]).is_empty();
+        let with_gap = |style: Self| has_gap.then_some(Self { gap_line: style.small + 4.0, ..style });
+        let styles = [
+            with_gap(Self::LARGE),
+            Some(Self::LARGE),
+            with_gap(Self::MEDIUM),
+            Some(Self::MEDIUM),
+            Some(Self::SMALL),
+        ];
+        styles.into_iter().flatten().collect()
+    }
 
     /// The size of a card, whichever member it is about.
     pub(super) fn size(self, view: &View<'_>) -> Size {
@@ -52,7 +77,15 @@ impl CardStyle {
         let counter = self.lettering().width("0") * (name + COUNTER_CHARACTERS) as f64;
         // The verdict is what the view is about, so even the smallest card has room for it.
         let verdict = left(self.smallest_verdict()).bold().width("suspects");
-        Size::new((counter + self.age).max(verdict + 1.0) + self.padding * 2.0, self.height)
+        let gap = if self.gap_line > 0.0 {
+            left(self.smallest_verdict()).width(&view.say(USUAL_GAP, &["0.0 s"]))
+        } else {
+            0.0
+        };
+        Size::new(
+            (counter + self.age).max(verdict.max(gap) + 1.0) + self.padding * 2.0,
+            self.height + self.gap_line,
+        )
     }
 
     const fn smallest_verdict(self) -> f64 {
@@ -60,7 +93,7 @@ impl CardStyle {
     }
 
     fn is_largest(self) -> bool {
-        self == Self::ALL[0]
+        Self { gap_line: 0.0, ..self } == Self::LARGE
     }
 
     const fn has_name(self) -> bool {
@@ -85,11 +118,12 @@ impl Card<'_> {
     pub(super) fn draw(&self, rect: Rect, canvas: &mut Canvas) {
         let (rim, width) = if self.observer.up { (Ink::Hair, 1.3) } else { (Ink::Text, 1.8) };
         let inner = rect.padded(-self.style.padding, 0.0);
-        let line = |part: f64| Point::new(inner.left(), rect.top() + rect.size.height * part);
+        let line = |part: f64| Point::new(inner.left(), rect.top() + self.style.height * part);
         let counter = if self.observer.silence.is_some() { COUNTER_LINE } else { 0.5 };
         // A card without the suspicion's line is cut off below the counter, so the counter does not move when that line
         // appears.
-        let height = rect.size.height * if self.beliefs.shows_suspicion { 1.0 } else { counter * 2.0 };
+        let height =
+            if self.beliefs.shows_suspicion { rect.size.height } else { self.style.height * counter * 2.0 };
         let card = Rect::from_corner(rect.corner(), Size { height, ..rect.size });
         canvas.draw(card.plaque().fill(Ink::Ground).line_of(rim, width));
         self.draw_counter(line(counter), inner.size.width, canvas);
@@ -100,6 +134,12 @@ impl Card<'_> {
         match verdict.filter(|verdict| !verdict.words.is_empty()) {
             Some(verdict) => canvas.draw(verdict.at(line(SUSPICION_LINE))),
             None => self.draw_bar(line(SUSPICION_LINE), inner.size.width, canvas),
+        }
+        if let Some(gap) = self.observer.usual_gap.filter(|_| self.style.gap_line > 0.0) {
+            let words = self.view.say(USUAL_GAP, &[&tenths(gap)]);
+            let label = Label::new(words, left(self.style.small), Ink::Muted).down_to(SMALLEST_TEXT);
+            let at = line(SUSPICION_LINE).moved(0.0, self.style.gap_line + 1.0);
+            canvas.draw_all(label.whole_within(inner.size.width).map(|text| text.at(at)));
         }
     }
 
@@ -166,6 +206,16 @@ impl Card<'_> {
         let length = if phi.is_some() { width * (1.0 - PHI_WIDTH) } else { width };
         draw_bar(at, Size::new(length, self.style.height * 0.16), share, canvas);
         canvas.draw_all(phi.map(|phi| phi.at(at.moved(width, 0.0))));
+    }
+}
+
+/// A time for comparing cards: from 0.1 s to 10 s it is in tenths of a second, so that all cards have one unit.
+fn tenths(span: Span) -> String {
+    let tenths = (span.as_micros() + SECOND / 20) / (SECOND / 10);
+    if (1..100).contains(&tenths) {
+        format!("{}.{} s", tenths / 10, tenths % 10)
+    } else {
+        text::rounded(span)
     }
 }
 

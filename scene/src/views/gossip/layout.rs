@@ -53,7 +53,8 @@ impl Layout {
     /// The layout with the most detailed cards that fit. The ring stays where the Ring view draws it, if the cards fit around
     /// that ring.
     pub(super) fn of(scene: &Scene<'_>, size: Size) -> Self {
-        let styles = if scene.view.setup().names.len() <= MOST_CARDS { &CardStyle::ALL[..] } else { &[] };
+        let styles =
+            if scene.view.setup().names.len() <= MOST_CARDS { CardStyle::all(scene) } else { Vec::new() };
         let in_place = (!is_narrow(size)).then(|| split::ring_alone(scene, size, 0.3));
         let with_cards =
             styles.iter().find_map(|style| Self::with_cards(scene, size, *style, in_place.as_ref()));

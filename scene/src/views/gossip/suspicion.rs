@@ -35,6 +35,8 @@ pub(super) struct Observer {
     pub(super) silence: Option<(Span, Span)>,
     /// The suspicion level phi, in thousandths; `None` unless the detector is phi accrual.
     phi: Option<u64>,
+    /// The mean time between two rises of the counter at this node, by which phi measures a silence; `None` like `phi`.
+    pub(super) usual_gap: Option<Span>,
 }
 
 impl Suspicion {
@@ -88,6 +90,7 @@ impl Observer {
             counter: counter_at(node, member)?,
             silence: detector.heard(member).map(|heard| view.now.since(heard)).zip(detector.limit(member)),
             phi: detector.phi_thousandths(view.now, member).filter(|_| is_phi_accrual),
+            usual_gap: detector.mean_gap(member).filter(|_| is_phi_accrual),
         })
     }
 

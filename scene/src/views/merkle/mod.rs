@@ -185,10 +185,10 @@ fn progress(scene: &Scene<'_>, exchange: &Exchange) -> (String, &'static str) {
             let only = if exchange.sent.len() < replicas.keys[side] { "only " } else { "" };
             let rest = if over && skips { "Subtrees with equal hashes were never opened." } else { "" };
             (
-                format!(
+                text::of_node(format!(
                     "{from} {} {to} {only}the {sent} that differed.",
                     if over { "sent" } else { "sends" }
-                ),
+                )),
                 rest,
             )
         }

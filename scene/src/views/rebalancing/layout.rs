@@ -9,6 +9,7 @@ use crate::facts::balance::Balance;
 use crate::facts::movement::{Movement, Phase};
 use crate::story::Scene;
 use crate::views::ring::dial::Dial;
+use crate::views::ring::lesson::AtStop;
 use crate::views::ring::places;
 use crate::views::split::{self, Split};
 use crate::{Size, View};
@@ -46,10 +47,13 @@ pub(super) struct Layout {
 
 impl Layout {
     pub(super) fn new(scene: &Scene<'_>, size: Size) -> Self {
+        let mut layout = Self::with_table(scene, size).unwrap_or_else(|| Self::without_table(scene, size));
+        layout.dial.at_stop = AtStop::of(scene);
+        layout
+    }
+
+    fn without_table(scene: &Scene<'_>, size: Size) -> Self {
         let view = &scene.view;
-        if let Some(layout) = Self::with_table(scene, size) {
-            return layout;
-        }
         let shows_tokens = tunes_tokens(scene) || is_about_shares(scene);
         let has_bars = places::placed(view).next().is_none() || has_many_keys(view) || shows_tokens;
         let layout = match (size.height < HEADLINE_BESIDE_BELOW, has_bars) {

@@ -17,6 +17,7 @@ mod names;
 mod picture;
 mod table;
 
+use super::below::{Entry, entries};
 use super::ring::grips::Grips;
 use super::ring::places;
 use super::{Experiment, Row};
@@ -51,10 +52,23 @@ pub(super) const ROW: Row = Row {
     grips: |scene, size| Some(Grips::on_dial(&scene.view, &Layout::new(scene, size).dial, None)),
     caption,
     describe,
-    below: |scene, _| places::entries(scene, places::placed(&scene.view)),
+    below: |scene, _| keys_below(scene),
     roomy: |_, size, below| if is_narrow(size) && below.has(Part::Keys) { size.width * 1.5 } else { 0.0 },
     ..Row::BLANK
 };
+
+/// The entries for the table below the picture: each placed key, with its moves if it has any, or else with its holders.
+fn keys_below(scene: &Scene<'_>) -> Vec<Entry> {
+    let view = &scene.view;
+    let movement = movement(scene).filter(|movement| movement.phase(view) != Phase::Aborted);
+    let entry = |(key, usual): (&Key, Entry)| {
+        let named = movement.iter().flat_map(|movement| &movement.named);
+        let moves = named.filter(|(moved, _)| moved == key).flat_map(|(_, moves)| moves);
+        let moves: Vec<String> = moves.map(|moved| picture::from_and_to(view, moved)).collect();
+        if moves.is_empty() { usual } else { entries::key(Part::Keys, key, moves) }
+    };
+    places::placed(view).zip(places::entries(scene, places::placed(view))).map(entry).collect()
+}
 
 /// The latest membership change.
 fn movement(scene: &Scene<'_>) -> Option<Rc<Movement>> {

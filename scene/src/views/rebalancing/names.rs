@@ -28,6 +28,10 @@ pub(super) fn keys(view: &View<'_>, dial: &Dial, listed: &[Reassignment], canvas
     for row in listed {
         let key = &row.key;
         let moves = row.moves_on_the_ring();
+        if !moves && dial.at_stop.passes_over(view, key) {
+            places::pale_dot(view, dial, key, canvas);
+            continue;
+        }
         let angle = direction(view.position_of(key));
         let rect = beyond(dial.centre.polar(clear, angle), angle, plain.rect(dial.centre, key.as_str()).size);
         if canvas.placer().is_free(rect) {

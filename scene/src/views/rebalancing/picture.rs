@@ -8,6 +8,7 @@ use crate::draw::canvas::Canvas;
 use crate::draw::chip::{Chip, Finish};
 use crate::draw::geometry::Rect;
 use crate::draw::mark::{Ink, Lettering, Mark, arrowhead};
+use crate::draw::needs::Part;
 use crate::draw::parts::headline;
 use crate::facts::movement::{DOTS, Movement, NAMED, Phase, keys_in};
 use crate::narration::label;
@@ -114,7 +115,16 @@ pub(super) fn still(scene: &Scene<'_>, canvas: &mut Canvas) {
         names::ranges(view, dial, &movement.ranges, canvas);
     } else {
         places::numbers(view, dial, canvas);
-        places::keys(view, dial, &labelled.keys, canvas);
+        let mut keys = labelled.keys;
+        let is_moved = |named: &Named<'_>| movement.is_some() && named.matters;
+        for passed in
+            keys.extract_if(.., |named| !is_moved(named) && dial.at_stop.passes_over(view, named.key))
+        {
+            places::pale_dot(view, dial, passed.key, canvas);
+        }
+        if !places::keys(view, dial, &keys, canvas) && movement.is_some() {
+            canvas.need_below(Part::Keys);
+        }
     }
     batches(view).for_each(|batch| canvas.placer().take_mark(&course(dial, batch).mark()));
 }
@@ -189,15 +199,17 @@ fn labelled_without_change<'a>(view: &View<'a>, dial: &Dial) -> Labelled<'a> {
 
 /// The label of a key that moves, with a long note such as `C → F` and a short one such as `→ F`.
 fn moving_key<'a>(view: &View<'_>, dial: &Dial, key: &'a Key, moves: &[Move]) -> Named<'a> {
-    let from_and_to = |moved: &Move| {
-        let from = moved.from.map_or_else(String::new, |from| format!("{} ", view.label(from)));
-        format!("{from}→ {}", view.label(moved.to))
-    };
-    let long = moves.iter().map(from_and_to).collect::<Vec<_>>().join(", ");
+    let long = moves.iter().map(|moved| from_and_to(view, moved)).collect::<Vec<_>>().join(", ");
     let short =
         format!("→ {}", moves.iter().map(|moved| view.label(moved.to)).collect::<Vec<_>>().join(", "));
     let notes = [long, short].map(|words| Row::text(words, Lettering::plain(dial.small).bold(), Ink::Text));
     Named { key, notes: notes.into(), matters: true }
+}
+
+/// The move of one copy, such as `C → F`.
+pub(super) fn from_and_to(view: &View<'_>, moved: &Move) -> String {
+    let from = moved.from.map_or_else(String::new, |from| format!("{} ", view.label(from)));
+    format!("{from}→ {}", view.label(moved.to))
 }
 
 /// Tints each range that moves in the colour of its new owner. If the range's first replica changes, its part of the pale band

@@ -2,6 +2,7 @@
 //!
 //! A *seat* is a token at which a node's disc is drawn. A dial without seats spaces its nodes evenly, whatever their tokens.
 
+use super::lesson::AtStop;
 use super::{node, places};
 use crate::draw::geometry::{Circle, Rect};
 use crate::draw::mark::{Ink, Mark, Point, Shape};
@@ -42,6 +43,9 @@ pub(crate) struct Dial {
     pub(crate) is_whole: bool,
     /// The parts of the story that are in a table below the picture.
     pub(crate) below: Parts,
+    pub(crate) at_stop: AtStop,
+    /// Whether the key's walk has arrows up to its last replica, since the picture is about that walk.
+    pub(crate) has_whole_walk: bool,
 }
 
 /// A token at which a node's disc is drawn.
@@ -66,7 +70,7 @@ pub(crate) struct TokenDisc {
 
 impl Dial {
     /// A layout whose nodes are spaced evenly around the circle, whatever their tokens.
-    pub(crate) const fn even(layout: Layout) -> Self {
+    pub(crate) fn even(layout: Layout) -> Self {
         Self {
             layout,
             seats: Vec::new(),
@@ -76,6 +80,8 @@ impl Dial {
             hidden: Hidden::NONE,
             is_whole: false,
             below: Parts::NONE,
+            at_stop: AtStop::default(),
+            has_whole_walk: false,
         }
     }
 
@@ -92,7 +98,8 @@ impl Dial {
         let seated = Self::around(&scene.view, size, centre, radius);
         let dial =
             if seated.has_nodes_at_tokens() { seated } else { Self::within_band(&scene.view, size, radius) };
-        dial.presented(scene.presentation)
+        Self { at_stop: AtStop::of(scene), has_whole_walk: scene.looks_up_key(), ..dial }
+            .presented(scene.presentation)
     }
 
     /// The same geometry with the options of a figure.
@@ -238,7 +245,7 @@ impl Dial {
 
     /// The disc at each token, in ring order. There are none if the nodes are spaced evenly.
     pub(crate) fn tokens(&self) -> impl Iterator<Item = TokenDisc> {
-        self.seats.iter().map(|seat| TokenDisc {
+        self.shown_seats().map(|seat| TokenDisc {
             node: seat.node,
             position: seat.token,
             at: self.centre.polar(self.orbit, seat.angle),
@@ -250,9 +257,13 @@ impl Dial {
         })
     }
 
+    fn shown_seats(&self) -> impl Iterator<Item = &Seat> {
+        self.seats.iter().filter(|seat| !self.at_stop.hides(seat.node))
+    }
+
     /// The small discs: each node's tokens other than its main one.
     pub(crate) fn further(&self) -> impl Iterator<Item = TokenDisc> {
-        self.tokens().zip(&self.seats).filter(|(_, seat)| !seat.is_main).map(|(disc, _)| disc)
+        self.tokens().zip(self.shown_seats()).filter(|(_, seat)| !seat.is_main).map(|(disc, _)| disc)
     }
 
     /// The point for a ring position, midway across the band.
@@ -300,7 +311,8 @@ impl Dial {
     }
 
     pub(crate) fn discs(&self) -> Vec<(NodeId, Point, f64)> {
-        (0..self.nodes).map(NodeId).map(|node| (node, self.node(node), self.disc)).collect()
+        let shown = (0..self.nodes).map(NodeId).filter(|node| !self.at_stop.hides(*node));
+        shown.map(|node| (node, self.node(node), self.disc)).collect()
     }
 
     /// A thin circle through the nodes, for a view that does not show which node owns which range.

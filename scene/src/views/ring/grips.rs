@@ -9,7 +9,7 @@ use super::partition::Partition;
 use super::places;
 use crate::draw::canvas::Canvas;
 use crate::draw::geometry::{Circle, Segment};
-use crate::draw::mark::{Ink, Mark, Point, Stroke};
+use crate::draw::mark::{Ink, Mark, Point, Shape, Stroke};
 use crate::story::{Gesture, Scene};
 use crate::views::StageView;
 use crate::views::rail::Rail;
@@ -60,6 +60,9 @@ pub struct Grip {
     pub at: Point,
     /// The radius of that dot or disc.
     pub radius: f64,
+    /// Further places at which it can be taken: each time that a straight track's picture names the key, the top left and the
+    /// bottom right corner of that word.
+    pub words: Vec<[Point; 2]>,
 }
 
 /// A key, or a node with its one token.
@@ -93,6 +96,12 @@ impl Grips {
     pub fn among(scene: &Scene<'_>, shown: StageView, size: Size, movable: &[Movable]) -> Option<Self> {
         let mut all = shown.grips(scene, size)?;
         all.grips.retain(|grip| movable.contains(&grip.of));
+        if matches!(all.track, Track::Straight(_)) {
+            let marks = shown.still(scene, size).marks;
+            for grip in &mut all.grips {
+                grip.words = marks.iter().filter_map(|mark| word_of(mark, &grip.name)).collect();
+            }
+        }
         Some(all)
     }
 
@@ -139,12 +148,15 @@ impl Grips {
     }
 
     /// The draggable key or node whose edge is nearest to a point, among those that contain the point or have their centre within
-    /// `reach` of it.
+    /// `reach` of it, or else the key whose word is at that point.
     #[must_use]
     pub fn near(&self, at: Point, reach: f64) -> Option<&Grip> {
         let beyond = |grip: &Grip| grip.at.distance(at) - grip.radius;
         let near = self.grips.iter().filter(|grip| grip.at.distance(at) <= grip.radius.max(reach));
+        let is_on =
+            |[from, to]: &[Point; 2]| (from.x..=to.x).contains(&at.x) && (from.y..=to.y).contains(&at.y);
         near.min_by(|one, other| beyond(one).total_cmp(&beyond(other)))
+            .or_else(|| self.grips.iter().find(|grip| grip.words.iter().any(is_on)))
     }
 
     /// Whether a point lies within `reach` of the ring, or of the straight track.
@@ -233,8 +245,17 @@ impl Grip {
             position: view.snapshot.plan.ring().options().to_whole(view.position_of(key)),
             at: dot.centre,
             radius: dot.radius,
+            words: Vec::new(),
         }
     }
+}
+
+/// The corners of a mark with a margin for a pointer, if the mark is the name of this key.
+fn word_of(mark: &Mark, key: &str) -> Option<[Point; 2]> {
+    const MARGIN: f64 = 4.0;
+    let Shape::Text { at, text, lettering } = &mark.shape else { return None };
+    let rect = (**text == *key).then(|| lettering.rect(*at, text).grown(MARGIN))?;
+    Some([rect.corner(), Point::new(rect.right(), rect.bottom())])
 }
 
 /// Whether keys and nodes may be dragged: the ring must have numbered positions, and every node must be a member, as in a new
@@ -260,6 +281,7 @@ fn grips<'k>(view: &View<'_>, dial: &Dial, keys: impl Iterator<Item = &'k Key>) 
         position: ring.options().to_whole(token.position),
         at: token.at,
         radius: token.radius,
+        words: Vec::new(),
     });
     keys.chain(nodes).collect()
 }

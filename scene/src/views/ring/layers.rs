@@ -241,6 +241,9 @@ fn key_and_walk_except(view: &View<'_>, dial: &Dial, drawn: &[&Key], canvas: &mu
     walk::draw(view, dial, canvas);
     let mut named = keys_to_label(view, dial);
     named.retain(|named| !drawn.contains(&named.key));
+    for passed in named.extract_if(.., |named| dial.at_stop.passes_over(view, named.key)) {
+        places::pale_dot(view, dial, passed.key, canvas);
+    }
     places::keys(view, dial, &named, canvas);
     walk::skipped(view, dial, canvas);
 }
@@ -366,7 +369,7 @@ fn draw_discs(view: &View<'_>, dial: &Dial, canvas: &mut Canvas) -> Vec<(NodeId,
     let parties = if crowded { parties(view) } else { Vec::new() };
     let not_up = view.snapshot.nodes.iter().filter(|node| node.state != NodeState::Up).count();
     let mut drawn = Vec::new();
-    for node in view.setup().nodes() {
+    for node in view.setup().nodes().filter(|node| !dial.at_stop.hides(*node)) {
         let at = dial.node(node);
         // Among very many nodes, hit areas are small so that the pointer selects the nearest node.
         let reach = dial.disc.max(if crowded { 3.0 } else { 12.0 });

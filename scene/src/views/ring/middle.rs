@@ -63,8 +63,8 @@ impl Surroundings {
 impl Middle {
     /// The content of the ring's middle: the scene's headline if it has one, and otherwise the progress or outcome of its request.
     fn of<'a>(view: &View<'a>, staging: &Staging<'a>) -> Option<Self> {
-        let table =
-            Table::of(view, staging).filter(|_| !view.selection.asked && !staging.hidden.has(Detail::Tally));
+        let has_tally = !view.selection.asked && !staging.is_asking && !staging.hidden.has(Detail::Tally);
+        let table = Table::of(view, staging).filter(|_| has_tally);
         if let Some([heading, below]) = staging.headline.clone() {
             // Omit the line below the headline if there is a table, whose rows already name the replicas. A violation keeps its
             // explanation.

@@ -41,6 +41,7 @@ pub(crate) mod labels;
 pub mod layers;
 pub mod layout;
 pub mod legend;
+pub(crate) mod lesson;
 pub(super) mod lines;
 pub mod messages;
 pub(crate) mod middle;

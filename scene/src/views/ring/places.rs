@@ -187,8 +187,9 @@ pub(crate) fn numbers(view: &View<'_>, dial: &Dial, canvas: &mut Canvas) {
     }
 }
 
-/// Draws a dot on the band for each key, and as many labels as there is room for.
-pub(crate) fn keys(view: &View<'_>, dial: &Dial, keys: &[Named<'_>], canvas: &mut Canvas) {
+/// Draws a dot on the band for each key, and as many labels as there is room for. Returns whether each key that matters has kept
+/// its note.
+pub(crate) fn keys(view: &View<'_>, dial: &Dial, keys: &[Named<'_>], canvas: &mut Canvas) -> bool {
     let radius = dial.small * 0.4;
     for named in keys {
         let dot = dial.key_dot(view, named.key);
@@ -203,13 +204,26 @@ pub(crate) fn keys(view: &View<'_>, dial: &Dial, keys: &[Named<'_>], canvas: &mu
         |notes: &Notes| canvas.placer().trying(|placer| reserve_labels(view, dial, &keys, *notes, placer));
     let notes = if keys.len() > 1 { Notes::ALL.into_iter().find(all_have_room) } else { Some(Notes::All) };
     let mut unlabelled = Vec::new();
+    let mut has_notes = true;
     for named in keys {
         let forms = named.forms(view, dial, notes.unwrap_or(Notes::None));
-        if !draw_label(view, dial, named.key, &forms, canvas) {
+        let drawn = draw_label(view, dial, named.key, &forms, canvas);
+        has_notes &=
+            !named.matters || named.notes.is_empty() || drawn.is_some_and(|form| form.rows.len() > 1);
+        if drawn.is_none() {
             unlabelled.push(text::clipped(named.key.as_str(), text::LONGEST));
         }
     }
     list_unlabelled(dial, unlabelled, canvas);
+    has_notes
+}
+
+/// Draws the dot of a key that the picture is not about, without a label.
+pub(crate) fn pale_dot(view: &View<'_>, dial: &Dial, key: &Key, canvas: &mut Canvas) {
+    let dot = Circle::new(dial.key_dot(view, key), dial.small * 0.3);
+    canvas.draw(dot.mark().fill(Ink::Ground).line_of(Ink::Muted, 1.0));
+    canvas.pin(Pinned::Key(key.clone()), dot.bounds());
+    canvas.spot(Thing::Key(key.clone()), dot.centre, DOT_REACH);
 }
 
 /// Reserves space for the label of each key, with these notes. Returns `false` as soon as a label does not fit.
@@ -311,10 +325,16 @@ pub(super) fn further_names(view: &View<'_>, dial: &Dial, keys: &[&Key], canvas:
     }
 }
 
-/// Draws the first of a key's alternative labels that fits near its dot. Returns whether any did.
-fn draw_label(view: &View<'_>, dial: &Dial, key: &Key, forms: &[Form], canvas: &mut Canvas) -> bool {
+/// Draws the first of a key's alternative labels that fits near its dot. Returns that label.
+fn draw_label<'f>(
+    view: &View<'_>,
+    dial: &Dial,
+    key: &Key,
+    forms: &'f [Form],
+    canvas: &mut Canvas,
+) -> Option<&'f Form> {
     let dot = dial.key_dot(view, key);
-    let Some((rect, form)) = place_of(view, dial, canvas.placer(), key, forms) else { return false };
+    let (rect, form) = place_of(view, dial, canvas.placer(), key, forms)?;
     let leader = Segment::new(dot, rect.nearest(dot));
     if leader.length() > FARTHEST_WITHOUT_LEADER {
         canvas.draw(Mark::line(leader.along(dial.small * 0.4 + 2.0), leader.to).line_of(Ink::Muted, 0.9));
@@ -322,7 +342,7 @@ fn draw_label(view: &View<'_>, dial: &Dial, key: &Key, forms: &[Form], canvas: &
     canvas.placer().take(rect.padded(APART, 0.0));
     canvas.area(Thing::Key(key.clone()), rect.midline(), 14.0);
     form.draw(rect.centre, Alignment::CENTRED, canvas);
-    true
+    Some(form)
 }
 
 /// The first of a key's alternative labels that fits near its dot, with its position. Positions outside the ring are preferred.

@@ -23,6 +23,8 @@ pub(crate) struct Staging<'a> {
     pub(crate) request: Option<&'a Op>,
     /// A heading and the line below it, which are shown instead of the request's outcome.
     pub(crate) headline: Option<[String; 2]>,
+    /// Whether the client is only about to ask, so that there is nothing to tally yet.
+    pub(crate) is_asking: bool,
     /// Whether `headline` reports a violated property.
     pub(crate) is_violation: bool,
     /// The messages to show without a request: those of a hinted handoff, or those of an anti-entropy repair that carry the key.
@@ -53,6 +55,7 @@ impl<'a> Staging<'a> {
         let mut staging = Self {
             request: coming.and_then(|(request, _)| view.trace().op(request)),
             headline: scene.headline(),
+            is_asking: matches!(scene.phase, Some((_, Phase::Asks))),
             is_violation: scene.headline_violation().is_some(),
             background: Vec::new(),
             hidden: scene.presentation.hidden,
@@ -85,6 +88,7 @@ impl<'a> Staging<'a> {
         Self {
             request,
             headline: None,
+            is_asking: false,
             is_violation: false,
             background: Vec::new(),
             hidden: Hidden::NONE,

@@ -83,11 +83,11 @@ pub(crate) fn draw(view: &View<'_>, dial: &Dial, canvas: &mut Canvas) {
     }
 }
 
-/// The tokens to draw arrows to, on the walk from a key to its replicas. If the walk skips no token, only the first is returned,
-/// since the replicas' numbers already show the order.
-fn drawn_visits(view: &View<'_>, key: &Key) -> Vec<(Token, Visit)> {
+/// The tokens to draw arrows to, on the walk from a key to its replicas. If the walk skips no token and the picture is about
+/// something else, only the first is returned, since the replicas' numbers already show the order.
+fn drawn_visits(view: &View<'_>, dial: &Dial, key: &Key) -> Vec<(Token, Visit)> {
     let mut visits = if view.selection.asked { Vec::new() } else { visits(view, key) };
-    if visits.iter().all(|(_, visit)| *visit == Visit::Replica) {
+    if !dial.has_whole_walk && visits.iter().all(|(_, visit)| *visit == Visit::Replica) {
         visits.truncate(1);
     }
     visits
@@ -107,7 +107,7 @@ fn draw_arrows(view: &View<'_>, dial: &Dial, key: &Key, canvas: &mut Canvas) {
     let mut last_angle = dial.angle(view.position_of(key));
     // The angle that the arrows keep clear on each side of the previous token, to spare its disc.
     let mut last_clear = 0.0;
-    let visits = drawn_visits(view, key);
+    let visits = drawn_visits(view, dial, key);
     if visits.is_empty() {
         arrow(last_angle, 40.0 / path);
     }
@@ -127,7 +127,9 @@ fn draw_arrows(view: &View<'_>, dial: &Dial, key: &Key, canvas: &mut Canvas) {
 pub(crate) fn skipped(view: &View<'_>, dial: &Dial, canvas: &mut Canvas) {
     let Some(key) = view.key().filter(|_| dial.has_nodes_at_tokens()) else { return };
     let lettering = Lettering::plain(dial.small - 0.5);
-    for (token, visit) in drawn_visits(view, key).into_iter().filter(|(_, visit)| *visit != Visit::Replica) {
+    for (token, visit) in
+        drawn_visits(view, dial, key).into_iter().filter(|(_, visit)| *visit != Visit::Replica)
+    {
         let disc = dial.on_band(token.position);
         let outwards = dial.angle(token.position);
         let repeated = match visit {

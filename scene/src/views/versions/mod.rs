@@ -47,9 +47,11 @@ fn offer(scene: &Scene<'_>) -> Option<Experiment> {
     (count_current(&writes) < 2 && !scene.view.snapshot.needs_healing()).then_some(Experiment::Split)
 }
 
-/// A summary of the key's versions; `None` while the subject is a request, which keeps its own caption.
+/// A summary of the key's versions; `None` while the subject is a request, which keeps its own caption. During playback so do
+/// faults and repairs, since the same summary over and over would look like a standstill.
 fn caption(scene: &Scene<'_>) -> Option<Sentence> {
-    let (_, writes) = history(scene).filter(|_| !matches!(scene.beat.subject, Subject::Request(_)))?;
+    let is_summed_up = !scene.is_in_motion && !matches!(scene.beat.subject, Subject::Request(_));
+    let (_, writes) = history(scene).filter(|_| is_summed_up)?;
     let [heading, below] = summary(scene, &writes);
     Some(Sentence::new(format!("The key {heading}."), format!("{}.", text::capital(&below))))
 }

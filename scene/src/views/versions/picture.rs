@@ -34,6 +34,8 @@ const WIDTH_FOR_RING: f64 = 700.0;
 const RING_FRACTION: f64 = 0.5;
 /// The minimum height of a picture that has the table of two version vectors.
 const HEIGHT_FOR_TABLE: f64 = 330.0;
+/// The largest scale of that table, where the tree leaves room for it.
+const LARGEST_TABLE: f64 = 1.45;
 /// The picture has the table of two version vectors if the history has a conflict, or at most this many writes. A longer history
 /// without a conflict needs the whole height.
 const FEW_WRITES: usize = 4;
@@ -95,7 +97,10 @@ impl Picture<'_> {
         // while a waiting client has missed a write, since it would distract from that client.
         let has_merged = tree.ends_in_merge() && tree.written == tree.cards.len();
         if free >= 0.0 && !has_merged && tree.forks().all(|fork| fork.unseen.is_none()) {
-            self.draw_table(column, tree.bottom(fit) + free.min(NOTE_HEIGHT * 2.0), canvas);
+            let gap = free.min(NOTE_HEIGHT);
+            let tallest = 1.0 + (free - gap) / Comparison::SIZE.height;
+            let scale = tallest.min(column.size.width / Comparison::SIZE.width).clamp(1.0, LARGEST_TABLE);
+            self.draw_table(column, tree.bottom(fit) + gap, scale, canvas);
         }
         Some(())
     }
@@ -169,7 +174,7 @@ impl Picture<'_> {
         self.draw_headline(&summary(self.scene, &self.writes), whole, canvas);
         draw_notes(&self.notes(&versions, &cards), whole, head + room, canvas);
         if has_table {
-            self.draw_table(whole, end, canvas);
+            self.draw_table(whole, end, 1.0, canvas);
         }
     }
 
@@ -188,11 +193,11 @@ impl Picture<'_> {
         headline(canvas, top.padded(-10.0, 0.0), words);
     }
 
-    fn draw_table(&self, column: Rect, top: f64, canvas: &mut Canvas) {
+    fn draw_table(&self, column: Rect, top: f64, scale: f64, canvas: &mut Canvas) {
         let Some(compared) = &self.compared else { return };
         let mut part = canvas.part(Comparison::SIZE);
         compared.draw(&mut part);
-        canvas.paste(part, 1.0, Point::new(column.centre.x - Comparison::SIZE.width / 2.0, top));
+        canvas.paste(part, scale, Point::new(column.centre.x - Comparison::SIZE.width * scale / 2.0, top));
     }
 
     /// The notes below the history, which explain unusual notation and count the versions that are left out.

@@ -58,12 +58,9 @@ pub(super) fn headline(view: &View<'_>, fork: &Fork<'_>, writes: &[Write<'_>]) -
     writes
         .iter()
         .find(|write| is_settled && write.fate.is_current() && write.op.request == unseen.request)?;
-    let [own, other] = [fork.write, unseen].map(|write| text::written(view.trace(), write));
-    let consequence = if own != other && text::cells(&own).max(text::cells(&other)) <= LONGEST_VALUE {
-        format!("so {own} will not replace {other}")
-    } else {
-        "so its write will not replace that version".to_owned()
-    };
+    // The client's own value does not exist yet, so it is not named.
+    let other = Some(text::written(view.trace(), unseen)).filter(|value| text::cells(value) <= LONGEST_VALUE);
+    let consequence = format!("so its write will not replace {}", other.as_deref().unwrap_or("that version"));
     let client = text::client_first(&fork.write.client);
     Some([format!("{client} has not seen {}", text::dot(view, dot)), consequence])
 }

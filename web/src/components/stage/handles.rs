@@ -36,6 +36,7 @@ pub(super) fn Handles(&HandlesProps { room, line, ref selected }: &HandlesProps)
         <svg class={classes!("nodes", "handles", (!is_playground).then_some("tuned"))} viewBox={format!("0 0 {} {}", size.width, size.height)} role="group" aria-label="Handles">
             if !grips.walls().is_empty() && shows_run { { wall(&page, grips.walls()) } }
             <g>{ for other_keys(&page, size, &grips).into_iter().map(|(key, at)| key_button(&page, key, at)) }</g>
+            <g>{ for grips.all().iter().flat_map(|grip| &grip.words).map(word) }</g>
             <g>{ for grips.all().iter().map(slider) }</g>
             <g>{ for messages(&page, size).into_iter().map(|(id, area, told)| message(&page, id, &area, told)) }</g>
             if let Some(line) = line { <path class="drawn" d={path(&[line])}/> }
@@ -49,6 +50,12 @@ fn path(lines: &[[Point; 2]]) -> String {
 
 fn circle(class: &'static str, at: Point, radius: f64) -> Html {
     html! { <circle {class} cx={at.x.to_string()} cy={at.y.to_string()} r={radius.to_string()}/> }
+}
+
+/// The area of a word at which its key can be taken.
+fn word([from, to]: &[Point; 2]) -> Html {
+    let [x, y, width, height] = [from.x, from.y, to.x - from.x, to.y - from.y].map(|it| it.to_string());
+    html! { <rect class="word" {x} {y} {width} {height} rx="4"/> }
 }
 
 /// Enter and Space press an element that is not a native button.

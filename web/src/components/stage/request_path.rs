@@ -9,13 +9,33 @@ use yew::prelude::*;
 const ANSWERS: usize = 5;
 const SEEN: &str = "What clients saw";
 
+/// The media query for a phone that is held upright. It has the path's current line below the ring, and the answers further down.
+pub(crate) const PHONE: &str = "(max-width: 34.99em)";
+
+/// The parts that one instance shows.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Parts {
+    Both,
+    Path,
+    Answers,
+}
+
+#[derive(Properties, PartialEq)]
+pub(crate) struct RequestPathProps {
+    pub(crate) parts: Parts,
+}
+
 #[function_component]
-pub(crate) fn RequestPath() -> Html {
+pub(crate) fn RequestPath(&RequestPathProps { parts }: &RequestPathProps) -> Html {
     let page = use_page();
     let (path, answers) = page.with_scene(|scene| (scene.path_of_subject(), scene.answers(ANSWERS)));
+    let path = html! { <div class="path-room">{ for path.map(|path| phases(&page, path)) }</div> };
+    if parts == Parts::Path {
+        return html! { <div class="trail">{ path }</div> };
+    }
     html! {
         <div class="trail" role="group" aria-label="Requests" tabindex="0">
-            <div class="path-room">{ for path.map(|path| phases(&page, path)) }</div>
+            if parts == Parts::Both { { path } }
             if !answers.is_empty() {
                 <h2>{ SEEN }</h2>
                 <ul class="answers" aria-label={SEEN}>{ for answers.into_iter().map(answer) }</ul>
