@@ -38,8 +38,6 @@ mod animation;
 mod deck;
 mod history;
 mod intent;
-#[cfg(test)]
-mod layers;
 mod playback;
 mod press;
 mod refusal;

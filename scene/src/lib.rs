@@ -16,8 +16,6 @@ mod draw;
 mod facts;
 pub mod figure;
 pub mod inspect;
-#[cfg(test)]
-mod layers;
 mod narration;
 mod story;
 pub mod svg;

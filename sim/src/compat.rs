@@ -2,8 +2,8 @@
 
 #![expect(deprecated, reason = "this module implements and tests the deprecated items")]
 
+use crate::format::builtin::OLDER;
 use crate::import::{CLUSTER, Import};
-use crate::scenario::builtin::OLDER;
 use ringside_core::ReadFanout;
 
 /// The name and the file of each built-in scenario that [`Scenario::parse`](crate::Scenario::parse) reads.
@@ -68,7 +68,7 @@ mod tests {
     fn released_programs_can_read_every_scenario_of_their_list() {
         assert_eq!(super::BUILTIN.len(), 39);
         for (name, file) in super::BUILTIN {
-            assert_eq!(crate::Scenario::parse(file).err(), None, "{name}");
+            assert_eq!(crate::model::scenario::Scenario::parse(file).err(), None, "{name}");
         }
     }
 }

@@ -39,51 +39,76 @@
 #![cfg_attr(not(test), warn(clippy::disallowed_methods))]
 #![deny(clippy::cast_possible_truncation, clippy::cast_sign_loss, clippy::cast_possible_wrap)]
 
-pub mod act;
-pub mod availability;
-pub mod causality;
-pub mod challenge;
+// The layers, from the bottom up: support, model, format, history, world, recording, check, choices, analysis, share, import. None
+// imports from a later one. The re-exports are for other crates; inside this one, import by the real path.
+mod analysis;
 pub mod check;
-mod claim;
+mod choices;
 mod compat;
-pub mod explore;
-mod growing;
-pub mod guarantee;
-pub mod hints;
+mod format;
+mod history;
 pub mod import;
-pub mod labels;
-pub mod lesson;
-pub mod look;
-pub mod names;
-pub mod plural;
-pub mod predict;
-pub mod preset;
-pub mod race;
-mod ratio;
+mod model;
 pub mod recording;
-pub mod scenario;
-pub mod setup;
 pub mod share;
-pub mod snapshot;
-mod spelling;
-pub mod trace;
-pub mod tuning;
-pub mod vocabulary;
-pub mod warnings;
-pub mod wire;
+mod support;
 pub mod world;
 
-pub use act::{
-    Act, Carried, ConfigChange, Deed, LinkChange, Matcher, NetworkChange, Operation, OperationKind,
-};
+pub use analysis::{availability, explore, predict};
+pub use check::warnings::refusal;
 pub use check::{Breach, Judged, Judgement};
-pub use claim::{Claim, Verdict};
-pub use delay::{Delay, Delays, Preset};
+pub use choices::{challenge, race, tuning};
+pub use format::Versus;
+pub use history::links::LinkState;
+pub use history::snapshot::{NodeSnapshot, NodeState, Nodes, Snapshot};
+pub use history::trace::{Event, Fate, Loss, MessageRecord, Op, OpEnd, Trace, What};
+pub use history::{causality, clock, hints, snapshot, trace, wire};
+pub use model::act::{Act, Carried, Deed, LinkChange, Matcher, NetworkChange, Operation, OperationKind};
+pub use model::claim::{Claim, Verdict};
+pub use model::references::{Hinted, MessageId, OpOutcome};
+pub use model::scenario::{Expectation, Expected, Scenario, ScenarioFile, Step, When};
+pub use model::setup::{Centre, Network, Setup};
+pub use model::vocabulary::ConfigChange;
+pub use model::workload::Workload;
+pub use model::{act, labels, lesson, look, preset, setup, vocabulary, workload};
 pub use recording::{Cursor, Placed, Recording};
-pub use scenario::{Expectation, Expected, Scenario, ScenarioError, ScenarioFile, Step, Versus, When};
-pub use setup::{Centre, Network, Ratio, Setup};
-pub use snapshot::{NodeSnapshot, NodeState, Nodes, Snapshot};
-pub use trace::{Event, Fate, Hinted, Loss, MessageId, MessageRecord, Op, OpEnd, OpOutcome, Trace, What};
-pub use warnings::refusal;
-pub use workload::Workload;
-pub use world::{LinkState, Standstill, World, clock, delay, rng, workload};
+pub use support::delay::{Delay, Delays, Preset};
+pub use support::ratio::Ratio;
+pub use support::spelling::ScenarioError;
+pub use support::{delay, names, plural, rng};
+pub use world::{Standstill, World};
+
+/// Scenario files: reading them, writing them, and errors with line and column.
+pub mod scenario {
+    #[expect(deprecated, reason = "released programs use it")]
+    pub use crate::compat::BUILTIN;
+    pub use crate::format::builtin::{PLAYGROUND, builtin, builtins};
+    pub use crate::format::{Versus, builtin, schema as format};
+    pub use crate::model::scenario::{Expectation, Expected, Scenario, ScenarioFile, Step, When};
+    pub use crate::support::spelling::{ScenarioError, delay::delay, player::PlayerOption, value::span};
+}
+
+/// What settings guarantee. One table lists what can break each property; reports, challenges, the search and the page all read it.
+///
+/// A property is *guaranteed* if nothing in its row can happen without a fault. The rest of the row are its *exceptions*.
+///
+/// ```
+/// use ringside_sim::guarantee::Settings;
+/// use ringside_sim::{Claim, Setup};
+///
+/// let mut setup = Setup::default();
+/// let ring = setup.ring();
+/// let of = |setup: &Setup| Settings::new(setup, &ring, &setup.config).guarantee(Claim::FreshReads).to_string();
+/// assert_eq!(of(&setup), "not guaranteed: sloppy quorums need not have a replica in common");
+/// setup.config.quorum = ringside_core::Quorum::Strict;
+/// assert_eq!(of(&setup), "guaranteed unless a disk is lost or the ring changes");
+/// ```
+pub mod guarantee {
+    pub use crate::check::guarantee::*;
+}
+
+/// Warnings about facts that are easy to miss: an assumed replication factor, a run that reached its memory limit, requests
+/// that cannot succeed, changes that wait for a silent node, steps that never ran, and messages that were never released.
+pub mod warnings {
+    pub use crate::check::warnings::*;
+}

@@ -6,6 +6,7 @@
 mod admit;
 mod branch;
 mod ends;
+mod manual;
 mod periodic;
 mod picks;
 mod placing;
@@ -14,20 +15,20 @@ mod steps;
 mod stops;
 mod twin;
 
-pub use admit::{check_key, check_value};
+pub use crate::model::limits::{check_key, check_value};
 pub use ends::Effect;
 pub(crate) use twin::Recasting;
 pub use twin::{Telling, Twin, TwinError};
 
 use self::room::Room;
-use crate::act::{Act, Operation};
-use crate::check::Diagnoses;
-use crate::labels::Labels;
-use crate::lesson::Lesson;
-use crate::scenario::{Scenario, ScenarioFile};
-use crate::setup::Setup;
-use crate::snapshot::Snapshot;
-use crate::trace::Trace;
+use crate::history::snapshot::Snapshot;
+use crate::history::staleness::Diagnoses;
+use crate::history::trace::Trace;
+use crate::model::act::{Act, Operation};
+use crate::model::labels::Labels;
+use crate::model::lesson::Lesson;
+use crate::model::scenario::{Scenario, ScenarioFile};
+use crate::model::setup::Setup;
 use crate::world::{SnapshotCache, Standstill, World};
 use ringside_core::{NodeId, Ring, Span, Time};
 use std::collections::BTreeSet;

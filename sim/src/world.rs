@@ -6,42 +6,42 @@
 
 mod acts;
 mod client;
-pub mod clock;
 mod data;
-pub mod delay;
 mod delivery;
 mod detail;
 mod draft;
 mod host;
-pub(crate) mod links;
+mod load;
 mod lost_writes;
 mod nodes;
 mod one_message;
 mod queue;
 mod quiet;
 mod requests;
-pub mod rng;
 mod snapshots;
 mod untimed;
-pub mod workload;
-mod zipf;
 
+pub use crate::history::clock;
+pub use crate::history::links::LinkState;
+pub use crate::model::workload;
+pub use crate::support::{delay, rng};
 pub(crate) use detail::Detail;
-pub use links::LinkState;
-pub(crate) use lost_writes::LostWrite;
 pub use quiet::Standstill;
 pub(crate) use snapshots::SnapshotCache;
 
-use crate::act::Act;
-use crate::causality::Causality;
-use crate::scenario::{Scenario, ScenarioFile, When};
-use crate::setup::Network;
-use crate::trace::{Loss, MessageId, Trace, What};
+use crate::history::causality::Causality;
+use crate::history::links::Links;
+use crate::history::trace::{Loss, Trace, What};
+use crate::model::act::Act;
+use crate::model::references::MessageId;
+use crate::model::scenario::{Scenario, ScenarioFile, When};
+use crate::model::setup::Network;
+use crate::support::rng::{Purpose, Rng};
 use client::Clients;
 use data::Filler;
 use draft::Draft;
 use host::Host;
-use links::Links;
+use load::Load;
 use lost_writes::LostWrites;
 use queue::{Due, Queue, Rank};
 use ringside_core::hash::Fingerprint;
@@ -49,13 +49,11 @@ use ringside_core::{
     Config, Envelope, Founders, Input, Message, Node, NodeId, Outbox, Plan, RequestId, Ring, Span, Start,
     Time,
 };
-use rng::{Purpose, Rng};
 use rpds::RedBlackTreeMapSync;
 use std::collections::{BTreeMap, BTreeSet};
 use std::hash::Hasher;
 use std::sync::Arc;
 use untimed::Rest;
-use workload::Load;
 
 /// The state of a simulated cluster, with its network and clients, at one moment.
 #[derive(Clone, Debug)]

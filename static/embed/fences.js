@@ -25,7 +25,7 @@ export const OPTION = new RegExp(`([^\\s=,]+)(?:\\s*=\\s*(?:"([^"]*)"|'([^']*)'|
 /**
  * Reads the options in lines such as `#:player view=merkle caption="Two trees" autoplay`. They are in a TOML comment
  * because most Markdown tools drop what follows the language of a fence. Needs no DOM. `render` reads them by the same
- * rules: see sim/src/spelling/player.rs.
+ * rules: see sim/src/support/spelling/player.rs.
  *
  * @param {string} text
  * @returns {Option[]}

@@ -36,7 +36,7 @@ fn scenario_files_types_and_the_manual_know_every_view() {
     assert_eq!(
         quoted(&view["anyOf"][0]["enum"].to_string(), '"'),
         views,
-        "VIEWS in sim/src/scenario/format.rs"
+        "VIEWS in sim/src/format/schema.rs"
     );
     assert_eq!(quoted(&between("web/package/types/index.d.ts", "type View =", ";"), '"'), views);
     let attribute = between("docs/reference/player.md", "| `view` |", "\n");

@@ -1,6 +1,8 @@
 //! House rules that no compiler checks: dependencies between packages, file length, and markers of unfinished work.
 
+mod layers;
 mod lists;
+mod settings;
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -100,6 +102,18 @@ fn nothing_unfinished_or_private_is_left_in_the_text() {
         }
     }
     assert_eq!(found, Vec::<String>::new());
+}
+
+#[test]
+fn every_crate_that_can_be_packaged_has_the_licence_texts() {
+    let is_packaged = |package: &&str| !read(&root().join(package).join("Cargo.toml")).contains("\npublish");
+    let packaged: Vec<&str> = ARROWS.iter().map(|(package, _)| *package).filter(is_packaged).collect();
+    assert_eq!(packaged.len(), 7, "{packaged:?}");
+    for package in packaged {
+        for name in ["LICENSE-MIT", "LICENSE-APACHE"] {
+            assert_eq!(read(&root().join(package).join(name)), read(&root().join(name)), "{package}/{name}");
+        }
+    }
 }
 
 #[test]

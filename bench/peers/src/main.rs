@@ -16,8 +16,13 @@ mod vectors;
 mod whole;
 
 use cpu_time::ThreadTime;
-// The simulator's queue, which `queues` compiles, imports `crate::trace`.
-use ringside_sim::trace;
+// The simulator's queue, which `queues` compiles, imports from these two modules.
+mod history {
+    pub(crate) use ringside_sim::trace;
+}
+mod model {
+    pub(crate) use ringside_sim::trace as references;
+}
 use table::{Row, Unit};
 
 /// The number of measurements of each simulator.

@@ -72,6 +72,11 @@ fn original(left: &Recording, Extent { config, configs, .. }: &Extent, key: &str
         "read_fanout" => ring.read_fanout().word().name.to_owned(),
         "coordinator" => ring.coordinator().word().name.to_owned(),
         "hint_holder" => ring.hint_holder().word().name.to_owned(),
+        "partitioning"
+            if let Some((_, value)) = setup.settings().into_iter().find(|(name, _)| name == key) =>
+        {
+            value
+        }
         "sync" => setup.sync.map_or("every-write".to_owned(), |every| every.to_string()),
         _ => {
             let setting = SETTINGS.iter().find(|setting| setting.key.name == key);

@@ -1,6 +1,7 @@
 //! Finds the events at which properties were violated, for display during playback.
 
-use super::{Claim, Judgement, Verdict};
+use super::Judgement;
+use crate::model::claim::{Claim, Verdict};
 use crate::recording::Recording;
 use std::collections::BTreeMap;
 
@@ -83,7 +84,8 @@ impl BreachSearch {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::scenario::{ScenarioFile, builtin, builtins};
+    use crate::format::builtin::{builtin, builtins};
+    use crate::model::scenario::ScenarioFile;
 
     fn run(text: &str) -> Recording {
         let mut recording = Recording::open(ScenarioFile::parse(text).unwrap(), Vec::new());

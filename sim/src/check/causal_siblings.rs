@@ -5,15 +5,16 @@
 //! unknown content, the versions that it keeps count as having reached it. Once some node has collected a tombstone, any replica
 //! may lose that tombstone: the next write by a node that has forgotten the tombstone replaces it.
 
-use super::guarantees::Run;
 use super::history::History;
 use super::reached::{DiskTracker, Reached};
 use super::repeated::Repeated;
+use super::threats::Run;
 use super::words::{content, quoted, written};
-use super::{Claim, Evidence, Finding, timestamps};
-use crate::causality::{WriteId, Writes};
-use crate::plural::count;
-use crate::trace::Op;
+use super::{Evidence, Finding, timestamps};
+use crate::history::causality::{WriteId, Writes};
+use crate::history::trace::Op;
+use crate::model::claim::Claim;
+use crate::support::plural::count;
 use ringside_core::{Key, NodeId, Siblings, Version};
 use std::sync::Arc;
 
@@ -180,9 +181,9 @@ fn writer<'a>(evidence: Evidence<'a>, key: &Key, write: WriteId) -> Option<&'a O
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::act::Act;
-    use crate::check::Verdict;
     use crate::check::story::Story;
+    use crate::model::act::Act;
+    use crate::model::claim::Verdict;
     use ringside_core::{Config, Note, Span, Tombstones};
 
     fn checked(story: &Story) -> crate::check::Judgement {

@@ -8,13 +8,15 @@ mod guarantee;
 
 pub(super) use guarantee::{hindered_anti_entropy, hindered_gossip};
 
+use super::Finding;
 use super::history::History;
 use super::noted::noted;
-use super::words::{list, quoted, written};
-use super::{Claim, Finding};
-use crate::plural::count;
-use crate::snapshot::Snapshot;
-use crate::trace::Op;
+use super::words::{quoted, written};
+use crate::history::snapshot::Snapshot;
+use crate::history::trace::Op;
+use crate::model::claim::Claim;
+use crate::support::lists::list;
+use crate::support::plural::count;
 use ringside_core::{Dot, Key, NodeId, Note, Siblings, Tombstones, Version};
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -151,10 +153,11 @@ fn broken(history: &History<'_>, snapshot: &Snapshot, key: &Key, differ: [NodeId
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::act::{Act, Matcher};
+    use crate::check::Judgement;
     use crate::check::story::Story;
-    use crate::check::{Judgement, Verdict};
-    use crate::setup::Ratio;
+    use crate::model::act::{Act, Matcher};
+    use crate::model::claim::Verdict;
+    use crate::support::ratio::Ratio;
     use ringside_core::{Config, Kind, Span};
 
     /// `w1` is everywhere, `w2` saw it and is on the first two replicas only.
@@ -180,7 +183,7 @@ mod tests {
         let checked = checked(&story);
         assert_eq!((checked.verdict, checked.owed), (Verdict::Broken, true), "{}", checked.why);
         assert_eq!(checked.ops, ["w1", "w2"]);
-        let name = |node: &NodeId| crate::setup::Setup::bare().name(*node).to_owned();
+        let name = |node: &NodeId| crate::model::setup::Setup::bare().name(*node).to_owned();
         assert_eq!(checked.nodes.iter().map(name).collect::<Vec<_>>(), [&replicas[0][..], &replicas[2]]);
         assert!(checked.why.contains("holds w2's \"eggs\" for \"cart\""), "{}", checked.why);
     }
@@ -224,7 +227,7 @@ mod tests {
         let (mut lossy, _) = story();
         let loss = Some(Ratio { numerator: 2, denominator: 3 });
         let (from, to) = (NodeId(0), NodeId(1));
-        lossy.act(5, Act::Link(crate::act::LinkChange { from, to, delay: None, loss, cut: None }));
+        lossy.act(5, Act::Link(crate::model::act::LinkChange { from, to, delay: None, loss, cut: None }));
         assert!(!checked(&lossy).owed);
         lossy.act(6, Act::Heal);
         assert!(checked(&lossy).owed);

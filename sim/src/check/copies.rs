@@ -19,9 +19,10 @@ use super::history::{History, grouped};
 use super::no_lost_writes::Lost;
 use super::reached::{DiskTracker, carried};
 use super::settings::configs;
-use super::words::{self, list, quoted};
-use crate::act::Act;
-use crate::trace::{Event, HintFact, Op, What};
+use super::words::{self, quoted};
+use crate::history::trace::{Event, HintFact, Op, What};
+use crate::model::act::Act;
+use crate::support::lists::list;
 use ringside_core::order::inserted;
 use ringside_core::{Change, Key, Message, NodeId, Note, RequestId, Siblings, Span, Time};
 use std::collections::{BTreeMap, BTreeSet};
@@ -327,10 +328,11 @@ pub(super) const fn synced(every: Span, arrival: Time, at: Time) -> bool {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::check::Judgement;
     use crate::check::story::Story;
-    use crate::check::{Claim, Judgement, Verdict};
+    use crate::model::claim::{Claim, Verdict};
+    use crate::model::scenario::Scenario;
     use crate::recording::Recording;
-    use crate::scenario::Scenario;
 
     fn lost(story: &Story) -> Judgement {
         let checked = story.checked(Claim::NoLostWrites);

@@ -1,14 +1,17 @@
 //! Checks whether a run meets the expectations of its scenario file.
 
-use super::words::{list, nodes, quoted, values};
-use super::{Claim, Judgement, Verdict};
-use crate::hints::held;
+use super::Judgement;
+use super::words::{nodes, quoted, values};
+use crate::check::warnings::not_begun;
+use crate::history::hints::held;
+use crate::history::snapshot::Snapshot;
+use crate::history::trace::Op;
+use crate::model::claim::{Claim, Verdict};
+use crate::model::references::{Hinted, OpOutcome};
+use crate::model::scenario::{Expectation, Expected};
+use crate::model::setup::Setup;
 use crate::recording::Recording;
-use crate::scenario::{Expectation, Expected};
-use crate::setup::Setup;
-use crate::snapshot::Snapshot;
-use crate::trace::{Hinted, Op, OpOutcome};
-use crate::warnings::not_begun;
+use crate::support::lists::list;
 use ringside_core::order::by_number;
 use ringside_core::{Key, NodeId};
 
@@ -223,7 +226,7 @@ fn sorted(nodes: &[NodeId]) -> Vec<NodeId> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::scenario::Scenario;
+    use crate::model::scenario::Scenario;
 
     const STORY: &str = r#"
 ringside = 1

@@ -3,8 +3,9 @@
 
 use super::history::{Due, History, Missed, grouped};
 use super::words::{content, preloaded, quoted, returned_instead, who};
-use super::{Claim, Finding, reason};
-use crate::plural::count;
+use super::{Finding, reason};
+use crate::model::claim::Claim;
+use crate::support::plural::count;
 
 /// Returns how many gets were checked, and the earliest-ending get that violates `fresh-reads`, with the write that it missed.
 pub(super) fn violation<'a>(history: &History<'a>) -> (usize, Option<Missed<'a>>) {
@@ -62,8 +63,8 @@ fn broken(history: &History<'_>, missed: &Missed<'_>) -> Finding {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::check::Verdict;
     use crate::check::story::Story;
+    use crate::model::claim::Verdict;
     use ringside_core::{Key, Note};
 
     #[test]

@@ -2,11 +2,12 @@
 //! with its disk, or held. A hint counts as delivered only if its owner has merged it since it was last stored.
 
 use super::words::{quoted, were};
-use super::{Claim, Evidence, Finding};
-use crate::hints::HintTally;
-use crate::plural::count;
-use crate::setup::Setup;
-use crate::trace::{HintFact, HintRecord};
+use super::{Evidence, Finding};
+use crate::history::hints::HintTally;
+use crate::history::trace::{HintFact, HintRecord};
+use crate::model::claim::Claim;
+use crate::model::setup::Setup;
+use crate::support::plural::count;
 use ringside_core::{Key, NodeId};
 use std::collections::BTreeMap;
 
@@ -104,8 +105,8 @@ fn broken(setup: &Setup, (holder, owner, key): HintId<'_>, what: &str, at: rings
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::check::Verdict;
     use crate::check::story::Story;
+    use crate::model::claim::Verdict;
 
     /// The verdict on a history in which these facts happen to a hint that D holds for B.
     fn after(facts: &[HintFact], on_disk: bool) -> (Verdict, String) {

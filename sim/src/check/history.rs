@@ -7,9 +7,10 @@
 use super::Evidence;
 use super::noted::notes_until;
 use super::timestamps::Clocks;
-use crate::causality::{WriteId, Writes};
-use crate::setup::Setup;
-use crate::trace::{Op, OpEnd, OpKind, OpOutcome, Trace};
+use crate::history::causality::{WriteId, Writes};
+use crate::history::trace::{Op, OpEnd, OpKind, Trace};
+use crate::model::references::OpOutcome;
+use crate::model::setup::Setup;
 use ringside_core::order::by_number;
 use ringside_core::{Key, Note, RequestId, Siblings, Version, Versions};
 use std::collections::{BTreeMap, BTreeSet};

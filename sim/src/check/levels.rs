@@ -1,7 +1,7 @@
 //! The consistency levels at which the requests of a run read and wrote each key.
 
 use super::Evidence;
-use crate::guarantee::{Asked, Settings};
+use crate::check::guarantee::{Asked, Settings};
 use ringside_core::{Key, Level};
 use std::collections::{BTreeMap, BTreeSet};
 

@@ -3,7 +3,9 @@
 
 use super::history::{Due, Get, History};
 use super::no_lost_writes;
-use crate::{Op, Recording, Snapshot};
+use crate::history::snapshot::Snapshot;
+use crate::history::trace::Op;
+use crate::recording::Recording;
 use ringside_core::{Dot, Key, Time};
 
 /// The writes of one key up to a position, with the checkers' rules for which of them a get missed and which are lost.

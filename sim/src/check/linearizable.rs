@@ -4,13 +4,16 @@
 //! Values are identified by the write that made them, not by their content. A put or delete that `failed` never happened; one
 //! that is `unknown` or still pending takes effect at some time or never. A delete writes "absent".
 
+use super::Finding;
 use super::history::{Due, Get, History, Missed, grouped};
 use super::reason::{self, Reason};
 use super::register::{self, Access, Call, Conflict};
-use super::words::{content, found, list, quoted, returned, who, written};
-use super::{Claim, Finding};
-use crate::plural::count;
-use crate::trace::{Op, OpOutcome};
+use super::words::{content, found, quoted, returned, who, written};
+use crate::history::trace::Op;
+use crate::model::claim::Claim;
+use crate::model::references::OpOutcome;
+use crate::support::lists::list;
+use crate::support::plural::count;
 use ringside_core::order::by_number;
 use ringside_core::{Content, NodeId, RequestId, Version};
 use std::collections::BTreeMap;

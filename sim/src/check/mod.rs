@@ -10,10 +10,9 @@ mod convergence;
 mod copies;
 pub mod expect;
 mod fresh_reads;
-mod guarantees;
+pub(crate) mod guarantee;
 mod hint_conservation;
 mod history;
-pub mod lesson;
 mod levels;
 mod lineage;
 mod linearizable;
@@ -32,32 +31,33 @@ mod settings;
 mod staleness;
 #[cfg(test)]
 mod story;
+mod threats;
 mod timestamps;
 mod unique_dots;
 mod verdict;
+pub(crate) mod warnings;
 pub mod words;
 
-pub use crate::claim::{Claim, Verdict};
+pub use crate::choices::lesson;
+pub use crate::history::staleness::{Misorder, Removal, Staleness};
+pub use crate::model::claim::{Claim, Verdict};
 pub use breaches::{Breach, BreachSearch, Judged, breaches};
 pub use lineage::{Lineage, WriteOrder};
 pub(crate) use settings::loses_disk;
 pub use settings::lost_disks;
-pub(crate) use staleness::Diagnoses;
-pub use staleness::{Removal, Staleness};
 pub(crate) use timestamps::Clocks;
-pub use timestamps::Misorder;
 pub(crate) use verdict::{Cause, cause, is_violated, last_get_shows, needs_messages};
 
-use crate::guarantee::Guarantee;
+use crate::check::guarantee::Guarantee;
+use crate::history::snapshot::Snapshot;
+use crate::history::trace::{Op, Trace};
+use crate::model::setup::Setup;
 use crate::recording::Recording;
-use crate::setup::Setup;
-use crate::snapshot::Snapshot;
-use crate::trace::{Op, Trace};
-use guarantees::Run;
 use history::History;
 use reason::Reason;
 use ringside_core::order::by_number;
 use ringside_core::{Key, NodeId};
+use threats::Run;
 
 /// A verdict with its reasons.
 #[derive(Clone, Debug, PartialEq, Eq)]

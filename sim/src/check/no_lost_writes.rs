@@ -5,11 +5,11 @@
 use super::copies::Copies;
 use super::history::{History, grouped};
 use super::words::{content, dot, nodes, preloaded, quoted, were, who};
-use super::{Claim, Evidence, Finding, timestamps};
-use crate::plural::count;
-use crate::snapshot::{NodeSnapshot, NodeState, Snapshot, is_former_member};
-use crate::trace::{Op, OpEnd};
-use crate::world::LostWrite;
+use super::{Evidence, Finding, timestamps};
+use crate::history::snapshot::{LostWrite, NodeSnapshot, NodeState, Snapshot, is_former_member};
+use crate::history::trace::{Op, OpEnd};
+use crate::model::claim::Claim;
+use crate::support::plural::count;
 use ringside_core::order::by_number;
 use ringside_core::version::Rules;
 use ringside_core::{Key, NodeId, RequestId, Siblings};
@@ -194,9 +194,9 @@ fn broken(history: &History<'_>, snapshot: &Snapshot, lost: &Lost<'_>) -> Findin
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::check::Verdict;
     use crate::check::story::Story;
-    use crate::trace::HintFact;
+    use crate::history::trace::HintFact;
+    use crate::model::claim::Verdict;
     use ringside_core::{Key, Note};
 
     #[test]

@@ -15,18 +15,19 @@ mod causes;
 pub(super) use causes::unsafe_collection;
 
 use super::copies::Copies;
-use super::guarantees::unsafe_move;
 use super::history::{History, collections, grouped};
-use super::no_lost_writes;
 use super::reached::{DiskTracker, Gain};
 use super::reason::Reason;
 use super::repeated::{Repeated, repeated_write};
 use super::settings::configs;
-use super::timestamps::Misorder;
+use super::threats::unsafe_move;
 use super::words::{quoted, were, who, written};
-use super::{Claim, Evidence, Finding};
-use crate::plural::count;
-use crate::trace::{Op, OpKind, OpOutcome};
+use super::{Evidence, Finding, no_lost_writes};
+use crate::history::staleness::Misorder;
+use crate::history::trace::{Op, OpKind};
+use crate::model::claim::Claim;
+use crate::model::references::OpOutcome;
+use crate::support::plural::count;
 use causes::{answered_by_outsider, has_grace_period, reason, restored};
 use ringside_core::{Key, NodeId, RequestId};
 use std::collections::BTreeMap;
@@ -276,9 +277,9 @@ fn broken(history: &History<'_>, evidence: Evidence<'_>, gain: &Gain<'_>, delete
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::check::Verdict;
+    use crate::model::claim::Verdict;
+    use crate::model::scenario::Scenario;
     use crate::recording::Recording;
-    use crate::scenario::Scenario;
 
     fn run(tombstones: &str, more: &str) -> crate::check::Judgement {
         let text = format!(

@@ -1,6 +1,6 @@
 //! Iterates over the notes of a run. A [`Note`] is a node's report of something that it did while handling an event.
 
-use crate::trace::{Event, Trace, What};
+use crate::history::trace::{Event, Trace, What};
 use ringside_core::{NodeId, Note};
 
 /// The notes in the events after `since` and up to `until`, each with the position after its event and the node that

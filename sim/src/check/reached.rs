@@ -3,9 +3,9 @@
 //! collects a tombstone forgets the key, and with it all writes of the key that had reached the node.
 
 use super::Evidence;
-use crate::act::Act;
-use crate::causality::{WriteId, Writes};
-use crate::trace::{Event, MessageRecord, Op, What};
+use crate::history::causality::{WriteId, Writes};
+use crate::history::trace::{Event, MessageRecord, Op, What};
+use crate::model::act::Act;
 use ringside_core::node::anti_entropy::Comparison;
 use ringside_core::{
     Change, Dot, Key, Message, NodeId, Note, RequestId, Siblings, Transfer, Version, VersionVector,

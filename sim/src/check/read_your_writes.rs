@@ -3,8 +3,9 @@
 
 use super::history::{Due, History, Missed, grouped};
 use super::words::{content, quoted, returned_instead, who};
-use super::{Claim, Finding, reason};
-use crate::plural::count;
+use super::{Finding, reason};
+use crate::model::claim::Claim;
+use crate::support::plural::count;
 
 /// Returns how many gets were checked, and the earliest-ending get that violates `read-your-writes`, with the write that it
 /// missed.
@@ -62,8 +63,8 @@ fn broken(history: &History<'_>, missed: &Missed<'_>) -> Finding {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::check::Verdict;
     use crate::check::story::Story;
+    use crate::model::claim::Verdict;
 
     #[test]
     fn it_holds_if_a_client_reads_its_write_or_one_that_supersedes_it() {

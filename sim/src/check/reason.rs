@@ -8,9 +8,11 @@ mod find;
 pub(super) use find::{concurrent, missed, rule, superseded_sibling};
 
 use super::history::History;
-use super::staleness::{Staleness, disk_clause, only_datacenter};
+use super::staleness::{disk_clause, only_datacenter};
 use super::words;
-use crate::trace::{MessageId, Op};
+use crate::history::staleness::Staleness;
+use crate::history::trace::Op;
+use crate::model::references::MessageId;
 use ringside_core::{NodeId, RequestId};
 
 /// A fact of the run that explains why a property was not guaranteed. Each `position` is the one after the event that the variant

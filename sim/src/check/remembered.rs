@@ -5,7 +5,7 @@
 use super::Evidence;
 use super::reached::{DiskTracker, Gain};
 use super::reason::Reason;
-use crate::trace::{HintFact, Trace, What};
+use crate::history::trace::{HintFact, Trace, What};
 use ringside_core::{Key, Message, NodeId};
 use std::collections::BTreeSet;
 

@@ -5,8 +5,8 @@
 use super::Evidence;
 use super::noted::noted;
 use super::settings::loses_disk;
-use crate::causality::{WriteId, Writes};
-use crate::trace::{Op, Trace, What};
+use crate::history::causality::{WriteId, Writes};
+use crate::history::trace::{Op, Trace, What};
 use ringside_core::{Key, NodeId, Note};
 
 /// A second or later version that a coordinator made for a single put or delete.

@@ -1,9 +1,10 @@
 //! `ring-agreement`: once the run is over, members that are up and can reach each other have the same ring. Otherwise
 //! they would go on storing a key in different places.
 
-use super::{Claim, Evidence, Finding};
-use crate::plural::count;
-use crate::snapshot::{NodeSnapshot, NodeState};
+use super::{Evidence, Finding};
+use crate::history::snapshot::{NodeSnapshot, NodeState};
+use crate::model::claim::Claim;
+use crate::support::plural::count;
 use ringside_core::Ring;
 use std::sync::Arc;
 
@@ -50,9 +51,10 @@ fn same(one: &Arc<Ring>, other: &Arc<Ring>) -> bool {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::check::Judgement;
     use crate::check::story::Story;
-    use crate::check::{Judgement, Verdict};
-    use crate::setup::Setup;
+    use crate::model::claim::Verdict;
+    use crate::model::setup::Setup;
     use ringside_core::NodeId;
 
     /// The verdict if all nodes have the ring of five, except the `stale` ones, which have a ring of one.

@@ -1,10 +1,10 @@
 //! The configurations that a run's requests may have run under, and the actions that make a disk lose data.
 
 use super::noted::noted;
-use crate::act::Act;
+use crate::history::trace::{Trace, What};
+use crate::model::act::Act;
+use crate::model::setup::Setup;
 use crate::recording::Recording;
-use crate::setup::Setup;
-use crate::trace::{Trace, What};
 use ringside_core::{Change, Config, NodeId, Note};
 use std::collections::BTreeSet;
 

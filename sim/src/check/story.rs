@@ -1,13 +1,16 @@
 //! Builds small synthetic histories for the tests of the checkers. Event number `p` happens at `p` ms, so times and positions
 //! have the same numbers.
 
-use super::{Claim, Evidence, Judgement, judge};
-use crate::act::{Act, ConfigChange};
-use crate::causality::{WriteId, Writes};
-use crate::setup::Setup;
-use crate::snapshot::{NodeSnapshot, NodeState, Snapshot};
-use crate::trace::{Event, HintFact, HintRecord, Op, OpEnd, OpKind, OpOutcome, Trace, What};
-use crate::world::links::Links;
+use super::{Evidence, Judgement, judge};
+use crate::history::causality::{WriteId, Writes};
+use crate::history::links::Links;
+use crate::history::snapshot::{NodeSnapshot, NodeState, Snapshot};
+use crate::history::trace::{Event, HintFact, HintRecord, Op, OpEnd, OpKind, Trace, What};
+use crate::model::act::Act;
+use crate::model::claim::Claim;
+use crate::model::references::OpOutcome;
+use crate::model::setup::Setup;
+use crate::model::vocabulary::ConfigChange;
 use ringside_core::node::hints::Hints;
 use ringside_core::node::store::Store;
 use ringside_core::node::transfer::Owed;
@@ -255,7 +258,7 @@ impl Story {
             actor: Actor { node: id, boot: 0 },
             minted: 0,
             store: store.clone(),
-            clock: crate::clock::Clock::default(),
+            clock: crate::history::clock::Clock::default(),
             slow: 1,
             drift: 0,
             waiting: 0,
@@ -277,7 +280,7 @@ impl Story {
             network: self.setup.network.clone(),
             loads: 0,
             links: self.links.clone(),
-            lost_writes: crate::growing::Growing::default(),
+            lost_writes: crate::support::growing::Growing::default(),
             config: self.setup.config.clone(),
             nodes: self.setup.nodes().zip(&self.stores).map(node).collect(),
             plan: Arc::new(Plan::founded(Arc::clone(&ring), self.setup.config.n)),

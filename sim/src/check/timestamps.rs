@@ -2,11 +2,12 @@
 
 use super::history::{History, grouped};
 use super::words::name;
-use crate::act::Act;
-use crate::clock::Clock;
-use crate::trace::{Op, Trace, What};
+use crate::history::clock::Clock;
+use crate::history::staleness::Misorder;
+use crate::history::trace::{Op, Trace, What};
+use crate::model::act::Act;
 use ringside_core::order::by_number;
-use ringside_core::{Dot, Key, NodeId, RequestId, Siblings, Time};
+use ringside_core::{Dot, Key, NodeId, Siblings, Time};
 use std::collections::BTreeMap;
 
 /// The wall clocks of the nodes that were given a skew or drift. Each node has a list of clock states, each with the position from
@@ -46,20 +47,6 @@ impl Clocks {
     pub(crate) fn rank(&self, trace: &Trace, write: &Op) -> Option<(Time, Dot)> {
         write.dot.map(|(dot, position)| (self.shows(trace, dot.actor.node, position), dot))
     }
-}
-
-/// Why, under last-write-wins, a write won over another write that it does not supersede.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
-pub enum Misorder {
-    /// The given write, which is either the winner or the loser, got its timestamp from a wrong clock.
-    WrongClock(RequestId),
-    /// The winner got its timestamp after it had timed out.
-    LateWrite,
-    /// The timestamps are equal, and the order of the coordinators decides.
-    Tie,
-    /// The writes were concurrent, and the winner got the later timestamp.
-    Concurrent,
 }
 
 impl Misorder {

@@ -1,11 +1,12 @@
 //! `unique-dots`: no dot is minted twice. Two writes with the same dot would be indistinguishable, and one would vanish.
 
+use super::Finding;
 use super::history::History;
 use super::noted::notes_until;
 use super::words::{dot, were, who};
-use super::{Claim, Finding};
-use crate::plural::count;
-use crate::trace::Trace;
+use crate::history::trace::Trace;
+use crate::model::claim::Claim;
+use crate::support::plural::count;
 use ringside_core::{Counters, Dot, Key, Note, RequestId};
 use std::collections::BTreeMap;
 
@@ -45,8 +46,8 @@ fn broken(history: &History<'_>, trace: &Trace, twice: Dot, requests: [RequestId
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::check::Verdict;
     use crate::check::story::Story;
+    use crate::model::claim::Verdict;
 
     #[test]
     fn different_dots_are_unique_even_with_one_counter() {

@@ -2,14 +2,14 @@
 
 use super::history::{History, Missed};
 use super::reason::Reason;
-use super::staleness::{Removal, Staleness};
 use super::{
-    Claim, Evidence, Verdict, finding, fresh_reads, linearizable, monotonic_reads, no_lost_writes,
-    read_your_writes,
+    Evidence, finding, fresh_reads, linearizable, monotonic_reads, no_lost_writes, read_your_writes,
 };
-use crate::setup::Setup;
-use crate::snapshot::Snapshot;
-use crate::trace::{OpKind, Trace};
+use crate::history::snapshot::Snapshot;
+use crate::history::staleness::{Removal, Staleness};
+use crate::history::trace::{OpKind, Trace};
+use crate::model::claim::{Claim, Verdict};
+use crate::model::setup::Setup;
 use ringside_core::RequestId;
 use std::mem::{Discriminant, discriminant};
 

@@ -1,8 +1,10 @@
 //! Text for the checkers' explanations: names of dots and actors, lists, and descriptions of operations.
 
+pub use crate::support::lists::list;
+
 use super::history::{Get, History};
-use crate::setup::Setup;
-use crate::trace::{Op, OpKind};
+use crate::history::trace::{Op, OpKind};
+use crate::model::setup::Setup;
 use ringside_core::{Actor, Dot, NodeId, Siblings, Unwilling, VersionVector};
 use std::sync::Arc;
 
@@ -55,19 +57,6 @@ pub const fn unwilling(why: Unwilling) -> &'static str {
         Unwilling::IsUp => "It is up; it can leave and hand over its data.",
         Unwilling::DeadIsNoMember => "It is not a member. If it is joining, abort that first.",
         Unwilling::NobodyHears => "No other member is up to learn of it.",
-    }
-}
-
-/// Joins items as in a sentence: `A`, `A and B`, `A, B and C`.
-#[must_use]
-pub fn list<T: AsRef<str>>(items: &[T]) -> String {
-    match items {
-        [] => "nothing".to_owned(),
-        [one] => one.as_ref().to_owned(),
-        [most @ .., last] => {
-            let most: Vec<&str> = most.iter().map(AsRef::as_ref).collect();
-            format!("{} and {}", most.join(", "), last.as_ref())
-        }
     }
 }
 

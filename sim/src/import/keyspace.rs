@@ -1,8 +1,8 @@
 //! The replication that the user states: in a `CREATE KEYSPACE` statement, or with `--rf`.
 
 use super::status::words;
-use crate::spelling::read::{Read, mistake};
-use crate::spelling::text::{place, quoted, same_word};
+use crate::support::spelling::read::{Read, mistake};
+use crate::support::spelling::text::{place, quoted, same_word};
 use ringside_core::Config;
 use std::str::FromStr;
 
@@ -92,7 +92,7 @@ impl Replication {
                     after.split_once([quote, '"', '\\', '\u{1b}', ',', ' ', '\n']).unwrap_or((after, ""));
                 replication.add_option(name, value.trim())?;
             }
-            if replication.named.len() > crate::Setup::MAX_NODES as usize {
+            if replication.named.len() > crate::model::setup::Setup::MAX_NODES as usize {
                 return Err("this keyspace names more than 1,024 datacenters".to_owned());
             }
         }

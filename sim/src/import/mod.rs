@@ -16,18 +16,19 @@ mod status;
 #[cfg(test)]
 mod tests;
 
-pub use factors::{assumed_replication, inherit_assumed_replication};
+pub use crate::model::assumed::{assumed_replication, inherit_assumed_replication};
 pub use keyspace::Replication;
 pub use placement::ownership_error;
 
-use crate::labels::Labels;
-use crate::names::MAX_NAME;
-use crate::plural;
-use crate::scenario::{Scenario, ScenarioError, ScenarioFile, source};
-use crate::setup::Setup;
-use crate::spelling::read::Read;
-use crate::spelling::text::{self, listed};
-use crate::spelling::write::{Fields, key, list, quoted, text};
+use crate::model::labels::Labels;
+use crate::model::scenario::{Scenario, ScenarioFile};
+use crate::model::setup::Setup;
+use crate::support::names::MAX_NAME;
+use crate::support::plural;
+use crate::support::spelling::read::Read;
+use crate::support::spelling::text::{self, listed};
+use crate::support::spelling::write::{Fields, key, list, quoted, text};
+use crate::support::spelling::{ScenarioError, source};
 use factors::Factor;
 use placement::Placed;
 use ringside_core::{Key, NodeId};

@@ -4,8 +4,8 @@
 
 use super::status::{Row, WHOLE};
 use super::{Group, groups};
-use crate::availability::owned;
-use crate::scenario::ScenarioFile;
+use crate::analysis::availability::owned;
+use crate::model::scenario::ScenarioFile;
 use ringside_core::Ring;
 
 /// The largest difference between what a node owns and what its row says, in percentage points, rounded up. `None` if no

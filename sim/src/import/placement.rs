@@ -2,10 +2,10 @@
 
 use super::status::Row;
 use super::{CLUSTER, Group, ownership, parsed};
-use crate::plural;
-use crate::scenario::{Scenario, ScenarioFile};
-use crate::spelling::read::Read;
-use crate::spelling::write::{Fields, key, list, quoted};
+use crate::model::scenario::{Scenario, ScenarioFile};
+use crate::support::plural;
+use crate::support::spelling::read::Read;
+use crate::support::spelling::write::{Fields, key, list, quoted};
 
 /// An error of this many percentage points is good enough.
 const CLOSE: u32 = 2;

@@ -3,11 +3,11 @@
 //! Columns are recognised by their content, since pasting rarely keeps their alignment. A line that looks like a row but
 //! cannot be read is an error: skipping it would drop a node.
 
-use crate::names::MAX_NAME;
-use crate::scenario::ScenarioError;
-use crate::setup::Setup;
-use crate::spelling::read::Read;
-use crate::spelling::text::{quoted, same_word};
+use crate::model::setup::Setup;
+use crate::support::names::MAX_NAME;
+use crate::support::spelling::ScenarioError;
+use crate::support::spelling::read::Read;
+use crate::support::spelling::text::{quoted, same_word};
 
 pub(super) const EXAMPLE: &str = "\"UN 192.0.2.1 1.2 GiB 16 50.0% HOST-ID rack1\"";
 

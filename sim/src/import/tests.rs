@@ -4,8 +4,11 @@ mod printed;
 mod replication;
 
 use super::Import;
-use crate::availability::Availability;
-use crate::{NodeState, OpOutcome, Recording, Setup};
+use crate::analysis::availability::Availability;
+use crate::history::snapshot::NodeState;
+use crate::model::references::OpOutcome;
+use crate::model::setup::Setup;
+use crate::recording::Recording;
 use ringside_core::{Key, Level, NodeId, Quorum};
 
 const STATUS: &str = "\
@@ -80,7 +83,7 @@ fn the_cluster_runs_with_its_topology_and_its_down_node() {
     assert_eq!(run.trace().ops[0].end.as_ref().unwrap().outcome, OpOutcome::Ok);
     let end = run.snapshot(run.len());
     assert_eq!(end.nodes.get(1).unwrap().state, NodeState::Down);
-    assert_eq!(crate::warnings::warnings(&run, &end), [""; 0]);
+    assert_eq!(crate::check::warnings::warnings(&run, &end), [""; 0]);
 }
 
 #[test]

@@ -1,9 +1,10 @@
 //! Validates manual actions.
 
 use super::Recording;
-use crate::act::{Act, ConfigChange};
-use crate::workload;
-use ringside_core::{Key, Value};
+use crate::model::act::Act;
+use crate::model::limits::{check_key, check_value};
+use crate::model::vocabulary::ConfigChange;
+use crate::model::workload;
 
 impl Recording {
     /// Checks whether an action is allowed at this position. The error is a sentence that says why not.
@@ -33,29 +34,4 @@ impl Recording {
         check_key(operation.key.as_str())?;
         operation.kind.value().map_or(Ok(()), |value| check_value(value.as_str()))
     }
-}
-
-/// Checks a key: it is not empty and has at most [`Key::MAX_BYTES`] bytes.
-///
-/// # Errors
-/// A sentence for the person who typed it.
-pub fn check_key(text: &str) -> Result<(), String> {
-    match text.len() {
-        0 => Err("a key has at least one character".to_owned()),
-        bytes if bytes > Key::MAX_BYTES => {
-            Err(format!("a key has at most {} bytes; this one has {bytes}", Key::MAX_BYTES))
-        }
-        _ => Ok(()),
-    }
-}
-
-/// Checks a value: it has at most [`Value::MAX_BYTES`] bytes.
-///
-/// # Errors
-/// A sentence for the person who typed it.
-pub fn check_value(text: &str) -> Result<(), String> {
-    if text.len() > Value::MAX_BYTES {
-        return Err(format!("a value has at most {} bytes; this one has {}", Value::MAX_BYTES, text.len()));
-    }
-    Ok(())
 }

@@ -2,8 +2,8 @@
 
 use super::room::Room;
 use super::{Placed, Recording};
-use crate::act::Act;
-use crate::check::Diagnoses;
+use crate::history::staleness::Diagnoses;
+use crate::model::act::Act;
 use crate::world::World;
 use ringside_core::Time;
 use std::sync::Arc;

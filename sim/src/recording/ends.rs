@@ -40,7 +40,7 @@ impl Recording {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::ScenarioFile;
+    use crate::model::scenario::ScenarioFile;
 
     fn run(cluster: &str, steps: &str) -> Recording {
         let text = format!(
@@ -74,7 +74,7 @@ mod tests {
         let restart = *run.trace().acts.iter().last().unwrap();
         assert_eq!(run.end_of(Effect::Handoffs, restart - 1), Some(restart - 1), "no owner is up");
         let end = run.end_of(Effect::Handoffs, restart).unwrap();
-        let held = [end - 1, end].map(|position| crate::hints::held(&run.snapshot(position)));
+        let held = [end - 1, end].map(|position| crate::history::hints::held(&run.snapshot(position)));
         assert_eq!(held, [2, 1], "the hint for C stays");
     }
 }

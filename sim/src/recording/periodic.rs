@@ -1,7 +1,7 @@
 //! Finds the settings whose periodic messages fill a run, so that an error about its length can name them.
 
 use super::Recording;
-use crate::trace::{Event, Trace, What};
+use crate::history::trace::{Event, Trace, What};
 use ringside_core::{Kind, Wake};
 
 /// A source of events that goes on while a run only waits.

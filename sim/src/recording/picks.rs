@@ -2,10 +2,10 @@
 //! A client also picks one if a reader has crashed the node that it was to ask.
 
 use super::Recording;
-use crate::act::{Act, Operation};
-use crate::setup::Setup;
-use crate::snapshot::Snapshot;
-use crate::trace::Op;
+use crate::history::snapshot::Snapshot;
+use crate::history::trace::Op;
+use crate::model::act::{Act, Operation};
+use crate::model::setup::Setup;
 use ringside_core::NodeId;
 
 impl Recording {

@@ -2,8 +2,8 @@
 //! it reaches the limit, and up to there equals a run with a higher limit.
 
 use super::{MOST_CHECKPOINTS, Recording};
-use crate::trace::Trace;
-use crate::wire::encoded_bytes;
+use crate::history::trace::Trace;
+use crate::history::wire::encoded_bytes;
 use ringside_core::{Kind, Message};
 
 /// The memory of an event without its notes and messages, of a note, and of a message without its content, in bytes.

@@ -1,9 +1,9 @@
 //! Turns a run with manual actions into a scenario with steps, for files and for the command line.
 
 use super::{Placed, Recording};
-use crate::act::{Act, Carried};
-use crate::scenario::{Scenario, ScenarioFile, Step, When};
-use crate::trace::What;
+use crate::history::trace::What;
+use crate::model::act::{Act, Carried};
+use crate::model::scenario::{Scenario, ScenarioFile, Step, When};
 use ringside_core::Span;
 use ringside_core::order::inserted;
 use std::collections::BTreeSet;
@@ -56,7 +56,7 @@ impl Recording {
 
     /// Renames manual operations whose names the tasks of the lesson use, since a file uses a name once.
     fn rename_operations(&self, acts: &mut [Placed]) {
-        let deeds = self.scenario().lesson.iter().flat_map(crate::lesson::Lesson::deeds);
+        let deeds = self.scenario().lesson.iter().flat_map(crate::model::lesson::Lesson::deeds);
         let name =
             |act: &Act| if let Act::Operation(operation) = act { Some(operation.id.clone()) } else { None };
         let kept: BTreeSet<String> = inserted(deeds.filter_map(|deed| name(&deed.act)));

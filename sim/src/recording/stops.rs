@@ -1,10 +1,10 @@
 //! Locates a lesson in a run: the positions of its stops, and the operations of its tasks.
 
 use super::Recording;
-use crate::act::{Act, Operation};
-use crate::lesson::{Deed, Lesson, Spot, Stop, operation, same_kind_and_key};
-use crate::scenario::When;
-use crate::trace::Op;
+use crate::history::trace::Op;
+use crate::model::act::{Act, Operation};
+use crate::model::lesson::{Deed, Lesson, Spot, Stop, operation, same_kind_and_key};
+use crate::model::scenario::When;
 use ringside_core::{Span, Time};
 
 impl Lesson {

@@ -1,11 +1,13 @@
 use super::*;
-use crate::act::{Carried, ConfigChange, Matcher, Operation, OperationKind};
-use crate::delay::{Delay, Delays};
-use crate::rng::{Purpose, Rng};
-use crate::scenario::{Step, When};
-use crate::setup::{Ratio, Setup};
-use crate::snapshot::NodeState;
-use crate::trace::OpOutcome;
+use crate::history::snapshot::NodeState;
+use crate::model::act::{Carried, Matcher, Operation, OperationKind};
+use crate::model::references::OpOutcome;
+use crate::model::scenario::{Step, When};
+use crate::model::setup::Setup;
+use crate::model::vocabulary::ConfigChange;
+use crate::support::delay::{Delay, Delays};
+use crate::support::ratio::Ratio;
+use crate::support::rng::{Purpose, Rng};
 use ringside_core::{Config, Key, Kind, NodeId, Value};
 
 fn operation(id: &str, client: &str, via: u32, kind: OperationKind) -> Act {

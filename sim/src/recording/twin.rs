@@ -7,11 +7,13 @@ pub(crate) use retell::Recasting;
 pub use retell::Telling;
 
 use super::{Effect, Placed, Recording, picks};
-use crate::act::{Act, Operation};
-use crate::scenario::{Scenario, ScenarioFile, Versus};
-use crate::setup::Setup;
-use crate::snapshot::Snapshot;
-use crate::trace::{Event, MessageId, MessageRecord, Op, What};
+use crate::format::Versus;
+use crate::history::snapshot::Snapshot;
+use crate::history::trace::{Event, MessageRecord, Op, What};
+use crate::model::act::{Act, Operation};
+use crate::model::references::MessageId;
+use crate::model::scenario::{Scenario, ScenarioFile};
+use crate::model::setup::Setup;
 use crate::world::World;
 use ringside_core::{Change, Kind, Note, Time};
 use std::fmt;
@@ -432,8 +434,9 @@ impl Twin {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::scenario::{ScenarioFile, builtins};
-    use crate::trace::OpEnd;
+    use crate::format::builtin::builtins;
+    use crate::history::trace::OpEnd;
+    use crate::model::scenario::ScenarioFile;
     use ringside_core::Span;
 
     fn twin_of(file: &str, versus: &str) -> Option<(Recording, Twin)> {

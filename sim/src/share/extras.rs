@@ -6,14 +6,14 @@
 use super::Damaged;
 use super::code::{Code, Reader, fields, variants};
 use super::limits::UNFIT_CHALLENGE;
-use crate::challenge::{Challenge, Choice, Design, Need, Tunable};
-use crate::lesson::Lesson;
-use crate::look::{Callout, Ground, Look, Side, Target, Words, check_lang};
-use crate::recording::{check_key, check_value};
-use crate::scenario::format::VIEWS;
-use crate::scenario::{Extras, LessonExtras, ScenarioFile};
-use crate::setup::Setup;
-use crate::tuning::Tune;
+use crate::format::schema::VIEWS;
+use crate::model::challenge::{Challenge, Choice, Design, Need, Tunable};
+use crate::model::lesson::Lesson;
+use crate::model::limits::{check_key, check_value};
+use crate::model::look::{Callout, Ground, Look, Side, Target, Words, check_lang};
+use crate::model::scenario::{Extras, LessonExtras, ScenarioFile};
+use crate::model::setup::Setup;
+use crate::model::tune::Tune;
 use ringside_core::merkle::Shape;
 use ringside_core::{Coordination, HintHolder, Key, ReadFanout, Value};
 

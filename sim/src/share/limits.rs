@@ -1,18 +1,20 @@
 //! Enforces the limits of scenario files on decoded scenarios and actions.
 
 use super::Damaged;
-use crate::act::{Act, Carried, ConfigChange, Operation};
-use crate::clock::MAX_DRIFT;
-use crate::delay::{Delay, Delays};
-use crate::lesson::{Lesson, Question, Stop, Task, Way};
-use crate::names::MAX_NAME;
-use crate::recording::{Placed, check_key, check_value};
-use crate::scenario::{
-    Expected, Extras, MAX_COUNT, MAX_EXPECTATIONS, MAX_FACTOR, MAX_STEPS, Scenario, Step, When,
-};
-use crate::setup::{Ratio, Setup};
-use crate::spelling::value::{MAX_SETTING, MAX_SPAN, MAX_TIME};
-use crate::workload;
+use crate::format::{MAX_COUNT, MAX_EXPECTATIONS, MAX_FACTOR, MAX_STEPS};
+use crate::history::clock::MAX_DRIFT;
+use crate::model::act::{Act, Carried, Operation};
+use crate::model::lesson::{Lesson, Question, Stop, Task, Way};
+use crate::model::limits::{check_key, check_value};
+use crate::model::scenario::{Expected, Extras, Scenario, Step, When};
+use crate::model::setup::Setup;
+use crate::model::vocabulary::ConfigChange;
+use crate::model::{limits, workload};
+use crate::recording::Placed;
+use crate::support::delay::{Delay, Delays};
+use crate::support::names::MAX_NAME;
+use crate::support::ratio::Ratio;
+use crate::support::spelling::value::{MAX_SETTING, MAX_SPAN, MAX_TIME};
 use ringside_core::ring::Placement;
 use ringside_core::{Config, Level, NodeId, Span, Time};
 use std::collections::BTreeSet;
@@ -304,32 +306,17 @@ fn check_operation(operation: &Operation) -> Result<(), Damaged> {
     operation.kind.value().map_or(Ok(()), |value| check_value(value.as_str()).map_err(Damaged))
 }
 
-pub(crate) fn check_expected(
-    what: &Expected,
-    setup: &Setup,
-    known: &dyn Fn(&str) -> bool,
-) -> Result<(), Damaged> {
-    match what {
-        Expected::Operation { id, replies, hinted, .. } => {
-            within(known(id), "an expectation is about an operation that does not exist")?;
-            let holders = hinted.iter().flatten().flat_map(|hinted| [hinted.holder, hinted.owner]);
-            replies.iter().flatten().copied().chain(holders).try_for_each(|node| check_node(node, setup))
-        }
-        Expected::Stored { key, node, .. } => {
-            check_key(key.as_str()).map_err(Damaged)?;
-            check_node(*node, setup)
-        }
-        Expected::Claim { .. } | Expected::Hints(_) => Ok(()),
-    }
-}
-
 fn carried(act: &Act) -> Option<&str> {
     let Act::Operation(Operation { kind, .. }) = act else { return None };
     if let Some(Carried::Of(op)) = kind.context() { Some(op) } else { None }
 }
 
 fn check_node(node: NodeId, setup: &Setup) -> Result<(), Damaged> {
-    within(node.index() < setup.names.len(), "it names a node that does not exist")
+    limits::check_node(node, setup).map_err(Damaged)
+}
+
+fn check_expected(what: &Expected, setup: &Setup, known: &dyn Fn(&str) -> bool) -> Result<(), Damaged> {
+    limits::check_expected(what, setup, known).map_err(Damaged)
 }
 
 fn within(fits: bool, otherwise: &str) -> Result<(), Damaged> {

@@ -11,12 +11,12 @@ mod changed;
 #[expect(deprecated, reason = "released programs use it")]
 pub use crate::compat::View;
 
-use super::base64;
 use super::code::{Code, Reader, fields, variants};
-use super::{Damaged, MAX_BYTES, copied, limits, read};
-use crate::lesson::Lesson;
+use super::{Damaged, MAX_BYTES, base64, copied, limits, read};
+use crate::format::builtin::{builtin, builtins, earlier};
+use crate::model::lesson::Lesson;
+use crate::model::scenario::{Extras, LessonExtras, Scenario, ScenarioFile};
 use crate::recording::{Placed, Recording};
-use crate::scenario::{Extras, LessonExtras, Scenario, ScenarioFile, builtin, builtins, earlier};
 use changed::Changed;
 use ringside_core::Time;
 use ringside_core::hash::Fingerprint;

@@ -13,12 +13,10 @@ pub mod link;
 mod settings;
 mod types;
 
-pub(crate) use limits::check_expected;
-
 use crate::check::Judged;
-use crate::lesson::Lesson;
+use crate::model::lesson::Lesson;
+use crate::model::scenario::{Extras, Scenario, ScenarioFile};
 use crate::recording::Placed;
-use crate::scenario::{Extras, Scenario, ScenarioFile};
 use code::{Code, Reader};
 use std::fmt;
 

@@ -6,8 +6,8 @@
 
 use super::Damaged;
 use super::code::{Code, Reader};
-use crate::spelling::write::Fields;
-use crate::vocabulary::{ConfigChange, SETTINGS, Setting, Words};
+use crate::model::vocabulary::{ConfigChange, SETTINGS, Setting, Words};
+use crate::support::spelling::write::Fields;
 use ringside_core::{Config, Counters, PendingAcks, Quorum, ReadRepair, StreamFrom, Versions};
 
 /// A word is encoded as its index in the list of its type.

@@ -1,15 +1,16 @@
 use super::*;
-use crate::act::{Act, Deed, NetworkChange};
-use crate::explore::draw;
+use crate::analysis::explore::draw;
+use crate::format::builtin::builtins;
+use crate::model::act::{Act, Deed, NetworkChange};
+use crate::model::references::MessageId;
+use crate::model::scenario::{Step, When};
 use crate::recording::{Placed, Recording};
-use crate::scenario::{Step, When, builtins};
-use crate::setup::Ratio;
-use crate::trace::MessageId;
+use crate::support::ratio::Ratio;
 use proptest::prelude::*;
 use ringside_core::{NodeId, Time};
 
 fn story() -> Scenario {
-    Scenario::parse(crate::scenario::builtin("not-linearizable").unwrap()).unwrap()
+    Scenario::parse(crate::format::builtin::builtin("not-linearizable").unwrap()).unwrap()
 }
 
 #[test]

@@ -2,15 +2,17 @@
 
 use super::Damaged;
 use super::code::{Code, Reader, fields, variants};
-use crate::act::{Act, Carried, Deed, LinkChange, Matcher, NetworkChange, Operation, OperationKind};
-use crate::check::{Breach, Claim, Judged, Judgement, Verdict};
-use crate::delay::{Delay, Delays, Preset};
-use crate::lesson::{Deed as LessonDeed, Lesson, Question, Stop, Task, Way};
+use crate::check::{Breach, Judged, Judgement};
+use crate::model::act::{Act, Carried, Deed, LinkChange, Matcher, NetworkChange, Operation, OperationKind};
+use crate::model::claim::{Claim, Verdict};
+use crate::model::lesson::{Deed as LessonDeed, Lesson, Question, Stop, Task, Way};
+use crate::model::references::{Hinted, MessageId, OpOutcome};
+use crate::model::scenario::{Expectation, Expected, Scenario, Step, When};
+use crate::model::setup::{Centre, Network, Setup};
+use crate::model::workload::Workload;
 use crate::recording::Placed;
-use crate::scenario::{Expectation, Expected, Scenario, Step, When};
-use crate::setup::{Centre, Network, Ratio, Setup};
-use crate::trace::{Hinted, MessageId, OpOutcome};
-use crate::workload::Workload;
+use crate::support::delay::{Delay, Delays, Preset};
+use crate::support::ratio::Ratio;
 use ringside_core::ring::Placement;
 use ringside_core::{Detector, Key, Kind, Level, NodeId, Span, Time, Tombstones, Value};
 

@@ -1,13 +1,14 @@
 //! Applies actions, from scenario steps or manual ones, to the world.
 
 use super::host::{Host, Waiting};
-use super::links::MessageFault;
 use super::untimed::Rest;
 use super::{Draft, World};
-use crate::act::{Act, ConfigChange};
-use crate::hints;
-use crate::rng::Rng;
-use crate::trace::{Loss, Trace, What};
+use crate::history::hints;
+use crate::history::links::MessageFault;
+use crate::history::trace::{Loss, Trace, What};
+use crate::model::act::Act;
+use crate::model::vocabulary::ConfigChange;
+use crate::support::rng::Rng;
 use ringside_core::node::claimant::claimant;
 use ringside_core::{Admin, Disk, Input, Node, NodeId, Note, RequestId, Start, Status, Unwilling, Want};
 use std::sync::Arc;

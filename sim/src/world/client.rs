@@ -1,11 +1,11 @@
 //! Clients: the session of each, and their pending requests.
 
 use super::data::LOADER;
-use crate::act::{Carried, Operation};
-use crate::causality::{Causality, Writes};
-use crate::growing::{Growing, Table};
-use crate::setup::Setup;
-use crate::trace::OpOutcome;
+use crate::history::causality::{Causality, Writes};
+use crate::model::act::{Carried, Operation};
+use crate::model::references::OpOutcome;
+use crate::model::setup::Setup;
+use crate::support::growing::{Growing, Table};
 use ringside_core::node::outbox::{Answer, Ask, Outcome, Refusal};
 use ringside_core::{Context, Key, RequestId, Siblings, Span, Time, VersionVector};
 use std::collections::{BTreeMap, BTreeSet};

@@ -5,10 +5,10 @@
 //! so their loss is a lost write like any other.
 
 use super::{Draft, World};
-use crate::act::{Act, Carried, Operation, OperationKind};
-use crate::scenario::ScenarioFile;
-use crate::setup::Setup;
-use crate::trace::{Trace, What};
+use crate::history::trace::{Trace, What};
+use crate::model::act::{Act, Carried, Operation, OperationKind};
+use crate::model::scenario::ScenarioFile;
+use crate::model::setup::Setup;
 use ringside_core::node::outbox::{Answer, Outcome};
 use ringside_core::version::Rules;
 use ringside_core::{

@@ -2,10 +2,11 @@
 
 use super::detail::{Detail, UNRECORDED};
 use super::host::Waiting;
-use super::links::MessageFault;
 use super::{Draft, Due, Held, Rank, World};
-use crate::act::Matcher;
-use crate::trace::{Loss, MessageId, Trace, Travel, What};
+use crate::history::links::MessageFault;
+use crate::history::trace::{Loss, Trace, Travel, What};
+use crate::model::act::Matcher;
+use crate::model::references::MessageId;
 use ringside_core::{Envelope, Input, Kind, Span, Wake};
 use std::hash::Hash;
 use std::sync::Arc;

@@ -4,9 +4,10 @@
 //! other. The nodes behave exactly as on the full path.
 
 use super::World;
-use super::rng::{Purpose, Rng};
-use crate::scenario::Scenario;
-use crate::trace::{Event, MessageId, What};
+use crate::history::trace::{Event, What};
+use crate::model::references::MessageId;
+use crate::model::scenario::Scenario;
+use crate::support::rng::{Purpose, Rng};
 use ringside_core::{Disk, Kind, NodeId, Note, Span};
 use std::sync::Arc;
 
@@ -89,7 +90,7 @@ mod tests {
     #[test]
     fn an_untraced_run_leaves_the_same_disks() {
         for seed in 0..40 {
-            let scenario = Arc::new(crate::explore::draw::scenario(seed));
+            let scenario = Arc::new(crate::analysis::explore::draw::scenario(seed));
             let [full, fast] = [World::new, World::untraced].map(|start| {
                 let mut world = start(Arc::clone(&scenario));
                 while world.position() < 1_000 && world.step(None) {}

@@ -2,9 +2,10 @@
 
 use super::detail::{Detail, UNRECORDED};
 use super::{Due, Rank, World};
-use crate::act::Operation;
-use crate::causality::WriteId;
-use crate::trace::{Event, Loss, MessageId, OpEnd, OpOutcome, Trace, What};
+use crate::history::causality::WriteId;
+use crate::history::trace::{Event, Loss, OpEnd, Trace, What};
+use crate::model::act::Operation;
+use crate::model::references::{MessageId, OpOutcome};
 use ringside_core::node::outbox::Out;
 use ringside_core::{Dot, NodeId, Note, RequestId, Siblings, Time};
 use std::hash::Hash;

@@ -4,27 +4,13 @@
 //! disks just before each write. Usually the coordinator's own disk settles it.
 
 use super::{Detail, World};
-use crate::act::Operation;
-use crate::causality::WriteId;
-use crate::growing::{Growing, Table};
-use crate::snapshot::{NodeState, is_evicted, is_former_member};
-use crate::trace::OpOutcome;
+use crate::history::causality::WriteId;
+use crate::history::snapshot::{LostWrite, NodeState, is_evicted, is_former_member};
+use crate::model::act::Operation;
+use crate::model::references::OpOutcome;
+use crate::support::growing::{Growing, Table};
 use ringside_core::version::Rules;
 use ringside_core::{Disk, Input, Key, Message, Node, NodeId, RequestId, Siblings, Versions};
-
-/// An acknowledged write of which no disk had a copy, or a write that supersedes it.
-#[derive(Clone, Debug)]
-pub(crate) struct LostWrite {
-    pub(crate) request: RequestId,
-    /// A position at which that was so.
-    pub(crate) position: u64,
-    /// What all disks held of its key then, merged.
-    pub(crate) remains: Siblings,
-    /// The former members that were down then, and still had it. They may have run again since.
-    pub(crate) abandoned: Vec<NodeId>,
-    /// The nodes that were not members then, and whose data did not count. They may have joined since.
-    pub(crate) outsiders: Vec<NodeId>,
-}
 
 /// A write that is pending or acknowledged, and that no acknowledged write supersedes.
 #[derive(Clone, Copy, Debug)]

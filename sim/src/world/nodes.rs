@@ -3,7 +3,7 @@
 use super::host::Waiting;
 use super::lost_writes::{copies, keys_to_write};
 use super::{Detail, Draft, Due, Rank, World};
-use crate::trace::{Trace, What};
+use crate::history::trace::{Trace, What};
 use ringside_core::node::outbox::Out;
 use ringside_core::version::Rules;
 use ringside_core::{Input, NodeId, Note, Now};

@@ -3,8 +3,9 @@
 //! Its new random draws come from the stream of copies, so that the times of all other messages stay the same.
 
 use super::{Draft, Due, Held, Rank, World};
-use crate::act::Deed;
-use crate::trace::{Loss, MessageId, Travel};
+use crate::history::trace::{Loss, Travel};
+use crate::model::act::Deed;
+use crate::model::references::MessageId;
 use ringside_core::Envelope;
 use std::hash::Hash;
 

@@ -3,7 +3,8 @@
 //! The heap holds small entries, so that moving them is cheap. The events are stored beside it and never move.
 
 use super::host::Waiting;
-use crate::trace::{Loss, MessageId};
+use crate::history::trace::Loss;
+use crate::model::references::MessageId;
 use ringside_core::{Envelope, NodeId, Time};
 use std::cmp::Reverse;
 use std::collections::BinaryHeap;

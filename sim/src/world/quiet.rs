@@ -3,7 +3,7 @@
 //! This uses the actual state of all nodes at once, which no single node knows.
 
 use super::World;
-use super::links;
+use crate::history::links;
 use ringside_core::merkle::Tree;
 use ringside_core::node::claimant::{claimant, grantable};
 use ringside_core::node::transfer::Receiving;

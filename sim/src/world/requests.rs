@@ -1,11 +1,12 @@
 //! Client requests: invocation, responses and timeouts, and the workloads that generate them.
 
-use super::client;
 use super::host::Waiting;
-use super::{Detail, Draft, Due, Rank, World};
-use crate::act::Operation;
-use crate::trace::{OpOutcome, Trace, What};
-use crate::workload::{self, Load, Workload};
+use super::{Detail, Draft, Due, Rank, World, client};
+use crate::history::trace::{Trace, What};
+use crate::model::act::Operation;
+use crate::model::references::OpOutcome;
+use crate::model::workload::{self, Workload};
+use crate::world::load::Load;
 use ringside_core::node::outbox::{Answer, Ask, Request};
 use ringside_core::{Input, NodeId, RequestId};
 use std::sync::Arc;

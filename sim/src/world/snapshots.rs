@@ -2,8 +2,8 @@
 
 use super::host::{Host, Waiting};
 use super::{Due, World};
-use crate::snapshot::{NodeSnapshot, Snapshot};
-use crate::trace::MessageId;
+use crate::history::snapshot::{NodeSnapshot, Snapshot};
+use crate::model::references::MessageId;
 use ringside_core::order::by_number;
 use std::sync::Arc;
 

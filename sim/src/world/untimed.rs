@@ -2,7 +2,7 @@
 
 use super::quiet::background;
 use super::{Due, Rank, World};
-use crate::act::Act;
+use crate::model::act::Act;
 use ringside_core::{Kind, Message, Node, NodeId, RequestId};
 
 /// What is left of a step.

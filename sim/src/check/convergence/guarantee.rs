@@ -3,12 +3,13 @@
 use super::super::Evidence;
 use super::super::history::History;
 use super::super::settings::configs;
-use crate::act::{Act, Matcher};
-use crate::delay::Delay;
-use crate::guarantee::exchanges::{FINAL_HOUR, Links, retries_are_slow, suspicions_last};
-use crate::setup::{Network, Ratio, Setup};
-use crate::snapshot::Snapshot;
-use crate::trace::{Loss, What};
+use crate::check::guarantee::exchanges::{FINAL_HOUR, Links, retries_are_slow, suspicions_last};
+use crate::history::snapshot::Snapshot;
+use crate::history::trace::{Loss, What};
+use crate::model::act::{Act, Matcher};
+use crate::model::setup::{Network, Setup};
+use crate::support::delay::Delay;
+use crate::support::ratio::Ratio;
 use ringside_core::{Config, Kind, NodeId, Note, Span, Time};
 use std::collections::BTreeMap;
 
@@ -160,9 +161,10 @@ impl LastingFaults {
 
 #[cfg(test)]
 mod tests {
-    use crate::check::{Claim, Judgement, Verdict};
+    use crate::check::Judgement;
+    use crate::model::claim::{Claim, Verdict};
+    use crate::model::scenario::Scenario;
     use crate::recording::Recording;
-    use crate::scenario::Scenario;
 
     /// One of three misses a write and comes back; then the run goes on until it is quiet.
     fn run(cluster: &str, more: &str) -> Judgement {

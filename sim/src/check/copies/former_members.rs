@@ -3,7 +3,7 @@
 
 use super::{Copies, Excuse};
 use crate::check::no_lost_writes::{Lost, is_abandoned, serves};
-use crate::snapshot::{NodeSnapshot, NodeState};
+use crate::history::snapshot::{NodeSnapshot, NodeState};
 use ringside_core::order::inserted;
 use ringside_core::{Key, NodeId, RequestId, Siblings};
 use std::collections::BTreeSet;

@@ -1,10 +1,10 @@
 //! Compares the search for missed writes with its literal definition, on random histories.
 
 use super::*;
-use crate::check::Verdict;
+use crate::check::Judgement;
 use crate::check::story::Story;
-use crate::check::{Claim, Judgement};
-use crate::rng::{Purpose, Rng};
+use crate::model::claim::{Claim, Verdict};
+use crate::support::rng::{Purpose, Rng};
 
 const NODES: [&str; 2] = ["A", "B"];
 const CLIENTS: [&str; 2] = ["alice", "bob"];
@@ -104,7 +104,8 @@ fn after_a_collection(tombstones: &str, then: &str) -> Vec<Judgement> {
          [[step]]\nat = \"1ms\"\nput = {{ id = \"w1\", key = \"cart\", value = \"milk\", via = \"A\" }}\n\
          [[step]]\nat = \"1s\"\nget = {{ id = \"r1\", key = \"cart\", via = \"A\" }}\n{then}"
     );
-    let mut recording = crate::Recording::new(crate::Scenario::parse(&text).unwrap());
+    let mut recording =
+        crate::recording::Recording::new(crate::model::scenario::Scenario::parse(&text).unwrap());
     recording.run_to_end();
     let checked = recording.judge(recording.len());
     checked.into_iter().filter(|checked| ABOUT_GETS.contains(&checked.claim)).collect()

@@ -1,8 +1,9 @@
 //! Tests the operations and sentences that explain a violation, on small synthetic histories.
 
 use super::*;
+use crate::check::Judgement;
 use crate::check::story::Story;
-use crate::check::{Judgement, Verdict};
+use crate::model::claim::Verdict;
 
 fn checked(story: &Story) -> Judgement {
     story.checked(Claim::Linearizable)

@@ -1,14 +1,15 @@
 //! Why deleted data could come back: a grace period, a lost disk, an old message, or a node outside the ring.
 
-use crate::act::Act;
-use crate::check::guarantees::lost_data;
 use crate::check::history::{Get, collections};
 use crate::check::noted::{noted, notes_until};
 use crate::check::reached::{Gain, carried};
 use crate::check::reason::Reason;
 use crate::check::settings::{configs, loses_disk};
+use crate::check::threats::lost_data;
 use crate::check::{Evidence, remembered};
-use crate::trace::{Event, MessageId, MessageRecord, Op, What};
+use crate::history::trace::{Event, MessageRecord, Op, What};
+use crate::model::act::Act;
+use crate::model::references::MessageId;
 use ringside_core::{Change, Config, Key, Message, NodeId, Note, Tombstones};
 use std::collections::BTreeMap;
 

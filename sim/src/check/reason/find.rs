@@ -2,11 +2,12 @@
 
 use super::super::history::{Get, History, Missed};
 use super::super::settings::configs;
-use super::super::staleness::{self, EndedRequest, Staleness, only_datacenter};
+use super::super::staleness::{self, EndedRequest, only_datacenter};
 use super::super::timestamps;
 use super::Reason;
-use crate::guarantee::Threat;
-use crate::trace::Op;
+use crate::check::guarantee::Threat;
+use crate::history::staleness::Staleness;
+use crate::history::trace::Op;
 use ringside_core::{Config, Counters, Key, ReadRepair, Versions};
 
 /// The fact that explains why a get missed a write that it had to return, if the run shows one.

@@ -2,18 +2,22 @@
 
 mod necessary;
 
-use super::super::{Claim, Evidence, Finding, Judgement, Misorder, Removal};
+use super::super::noted::noted;
+use super::super::settings::loses_disk;
 use super::super::{
-    fresh_reads, linearizable, monotonic_reads, no_resurrection, noted::noted, read_your_writes,
-    settings::loses_disk,
+    Evidence, Finding, Judgement, fresh_reads, linearizable, monotonic_reads, no_resurrection,
+    read_your_writes,
 };
 use super::*;
-use crate::ScenarioFile;
-use crate::act::{Act, ConfigChange, Operation, OperationKind};
-use crate::explore::draw;
+use crate::analysis::explore::draw;
+use crate::format::builtin::builtin;
+use crate::history::staleness::{Misorder, Removal};
+use crate::history::trace::{OpEnd, What};
+use crate::model::act::{Act, Operation, OperationKind};
+use crate::model::claim::Claim;
+use crate::model::scenario::{Scenario, ScenarioFile};
+use crate::model::vocabulary::ConfigChange;
 use crate::recording::Recording;
-use crate::scenario::{Scenario, builtin};
-use crate::trace::{OpEnd, What};
 use ringside_core::{Change, Counters, Key, Note, Quorum, ReadRepair, Versions};
 use std::path::Path;
 
@@ -254,7 +258,7 @@ impl Facts<'_> {
 
     /// Whether an unsafe versioning rule was in force.
     fn has_unsafe_rule(&self) -> bool {
-        let limits = |event: &crate::trace::Event| matches!(&event.what, What::Act { act: Act::Set(change), .. } if change.clock_limit.is_some());
+        let limits = |event: &crate::history::trace::Event| matches!(&event.what, What::Act { act: Act::Set(change), .. } if change.clock_limit.is_some());
         let mut acts = self.recording.trace().acts().take_while(|(position, _)| *position <= self.shown);
         let config = &self.recording.snapshot(self.shown).config;
         config.versions != Versions::Dotted

@@ -2,14 +2,15 @@
 //! it was stored; then, that a replica in both quorums lost the write; and last, the reasons why the quorums have no replica in
 //! common.
 
-use super::{EndedRequest, Removal, Staleness, only_datacenter};
-use crate::act::Act;
+use super::{EndedRequest, only_datacenter};
 use crate::check::copies::synced;
 use crate::check::history::{Get, History};
 use crate::check::noted::noted;
 use crate::check::settings::loses_disk;
-use crate::check::timestamps::Misorder;
-use crate::trace::{Op, OpKind, OpOutcome, What};
+use crate::history::staleness::{Misorder, Removal, Staleness};
+use crate::history::trace::{Op, OpKind, What};
+use crate::model::act::Act;
+use crate::model::references::OpOutcome;
 use ringside_core::{Change, Level, Message, NodeId, Note, Siblings};
 
 /// Why a get missed a write regardless of which replicas the write had reached: another write outranked it, merging the replies

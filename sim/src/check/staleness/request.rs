@@ -1,10 +1,10 @@
 //! A request as its coordinator saw it: which nodes it asked, whose responses counted towards the quorum, and which nodes had the
 //! write.
 
-use super::Staleness;
 use crate::check::history::History;
 use crate::check::noted::noted;
-use crate::trace::{Op, OpEnd};
+use crate::history::staleness::Staleness;
+use crate::history::trace::{Op, OpEnd};
 use ringside_core::{Message, NodeId, Note, RequestId, Siblings};
 
 /// A request that has ended, with what its coordinator knew about the replicas and the quorum.

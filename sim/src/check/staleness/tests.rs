@@ -1,10 +1,12 @@
 //! The diagnosis that pictures use is that of the report, and a report names nothing that had no part.
 
 use super::*;
-use crate::ScenarioFile;
+use crate::analysis::explore::draw;
 use crate::check::reason::Reason;
-use crate::check::{Claim, Evidence, Verdict, fresh_reads};
-use crate::explore::draw;
+use crate::check::{Evidence, fresh_reads};
+use crate::model::claim::{Claim, Verdict};
+use crate::model::scenario::ScenarioFile;
+use std::collections::BTreeMap;
 
 const RING: &str = "ring = { tokens = { A = 10, B = 20, C = 30, D = 40, E = 50 }, keys = { k = 5 } }";
 

@@ -1,10 +1,12 @@
 //! Puts the diagnosis of a stale read into words for a report.
 
-use super::{EndedRequest, Removal, Staleness, lost_at};
-use crate::act::Act;
+use super::{EndedRequest, lost_at};
 use crate::check::history::History;
-use crate::check::words::{list, name, quoted, were};
-use crate::trace::{Op, What};
+use crate::check::words::{name, quoted, were};
+use crate::history::staleness::{Removal, Staleness};
+use crate::history::trace::{Op, What};
+use crate::model::act::Act;
+use crate::support::lists::list;
 use ringside_core::{Change, NodeId, Note};
 
 impl Staleness {

@@ -1,8 +1,10 @@
 //! Prints `nodetool status` for random clusters, and imports it.
 
-use crate::availability::Availability;
-use crate::import::{Import, assumed_replication};
-use crate::{NodeState, Scenario};
+use crate::analysis::availability::Availability;
+use crate::history::snapshot::NodeState;
+use crate::import::Import;
+use crate::model::assumed::assumed_replication;
+use crate::model::scenario::Scenario;
 use proptest::collection::vec;
 use proptest::prelude::*;
 use ringside_core::Ring;
@@ -41,7 +43,7 @@ fn status(cluster: &[Datacenter], tokens: u32) -> String {
             format!("ringside = 1\ncluster = {{ nodes = {names:?}, racks = {{ {} }} }}", racks.join(", "));
         let mut real = Scenario::parse(&file).unwrap().setup;
         real.vnodes = tokens;
-        let owned = crate::availability::owned(&real, &real.ring(), (*factor).max(1));
+        let owned = crate::analysis::availability::owned(&real, &real.ring(), (*factor).max(1));
         writeln!(
             out,
             "Datacenter: dc{dc}\n===============\nStatus=Up/Down\n|/ State=Normal/Leaving/Joining/Moving"

@@ -1,10 +1,12 @@
 //! Where the replication factors come from, and whether results call them assumed.
 
 use super::{EFFECTIVE, KEYSPACE, STATUS, east, factors, keyspace, read};
-use crate::availability::Availability;
-use crate::import::{Import, assumed_replication};
+use crate::analysis::availability::Availability;
+use crate::import::Import;
+use crate::model::assumed::assumed_replication;
+use crate::model::scenario::Scenario;
+use crate::recording::Recording;
 use crate::share::link::Link;
-use crate::{Recording, Scenario};
 
 /// The factors, such as `3 1`, and then in parentheses those that were assumed.
 fn factors_of(scenario: &Scenario) -> String {
@@ -106,7 +108,7 @@ fn an_assumed_factor_stays_marked_until_the_user_states_it() {
     }
     let run = Recording::new(scenario);
     assert_eq!(
-        crate::warnings::obstacles(&run, &run.snapshot(0)),
+        crate::check::warnings::obstacles(&run, &run.snapshot(0)),
         [assumed_replication(run.scenario()).unwrap()]
     );
 }
@@ -116,7 +118,7 @@ fn an_imported_cluster_reads_only_the_replicas_that_it_needs() {
     #[expect(deprecated, reason = "released programs use it")]
     let import = read(STATUS).with_needed_reads().with_needed_reads();
     assert!(import.file.ring().reads_only_needed());
-    assert_eq!(crate::ScenarioFile::parse(&import.toml).unwrap(), import.file);
+    assert_eq!(crate::model::scenario::ScenarioFile::parse(&import.toml).unwrap(), import.file);
 }
 
 #[test]

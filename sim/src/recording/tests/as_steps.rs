@@ -1,8 +1,8 @@
 //! Converting manual actions to steps gives clients the same results.
 
 use super::*;
-use crate::scenario::{builtin, builtins};
-use crate::trace::Op;
+use crate::format::builtin::{builtin, builtins};
+use crate::history::trace::Op;
 
 /// The outcome of every operation, as its client saw it.
 fn outcomes(recording: &Recording) -> Vec<(String, String)> {
@@ -38,7 +38,7 @@ fn an_action_stays_after_the_messages_that_preceded_it() {
 #[test]
 fn a_lesson_whose_tasks_were_done_can_still_be_read() {
     for (name, file) in builtins() {
-        let (_, walked) = crate::check::lesson::walk_file(&ScenarioFile::parse(file).unwrap());
+        let (_, walked) = crate::choices::lesson::walk_file(&ScenarioFile::parse(file).unwrap());
         let file = walked.file().with_acts(walked.acts()).to_toml();
         if let Err(error) = ScenarioFile::parse(&file) {
             panic!("{name}: {error}\n{file}");

@@ -1,8 +1,8 @@
 //! A branch continues from a checkpoint, and is the same as a run from the beginning.
 
 use super::*;
-use crate::scenario::builtins;
-use crate::trace::Trace;
+use crate::format::builtin::builtins;
+use crate::history::trace::Trace;
 
 /// A run from its beginning, after `position` events.
 fn from_the_beginning(scenario: &Scenario, acts: Vec<Placed>, position: u64) -> Recording {

@@ -1,9 +1,9 @@
 //! Manual faults and workloads.
 
 use super::*;
-use crate::act::NetworkChange;
-use crate::trace::MessageRecord;
-use crate::workload::Workload;
+use crate::history::trace::MessageRecord;
+use crate::model::act::NetworkChange;
+use crate::model::workload::Workload;
 
 #[test]
 fn a_manual_replay_sends_what_was_sent_before_it() {

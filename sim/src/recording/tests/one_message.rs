@@ -1,8 +1,9 @@
 //! Manual actions on one message.
 
 use super::*;
-use crate::act::Deed;
-use crate::trace::{Loss, MessageId, MessageRecord};
+use crate::history::trace::{Loss, MessageRecord};
+use crate::model::act::Deed;
+use crate::model::references::MessageId;
 
 /// A run with two puts, and the position at which both have sent their writes and nothing has arrived.
 fn two_puts() -> (Recording, u64) {

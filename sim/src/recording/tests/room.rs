@@ -1,7 +1,7 @@
 //! Runs that exceed their memory limit.
 
 use super::*;
-use crate::warnings::warnings;
+use crate::check::warnings::warnings;
 
 const LOAD: &str =
     "ringside = 1\n[[step]]\nat = \"0s\"\nworkload = { rate = 100, for = \"10s\", keys = 10 }\n";

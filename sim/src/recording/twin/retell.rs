@@ -1,12 +1,13 @@
 //! Repeats a whole story whenever a control moves, for challenges and for figures with something to try.
 
 use super::{Twin, TwinError};
-use crate::act::{Act, Operation};
+use crate::format::Versus;
+use crate::history::snapshot::{NodeState, Snapshot};
+use crate::history::trace::What;
+use crate::model::act::{Act, Operation};
+use crate::model::scenario::ScenarioFile;
 use crate::recording::{Recording, picks};
-use crate::scenario::{ScenarioFile, Versus};
-use crate::snapshot::{NodeState, Snapshot};
-use crate::spelling::read::grouped;
-use crate::trace::What;
+use crate::support::spelling::read::grouped;
 use ringside_core::NodeId;
 
 /// The most events of such a story, and the most events × nodes.

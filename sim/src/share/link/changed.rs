@@ -1,8 +1,8 @@
 //! Encodes a built-in scenario in a link as its name and the changes to it.
 
 use super::{LinkError, damaged, digest};
-use crate::scenario::{Expectation, Scenario, Step};
-use crate::setup::Setup;
+use crate::model::scenario::{Expectation, Scenario, Step};
+use crate::model::setup::Setup;
 use crate::share::Damaged;
 use crate::share::code::{Code, Reader, fields};
 use ringside_core::Span;

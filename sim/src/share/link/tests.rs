@@ -1,10 +1,11 @@
 use super::changed::version_of;
 use super::*;
-use crate::act::{Act, Carried, Operation, OperationKind};
-use crate::explore::draw;
+use crate::analysis::explore::draw;
+use crate::model::act::{Act, Carried, Operation, OperationKind};
+use crate::model::scenario::Step;
+use crate::model::setup::Setup;
 use crate::recording::Recording;
-use crate::rng::{Purpose, Rng};
-use crate::{Setup, Step};
+use crate::support::rng::{Purpose, Rng};
 use proptest::prelude::*;
 use ringside_core::Span;
 use ringside_core::{Key, NodeId, Value};
@@ -223,7 +224,7 @@ fn limits_hold_for_links() {
 fn impossible_actions_are_refused() {
     let mut link = lesson("sandbox");
     link.scenario.setup = Setup::bare();
-    let step = |at| Step { when: crate::scenario::When::At(at), act: Act::Note, say: None };
+    let step = |at| Step { when: crate::model::scenario::When::At(at), act: Act::Note, say: None };
     let (early, late) = (Time::from_micros(500), Time::from_micros(1_000));
     link.scenario.steps = vec![step(late)];
     let mut acts = |acts: &[(u64, Time)]| {

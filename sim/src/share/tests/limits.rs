@@ -1,13 +1,14 @@
 //! Bytes are held to the limits of scenario files, so that no link opens a run which hangs or panics.
 
 use super::*;
-use crate::act::{Carried, ConfigChange, Operation, OperationKind};
-use crate::clock::MAX_DRIFT;
-use crate::delay::Delay;
-use crate::lesson::{Lesson, Stop, Task, Way};
-use crate::scenario::MAX_STEPS;
-use crate::spelling::value::{MAX_SETTING, MAX_SPAN, MAX_TIME};
-use crate::workload::Workload;
+use crate::format::MAX_STEPS;
+use crate::history::clock::MAX_DRIFT;
+use crate::model::act::{Carried, Operation, OperationKind};
+use crate::model::lesson::{Lesson, Stop, Task, Way};
+use crate::model::vocabulary::ConfigChange;
+use crate::model::workload::Workload;
+use crate::support::delay::Delay;
+use crate::support::spelling::value::{MAX_SETTING, MAX_SPAN, MAX_TIME};
 use ringside_core::ring::Placement;
 use ringside_core::{Config, Detector, Key, Span, Tombstones, Value};
 
@@ -131,7 +132,7 @@ fn operations_that_no_file_may_have_are_refused() {
 
 #[test]
 fn actions_out_of_bounds_are_refused() {
-    let (node, matcher) = (NodeId(0), crate::act::Matcher::default());
+    let (node, matcher) = (NodeId(0), crate::model::act::Matcher::default());
     let load = Workload { clients: 1, rate: 1, keys: 1, zipf: None, reads: Ratio::ZERO, lasts: LONG };
     for (act, why) in [
         (Act::Crash(NodeId(5)), "it names a node that does not exist"),

@@ -2,7 +2,8 @@
 //! the conditions of the common reasons, which it checks on a teacher's stories.
 
 use super::{Facts, Op, Reason, What, loses_disk};
-use crate::trace::{MessageId, OpKind};
+use crate::history::trace::OpKind;
+use crate::model::references::MessageId;
 use ringside_core::{NodeId, RequestId, Version};
 use std::sync::Arc;
 

@@ -1,0 +1,240 @@
+//! What a cluster survives: the share of keys that each node owns, and the share that stays available at each consistency
+//! level after losing a node, a rack or a datacenter. Computed exactly, from the ranges of the ring.
+
+mod model;
+
+use crate::history::snapshot::{NodeState, Snapshot};
+use crate::model::act::Act;
+use crate::model::scenario::{Scenario, ScenarioFile, When};
+use crate::model::setup::Setup;
+use crate::model::vocabulary::level_name;
+use model::Model;
+use ringside_core::{Config, Detector, Level, NodeId, ReadRepair, Ring, Time};
+use std::fmt;
+
+/// Ownership and availability of one ring, starting from the members that are down now.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Availability {
+    /// Each member, with the share of keys that it is a replica of, by datacenter and rack.
+    pub ownership: Vec<(NodeId, Share)>,
+    /// The kinds of failure that the cluster can have: the columns of the table.
+    pub scopes: Vec<Scope>,
+    /// A row for each level.
+    pub rows: Vec<Row>,
+    /// What the table assumes, in sentences.
+    pub assumptions: Vec<&'static str>,
+    /// By [`NodeId`].
+    states: Vec<NodeState>,
+}
+
+/// A part of the key space. It displays as a percentage that is 0 or 100 only if that is exact.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub struct Share(u128);
+
+/// What fails at once.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[non_exhaustive]
+pub enum Scope {
+    /// One node.
+    Node,
+    /// The nodes of one zone within one datacenter.
+    Rack,
+    /// The nodes of one datacenter.
+    Datacenter,
+}
+
+/// The availability at one level.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Row {
+    /// The level.
+    pub level: Level,
+    /// Whether this is the level's extra row for gets, which blocking read repair makes less available than puts.
+    pub blocking_gets: bool,
+    /// Without a further failure; `None` if all members are up. It names nothing as lost.
+    pub now: Option<Outage>,
+    /// The worst further failure of each of [`Availability::scopes`].
+    pub worst: Vec<Outage>,
+}
+
+/// The worst failure of one scope.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Outage {
+    /// The keys for which requests still succeed.
+    pub available: Share,
+    /// The name of what is lost; `None` if all failures of the scope are equally bad.
+    pub lost: Option<String>,
+}
+
+impl Availability {
+    /// The availability of the initial cluster, with all members up.
+    #[must_use]
+    pub fn of(setup: &Setup) -> Self {
+        Self::of_ring(setup, &setup.ring(), &setup.config, vec![NodeState::Up; setup.names.len()])
+    }
+
+    /// As [`Availability::of_file`].
+    #[must_use]
+    pub fn at_start(scenario: &Scenario) -> Self {
+        Self::of_file(&scenario.clone().into())
+    }
+
+    /// The availability of the initial cluster, without the nodes that the steps at time 0 leave crashed or paused.
+    #[must_use]
+    pub fn of_file(file: &ScenarioFile) -> Self {
+        let Scenario { setup, steps, .. } = file.scenario();
+        let mut states = vec![NodeState::Up; setup.names.len()];
+        for step in steps.iter().filter(|step| step.when == When::At(Time::ZERO)) {
+            let is = |node: NodeId, state| states[node.index()] == state;
+            #[expect(clippy::wildcard_enum_match_arm, reason = "no other action stops or starts a member")]
+            let (node, state) = match step.act {
+                Act::Crash(node) => (node, NodeState::Down),
+                Act::Pause(node) if is(node, NodeState::Up) => (node, NodeState::Paused),
+                Act::Resume(node) if is(node, NodeState::Paused) => (node, NodeState::Up),
+                Act::Restart(node) if is(node, NodeState::Down) => (node, NodeState::Up),
+                Act::Wipe(node) | Act::RestartOld(node) => (node, NodeState::Up),
+                _ => continue,
+            };
+            states[node.index()] = state;
+        }
+        Self::of_ring(setup, &file.ring(), &setup.config, states)
+    }
+
+    /// The availability for the ring, the settings and the node states of a snapshot.
+    #[must_use]
+    pub fn at(setup: &Setup, snapshot: &Snapshot) -> Self {
+        let mut config = snapshot.config.clone();
+        // A raised N waits for its new replicas. With datacenters N never changes.
+        if setup.centres.is_empty() {
+            config.n = snapshot.replicas();
+        }
+        let states = snapshot.nodes.iter().map(|node| node.state).collect();
+        Self::of_ring(setup, snapshot.plan.ring(), &config, states)
+    }
+
+    /// The state that the table starts from. A node that is down or paused does not answer.
+    #[must_use]
+    pub fn state(&self, node: NodeId) -> NodeState {
+        self.states.get(node.index()).copied().unwrap_or(NodeState::Left)
+    }
+
+    /// Whether some member is down or paused, so that the rows have [`Row::now`].
+    #[must_use]
+    pub fn is_degraded(&self) -> bool {
+        self.rows.iter().any(|row| row.now.is_some())
+    }
+
+    fn of_ring(setup: &Setup, ring: &Ring, config: &Config, states: Vec<NodeState>) -> Self {
+        let is_up =
+            |node: NodeId| !matches!(states.get(node.index()), Some(NodeState::Down | NodeState::Paused));
+        let degraded = !ring.members().iter().all(|node| is_up(*node));
+        let model = Model::new(setup, ring, config, &is_up);
+        let scopes = model.scopes();
+        let mut rows = Vec::new();
+        for level in levels(setup, config) {
+            let row = |blocking_gets| {
+                let (now, worst) = model.outages(level, blocking_gets);
+                Row { level, blocking_gets, now: degraded.then_some(now), worst }
+            };
+            let puts = row(false);
+            // A get that asks only the replicas that it needs waits for no others.
+            let gets = (config.read_repair == ReadRepair::Blocking && !ring.reads_only_needed())
+                .then(|| row(true))
+                .filter(|gets| (&gets.now, &gets.worst) != (&puts.now, &puts.worst));
+            rows.extend([puts].into_iter().chain(gets));
+        }
+        let owned = owned(setup, ring, config.n);
+        let mut ownership: Vec<_> =
+            ring.members().iter().map(|node| (*node, Share(owned[node.index()]))).collect();
+        let place = |node: NodeId| (ring.centre(node), setup.zone(node));
+        ringside_core::order::sort_by(&mut ownership, |one, other| place(one.0).cmp(&place(other.0)));
+        let mut assumptions = Vec::new();
+        if degraded {
+            assumptions.push("Each failure comes on top of the nodes that are down now.");
+        }
+        assumptions.push(if detects_failures(config) {
+            "All other members are up, and have detected the failure."
+        } else {
+            "All other members are up. Without failure detection, clients must ask a replica that is up."
+        });
+        if !setup.centres.is_empty() {
+            assumptions
+                .push("Local levels are those of the worst datacenter that has replicas and a node left.");
+        }
+        if model.sloppy {
+            assumptions.push("Quorums are sloppy: fallbacks count, so a get that succeeds may miss data.");
+        }
+        Self { ownership, scopes, rows, assumptions, states }
+    }
+}
+
+impl Share {
+    /// From 0 to 1.
+    #[must_use]
+    pub fn fraction(self) -> f64 {
+        self.0 as f64 / Ring::WHOLE as f64
+    }
+}
+
+impl fmt::Display for Share {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        if self.0 == 0 || self.0 == Ring::WHOLE {
+            return f.write_str(if self.0 == 0 { "0 %" } else { "100 %" });
+        }
+        let tenths = ((self.0 * 1_000 + Ring::WHOLE / 2) / Ring::WHOLE).clamp(1, 999);
+        write!(f, "{}.{} %", tenths / 10, tenths % 10)
+    }
+}
+
+impl Scope {
+    /// Its name in tables and JSON.
+    #[must_use]
+    pub const fn name(self) -> &'static str {
+        match self {
+            Self::Node => "node",
+            Self::Rack => "rack",
+            Self::Datacenter => "datacenter",
+        }
+    }
+}
+
+impl Row {
+    /// Its heading in a table.
+    #[must_use]
+    pub fn title(&self) -> String {
+        level_name(self.level) + if self.blocking_gets { ", blocking gets" } else { "" }
+    }
+}
+
+/// The named levels that differ in this cluster, and R and W where they are numbers.
+fn levels(setup: &Setup, config: &Config) -> Vec<Level> {
+    let mut levels = vec![Level::One, Level::Quorum, Level::All];
+    if !setup.centres.is_empty() {
+        levels.extend([Level::LocalOne, Level::LocalQuorum, Level::EachQuorum]);
+    }
+    levels.extend(
+        [config.reads(), config.writes()].into_iter().filter(|level| matches!(level, Level::Count(_))),
+    );
+    levels.dedup();
+    levels
+}
+
+fn detects_failures(config: &Config) -> bool {
+    config.gossip.is_some() && config.failure_detector != Detector::Off
+}
+
+/// How many positions of the ring each node is a replica of, by [`NodeId`].
+pub(crate) fn owned(setup: &Setup, ring: &Ring, n: u32) -> Vec<u128> {
+    let mut owned = vec![0; setup.names.len()];
+    for range in ring.ranges() {
+        for node in ring.preference_at(range.end, n) {
+            owned[node.index()] += range.len();
+        }
+    }
+    owned
+}
+
+#[cfg(test)]
+mod tests;

@@ -1,0 +1,212 @@
+//! Counts the replicas that answer for each range of the ring, now and after each failure.
+
+use super::{Outage, Scope, Share, detects_failures};
+use crate::model::setup::Setup;
+use ringside_core::{Config, Level, NodeId, Quorum, Ring};
+use std::collections::BTreeMap;
+
+/// Each datacenter with copies has at least one of a key's N.
+const MAX_DATACENTERS: usize = Config::MAX_N as usize;
+
+pub(super) struct Model {
+    /// A cluster without datacenters counts as one. Those without copies are left out.
+    datacenters: Vec<Datacenter>,
+    /// All keys, as they are now.
+    keys: Keys,
+    /// In the order of their scopes.
+    domains: Vec<Domain>,
+    pub(super) sloppy: bool,
+}
+
+struct Datacenter {
+    /// Its number on the ring.
+    id: Option<u32>,
+    copies: u32,
+    /// How many of the copies have a node.
+    placed: u32,
+    /// How many members are up.
+    up: u32,
+}
+
+/// Nodes that fail together. They are always in one datacenter.
+struct Domain {
+    scope: Scope,
+    name: String,
+    /// An index into [`Model::datacenters`].
+    datacenter: Option<usize>,
+    /// How many of its nodes are up.
+    up: u32,
+    /// The keys that lose answers when it fails.
+    keys: Keys,
+}
+
+/// Positions of the ring, grouped by the answers for them in each datacenter now, and by how many of these a failure takes.
+type Keys = BTreeMap<(Answers, u32), u128>;
+type Answers = [u32; MAX_DATACENTERS];
+
+/// A kind of request.
+#[derive(Clone, Copy)]
+struct Request {
+    level: Level,
+    blocking: bool,
+    /// At a local level, the datacenter whose answers count.
+    home: Option<usize>,
+}
+
+impl Model {
+    pub(super) fn new(setup: &Setup, ring: &Ring, config: &Config, is_up: &dyn Fn(NodeId) -> bool) -> Self {
+        let copies = (0..).zip(ring.centres()).map(|(id, centre)| (Some(id), centre.copies));
+        let copies = copies.chain(ring.centres().is_empty().then_some((None, config.n)));
+        let datacenters =
+            copies.filter(|(_, copies)| *copies > 0).take(MAX_DATACENTERS).map(|(id, copies)| {
+                let members = ring.members().iter().filter(|node| ring.centre(**node) == id);
+                let (all, up) =
+                    members.fold((0, 0), |(all, up), node| (all + 1, up + u32::from(is_up(*node))));
+                Datacenter { id, copies, placed: copies.min(all), up }
+            });
+        let sloppy = config.quorum == Quorum::Sloppy && detects_failures(config);
+        let mut model =
+            Self { datacenters: datacenters.collect(), keys: Keys::new(), domains: Vec::new(), sloppy };
+        let domains_of = model.add_domains(setup, ring, is_up);
+        if sloppy {
+            model.count_with_fallbacks();
+        } else {
+            model.count_replicas(ring, config.n, &domains_of);
+        }
+        model
+    }
+
+    pub(super) fn scopes(&self) -> Vec<Scope> {
+        let mut scopes: Vec<Scope> = self.domains.iter().map(|domain| domain.scope).collect();
+        scopes.dedup();
+        scopes
+    }
+
+    /// What is available now, and after the worst failure of each scope.
+    pub(super) fn outages(&self, level: Level, blocking: bool) -> (Outage, Vec<Outage>) {
+        let homes =
+            if level.is_local() { (0..self.datacenters.len()).map(Some).collect() } else { vec![None] };
+        let served = |home| {
+            let request = Request { level, blocking, home };
+            let keys = self.keys.iter().filter(|((answers, _), _)| self.serves(request, answers));
+            (request, keys.map(|(_, keys)| keys).sum())
+        };
+        let served: Vec<(Request, u128)> = homes.into_iter().map(served).collect();
+        let worst = |scope| {
+            let domains = self.domains.iter().filter(|domain| domain.scope == scope);
+            let outcomes: Vec<(Share, &String)> =
+                domains.map(|domain| (self.available(&served, Some(domain)), &domain.name)).collect();
+            let (available, name) = *outcomes.iter().min()?;
+            let differ = outcomes.iter().any(|(other, _)| *other != available);
+            Some(Outage { available, lost: differ.then(|| name.clone()) })
+        };
+        let now = Outage { available: self.available(&served, None), lost: None };
+        (now, self.scopes().into_iter().filter_map(worst).collect())
+    }
+
+    /// The share that the worst placed clients keep after a failure, from the positions that are served now.
+    fn available(&self, served: &[(Request, u128)], failed: Option<&Domain>) -> Share {
+        // The clients of a datacenter without any node have gone elsewhere.
+        let has_clients = |home: usize| {
+            let here = failed.filter(|domain| domain.datacenter == Some(home));
+            self.datacenters[home].up > here.map_or(0, |domain| domain.up)
+        };
+        let served = served.iter().filter(|(request, _)| request.home.is_none_or(has_clients));
+        let left =
+            served.map(|(request, keys)| keys - failed.map_or(0, |domain| self.lost(*request, domain)));
+        Share(left.min().unwrap_or(0))
+    }
+
+    /// How many positions are served now, but not without this domain.
+    fn lost(&self, request: Request, failed: &Domain) -> u128 {
+        let Some(datacenter) = failed.datacenter else { return 0 };
+        let lost = failed.keys.iter().filter(|((before, taken), _)| {
+            let mut after = *before;
+            after[datacenter] -= taken;
+            self.serves(request, before) && !self.serves(request, &after)
+        });
+        lost.map(|(_, keys)| keys).sum()
+    }
+
+    fn serves(&self, Request { level, blocking, home }: Request, answers: &Answers) -> bool {
+        let enough = |[copies, placed, answers]: [u32; 3]| {
+            let needed = level.of(copies);
+            answers >= needed && (!blocking || answers + needed > placed)
+        };
+        let counts = |at: usize| [self.datacenters[at].copies, self.datacenters[at].placed, answers[at]];
+        let mut all = (0..self.datacenters.len()).map(counts);
+        match home {
+            Some(home) => enough(counts(home)),
+            None if level == Level::EachQuorum => all.all(enough),
+            None => enough(all.fold([0; 3], |sum, here| [0, 1, 2].map(|at| sum[at] + here[at]))),
+        }
+    }
+
+    /// Returns the domains of each node that is up, beginning with the node's own.
+    fn add_domains(&mut self, setup: &Setup, ring: &Ring, is_up: &dyn Fn(NodeId) -> bool) -> Vec<Vec<usize>> {
+        let (mut known, mut domains_of) = (BTreeMap::new(), vec![Vec::new(); setup.names.len()]);
+        for scope in [Scope::Node, Scope::Rack, Scope::Datacenter] {
+            for node in ring.members() {
+                let Some(name) = domain_name(setup, scope, *node) else { continue };
+                let id = ring.centre(*node);
+                let at = *known.entry((scope, id, name.clone())).or_insert(self.domains.len());
+                if at == self.domains.len() {
+                    let datacenter = self.datacenters.iter().position(|datacenter| datacenter.id == id);
+                    self.domains.push(Domain { scope, name, datacenter, up: 0, keys: Keys::new() });
+                }
+                if is_up(*node) {
+                    self.domains[at].up += 1;
+                    domains_of[node.index()].push(at);
+                }
+            }
+        }
+        domains_of
+    }
+
+    /// Under a strict quorum, the replicas that are up answer.
+    fn count_replicas(&mut self, ring: &Ring, n: u32, domains_of: &[Vec<usize>]) {
+        let mut replicas = vec![0; self.domains.len()];
+        for range in ring.ranges() {
+            let (owners, mut answers) = (ring.preference_at(range.end, n), Answers::default());
+            let own = owners.iter().filter_map(|node| domains_of[node.index()].first());
+            own.filter_map(|at| self.domains[*at].datacenter).for_each(|datacenter| answers[datacenter] += 1);
+            *self.keys.entry((answers, 0)).or_default() += range.len();
+            let touched = || owners.iter().flat_map(|node| &domains_of[node.index()]).copied();
+            touched().for_each(|at| replicas[at] += 1);
+            for at in touched() {
+                // A domain that comes up again has a count of 0 by then.
+                if let taken @ 1.. = std::mem::take(&mut replicas[at]) {
+                    *self.domains[at].keys.entry((answers, taken)).or_default() += range.len();
+                }
+            }
+        }
+    }
+
+    /// Under a sloppy quorum, any node of a datacenter stands in for a replica, so all keys fare the same.
+    fn count_with_fallbacks(&mut self) {
+        let mut answers = Answers::default();
+        for (answers, datacenter) in answers.iter_mut().zip(&self.datacenters) {
+            *answers = datacenter.placed.min(datacenter.up);
+        }
+        self.keys.insert((answers, 0), Ring::WHOLE);
+        for domain in &mut self.domains {
+            if let Some(at) = domain.datacenter {
+                let taken = answers[at].saturating_sub(self.datacenters[at].up - domain.up);
+                domain.keys.insert((answers, taken), Ring::WHOLE);
+            }
+        }
+    }
+}
+
+/// The name of the domain that a node is in, if the cluster has that scope.
+pub(super) fn domain_name(setup: &Setup, scope: Scope, node: NodeId) -> Option<String> {
+    match scope {
+        Scope::Node => Some(setup.name(node).to_owned()),
+        Scope::Rack if setup.zones.is_empty() => None,
+        Scope::Rack => {
+            let rack = setup.zone(node).unwrap_or("(unnamed)");
+            Some(setup.centre(node).map_or_else(|| rack.to_owned(), |centre| format!("{centre}/{rack}")))
+        }
+        Scope::Datacenter => setup.centre(node).map(str::to_owned),
+    }
+}

@@ -1,0 +1,111 @@
+//! The cost of a remedy: the outages that requests no longer survive, and the latency of the counterexample's requests.
+
+use super::Goal;
+use super::draw::{CLIENTS, put, request};
+use super::lab::{Lab, succeeded};
+use super::plan::{Move, Wait};
+use super::story::capital;
+use crate::history::trace::Op;
+use crate::model::act::{Act, OperationKind};
+use crate::model::claim::Claim;
+use crate::world::Detail;
+use ringside_core::{NodeId, Span};
+
+/// Some replicas are down.
+pub(super) struct Outage {
+    down: Vec<NodeId>,
+    /// Whether the other nodes have had time to notice.
+    detected: bool,
+    /// Whether a put and a get succeed under the present settings.
+    survived: [bool; 2],
+}
+
+/// The outages of this cluster, the smallest first. A client of the first datacenter loses its own replicas first, or last.
+pub(super) fn outages(lab: &Lab) -> Vec<Outage> {
+    let (near, far): (Vec<NodeId>, Vec<NodeId>) = lab.replicas.iter().partition(|node| is_near(lab, **node));
+    let mut orders = vec![[&*far, &near].concat(), [near, far].concat()];
+    orders.dedup();
+    let all =
+        (1..=lab.replicas.len()).flat_map(|count| orders.iter().map(move |order| order[..count].to_vec()));
+    let outage = |down: &Vec<NodeId>, detected| Outage {
+        survived: survived(lab, down, detected),
+        down: down.clone(),
+        detected,
+    };
+    all.flat_map(|down| [outage(&down, true), outage(&down, false)]).collect()
+}
+
+/// The smallest outage that requests survived and no longer do on `lab`: its size, and a sentence.
+pub(super) fn first_new_failure(outages: &[Outage], lab: &Lab) -> Option<(usize, String)> {
+    outages.iter().filter(|outage| outage.survived.contains(&true)).find_map(
+        |Outage { down, detected, survived: before }| {
+            let after = survived(lab, down, *detected);
+            let requests = match [0, 1].map(|kind| before[kind] && !after[kind]) {
+                [true, true] => "puts and gets",
+                [true, false] => "puts",
+                [false, true] => "gets",
+                [false, false] => return None,
+            };
+            let place = lab
+                .setup
+                .centre(down[0])
+                .filter(|name| down.iter().all(|node| lab.setup.centre(*node) == Some(name)));
+            let place = place.map(|name| format!(" in {name}")).unwrap_or_default();
+            let (count, all) = (down.len(), lab.replicas.len());
+            let until = if *detected { "" } else { " until that is detected" };
+            Some((
+                count,
+                format!("With {count} of the {all} replicas down{place}, {requests} now fail{until}."),
+            ))
+        },
+    )
+}
+
+fn is_near(lab: &Lab, node: NodeId) -> bool {
+    lab.setup.centre(node) == lab.setup.centre(NodeId(0))
+}
+
+fn survived(lab: &Lab, down: &[NodeId], detected: bool) -> [bool; 2] {
+    let mut nodes = lab.replicas.iter().copied().chain(lab.setup.nodes());
+    let Some(via) = nodes.find(|node| is_near(lab, *node) && !down.contains(node)) else { return [false; 2] };
+    let mut plan: Vec<Move> = down.iter().map(|node| Move::new(Wait::Answer, Act::Crash(*node))).collect();
+    // Both begin at once, since a put that times out would reveal the outage to its coordinator.
+    plan.push(Move::new(
+        if detected { Wait::Detection } else { Wait::Answer },
+        request(CLIENTS[0], via, put()),
+    ));
+    plan.push(Move::new(Wait::Concurrent, request(CLIENTS[1], via, OperationKind::Get)));
+    let goal =
+        Goal { property: Claim::FreshReads, faults: &[], writers: 1, delays_forwards: false, most_wipes: 0 };
+    let ops = lab.run(&goal, &plan, Detail::Requests, 0).trace.ops;
+    [0, 1].map(|at| ops.get(at).is_some_and(succeeded))
+}
+
+/// `None` unless it succeeded.
+fn latency(op: &Op) -> Option<Span> {
+    op.end.as_ref().filter(|_| succeeded(op)).map(|end| end.at.since(op.start))
+}
+
+/// The request that now fails, or else the one that has slowed down most.
+pub(super) fn of_requests(before: &[Op], after: &[Op]) -> Option<String> {
+    let pairs = before.iter().zip(after).filter_map(|(before, op)| Some((op, latency(before)?, latency(op))));
+    let worse = pairs.filter(|(_, before, after)| after.is_none_or(|after| after > *before));
+    let worst = worse.max_by_key(|(_, before, after)| {
+        after.map_or(u64::MAX, |after| after.as_micros() - before.as_micros())
+    });
+    let (op, before, after) = worst?;
+    let request = format!("{}'s {}", capital(&op.client), op.kind.name());
+    Some(match after {
+        Some(after) => format!("{request} takes {} instead of {}.", rough(after), rough(before)),
+        None => format!(
+            "{request} now fails ({}).",
+            op.end.as_ref().and_then(|end| end.error.as_deref()).unwrap_or("no answer")
+        ),
+    })
+}
+
+/// Three significant digits.
+fn rough(span: Span) -> Span {
+    let unit = 10_u64.pow(span.as_micros().max(100).ilog10() - 2);
+    Span::from_micros((span.as_micros() + unit / 2) / unit * unit)
+}

@@ -1,0 +1,117 @@
+//! Decides whether a property is guaranteed for every run that a search could generate: whether its faults can bring about
+//! none of the property's risks. The others become assumptions.
+
+use super::lab::Lab;
+use super::plan::Wait;
+use super::{Fault, Goal};
+use crate::check::guarantee::{Guarantee, Risk, Threat};
+use crate::model::claim::Claim;
+use crate::model::preset::Store;
+use crate::model::vocabulary::lasting;
+use ringside_core::{ReadFanout, ReadRepair, Tombstones};
+
+/// What the rules say about one goal.
+pub(super) struct Ruling {
+    /// Why it is guaranteed, with its assumptions, or why not: a clause.
+    pub(super) guarantee: Result<String, String>,
+    /// What a guarantee rests on besides the settings: clauses.
+    pub(super) assumptions: Vec<String>,
+    /// Why a search cannot find the only violation that the rules allow: a sentence.
+    pub(super) unsearchable: Option<String>,
+}
+
+pub(super) const NO_CHANGES: &str = "The search makes no membership changes.";
+
+pub(super) fn ruling(lab: &Lab, goal: &Goal<'_>) -> Ruling {
+    let guarantee = lab.guarantee(goal.property);
+    let possible = || guarantee.risks.iter().filter(|risk| can_cause(goal, risk));
+    let searchable = possible().find(|risk| out_of_reach(lab, goal, risk).is_none());
+    if let Some(risk) = searchable.or_else(|| possible().next()) {
+        let unsearchable = out_of_reach(lab, goal, risk);
+        return Ruling { guarantee: Err(risk.reason.to_owned()), assumptions: Vec::new(), unsearchable };
+    }
+    let (basis, assumptions) = (guarantee.basis(), assumptions(lab, goal, &guarantee));
+    let because = if assumptions.is_empty() {
+        basis.to_owned()
+    } else {
+        format!("{basis}. This assumes that {}", assumptions.join("; "))
+    };
+    Ruling { guarantee: Ok(because), assumptions, unsearchable: None }
+}
+
+/// A period that matters to the property, and that is too long to search: a sentence.
+pub(super) fn blind_spot(lab: &Lab, goal: &Goal<'_>) -> Option<String> {
+    let guarantee = lab.guarantee(goal.property);
+    guarantee.risks.iter().filter(|risk| can_cause(goal, risk)).find_map(|risk| out_of_reach(lab, goal, risk))
+}
+
+fn can_cause(goal: &Goal<'_>, risk: &Risk) -> bool {
+    if matches!(risk.threat, Threat::ConcurrentWrites | Threat::UnseenPut) {
+        return goal.writers > 1;
+    }
+    risk.is_within(goal.faults)
+}
+
+/// Why the search cannot bring a risk about, although its faults could: a sentence.
+fn out_of_reach(lab: &Lab, goal: &Goal<'_>, risk: &Risk) -> Option<String> {
+    if goal.property == Claim::RingAgreement {
+        Some(NO_CHANGES.to_owned())
+    } else if risk.threat == Threat::CollectedTombstone {
+        lab.waits.out_of_reach(Wait::Grace)
+    } else if risk.threat == Threat::ExpiredHint {
+        lab.waits.out_of_reach(Wait::HintWindow)
+    } else {
+        None
+    }
+}
+
+fn assumptions(lab: &Lab, goal: &Goal<'_>, guarantee: &Guarantee) -> Vec<String> {
+    let mut all: Vec<String> =
+        guarantee.risks.iter().filter_map(|risk| assumption(lab, goal, risk)).collect();
+    all.extend(idealisations(lab, goal, guarantee).map(str::to_owned));
+    all
+}
+
+/// The assumption that a risk does not occur. `None` where the table itself says so: by a later column, or by its fixed members.
+#[expect(clippy::wildcard_enum_match_arm, reason = "the other risks need a worse fault, or another member")]
+fn assumption(lab: &Lab, goal: &Goal<'_>, risk: &Risk) -> Option<String> {
+    let config = &lab.setup.config;
+    let fixed = match risk.threat {
+        Threat::ConcurrentWrites | Threat::UnseenPut => {
+            "one client writes each key, and waits for each write"
+        }
+        Threat::TimedOutPut => "no request times out",
+        Threat::EqualTimestamps => "clocks are exact, and no two writes of a key share a microsecond",
+        Threat::LateWrite if risk.fault.is_some() => "no message takes longer than the timeout",
+        Threat::LastingFault => "messages are no longer slowed down or dropped in the final hour",
+        Threat::CollectedTombstone if let Tombstones::Grace(grace) = config.tombstones => {
+            return Some(format!(
+                "no tombstone has been collected, which happens {} after a delete",
+                lasting(grace)
+            ));
+        }
+        Threat::ExpiredHint if goal.loses_messages(&lab.setup) => {
+            return Some(format!("no outage outlasts the hint window of {}", lasting(config.hint_window)));
+        }
+        _ => return None,
+    };
+    Some(fixed.to_owned())
+}
+
+/// Settings on which a guarantee rests, and which a real store may not have.
+fn idealisations(lab: &Lab, goal: &Goal<'_>, guarantee: &Guarantee) -> impl Iterator<Item = &'static str> {
+    let (config, is_cassandra) = (&lab.setup.config, Store::of(&lab.setup) == Some(Store::Cassandra));
+    let needs_disks = guarantee.risks.iter().any(|risk| matches!(risk.threat, Threat::LostDisks(_)));
+    let synced = if is_cassandra {
+        "every write is synced before it is acknowledged, unlike with a periodic commit log"
+    } else {
+        "every write is synced before it is acknowledged"
+    };
+    let synced = (needs_disks && goal.faults.contains(&Fault::Crash)).then_some(synced);
+    let needs_repair = matches!(goal.property, Claim::MonotonicReads | Claim::Linearizable)
+        && config.read_repair == ReadRepair::Blocking
+        && lab.cluster.ring_options().read_fanout() == ReadFanout::All;
+    let repaired = (needs_repair && is_cassandra && !super::changes::reads_a_quorum(config))
+        .then_some("read repair also blocks a read of less than a quorum, unlike Cassandra's");
+    synced.into_iter().chain(repaired)
+}

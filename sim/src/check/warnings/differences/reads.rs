@@ -1,0 +1,117 @@
+//! Where a get differs from Cassandra's: in the replicas that it asks, in when it asks a further one, and in when it repairs.
+
+use super::requests::Request;
+use crate::history::trace::{MessageRecord, Op, What};
+use crate::model::references::OpOutcome;
+use ringside_core::version::Rules;
+use ringside_core::{Kind, Level, Message, NodeId, ReadRepair};
+
+/// Warns if a get repaired a replica that its level did not need, or repaired others with the data of one.
+pub(super) fn needless_read(request: &Request<'_>) -> Option<String> {
+    let Request { recording, config, end, level, .. } = request;
+    if request.op.kind.is_write()
+        || recording.ring().reads_only_needed()
+        || config.read_repair == ReadRepair::Off
+    {
+        return None;
+    }
+    let (returned, rules) = (end.returned.as_ref()?, Rules::of(config));
+    let is_newer = |reply: &&MessageRecord| {
+        matches!(&reply.envelope.message, Message::ReadReply { versions, .. }
+            if request.arrival(reply).is_some() && versions != returned && !rules.descends(returned, versions))
+    };
+    let newer_replies = || request.messages(Kind::ReadReply).filter(is_newer);
+    let repairs = || request.messages(Kind::Repair);
+    let subject = request.subject();
+    if level.is_local() && newer_replies().chain(repairs()).any(|sent| request.crosses_datacenters(sent)) {
+        return Some(format!(
+            "{subject} caused a read repair across datacenters. Cassandra sends a local read to the local datacenter only, as \
+             read_fanout = \"needed\" does."
+        ));
+    }
+    let repaired = repairs().filter(|sent| request.has_changed_a_copy(sent)).map(|sent| sent.envelope.to);
+    let mut involved = repaired.chain(newer_replies().map(|reply| reply.envelope.from));
+    let needless = involved.find(|node| !end.replies.contains(node))?;
+    Some(format!(
+        "{subject} also read {}, which its level did not need, and that caused a read repair. Cassandra asks only as many \
+         replicas as the level needs, as read_fanout = \"needed\" does.",
+        request.name(needless)
+    ))
+}
+
+/// Cassandra repairs before it answers. Warns if a later get read a replica that was still waiting for that, and went back in time.
+pub(super) fn late_repair(request: &Request<'_>) -> Option<String> {
+    /// The most later requests that are searched.
+    const SEARCHED: usize = 256;
+    let Request { recording, position, config, op, end, .. } = *request;
+    let returned = end.returned.as_ref().filter(|_| config.read_repair == ReadRepair::Async)?;
+    let repair = request.messages(Kind::Repair).find(|sent| end.replies.contains(&sent.envelope.to))?;
+    let repaired = repair.fate.filter(|fate| fate.lost.is_none()).map_or(u64::MAX, |fate| fate.position);
+    let goes_back = |later: &&Op| {
+        let its_end = later.end_by(position).filter(|its| its.replies.contains(&repair.envelope.to));
+        let found = its_end.and_then(|its| its.returned.as_ref());
+        !later.kind.is_write()
+            && later.key == op.key
+            && found.is_some_and(|found| !Rules::of(config).descends(found, returned))
+    };
+    let ops = &recording.trace().ops;
+    let later = ops[ops.partition_point(|other| other.start_at <= end.position)..].iter().take(SEARCHED);
+    let older = later.take_while(|later| later.start_at < repaired).find(goes_back)?;
+    Some(format!(
+        "{} answered before it had repaired {}, and {} then read an older value. Cassandra repairs first, as read_repair = \
+         \"blocking\" does.",
+        request.subject(),
+        request.name(repair.envelope.to),
+        older.id
+    ))
+}
+
+/// The reads that a get sent because another replica was silent.
+fn retries<'r>(request: &'r Request<'_>) -> impl Iterator<Item = &'r MessageRecord> {
+    let is_on_a_timer = |sent: &&MessageRecord| {
+        request.event(sent.sent_at).is_some_and(|event| matches!(event.what, What::Woke(..)))
+    };
+    let is_original = |sent: &&MessageRecord| sent.copy_of.is_none() && !request.op.kind.is_write();
+    request.messages(Kind::Read).filter(is_original).filter(is_on_a_timer)
+}
+
+/// A replica that counted for a get although it was not the first that the get asked in place of a silent one.
+fn second_retry(request: &Request<'_>) -> Option<NodeId> {
+    if request.end.outcome != OpOutcome::Ok || request.level == Level::EachQuorum {
+        return None;
+    }
+    retries(request).skip(1).map(|sent| sent.envelope.to).find(|node| request.end.replies.contains(node))
+}
+
+pub(super) fn several_retries(request: &Request<'_>) -> Option<String> {
+    let counted = request.name(second_retry(request)?);
+    let first = request.name(retries(request).next()?.envelope.to);
+    Some(format!(
+        "{} asked {first} in place of a silent replica, and also {counted}, whose reply counted. Cassandra asks one further \
+         replica, and one more only during a read repair, so there the get can time out.",
+        request.subject()
+    ))
+}
+
+pub(super) fn late_retry(request: &Request<'_>) -> Option<String> {
+    // Where a second retry decided the get, Cassandra's earlier retry would not have helped.
+    let retry = retries(request)
+        .next()
+        .filter(|_| request.level != Level::EachQuorum && second_retry(request).is_none())?;
+    Some(format!(
+        "{} asked {} only after half the timeout. By default, Cassandra asks a further replica once a read is slower than 99 % \
+         of reads, which is usually much sooner.",
+        request.subject(),
+        request.name(retry.envelope.to)
+    ))
+}
+
+pub(super) fn retry_at_each_quorum(request: &Request<'_>) -> Option<String> {
+    let retry = retries(request).next().filter(|_| request.level == Level::EachQuorum)?;
+    Some(format!(
+        "{} asked {} in place of a silent replica. Cassandra asks no further replica at EACH_QUORUM, so there the get waits \
+         for the silent one, or times out.",
+        request.subject(),
+        request.name(retry.envelope.to)
+    ))
+}

@@ -1,0 +1,82 @@
+//! Under last-write-wins, our coordinator stamps a write, and ties go by node. In Cassandra the node that was asked stamps
+//! it, and ties go by content.
+
+use crate::check::Clocks;
+use crate::history::trace::{Op, OpKind, Trace};
+use crate::recording::Recording;
+use ringside_core::{Dot, Key, Kind, Time, Versions};
+use std::collections::BTreeMap;
+
+/// The warnings about the first write that wins here and would lose in Cassandra: by another clock, and in a tie.
+pub(super) fn warnings(recording: &Recording, position: u64) -> [Option<String>; 2] {
+    let (mut by_clock, mut by_tie) = (None, None);
+    if recording.setup().config.versions != Versions::LastWriteWins {
+        return [None, None];
+    }
+    let trace = recording.trace();
+    let clocks = Clocks::of(trace);
+    let ops = trace.ops.iter().take_while(|op| op.start_at <= position);
+    // For each key, the write that wins here and the one that would win in Cassandra.
+    let mut winners: BTreeMap<&Key, [Write<'_>; 2]> = BTreeMap::new();
+    for write in ops.filter_map(|op| Write::of(op, trace, &clocks, position)) {
+        let [ours, theirs] = winners.entry(&write.op.key).or_insert([write; 2]);
+        if write.rank() > ours.rank() {
+            *ours = write;
+        }
+        if write.cassandra_rank() > theirs.cassandra_rank() {
+            *theirs = write;
+        }
+        if ours.op.kind != theirs.op.kind {
+            let is_tie = (ours.stamp, ours.asked) == (theirs.stamp, theirs.asked);
+            if is_tie { &mut by_tie } else { &mut by_clock }.get_or_insert([ours.op, theirs.op]);
+        }
+    }
+    let named = |ops: [&Op; 2]| ops.map(|op| format!("{} {}", op.kind.name(), op.id));
+    let by_clock = by_clock.map(named).map(|[ours, theirs]| {
+        format!(
+            "The {ours} wins over the {theirs}, because a forwarded write gets its timestamp from a replica. In Cassandra the \
+             client or the node that was asked sets it, as with coordinator = \"any\"; by the clocks of the nodes that were asked, the {theirs} wins."
+        )
+    });
+    let by_tie = by_tie.map(named).map(|[ours, theirs]| {
+        format!(
+            "The {ours} wins over the {theirs}, which has the same timestamp, because ties go by coordinator. In Cassandra a \
+             delete wins a tie, then the larger value, so the {theirs} wins."
+        )
+    });
+    [by_clock, by_tie]
+}
+
+/// A put or delete that a coordinator has stamped.
+#[derive(Clone, Copy)]
+struct Write<'r> {
+    op: &'r Op,
+    dot: Dot,
+    /// Its timestamp, by the clock of its coordinator.
+    stamp: Time,
+    /// The timestamp that the node that was asked would have given it.
+    asked: Time,
+}
+
+impl<'r> Write<'r> {
+    fn of(op: &'r Op, trace: &Trace, clocks: &Clocks, position: u64) -> Option<Self> {
+        op.dot.filter(|(_, at)| *at <= position)?;
+        let (stamp, dot) = clocks.rank(trace, op)?;
+        let mut sent = op.sent.iter().map(|id| trace.message(*id));
+        let forward = sent.find(|sent| sent.envelope.message.kind() == Kind::Forward);
+        let asked = forward.map_or(stamp, |forward| clocks.shows(trace, op.via, forward.sent_at));
+        Some(Self { op, dot, stamp, asked })
+    }
+
+    const fn rank(&self) -> (Time, Dot) {
+        (self.stamp, self.dot)
+    }
+
+    /// The timestamp, whether it is a delete, and the bytes of the value.
+    fn cassandra_rank(&self) -> (Time, bool, &str) {
+        match &self.op.kind {
+            OpKind::Put(value) => (self.asked, false, value.as_str()),
+            OpKind::Delete | OpKind::Get => (self.asked, true, ""),
+        }
+    }
+}

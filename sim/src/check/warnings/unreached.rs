@@ -1,0 +1,107 @@
+//! Warnings about steps that a run never reached.
+
+use crate::history::snapshot::Snapshot;
+use crate::history::trace::What;
+use crate::model::act::Act;
+use crate::model::scenario::{Step, When};
+use crate::model::setup::Setup;
+use crate::recording::Recording;
+use crate::support::lists::list;
+use ringside_core::order::inserted;
+use std::collections::BTreeSet;
+
+/// The most steps that are named; the rest are only counted.
+const NAMED: usize = 5;
+/// Why a step without a time never came.
+const UNFINISHED: &str = "the step before it had not played out in time";
+
+pub(super) fn warnings(recording: &Recording, snapshot: &Snapshot) -> Vec<String> {
+    if !is_over(recording, snapshot.position) {
+        return Vec::new();
+    }
+    let of_step = |what: &What| if let What::Act { step, .. } = what { *step } else { None };
+    let done: BTreeSet<u32> =
+        inserted(recording.trace().acts().filter_map(|(_, event)| of_step(&event.what)));
+    let left = (0..).zip(&recording.scenario().steps).filter(|(number, _)| !done.contains(number));
+    let left: Vec<(u32, &Step)> = left.collect();
+    let (late, waiting): (Vec<_>, Vec<_>) =
+        left.into_iter().partition(|(_, step)| matches!(step.when, When::At(_)));
+    let setup = recording.setup();
+    let mut told = Vec::new();
+    if !late.is_empty() {
+        let (end, late) = (recording.ended(), named(setup, &late));
+        told.push(format!("The run ended at {end}, before {late}."));
+    }
+    let (waiting, more) = waiting.split_at(waiting.len().min(NAMED));
+    for (number, step) in waiting {
+        let name = named(setup, &[(*number, *step)]);
+        told.push(match step.when.awaited() {
+            Some(op) => {
+                format!("The run never reached {name}, which waits for {op}: {op} {}.", fate(recording, op))
+            }
+            None => format!("The run never reached {name}: {UNFINISHED}."),
+        });
+    }
+    match more.len() {
+        0 => {}
+        1 => told.push("The run never reached 1 more step that waits.".to_owned()),
+        more => told.push(format!("The run never reached {more} more steps that wait.")),
+    }
+    told
+}
+
+/// Why an operation of the scenario never began, as a clause; `None` while the run still goes on.
+#[must_use]
+pub fn not_begun(recording: &Recording, position: u64, id: &str) -> Option<String> {
+    if !is_over(recording, position) {
+        return None;
+    }
+    let is_it = |step: &&Step| matches!(&step.act, Act::Operation(operation) if operation.id == id);
+    match &recording.scenario().steps.iter().find(is_it)?.when {
+        When::At(at) => {
+            Some(format!("the run ended first, at {}, and its step is at {at}", recording.ended()))
+        }
+        when if when.awaited().is_none() => Some(UNFINISHED.to_owned()),
+        When::After { op, .. } => Some(format!("it waits for {op}, which {}", fate(recording, op))),
+    }
+}
+
+fn is_over(recording: &Recording, position: u64) -> bool {
+    recording.finished() && position == recording.len()
+}
+
+/// What became of an operation that a step waits for in vain.
+fn fate(recording: &Recording, op: &str) -> String {
+    match recording.trace().op_named(op) {
+        None => "never began".to_owned(),
+        Some(op) => match &op.end {
+            None => "never ended".to_owned(),
+            Some(end) => format!("ended at {}, too close to the end of the run", end.at),
+        },
+    }
+}
+
+/// `step 2 (get r1, at 5 s) and step 3 (crash B, at 6 s)`
+fn named(setup: &Setup, steps: &[(u32, &Step)]) -> String {
+    let name = |(number, step): &(u32, &Step)| {
+        let when = if let When::At(at) = step.when { format!(", at {at}") } else { String::new() };
+        format!("step {} ({}{when})", number + 1, act(setup, &step.act))
+    };
+    let mut names: Vec<String> = steps.iter().take(NAMED).map(name).collect();
+    if steps.len() > NAMED {
+        names.push(format!("{} more", steps.len() - NAMED));
+    }
+    list(&names)
+}
+
+/// `get r1`, `crash B`, `heal`
+fn act(setup: &Setup, act: &Act) -> String {
+    let about = if let Act::Operation(operation) = act {
+        operation.id.clone()
+    } else if matches!(act, Act::Partition(_)) {
+        String::new()
+    } else {
+        act.nodes().into_iter().map(|node| setup.name(node)).collect::<Vec<_>>().join(" ")
+    };
+    format!("{} {about}", act.name()).trim_end().to_owned()
+}

@@ -1,0 +1,150 @@
+//! The built-in scenarios.
+
+#[expect(deprecated, reason = "released programs use it")]
+pub use crate::compat::BUILTIN;
+
+/// The scenarios of these names, each with its file. The build script knows the folder; `in` names one below it.
+macro_rules! scenarios {
+    ($($name:literal $(in $folder:literal)?,)*) => {
+        &[$(($name, include_str!(concat!(env!("RINGSIDE_SCENARIOS"), "/", $($folder, "/",)? $name, ".toml")))),*]
+    };
+}
+
+/// The name of the scenario on which the page opens.
+pub const PLAYGROUND: &str = "five-nodes";
+
+/// The built-in scenarios that may use any key, and so need [`ScenarioFile::parse`](super::ScenarioFile::parse). New ones go here.
+const NEWER: &[(&str, &str)] = scenarios![
+    "hash-ring",
+    "load-balance",
+    "write-path",
+    "quorum-overlap",
+    "read-path",
+    "sloppy-quorum",
+    "cap",
+    "vector-clocks",
+    "merkle-repair",
+    "gossip",
+    "two-replicas",
+    "compare-and-set",
+    "cart-item-returns",
+    "five-nodes",
+    "design-cart",
+    "design-account",
+    "design-catalogue",
+    "design-partition",
+];
+
+/// The built-in scenarios that must keep to the keys that [`Scenario::parse`](super::Scenario::parse) reads.
+pub(crate) const OLDER: &[(&str, &str)] = scenarios![
+    "consistent-hashing" in "superseded",
+    "virtual-nodes" in "superseded",
+    "one-put-three-copies" in "superseded",
+    "stale-read" in "superseded",
+    "overlap" in "superseded",
+    "not-linearizable",
+    "unknown",
+    "read-repair" in "superseded",
+    "hinted-handoff" in "superseded",
+    "both-sides-say-ok",
+    "siblings" in "superseded",
+    "late-clock",
+    "anti-entropy" in "superseded",
+    "deleted-data-comes-back",
+    "who-says-it-is-down",
+    "a-node-joins",
+    "stale-tombstone",
+    "siblings-explode",
+    "truncated-clock-zombie",
+    "same-sum",
+    "near-or-everywhere",
+    "one-site-is-gone",
+    "puzzle-lost-bread",
+    "puzzle-vanished-eggs",
+    "where-a-key-lives" in "superseded",
+    "merkle-trees" in "superseded",
+    "a-replica-is-down",
+    "unknown-refused",
+    "not-linearizable-blocking",
+    "both-sides-say-ok-strict",
+    "siblings-explode-dotted",
+    "late-clock-dotted",
+    "truncated-clock-loss",
+    "deleted-data-stays-away",
+    "stale-tombstone-harmless",
+    "adding-nodes",
+    "adding-nodes-safely",
+    "playground" in "superseded",
+    "sandbox",
+];
+
+/// Earlier editions of built-in scenarios, with other settings or steps. Only links that were made from them read them.
+const EARLIER: &[(&str, &str)] = scenarios![
+    "write-path" in "earlier/1a4e93e2",
+    "sloppy-quorum" in "earlier/1a4e93e2",
+    "five-nodes" in "earlier",
+    "load-balance" in "earlier",
+    "sloppy-quorum" in "earlier",
+    "design-cart" in "earlier",
+    "five-nodes" in "earlier/4657587a",
+    "hash-ring" in "earlier/5725c8a2",
+    "load-balance" in "earlier/5725c8a2",
+    "vector-clocks" in "earlier/5725c8a2",
+    "merkle-repair" in "earlier/5725c8a2",
+    "gossip" in "earlier/5725c8a2",
+    "read-path" in "earlier/5725c8a2",
+    "sloppy-quorum" in "earlier/5725c8a2",
+    "merkle-repair" in "earlier/1a4e93e2",
+    "read-path" in "earlier/a533a42d",
+];
+
+/// The earlier editions of the built-in scenario of that name.
+pub(crate) fn earlier(name: &str) -> impl Iterator<Item = crate::model::scenario::ScenarioFile> {
+    let files = EARLIER.iter().filter(move |(known, _)| *known == name);
+    files
+        .map(|(_, file)| crate::model::scenario::ScenarioFile::parse(file).expect("built-in files are valid"))
+}
+
+/// The name and the file of every built-in scenario. Read them with [`ScenarioFile::parse`](super::ScenarioFile::parse).
+pub fn builtins() -> impl Iterator<Item = (&'static str, &'static str)> {
+    NEWER.iter().chain(OLDER).copied()
+}
+
+/// The file of the built-in scenario of that name.
+#[must_use]
+pub fn builtin(name: &str) -> Option<&'static str> {
+    builtins().find(|(known, _)| *known == name).map(|(_, file)| file)
+}
+
+#[cfg(test)]
+mod tests {
+    use crate::model::scenario::ScenarioFile;
+    use crate::share::link::FileLink;
+
+    #[test]
+    fn a_link_to_an_earlier_edition_opens_the_run_that_it_stored() {
+        // Made by `ringside link` of the release that had these editions.
+        let links = [
+            "#v1.p.AQp3cml0ZS1wYXRo-aKPrg4AAAABAAAAAGQBAUEKAQFCHgEBQzIBAURGAQFFWgMEY2FydGMPvWWgzA",
+            "#v1.p.AQ1zbG9wcHktcXVvcnVt_vCGigIAAAABAAAAAGQBAUEKAQFCHgEBQzIBAURGAQFFWgMEY2FydGMFBGNhcnQEbWlsaw8YPPTW",
+            "#v1.p.AQpmaXZlLW5vZGVz6-Wh1AQAAAABAAAAAGQBAUEKAQFCHgEBQzIBAURGAQFFWgMEY2FydGOzcy-w",
+            "#v1.p.AQxsb2FkLWJhbGFuY2Wmk-ayBQAAAAEAAAAAZAEBQQoBAUIeAQFDMgEBREYBAUVateDuBw",
+            "#v1.p.AQ1zbG9wcHktcXVvcnVt9NvxuwsAAAABAAAAAGQBAUEKAQFCHgEBQzIBAURGAQFFWgMEY2FydGMFBGNhcnQEbWlsawwSD3s",
+            "#v1.p.AQtkZXNpZ24tY2FydLOlppULAAAAAQAAAABkAQFBCgEBQh4BAUMyAQFERgEBRVoDBGNhcnRjDE9_6w",
+            "#v1.p.AQpmaXZlLW5vZGVzuJrm2wYAAAABAAAAAGQBAUEKAQFCHgEBQzIBAURGAQFFWgMEY2FydGMFBGNhcnQEbWlsawnoB2zAlus",
+            "#v1.d.HcotDsJAEMXxfcysgCDRGAymBoXlqxqNm5QNuwmdNrslWLgGCZdAEU7BkSgrXvKS_w9DL8kXMejp-3y9x8YY9DNHYDUC1lOgnAObBbAtgd2BuJLYVcS1hPOEWN01zYiTb9qCuHNSL4kvycW9zWTgg82Vm9apzZ6jhP7-FYnq7f55_AA",
+            "#v1.p.AQxsb2FkLWJhbGFuY2Xf0MHmAgAAAAEAAAAAZAEBQQoBAUIeAQFDMgEBREYBAUVaCfQDIygiSg",
+            "#v1.p.AQ12ZWN0b3ItY2xvY2tzpfCB1AIAAAABAAAAAGQBAUEKAQFCHgEBQzIBAURGAQFFWgMEY2FydGOprlIr",
+            "#v1.d.Lco9DoJAGIThHRYaExtbExtbLVx-LfGvtrYxGrYgQCB7CA7HASg4CDVD8hXzPs1g21hX1fbsbPcr3TD1Y6CUAqcKIN8AtwNwN8DjBTw_2qsuPmN2THhkohMTX5kkZ9I3k319Twe86rYuqBFDMRJjMRFTMVvFf94v",
+            "#v1.p.AQZnb3NzaXDunuriAQAAAAEAAAAAZAEBQQoBAUIeAQFDMgEBREYBAUVaAwRjYXJ0Ywl8e4U",
+            "#v1.p.AQlyZWFkLXBhdGimqLGfBwAAAAEAAAAAZAEBQQoBAUIeAQFDMgEBREYBAUVaAwRjYXJ0YwUEY2FydARtaWxrUIMESw",
+            "#v1.p.AQ1zbG9wcHktcXVvcnVtvv7JiwkAAAABAAAAAGQBAUEKAQFCHgEBQzIBAURGAQFFWgMEY2FydGMFBGNhcnQEbWlsaxSIevs",
+            "#v1.d.Lc6xDoIwEIBhTstiQnwDdwcHfAMVfQEn3Q44oKHlSKlBR3dfyLfxUfSKQ_M1Tf7eQWLJtYY2jnrU7vV-fpIoiuB3ohJgtwDYrwAOW4DsBHC8zlWBzmdqNo_DTVlt2lh1aAnSWBndtWKh_UOsmEsxN1yLFrURPd29WDI7seGpz5mnHl3oRt1qsWcTuooovN8GCl2O07yBu_B_R-MQ-gb9NAetWP_367EODg33kC4v-fr8BQ",
+            "#v1.p.AQlyZWFkLXBhdGjrvuu6BwAAAAEAAAAAZAEBQQoBAUIeAQFDMgEBREYBAUVaAwRjYXJ0YwUEY2FydARtaWxrD_sMHlE",
+        ];
+        assert_eq!(links.len(), super::EARLIER.len());
+        for (link, (name, file)) in links.into_iter().zip(super::EARLIER) {
+            assert_eq!(FileLink::parse(link).unwrap().file, ScenarioFile::parse(file).unwrap(), "{name}");
+        }
+    }
+}

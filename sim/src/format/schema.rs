@@ -1,0 +1,518 @@
+//! Every key of a scenario file, table by table.
+
+mod actions;
+
+pub use actions::*;
+
+use crate::model::challenge::Tunable;
+use crate::model::claim::{Claim, Verdict};
+use crate::model::lesson::Lesson;
+use crate::model::look::Side;
+use crate::model::preset::Store;
+use crate::model::references::OpOutcome;
+use crate::model::setup::Setup;
+use crate::model::tune::Knob;
+use crate::model::vocabulary::{Key, SETTINGS, Shape, word_shape};
+use ringside_core::merkle::Tree;
+use ringside_core::ring::RingOptions;
+use ringside_core::{Coordination, Counters, HintHolder, ReadFanout, Versions};
+
+const TIME: Shape = Shape::Form("a duration, such as \"250ms\"");
+/// A node's name that is a whole number needs no quotes.
+const NUMBERED: Shape = Shape::Number(0, i64::MAX.unsigned_abs());
+const NAME: Shape = Shape::Any(&[Shape::Text, NUMBERED]);
+const NAMES: Shape = Shape::List(&NAME);
+const NODE: Shape = Shape::Any(&[
+    Shape::Form("a node's name, such as \"A\", or its place on a key's walk, such as \"cart#1\""),
+    NUMBERED,
+]);
+const NODES: Shape = Shape::List(&NODE);
+const RATIO: Shape = Shape::Form("a ratio, such as \"1/100\" or \"1%\"");
+const DELAY: Shape = Shape::Form(
+    "\"1ms\", \"uniform 1ms 10ms\", \"exponential 5ms\", \"pareto 1ms 1.5\", \"lnkd-ssd\", \"lnkd-disk\" or \"ymmr\"",
+);
+const OP: Shape = Shape::Form("an operation's name, such as \"w1\"");
+/// The [`Shape::Form`] of any number, for which [`Shape`] has no variant.
+pub const DECIMAL: &str = "a number";
+/// Likewise, of a number that is not negative.
+pub const UNSIGNED: &str = "a number from 0";
+/// A key or a value of the store.
+const CONTENT: Shape = Shape::Any(&[Shape::Text, Shape::Form(DECIMAL)]);
+const POSITION: Shape = Shape::Form(UNSIGNED);
+const VALUES: Shape = Shape::List(&CONTENT);
+
+/// The keys of a file.
+#[must_use]
+pub fn file() -> Vec<Key> {
+    vec![
+        Key::new("ringside", Shape::Number(1, 2), "2", "The version of the format.").see("formats"),
+        Key::new("title", Shape::Text, "\"A stale read\"", "The title."),
+        Key::new("about", Shape::Text, "\"Bob reads too soon.\"", "What it shows, in Markdown."),
+        Key::new("lang", Shape::Text, "\"de\"", "The language of your texts, for screen readers and fonts.")
+            .see("words"),
+        Key::new(
+            "seed",
+            Shape::Number(0, i64::MAX.unsigned_abs()),
+            "7",
+            "The source of all randomness of the run.",
+        )
+        .or("0"),
+        Key::new("until", TIME, "\"2s\"", "When the run ends.").or("once it is quiet"),
+        Key::new(
+            "data",
+            Shape::Map(&CONTENT),
+            "{ cart = \"milk\" }",
+            "Keys that are on all their replicas before the first step.",
+        )
+        .see("preloaded-data"),
+        Key::new(
+            "filler",
+            Shape::Number(0, crate::model::scenario::ScenarioFile::MAX_FILLER as u64),
+            "1000",
+            "This many further keys, stored before the first step.",
+        )
+        .or("0")
+        .see("preloaded-data"),
+        Key::new("cluster", Shape::Table(cluster), "{ nodes = 5 }", "Size, quorums and mechanisms."),
+        Key::new("ring", Shape::Table(ring), "{ size = 100 }", "Chosen positions of tokens and keys.")
+            .see("placing-tokens-and-keys"),
+        Key::new("network", Shape::Table(network), "{ loss = \"1%\" }", "Delays, loss and duplicates."),
+        Key::new(
+            "step",
+            Shape::List(&Shape::Table(step)),
+            "[]",
+            "Requests, faults and changes, in order or each at its time.",
+        ),
+        Key::new("expect", Shape::List(&Shape::Table(expectation)), "[]", "What must be true of the run."),
+        Key::new(
+            "lesson",
+            Shape::Table(lesson),
+            "",
+            "Where playing pauses, what is asked there, and what the visitor does.",
+        ),
+        Key::new(
+            "challenge",
+            Shape::Table(challenge),
+            "",
+            "Requirements, and the settings with which a reader meets them.",
+        )
+        .see("challenges"),
+        Key::new("callout", Shape::List(&Shape::Table(callout)), "[]", "Your own notes in the picture.")
+            .see("callouts"),
+        Key::new(
+            "words",
+            Shape::Map(&Shape::Text),
+            "{ stale = \"veraltet\" }",
+            "Other texts for built-in labels.",
+        )
+        .see("words"),
+        Key::new("colours", Shape::Table(colours), "{ ground = \"none\" }", "The colours of the picture.")
+            .see("colours"),
+    ]
+}
+
+/// The keys of `[cluster]`: the nodes, the settings that a step may change, and those that stay for a whole run.
+#[must_use]
+pub fn cluster() -> Vec<Key> {
+    let mut keys = fixed();
+    let rest = keys.split_off(1);
+    [keys, set(), rest].concat()
+}
+
+/// The keys of `[cluster]` that no step can change.
+#[must_use]
+pub fn fixed() -> Vec<Key> {
+    const NODES: Shape = Shape::Any(&[Shape::Number(1, Setup::MAX_NODES as u64), NAMES]);
+    const PRESET: Shape = Shape::Words(|| Store::WORDS.map(|(name, _)| name).to_vec());
+    const TOKENS: Shape = Shape::Number(1, Setup::MAX_VNODES as u64);
+    const RACKS: Shape = Shape::Map(&Shape::Any(&[Shape::Text, NAMES]));
+    const RING: Shape = Shape::Any(&[Shape::Words(|| vec!["tokens", "even"]), Shape::Table(partitions)]);
+    let mut keys = vec![
+        Key::new("nodes", NODES, "5", "How many nodes, or their names."),
+        Key::new("preset", PRESET, "\"cassandra\"", "The store whose settings replace the defaults.")
+            .see("presets"),
+        Key::new(
+            "vnodes",
+            Shape::Any(&[TOKENS, Shape::Map(&TOKENS)]),
+            "8",
+            "Tokens per node: one number, or one for each listed node.",
+        ),
+        Key::new("salt", Shape::Number(0, u32::MAX as u64), "3", "Varies the positions of hashed tokens.")
+            .see("ring"),
+        Key::new("merkle", Shape::Table(merkle), "{ width = 2, depth = 2 }", "The shape of Merkle trees.")
+            .see("the-shape-of-merkle-trees"),
+        Key::new("partitioning", RING, "\"even\"", "How the ring is divided.").see("ring"),
+        Key::new("zones", RACKS, "{ A = \"r1\" }", "The rack of each node, or the nodes of each rack.")
+            .see("racks"),
+        Key::new(
+            "centres",
+            Shape::Map(&NAMES),
+            "{ east = [\"A\", \"B\", \"C\"], west = [\"D\", \"E\"] }",
+            "The nodes of each datacenter.",
+        )
+        .see("datacenters"),
+        Key::new(
+            "versions",
+            word_shape::<Versions>(),
+            "\"dotted\"",
+            "How versions are ordered, and conflicts detected.",
+        )
+        .see("versions"),
+        Key::new(
+            "counters",
+            word_shape::<Counters>(),
+            "\"per-actor\"",
+            "What the counter of a version counts.",
+        )
+        .see("versions"),
+        Key::new(
+            "sync",
+            Shape::Form("\"every-write\", or an interval such as \"1s\""),
+            "\"1s\"",
+            "When writes are durable.",
+        )
+        .see("durability"),
+    ];
+    keys.extend(routing());
+    keys
+}
+
+/// The keys that decide which nodes take part in a request.
+fn routing() -> [Key; 3] {
+    [
+        Key::new(
+            "read_fanout",
+            word_shape::<ReadFanout>(),
+            "\"needed\"",
+            "Whether a get asks all replicas, or only as many as it needs.",
+        )
+        .or("\"all\"")
+        .see("read-fan-out"),
+        Key::new(
+            "coordinator",
+            word_shape::<Coordination>(),
+            "\"replica\"",
+            "Which node coordinates a request. In format 1, the default is a replica.",
+        )
+        .or("\"any\"")
+        .see("coordinators"),
+        Key::new(
+            "hint_holder",
+            word_shape::<HintHolder>(),
+            "\"coordinator\"",
+            "Which node keeps the hint for a replica that misses a write.",
+        )
+        .or("\"fallback\"")
+        .see("hint-holder"),
+    ]
+}
+
+/// The keys of `merkle`.
+#[must_use]
+pub fn merkle() -> Vec<Key> {
+    vec![
+        Key::new("width", Shape::Number(2, Tree::WIDTH as u64), "2", "The children of a node.").or("16"),
+        Key::new("depth", Shape::Number(1, Tree::DEPTH as u64), "2", "The levels below the root.").or("4"),
+    ]
+}
+
+/// The keys of `[ring]`.
+#[must_use]
+pub fn ring() -> Vec<Key> {
+    const TOKENS: Shape = Shape::Map(&Shape::Any(&[POSITION, Shape::List(&POSITION)]));
+    vec![
+        Key::new(
+            "size",
+            Shape::Number(2, RingOptions::MAX_SIZE),
+            "360",
+            "The number of positions, which count from 0.",
+        )
+        .or("100"),
+        Key::new(
+            "tokens",
+            TOKENS,
+            "{ A = 10, B = [30, 70] }",
+            "The positions of nodes, with up to three decimals.",
+        )
+        .or("hashed"),
+        Key::new("keys", Shape::Map(&POSITION), "{ cart = 38 }", "The positions of keys, likewise.")
+            .or("hashed"),
+    ]
+}
+
+/// The keys of a callout.
+#[must_use]
+pub fn callout() -> Vec<Key> {
+    const MOMENT: Shape = Shape::Form("a time, such as \"20ms\", or an operation's name for its end");
+    const SIDE: Shape = Shape::Words(|| Side::WORDS.map(|(word, _)| word).to_vec());
+    vec![
+        Key::new("node", NODE, "\"A\"", "The node that it points at."),
+        Key::new("token", POSITION, "29", "Or a token of `[ring]`, by its position."),
+        Key::new("key", CONTENT, "\"cart\"", "Or a key."),
+        Key::new("op", OP, "\"w1\"", "Or a request."),
+        Key::new("client", Shape::Text, "\"Bob\"", "Or a client."),
+        Key::new("datacenter", Shape::Text, "\"west\"", "Or a datacenter."),
+        Key::new("text", Shape::Text, "\"in **both** quorums\"", "Inline Markdown, at most 200 bytes."),
+        Key::new("from", MOMENT, "\"20ms\"", "When it appears.").or("the beginning"),
+        Key::new("until", MOMENT, "\"2s\"", "When it disappears.").or("never"),
+        Key::new("side", SIDE, "\"right\"", "The side of a comparison that has it.").or("\"left\""),
+    ]
+}
+
+/// The keys of `[colours]`.
+#[must_use]
+pub fn colours() -> Vec<Key> {
+    const COLOUR: Shape = Shape::Form("a hexadecimal colour, such as \"#d62828\"");
+    const GROUND: Shape = Shape::Form("a hexadecimal colour, or \"none\" for a transparent figure");
+    vec![
+        Key::new("nodes", Shape::Map(&COLOUR), "{ A = \"#d62828\" }", "The fill of each listed node."),
+        Key::new("ground", GROUND, "\"#ffffff\"", "The background."),
+        Key::new("ink", COLOUR, "\"#222222\"", "Text and lines."),
+    ]
+}
+
+fn partitions() -> Vec<Key> {
+    let most = u64::from(ringside_core::ring::Placement::MAX_PARTITIONS);
+    vec![Key::new("partitions", Shape::Number(1, most), "64", "Fixed partitions.")]
+}
+
+/// The keys of `set`.
+#[must_use]
+pub fn set() -> Vec<Key> {
+    SETTINGS.iter().map(|setting| setting.key).collect()
+}
+
+/// The keys of `[network]`.
+#[must_use]
+pub fn network() -> Vec<Key> {
+    const DELAYS: Shape = Shape::Any(&[DELAY, Shape::Table(legs)]);
+    let with_legs = |key: Key| if key.name == "delay" { Key { shape: DELAYS, ..key } } else { key };
+    let between = Key::new(
+        "between",
+        Shape::Table(between),
+        "{ delay = \"40ms\" }",
+        "What is different for messages from one datacenter to another.",
+    );
+    live_network().into_iter().map(with_legs).chain([between.see("datacenters")]).collect()
+}
+
+fn between() -> Vec<Key> {
+    vec![Key::new("delay", DELAY, "\"40ms\"", "How long they take, of whatever kind they are.")]
+}
+
+/// The keys of `network` in a step.
+#[must_use]
+pub fn live_network() -> Vec<Key> {
+    vec![
+        Key::new("delay", DELAY, "\"20ms\"", "How long a message takes.").or("\"1ms\""),
+        Key::new("loss", RATIO, "\"1%\"", "The share of messages that are lost.").or("\"0\""),
+        Key::new(
+            "duplicate",
+            RATIO,
+            "\"1%\"",
+            "The share of messages that arrive twice. A copy takes its own time and may be lost on its own.",
+        )
+        .or("\"0\""),
+    ]
+}
+
+/// The kinds of messages that may have delays of their own.
+#[must_use]
+pub fn legs() -> Vec<Key> {
+    ["write", "ack", "read", "reply", "other"]
+        .map(|leg| Key::new(leg, DELAY, "\"1ms\"", "The delay of these messages.").or("\"1ms\""))
+        .to_vec()
+}
+
+/// The keys of a step: its time, its narration and its action.
+#[must_use]
+pub fn step() -> Vec<Key> {
+    [
+        time(),
+        vec![Key::new(
+            "say",
+            Shape::Text,
+            "\"Alice puts milk.\"",
+            "The narration, once the step has happened.",
+        )],
+        actions(),
+    ]
+    .concat()
+}
+
+/// The time of a step or a stop.
+#[must_use]
+pub fn time() -> Vec<Key> {
+    vec![
+        Key::new("at", TIME, "\"10ms\"", "The time, from the beginning of the run."),
+        Key::new("after", OP, "\"w1\"", "The operation that must have ended, whatever its outcome."),
+        Key::new("plus", TIME, "\"5ms\"", "How long after that, or after the step before it has played out.")
+            .or("at once; 1 ms for a step without a time"),
+    ]
+}
+
+/// The keys of an expectation.
+#[must_use]
+pub fn expectation() -> Vec<Key> {
+    [vec![Key::new("at", TIME, "\"10ms\"", "When it must be true.").or("at the end")], expected()].concat()
+}
+
+/// The keys of an expectation without a time.
+#[must_use]
+pub fn expected() -> Vec<Key> {
+    const OUTCOME: Shape = Shape::Words(|| OpOutcome::ALL.map(OpOutcome::name).to_vec());
+    const CLAIM: Shape = Shape::Words(|| Claim::ALL.map(Claim::name).to_vec());
+    const VERDICT: Shape = Shape::Words(|| Verdict::ALL.map(Verdict::name).to_vec());
+    const HINTED: Shape = Shape::List(&Shape::Table(hinted));
+    vec![
+        Key::new("op", OP, "\"r1\"", "The operation it is about."),
+        Key::new("outcome", OUTCOME, "\"ok\"", "How the operation ended."),
+        Key::new(
+            "values",
+            VALUES,
+            "[\"milk\"]",
+            "What the get returned, or what the node stores; empty for nothing.",
+        ),
+        Key::new("replies", NODES, "[\"A\", \"B\"]", "The nodes whose answers counted."),
+        Key::new(
+            "hinted",
+            HINTED,
+            "[{ holder = \"D\", owner = \"B\" }]",
+            "Which nodes keep the write for which others.",
+        ),
+        Key::new("claim", CLAIM, "\"linearizable\"", "The property to check."),
+        Key::new("verdict", VERDICT, "\"holds\"", "The expected verdict on the property."),
+        Key::new("key", CONTENT, "\"cart\"", "The key it is about."),
+        Key::new("node", NODE, "\"A\"", "The node that stores the key."),
+        Key::new(
+            "hints",
+            Shape::Number(0, u32::MAX as u64),
+            "0",
+            "How many hints are held on all disks together.",
+        ),
+    ]
+}
+
+/// The keys of a hint that is expected.
+#[must_use]
+pub fn hinted() -> Vec<Key> {
+    vec![
+        Key::new("holder", NODE, "\"D\"", "The node that keeps it."),
+        Key::new("owner", NODE, "\"B\"", "The replica that it is for."),
+    ]
+}
+
+/// The keys of `[lesson]`.
+#[must_use]
+pub fn lesson() -> Vec<Key> {
+    const KNOBS: Shape = Shape::List(&Shape::Words(|| Knob::all().map(Knob::name).collect()));
+    vec![
+        Key::new(
+            "number",
+            Shape::Number(1, Lesson::MAX_NUMBER as u64),
+            "4",
+            "Its place in a course; by default 1. Ringside does not show it.",
+        ),
+        Key::new(
+            "takeaways",
+            Shape::List(&Shape::Text),
+            "[\"Quorums overlap if R + W > N.\"]",
+            "1 to 5 sentences to remember, shown at the last stop.",
+        ),
+        Key::new("tune", KNOBS, "[\"r\"]", "What the reader may change at the last stop."),
+        Key::new("stop", Shape::List(&Shape::Table(stop)), "[]", "Where playing pauses."),
+    ]
+}
+
+/// The keys of `[challenge]`.
+#[must_use]
+pub fn challenge() -> Vec<Key> {
+    const TUNE: Shape = Shape::List(&Shape::Words(|| Tunable::ALL.map(Tunable::name).to_vec()));
+    vec![
+        Key::new("tune", TUNE, "[\"r\", \"w\"]", "The settings that the reader may change."),
+        Key::new(
+            "solution",
+            Shape::Text,
+            "\"r=2 w=2\"",
+            "Changes that meet every need, as for `versus`; or `\"none\"`.",
+        ),
+        Key::new("because", Shape::Text, "\"The quorums overlap.\"", "Why that works, and what it costs."),
+        Key::new("need", Shape::List(&Shape::Table(need)), "[]", "The requirements, 1 to 12."),
+    ]
+}
+
+/// The keys of a challenge's need.
+#[must_use]
+pub fn need() -> Vec<Key> {
+    const OPS: Shape = Shape::Any(&[OP, Shape::List(&OP)]);
+    let text =
+        Key::new("text", Shape::Text, "\"No get is stale\"", "What the reader sees, at most 200 bytes.");
+    let widened = |key: Key| if key.name == "op" { Key { shape: OPS, ..key } } else { key };
+    [text].into_iter().chain(expectation().into_iter().map(widened)).collect()
+}
+
+/// The names of the views that a stop can ask for.
+pub(crate) const VIEWS: [&str; 11] = [
+    "ring",
+    "cluster",
+    "quorum",
+    "spacetime",
+    "versions",
+    "merkle",
+    "gossip",
+    "rebalancing",
+    "members",
+    "charts",
+    "overlap",
+];
+
+/// The keys of a stop.
+#[must_use]
+pub fn stop() -> Vec<Key> {
+    let text = |name, example, about| Key::new(name, Shape::Text, example, about);
+    let stop = vec![
+        text("name", "\"Bob asks\"", "The marker on the timeline; by default such as \"Question 1\"."),
+        text("say", "\"Bob asks too soon.\"", "One or two sentences; optional."),
+        Key::new(
+            "view",
+            Shape::Words(|| VIEWS.to_vec()),
+            "\"quorum\"",
+            "The view; by default that of the story.",
+        ),
+        text("versus", "\"r=2 w=2\"", "Shows the steps so far beside the same steps under these settings."),
+        text("question", "\"What will Bob get?\"", "Something to predict."),
+        Key::new("choices", VALUES, "[\"milk\", \"oat milk\"]", "The possible answers, 2 to 5."),
+        Key::new(
+            "answer",
+            Shape::Number(1, Lesson::MAX_CHOICES as u64),
+            "1",
+            "Which of them is right, from 1.",
+        ),
+        text("because", "\"His replica has it.\"", "Why that one is right."),
+        text("act", "\"Let the reply through.\"", "What the visitor is asked to do."),
+        Key::new(
+            "do",
+            Shape::List(&Shape::Table(deed)),
+            "[{ get = { key = \"cart\" } }]",
+            "The actions that do it.",
+        ),
+        Key::new("select", NODES, "[\"cart#1\"]", "In the place of `do`: nodes to select."),
+        Key::new(
+            "vnodes",
+            Shape::Number(1, Setup::MAX_VNODES as u64),
+            "64",
+            "In the place of `do`: another number of virtual nodes, which starts the run again.",
+        ),
+        Key::new("done", Shape::Table(expected), "{ hints = 0 }", "What must be true once it is done."),
+        text("then", "\"The hint is gone.\"", "What was seen, shown once it is done."),
+    ];
+    [time(), stop].concat()
+}
+
+/// The keys of an action in `do`.
+#[must_use]
+pub fn deed() -> Vec<Key> {
+    let plus = Key::new("plus", TIME, "\"5ms\"", "How long after the one before.").or("at once");
+    let actions = actions().into_iter().filter(|action| action.name != "note");
+    [plus].into_iter().chain(actions).collect()
+}

@@ -1,0 +1,125 @@
+//! `[cluster]`, and the `set` of a step.
+
+use super::extras;
+use crate::model::scenario::ScenarioFile;
+use crate::model::setup::Setup;
+use crate::model::vocabulary::{ConfigChange, SETTINGS, Words};
+use crate::support::names::node_name;
+use crate::support::spelling::write::{Fields, key, list, quoted, span};
+use ringside_core::ring::Placement;
+use ringside_core::{Config, Coordination, HintHolder, ReadFanout};
+
+impl Setup {
+    /// Every key of `[cluster]` with its value, as a scenario file writes it, defaults included.
+    #[must_use]
+    pub fn settings(&self) -> Vec<(String, String)> {
+        ScenarioFile::default().cluster(self.clone()).settings()
+    }
+}
+
+impl ScenarioFile {
+    /// As [`Setup::settings`], with `merkle`, `read_fanout`, `coordinator`, `hint_holder` and the `vnodes` of single nodes if they
+    /// differ from the defaults of format 1.
+    #[must_use]
+    pub fn settings(&self) -> Vec<(String, String)> {
+        write(self, Fields::whole()).into_list()
+    }
+}
+
+/// The settings that differ from the defaults.
+pub(super) fn fields(file: &ScenarioFile) -> Fields {
+    write(file, Fields::default())
+}
+
+fn write(file: &ScenarioFile, mut fields: Fields) -> Fields {
+    let (setup, options) = (file.setup(), file.ring_options());
+    let Setup {
+        seed: _,
+        names,
+        joiners,
+        placement,
+        vnodes,
+        zones,
+        centres,
+        config,
+        network: _,
+        between: _,
+        sync,
+    } = setup;
+    let usual = Setup::default();
+    // Nodes that join later are named in the steps in which they join.
+    let names = &names[..names.len().saturating_sub(*joiners as usize)];
+    // Without `nodes`, placed tokens would name the members.
+    fields.add_unless(*names == usual.names && options.tokens().next().is_none(), "nodes", || nodes(names));
+    match extras::vnodes(file) {
+        Some(counts) => fields.add("vnodes", counts),
+        None => fields.add_unless(*vnodes == usual.vnodes, "vnodes", || vnodes.to_string()),
+    }
+    fields.add_some("salt", options.salt(), |salt| salt.to_string());
+    fields.add_some("merkle", extras::merkle(options), |shape| shape);
+    fields.add_unless(*placement == usual.placement, "partitioning", || match placement {
+        Placement::Random => quoted("tokens"),
+        Placement::Even => quoted("even"),
+        Placement::Partitions(partitions) => format!("{{ partitions = {partitions} }}"),
+    });
+    fields.add_unless(zones.is_empty(), "zones", || {
+        let mut table = Fields::default();
+        zones.iter().for_each(|(node, zone)| table.add(&key(setup.name(*node)), quoted(zone)));
+        table.inline()
+    });
+    // Datacenters are omitted if there are none, even where defaults are included.
+    if !centres.is_empty() {
+        let mut table = Fields::default();
+        for centre in centres {
+            table.add(&key(&centre.name), list(centre.nodes.iter().map(|node| quoted(setup.name(*node)))));
+        }
+        fields.add("centres", table.inline());
+    }
+    fields.add_unless(config.versions == usual.config.versions, "versions", || {
+        quoted(config.versions.word().name)
+    });
+    fields.add_unless(config.counters == usual.config.counters, "counters", || {
+        quoted(config.counters.word().name)
+    });
+    settings(setup, &mut fields);
+    if options.read_fanout() != ReadFanout::All {
+        fields.add("read_fanout", quoted(options.read_fanout().word().name));
+    }
+    if options.coordinator() != Coordination::Replica {
+        // In a file, the version of the format says it.
+        fields.add_unless(true, "coordinator", || quoted(options.coordinator().word().name));
+    }
+    if options.hint_holder() != HintHolder::Fallback {
+        fields.add("hint_holder", quoted(options.hint_holder().word().name));
+    }
+    fields.add_unless(*sync == usual.sync, "sync", || sync.map_or_else(|| quoted("every-write"), span));
+    fields
+}
+
+fn nodes(names: &[String]) -> String {
+    if names.iter().zip(0..).all(|(name, at)| *name == node_name(at)) {
+        return names.len().to_string();
+    }
+    list(names.iter().map(|name| quoted(name)))
+}
+
+/// The settings that a step may change.
+fn settings(Setup { centres, config, .. }: &Setup, fields: &mut Fields) {
+    let usual = Config::default();
+    // N, R and W are checked against each other, so they are written together.
+    let same = (config.n, config.r, config.w) == (usual.n, usual.r, usual.w)
+        && (config.read_level, config.write_level) == (None, None)
+        && centres.is_empty();
+    let (now, usual) = (ConfigChange::to(config), ConfigChange::to(&usual));
+    for setting in SETTINGS {
+        let (name, mut value) = (setting.key.name, setting.written(&now).unwrap_or_default());
+        if name == "n" && !centres.is_empty() {
+            let mut table = Fields::default();
+            centres.iter().for_each(|centre| table.add(&key(&centre.name), centre.copies.to_string()));
+            value = table.inline();
+        }
+        let is_usual =
+            if let "n" | "r" | "w" = name { same } else { setting.written(&usual).as_ref() == Some(&value) };
+        fields.add_unless(is_usual, name, || value);
+    }
+}

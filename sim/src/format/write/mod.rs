@@ -1,0 +1,185 @@
+//! Writes scenarios as files, which [`ScenarioFile::parse`] reads back as the same scenarios. Default values are left out.
+//!
+//! Every type is destructured field by field and variant by variant, so the compiler points here when the format grows.
+
+mod act;
+mod challenge;
+mod cluster;
+mod extras;
+mod lesson;
+mod look;
+
+use super::edition::Edition;
+use super::nodes::Nodes;
+use crate::model::act::Act;
+use crate::model::references::Hinted;
+use crate::model::scenario::{Expectation, Expected, Scenario, ScenarioFile, Step, When};
+use crate::model::setup::{Network, Setup};
+use crate::support::spelling::write::{self, Fields, list, quoted, ratio, span, text, time};
+use ringside_core::{NodeId, Span};
+
+impl Scenario {
+    /// The scenario as a file that [`Scenario::parse`] reads back as the same scenario. Places on a key's walk, such as
+    /// `cart#1`, have become names.
+    ///
+    /// ```
+    /// use ringside_sim::Scenario;
+    /// let file = "ringside = 1\n\n[[step]]\nat = \"1ms\"\nget = { key = \"cart\" }\n";
+    /// assert_eq!(Scenario::parse(file).unwrap().to_toml(), file);
+    /// ```
+    #[must_use]
+    pub fn to_toml(&self) -> String {
+        ScenarioFile::from(self.clone()).to_toml()
+    }
+}
+
+impl ScenarioFile {
+    /// The text that [`ScenarioFile::parse`] reads back as the same file.
+    #[must_use]
+    pub fn to_toml(&self) -> String {
+        let Scenario { title, about, setup, until, steps, expectations, lesson } = self.scenario();
+        let mut out = format!("ringside = {}\n", Edition::for_writing(self.ring_options()) as u8);
+        let mut head = Fields::default();
+        head.add_unless(title.is_empty(), "title", || quoted(title));
+        head.add_unless(about.is_empty(), "about", || text(about));
+        head.add_unless(self.look().lang.is_empty(), "lang", || quoted(&self.look().lang));
+        head.add_unless(setup.seed == 0, "seed", || setup.seed.to_string());
+        head.add_some("until", *until, span);
+        head.add_some("data", extras::data(self), |data| data);
+        head.add_unless(self.filler() == 0, "filler", || self.filler().to_string());
+        out.push_str(&head.lines());
+        section(&mut out, "[cluster]", &cluster::fields(self));
+        section(&mut out, "[ring]", &extras::ring(self));
+        section(&mut out, "[network]", &network(setup));
+        let mut writer = Writer { setup, nodes: Nodes::new(setup, self.ring_options()), next_op: Some(1) };
+        for step in steps {
+            section(&mut out, "[[step]]", &writer.step(step));
+        }
+        for expectation in expectations {
+            section(&mut out, "[[expect]]", &writer.expectation(expectation));
+        }
+        if let Some(lesson) = lesson {
+            lesson::write(&mut out, &mut writer, lesson, self);
+        }
+        if let Some(challenge) = self.challenge() {
+            challenge::write(&mut out, &writer, challenge);
+        }
+        look::write(&mut out, self);
+        out
+    }
+}
+
+/// Names nodes, and knows which operations need no name in the file.
+struct Writer<'s> {
+    setup: &'s Setup,
+    nodes: Nodes<'s>,
+    /// The number in the next generated name, such as `op1`. `None` where every operation is written with its name.
+    next_op: Option<u32>,
+}
+
+impl Writer<'_> {
+    fn step(&mut self, Step { when, act, say }: &Step) -> Fields {
+        let mut fields = moment(when);
+        let (name, value) = self.act(act);
+        fields.add(name, value);
+        fields.add_some("say", say.as_deref(), text);
+        fields
+    }
+
+    fn expectation(&self, Expectation { at, what }: &Expectation) -> Fields {
+        let mut fields = self.expected(what);
+        fields.add_some("at", *at, time);
+        fields
+    }
+
+    fn expected(&self, what: &Expected) -> Fields {
+        let mut fields = Fields::default();
+        match what {
+            Expected::Operation { id, outcome, values, replies, hinted } => {
+                fields.add("op", quoted(id));
+                fields.add_some("outcome", *outcome, |outcome| quoted(outcome.name()));
+                fields.add_some("values", values.as_deref(), texts);
+                fields.add_some("replies", replies.as_deref(), |nodes| self.names(nodes));
+                fields.add_some("hinted", hinted.as_deref(), |hints| {
+                    list(hints.iter().map(|Hinted { holder, owner }| {
+                        format!("{{ holder = {}, owner = {} }}", self.name(*holder), self.name(*owner))
+                    }))
+                });
+            }
+            Expected::Claim { claim, verdict } => {
+                fields.add("claim", quoted(claim.name()));
+                fields.add("verdict", quoted(verdict.name()));
+            }
+            Expected::Stored { key, node, values } => {
+                fields.add("key", quoted(key.as_str()));
+                fields.add("node", self.name(*node));
+                fields.add("values", texts(values));
+            }
+            Expected::Hints(held) => fields.add("hints", held.to_string()),
+        }
+        fields
+    }
+
+    fn name(&self, node: NodeId) -> String {
+        quoted(self.setup.name(node))
+    }
+
+    fn names(&self, nodes: &[NodeId]) -> String {
+        list(nodes.iter().map(|node| self.name(*node)))
+    }
+
+    /// Whether an operation without an `id` would get this name here. If so, the file leaves the `id` out.
+    fn is_next_name(&mut self, id: &str) -> bool {
+        let Some(number) = self.next_op.filter(|number| id == format!("op{number}")) else { return false };
+        self.next_op = Some(number + 1);
+        true
+    }
+
+    fn act(&mut self, act: &Act) -> (&'static str, String) {
+        act::act(self, act)
+    }
+}
+
+fn moment(when: &When) -> Fields {
+    let mut fields = Fields::default();
+    match when {
+        When::At(at) => fields.add("at", time(*at)),
+        When::After { plus, .. } if when.awaited().is_none() => {
+            fields.add_unless(*plus == When::PAUSE, "plus", || span(*plus));
+        }
+        When::After { op, plus } => {
+            fields.add("after", quoted(op));
+            fields.add_unless(*plus == Span::ZERO, "plus", || span(*plus));
+        }
+    }
+    fields
+}
+
+fn texts(values: &[String]) -> String {
+    list(values.iter().map(|value| quoted(value)))
+}
+
+fn network(Setup { network, between, .. }: &Setup) -> Fields {
+    let Network { delay, loss, duplicate } = network;
+    let Network { delay: usual_delay, loss: usual_loss, duplicate: usual_duplicate } = Network::default();
+    let mut fields = Fields::default();
+    fields.add_unless(*delay == usual_delay, "delay", || write::delays(delay));
+    fields.add_unless(*loss == usual_loss, "loss", || ratio(*loss));
+    fields.add_unless(*duplicate == usual_duplicate, "duplicate", || ratio(*duplicate));
+    fields
+        .add_some("between", between.as_ref(), |between| format!("{{ delay = {} }}", write::delay(between)));
+    fields
+}
+
+/// Writes a table, unless it is empty.
+fn section(out: &mut String, header: &str, fields: &Fields) {
+    if !fields.is_empty() {
+        out.push('\n');
+        out.push_str(header);
+        out.push('\n');
+        out.push_str(&fields.lines());
+    }
+}
+
+#[cfg(test)]
+mod tests;

@@ -1,0 +1,214 @@
+//! The trace: the history of every event, message and operation of a run.
+//!
+//! Every fact is recorded with the number of the event that established it, and holds at all positions from there on. So one
+//! trace serves every position of the run.
+
+mod hint;
+mod message;
+mod op;
+mod until;
+mod write;
+
+pub use crate::model::references::{Hinted, MessageId, OpOutcome};
+pub use hint::{HintFact, HintRecord};
+pub use message::{Fate, Loss, MessageRecord, Travel};
+pub use op::{Op, OpEnd, OpKind};
+
+use crate::history::causality::WriteId;
+use crate::model::act::{Act, Operation};
+use crate::model::setup::Setup;
+use ringside_core::node::message::Unserved;
+use ringside_core::node::outbox::Answer;
+use ringside_core::{Dot, Envelope, Level, Message, NodeId, Note, RequestId, Time, Version, Wake};
+use std::collections::BTreeMap;
+
+/// One event. The position that it leads to is its index in [`Trace::events`] plus one.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub struct Event {
+    /// The simulated time.
+    pub at: Time,
+    /// What happened.
+    pub what: What,
+    /// The notes of the nodes involved, in order.
+    pub notes: Vec<Note>,
+    /// The messages that were sent in it.
+    pub sent: Vec<MessageId>,
+    /// Answers that reached clients in it.
+    pub answers: Vec<(RequestId, Answer)>,
+}
+
+/// The kinds of event.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub enum What {
+    /// An action: a step of the scenario, or a manual one.
+    Act {
+        /// The index of the step, from 0; `None` for a manual action.
+        step: Option<u32>,
+        /// The action.
+        act: Act,
+        /// The request that an operation became.
+        request: Option<RequestId>,
+    },
+    /// A client of a workload sends this request.
+    Asked(Operation, RequestId),
+    /// A node processed a message: on arrival or, if the node was paused then, after it was resumed.
+    Delivered(MessageId),
+    /// A message arrived at a node that is paused, and waits there.
+    Waits(MessageId),
+    /// A resumed node processes a request that arrived while it was paused.
+    Took(NodeId, RequestId),
+    /// A message in flight was lost.
+    Lost(MessageId, Loss),
+    /// A node's timer fired.
+    Woke(NodeId, Wake),
+    /// A client stopped waiting, after twice the coordinator's timeout.
+    GaveUp(RequestId),
+}
+
+/// A node's answer that it does not serve a key, because its ring differs from that of the node that asked.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Decline {
+    pub(crate) from: NodeId,
+    pub(crate) to: NodeId,
+    /// The epoch of the node that declined.
+    pub(crate) epoch: u32,
+    /// Whether it declined a read or a probe, rather than a write.
+    pub(crate) read: bool,
+    pub(crate) why: Unserved,
+    /// The position at which the answer arrived.
+    pub(crate) position: u64,
+}
+
+/// A run so far.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Trace {
+    /// What happened, in order.
+    pub events: Vec<Event>,
+    /// Every message, in the order of sending.
+    pub messages: Vec<MessageRecord>,
+    /// Every operation, in the order of invocation. Those that [preload data](Op::is_preloaded) come first.
+    pub ops: Vec<Op>,
+    /// The identifiers of writes that were made a second time for one request, because the message to its coordinator was
+    /// duplicated.
+    pub again: BTreeMap<(RequestId, Dot), WriteId>,
+    /// The life cycle of all hints, in order.
+    pub hints: Vec<HintRecord>,
+    /// The node that made each note of an action, since an action may affect several nodes. Keyed by the position after the
+    /// action.
+    pub acted: BTreeMap<u64, Vec<NodeId>>,
+    /// The messages that were lost, in the order in which they were lost.
+    pub lost: Vec<MessageId>,
+    /// The position after each action, in order.
+    pub acts: Vec<u64>,
+}
+
+impl Trace {
+    /// The message of that number.
+    ///
+    /// # Panics
+    /// When the number is of another trace.
+    #[must_use]
+    pub fn message(&self, id: MessageId) -> &MessageRecord {
+        &self.messages[id.0 as usize]
+    }
+
+    /// The operation that became this request.
+    #[must_use]
+    pub fn op(&self, request: RequestId) -> Option<&Op> {
+        usize::try_from(request.0).ok().and_then(|at| self.ops.get(at))
+    }
+
+    /// The operations that clients made: all but those that preload data.
+    #[must_use]
+    pub fn requests(&self) -> &[Op] {
+        &self.ops[self.ops.partition_point(Op::is_preloaded)..]
+    }
+
+    /// The preloaded writes, each once for every replica that has it.
+    pub(crate) fn preloaded_copies(&self) -> impl Iterator<Item = (&Op, NodeId)> {
+        let ops = self.ops.iter().take_while(|op| op.is_preloaded());
+        ops.flat_map(|op| op.end.iter().flat_map(|end| &end.replies).map(move |node| (op, *node)))
+    }
+
+    /// The operation of that name.
+    #[must_use]
+    pub fn op_named(&self, id: &str) -> Option<&Op> {
+        self.requests().iter().find(|op| op.id == id)
+    }
+
+    /// The level of an operation: its own, or that of the settings when it was sent.
+    #[must_use]
+    pub fn level(&self, setup: &Setup, op: &Op) -> Level {
+        op.level.unwrap_or_else(|| {
+            let mut config = setup.config.clone();
+            for (_, event) in self.acts().take_while(|(position, _)| *position <= op.start_at) {
+                if let What::Act { act: Act::Set(change), .. } = &event.what {
+                    config = change.apply(&config);
+                }
+            }
+            if op.kind.is_write() { config.writes() } else { config.reads() }
+        })
+    }
+
+    /// The identifier of the write that created a version.
+    #[must_use]
+    pub fn write_of(&self, version: &Version) -> Option<WriteId> {
+        let op = self.op(version.request)?;
+        match op.dot {
+            Some((dot, _)) if dot == version.dot => op.write,
+            Some(_) | None => self.again.get(&(version.request, version.dot)).copied(),
+        }
+    }
+
+    /// The actions in order, each as the position after it and its event.
+    pub fn acts(&self) -> impl Iterator<Item = (u64, &Event)> {
+        let event = |position: &u64| {
+            let at = usize::try_from(position.checked_sub(1)?).ok()?;
+            self.events.get(at).map(|event| (*position, event))
+        };
+        self.acts.iter().filter_map(event)
+    }
+
+    /// The event after which the run is at `position`, counting from 1. `None` for position 0 and beyond the trace.
+    #[must_use]
+    pub fn event(&self, position: u64) -> Option<&Event> {
+        self.events.get(usize::try_from(position.checked_sub(1)?).ok()?)
+    }
+
+    /// The preference list that the coordinator of a request used at a position, or was going to use. It changes if a new owner
+    /// takes the place of one that has declined.
+    #[must_use]
+    pub fn preference(&self, op: &Op, position: u64) -> Option<&[NodeId]> {
+        let listed = |position| {
+            self.event(position)?.notes.iter().rev().find_map(|note| {
+                let Note::Coordinates { request, preference, .. } = note else { return None };
+                (*request == op.request).then_some(preference.as_slice())
+            })
+        };
+        let (_, began) = op.coordinator?;
+        let first_decline = self.declines(op).map(|decline| decline.position).min();
+        let answered = op.end.as_ref().map_or(position, |end| end.position.min(position));
+        let changed = first_decline.and_then(|since| (since.max(began)..=answered).rev().find_map(listed));
+        changed.or_else(|| listed(began))
+    }
+
+    /// The `NotServed` answers to a request that have arrived, in the order of sending.
+    pub(crate) fn declines<'a>(&'a self, op: &'a Op) -> impl Iterator<Item = Decline> + 'a {
+        op.sent.iter().filter_map(|id| {
+            let record = self.message(*id);
+            let Envelope { from, to, epoch, message: Message::NotServed { read, why, .. } } = record.envelope
+            else {
+                return None;
+            };
+            let position = record.fate.filter(|fate| fate.lost.is_none())?.position;
+            Some(Decline { from, to, epoch, read, why, position })
+        })
+    }
+
+    /// The time of the event that leads to `position`; the start of the run for position 0.
+    #[must_use]
+    pub fn time_of(&self, position: u64) -> Time {
+        let before = usize::try_from(position).ok().and_then(|position| position.checked_sub(1));
+        before.and_then(|at| self.events.get(at)).map_or(Time::ZERO, |event| event.at)
+    }
+}

@@ -1,0 +1,263 @@
+//! Short labels for long node names, such as IP addresses and host names.
+
+use super::setup::Setup;
+use ringside_core::NodeId;
+use ringside_core::order::inserted;
+use std::cmp::Reverse;
+use std::collections::BTreeSet;
+
+/// Names up to this many characters are their own labels, and longer ones are cut to it where that leaves them distinct.
+const SHORT: usize = 7;
+/// The length of the shortest beginning of a name that may serve as its label: `fra` for `frankfurt`.
+const FEWEST_LETTERS: usize = 3;
+const SEPARATORS: [char; 6] = ['.', ':', '-', '_', '/', ' '];
+
+/// A distinct label for each node of a cluster: the part of its name that distinguishes it from the others. A label is never a bare
+/// number, unless that is the name.
+#[derive(Clone, Debug)]
+pub struct Labels {
+    labels: Vec<String>,
+    /// Empty if two characters cannot tell the nodes apart.
+    initials: Vec<String>,
+    longest_name: usize,
+    longest_label: usize,
+}
+
+impl Labels {
+    pub(crate) fn of(names: &[String]) -> Self {
+        let is_long = |name: &str| name.chars().count() > SHORT;
+        let long: Vec<&str> = names.iter().map(String::as_str).filter(|name| is_long(name)).collect();
+        let accept = |shortened: Vec<String>, limit: usize| {
+            let mut shortened = shortened.into_iter();
+            let label = |name: &String| {
+                if is_long(name) {
+                    Some(unlike_a_number(shortened.next()?, name))
+                } else {
+                    Some(name.clone())
+                }
+            };
+            let labels: Vec<String> = names.iter().map(label).collect::<Option<_>>()?;
+            let is_whole = |(label, name): (&String, &String)| label == name || !label.contains('…');
+            let fit = labels.iter().all(|label| (1..=limit).contains(&label.chars().count()))
+                && labels.iter().zip(names).all(is_whole);
+            (fit && distinct(labels.iter()) == labels.len()).then_some(labels)
+        };
+        let beginnings =
+            |letters: usize| long.iter().map(|name| name.chars().take(letters).collect()).collect();
+        let labels = (1..=4)
+            .find_map(|parts| accept(long.iter().map(|name| ending(name, parts).to_owned()).collect(), SHORT))
+            .or_else(|| accept(differing_parts(&long, words), SHORT))
+            .or_else(|| (FEWEST_LETTERS..SHORT).find_map(|letters| accept(beginnings(letters), SHORT)))
+            .or_else(|| {
+                // A name that is too short for the differing columns would be left with `…` in their place.
+                let parts = differing_parts(&long, letters_and_numbers);
+                let lacks_a_part = parts.iter().any(|label| label.contains('…'));
+                let abbreviations = long.iter().copied().map(abbreviation).collect();
+                if lacks_a_part { accept(abbreviations, SHORT) } else { accept(parts, usize::MAX) }
+            })
+            .unwrap_or_else(|| names.to_vec());
+        let longest = |texts: &[String]| texts.iter().map(|text| text.chars().count()).max().unwrap_or(0);
+        Self {
+            longest_name: longest(names),
+            longest_label: longest(&labels),
+            initials: initials(&labels),
+            labels,
+        }
+    }
+
+    /// The label of a node; empty if there is no such node.
+    #[must_use]
+    pub fn get(&self, node: NodeId) -> &str {
+        let unknown = if node == Setup::FILLER { Setup::FILLER_NAME } else { "" };
+        self.labels.get(node.index()).map_or(unknown, String::as_str)
+    }
+
+    /// At most two characters that tell a node from the others, such as `c3` for `cass-3`.
+    #[must_use]
+    pub fn initials(&self, node: NodeId) -> Option<&str> {
+        self.initials.get(node.index()).map(String::as_str)
+    }
+
+    /// The length of the longest full name, in characters.
+    #[must_use]
+    pub const fn longest_name(&self) -> usize {
+        self.longest_name
+    }
+
+    /// The length of the longest label, in characters.
+    #[must_use]
+    pub const fn longest_label(&self) -> usize {
+        self.longest_label
+    }
+}
+
+/// Puts a character before a label that would read as a number: the first letter of the name, or the dot of an IP address. In a
+/// picture, such a label would stand beside counters and the numbers of replicas.
+fn unlike_a_number(label: String, name: &str) -> String {
+    let is_number = label.starts_with(|letter: char| letter.is_ascii_digit())
+        && label.chars().all(|letter| letter.is_ascii_digit() || letter == '.');
+    if !is_number || label == name {
+        return label;
+    }
+    let other = if name.contains('.') { '.' } else { '#' };
+    format!("{}{label}", name.chars().next().filter(|first| first.is_alphabetic()).unwrap_or(other))
+}
+
+/// The first character of each label with its last if that is a number or a part of its own, else its first two or last two.
+/// Initials never cut a number, since `13` for `123` would read as another node.
+fn initials(labels: &[String]) -> Vec<String> {
+    let letters: Vec<Vec<char>> =
+        labels.iter().map(|label| label.trim_matches(SEPARATORS).chars().collect()).collect();
+    type Choice = fn(&[char]) -> Vec<char>;
+    let choices: [Choice; 3] = [
+        |label| match label {
+            [first, .., before, last] if last.is_ascii_digit() || SEPARATORS.contains(before) => {
+                vec![*first, *last]
+            }
+            _ => label.iter().take(2).copied().collect(),
+        },
+        |label| label.iter().take(2).copied().collect(),
+        |label| match label {
+            [.., before, last] if SEPARATORS.contains(before) => vec![*last],
+            _ => label[label.len().saturating_sub(2)..].to_vec(),
+        },
+    ];
+    let of_all = |choice: Choice| letters.iter().map(|label| String::from_iter(choice(label))).collect();
+    let are_clear = |all: &Vec<String>| {
+        distinct(all.iter()) == all.len()
+            && all.iter().zip(labels).all(|(initials, label)| keeps_numbers(initials, label))
+    };
+    choices.into_iter().map(of_all).find(are_clear).unwrap_or_default()
+}
+
+/// Whether each number in a short form is a whole number of the full text, leading zeros aside.
+fn keeps_numbers(short: &str, full: &str) -> bool {
+    numbers(short).all(|number| numbers(full).any(|whole| whole == number))
+}
+
+fn numbers(text: &str) -> impl Iterator<Item = &str> {
+    let runs = text.split(|letter: char| !letter.is_ascii_digit()).filter(|digits| !digits.is_empty());
+    runs.map(|digits| digits.trim_start_matches('0'))
+}
+
+/// The parts of a name, each with the separator that ends it.
+fn words(name: &str) -> Vec<&str> {
+    name.split_inclusive(SEPARATORS).collect()
+}
+
+/// The characters of a name, with each run of digits as one part.
+fn letters_and_numbers(mut name: &str) -> Vec<&str> {
+    let mut parts = Vec::new();
+    while let Some(first) = name.chars().next() {
+        let digits = name.bytes().take_while(u8::is_ascii_digit).count();
+        let (part, rest) = name.split_at(digits.max(first.len_utf8()));
+        parts.push(part);
+        name = rest;
+    }
+    parts
+}
+
+fn distinct<T: Ord>(items: impl Iterator<Item = T>) -> usize {
+    inserted::<T, BTreeSet<T>>(items).len()
+}
+
+/// The last parts of a name. A single part of an IP address keeps its separator, as operators write it: `.11`.
+fn ending(name: &str, parts: usize) -> &str {
+    match name.rmatch_indices(SEPARATORS).nth(parts - 1) {
+        Some((at, "." | ":")) if parts == 1 => &name[at..],
+        Some((at, _)) => &name[at + 1..],
+        None => name,
+    }
+}
+
+/// The first letter of each word of a name, and its numbers: `f1` for `frankfurt-1`.
+fn abbreviation(name: &str) -> String {
+    let is_number = |part: &str| part.starts_with(|letter: char| letter.is_ascii_digit());
+    let parts = name.split(SEPARATORS).flat_map(|word| letters_and_numbers(word).into_iter().enumerate());
+    parts.filter(|(at, part)| *at == 0 || is_number(part)).map(|(_, part)| part).collect()
+}
+
+/// Splits the names into columns, and greedily keeps those that distinguish the most names.
+fn differing_parts(names: &[&str], split: fn(&str) -> Vec<&str>) -> Vec<String> {
+    let rows: Vec<Vec<&str>> = names.iter().map(|name| split(name)).collect();
+    let labels = |columns: &BTreeSet<usize>| -> Vec<String> {
+        let joined =
+            |row: &Vec<&str>| columns.iter().map(|at| *row.get(*at).unwrap_or(&"…")).collect::<String>();
+        rows.iter().map(|row| joined(row).trim_end_matches(SEPARATORS).to_owned()).collect()
+    };
+    let width = rows.iter().map(Vec::len).max().unwrap_or(0);
+    let mut kept = BTreeSet::new();
+    for _ in 0..SHORT * 2 {
+        let so_far = labels(&kept);
+        if distinct(so_far.iter()) == rows.len() {
+            break;
+        }
+        let worth = |at: &usize| {
+            let column = || rows.iter().map(|row| row.get(*at));
+            (
+                distinct(so_far.iter().zip(column())),
+                Reverse((column().flatten().map(|part| part.len()).max(), *at)),
+            )
+        };
+        kept.extend((0..width).filter(|at| !kept.contains(at)).max_by_key(worth));
+    }
+    labels(&kept)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn labels_keep_the_part_that_differs() {
+        for (names, labels) in [
+            ("A node-02", "A node-02"),
+            ("192.0.2.11 192.0.2.111 H", ".11 .111 H"),
+            ("192.168.1.101 192.168.1.102 192.168.2.101", ".1.101 .1.102 .2.101"),
+            ("10.1.200.101 10.1.200.102 10.2.200.101", ".1.101 .1.102 .2.101"),
+            ("10.0.0.11:7000 10.0.0.12:7000", "11:7000 12:7000"),
+            ("2001:db8::a1 2001:db8::a2", ":a1 :a2"),
+            ("2001:db8:a:0:0:0:0:1 2001:db8:a:0:0:0:0:2 2001:db8:b:0:0:0:0:1", "a:1 a:2 b:1"),
+            (
+                "db-eu-west-01.example.com db-eu-west-02.example.com db-us-east-01.example.com",
+                "eu-01 eu-02 us-01",
+            ),
+            ("frankfurt singapore", "fra sin"),
+            ("cass-eu-1 cass-eu-2 7", "c1 c2 7"),
+            ("eastcassandra1 eastcassandra2 westcassandra1", "e1 e2 w1"),
+            ("frankfurt-1 frankfurt-2 virginia-1", "f1 f2 v1"),
+            ("cassandra101 cassandra102 cassandra201", "c101 c102 c201"),
+        ] {
+            let names: Vec<String> = names.split(' ').map(str::to_owned).collect();
+            assert_eq!(Labels::of(&names).labels.join(" "), labels);
+        }
+    }
+
+    proptest::proptest! {
+        #[test]
+        fn labels_are_distinct_and_neither_cut_nor_numbers(names in proptest::collection::btree_set("(node-0)?[aé1.:-]{1,12}", 1..12)) {
+            let names: Vec<String> = names.into_iter().collect();
+            let labels = Labels::of(&names).labels;
+            assert_eq!(distinct(labels.iter().filter(|label| !label.is_empty())), names.len());
+            for (label, name) in labels.iter().zip(&names).filter(|(label, name)| label != name) {
+                assert!(!label.contains('…') && label.parse::<u64>().is_err(), "{label} for {name}");
+            }
+        }
+    }
+
+    #[test]
+    fn initials_tell_nodes_apart_or_are_left_out() {
+        let of = |names: &[&str]| {
+            let labels = Labels::of(&names.iter().map(|&name| name.to_owned()).collect::<Vec<_>>());
+            [0, 1].map(|node| labels.initials(NodeId(node)).unwrap_or("none").to_owned())
+        };
+        assert_eq!(of(&["cass-1", "cass-2"]), ["c1", "c2"]);
+        assert_eq!(of(&["oslo", "rome"]), ["os", "ro"]);
+        assert_eq!(of(&["db-11", "db-21"]), ["11", "21"]);
+        assert_eq!(of(&["db-a-x", "db-b-x"]), ["none", "none"]);
+        assert_eq!(of(&["123", "234"]), ["none", "none"]);
+        assert_eq!(of(&["cass-1", "cass-12"]), ["1", "12"]);
+        assert_eq!(of(&["cass-11", "cass-12"]), ["11", "12"]);
+        assert_eq!(of(&["node-01", "node-02"]), ["n1", "n2"]);
+    }
+}

@@ -1,0 +1,155 @@
+//! The one table of built-in labels. Scenario files name a label by its English text, so a released text must not change.
+
+use crate::model::challenge::Tunable;
+use crate::model::tune::{Knob, Tune};
+
+/// The labels of pictures. A word in braces is a placeholder.
+#[rustfmt::skip]
+const LABELS: &[&str] = &[
+    // Requests and answers.
+    "client", "client {n}", "workload", "put", "get", "delete", "put {value}", "get {key}", "delete {key}",
+    "put {key} = {value}", "ok", "ok, returns {value}", "not found", "failed", "timeout", "stale", "older",
+    "missed the tombstone", "misses {value}", "misses the delete",
+    "ok, kept beside {value}", "ok, as a sibling", "ok, but {value} wins", "ok, but discarded", "kept beside", "lost to",
+    // Consistency levels.
+    "one", "quorum", "all", "local-one", "local-quorum", "each-quorum", "any",
+    // What a node holds.
+    "nothing", "deleted", "{n} siblings", "hint", "hint for {node}", "1 hint", "1 more hint", "{n} hints",
+    "older timestamp", "lost the tie", "a vector covers it",
+    // The condition of a node or a link.
+    "up", "down", "paused", "joining", "leaving", "left", "removed", "not joined yet", "new", "cut off", "slow",
+    "clock {offset}", "{share} lost",
+    // A node's part in a request.
+    "coordinator", "fallback", "fallback for {node}", "does not count", "late", "acked late", "repaired",
+    "acked", "stored", "answered", "not asked", "no copy", "{actor} is {node} after a restart",
+    // What a node believes.
+    "no response from {nodes} last time", "avoids {nodes}", "suspects {node}: its heartbeat stopped",
+    "suspects {nodes}: their heartbeats stopped",
+    // Keys on the ring.
+    "hash({key})", "{key} at {position}", "on {nodes}", "maps to {nodes}", "lost", "skipped",
+    "skipped: {name} again", "Ring, from {key}",
+    // Lists and counts.
+    "{first} and {last}", "1 node", "{n} nodes", "1 key", "{n} keys",
+    // Messages.
+    "write", "ack", "read", "reply", "forwarded request", "repair", "repair ack", "gossip message", "hint ack",
+    "comparison", "tombstone query", "tombstone reply", "transfer", "transfer ack", "held",
+    // The Quorum and Overlap views.
+    "worst case", "written: W = {w}", "read: R = {r}", "{client} puts {value}", "{client} deletes {key}",
+    "{client} gets {value}", "{client} reads {key}", "in both", "not yet", "was down", "Alice", "Bob", "milk",
+    "eggs",
+    // The Sequence view.
+    "read repair", "hinted handoff", "hint, no change", "anti-entropy", "hashes", "keys", "fetch", "{n} values",
+    "probe", "forward", "not served", "gossip", "own copy", "stale copy", "discarded: {reason}", "disk wiped",
+    "old snapshot restored", "1 hint expired", "{n} hints expired", "partitioned from {nodes}", "partitioned",
+    "split", "{time} later", "tombstone collected",
+    "join", "leave", "removal", "replacement", "new N",
+    // Settings that change, and their values. "Quorum" and "Read repair" are also controls.
+    "{setting} = {value}", "{n} more settings", "Hinted handoff", "Anti-entropy", "Gossip", "Gossip fan-out",
+    "Failure detector", "Tombstones", "Timeout", "Hint window", "Clock limit", "Pending acks", "Stream from",
+    "on", "off", "none", "strict", "sloppy", "async", "blocking", "keep", "all replicas", "extra", "count",
+    "giver", "every {time}", "for {time}",
+    // The Versions view.
+    "at {nodes}", "a hint at {nodes}", "no node has it", "won, {place}", "back, {place}", "still {place}",
+    "loses, still {place}", "collected", "lost update", "overwritten unseen", "via {node}", "{client}, via {node}",
+    "has seen {clock}", "with {clock}",
+    // The Rebalancing view.
+    "fair share",
+    // The Merkle trees view.
+    "now {hash}", "was {value}", "had none",
+    "Suspicion of {node}", "Suspicion of {node} (phi)", "was {hash}", "missing", "{n} hashes", "key list", "request",
+    // The Gossip and Members views.
+    "{node} is down", "knows", "threshold {phi}", "timeout {time}", "actual",
+    "heartbeat {n}", "phi {phi}", "usual gap {time}", "suspects {node}", "suspects", "{node}’s table",
+    "{first} to {last}; rows: observers, columns: observed",
+    // The Datacenters view.
+    "partition", "owns {share}", "{n} nodes, {down} down", "refused", "{have} of {need} available",
+    "{have} of {need} in {datacenter}", "{delay} apart", "{from} to {to}: {delay}",
+    "{from} to {to}: {delay}, back: {back}", "various delays", "{low} to {high}", "about {mean}", "{least} or more",
+    "{one} or {other}",
+    // The Charts view.
+    "Puts answered within", "Gets answered within",
+    // The headings of a comparison, which are its settings unless they are replaced.
+    "{left}", "{right}",
+    // Callouts that have no room.
+    "callouts not shown: {n}",
+];
+
+/// Labels that no picture has, and that released files may still replace.
+pub(super) const UNUSED: &[&str] = &[
+    "acked the {request}",
+    "stored the {request}",
+    "stored late",
+    "answered the {request}",
+    "answered late",
+    "{node} is up",
+];
+
+/// The labels of a player's controls, by the part of the player that has them.
+#[rustfmt::skip]
+const CONTROLS: [(&str, &[&str]); 7] = [
+    ("transport", &["Play", "Pause", "Step back", "Step forward", "Timeline", "Full screen", "Open in Ringside"]),
+    ("sliders", &["Quorum", "N", "R", "W"]),
+    ("full", &[
+        "Request", "Key", "Value", "bread", "Delete", "Click a node to crash or restart it", "Nodes",
+        "Node {node}, {condition}", "That did not work:",
+    ]),
+    ("buttons", &["Put", "Get", "Crash", "Restart", "Crash {name}", "Restart {name}", "Put as {name}", "Get as {name}"]),
+    ("lesson", &[
+        "Lesson", "This step", "1 step", "{n} steps", "Step {n} of {count}", "Back", "Next", "Skip", "Start again", "Right.",
+        "Not quite. The answer is “{answer}”.", "Your turn:", "Done.", "Do it for me", "Virtual nodes", "Select {name}",
+        "Selected: {nodes}.", "Not quite: select again.", "Press Next to see the result.",
+    ]),
+    ("tune", &["Reset", "Position of {name}", "Cases"]),
+    ("challenge", &[
+        "Challenge", "Requirements", "met", "not met", "Watch", "Your settings", "Sloppy quorum", "Conflicts", "Keep siblings",
+        "Last write wins", "Read repair", "Off", "After the answer", "Before the answer", "It cannot be done", "Show a solution",
+        "All requirements are met.", "Not quite: it can be done.", "Right: it cannot be done.", "There is no solution.",
+        "The author's solution does not work.",
+    ]),
+];
+
+/// The labels of the controls with which a reader changes what `tune` names.
+#[must_use]
+pub fn controls_to_tune(tune: Tune) -> Vec<&'static str> {
+    let of_knob = |knob| -> &[&'static str] {
+        match knob {
+            Knob::Setting(Tunable::N) => &["N"],
+            Knob::Setting(Tunable::R) => &["R"],
+            Knob::Setting(Tunable::W) => &["W"],
+            Knob::Case => &[],
+            Knob::Setting(Tunable::Quorum) => &["Sloppy quorum"],
+            Knob::Setting(Tunable::Versions) => &["Conflicts", "Keep siblings", "Last write wins"],
+            Knob::Setting(Tunable::ReadRepair) => {
+                &["Read repair", "Off", "After the answer", "Before the answer"]
+            }
+            Knob::Vnodes => &["Virtual nodes"],
+            Knob::Tokens if tune.has(Knob::Keys) => &[],
+            Knob::Keys | Knob::Tokens => &["Position of {name}"],
+            Knob::Down => &["Node {node}, {condition}", "Crash {name}", "Restart {name}"],
+        }
+    };
+    let cases = tune.has(Knob::Case).then_some("Cases");
+    tune.knobs()
+        .flat_map(of_knob)
+        .copied()
+        .chain(cases)
+        .chain((!tune.is_empty()).then_some("Reset"))
+        .collect()
+}
+
+/// The labels of a player with these `controls`. One with datacenters also has buttons in its picture.
+#[must_use]
+pub fn controls(controls: &str, has_datacenters: bool) -> Vec<&'static str> {
+    let has = |part: &str| match part {
+        "transport" => controls != "sliders",
+        "sliders" => matches!(controls, "sliders" | "full"),
+        "buttons" => has_datacenters || controls == "full",
+        _ => controls == part,
+    };
+    CONTROLS.iter().filter(|(part, _)| has(part)).flat_map(|(_, labels)| labels.iter().copied()).collect()
+}
+
+/// All labels: those of pictures, then those of controls.
+pub fn all() -> impl Iterator<Item = &'static str> {
+    LABELS.iter().chain(CONTROLS.iter().flat_map(|(_, labels)| labels.iter())).copied()
+}

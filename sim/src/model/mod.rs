@@ -1,0 +1,18 @@
+//! What a story can say: its cluster, its actions, its expectations, and what an author adds to it. Nothing here reads a file or
+//! runs one.
+
+pub mod act;
+pub(crate) mod assumed;
+pub(crate) mod challenge;
+pub(crate) mod claim;
+pub mod labels;
+pub mod lesson;
+pub(crate) mod limits;
+pub mod look;
+pub mod preset;
+pub(crate) mod references;
+pub(crate) mod scenario;
+pub mod setup;
+pub(crate) mod tune;
+pub mod vocabulary;
+pub mod workload;

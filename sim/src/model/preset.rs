@@ -1,0 +1,153 @@
+//! Presets: the settings that come closest to Dynamo, Riak and Cassandra. `docs/reference/comparison.md` has their sources.
+
+use crate::model::scenario::ScenarioFile;
+use crate::model::setup::Setup;
+use crate::model::vocabulary::ConfigChange;
+use crate::support::spelling::value::MAX_SETTING;
+use ringside_core::ring::{Placement, RingOptions};
+use ringside_core::{
+    Config, Coordination, HintHolder, Level, Quorum, ReadFanout, ReadRepair, Span, Tombstones, Versions,
+};
+
+/// A store that has a preset.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Store {
+    /// Amazon's Dynamo, as published in 2007.
+    Dynamo,
+    /// Riak KV, with the defaults of a bucket type.
+    Riak,
+    /// Apache Cassandra 4 and later.
+    Cassandra,
+}
+
+impl Store {
+    /// The values of `preset`.
+    pub(crate) const WORDS: [(&str, Self); 3] =
+        [("dynamo", Self::Dynamo), ("riak", Self::Riak), ("cassandra", Self::Cassandra)];
+
+    /// The preset of format 1: replaces the settings and the token placement. Nodes, datacenters, racks, the number of replicas and the network stay.
+    pub fn apply(self, setup: &mut Setup) {
+        let replicas = ConfigChange { n: Some(setup.config.n), ..ConfigChange::default() };
+        setup.config = replicas.apply(&self.config());
+        setup.placement = Placement::Random;
+        match self {
+            Self::Dynamo => {}
+            Self::Riak => {
+                // Riak's ring size is a power of two, and each node needs a partition.
+                let nodes = u32::try_from(setup.names.len()).unwrap_or(Setup::MAX_NODES);
+                setup.placement = Placement::Partitions(nodes.next_power_of_two().max(64));
+            }
+            Self::Cassandra => setup.vnodes = 16,
+        }
+    }
+
+    /// A file with the preset of format 2: as [`Store::apply`], and with this store's coordinator, hint holder, read fan-out and
+    /// read repair.
+    #[must_use]
+    pub fn applied_to(self, file: &ScenarioFile) -> ScenarioFile {
+        file.with_ring_options(file.ring_options().clone().with_routing_of(&self.routing())).edited(
+            |scenario| {
+                self.apply(&mut scenario.setup);
+                scenario.setup.config.read_repair = self.read_repair(self.read_fanout());
+            },
+        )
+    }
+
+    /// Its coordinator, hint holder and read fan-out, in format 2.
+    pub(crate) fn routing(self) -> RingOptions {
+        let holder = match self {
+            Self::Dynamo | Self::Riak => HintHolder::Fallback,
+            Self::Cassandra => HintHolder::Coordinator,
+        };
+        RingOptions::default()
+            .with_coordinator(Coordination::Any)
+            .with_hint_holder(holder)
+            .with_read_fanout(self.read_fanout())
+    }
+
+    /// Its read repair, in format 2. Where a get asks all replicas, our blocking kind would make `LOCAL_ONE` wait for every
+    /// local one.
+    pub(crate) fn read_repair(self, fanout: ReadFanout) -> ReadRepair {
+        if self == Self::Cassandra && fanout == ReadFanout::Needed {
+            ReadRepair::Blocking
+        } else {
+            ReadRepair::Async
+        }
+    }
+
+    /// Which replicas its reads ask. This is a part of the preset only in format 2.
+    #[must_use]
+    pub const fn read_fanout(self) -> ReadFanout {
+        match self {
+            Self::Dynamo | Self::Riak => ReadFanout::All,
+            Self::Cassandra => ReadFanout::Needed,
+        }
+    }
+
+    pub(crate) const fn name(self) -> &'static str {
+        match self {
+            Self::Dynamo => "Dynamo",
+            Self::Riak => "Riak",
+            Self::Cassandra => "Cassandra",
+        }
+    }
+
+    /// The store whose preset these settings resemble. A setup does not record its preset, and a file may override any part
+    /// of one. So it is the store with the same kind of versions, and at least half of the other settings that mark it.
+    pub(crate) fn of(setup: &Setup) -> Option<Self> {
+        let Config { versions, quorum, clock_limit, hint_window, anti_entropy, tombstones, timeout, .. } =
+            setup.config;
+        Self::WORDS.into_iter().map(|(_, store)| store).find(|store| {
+            let its = store.config();
+            let marks: &[bool] = match store {
+                Self::Dynamo => &[clock_limit == its.clock_limit, hint_window == its.hint_window],
+                Self::Riak => &[
+                    matches!(setup.placement, Placement::Partitions(_)),
+                    clock_limit == its.clock_limit,
+                    hint_window == its.hint_window,
+                    anti_entropy == its.anti_entropy,
+                    tombstones == its.tombstones,
+                    timeout == its.timeout,
+                ],
+                Self::Cassandra => &[
+                    quorum == its.quorum,
+                    anti_entropy == its.anti_entropy,
+                    matches!(tombstones, Tombstones::Grace(_)),
+                    timeout == its.timeout,
+                    setup.config.read_level.is_some() || setup.config.write_level.is_some(),
+                ],
+            };
+            versions == its.versions && 2 * marks.iter().filter(|mark| **mark).count() >= marks.len()
+        })
+    }
+
+    pub(crate) fn config(self) -> Config {
+        let defaults = Config::default();
+        match self {
+            Self::Dynamo => {
+                Config { versions: Versions::Plain, clock_limit: 10, hint_window: MAX_SETTING, ..defaults }
+            }
+            Self::Riak => Config {
+                read_level: Some(Level::Quorum),
+                write_level: Some(Level::Quorum),
+                clock_limit: 50,
+                hint_window: MAX_SETTING,
+                anti_entropy: Some(Span::from_secs(15)),
+                tombstones: Tombstones::AllReplicas,
+                timeout: Span::from_secs(60),
+                ..defaults
+            },
+            Self::Cassandra => Config {
+                read_level: Some(Level::LocalQuorum),
+                write_level: Some(Level::LocalQuorum),
+                quorum: Quorum::Strict,
+                versions: Versions::LastWriteWins,
+                anti_entropy: None,
+                tombstones: Tombstones::Grace(Span::from_secs(864_000)),
+                timeout: Span::from_secs(2),
+                ..defaults
+            },
+        }
+    }
+}

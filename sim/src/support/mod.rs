@@ -1,0 +1,11 @@
+//! Small types and helpers that know nothing of a story or a run: containers, words, the spelling of values, and randomness.
+
+pub mod delay;
+pub(crate) mod growing;
+pub(crate) mod lists;
+pub mod names;
+pub mod plural;
+pub(crate) mod ratio;
+pub mod rng;
+pub(crate) mod spelling;
+pub(crate) mod zipf;

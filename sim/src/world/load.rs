@@ -1,0 +1,93 @@
+//! A running workload, which draws each request when its time comes.
+
+use crate::model::act::{Carried, Operation, OperationKind};
+use crate::model::workload::{Workload, key, numbered};
+use crate::support::rng::{Purpose, Rng};
+use crate::support::zipf::Zipf;
+use ringside_core::{Key, NodeId, Time, Value};
+use std::sync::Arc;
+
+/// A running workload.
+#[derive(Clone, Debug)]
+pub(crate) struct Load {
+    what: Workload,
+    /// The beginning of its requests' names: `load` and its number among those of the run, from 1.
+    requests: String,
+    /// The beginning of its clients' names.
+    clients: String,
+    /// Its first keys, which are the most frequent ones. All requests for a key share its text.
+    keys: Arc<[Key]>,
+    begun: Time,
+    /// The request that comes next, from 0.
+    next: u64,
+    zipf: Option<Zipf>,
+    rng: Rng,
+}
+
+impl Load {
+    /// The most keys whose texts are shared.
+    const SHARED: u32 = 1_024;
+
+    pub(crate) fn new(what: Workload, number: u32, begun: Time, seed: u64) -> Self {
+        let zipf = what.zipf.map(|exponent| Zipf::new(what.keys, exponent));
+        let (requests, clients) = (format!("load{number}-"), format!("load{number}-client"));
+        let rng = Rng::new(seed, Purpose::Workload(number));
+        let keys = (1..=u64::from(what.keys.min(Self::SHARED))).map(key).collect();
+        Self { what, requests, clients, keys, begun, next: 0, zipf, rng }
+    }
+
+    /// When the next request is made; `None` if there is none left.
+    pub(crate) fn next_at(&self) -> Option<Time> {
+        (self.next < self.what.operations()).then(|| self.begun + self.what.moment(self.next))
+    }
+
+    /// Draws the next request. It goes to a random one of `nodes` nodes: `pick` turns the number drawn into a node.
+    pub(crate) fn draw(&mut self, nodes: u64, pick: impl FnOnce(u64) -> NodeId) -> Operation {
+        let via = pick(self.rng.below(nodes));
+        let reads = self.rng.chance(self.what.reads);
+        let number = match &self.zipf {
+            Some(zipf) => u64::from(zipf.draw(&mut self.rng)),
+            None => self.rng.below(u64::from(self.what.keys)) + 1,
+        };
+        let id = numbered(&self.requests, self.next + 1);
+        let client = numbered(&self.clients, self.next % u64::from(self.what.clients) + 1);
+        let kind = if reads {
+            OperationKind::Get
+        } else {
+            OperationKind::Put { value: Value::new(&id), context: Carried::Session }
+        };
+        self.next += 1;
+        let shared = usize::try_from(number - 1).ok().and_then(|at| self.keys.get(at));
+        let key = shared.cloned().unwrap_or_else(|| key(number));
+        Operation { id, client, via, key, kind }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::support::ratio::Ratio;
+    use ringside_core::Span;
+
+    const USUAL: Workload =
+        Workload { clients: 2, rate: 3, keys: 4, zipf: None, reads: Ratio::ZERO, lasts: Span::from_secs(2) };
+
+    #[test]
+    fn clients_take_turns_and_values_are_their_own() {
+        let mut load = Load::new(USUAL, 1, Time::ZERO, 7);
+        let mut ops = Vec::new();
+        while let Some(at) = load.next_at() {
+            assert_eq!(at, Time::ZERO + USUAL.moment(ops.len() as u64));
+            ops.push(load.draw(5, |node| NodeId(u32::try_from(node).unwrap())));
+        }
+        assert_eq!(ops.len(), 6);
+        assert!(ops.iter().all(|op| op.via.0 < 5));
+        assert_eq!(ops[2].client, "load1-client1");
+        assert!(ops.iter().all(|op| Workload::is_client(&op.client)));
+        let OperationKind::Put { value, .. } = &ops[5].kind else { panic!("all are puts") };
+        assert_eq!(value.as_str(), "load1-6");
+        let mut gets =
+            Load::new(Workload { reads: Ratio { numerator: 1, denominator: 1 }, ..USUAL }, 1, Time::ZERO, 7);
+        assert_eq!(gets.draw(1, |_| NodeId(0)).kind, OperationKind::Get);
+    }
+}

@@ -1,0 +1,78 @@
+//! A setting cannot be half added: each keyword of `[cluster]` goes through a file, a link and the heading of a comparison.
+
+use ringside_scene::compare::{Comparison, Progress};
+use ringside_scene::{Selection, StageView, Story, View};
+use ringside_sim::scenario::format;
+use ringside_sim::share::link::FileLink;
+use ringside_sim::vocabulary::Shape;
+use ringside_sim::{Recording, ScenarioFile};
+
+fn keywords(shape: Shape) -> Vec<&'static str> {
+    match shape {
+        Shape::Words(words) => words(),
+        Shape::Any(shapes) => shapes.iter().copied().flat_map(keywords).collect(),
+        _ => Vec::new(),
+    }
+}
+
+/// Each key of `[cluster]` that has several keywords, with them.
+fn settings() -> Vec<(&'static str, Vec<&'static str>)> {
+    let all = format::cluster().into_iter().map(|key| (key.name, keywords(key.shape)));
+    let all: Vec<_> = all.filter(|(_, words)| words.len() > 1).collect();
+    assert!(all.iter().any(|(key, _)| *key == "hint_holder") && all.len() > 10, "{all:?}");
+    all
+}
+
+/// A file with one setting. It has datacenters, since some consistency levels need them.
+fn file(key: &str, word: &str) -> ScenarioFile {
+    let text = format!(
+        "ringside = 2\nstep = [{{ put = {{ key = 'k', value = 'v' }} }}]\n\
+         [cluster]\ncentres = {{ east = ['A', 'B', 'C'], west = ['D', 'E', 'F'] }}\n{key} = '{word}'\n"
+    );
+    ScenarioFile::parse(&text).unwrap_or_else(|error| panic!("{key} = {word}: {error}"))
+}
+
+/// The headings of the two sides of a comparison.
+fn headings(file: ScenarioFile, versus: &str) -> Result<Vec<String>, String> {
+    let mut recording = Recording::open(file, Vec::new());
+    let comparison = Comparison::new(&mut recording, 0, Some(versus))?;
+    let progress = Progress::at(comparison.point());
+    let [spot, _] = comparison.spots(&recording, progress);
+    let (snapshot, selection) = (&recording.snapshot(spot.position), &Selection::default());
+    let view = View { recording: &recording, snapshot, position: spot.position, now: spot.at, selection };
+    let lines =
+        comparison.show(&Story::of(&recording), &view, progress, |pair| pair.describe(StageView::RING));
+    Ok(lines.iter().map(|line| line.split(':').next().unwrap().to_lowercase()).collect())
+}
+
+#[test]
+fn each_keyword_is_read_written_and_kept_by_a_link() {
+    for (key, words) in settings() {
+        let files: Vec<ScenarioFile> = words.iter().map(|word| file(key, word)).collect();
+        for (index, (word, file)) in words.iter().zip(&files).enumerate() {
+            assert!(!files[..index].contains(file), "{key} = {word} is not read");
+            assert_eq!(
+                ScenarioFile::parse(&file.to_toml()).as_ref(),
+                Ok(file),
+                "{key} = {word} is not written"
+            );
+            let link = FileLink::parse(&FileLink::to(file.clone()).to_text()).unwrap();
+            assert_eq!(link.file, *file, "a link loses {key} = {word}");
+        }
+    }
+}
+
+#[test]
+fn each_keyword_is_named_on_either_side_of_a_comparison() {
+    // A preset only stands for other settings.
+    for (key, words) in settings().into_iter().filter(|(key, _)| *key != "preset") {
+        for (left, right) in words.iter().zip(words.iter().cycle().skip(1)) {
+            let found = headings(file(key, left), &format!("{key}={right}"));
+            let found = found.unwrap_or_else(|why| panic!("{key} cannot differ in a comparison: {why}"));
+            assert!(
+                found[0].contains(left) && found[1].contains(right),
+                "{key}, {left} and {right}: {found:?}"
+            );
+        }
+    }
+}
