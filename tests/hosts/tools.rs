@@ -12,7 +12,12 @@ use ringside_tests::browser::{dist, root};
 pub(crate) fn python(name: &str, packages: &[&str]) -> PathBuf {
     let bin = if cfg!(windows) { "Scripts" } else { "bin" };
     installed(name, packages, |place| {
-        run(Command::new("python3").args(["-m", "venv"]).arg(place));
+        // Windows has only `python`, and a `python3` that fails.
+        let works = |name: &&str| {
+            Command::new(name).args(["-c", "import venv"]).output().is_ok_and(|it| it.status.success())
+        };
+        let python = ["python3", "python"].into_iter().find(works).expect("Python is installed");
+        run(Command::new(python).args(["-m", "venv"]).arg(place));
         let mut pip = Command::new(place.join(bin).join("python"));
         run(pip.args(["-m", "pip", "install", "--quiet", "--disable-pip-version-check"]).args(packages));
     })

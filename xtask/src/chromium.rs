@@ -54,7 +54,7 @@ pub(crate) fn find() -> Result<Chromium, Failure> {
 
 /// The browser and its driver, if both are installed now.
 fn look() -> Result<Option<Chromium>, Failure> {
-    let (browser, driver) = (chosen("CHROME")?, chosen("CHROMEDRIVER")?);
+    let (browser, driver) = (chosen("CHROME", is_browser)?, chosen("CHROMEDRIVER", works)?);
     if browser.is_none()
         && driver.is_none()
         && Path::new(SNAP_BROWSER).is_file()
@@ -70,11 +70,16 @@ fn look() -> Result<Option<Chromium>, Failure> {
     let driver = driver.or_else(|| on_path("chromedriver"));
     // Some distributions ship a stub in place of the browser, so both have to answer.
     let (Some(browser), Some(driver)) = (browser, driver) else { return Ok(None) };
-    Ok((works(&browser) && works(&driver)).then_some(Chromium { browser, driver }))
+    Ok((is_browser(&browser) && works(&driver)).then_some(Chromium { browser, driver }))
 }
 
-/// The path that the environment variable `name` sets.
-fn chosen(name: &str) -> Result<Option<PathBuf>, Failure> {
+/// Whether there is a browser at this path. On Windows it is not started, since `--version` opens a window there and never returns.
+fn is_browser(path: &Path) -> bool {
+    if cfg!(windows) { path.is_file() } else { works(path) }
+}
+
+/// The path that the environment variable `name` sets, which has to pass `works`.
+fn chosen(name: &str, works: fn(&Path) -> bool) -> Result<Option<PathBuf>, Failure> {
     let Some(value) = env::var_os(name).filter(|value| !value.is_empty()) else { return Ok(None) };
     let path = Path::new(&value);
     if works(path) {
