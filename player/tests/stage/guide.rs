@@ -60,7 +60,7 @@ fn the_opening_rests_at_each_step_of_a_put_and_a_get_and_ends_with_an_invitation
         }
     }
     assert!(
-        seen[0].0.starts_with("One server can fail, so five keep three copies of each key."),
+        seen[0].0.starts_with("One server can fail, so five of them keep three copies of each key."),
         "{seen:#?}"
     );
     assert!(seen.iter().map(|(_, ms)| ms).sum::<u32>() <= 30_000, "{seen:#?}");

@@ -60,7 +60,10 @@ fn wherever_the_new_node_is_dragged_only_its_keys_move_and_no_name_does() {
         let range = [10, 30, 50, 70, 90].map(behind).into_iter().min().unwrap();
         let moved = options.keys().filter(|(_, at)| behind(*at) < range).count();
         assert!(described(&session, view).contains(&format!(" {moved} of 12 keys moved")), "{position}");
-        assert!(caption(&session).ends_with("With hash mod nodes, 10 of 12 keys would have."), "{position}");
+        assert!(
+            caption(&session).ends_with("With hash mod nodes, 10 of 12 keys would have moved."),
+            "{position}"
+        );
         for (room, before) in &mut opened {
             let grips = grips(&session, view, *room);
             assert!(

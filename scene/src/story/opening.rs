@@ -5,8 +5,8 @@ use super::path::Phase;
 use super::{Scene, Waypoint, requests};
 use crate::View;
 use crate::facts::answer::Flaw;
+use crate::facts::delivery;
 use crate::facts::writes::newest;
-use crate::facts::{delivery, event};
 use crate::narration::narrate::Sentence;
 use crate::narration::text;
 use ringside_core::{Key, NodeId, Span, Time};
@@ -85,10 +85,10 @@ impl Opening {
         let Copies { key, value, holders } = Copies::at_start(scene)?;
         let [nodes, copies] = [view.snapshot.plan.members().len(), holders.len()].map(spelled);
         Some(Sentence::new(
-            format!("One server can fail, so {nodes} keep {copies} copies of each key."),
+            format!("One server can fail, so {nodes} of them keep {copies} copies of each key."),
             format!(
-                "They are called nodes. Nodes {} hold {} = {value}.",
-                text::few(view, &holders),
+                "Each circle is a server, or node. {} hold {} = {value}.",
+                text::capital(&copies),
                 text::brief(key.as_str())
             ),
         ))
@@ -172,7 +172,7 @@ pub(crate) fn headline(scene: &Scene<'_>) -> Option<[String; 2]> {
 fn last_write(recording: &Recording) -> Option<&Op> {
     let last = recording.scenario().steps.len().checked_sub(1)?;
     let is_last = |op: &&Op| {
-        let what = event(recording.trace(), op.start_at).map(|event| &event.what);
+        let what = recording.trace().event(op.start_at).map(|event| &event.what);
         matches!(what, Some(What::Act { step: Some(step), .. }) if *step as usize == last)
     };
     recording.trace().requests().iter().take(last + 1).find(is_last).filter(|op| op.kind.is_write())

@@ -129,8 +129,8 @@ pub(super) const MODULO: &[Rule] = &[
     ("{} % reassigned", |s, said| reassigns_share(s, said[0])),
     ("{} % would move", |s, said| Some(latest(s)?.stranded.is_empty() && modulo_share(s, said[0])?)),
     ("{} % would be", |s, said| modulo_share(s, said[0])),
-    ("With hash mod nodes, {} % would have.", |s, said| modulo_share(s, said[0])),
-    ("With hash mod nodes, {} of {} keys would have.", |s, said| {
+    ("With hash mod nodes, {} % would have moved.", |s, said| modulo_share(s, said[0])),
+    ("With hash mod nodes, {} of {} keys would have moved.", |s, said| {
         let change = latest(s)?;
         Some(number(said[0])? == change.moved_by_position()?.len() && number(said[1])? == change.keys.len())
     }),

@@ -145,7 +145,7 @@ fn has_values(fork: &[&Op; 2], said: &[&str]) -> bool {
     let is_named =
         |(write, name): (&&Op, &&str)| value(write).map_or(*name == "the delete", |it| shows(name, it));
     // The client's own write does not exist yet, so it has no name.
-    said[0] == "its write" && (said[1] == "that version" || is_named((&fork[1], &said[1])))
+    said[0] == "this client" && (said[1] == "that version" || is_named((&fork[1], &said[1])))
 }
 
 /// The writes of the key that some node has, each once.

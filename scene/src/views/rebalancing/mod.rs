@@ -330,10 +330,10 @@ fn outcome(movement: &Movement, heading: &str, named: Option<(String, String)>) 
         _ if movement.respaces => {
             "Even spacing also moved tokens of other nodes; consistent hashing would not.".to_owned()
         }
-        (_, Some(Shares { modulo, .. })) => format!("With hash mod nodes, {modulo} % would have."),
+        (_, Some(Shares { modulo, .. })) => format!("With hash mod nodes, {modulo} % would have moved."),
         _ if !movement.listed.is_empty() => {
             format!(
-                "With hash mod nodes, {} of {} keys would have.",
+                "With hash mod nodes, {} of {} keys would have moved.",
                 movement.listed_moves_by_modulo(),
                 movement.keys
             )

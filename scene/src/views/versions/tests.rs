@@ -185,7 +185,7 @@ fn a_client_holds_its_clock_from_its_get_until_its_put_forks_the_history() {
         let marks = marks(&run, position, Size { height: 420.0, ..room }).unwrap();
         let has = |text| place(&marks, text).is_some();
         assert_eq!(has("has seen [A:1]"), (end..jam).contains(&position), "at {position}");
-        for line in ["Bob has not seen A:2", "so its write will not replace tea"] {
+        for line in ["Bob has not seen A:2", "so this client will not replace tea"] {
             assert_eq!(has(line), (tea..jam).contains(&position), "at {position}");
         }
     }

@@ -60,7 +60,8 @@ pub(super) fn headline(view: &View<'_>, fork: &Fork<'_>, writes: &[Write<'_>]) -
         .find(|write| is_settled && write.fate.is_current() && write.op.request == unseen.request)?;
     // The client's own value does not exist yet, so it is not named.
     let other = Some(text::written(view.trace(), unseen)).filter(|value| text::cells(value) <= LONGEST_VALUE);
-    let consequence = format!("so its write will not replace {}", other.as_deref().unwrap_or("that version"));
+    let consequence =
+        format!("so this client will not replace {}", other.as_deref().unwrap_or("that version"));
     let client = text::client_first(&fork.write.client);
     Some([format!("{client} has not seen {}", text::dot(view, dot)), consequence])
 }

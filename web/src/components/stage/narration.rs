@@ -8,7 +8,7 @@ use crate::components::widgets::markdown;
 use crate::hooks::use_page;
 use crate::state::Mode;
 use ringside_player::StatusKind;
-use ringside_scene::{StageView, absence};
+use ringside_scene::{Opening, StageView, absence};
 use ringside_sim::warnings::{differences, obstacles};
 use yew::prelude::*;
 
@@ -81,7 +81,9 @@ pub(crate) fn Narration() -> Html {
         && !compares
         && !session.is_sketching()
         && !session.looks_up()
-        && session.tuning().is_none();
+        && session.tuning().is_none()
+        // The opening's first step comes before anything that could have a cause.
+        && !(session.is_preloaded() && page.with_scene(|scene| Opening::introduction(scene).is_some()));
     // While playing, the sentence changes too fast to be read out: only the status is announced.
     html! {
         <section {class} aria-label="Narration" tabindex="0">
