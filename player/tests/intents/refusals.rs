@@ -5,6 +5,8 @@ use crate::{built_in, open, short_playground};
 use ringside_core::{Key, NodeId};
 use ringside_player::{Action, Intent, Past, RingChange, Seek, Session};
 use ringside_scene::Movable;
+use ringside_sim::challenge::Tunable;
+use ringside_sim::tuning::Tune;
 
 #[track_caller]
 fn refusal(session: &mut Session, intent: impl Into<Intent>) -> String {
@@ -57,4 +59,16 @@ fn settings_that_do_not_work_begin_no_challenge() {
     assert!(embed.challenge().is_none());
     embed.handle(Action::TuneAll("r=2".to_owned())).unwrap();
     assert!(embed.challenge().is_some());
+}
+
+#[test]
+fn a_refused_action_of_a_challenge_leaves_a_figure_its_controls() {
+    let mut embed = Session::open_scripted(built_in("design-account").link.file, Vec::new());
+    embed.handle(Intent::BeginTuning(Tune::parse("r").unwrap())).unwrap();
+    for action in
+        [Action::TuneAll("r=99".to_owned()), Action::Tune(Tunable::R, "99".to_owned()), Action::ShowSolution]
+    {
+        refusal(&mut embed, action);
+        assert!(embed.challenge().is_none() && embed.tuning().is_some());
+    }
 }

@@ -6,7 +6,6 @@ use super::sides::Side;
 use super::{Extent, Stop};
 use crate::facts::answer::{self, Flaw, Reply};
 use crate::facts::cause::{self, Reach};
-use crate::facts::event;
 use crate::facts::timing::{self, TooSoon};
 use crate::narration::narrate::Sentence;
 use crate::narration::{text, wording};
@@ -183,7 +182,7 @@ fn lack_of_replicas(runs: Runs<'_>, ops: [&Op; 2], failed: usize) -> Option<Reac
 /// A caveat for a get that may be stale only because it began earlier. The second run keeps each step's delay after the previous
 /// request, so a faster write makes the get begin sooner. The scenario file run with the same settings would keep the get's time.
 fn head_start(runs: Runs<'_>, gets: [&Op; 2], flaws: [Option<Flaw>; 2], names: &[Side; 2]) -> Option<String> {
-    let What::Act { step, .. } = event(runs[0].trace(), gets[0].start_at)?.what else { return None };
+    let What::Act { step, .. } = runs[0].trace().event(gets[0].start_at)?.what else { return None };
     if runs[0].scenario().steps.get(step? as usize)?.when.awaited().is_some() {
         return None;
     }

@@ -342,11 +342,7 @@ fn spot(run: &Recording, position: u64) -> Spot {
 }
 
 fn action(run: &Recording, position: u64) -> Option<&Act> {
-    if let What::Act { act, .. } = &crate::facts::event(run.trace(), position)?.what {
-        Some(act)
-    } else {
-        None
-    }
+    if let What::Act { act, .. } = &run.trace().event(position)?.what { Some(act) } else { None }
 }
 
 fn is_fault_or_recovery(act: &Act) -> bool {

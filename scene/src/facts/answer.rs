@@ -2,7 +2,7 @@
 //! that they agree.
 
 use super::writes::includes;
-use super::{before, event, succeeded};
+use super::{before, succeeded};
 use crate::View;
 use ringside_core::node::outbox::{Outcome, Refusal};
 use ringside_core::{Content, Siblings, Value, Version};
@@ -125,7 +125,7 @@ impl Failure {
     /// `None` unless the request has ended, and did not succeed.
     pub(crate) fn of(trace: &Trace, op: &Op) -> Option<Self> {
         let end = op.end.as_ref().filter(|end| end.outcome != OpOutcome::Ok)?;
-        let event = event(trace, end.position)?;
+        let event = trace.event(end.position)?;
         let Some((_, answer)) = event.answers.iter().find(|(request, _)| *request == op.request) else {
             return Some(if matches!(event.what, What::GaveUp(_)) {
                 Self::Unanswered

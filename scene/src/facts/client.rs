@@ -1,7 +1,7 @@
 //! The clients of a run, and the latest request of each.
 
 use super::answer::reflects;
-use super::{SEARCHED, before, event, succeeded};
+use super::{SEARCHED, before, succeeded};
 use crate::View;
 use ringside_sim::{Act, NodeState, Op, OpOutcome, What, Workload};
 
@@ -33,7 +33,7 @@ fn recent_actions<'a>(view: &View<'a>) -> impl Iterator<Item = (u64, &'a Act, Op
     let trace = view.trace();
     let done = &trace.acts[..trace.acts.partition_point(|position| *position <= view.position)];
     done.iter().rev().take(SEARCHED).filter_map(move |position| {
-        let What::Act { act, request, .. } = &event(trace, *position)?.what else { return None };
+        let What::Act { act, request, .. } = &trace.event(*position)?.what else { return None };
         Some((*position, act, request.and_then(|request| trace.op(request))))
     })
 }

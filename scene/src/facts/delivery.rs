@@ -1,6 +1,5 @@
 //! Where the messages of a request went, and which nodes discarded its write.
 
-use super::event;
 use super::writes::{Defeat, has};
 use crate::View;
 use ringside_core::node::anti_entropy::Comparison;
@@ -69,7 +68,7 @@ pub(crate) fn fan_out(view: &View<'_>, op: &Op) -> Vec<NodeId> {
 pub(crate) fn has_own_copy(trace: &Trace, op: &Op) -> bool {
     let is_own_response = |note: &Note| matches!(note, Note::Counted { request, .. } | Note::NotCounted { request, .. } | Note::ExtraAck { request, .. } if *request == op.request);
     op.coordinator
-        .and_then(|(_, since)| event(trace, since))
+        .and_then(|(_, since)| trace.event(since))
         .is_some_and(|event| event.notes.iter().any(is_own_response))
 }
 
@@ -158,7 +157,7 @@ pub(crate) fn repairs(trace: &Trace, op: &Op) -> Vec<(NodeId, u64)> {
     let Some((coordinator, since)) = op.coordinator.filter(|_| !op.kind.is_write()) else {
         return Vec::new();
     };
-    let events = (since..since + SEARCHED).map_while(|position| Some((position, event(trace, position)?)));
+    let events = (since..since + SEARCHED).map_while(|position| Some((position, trace.event(position)?)));
     let notes = events.flat_map(|(position, event)| event.notes.iter().map(move |note| (position, note)));
     let open = notes
         .take_while(|(_, note)| !matches!(note, Note::Finished { request, .. } if *request == op.request));
@@ -174,13 +173,13 @@ pub(crate) fn repairs(trace: &Trace, op: &Op) -> Vec<(NodeId, u64)> {
 
 /// Whether the event at a position merged versions into a node's store without changing the store.
 pub(crate) fn changed_nothing(trace: &Trace, position: u64) -> bool {
-    let notes = event(trace, position).map_or(&[][..], |event| &event.notes);
+    let notes = trace.event(position).map_or(&[][..], |event| &event.notes);
     notes.iter().any(|note| matches!(note, Note::Stored { changed: false, .. }))
 }
 
 /// The message that the event at a position delivers.
 pub(super) fn delivered(trace: &Trace, position: u64) -> Option<&MessageRecord> {
-    let What::Delivered(id) = event(trace, position)?.what else { return None };
+    let What::Delivered(id) = trace.event(position)?.what else { return None };
     Some(trace.message(id))
 }
 
@@ -198,7 +197,7 @@ fn brings(trace: &Trace, position: u64, write: &Op, node: NodeId) -> bool {
 /// Whether a hinted handoff changed its receiver's versions of a key; `None` if the message delivered no hint for that key.
 pub(crate) fn hint_changed(trace: &Trace, message: &MessageRecord, key: &Key) -> Option<bool> {
     let arrival = message.fate.filter(|_| message.envelope.message.kind() == Kind::Hint)?;
-    event(trace, arrival.position)?.notes.iter().find_map(|note| {
+    trace.event(arrival.position)?.notes.iter().find_map(|note| {
         if let Note::HintMerged { key: merged, changed, .. } = note {
             (merged == key).then_some(*changed)
         } else {
@@ -218,7 +217,7 @@ pub(crate) fn counts(trace: &Trace, message: &MessageRecord) -> bool {
 /// Whether the event that leads to a position counts a node's response to a request.
 pub(crate) fn is_counted(trace: &Trace, position: u64, request: RequestId, node: NodeId) -> bool {
     let counts = |note: &Note| matches!(*note, Note::Counted { request: of, from, .. } if (of, from) == (request, node));
-    event(trace, position).is_some_and(|event| event.notes.iter().any(counts))
+    trace.event(position).is_some_and(|event| event.notes.iter().any(counts))
 }
 
 /// Whether a message is a response that arrives after its client has the answer.

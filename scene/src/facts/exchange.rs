@@ -1,6 +1,6 @@
 //! One anti-entropy exchange: the messages of its two nodes, and the data that they held.
 
-use super::{event, writes};
+use super::writes;
 use crate::View;
 use ringside_core::merkle::{self, Shape, Tree};
 use ringside_core::node::anti_entropy::{Comparison, ExchangeId};
@@ -124,7 +124,7 @@ impl Exchange {
                 None => exchange.in_flight.push(id),
                 Some(fate) if fate.lost.is_some() => exchange.lost = true,
                 Some(fate) => {
-                    let Some(event) = event(trace, fate.position) else { continue };
+                    let Some(event) = trace.event(fate.position) else { continue };
                     event.notes.iter().for_each(|note| exchange.record_note(1 - side, note, fate.position));
                     // Follow the responses, but not duplicated messages, which would make every hash below them count twice.
                     let answers = |id: &&MessageId| {

@@ -4,7 +4,7 @@
 use super::delivery::{carried, delivered, repairs};
 use super::exchange::Exchange;
 use super::writes::{Defeat, made};
-use super::{SEARCHED, before, event, succeeded};
+use super::{SEARCHED, before, succeeded};
 use crate::View;
 use ringside_core::{Config, Counters, Key, Kind, Message, NodeId, Note, RequestId, Siblings, Versions};
 use ringside_sim::trace::OpKind;
@@ -147,7 +147,7 @@ impl<'a> Merge<'a> {
     /// The merge in which a get's coordinator repairs its own copy from the replies, if that happens at this position. It takes
     /// no message.
     fn own_repair(trace: &'a Trace, position: u64) -> Option<Self> {
-        let (get, node) = event(trace, position)?.notes.iter().find_map(|note| {
+        let (get, node) = trace.event(position)?.notes.iter().find_map(|note| {
             let Note::Repairs { request, to, .. } = note else { return None };
             let get = trace.op(*request)?;
             let (coordinator, _) = get.coordinator?;

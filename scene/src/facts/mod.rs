@@ -31,17 +31,12 @@ pub(crate) mod walk;
 pub(crate) mod writes;
 
 use ringside_core::Key;
-use ringside_sim::{Act, Event, Op, OpOutcome, Recording, Trace};
+use ringside_sim::{Act, Op, OpOutcome, Recording, Trace};
 
 /// The maximum number of earlier requests to search, where searching the whole run would take too long for one frame.
 const SEARCHED: usize = 256;
 /// The maximum number of earlier requests, of all keys, among which those of one key are sought.
 const SEARCHED_OF_ALL_KEYS: usize = SEARCHED * 8;
-
-/// The event after which the run is at `position`, counting from 1. `None` for position 0 and beyond the trace.
-pub(crate) fn event(trace: &Trace, position: u64) -> Option<&Event> {
-    trace.events.get(usize::try_from(position.checked_sub(1)?).ok()?)
-}
 
 /// The latest requests of a key that began before a position, the latest first. Preloaded data counts as written.
 pub(crate) fn before<'a>(

@@ -2,7 +2,7 @@
 
 use super::modulo::{Reassignment, Slots};
 use super::walk::Strategy;
-use super::{event, writes};
+use super::writes;
 use crate::View;
 use ringside_core::config::StreamFrom;
 use ringside_core::node::plan::Plan;
@@ -108,7 +108,7 @@ impl Movement {
     pub(crate) fn of(recording: &Recording, begun: u64) -> Self {
         let snapshot = recording.snapshot(begun);
         let mut movement = Self { begun, ..Self::default() };
-        for note in event(recording.trace(), begun).into_iter().flat_map(|event| &event.notes) {
+        for note in recording.trace().event(begun).into_iter().flat_map(|event| &event.notes) {
             if let Note::ChangeBegun { epoch, change, moves } = note {
                 movement.epoch = *epoch;
                 movement.change = Some(change.clone());

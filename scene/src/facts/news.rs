@@ -1,7 +1,7 @@
 //! What gossip spreads about one member: which nodes know it, and which messages informed them.
 
+use super::actions;
 use super::delivery::delivered_at;
-use super::{actions, event};
 use crate::View;
 use ringside_core::{Exchange, Message, NodeId, Note, Pulse, Status};
 use ringside_sim::trace::MessageRecord;
@@ -130,7 +130,7 @@ pub(crate) fn counter_at(node: &NodeSnapshot, member: NodeId) -> Option<Pulse> {
 /// Whether a message raises the member's heartbeat counter at its receiver. False if its arrival has not been simulated.
 pub(crate) fn raises(trace: &Trace, message: &MessageRecord, member: NodeId) -> bool {
     let learns = |note: &Note| matches!(note, Note::Learned { advanced, .. } if advanced.contains(&member));
-    let delivery = delivered_at(message).and_then(|position| event(trace, position));
+    let delivery = delivered_at(message).and_then(|position| trace.event(position));
     delivery.is_some_and(|event| event.notes.iter().any(learns))
 }
 
@@ -154,7 +154,7 @@ pub(crate) fn first_fault(recording: &Recording) -> Option<u64> {
     only_gossip(recording).filter(|act| matches!(act, Act::Crash(_) | Act::Pause(_)))?;
     let trace = recording.trace();
     let is_fault = |position: &u64| {
-        event(trace, *position).is_some_and(|event| !matches!(event.what, What::Act { act: Act::Note, .. }))
+        trace.event(*position).is_some_and(|event| !matches!(event.what, What::Act { act: Act::Note, .. }))
     };
     Some(trace.acts.iter().copied().find(is_fault).unwrap_or(u64::MAX))
 }

@@ -4,7 +4,7 @@ use super::answer::{missed, writers};
 use super::delivery::{carried, delivered, delivered_at, sent};
 use super::tally::Tally;
 use super::writes::{has, includes, made, newest};
-use super::{SEARCHED, before, event};
+use super::{SEARCHED, before};
 use crate::View;
 use ringside_core::{Key, Kind, NodeId, Note, Siblings, Versions};
 use ringside_sim::{MessageRecord, Op};
@@ -173,7 +173,7 @@ fn has_arrived(view: &View<'_>, message: &MessageRecord) -> bool {
 
 /// Whether the receiver of a hint or of an anti-entropy repair has noted that it changed nothing about a key.
 fn is_redundant(view: &View<'_>, message: &MessageRecord, key: &Key) -> bool {
-    let arrival = delivered_at(message).and_then(|position| event(view.trace(), position));
+    let arrival = delivered_at(message).and_then(|position| view.trace().event(position));
     arrival.into_iter().flat_map(|event| &event.notes).any(|note| {
         matches!(note, Note::HintMerged { key: of, changed: false, .. } | Note::Synchronised { key: of, changed: false, .. } if of == key)
     })

@@ -1,6 +1,5 @@
 //! The gossip exchange that a story shows in full as an example: two nodes compare their tables of heartbeat counters.
 
-use super::event;
 use super::news::{arrival, counter_in, first_fault, is_digest};
 use ringside_core::{Exchange, Kind, Message, NodeId, Time};
 use ringside_sim::{MessageRecord, Recording, Trace};
@@ -58,7 +57,7 @@ impl<'a> Swap<'a> {
     fn begun_by(trace: &'a Trace, digest: &'a MessageRecord, fault: u64) -> Option<Self> {
         let Message::Gossip(Exchange::Digest { lines, .. }) = &digest.envelope.message else { return None };
         let response = |message: &MessageRecord| {
-            let mut sent = event(trace, arrival(message, fault)?)?.sent.iter().map(|id| trace.message(*id));
+            let mut sent = trace.event(arrival(message, fault)?)?.sent.iter().map(|id| trace.message(*id));
             sent.find(|response| response.envelope.to == message.envelope.from)
         };
         let answer = response(digest)?;

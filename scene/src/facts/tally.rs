@@ -1,7 +1,6 @@
 //! The tally of a request: for each replica and each fallback, what became of its response.
 
 use super::delivery::{delivered_at, fan_out, has_own_copy, is_lost_by};
-use super::event;
 use super::probe::is_probe;
 use crate::View;
 use ringside_core::{Kind, Message, NodeId, Note, Siblings};
@@ -143,7 +142,7 @@ impl Notes {
     fn of(view: &View<'_>, op: &Op, coordinator: NodeId, since: u64) -> Self {
         let mut notes = Self::default();
         for position in since..=view.position {
-            let Some(event) = event(view.trace(), position) else { break };
+            let Some(event) = view.trace().event(position) else { break };
             event.notes.iter().for_each(|note| notes.record(op, note, position));
             notes.is_over |= matches!(&event.what, What::Act { act, .. } if act.stops() == Some(coordinator));
             if notes.is_over {

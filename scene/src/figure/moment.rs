@@ -1,6 +1,5 @@
 //! Finds the moment that best shows what a run demonstrates, using its checkers and its story.
 
-use crate::facts::event;
 use crate::facts::exchange::Exchange;
 use crate::story::violation::{self, Violation};
 use crate::story::{Beat, Scene, Story, Subject};
@@ -259,7 +258,7 @@ impl<'a> Search<'a> {
     }
 
     fn notes(&self, beat: &Beat) -> impl Iterator<Item = &Note> {
-        event(self.recording.trace(), beat.position).into_iter().flat_map(|event| &event.notes)
+        self.recording.trace().event(beat.position).into_iter().flat_map(|event| &event.notes)
     }
 
     fn stops(&self) -> impl Iterator<Item = Spot> {

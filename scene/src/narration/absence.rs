@@ -4,8 +4,8 @@
 //! look at every key, so use them only while playback is paused.
 
 use crate::View;
+use crate::facts::spells;
 use crate::facts::writes::newest;
-use crate::facts::{self, spells};
 use crate::narration::{first_change, narrate, text};
 use ringside_core::version::Rules;
 use ringside_core::{Content, Key, NodeId, Note, Siblings, Time};
@@ -199,7 +199,7 @@ pub fn words(view: &View<'_>, node: NodeId) -> Option<String> {
 /// `D is stale on 2 keys.`, `D has caught up.` Empty for any other event.
 #[must_use]
 pub fn news(view: &View<'_>) -> String {
-    let Some(event) = facts::event(view.trace(), view.position) else { return String::new() };
+    let Some(event) = view.trace().event(view.position) else { return String::new() };
     let before = view.position - 1;
     if let What::Act { act, .. } = &event.what {
         if matches!(act, Act::Heal) {

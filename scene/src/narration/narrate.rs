@@ -70,7 +70,7 @@ pub fn said<'a>(view: &View<'a>) -> Option<&'a str> {
 
 /// The event that led to the view's position.
 fn latest<'a>(view: &View<'a>) -> Option<&'a Event> {
-    crate::facts::event(view.trace(), view.position)
+    view.trace().event(view.position)
 }
 
 /// What just happened and why. Never empty.

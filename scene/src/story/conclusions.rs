@@ -1,7 +1,7 @@
 //! The conclusion of an experiment, in textbook terms. It is derived from the run, and omitted if the run does not support it.
 
 use super::experiment::{Experiment, Performed};
-use super::{Scene, Subject, event, requests};
+use super::{Scene, Subject, requests};
 use crate::View;
 use crate::facts::answer::{self, Flaw, Reply, writers};
 use crate::facts::cause::{self, Reach, fallbacks};
@@ -201,7 +201,7 @@ fn crashed(view: &View<'_>, put: &Op, usual: &Sentence) -> Option<Sentence> {
 fn restarted(view: &View<'_>, experiment: Performed) -> Option<Sentence> {
     let trace = view.trace();
     let merges_hints = |position: &u64| {
-        let notes = event(trace, *position).map_or(&[][..], |event| &event.notes);
+        let notes = trace.event(*position).map_or(&[][..], |event| &event.notes);
         notes.iter().any(|note| matches!(note, Note::HintMerged { .. }))
     };
     let handoffs: Vec<u64> = (experiment.begins..=experiment.ends).filter(merges_hints).collect();
@@ -209,7 +209,7 @@ fn restarted(view: &View<'_>, experiment: Performed) -> Option<Sentence> {
         return Some(harm.sentence(view));
     }
     let replayed = (experiment.begins..experiment.ends).filter_map(|position| {
-        let event = event(trace, position)?;
+        let event = trace.event(position)?;
         event.notes.iter().find(|note| matches!(note, Note::HintMerged { changed: true, .. }))?;
         Some(&trace.message(super::message_of(event)?).envelope)
     });

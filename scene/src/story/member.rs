@@ -1,9 +1,9 @@
 //! Chooses the cluster member whose heartbeats or membership change the Gossip view follows.
 
 use super::{Beat, Story, Subject};
+use crate::facts::actions;
 use crate::facts::news::{self, News};
 use crate::facts::swap::Swap;
-use crate::facts::{actions, event};
 use ringside_core::{NodeId, Note};
 use ringside_sim::{Act, MessageRecord, Recording, Trace, What};
 
@@ -41,7 +41,7 @@ impl Member {
     }
 
     fn of(trace: &Trace, beat: &Beat) -> Option<Self> {
-        let event = event(trace, beat.position)?;
+        let event = trace.event(beat.position)?;
         let noted = |wanted: fn(&Note) -> bool| event.notes.iter().any(wanted);
         let act = if let What::Act { act, .. } = &event.what { Some(act) } else { None };
         if let Subject::Suspicion(node) = beat.subject {

@@ -41,7 +41,6 @@ pub use waypoints::Waypoint;
 
 use crate::facts::answer::Flaw;
 use crate::facts::balance::Curve;
-use crate::facts::event;
 use crate::facts::exchange::{Replicas, exchange_of};
 use crate::facts::harm::Harm;
 use crate::facts::movement::{Movement, keys_in};
@@ -256,7 +255,7 @@ impl Beat {
     pub fn compares_hashes(&self, trace: &Trace) -> bool {
         let compares = |note: &Note| matches!(note, Note::HashesCompared { .. });
         matches!(self.subject, Subject::Exchange(_))
-            && event(trace, self.position).is_some_and(|event| event.notes.iter().any(compares))
+            && trace.event(self.position).is_some_and(|event| event.notes.iter().any(compares))
     }
 
     /// Whether this beat is an action without a `say` text that is followed at the same instant by the action `next`. Its caption
@@ -264,7 +263,7 @@ impl Beat {
     #[must_use]
     pub fn prepares(&self, trace: &Trace, next: &Self) -> bool {
         let acts = |beat: &Self| {
-            event(trace, beat.position).is_none_or(|event| matches!(event.what, What::Act { .. }))
+            trace.event(beat.position).is_none_or(|event| matches!(event.what, What::Act { .. }))
         };
         self.say.is_none()
             && acts(self)
@@ -299,7 +298,7 @@ impl Subject {
 
 /// The action of the event that leads to a position; `None` if that event is not an action.
 fn action_at(trace: &Trace, position: u64) -> Option<&Act> {
-    let What::Act { act, .. } = &event(trace, position)?.what else { return None };
+    let What::Act { act, .. } = &trace.event(position)?.what else { return None };
     Some(act)
 }
 

@@ -3,7 +3,7 @@
 //! An *episode* is background work that becomes the story's subject: a hinted handoff, an anti-entropy exchange, or the purge of
 //! a tombstone or an expired hint.
 
-use super::{Beat, Experiment, Performed, Subject, event, message_of};
+use super::{Beat, Experiment, Performed, Subject, message_of};
 use crate::facts::delivery::is_lost_by;
 use crate::facts::exchange::Exchange;
 use crate::facts::movement::keys_in;
@@ -88,7 +88,7 @@ impl Reader {
     /// they have an effect, so an event that sends or begins one is uncertain until the result is known.
     pub(super) fn is_certain(&self, recording: &Recording) -> bool {
         let trace = recording.trace();
-        let Some(event) = event(trace, self.position + 1) else { return false };
+        let Some(event) = trace.event(self.position + 1) else { return false };
         self.position + MAX_LOOKAHEAD < recording.len()
             || sent(trace, event, Kind::Hint).all(|id| trace.message(id).fate.is_some())
                 && Exchange::begun_by(trace, event).all(|exchange| exchange.end(trace).is_some())
@@ -98,7 +98,7 @@ impl Reader {
     pub(super) fn next(&mut self, recording: &Recording) -> Option<Beat> {
         self.position += 1;
         let trace = recording.trace();
-        let event = event(trace, self.position)?;
+        let event = trace.event(self.position)?;
         let change = self.membership(trace, event);
         let suspicion = self.suspicion(trace, event);
         let mut say = None;
@@ -318,7 +318,7 @@ impl Reader {
         // A story does not end with a handoff that changes nothing.
         let matters = |(_, arrives): &(MessageId, u64)| {
             !self.is_after_last_step
-                || super::event(trace, *arrives).is_some_and(|it| it.notes.iter().any(changes_a_replica))
+                || trace.event(*arrives).is_some_and(|it| it.notes.iter().any(changes_a_replica))
         };
         let found =
             if let Some((id, arrives)) = sent(trace, event, Kind::Hint).filter_map(delivered).find(matters) {

@@ -4,7 +4,6 @@ use super::path::Phase;
 use super::reader::request_of;
 use super::{Beat, Gesture, Presentation, Story, Subject, Waypoint, action_at, message_of};
 use crate::facts::client::is_outdated;
-use crate::facts::event;
 use crate::facts::exchange::Exchange;
 use crate::facts::harm::Harm;
 use crate::facts::siblings::SiblingCause;
@@ -61,7 +60,7 @@ impl Story {
 
         if exact
             && beat.position != view.position
-            && let Some(event) = event(view.trace(), view.position)
+            && let Some(event) = view.trace().event(view.position)
         {
             beat = Beat::about(subject_of(view, event, beat.subject), view.position);
         }

@@ -6,7 +6,6 @@ use super::ring::places;
 use super::{gossip, merkle, rebalancing};
 use crate::View;
 use crate::facts::belief::Beliefs;
-use crate::facts::event;
 use crate::narration::markdown::Styled;
 use crate::narration::narrate::{self, Sentence};
 use crate::narration::text;
@@ -79,7 +78,7 @@ impl Scene<'_> {
     pub(crate) fn latest_says(&self) -> Option<Styled> {
         let acts = &self.view.trace().acts;
         let latest = acts[..acts.partition_point(|position| *position <= self.view.position)].last()?;
-        let What::Act { step, .. } = event(self.view.trace(), *latest)?.what else { return None };
+        let What::Act { step, .. } = self.view.trace().event(*latest)?.what else { return None };
         self.step_says(step?)
     }
 
@@ -264,7 +263,7 @@ fn fault_caption(view: &View<'_>, act: &Act) -> Option<Sentence> {
         return Some(Sentence::new("The network heals.", ""));
     }
     if let Act::Join(node) = act
-        && !event(view.trace(), view.position)?.notes.iter().any(|note| matches!(note, Note::Refused { .. }))
+        && !view.trace().event(view.position)?.notes.iter().any(|note| matches!(note, Note::Refused { .. }))
     {
         return view.snapshot.config.gossip.map(|_| {
             Sentence::new(format!("{} asks to join.", view.name(*node)), "Gossip spreads the request.")
@@ -277,7 +276,7 @@ fn fault_caption(view: &View<'_>, act: &Act) -> Option<Sentence> {
 
 /// The caption for the start or the end of raising N. A higher N takes effect only when the new replicas have their copies.
 fn raised_n_caption(view: &View<'_>) -> Option<Sentence> {
-    event(view.trace(), view.position)?.notes.iter().rev().find_map(|note| {
+    view.trace().event(view.position)?.notes.iter().rev().find_map(|note| {
         if let Note::Switched { change: Change::Replicas(n), .. } = note {
             return Some(Sentence::new(
                 format!("N is now {n}."),
@@ -306,7 +305,7 @@ fn handoff_caption(view: &View<'_>, id: MessageId) -> Option<Sentence> {
             skipped.or_else(|| is_back.then(|| format!("{owner} is reachable again."))).unwrap_or_default();
         return Some(Sentence::new(format!("{holder} replays {kept} to {owner}."), rest));
     };
-    let notes = &event(view.trace(), fate.position)?.notes;
+    let notes = &view.trace().event(fate.position)?.notes;
     let merged = |wanted| {
         notes
             .iter()

@@ -3,7 +3,6 @@
 
 use super::{aside, at, held_since, latest_action};
 use crate::View;
-use crate::facts::event;
 use crate::narration::text;
 use ringside_core::{NodeId, RequestId, Wake};
 use ringside_sim::{Act, Loss, MessageId, MessageRecord, What};
@@ -16,7 +15,7 @@ pub(super) fn causes(view: &View<'_>, position: u64) -> Vec<String> {
     let mut sentences = Vec::new();
     let mut next = Some(position);
     for _ in 0..=MOST_CAUSES {
-        let Some((here, event)) = next.and_then(|here| Some((here, event(view.trace(), here)?))) else {
+        let Some((here, event)) = next.and_then(|here| Some((here, view.trace().event(here)?))) else {
             break;
         };
         sentences.push(format!("{}{}", at(view, here), origin(view, &event.what)));
@@ -43,7 +42,7 @@ fn origin(view: &View<'_>, what: &What) -> &'static str {
 /// Appends to `sentences` what led to the event at `position`, and returns the position of the event that caused it, if there is
 /// one.
 fn cause_of(view: &View<'_>, position: u64, sentences: &mut Vec<String>) -> Option<u64> {
-    let event = event(view.trace(), position)?;
+    let event = view.trace().event(position)?;
     match &event.what {
         What::Delivered(id) | What::Waits(id) => {
             sentences.extend(delay(view, *id, position));

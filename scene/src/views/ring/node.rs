@@ -1,22 +1,21 @@
-//! A node on the ring: its disc, its versions of the selected key, and a short label.
+//! A node's disc, with its name.
 //!
 //! A node's name is written inside its disc if it fits. Otherwise it may be on a *tag*, a small box that lies across the disc.
 
-use super::chips::Chips;
-use super::labels::{Form, NodeLabel, Row};
+mod badges;
+mod notes;
+
+pub(crate) use badges::{badge, badges};
+pub(super) use notes::whole_label;
+pub(crate) use notes::{clock, label};
+
 use crate::draw::canvas::{Canvas, Pinned};
 use crate::draw::geometry::{Circle, Rect};
-use crate::draw::mark::{Ink, Lettering, Mark, Point, Stroke, Thing};
-use crate::draw::needs::Part;
+use crate::draw::mark::{Ink, Lettering, Mark, Point, Stroke};
 use crate::draw::palette::{Pattern, pattern};
-use crate::narration::{label, text};
-use crate::story::detail::Detail;
 use crate::views::ring::dial::Dial;
-use crate::views::ring::layers::CROWD;
 use crate::views::ring::layout::LETTERED;
-use crate::views::ring::part::Role;
-use crate::views::ring::values::Values;
-use crate::views::ring::{places, reach};
+use crate::views::ring::reach;
 use crate::{Size, View};
 use ringside_core::{Key, NodeId};
 use ringside_sim::{NodeSnapshot, NodeState};
@@ -330,189 +329,6 @@ pub(super) fn halo(view: &View<'_>, dial: &Dial, node: NodeId, radius: f64) -> V
         marks.push(ring.stroke(Stroke::dashed(Ink::Text, 1.4)));
     }
     marks
-}
-
-/// The badges that number the selected key's replicas in the order of its preference list. A badge is a small circle at the edge of a
-/// node's disc.
-pub(crate) fn badges(view: &View<'_>, dial: &Dial) -> Vec<Mark> {
-    let key = view.key().filter(|_| dial.around && dial.lettered() && !view.selection.asked);
-    let radius = (dial.disc * 0.4).clamp(7.0, 10.0);
-    // A longer name fills its disc, so a badge may then cover only the rim.
-    let least =
-        if view.recording.labels().longest_label() > 2 { dial.disc + radius * 0.85 } else { 0.0 }.max(15.0);
-    let dots = places::dots(view, dial);
-    let tagged = view.setup().nodes().take(MOST_TAGS);
-    let tags = tagged.flat_map(|node| tag_ends(view, node, dial.node(node), dial.disc));
-    let mut taken: Vec<Circle> =
-        dial.tokens().map(|token| Circle::new(token.at, token.radius)).chain(dots).chain(tags).collect();
-    let replicas = key.into_iter().flat_map(|key| view.snapshot.owners(key));
-    let mut marks = Vec::new();
-    for (node, number) in replicas.zip(1..) {
-        let centre = badge_centre(dial, node, radius, least, &taken);
-        taken.push(Circle::new(centre, radius));
-        marks.extend(badge(centre, radius, number));
-    }
-    marks
-}
-
-/// The centre of a badge of this radius at the edge of a node's disc: at least `least` pixels from the disc's centre and, if
-/// possible, clear of the circles in `taken`. Badges go on the outer side of the ring, since messages use the inner side.
-fn badge_centre(dial: &Dial, node: NodeId, radius: f64, least: f64, taken: &[Circle]) -> Point {
-    let hub = dial.node(node);
-    let outwards = dial.direction(node);
-    // A badge prefers the side of the disc that is away from the node's label.
-    let turn = if libm::sin(dial.label_direction(node) - outwards) > 0.0 { -1.15 } else { 1.15 };
-    let aside = |turn: f64| hub.polar((dial.disc + radius * 0.45).max(least), outwards + turn);
-    let beyond = hub.polar((dial.disc + radius * 0.7).max(least), outwards);
-    let is_free = |place: &Point| {
-        taken.iter().all(|other| other.centre == hub || other.centre.distance(*place) > other.radius + radius)
-    };
-    let places = [aside(turn), aside(turn / 2.0), beyond, aside(-turn / 2.0), aside(-turn)];
-    places.into_iter().find(is_free).unwrap_or(beyond)
-}
-
-pub(crate) fn badge(at: Point, radius: f64, number: u32) -> [Mark; 2] {
-    let number = Mark::text(at, number.to_string(), Lettering::plain(radius + 3.0).bold(), Ink::Text);
-    [Mark::circle(at, radius).fill(Ink::Ground).line_of(Ink::Text, 1.1), number]
-}
-
-/// A node's label with its value chips and its name, in several widths, and without notes.
-pub(crate) fn label(
-    view: &View<'_>,
-    dial: &Dial,
-    node: NodeId,
-    radius: f64,
-    chips: Option<&Chips>,
-    name: Option<String>,
-) -> NodeLabel {
-    /// The maximum widths that are tried for the chips, as multiples of their font size.
-    const WIDTHS: [f64; 6] = [3.8, 5.8, 8.5, 12.0, 17.0, 26.0];
-    let small = Lettering::plain(dial.small - 0.5);
-    let name = name.map(|name| Row::text(name, small, Ink::Muted));
-    let with_name = |row: Option<Row>| Form::of(row.into_iter().chain(name.clone()).collect());
-    let mut values = vec![with_name(chips.map(|chips| chips.dot(view)))];
-    if let Some(chips) = chips.filter(|_| dial.around) {
-        let widths = WIDTHS.into_iter().filter(|letters| *letters >= chips.least_width());
-        let row = |letters: f64| chips.allowed_row(view, small.size, letters * small.size, dial.is_whole);
-        // A form that is left out keeps its index, since narrow forms may take places that wide ones may not.
-        values
-            .extend(widths.map(|letters| {
-                row(letters).map_or_else(|| Form::of(Vec::new()), |row| with_name(Some(row)))
-            }));
-    }
-    NodeLabel {
-        node,
-        radius: radius + (radius * 0.2).clamp(2.5, 5.0),
-        values,
-        has_value: chips.is_some(),
-        notes: Vec::new(),
-    }
-}
-
-/// A node's complete label: its versions of the selected key, its state, and its role in the request.
-pub(super) fn whole_label(
-    view: &View<'_>,
-    dial: &Dial,
-    node: NodeId,
-    radius: f64,
-    values: Option<&Values>,
-    role: Role,
-) -> NodeLabel {
-    let is_named = is_named(view, node, radius);
-    let mut state = note_lines(view, dial, node, is_named);
-    let name = (!is_named && !state.is_empty()).then(|| state.remove(0));
-    // A disc that has only a short label gets the whole name as its first note, unless a key below the picture has it.
-    let is_spelled_out = is_named
-        && view.label(node) != view.name_within(node, FULL_NAME)
-        && view.setup().names.len() <= MOST_TAGS
-        && !dial.below.has(Part::Names);
-    let whole_name = Vec::from_iter(is_spelled_out.then(|| view.name(node).to_owned()));
-    let rumour = view.selection.rumour.filter(|_| dial.nodes <= MOST_WITH_NOTES);
-    let heard = rumour.into_iter().flat_map(|rumour| rumour.beside(view));
-    state.extend(heard.filter(|(of, _)| *of == node).map(|(_, heard)| heard));
-
-    let chips = values.and_then(|values| values.chips(view, node));
-    let values = values.filter(|_| dial.around);
-    state.extend(values.and_then(|values| values.word(view, node)));
-    let has_hint = chips.as_ref().is_some_and(|chips| chips.is_hint);
-    let role = if dial.around { role.words(view, has_hint) } else { Vec::new() };
-    let stamp =
-        values.filter(|_| !dial.hidden.has(Detail::Timestamps)).and_then(|it| it.timestamp(view, node));
-    let stamp = Vec::from_iter(stamp);
-
-    let small = Lettering::plain(dial.small - 0.5);
-    let form = |groups: &[&[String]]| {
-        let lines = groups.concat().into_iter().filter(|words| !words.is_empty());
-        Form::of(lines.map(|words| Row::text(words, small, Ink::Muted)).collect())
-    };
-    let first = &state[..state.len().min(1)];
-    let notes = vec![
-        form(&[&stamp]),
-        form(&[&stamp, first]),
-        form(&[&whole_name, &stamp, first]),
-        form(&[&whole_name, &stamp, &state]),
-        form(&[&whole_name, &stamp, &state, &role]),
-    ];
-    NodeLabel { notes, ..label(view, dial, node, radius, chips.as_ref(), name) }
-}
-
-/// The lines of text beside a node: its name unless the disc shows it (`named`), its zone, its state, its hints, and faults such as
-/// clock skew.
-fn note_lines(view: &View<'_>, dial: &Dial, node: NodeId, named: bool) -> Vec<String> {
-    let pointed = view.selection.hover == Some(Thing::Node(node)) || view.selection.node == Some(node);
-    let mut words = Vec::new();
-    if dial.nodes > MOST_WITH_NOTES && !pointed {
-        // In a large cluster, only the selected key's replicas and the node that the client contacted are named. If most nodes are
-        // mere dots, every node that has a disc is named.
-        let concerned = !view.selection.asked
-            && (view.key().is_some_and(|key| view.snapshot.owners(key).contains(&node))
-                || view.op().is_some_and(|op| op.via == node));
-        if concerned || dial.nodes > CROWD {
-            words.push(view.name_within(node, FULL_NAME).to_owned());
-        }
-        return words;
-    }
-    if !named {
-        words.push(view.name_within(node, FULL_NAME).to_owned());
-    }
-    words.extend(view.setup().zone(node).map(str::to_owned));
-    let state = view.state(node);
-    if state != NodeState::Up {
-        words.push(view.word(view.condition(node)));
-    } else if view.selection.node.is_some_and(|selected| reach::is_cut_off(view, selected, node)) {
-        words.push(view.word("cut off"));
-    }
-    words.extend(hints(view, node));
-
-    if state == NodeState::Up {
-        words.extend(
-            view.snapshot.nodes.get(node.index()).filter(|node| node.slow > 1).map(|_| view.word("slow")),
-        );
-        words.extend(clock(view, node));
-    }
-    words
-}
-
-/// The number of hints that a node holds for other keys, in words. A hint for the current key is shown as a chip instead.
-fn hints(view: &View<'_>, node: NodeId) -> Option<String> {
-    let kept = &view.snapshot.nodes.get(node.index())?.hints;
-    let shown = view.key().map_or(0, |key| kept.of_key(key).count());
-    match kept.len() - shown {
-        0 => None,
-        1 if shown > 0 => Some(view.word("1 more hint")),
-        more => Some(view.count(more, label::HINTS)),
-    }
-}
-
-/// How far a node's wall clock is off, such as `clock +3 s`.
-pub(crate) fn clock(view: &View<'_>, node: NodeId) -> Option<String> {
-    /// Clocks always differ slightly. A skew below this, in µs, is not shown as a fault.
-    const MIN_SKEW: u64 = 10_000;
-    let wall = view.snapshot.nodes.get(node.index())?.wall(view.snapshot.at);
-    let at = view.snapshot.at;
-    let (off, sign) = if wall > at { (wall.since(at), '+') } else { (at.since(wall), '−') };
-    (off.as_micros() >= MIN_SKEW)
-        .then(|| view.say("clock {offset}", &[&format!("{sign}{}", text::rounded(off))]))
 }
 
 /// The pattern that distinguishes nodes of the same hue. The pattern has the label's colour, so it is faint and stays

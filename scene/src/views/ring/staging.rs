@@ -3,7 +3,6 @@
 use crate::View;
 use crate::facts::answer::counterpart;
 use crate::facts::delivery::{carried, carries_value, delivered_at};
-use crate::facts::event;
 use crate::facts::exchange::Exchange;
 use crate::facts::transit::Stand;
 use crate::facts::{before, client};
@@ -209,7 +208,7 @@ fn is_interrupted(view: &View<'_>, op: &Op) -> bool {
 /// The message that replays hints, followed by its ack.
 fn handoff_messages(view: &View<'_>, hint: MessageId) -> Vec<MessageId> {
     let trace = view.trace();
-    let arrival = delivered_at(trace.message(hint)).and_then(|position| event(trace, position));
+    let arrival = delivered_at(trace.message(hint)).and_then(|position| trace.event(position));
     let sent = arrival.into_iter().flat_map(|event| event.sent.iter().copied());
     [hint]
         .into_iter()
@@ -221,7 +220,7 @@ fn handoff_messages(view: &View<'_>, hint: MessageId) -> Vec<MessageId> {
 /// begun by the same event. One repair compares with several replicas at once.
 fn repair_messages(view: &View<'_>, root: MessageId) -> Vec<MessageId> {
     let trace = view.trace();
-    let together = event(trace, trace.message(root).sent_at).into_iter();
+    let together = trace.event(trace.message(root).sent_at).into_iter();
     let messages =
         together.flat_map(|event| Exchange::begun_by(trace, event)).flat_map(|exchange| exchange.messages);
     let carries = |id: &MessageId| {

@@ -6,7 +6,6 @@ use crate::draw::mark::Thing;
 use crate::facts::answer::{Reply, last_write};
 use crate::facts::delivery::was_lost;
 use crate::facts::delivery::{carried, discards, hint_changed, is_counted, repairs};
-use crate::facts::event;
 use crate::facts::movement::keys_in;
 use crate::facts::probe;
 use crate::facts::writes::Defeat;
@@ -151,7 +150,7 @@ fn remove_repeated_timestamps(arrows: &mut [Arrow<'_>]) {
 /// The label for the event at a trace position, if that event wipes a disk, restores an old snapshot, expires hints or collects the
 /// tombstone of the view's key.
 pub(super) fn loss<'a>(view: &View<'a>, position: u64) -> Option<Arrow<'a>> {
-    let event = event(view.trace(), position)?;
+    let event = view.trace().event(position)?;
     let expired = event.notes.iter().filter(|note| matches!(note, Note::HintExpired { .. })).count();
     let (node, words) = if let What::Act { act: Act::Wipe(node), .. } = event.what {
         (node, view.word("disk wiped"))
@@ -328,7 +327,7 @@ impl<'v, 'a> Labeller<'v, 'a> {
         let values = Holding { versions, behind: view.selection.quiz, ..Holding::default() };
         // A client that gives up, or whose node is down, receives no answer.
         let heard =
-            event(view.trace(), end.position)?.answers.iter().any(|(request, _)| *request == op.request);
+            view.trace().event(end.position)?.answers.iter().any(|(request, _)| *request == op.request);
         let from =
             if heard { Party::Node(op.coordinator.map_or(op.via, |(node, _)| node)) } else { client(op) };
         let at = Tick::ending(end.position, op.start_at);

@@ -6,7 +6,7 @@ use super::folded;
 use crate::View;
 use crate::facts::delivery::{carried, delivered_at, hint_changed, repairs};
 use crate::facts::exchange::Exchange;
-use crate::facts::{event, small};
+use crate::facts::small;
 use crate::narration::label;
 use crate::story::{Beat, Subject};
 use ringside_core::order::by_number;
@@ -129,7 +129,7 @@ impl Topic {
                 let mut transfers: Vec<_> =
                     later.filter(|id| Subject::Rebalance(begun).follows(trace, *id)).collect();
                 let last = transfers.last().map_or(begun, |id| trace.message(*id).sent_at);
-                let next = (begun + 1..=last).find(|at| event(trace, *at).and_then(change_begun).is_some());
+                let next = (begun + 1..=last).find(|at| trace.event(*at).and_then(change_begun).is_some());
                 transfers.retain(|id| next.is_none_or(|next| trace.message(*id).sent_at < next));
                 transfers
             }
@@ -137,7 +137,7 @@ impl Topic {
             Self::Round(first) => {
                 let answer = |id: &MessageId| {
                     let message = trace.message(*id);
-                    let sent = &event(trace, message.fate.filter(|fate| fate.lost.is_none())?.position)?.sent;
+                    let sent = &trace.event(message.fate.filter(|fate| fate.lost.is_none())?.position)?.sent;
                     sent.iter().copied().find(|id| trace.message(*id).envelope.to == message.envelope.from)
                 };
                 std::iter::successors(Some(first), answer).take(MESSAGES).collect()
@@ -148,7 +148,7 @@ impl Topic {
 
 /// The message that the event at a trace position delivers, if any.
 fn delivered(trace: &Trace, position: u64) -> Option<MessageId> {
-    if let What::Delivered(id) = event(trace, position)?.what { Some(id) } else { None }
+    if let What::Delivered(id) = trace.event(position)?.what { Some(id) } else { None }
 }
 
 /// The message that the view's current event delivered, or else the latest message sent so far.
@@ -169,7 +169,7 @@ pub(super) fn near<'a>(view: &View<'a>, beats: &[Beat], position: u64, wanted: &
     let mut topics: Vec<Topic> = wanted.to_vec();
     let acts = around(&trace.acts, trace.acts.partition_point(|act| *act <= position), SEARCHED);
     for act in acts {
-        if let Some(What::Act { request, .. }) = event(trace, *act).map(|event| &event.what) {
+        if let Some(What::Act { request, .. }) = trace.event(*act).map(|event| &event.what) {
             topics.extend(request.map(Topic::Request));
         }
     }
@@ -309,7 +309,7 @@ impl<'a> Episode<'a> {
     fn named(&self, view: &View<'a>, mut arrows: Vec<Arrow<'a>>) -> Vec<Arrow<'a>> {
         if let Topic::Rebalance(begun) = self.topic
             && let Some(first) = arrows.first_mut()
-            && let Some(change) = event(view.trace(), begun).and_then(change_begun)
+            && let Some(change) = view.trace().event(begun).and_then(change_begun)
         {
             first.label.words =
                 label::joined([view.word(change_name(change)), first.label.words.clone()], ": ");
