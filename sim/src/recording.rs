@@ -40,7 +40,7 @@ const CHECKPOINT_EVERY: u64 = 128;
 /// The maximum number of checkpoints. Beyond it, every other one is dropped and the interval doubles. So their cost in a long
 /// run is negligible, and a seek replays at most a 64th of the run.
 const MOST_CHECKPOINTS: usize = 128;
-/// The number of copied values up to which no checkpoint is left out.
+/// The total size of all checkpoints, in copied values, up to which no checkpoint is skipped to save memory.
 const ROOM: u64 = 300_000;
 /// A run that does not become quiet ends this long after its last step or action.
 const LONGEST_WAIT: Span = Span::from_secs(3_600);
@@ -50,7 +50,7 @@ const LONGEST_WAIT: Span = Span::from_secs(3_600);
 pub struct Placed {
     /// The number of events before it.
     pub after: u64,
-    /// At this time.
+    /// The simulated time of the action.
     pub at: Time,
     /// The action.
     pub act: Act,
@@ -79,12 +79,12 @@ struct Checkpoint {
 #[derive(Clone, Debug)]
 pub struct Recording {
     file: ScenarioFile,
-    /// Computed when first drawn, and shared with branches.
+    /// The short forms of the node names. They are computed on first use, and shared with branches.
     labels: Arc<OnceLock<Labels>>,
     acts: Vec<Placed>,
     /// See [`Recording::picked`].
     picked: Vec<usize>,
-    /// See [`Recording::passed_over`]: the name of each such request, and the node.
+    /// For each request whose client avoided a crashed node, the request's name and that node. See [`Recording::passed_over`].
     passed_over: Vec<(String, NodeId)>,
     /// How many of `acts`, counted from the first, repeat the steps of a scenario.
     scripted: usize,
@@ -115,7 +115,7 @@ impl Recording {
         Self::open(scenario.into(), Vec::new())
     }
 
-    /// As [`Recording::open`].
+    /// As [`Recording::open`], but for a scenario rather than a whole scenario file.
     #[must_use]
     pub fn with_acts(scenario: Arc<Scenario>, acts: Vec<Placed>) -> Self {
         Self::open(scenario.into(), acts)
@@ -151,13 +151,14 @@ impl Recording {
         }
     }
 
-    /// The manual actions, without those that repeat the steps of a scenario under a reader's choices.
+    /// The manual actions, except those that only repeat a scenario's steps in a rerun under settings or faults that a user
+    /// chose.
     #[must_use]
     pub fn own_acts(&self) -> &[Placed] {
         &self.acts[self.scripted..]
     }
 
-    /// Whether the run's story has a request, as opposed to those that a visitor adds.
+    /// Whether the run's scenario, or the scenario that the run repeats, has a request. Requests that a user adds do not count.
     #[must_use]
     pub fn has_scripted_requests(&self) -> bool {
         let mut steps = self.scenario().steps.iter();
@@ -225,8 +226,8 @@ impl Recording {
         self.finished
     }
 
-    /// Why the run cannot progress without an action; `None` if it progresses. Without one, it continues until its latest
-    /// possible end.
+    /// Why the run cannot progress without an action; `None` if it progresses. If no action comes, a run at a standstill
+    /// continues until its latest possible end.
     #[must_use]
     pub fn standstill(&self) -> Option<Standstill> {
         self.head.standstill()
@@ -273,7 +274,7 @@ impl Recording {
         self.keep_order(self.len());
     }
 
-    /// Like [`Recording::run`], but also stops at the end of the story. Returns [`Recording::story_is_over`].
+    /// Like [`Recording::run`], but also stops once nothing is left to show. Returns [`Recording::story_is_over`].
     pub fn run_story(&mut self, max_events: u64) -> bool {
         self.run_while(max_events, |recording| !recording.waits_for_ever());
         self.story_is_over()
@@ -382,7 +383,7 @@ impl Recording {
         world
     }
 
-    /// How many checkpoints there are up to a position; the beginning is one.
+    /// The number of checkpoints up to a position, including the one at the start of the run.
     fn checkpoints_until(&self, position: u64) -> usize {
         self.checkpoints.partition_point(|checkpoint| checkpoint.world.position() <= position)
     }

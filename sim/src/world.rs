@@ -59,9 +59,9 @@ use untimed::Rest;
 #[derive(Clone, Debug)]
 pub struct World {
     scenario: Arc<Scenario>,
-    /// The steps that wait for the end of an operation, by its name, and how long after it they come.
+    /// By operation name, the steps that wait for that operation to end, each with its delay after the end.
     followers: Arc<BTreeMap<String, Vec<(u32, Span)>>>,
-    /// The untimed steps that are waiting, each with what remains of the step before it.
+    /// The untimed steps that are waiting, each with the effects of the previous step that must finish first.
     untimed: Vec<(u32, Rest)>,
     /// While data is preloaded: the messages to deliver directly, bypassing the network.
     direct: Option<Vec<Envelope>>,
@@ -69,7 +69,7 @@ pub struct World {
     now: Time,
     position: u64,
     config: Config,
-    /// Shared with checkpoints and snapshots until they change.
+    /// The machines, by node index. Each is shared with checkpoints and snapshots until it changes.
     hosts: Vec<Arc<Host>>,
     /// The network settings in force.
     network: Network,
@@ -89,11 +89,11 @@ pub struct World {
     sent: Option<RedBlackTreeMapSync<MessageId, Envelope>>,
     /// The workloads that have begun.
     loads: Vec<Load>,
-    /// How many of them were started manually.
+    /// How many of the workloads were started manually.
     manual_loads: u32,
-    /// The nodes that a workload may ask; `None` if an action or a new plan may have changed that.
+    /// Caches the nodes that a workload may send requests to; `None` if an action or a new membership plan may have changed them.
     choice: Option<Arc<[NodeId]>>,
-    /// Empty between events. Kept to reuse its allocation.
+    /// The buffer for a node's output. It is empty between events, and kept to reuse its allocation.
     outbox: Outbox,
     sequence: u64,
     requests: u64,
@@ -110,7 +110,8 @@ struct Held {
     envelope: Envelope,
     lost: Option<Loss>,
     is_copy: bool,
-    /// Whether it was held individually. If so, only a release that matches it sends it on.
+    /// Whether the message was held individually rather than by a rule. If so, only a release that matches the message sends it
+    /// on.
     alone: bool,
 }
 
@@ -202,7 +203,7 @@ impl World {
         self.position
     }
 
-    /// When the last of them happened.
+    /// The time of the last event.
     #[must_use]
     pub const fn now(&self) -> Time {
         self.now
@@ -288,7 +289,7 @@ impl World {
         host.node.as_ref().filter(|_| !host.paused)
     }
 
-    /// Whether nothing passes from one to the other.
+    /// Whether the link from `from` to `to` is cut, so that no message passes in that direction.
     pub(crate) fn cut(&self, from: NodeId, to: NodeId) -> bool {
         self.links.cut(from, to)
     }
@@ -368,7 +369,7 @@ impl World {
         let mut next = self.queue.first_at().map(|at| (at, Next::Queued));
         let wake = self.wakes.first().map(|&(at, node)| (at, Next::Wake(node)));
         let patience = self.clients.next_deadline().map(|(at, request)| (at, Next::Patience(request)));
-        // The first of equals stays, which is the documented order of ties.
+        // On equal times the earlier candidate wins, which gives the documented order: queue, node timers, client timeouts.
         for (at, other) in [wake, patience].into_iter().flatten() {
             if next.is_none_or(|(first, _)| at < first) {
                 next = Some((at, other));

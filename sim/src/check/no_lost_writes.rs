@@ -67,7 +67,7 @@ pub(super) fn check<'a>(history: &History<'a>, evidence: Evidence<'a>) -> Findin
         // Prefer to report a loss that no fault explains, since that loss would be a bug.
         let lost = lost.iter().find(|lost| copies.excuse(lost.op).is_none()).unwrap_or(first);
         let outranked = || timestamps::lost_to(history, lost.op, &lost.remains(evidence.snapshot));
-        // A write that has lost by its timestamp would be gone without any fault of a disk.
+        // Blame timestamps first: a write that lost under last-write-wins would be gone even without a disk fault.
         return broken(history, evidence.snapshot, lost)
             .excused(outranked().or_else(|| copies.excuse(lost.op)));
     }

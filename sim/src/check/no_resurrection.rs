@@ -39,7 +39,8 @@ type Collected<'a> = BTreeMap<&'a Key, Vec<(u64, &'a Op)>>;
 #[derive(Clone, Copy)]
 struct Appearance<'a> {
     write: RequestId,
-    /// The position at which the get began or the replica gained the write. Only a delete acknowledged earlier is violated.
+    /// The position at which the get began or the replica gained the write. The appearance is a violation only if the delete was
+    /// acknowledged before this position.
     began: u64,
     /// The position at which the get ended or the replica gained the write.
     position: u64,

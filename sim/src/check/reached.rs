@@ -18,8 +18,8 @@ pub(super) struct Reached {
     pub(super) writes: Writes,
     /// The writes that any of `writes` had seen, and so supersedes.
     pub(super) seen: Writes,
-    /// The causal contexts of those versions, joined. A context also covers the earlier dots of each actor in it, even those of
-    /// writes that had been deleted and collected, which its writer never saw. The replica drops a version that it covers.
+    /// The joined causal contexts of the versions that reached the replica, which drops any version that they cover. A context
+    /// also covers each actor's earlier dots, even those of deleted and collected writes that its writer never saw.
     covered: VersionVector,
     /// The position at which the last of `writes` began.
     began: u64,

@@ -33,7 +33,7 @@ impl Recording {
     /// The run with several manual actions at one moment, each as in [`Recording::branch`].
     ///
     /// # Errors
-    /// A sentence that says why one of them is refused, or that there is none.
+    /// A sentence that says why one of the actions is refused, or that `acts` is empty.
     pub fn branch_all(&self, position: u64, at: Time, acts: Vec<Act>) -> Result<Self, String> {
         let mut run = None;
         for (act, position) in acts.into_iter().zip(position.min(self.len())..) {

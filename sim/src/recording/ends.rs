@@ -1,4 +1,4 @@
-//! Where the effects of an action end. A request ends where an untimed step of a scenario would follow it.
+//! Finds where the effects of an action end. A request's effects end at the point where a scenario's next untimed step would run.
 
 use super::Recording;
 use crate::world::World;

@@ -23,7 +23,8 @@ impl Recording {
 
     /// The settings of [`Recording::periodic_advice`], such as `gossip = "off"`.
     pub(crate) fn periodic_remedy(&self) -> Option<String> {
-        /// A source with this share of the events is likely to reach the limit once the larger ones are off.
+        /// The percentage of all events above which a periodic source is named in the advice. Such a source is likely to reach
+        /// the event limit itself once the larger ones are off.
         const NOTABLE_PERCENT: usize = 2;
         let events = &self.trace.events;
         let mut counts = [0; Routine::ALL.len()];

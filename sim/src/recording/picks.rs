@@ -1,5 +1,5 @@
-//! Requests whose coordinator was picked from the key's preference list, and not named by the user. On another ring it is picked again.
-//! A client also picks one if a reader has crashed the node that it was to ask.
+//! Requests whose coordinator was picked from the key's preference list rather than named by the user. A rerun on another ring
+//! picks the coordinator again. A client also picks a coordinator if the user has crashed the node that it was to contact.
 
 use super::Recording;
 use crate::history::snapshot::Snapshot;
@@ -9,8 +9,8 @@ use crate::model::setup::Setup;
 use ringside_core::NodeId;
 
 impl Recording {
-    /// The indices in [`Recording::acts`] of the requests whose coordinator was picked for the user, in order. They do not change this
-    /// run. Where it is repeated on another ring, such a request goes to the node that has the same place in the preference list there.
+    /// The indices in [`Recording::acts`] of the requests whose coordinator was picked for the user, in order. They do not affect
+    /// this run. In a rerun on another ring, such a request goes to the node at the same index of the new preference list.
     #[must_use]
     pub fn picked(&self) -> &[usize] {
         &self.picked
@@ -55,7 +55,8 @@ pub(super) fn instead(setup: &Setup, request: &Operation, now: &Snapshot) -> Opt
     candidates(setup, request, now).first().copied()
 }
 
-/// The running nodes in the order of the key's preference list. The client stays in its datacenter, and on its side of a partition.
+/// The running nodes that the request's client can contact, in the order of the key's preference list. A client stays in its
+/// datacenter, and on its side of a partition.
 fn candidates(setup: &Setup, request: &Operation, now: &Snapshot) -> Vec<NodeId> {
     let ring = now.plan.ring();
     let mut nodes = now.owners(&request.key);

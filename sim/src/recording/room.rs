@@ -13,7 +13,7 @@ const NOTE: u64 = 80;
 const MESSAGE: u64 = 350;
 /// The memory of a key or hint on one disk, with its share of Merkle trees, checkpoints and the checkers' tables.
 const STORED: u64 = 1_100;
-/// In a terminal, checkpoints may keep one outdated copy of a key for this many bytes of the limit.
+/// Outside the browser, the checkpoints together may keep one outdated copy of a key per this many bytes of the memory limit.
 const LIMIT_PER_OUTDATED: u64 = 8_192;
 
 /// The memory of a run, in bytes: an estimate of what it uses, and its limit.
@@ -47,8 +47,8 @@ impl Room {
         self.stored = self.stored.max(stored);
     }
 
-    /// Each checkpoint keeps its version of every store alive, so large stores allow few. A tab needs them all for scrubbing,
-    /// and can afford them, since its pointers are half as wide.
+    /// The maximum number of checkpoints. Each keeps its version of every store alive, so large stores allow few. A browser tab
+    /// needs the full number for seeking, and can afford it, since WebAssembly pointers are half as wide.
     pub(super) fn most_checkpoints(self) -> usize {
         if cfg!(target_family = "wasm") {
             return MOST_CHECKPOINTS;
@@ -62,7 +62,8 @@ impl Room {
     }
 }
 
-/// The memory of what only this message holds. Versions are shared with the nodes that store them, and with the trace.
+/// The estimated memory, in bytes, of the content that only this message holds. Versions are shared with the nodes that store
+/// them, and with the trace.
 fn content(message: &Message) -> u64 {
     match message.kind() {
         Kind::Write | Kind::Forward => encoded_bytes(message),

@@ -70,7 +70,7 @@ impl Recording {
     }
 }
 
-/// Renames an operation where an action is that operation or carries its context.
+/// Renames the operation `old` to `new` in an action that either is that operation or carries its context.
 fn rename(act: &mut Act, old: &str, new: &str) {
     let Act::Operation(operation) = act else { return };
     if operation.id == old {

@@ -8,9 +8,9 @@ use crate::model::scenario::When;
 use ringside_core::{Span, Time};
 
 impl Lesson {
-    /// The place of each stop in this run. `None` if the run has not come so far, or the operation that the stop waits
-    /// for has not ended. If the run is over, stops after its end stand at its end. A last stop that looks back, as one with a `tune`
-    /// may, stands just after the one before it.
+    /// The place of each of the lesson's stops (pauses) in this run; `None` if the run has not got that far, or the operation
+    /// that the stop waits for has not ended. If the run is over, stops after its end are placed at its end. In a lesson with a
+    /// `tune`, the last stop may show an earlier moment; it is then placed just after the stop before it.
     #[must_use]
     pub fn spots(&self, recording: &Recording) -> Vec<Option<Spot>> {
         let mut spots: Vec<Option<Spot>> = self.stops.iter().map(|stop| self.spot(stop, recording)).collect();
@@ -24,13 +24,14 @@ impl Lesson {
                     Spot { at: before.at + Span::from_micros(1), ..before }
                 }
             };
-            // An earlier stop that waits for a task's operation never comes if the task is left out.
+            // The previous stop is never reached if it waits for the operation of a task that the user skipped. The last stop
+            // then keeps its own place, once nothing is left to show.
             *last = before.zip(*last).map(follows).or(last.filter(|_| recording.story_is_over()));
         }
         spots
     }
 
-    /// The moment that its last stop shows, also if that lies before other stops.
+    /// The moment that the lesson's last stop shows, even if that moment lies before other stops.
     #[must_use]
     pub fn last_shown(&self, recording: &Recording) -> Option<Spot> {
         self.spot(self.stops.last()?, recording)
@@ -72,7 +73,7 @@ impl Lesson {
         matching.filter_map(|operation| ops.iter().find(|op| op.id == operation.id)).next()
     }
 
-    /// Whether this operation asks for the same as the one of that name in a task.
+    /// Whether `asked` has the same kind and key as the operation named `id` in one of the lesson's tasks.
     pub(crate) fn stands_for(&self, asked: &Operation, id: &str) -> bool {
         let mut named = self.deeds().filter_map(|deed| operation(&deed.act)).filter(|deed| deed.id == id);
         named.any(|deed| same_kind_and_key(deed, asked))
@@ -80,7 +81,7 @@ impl Lesson {
 }
 
 impl Deed {
-    /// The action as it can be done now: an operation gets a free name.
+    /// The task's action, ready to be performed in `recording`: an operation whose name is taken gets an unused one.
     #[must_use]
     pub fn act(&self, recording: &Recording) -> Act {
         let mut act = self.act.clone();

@@ -21,7 +21,7 @@ use std::ops::{Range, RangeInclusive};
 
 /// How many of the latest messages are searched for the one that an action is about.
 const RECENT: usize = 512;
-/// The most events that new replicas get to fetch their copies.
+/// The maximum number of events to wait for new replicas to fetch their data after N is raised.
 const COPYING: u64 = 4_000;
 /// The most events that an action waits for an effect. On a link that loses every message, a handoff never ends.
 const PATIENCE: u64 = 4_000;
@@ -30,12 +30,12 @@ const PATIENCE: u64 = 4_000;
 #[derive(Clone, Debug)]
 pub struct Twin {
     run: Recording,
-    /// The position of each repeated action in the original and here.
+    /// The position of each repeated action in the original run and in this one.
     actions: Vec<(u64, u64)>,
     omitted: usize,
-    /// A moment of the original, and the moment here that corresponds to it. Later moments keep their distance.
+    /// A time in the original run, and the corresponding time in this one. Later times keep the same offset.
     anchor: (Time, Time),
-    /// The position that it may not pass.
+    /// The last position that this run may reach; beyond it, the rerun fails as too long.
     limit: u64,
 }
 
@@ -43,7 +43,7 @@ pub struct Twin {
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum TwinError {
-    /// It takes more than the allowed number of events.
+    /// Repeating the steps takes more than the allowed number of events.
     TooLong,
     /// The run reached its memory limit.
     OutOfRoom,
@@ -52,7 +52,7 @@ pub enum TwinError {
 }
 
 impl fmt::Display for TwinError {
-    /// A clause.
+    /// Writes the error as a clause, without a full stop.
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::TooLong => f.write_str("the run takes too many events"),
@@ -69,11 +69,11 @@ impl Recording {
         self.try_twin(story, versus, max_events).ok()
     }
 
-    /// Repeats the actions at these positions under other settings, and runs as far as corresponds to the last position.
-    /// Manual actions branch off this run where the settings allow it; otherwise the whole run is repeated.
+    /// Repeats the actions at the positions in `story` under other settings, up to the point that corresponds to its end. For
+    /// manual actions, the rerun branches off this run if the settings allow it; otherwise the whole run is repeated.
     ///
     /// # Errors
-    /// That takes more than `max_events` events or too much memory, or a request does not end.
+    /// The rerun takes more than `max_events` events or too much memory, or a request does not end.
     pub fn try_twin(
         &self,
         story: RangeInclusive<u64>,
@@ -105,12 +105,12 @@ impl Recording {
         Ok(twin)
     }
 
-    /// A run of `file`, which has the same steps as this run's, with the manual actions up to `position` that `keeps` accepts
-    /// by their positions. They are repeated as in [`Recording::try_twin`], and each also still follows the steps and
-    /// [effects](Effect) that it followed. The run is simulated as far as the last of them.
+    /// Runs `file`, which must have the same steps as this run, and repeats those manual actions up to `position` that `keeps`
+    /// accepts, given their positions. They are repeated as in [`Recording::try_twin`], and each also waits for the steps and
+    /// [effects](Effect) that preceded it in this run. The new run is simulated up to the last repeated action.
     ///
     /// # Errors
-    /// That takes too much memory, or a request does not end.
+    /// The rerun takes too much memory, or a request does not end.
     pub fn repeated_on(
         &self,
         file: ScenarioFile,
@@ -144,8 +144,8 @@ impl Recording {
         self.trace.op(request?)
     }
 
-    /// When the last anti-entropy message that was sent at these positions has arrived or is lost. `None` if there is none, or one is
-    /// still in flight at their end.
+    /// The time by which all anti-entropy messages sent within `positions` have arrived or been lost. `None` if none was sent, or
+    /// one is still in flight at the end of that range.
     fn exchanges_end(&self, positions: Range<u64>) -> Option<Time> {
         let messages = &self.trace.messages;
         let first = messages.partition_point(|message| message.sent_at < positions.start);
@@ -158,7 +158,8 @@ impl Recording {
         end
     }
 
-    /// How many of the events that lead up to a position are at this very time and come after the last action.
+    /// The number of events just before `position` that happened exactly at the time `at`, counting back no further than the last
+    /// action.
     fn simultaneous(&self, position: u64, at: Time) -> usize {
         let events = self.trace.events.iter().take(usize::try_from(position).unwrap_or(usize::MAX)).rev();
         events.take_while(|event| event.at == at && !matches!(event.what, What::Act { .. })).count()
@@ -166,13 +167,14 @@ impl Recording {
 }
 
 impl Twin {
-    /// Its run.
+    /// The recording of the rerun.
     #[must_use]
     pub const fn run(&self) -> &Recording {
         &self.run
     }
 
-    /// Its run, without the original's expectations. They name steps that it does not have, so no link or file could hold them.
+    /// The recording of the rerun, without the original's expectations. Those name steps that the rerun does not have, so no link
+    /// or file could hold them.
     fn into_run(mut self) -> Recording {
         let file = &self.run.file;
         self.run.file = file.edited(|scenario| scenario.expectations.clear()).with_look(file.look().clone());
@@ -190,7 +192,7 @@ impl Twin {
         self.actions.iter().find(|(position, _)| *position == original).map(|(_, here)| *here)
     }
 
-    /// How many actions on single messages are left out, since it has no such message in flight.
+    /// How many actions on single messages were skipped because the rerun had no corresponding message in flight.
     #[must_use]
     pub const fn omitted(&self) -> usize {
         self.omitted
@@ -207,7 +209,7 @@ impl Twin {
                 run.trace.events.iter().next_back().is_some_and(|last| last.notes.iter().any(switches))
             };
             while !has_switched(&copied) && copied.len() < position + COPYING && copied.advance() {}
-            // While a fault keeps N from rising, the steps run with the replicas that there are.
+            // If a fault keeps the higher N from taking effect, do not wait: the steps run with the existing replicas.
             if has_switched(&copied) {
                 run = copied;
             }
@@ -241,7 +243,7 @@ impl Twin {
         Self { run, actions: Vec::new(), omitted: 0, anchor: (Time::ZERO, Time::ZERO), limit: max_events }
     }
 
-    /// The moment here that corresponds to one of the original.
+    /// The time in this run that corresponds to a time in the original, but no earlier than this run's current time.
     fn time(&self, original: Time) -> Time {
         self.time_by_anchor(original).max(self.run.head.now())
     }
@@ -251,7 +253,7 @@ impl Twin {
         self.anchor.1 + original.max(self.anchor.0).since(self.anchor.0)
     }
 
-    /// Runs as far as corresponds to a position of the original.
+    /// Runs up to the point that corresponds to `position` in the original.
     fn run_as_far_as(
         &mut self,
         original: &Recording,
@@ -263,7 +265,7 @@ impl Twin {
         self.run_while(|run| run.head.next_at().is_some_and(|next| next <= end))
     }
 
-    /// Runs while a condition holds and something happens.
+    /// Runs as long as `condition` holds and events remain.
     fn run_while(&mut self, condition: impl Fn(&Recording) -> bool) -> Result<(), TwinError> {
         while condition(&self.run) && self.run.advance() {
             self.run.finished = false;
@@ -304,7 +306,7 @@ impl Twin {
         Ok(())
     }
 
-    /// Picks the coordinator for the request at this position of the original, if the ring is another one.
+    /// If this run has another ring than the original, picks a new coordinator for the request at `position` of the original.
     fn pick_again(
         &mut self,
         original: &Recording,
@@ -321,14 +323,16 @@ impl Twin {
         Ok(())
     }
 
-    /// Runs up to the action at this position of the original. Returns what that action meets there, and here.
+    /// Runs up to just before the action at `position` of the original. Returns snapshots of the original and of this run at that
+    /// point.
     fn before(&mut self, original: &Recording, position: u64) -> Result<[Snapshot; 2], TwinError> {
         let at = self.time(original.trace.time_of(position));
         self.run_while(|run| run.head.next_at().is_some_and(|next| next < at))?;
         Ok([original.snapshot(position - 1), self.run.snapshot(self.run.len())])
     }
 
-    /// Waits for each effect that was over in the original's world `then`. On another ring, a put may have a hint to store.
+    /// Waits for each effect that was over in the original's world `then`. An effect can take longer here: on another ring, a put
+    /// may have a hint to store.
     fn await_effects(&mut self, then: &World) -> Result<(), TwinError> {
         for effect in [Effect::Requests, Effect::Handoffs].into_iter().filter(|effect| effect.is_over(then)) {
             let limit = self.run.len() + PATIENCE;
@@ -337,8 +341,8 @@ impl Twin {
         Ok(())
     }
 
-    /// Waits for the exchanges of a repair, if the action at this position of the original has directly followed their end. They
-    /// take longer where they find a difference.
+    /// If the previous action was a repair whose exchanges had ended before the action at `position` of the original, waits for
+    /// them to end in this run too. Exchanges take longer where they find a difference.
     fn await_repair(&mut self, original: &Recording, position: u64) -> Result<(), TwinError> {
         let Some(&(repair, own)) = self.actions.last() else { return Ok(()) };
         let is_repair = |(at, event): (u64, &Event)| {
@@ -358,7 +362,7 @@ impl Twin {
         Ok(())
     }
 
-    /// Waits for a step of its own scenario, which the original performed `at` this time. Returns whether it has happened.
+    /// Waits for a step of this run's scenario, which the original performed at the time `at`. Returns whether the step has run.
     fn await_step(&mut self, step: u32, at: Time) -> Result<bool, TwinError> {
         let is_it =
             |event: &Event| matches!(event.what, What::Act { step: Some(other), .. } if other == step);
@@ -400,7 +404,8 @@ impl Twin {
         Ok(())
     }
 
-    /// The message in flight that corresponds to one of the original, and the moment at which it is as old as that one is `at`.
+    /// Finds the message in flight in this run that corresponds to the original's message `id`. Also returns the time at which it
+    /// has been in flight as long as the original's message had at the time `at`.
     fn counterpart(
         &mut self,
         original: &Recording,

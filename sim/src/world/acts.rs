@@ -97,7 +97,7 @@ impl World {
         let disk = self.hosts[id.index()].node.as_ref().filter(left).map(|node| node.disk().clone());
         if let Some(disk) = disk {
             self.crash(id, draft);
-            // It is stopped on purpose, so all that it has written is on its disk.
+            // This is a clean shutdown rather than a crash, so the node's unsynced writes stay on its disk.
             Arc::make_mut(&mut self.hosts[id.index()]).disk = disk;
         }
         if self.hosts[id.index()].node.is_none() {

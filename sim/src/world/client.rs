@@ -18,9 +18,9 @@ pub(crate) struct Clients {
     sessions: Table<(String, Key), Session>,
     /// The results of operations, each with its name and key.
     returned: Growing<(Box<str>, Key, Siblings)>,
-    /// The writes that requests without a context have seen. All share one empty set.
+    /// The empty set of seen writes, shared by all requests that carry no context.
     nothing: Arc<Writes>,
-    /// Whether keys were preloaded. If not, no session is looked up twice.
+    /// Whether keys were preloaded. If not, the lookup of a preloaded session is skipped.
     has_data: bool,
     waiting: BTreeMap<RequestId, Waiting>,
     deadlines: BTreeSet<(Time, RequestId)>,
@@ -31,9 +31,9 @@ pub(crate) struct Clients {
 struct Session {
     /// The context of its next put or delete.
     context: Context,
-    /// The writes that it has truly seen.
+    /// The writes that the client has seen according to the simulator's own record, whatever `context` covers.
     seen: Arc<Writes>,
-    /// The last answer. Most of the next one is in it.
+    /// The versions in the last response. The next response mostly repeats them, and those need not be added to `seen` again.
     last: Siblings,
 }
 

@@ -18,7 +18,8 @@ use ringside_core::{
 use std::hash::Hash;
 use std::sync::Arc;
 
-/// The client of these puts. Every other client begins with its session, so that a put supersedes the preloaded value.
+/// The name of the client that preloads keys. Every other client starts with a copy of this client's session, so that a put
+/// supersedes the preloaded value.
 pub(super) const LOADER: &str = "";
 
 /// One key of `filler`.
@@ -29,7 +30,7 @@ pub(super) struct Filler {
 }
 
 impl Filler {
-    /// The filler of a file. It leaves out the names that `data` uses.
+    /// The filler keys of a scenario file. Key names that `data` uses are skipped.
     pub(super) fn of(file: &ScenarioFile, ring: &Ring) -> Vec<Self> {
         let (config, value) = (&file.setup().config, Value::new(Setup::FILLER_NAME));
         let keys = (1_u64..).map(|number| Key::new(&format!("{}{number}", Setup::FILLER_NAME)));
@@ -56,7 +57,7 @@ impl Filler {
     }
 }
 
-/// The put that preloads a key. The configured level may need more nodes than there are.
+/// The put that preloads a key. It waits for only one ack, since the configured level may need more nodes than there are.
 fn put(id: &str, key: &Key, value: &Value, via: NodeId) -> Arc<Operation> {
     let kind =
         OperationKind::PutAt { value: value.clone(), context: Carried::Nothing, level: Level::Count(1) };

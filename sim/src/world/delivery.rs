@@ -27,12 +27,12 @@ impl World {
         let host = &self.hosts[to.index()];
         let cut = self.links.cut(from, to).then_some(Loss::Cut);
         let down = host.node.is_none().then_some(Loss::Down);
-        // A wrong checksum counts last: only a receiver that is reached can notice it.
+        // Corruption is the last cause of loss to consider: only a receiver that the message reaches can notice a wrong checksum.
         let noticed = lost.filter(|loss| *loss == Loss::Corrupted);
         let lost = lost.filter(|loss| *loss != Loss::Corrupted).or(cut).or(down).or(noticed);
         let waits = lost.is_none() && host.paused;
         let what = match lost {
-            // Without its message, it is an event at its node like any other.
+            // An unrecorded message has no id to refer to, so its arrival is logged as a plain wake-up of the receiver.
             _ if id == UNRECORDED => What::Woke(to, Wake::Gossip),
             Some(loss) => What::Lost(id, loss),
             None if waits => What::Waits(id),
@@ -65,8 +65,8 @@ impl World {
         }
     }
 
-    /// Sends the latest messages that match again, in the order in which they were first sent. Copies do not count as
-    /// messages here.
+    /// Resends the last `count` messages that match, in the order in which they were first sent. Duplicates and earlier replays
+    /// are not candidates.
     pub(super) fn replay(&mut self, matcher: &Matcher, count: u32, draft: &mut Draft<'_>) {
         let sent = self.sent.iter().flat_map(|sent| sent.iter().rev());
         let meant = sent
@@ -162,7 +162,8 @@ impl World {
         self.queue.insert(travel.due, Rank::Message, self.sequence, Due::Arrival(id, envelope, lost));
     }
 
-    /// Sends on the messages that no hold covers any more. A message that was held by itself must also match `matcher`.
+    /// Releases the held messages that no hold rule covers any more. A message that was held individually must also match
+    /// `matcher`.
     pub(super) fn release_held(&mut self, matcher: &Matcher, draft: &mut Draft<'_>) {
         for message in std::mem::take(&mut self.held) {
             let Envelope { from, to, .. } = message.envelope;

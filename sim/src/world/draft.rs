@@ -15,7 +15,7 @@ use std::sync::Arc;
 pub(super) struct Draft<'a> {
     pub(super) event: Event,
     pub(super) log: Option<&'a mut Trace>,
-    /// The operations that have ended, of those for whose end a step waits.
+    /// The operations that ended in this event and that some step is waiting for.
     ended: Vec<Arc<Operation>>,
 }
 

@@ -24,7 +24,7 @@ pub(crate) struct Host {
     pub(crate) started_on: Disk,
     /// How many syncs had passed when `disk` was last brought up to date.
     synced: u64,
-    /// Whether the node runs but does nothing.
+    /// Whether the node is paused: it is up, but handles no input.
     pub(crate) paused: bool,
     /// The messages and requests that have reached it while it was paused, in order.
     pub(crate) inbox: Vec<Waiting>,
@@ -32,7 +32,7 @@ pub(crate) struct Host {
     pub(crate) actor: Actor,
     pub(crate) minted: u64,
     pub(crate) wake: Option<Time>,
-    /// Whether a node has ever run on it.
+    /// Whether a node has ever run on this machine.
     pub(crate) used: bool,
 }
 
@@ -64,7 +64,7 @@ impl Host {
         }
     }
 
-    /// The boot number of the next node that starts on it.
+    /// The boot number that the node will have when it next starts on this machine.
     pub(crate) const fn next_boot(&self) -> u32 {
         if self.used { self.actor.boot + 1 } else { 0 }
     }
@@ -80,7 +80,7 @@ impl Host {
         self.node.as_ref().map_or(&self.disk, Node::disk)
     }
 
-    /// Notes when the node wants to be woken.
+    /// Updates the node's entry in `wakes` to the time of its next timer.
     pub(crate) fn plan(&mut self, wakes: &mut BTreeSet<(Time, NodeId)>, id: NodeId, now: Time) {
         let running = self.node.as_ref().filter(|_| !self.paused);
         let wake = running.and_then(Node::next_wake).map(|(at, _)| at.max(now));
@@ -103,7 +103,7 @@ impl Host {
         }
     }
 
-    /// Makes all that the node has written durable, and a part of the disk that it started on.
+    /// Syncs all of the node's writes, and makes the result the disk that the node counts as having started on.
     pub(crate) fn flush(&mut self) {
         self.disk = self.disk().clone();
         self.started_on = self.disk.clone();
@@ -135,8 +135,8 @@ impl Host {
         }
     }
 
-    /// The state of the node. Whether it runs is the actual fact; its membership status comes from its own disk. Only the
-    /// newest `plan` shows that it was removed while it was down.
+    /// The state of the node. Whether it is up comes from the simulator, and its membership status from its own disk. Only the
+    /// newest `plan` shows that the node was removed while it was down.
     pub(crate) fn state(&self, id: NodeId, plan: &Plan) -> NodeState {
         let status = self.node.as_ref().map_or(&self.disk, Node::disk).members.status(id);
         match (status, &self.node) {

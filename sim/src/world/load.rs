@@ -11,21 +11,22 @@ use std::sync::Arc;
 #[derive(Clone, Debug)]
 pub(crate) struct Load {
     what: Workload,
-    /// The beginning of its requests' names: `load` and its number among those of the run, from 1.
+    /// The prefix of the workload's request names, such as `load1-`. The run's workloads are numbered from 1.
     requests: String,
-    /// The beginning of its clients' names.
+    /// The prefix of the workload's client names.
     clients: String,
-    /// Its first keys, which are the most frequent ones. All requests for a key share its text.
+    /// The workload's first keys, which are the most frequent ones. They are cached so that all requests for a key share one
+    /// string.
     keys: Arc<[Key]>,
     begun: Time,
-    /// The request that comes next, from 0.
+    /// The index of the next request, from 0.
     next: u64,
     zipf: Option<Zipf>,
     rng: Rng,
 }
 
 impl Load {
-    /// The most keys whose texts are shared.
+    /// The maximum number of keys that are cached in `keys`.
     const SHARED: u32 = 1_024;
 
     pub(crate) fn new(what: Workload, number: u32, begun: Time, seed: u64) -> Self {

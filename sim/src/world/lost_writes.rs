@@ -1,7 +1,7 @@
 //! Records acknowledged writes that no disk held when their key was written again.
 //!
-//! A later write supersedes a lost one, so the final state does not show such a loss. The world therefore looks at the
-//! disks just before each write. Usually the coordinator's own disk settles it.
+//! A later write supersedes a lost one, so the final state does not show such a loss. The world therefore looks at the disks just
+//! before each write. Usually the coordinator's own disk has the earlier write, so no other disk is searched.
 
 use super::{Detail, World};
 use crate::history::causality::WriteId;
@@ -17,7 +17,7 @@ use ringside_core::{Disk, Input, Key, Message, Node, NodeId, RequestId, Siblings
 struct Latest {
     request: RequestId,
     write: WriteId,
-    /// Once it is acknowledged: the first request that began afterwards.
+    /// The id of the first request to begin after the write was acknowledged; `None` while the write is pending.
     before: Option<RequestId>,
 }
 
@@ -108,7 +108,8 @@ impl World {
         }
     }
 
-    /// A client has stopped waiting.
+    /// Updates the tracked writes when a request ends. An acknowledged write replaces those that it supersedes; an unacknowledged
+    /// one is no longer tracked.
     pub(super) fn request_ended(&mut self, request: RequestId, operation: &Operation, outcome: OpOutcome) {
         if !operation.kind.is_write() || self.detail == Detail::Nothing {
             return;

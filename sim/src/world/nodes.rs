@@ -20,8 +20,8 @@ impl World {
         host.plan(&mut self.wakes, id, self.now);
     }
 
-    /// Resumes a node. It first learns of settings that changed meanwhile. Then it takes what had waited for it, each
-    /// thing in an event of its own.
+    /// Resumes a paused node. The node first learns of settings that changed meanwhile. Then it handles the messages and requests
+    /// that arrived during the pause, each in an event of its own.
     pub(super) fn resume(&mut self, id: NodeId, draft: &mut Draft<'_>) {
         let host = Arc::make_mut(&mut self.hosts[id.index()]);
         if !std::mem::take(&mut host.paused) {
@@ -37,14 +37,14 @@ impl World {
         }
     }
 
-    /// Takes out of the queue, in order, what had waited for a node that was resumed and has not taken it yet.
+    /// Removes from the queue, and returns in order, the messages and requests that a resumed node has not handled yet.
     pub(super) fn not_taken_yet(&mut self, id: NodeId) -> Vec<Waiting> {
         let waits = self.queue.take_out(|due| matches!(due, Due::Waited(node, _) if *node == id));
         let what = |due| if let Due::Waited(_, waiting) = due { Some(waiting) } else { None };
         waits.into_iter().filter_map(what).collect()
     }
 
-    /// A node takes what has waited for it.
+    /// Hands a resumed node one message or request that arrived while it was paused.
     pub(super) fn take(&mut self, id: NodeId, waiting: Waiting, log: Option<&mut Trace>) {
         let (what, input) = match waiting {
             Waiting::Message(message, envelope) => (What::Delivered(message), Input::Delivered(envelope)),

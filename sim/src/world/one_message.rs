@@ -1,6 +1,7 @@
 //! Manual actions on one message: deliver, drop, hold, release or duplicate it.
 //!
-//! Its new random draws come from the stream of copies, so that the times of all other messages stay the same.
+//! Such an action takes its random numbers from the generator for duplicates, so that the delays of all other messages stay the
+//! same.
 
 use super::{Draft, Due, Held, Rank, World};
 use crate::history::trace::{Loss, Travel};
@@ -10,10 +11,10 @@ use ringside_core::Envelope;
 use std::hash::Hash;
 
 impl World {
-    /// Checks that this can be done to that message at this moment.
+    /// Checks that the action `deed` can be applied to the message `id` at this moment.
     ///
     /// # Errors
-    /// Why not, as a sentence.
+    /// A sentence that says why the action is impossible.
     pub(crate) fn admits(&self, id: MessageId, deed: Deed) -> Result<(), String> {
         let held = self.held.iter().any(|held| held.id == id);
         match deed {

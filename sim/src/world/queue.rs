@@ -13,7 +13,7 @@ use std::collections::BinaryHeap;
 #[derive(Clone, Debug)]
 pub(super) enum Due {
     Step(u32),
-    /// The next request of a workload, by its place in [`super::World`].
+    /// The next request of the workload with this index among the workloads of the [`super::World`].
     Load(u32),
     Arrival(MessageId, Envelope, Option<Loss>),
     /// A message or request that waited while a node was paused.
@@ -30,10 +30,10 @@ pub(super) enum Rank {
     Message,
 }
 
-/// Everything that is still to come, by time, rank and number.
+/// The future events, ordered by time, rank and sequence number.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Queue {
-    /// The last field is the place in `dues`.
+    /// The heap of events by time, rank and sequence number. The last field is the event's index in `dues`.
     order: BinaryHeap<Reverse<(Time, Rank, u64, u32)>>,
     dues: Vec<Option<Due>>,
     /// The empty places in `dues`.
@@ -59,12 +59,12 @@ impl Queue {
         self.order.push(Reverse((at, rank, number, place)));
     }
 
-    /// When the first thing happens.
+    /// The time of the next event.
     pub(super) fn first_at(&self) -> Option<Time> {
         self.order.peek().map(|Reverse((at, ..))| *at)
     }
 
-    /// Takes out what happens first.
+    /// Removes and returns the next event.
     pub(super) fn pop(&mut self) -> Option<Due> {
         let Reverse((.., place)) = self.order.pop()?;
         self.take(place)
@@ -81,7 +81,7 @@ impl Queue {
         out.into_iter().filter_map(|Reverse((.., place))| self.take(place)).collect()
     }
 
-    /// All that is to come, in no order.
+    /// All queued events, in no particular order.
     pub(super) fn iter(&self) -> impl Iterator<Item = &Due> {
         self.dues.iter().flatten()
     }
@@ -90,7 +90,7 @@ impl Queue {
         self.order.len()
     }
 
-    /// Whether it has anything but messages in flight.
+    /// Whether the queue holds anything other than messages in flight.
     pub(super) const fn has_others(&self) -> bool {
         self.others > 0
     }

@@ -62,7 +62,7 @@ impl World {
             && self.replicas_agree()
     }
 
-    /// Whether every step is done, and only background traffic is left of it.
+    /// Whether every step and request has finished, and only background messages are in flight.
     pub(crate) fn requests_settled(&self) -> bool {
         self.nothing_waits() && !self.coordinating() && self.in_flight().all(background)
     }
@@ -84,8 +84,8 @@ impl World {
         stalled.then_some(Standstill::Down)
     }
 
-    /// Whether only routine work goes on: the run is at a standstill, and the handoffs, repairs and transfers that no held
-    /// message blocks are done. Without routine work, a run soon ends by itself.
+    /// Whether only periodic background work goes on: the run is at a standstill, and the handoffs, repairs and transfers that no
+    /// held message blocks are done. A run with held messages but no such work does not count, since it soon ends by itself.
     pub(crate) fn waits_for_ever(&self) -> bool {
         // This is asked after every event, so the cheap conditions come first.
         if !self.only_held_wait() {

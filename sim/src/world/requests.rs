@@ -21,7 +21,7 @@ impl World {
         let id = RequestId(self.requests);
         self.requests += 1;
         let (ask, saw) = self.clients.ask(operation, &self.causality);
-        // Only checkers ask who has seen what.
+        // Only the checkers need to know which writes a request had seen, so a world that records nothing skips this.
         if self.detail != Detail::Nothing {
             self.causality.asked(Arc::clone(&saw));
         }

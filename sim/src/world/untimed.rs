@@ -5,16 +5,16 @@ use super::{Due, Rank, World};
 use crate::model::act::Act;
 use ringside_core::{Kind, Message, Node, NodeId, RequestId};
 
-/// What is left of a step.
+/// The effects of a step that must finish before the untimed step after it runs.
 #[derive(Clone, Copy, Debug)]
 pub(super) enum Rest {
     Nothing,
     Request(RequestId),
     /// The exchanges that an operator asked for.
     Repair,
-    /// A membership change, or of N.
+    /// A change of the membership or of N.
     Change,
-    /// Messages that were let go, or a workload: all that is not background traffic.
+    /// All traffic other than background traffic, such as released messages or a workload.
     Traffic,
 }
 
@@ -41,7 +41,7 @@ impl Rest {
 }
 
 impl World {
-    /// Makes a step wait for the rest of the one before it, if there is such a step and it has no time.
+    /// If `step` exists and is untimed, makes it wait for `rest`, the effects of the step before it.
     pub(super) fn follow(&mut self, step: u32, rest: Rest) {
         if self.scenario.steps.get(step as usize).is_some_and(|step| step.when.pause().is_some()) {
             self.untimed.push((step, rest));
@@ -63,7 +63,7 @@ impl World {
     pub(crate) fn has_finished(&self, wanted: &dyn Fn(RequestId) -> bool) -> bool {
         let is_theirs = |message: &Message| message.request().is_some_and(wanted);
         let is_held = || self.held.iter().any(|held| is_theirs(&held.envelope.message));
-        // Its writes to fallbacks and its hints are a part of a put, although they come after the answer.
+        // A put's writes to fallbacks and its hints are part of the put, although they may come after the answer.
         let will_hint = |(_, node): (NodeId, &Node)| {
             node.coordinator().pending().any(|(id, pending)| wanted(id) && pending.keeps_hints())
         };

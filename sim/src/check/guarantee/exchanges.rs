@@ -1,4 +1,4 @@
-//! Whether any two nodes can expect to complete so many exchanges that at least one is practically certain.
+//! Whether every pair of nodes is practically certain to complete a gossip or anti-entropy exchange before a run ends.
 //!
 //! A run lasts at most an hour after its last step. If exchanges are rare, or few of them complete, two replicas may by chance
 //! never have compared all they hold within that hour. The expected number of completed exchanges follows from the interval,
@@ -15,18 +15,18 @@ pub(crate) const FINAL_HOUR: Span = Span::from_secs(3_600);
 /// The least expected number of completed exchanges between two nodes. Then at least one completes with a probability
 /// above 1 - exp(-12).
 const ENOUGH: u64 = 12;
-/// Messages of an exchange that goes all the way down: the root, four levels of children, keys, and versions both ways.
+/// The number of messages in a full Merkle tree exchange: the root, four levels of children, keys, and versions both ways.
 const MERKLE_MESSAGES: u64 = 8;
-/// Messages of a gossip round: what is known, what is new, and what is new the other way.
+/// The number of messages in a gossip round: the initiator's digest, the peer's answer, and the initiator's update.
 const GOSSIP_MESSAGES: u64 = 3;
-/// A million, since shares are in millionths.
+/// A probability of 1. Probabilities in this module are in millionths.
 const ALL: u64 = 1_000_000;
 
-/// The delays and losses that some link has.
+/// The delay distributions and loss rates that occur on the network's links. Estimates assume the worst of each.
 pub(crate) struct Links {
     pub(crate) delays: Vec<Delay>,
     pub(crate) losses: Vec<Ratio>,
-    /// The factor of the slowest node.
+    /// The factor by which the slowest node multiplies the delays of its messages.
     pub(crate) slowest: u32,
 }
 
@@ -36,15 +36,16 @@ impl Links {
         Self { delays, losses: vec![network.loss], slowest: 1 }
     }
 
-    /// Whether any two members meet in the time that is `left`, if each gossips `every` so often.
+    /// Whether every pair of members is practically certain to gossip within the time `left`, at the gossip interval `every`.
     pub(crate) fn spread_gossip(&self, left: Span, every: Span, ring: &Ring) -> bool {
         self.exchanges(left, every, GOSSIP_MESSAGES) / others(ring.members().len()) >= ENOUGH
     }
 
-    /// Whether any two replicas compare their Merkle trees in the time that is `left`.
+    /// Whether every pair of replicas is practically certain to compare Merkle trees within the time `left`.
     pub(crate) fn compare_replicas(&self, left: Span, every: Span, ring: &Ring, n: u32) -> bool {
         let exchanges = self.exchanges(left, every, MERKLE_MESSAGES);
-        // A node draws one of the peers with which it shares keys. Counting them is slow on a large ring.
+        // A node picks a random peer among those that share keys with it. Counting those peers is slow on a large ring, so the
+        // test first assumes that all other members are peers.
         let peers = |node: &NodeId| ring.peers(*node, n).len() as u64;
         exchanges / others(ring.members().len()) >= ENOUGH
             || ring.members().iter().all(|node| exchanges / peers(node).max(1) >= ENOUGH)
@@ -89,7 +90,7 @@ fn millionths(loss: Ratio) -> u64 {
     (u64::from(loss.numerator) * ALL / u64::from(loss.denominator).max(1)).min(ALL)
 }
 
-/// How many of a million messages take longer than `way`. `None` if too many may.
+/// How many of a million messages take longer than `way`. `None` if the share of late messages may be too large.
 fn late(delay: Delay, way: Span) -> Option<u64> {
     let (way, micros) = (way.as_micros(), |span: Span| span.as_micros());
     match delay {

@@ -1,4 +1,4 @@
-//! The classes of faults that a search may inject, and how long it can let them last.
+//! The classes of faults that a search for violations may inject, and how long the search can let a fault last.
 
 use crate::model::act::{Act, LinkChange};
 use crate::model::setup::Setup;
@@ -29,13 +29,13 @@ impl Fault {
     pub const ALL: &[Self] =
         &[Self::Timing, Self::Loss, Self::Partition, Self::Crash, Self::Clock, Self::Disk];
 
-    /// Its name in options and JSON.
+    /// The name of this fault class in options and JSON.
     #[must_use]
     pub const fn name(self) -> &'static str {
         self.names().0
     }
 
-    /// Its name on the page.
+    /// The name of this fault class on the web page.
     #[must_use]
     pub const fn title(self) -> &'static str {
         self.names().1
@@ -52,7 +52,7 @@ impl Fault {
         }
     }
 
-    /// The class of a step that the search has drawn. Requests and recoveries have none.
+    /// The fault class of an action that the search has generated; `None` for requests and recoveries.
     #[expect(clippy::wildcard_enum_match_arm, reason = "the search draws no other faults")]
     pub(crate) fn of(act: &Act, timeout: Span) -> Option<Self> {
         match act {
@@ -69,22 +69,23 @@ impl Fault {
         }
     }
 
-    /// Whether it can keep a message from ever arriving.
+    /// Whether a fault of this class can keep a message from ever arriving.
     pub(crate) const fn loses_messages(self) -> bool {
         !matches!(self, Self::Timing | Self::Clock)
     }
 }
 
-/// The longest wait whose background traffic can be simulated and played.
+/// The longest time that a search may wait between steps. A longer wait has too much gossip and anti-entropy traffic to simulate
+/// and play back.
 pub(crate) fn longest_wait(setup: &Setup, config: &Config) -> Span {
-    /// The most events of one wait in a cluster of up to five nodes.
+    /// The maximum number of events during one wait, in a cluster of up to eight nodes.
     const EVENTS: u64 = 80_000;
     let nodes = setup.founding().count() as u64;
     let rounds = |every: Option<Span>| every.map_or(0, |every| DAY.as_micros() / every.as_micros().max(1));
     let per_node =
         rounds(config.gossip) * (1 + 3 * u64::from(config.gossip_fanout)) + rounds(config.anti_entropy) * 3;
     let events_a_day = per_node.saturating_mul(nodes);
-    // Gossip messages grow with the cluster.
+    // Gossip messages grow with the cluster, so a larger cluster is allowed fewer events.
     let longest = DAY.as_micros() * EVENTS / events_a_day.saturating_mul(nodes.div_ceil(8)).max(1);
     // Several waits must fit into the day that a search covers.
     Span::from_micros(longest.min(DAY.as_micros() / 4))

@@ -18,7 +18,7 @@ pub use threat::Threat;
 use crate::model::claim::Claim;
 use std::fmt;
 
-/// The row of one property: what can break it under some settings. It is displayed as a phrase that begins with
+/// What some settings guarantee of one property, and what can violate it. A guarantee is displayed as a phrase that begins with
 /// "guaranteed" or "not guaranteed".
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Guarantee {
@@ -31,14 +31,15 @@ pub struct Guarantee {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Risk {
-    /// What can happen.
+    /// The way in which the property can be violated.
     pub threat: Threat,
-    /// The mildest class of faults that can bring it about. [`Fault::Timing`] means that it needs no fault, and `None` that the
-    /// search does not try it with its defaults.
+    /// The mildest class of faults that can trigger the threat. [`Fault::Timing`] means that the threat needs no fault, and
+    /// `None` that the search for violations does not try it by default.
     pub fault: Option<Fault>,
-    /// Why it leaves the property without a guarantee, as a clause.
+    /// Why the threat leaves the property without a guarantee, as a clause.
     pub reason: &'static str,
-    /// Whether it is an exception that has occurred. Only [`Recording::guarantee`](crate::Recording::guarantee) sets this.
+    /// Whether this risk is an exception to the guarantee and has occurred in the run. Only
+    /// [`Recording::guarantee`](crate::Recording::guarantee) sets this.
     pub has_occurred: bool,
 }
 
@@ -55,7 +56,7 @@ impl Guarantee {
         self.obstacles().next().is_none()
     }
 
-    /// Whether it is given, and none of its exceptions has occurred.
+    /// Whether the settings guarantee the property, and none of the exceptions has occurred.
     #[must_use]
     pub fn is_intact(&self) -> bool {
         self.is_given() && self.exceptions().all(|exception| !exception.has_occurred)
@@ -72,7 +73,7 @@ impl Guarantee {
         self.risks.iter().filter(|risk| risk.needs_no_fault())
     }
 
-    /// What else can break it.
+    /// The risks that can violate the property only with a fault, or that the search does not try by default.
     pub fn exceptions(&self) -> impl Iterator<Item = &Risk> {
         self.risks.iter().filter(|risk| !risk.needs_no_fault())
     }
@@ -89,7 +90,7 @@ impl Guarantee {
         any_of(self.exceptions())
     }
 
-    /// The same of the obstacles.
+    /// The obstacles as one clause, such as `the quorums do not overlap`; `None` if there are none.
     #[must_use]
     pub fn fails_if(&self) -> Option<String> {
         any_of(self.obstacles())
@@ -124,7 +125,7 @@ impl Risk {
         self.fault == Some(Fault::Timing)
     }
 
-    /// Whether faults of these classes can bring it about.
+    /// Whether faults of these classes can trigger the threat.
     pub(crate) fn is_within(&self, classes: &[Fault]) -> bool {
         match self.fault {
             None => false,

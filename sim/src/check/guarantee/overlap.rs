@@ -6,7 +6,7 @@
 
 use ringside_core::Level;
 
-/// Whether any `r` of so many replicas include one of any `w`.
+/// Whether every read quorum of `r` replicas shares a replica with every write quorum of `w`, out of `replicas` in all.
 #[must_use]
 pub const fn quorums_overlap(replicas: u32, r: u32, w: u32) -> bool {
     in_both(replicas, r, w) > 0
@@ -35,12 +35,12 @@ pub(crate) struct Replicas(pub(super) Vec<Datacenter>);
 
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Datacenter {
-    /// Its replication factor.
+    /// The datacenter's replication factor.
     pub(super) copies: u32,
     pub(super) members: u32,
 }
 
-/// The fewest responses that a request counts.
+/// The minimum number of responses that a request needs, from each datacenter and in total.
 struct Responses {
     by_datacenter: Vec<u32>,
     total: u32,
@@ -67,7 +67,7 @@ impl Replicas {
         self.0.iter().any(|datacenter| (1..datacenter.members).contains(&datacenter.copies))
     }
 
-    /// A request at this level, from each datacenter in which it can succeed.
+    /// One request at this consistency level for each datacenter that has replicas, since a local level can succeed only there.
     pub(super) fn everywhere(&self, level: Level) -> impl Iterator<Item = Asked> {
         let homes = (0..self.0.len()).filter(|home| self.0[*home].replicas() > 0);
         homes.map(move |home| Asked::new(level, Some(home)))
@@ -78,8 +78,8 @@ impl Replicas {
         self.responses(request).total
     }
 
-    /// The fewest replicas that count for both a get and a write, if no fallback does. Preloaded data is on all replicas,
-    /// even if they are fewer than W, and no more than those can be shared.
+    /// The minimum number of replicas that are in the quorums of both a get and a write, if no fallback counts. Each quorum is
+    /// capped at the number of replicas, since preloaded data is on all replicas even if they are fewer than W.
     pub(crate) fn shared(&self, get: Asked, write: Asked) -> u32 {
         let in_both = |replicas: u32, r: u32, w: u32| in_both(replicas, r.min(replicas), w.min(replicas));
         let (read, written) = (self.responses(get), self.responses(write));
@@ -100,7 +100,7 @@ impl Replicas {
             return Responses { total: by_datacenter.iter().sum(), by_datacenter };
         }
         let total = level.of(self.0.iter().map(|datacenter| datacenter.copies).sum());
-        // As many responses as possible may come from elsewhere.
+        // A datacenter is only certain to supply the responses that all other datacenters together cannot.
         let unavoidable = |datacenter: &Datacenter| in_both(self.count(), total, datacenter.replicas());
         Responses { by_datacenter: self.0.iter().map(unavoidable).collect(), total }
     }

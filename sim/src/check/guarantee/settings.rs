@@ -13,15 +13,15 @@ use std::collections::BTreeSet;
 pub struct Settings<'a> {
     pub(super) setup: &'a Setup,
     pub(super) ring: &'a Ring,
-    /// In the order in which they were in force; never empty.
+    /// The configurations, in the order in which they were in force; never empty.
     pub(crate) configs: Vec<Config>,
     pub(super) networks: Vec<&'a Network>,
-    /// The members of each datacenter, or of the whole cluster if it has none.
+    /// The number of members in each datacenter, or in the whole cluster if it has no datacenters.
     members: Vec<u32>,
-    /// The levels that requests have chosen for themselves.
+    /// The consistency levels that individual gets (here) and writes (in `own_writes`) chose instead of the default.
     own_reads: BTreeSet<Level>,
     own_writes: BTreeSet<Level>,
-    /// Whether some node is outside the ring for a time. It can still be asked.
+    /// Whether some node is outside the ring for a time. Clients can still send requests to such a node.
     has_outsiders: bool,
 }
 
@@ -84,7 +84,7 @@ impl<'a> Settings<'a> {
         self.shared_replicas() > 0
     }
 
-    /// Whether R, W and N alone decide that: there are no datacenters, and no request has a level of its own.
+    /// Whether R, W and N alone decide if quorums overlap: there are no datacenters, and no request has a level of its own.
     #[must_use]
     pub fn counts_alone_decide(&self) -> bool {
         self.setup.centres.is_empty() && self.own_reads.is_empty() && self.own_writes.is_empty()
@@ -102,8 +102,8 @@ impl<'a> Settings<'a> {
         self.ever(|config| config.quorum == Quorum::Sloppy) && self.has_spare_nodes()
     }
 
-    /// Whether the network's own delays can make a fallback count in place of a replica that is up: a put turns to one after
-    /// half the timeout, and a replica is avoided after the whole.
+    /// Whether the network's own delays can make a fallback count in place of a replica that is up. A put turns to a fallback
+    /// after half the timeout, and later requests avoid a replica that stayed silent for the whole timeout.
     #[must_use]
     pub fn delays_bring_in_fallbacks(&self) -> bool {
         let is_slow = |Network { delay, .. }: &&Network| {
@@ -136,7 +136,8 @@ impl<'a> Settings<'a> {
         })
     }
 
-    /// An earlier N counts too: requests use it until the new replicas have their data.
+    /// Whether some member can be a fallback, under the current N or an earlier one. Requests use an earlier N until the new
+    /// replicas have their data.
     fn has_spare_nodes(&self) -> bool {
         self.ever(|config| self.replicas(config).has_fallbacks())
     }
@@ -146,7 +147,7 @@ impl<'a> Settings<'a> {
         self.writes_need_a_replica() && self.has_other_members()
     }
 
-    /// Whether a write is made on a copy of its key, and not from a timestamp alone.
+    /// Whether a write's coordinator needs a copy of the key to make the new version, rather than only a timestamp.
     pub(super) fn writes_need_a_replica(&self) -> bool {
         !self.ring.any_node_coordinates() || self.config().versions != Versions::LastWriteWins
     }
@@ -178,7 +179,8 @@ impl<'a> Settings<'a> {
         fewest
     }
 
-    /// The fewest nodes that have a write when it is acknowledged. Preloaded data is on all replicas, even if they are fewer.
+    /// The minimum number of nodes that have a write when it is acknowledged. This is capped at the number of replicas, since
+    /// preloaded data is on all replicas even if they are fewer than W.
     pub(super) fn acknowledged_copies(&self) -> u32 {
         let fewest = |config: &Config| {
             let replicas = self.replicas(config);

@@ -1,4 +1,4 @@
-//! The table: for each property, what can break it under given settings, and which class of faults that takes.
+//! The table of guarantees: for each property, what can violate it under given settings, and which class of faults that takes.
 
 use super::exchanges::{self, Links};
 use super::fault::{DAY, longest_wait};
@@ -8,7 +8,7 @@ use ringside_core::{Config, Counters, PendingAcks, ReadRepair, StreamFrom, Tombs
 
 /// The class of a threat that needs no fault.
 const ANY_TIME: Option<Fault> = Some(Fault::Timing);
-/// The class of one that the search does not try with its defaults.
+/// The fault class of a threat that the search for violations does not try by default.
 const NOT_TRIED: Option<Fault> = None;
 
 impl Settings<'_> {
@@ -38,7 +38,7 @@ struct Row<'a> {
     risks: Vec<Risk>,
 }
 
-/// The properties. Each adds its risks, and returns why it holds without them.
+/// One method per property. Each adds the property's risks, and returns why the property holds if none of them occurs.
 impl Row<'_> {
     fn fresh_reads(&mut self) -> String {
         self.same_replicas();
@@ -132,7 +132,7 @@ impl Row<'_> {
 
     fn convergence(&mut self) -> String {
         let (config, ring) = (self.settings.config(), self.settings.ring);
-        // Merkle trees would miss a repeated dot.
+        // Merkle trees hash dots but not values, so anti-entropy cannot tell apart two writes with the same dot.
         self.always_if(self.collects() && self.counts_per_key(), Threat::PurgedCounter);
         self.counters_survive_pruning();
         let Some(every) = config.anti_entropy else {
@@ -177,7 +177,7 @@ impl Row<'_> {
         self.always_if(settings.hints_acknowledge(), Threat::HintAck);
     }
 
-    /// Of so many replicas that had a write, one keeps answering with it or with a newer one.
+    /// Of the `replicas` replicas that had a write, at least one keeps answering with that write or a newer one.
     fn replicas_keep(&mut self, replicas: u32) {
         self.disks(replicas);
         self.add(Threat::RingChange, NOT_TRIED);
@@ -186,7 +186,7 @@ impl Row<'_> {
         self.tombstones();
     }
 
-    /// Every get reaches a replica with what an earlier one returned. Returns how.
+    /// Every get reaches a replica that has what an earlier get returned. Returns a clause that says what ensures this.
     fn reads_go_forward(&mut self) -> &'static str {
         if self.settings.ever(|config| config.read_repair != ReadRepair::Blocking) {
             self.always_if(!self.settings.gets_wait_for_all(), Threat::UnrepairedRead);
@@ -216,7 +216,7 @@ impl Row<'_> {
         }
     }
 
-    /// Not all of so many copies are lost. Returns how many lost disks it takes to break that.
+    /// At least one of a write's `copies` copies survives. Returns how many disks must be lost to defeat this condition.
     fn disks(&mut self, copies: u32) -> u32 {
         // A node that has lost its data uses its per-key counters again, and so displaces writes on other nodes.
         let disks = if self.counts_per_key() { 1 } else { copies.max(1) };
@@ -224,7 +224,7 @@ impl Row<'_> {
             self.add(Threat::UnsyncedCrashes(disks), Some(Fault::Crash));
         }
         self.add(Threat::LostDisks(disks), Some(Fault::Disk));
-        // For reads that rest on a single disk, the exceptions above cover it.
+        // If one lost disk already violates a property of reads, the risks added above cover a repeated write too.
         let is_covered = disks == 1 && self.property.is_about_reads();
         if self.last_write_wins() && self.settings.may_repeat_writes() && !is_covered {
             self.add(Threat::RepeatedWrite, NOT_TRIED);
@@ -249,7 +249,7 @@ impl Row<'_> {
 
     fn ordered_timestamps(&mut self) {
         let late_write = if !self.settings.forwards() {
-            // It takes a paused node.
+            // Without forwarding, only a paused node can stamp a write after its timeout.
             NOT_TRIED
         } else if self.settings.forwards_can_be_late() {
             ANY_TIME
@@ -261,14 +261,14 @@ impl Row<'_> {
         self.add(Threat::EqualTimestamps, NOT_TRIED);
     }
 
-    /// No version looks newer or older than it is.
+    /// Version vectors record causality exactly: no version appears newer or older than it is.
     fn exact_versions(&mut self) {
         self.always_if(self.settings.config().versions == Versions::Plain, Threat::PlainVectors);
         self.whole_vectors();
         self.always_if(self.counts_per_key(), Threat::PurgedCounter);
     }
 
-    /// No ancestor returns beside its descendant.
+    /// Version vectors are not pruned, so a superseded version never comes back as a sibling of its successor.
     fn whole_vectors(&mut self) {
         self.always_if(self.prunes(), Threat::PrunedVector);
     }
@@ -278,14 +278,15 @@ impl Row<'_> {
         self.always_if(self.prunes() && self.counts_per_key(), Threat::PrunedCounter);
     }
 
-    /// A node that has had a delete keeps its tombstone.
+    /// A node that has received a delete keeps the tombstone.
     fn tombstones(&mut self) {
         let is_distant = |config: &Config| match config.tombstones {
             Tombstones::Keep => true,
             Tombstones::Grace(grace) => grace > DAY,
             Tombstones::AllReplicas => false,
         };
-        // For `no-resurrection`, to assume that the grace period never ends would beg the question.
+        // A grace period longer than the day that a search covers is assumed never to end. That does not apply to
+        // `no-resurrection`, which is about what happens once a tombstone is collected.
         let is_assumed =
             self.property != Claim::NoResurrection && self.settings.configs.iter().all(is_distant);
         if self.collects() {
@@ -303,7 +304,7 @@ impl Row<'_> {
         }
     }
 
-    /// Any two nodes meet in the final hour. `suffice` says whether they do over some links.
+    /// Every pair of nodes completes an exchange in the run's final hour. `suffice` says whether that is so over given links.
     fn exchanges(&mut self, suffice: impl Fn(&Links) -> bool) {
         let settings = self.settings;
         let meet = settings.networks.iter().all(|network| suffice(&Links::of(settings.setup, network)));
@@ -340,14 +341,14 @@ impl Row<'_> {
             .ever(|config| config.pending_acks == PendingAcks::Count || config.stream_from == StreamFrom::Any)
     }
 
-    /// The mildest class in which a message is lost.
+    /// The mildest fault class that can lose a message.
     fn lost_message(&self) -> Option<Fault> {
         if self.settings.loses_messages() { ANY_TIME } else { Some(Fault::Loss) }
     }
 
-    /// The mildest class in which a hint expires.
+    /// The mildest fault class that can make a hint expire.
     fn hint_expiry(&self) -> Option<Fault> {
-        /// Slow messages hold a hint back for a few timeouts or rounds of gossip, and not for this many.
+        /// Slow messages can delay a hint for a few timeouts or gossip rounds, but not for this many.
         const ROUNDS: u64 = 100;
         let settings = self.settings;
         let is_short = |config: &Config| {
@@ -357,14 +358,15 @@ impl Row<'_> {
         if settings.ever(is_short) {
             ANY_TIME
         } else if self.property == Claim::NoResurrection && !settings.ever(is_searched) {
-            // For `no-lost-writes`, to assume that no hint expires would beg the question.
+            // Only `no-resurrection` assumes that a hint window beyond the search's longest wait never ends. For
+            // `no-lost-writes`, that would assume away the very loss in question.
             NOT_TRIED
         } else {
             self.lost_message()
         }
     }
 
-    /// Adds a threat that needs no fault, if the settings allow it.
+    /// If `applies`, adds `threat` as one that needs no fault.
     fn always_if(&mut self, applies: bool, threat: Threat) {
         if applies {
             self.add(threat, ANY_TIME);

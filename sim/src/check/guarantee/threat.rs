@@ -30,7 +30,7 @@ pub enum Threat {
     PrunedCounter,
     /// A put times out. Its client gets no context, so the next put becomes its sibling.
     TimedOutPut,
-    /// A put comes from another client than the previous one, or has not seen it.
+    /// A put comes from another client than the key's previous put, or has not seen that put.
     UnseenPut,
     /// A write gets its timestamp after its client has given up.
     LateWrite,
@@ -59,7 +59,7 @@ pub enum Threat {
     NoGossip,
     /// Two nodes cannot expect to complete enough exchanges in an hour.
     RareExchanges,
-    /// A fault leaves too little of the final hour for those exchanges.
+    /// A fault leaves too little of the run's final hour for gossip or anti-entropy exchanges.
     LastingFault,
     /// A hint is retried so rarely that it outlasts the final hour.
     StuckHint,
@@ -111,7 +111,7 @@ impl Threat {
         fixed.to_owned()
     }
 
-    /// Why it leaves a property without a guarantee, as a clause.
+    /// Why this threat leaves a property without a guarantee, as a clause.
     pub(crate) const fn reason(self) -> &'static str {
         match self {
             Self::NoOverlap => "R + W is not more than N",

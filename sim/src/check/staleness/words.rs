@@ -66,8 +66,8 @@ impl Staleness {
     }
 }
 
-/// If every replica that acknowledged a write has since lost it or is a replica no more, a clause about one of them. A larger
-/// quorum need not have helped then.
+/// If every replica that acknowledged a write has since lost it or stopped being a replica, a clause that says what happened to
+/// one of them. In that case, even a larger quorum might have missed the write.
 fn lost_by_all<'a>(history: &History<'a>, write: &'a Op, get: &'a Op) -> Option<String> {
     let (written, read) = (EndedRequest::of(history, write)?, EndedRequest::of(history, get)?);
     let loss = |node: NodeId| {

@@ -1,4 +1,5 @@
-//! Why a request failed where no fault shows it: a limit of forwarding or of fallbacks, the network's delay, or a ring change.
+//! Explains failed requests that no visible fault accounts for. The cause is a limit of forwarding or of fallbacks, the network's
+//! delay, or a ring change.
 
 use super::members;
 use crate::check::noted::noted;
@@ -23,7 +24,7 @@ struct Failed<'r> {
     end: &'r OpEnd,
 }
 
-/// One sentence or two for the first request that each cause has made fail.
+/// For each cause of failure, a warning of one or two sentences about the first request that failed for that cause.
 pub(super) fn warnings(recording: &Recording, snapshot: &Snapshot) -> Vec<String> {
     let failed = |op| {
         let end = Op::end_by(op, snapshot.position).filter(|end| end.outcome != OpOutcome::Ok)?;
@@ -33,7 +34,7 @@ pub(super) fn warnings(recording: &Recording, snapshot: &Snapshot) -> Vec<String
     let first = |may_apply: &dyn Fn(&Failed<'_>) -> bool, explain: &dyn Fn(&Failed<'_>) -> Option<String>| {
         failed.iter().filter(|request| may_apply(request)).take(EXAMINED).find_map(explain)
     };
-    // The warning about the members says the same of all requests.
+    // If `members::warnings` already reports too few members for all requests, do not repeat that for a single request.
     let has_members = members::warnings(recording, snapshot).is_empty();
     let has_changed = snapshot.plan.epoch() > 0;
     let found = [
@@ -55,7 +56,7 @@ pub(super) fn warnings(recording: &Recording, snapshot: &Snapshot) -> Vec<String
 }
 
 impl Failed<'_> {
-    /// `The put w1`
+    /// Names the request at the start of a sentence: `The put w1`.
     fn subject(&self) -> String {
         format!("The {} {}", self.op.kind.name(), self.op.id)
     }
@@ -69,7 +70,8 @@ impl Failed<'_> {
         self.op.coordinator.map(|(node, _)| node).filter(|node| *node != self.op.via)
     }
 
-    /// The forward that its receiver ignored for this reason, and the position at which it did, if no node coordinated the request.
+    /// If no node coordinated the request: the forward message that its receiver ignored for `reason`, and the position at which
+    /// that happened.
     fn ignored_forward(&self, reason: Ignored) -> Option<(&MessageRecord, u64)> {
         let trace = self.recording.trace();
         let ignores =
@@ -142,7 +144,8 @@ impl Failed<'_> {
         })
     }
 
-    /// The fallbacks of a write whose acks would have counted, in the places for which no ack came.
+    /// The fallbacks of a timed-out write whose acks would have counted, where neither the fallback nor the owner that it stood
+    /// in for acknowledged.
     fn silent_fallbacks(&self) -> Vec<NodeId> {
         if !self.op.kind.is_write() || self.end.outcome != OpOutcome::Unknown {
             return Vec::new();
@@ -183,7 +186,8 @@ impl Failed<'_> {
         ))
     }
 
-    /// The sentence for a request that lost no message, and one of whose round trips took longer than the timeout without a fault.
+    /// Explains a request that failed although there was no fault and no lost message: one of its round trips took longer than
+    /// the timeout.
     fn outlasted_by_delay(&self, position: u64) -> Option<String> {
         let trace = self.recording.trace();
         let (coordinator, began) = self.op.coordinator?;
@@ -223,7 +227,8 @@ impl Failed<'_> {
         })
     }
 
-    /// The last decline that the node which gave up was left with: not one of a node that responded later, or was replaced.
+    /// The last decline (a `NotServed` reply) that still stood when the request failed. A decline does not count if its sender
+    /// responded later, or if its receiver forwarded the request to another node.
     fn last_decline(&self) -> Option<Decline> {
         let trace = self.recording.trace();
         let is_forwarded =
@@ -286,7 +291,7 @@ impl Failed<'_> {
         })
     }
 
-    /// Whether the responses of all these replicas would not meet its level.
+    /// Whether the request's consistency level could not be met even if all of `replicas` responded.
     fn are_too_few(&self, replicas: &[NodeId]) -> bool {
         let setup = self.recording.setup();
         let level = self.recording.trace().level(setup, self.op);

@@ -5,10 +5,11 @@ use crate::history::trace::MessageRecord;
 use crate::recording::Recording;
 use crate::support::lists::list;
 
-/// The most messages that are named.
+/// The maximum number of held messages that the warning names; the rest are only counted.
 const NAMED: usize = 3;
 
-/// A scenario with `until` chooses its own end, and may mean to stop before a release.
+/// Warns of messages that are still held at the end of the run. A scenario with `until` gets no warning: it chooses its own end,
+/// and may mean to stop before a release.
 pub(super) fn warnings(recording: &Recording, snapshot: &Snapshot) -> Vec<String> {
     if snapshot.position < recording.len()
         || recording.scenario().until.is_some()

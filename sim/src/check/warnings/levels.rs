@@ -21,7 +21,7 @@ pub(super) fn unmet(setup: &Setup, snapshot: &Snapshot, members: &[NodeId]) -> V
         }
         let short =
             |centre: &&Centre| present(centre).min(centre.copies as usize) < level.of(centre.copies) as usize;
-        // A datacenter without copies has no quorum to ask for, except for its own clients.
+        // `each-quorum` skips a datacenter without replicas. A local level still applies to that datacenter's own clients.
         let mut asked = setup.centres.iter().filter(|centre| level.is_local() || centre.copies > 0);
         let centre = asked.find(short)?;
         let has = match (centre.copies, present(centre)) {

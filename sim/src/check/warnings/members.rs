@@ -43,7 +43,7 @@ fn unmet(snapshot: &Snapshot, members: usize) -> Option<(String, &'static str)> 
     Some((list(&quorums), fails))
 }
 
-/// `2 members, A and B`
+/// Counts and names the members: `2 members, A and B`.
 fn members(setup: &Setup, members: &[NodeId]) -> String {
     let names = nodes(setup, members);
     if members.len() == 1 {

@@ -12,7 +12,7 @@ use std::collections::BTreeSet;
 
 /// The most steps that are named; the rest are only counted.
 const NAMED: usize = 5;
-/// Why a step without a time never came.
+/// The reason given for an untimed step that never ran.
 const UNFINISHED: &str = "the step before it had not played out in time";
 
 pub(super) fn warnings(recording: &Recording, snapshot: &Snapshot) -> Vec<String> {
@@ -70,7 +70,7 @@ fn is_over(recording: &Recording, position: u64) -> bool {
     recording.finished() && position == recording.len()
 }
 
-/// What became of an operation that a step waits for in vain.
+/// What became of the operation `op`, for which a step that never ran was waiting, as the end of a sentence.
 fn fate(recording: &Recording, op: &str) -> String {
     match recording.trace().op_named(op) {
         None => "never began".to_owned(),
@@ -81,7 +81,7 @@ fn fate(recording: &Recording, op: &str) -> String {
     }
 }
 
-/// `step 2 (get r1, at 5 s) and step 3 (crash B, at 6 s)`
+/// Lists steps for a warning: `step 2 (get r1, at 5 s) and step 3 (crash B, at 6 s)`.
 fn named(setup: &Setup, steps: &[(u32, &Step)]) -> String {
     let name = |(number, step): &(u32, &Step)| {
         let when = if let When::At(at) = step.when { format!(", at {at}") } else { String::new() };
@@ -94,7 +94,7 @@ fn named(setup: &Setup, steps: &[(u32, &Step)]) -> String {
     list(&names)
 }
 
-/// `get r1`, `crash B`, `heal`
+/// Describes an action briefly: `get r1`, `crash B`, `heal`.
 fn act(setup: &Setup, act: &Act) -> String {
     let about = if let Act::Operation(operation) = act {
         operation.id.clone()

@@ -7,7 +7,7 @@ use crate::model::references::OpOutcome;
 use crate::recording::Recording;
 use ringside_core::{NodeId, Note, Outcome};
 
-/// Each get that is examined takes a snapshot.
+/// The maximum number of gets to examine, since each needs a snapshot.
 const EXAMINED: usize = 16;
 
 /// If a sloppy get timed out, the silent replicas for which it asked no fallback, because its coordinator neither suspected nor
@@ -35,7 +35,7 @@ pub fn unsuspected(recording: &Recording, get: &Op) -> Option<Vec<NodeId>> {
         .then_some(silent)
 }
 
-/// The warning about the first such get.
+/// Warns of the first sloppy get that timed out without asking a fallback for a silent replica.
 pub(super) fn warning(recording: &Recording, position: u64) -> Option<String> {
     let has_timed_out = |op: &&Op| {
         op.end_by(position).is_some_and(|end| end.outcome == OpOutcome::Failed && end.refused().is_none())

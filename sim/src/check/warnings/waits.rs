@@ -7,7 +7,7 @@ use crate::model::setup::Setup;
 use ringside_core::node::claimant::{claimant, grantable};
 use ringside_core::{Change, NodeId, Want};
 
-/// A moment of a run.
+/// Describes what membership changes are waiting for at one moment of a run.
 #[derive(Clone, Copy, Debug)]
 pub struct Waits<'a> {
     /// The setup, for the names of nodes.
@@ -108,7 +108,7 @@ impl<'a> Waits<'a> {
         })
     }
 
-    /// The receivers of the pending change that do not have all their keys yet, or cannot say so.
+    /// The nodes that receive ranges in the pending change and do not have all their keys yet, or cannot report that they do.
     fn receivers(self) -> impl Iterator<Item = &'a NodeSnapshot> {
         let Snapshot { plan, nodes, .. } = self.snapshot;
         let newest = self.newest();
@@ -131,7 +131,8 @@ impl<'a> Waits<'a> {
             let receiving = to.mind.as_ref().and_then(|mind| mind.transfers.receiving());
             let missing = receiving.into_iter().flat_map(|receiving| receiving.sources());
             let missing = missing.filter(|(_, source)| !source.done).map(|(from, _)| from);
-            // As long as another source still sends, this one may turn out not to be needed.
+            // Blame a silent source only if all unfinished sources are silent: while one still sends, the others may not be
+            // needed.
             let silent: Option<Vec<_>> =
                 missing.map(|from| Some((from, self.sends_nothing(from, to.id)?))).collect();
             let (from, why) = silent?.into_iter().next()?;

@@ -1,4 +1,4 @@
-//! Repeats a whole story whenever a control moves, for challenges and for figures with something to try.
+//! Reruns a whole scenario whenever the user changes a control, for challenges and interactive figures.
 
 use super::{Twin, TwinError};
 use crate::format::Versus;
@@ -10,7 +10,7 @@ use crate::recording::{Recording, picks};
 use crate::support::spelling::read::grouped;
 use ringside_core::NodeId;
 
-/// The most events of such a story, and the most events × nodes.
+/// The limits of a rerun: the maximum number of events, and (`MAX_WORK`) the maximum of events × nodes.
 const MAX_EVENTS: u64 = 20_000;
 const MAX_WORK: u64 = 1_000_000;
 
@@ -24,13 +24,13 @@ pub struct Telling {
     actions: Vec<u64>,
 }
 
-/// Changes to the actions of a story, by their positions in the original.
+/// The actions that a rerun adds to the original run or drops from it, by their positions in the original.
 #[derive(Debug, Default)]
 pub(crate) struct Recasting {
-    /// Each comes just before the action at its position; for position 0, at the very beginning.
+    /// The added actions. Each runs just before the original's action at its position; for position 0, at the very beginning.
     pub(crate) added: Vec<(u64, Act)>,
     pub(crate) dropped: Vec<u64>,
-    /// The nodes that only the reader has crashed. Their clients ask other nodes.
+    /// The nodes that the user has crashed but the original run does not. Their clients contact other nodes.
     pub(crate) crashed: Vec<NodeId>,
 }
 
@@ -39,7 +39,7 @@ impl Telling {
         Self { start: 0, actions: original.trace.acts.to_vec(), run: original }
     }
 
-    /// Its run.
+    /// The recording of this run.
     #[must_use]
     pub const fn run(&self) -> &Recording {
         &self.run
@@ -49,7 +49,7 @@ impl Telling {
         self.run
     }
 
-    /// The position from which its story is told: after the crashes of nodes that are down from the start.
+    /// The position at which playback begins: after the crashes of nodes that are down from the start.
     #[must_use]
     pub const fn start(&self) -> u64 {
         self.start
@@ -63,13 +63,13 @@ impl Telling {
 }
 
 impl Recording {
-    /// Runs to the end of the story. The error says that it is too long to repeat at every move of a control.
+    /// Runs until nothing is left to show. The error says that the run is too long to repeat at every change of a control.
     pub(crate) fn run_for_repeating(&mut self) -> Result<(), String> {
         let left = self.most_repeated().saturating_sub(self.len());
         if self.run_story(left) && !self.is_cut_short() { Ok(()) } else { Err(self.too_long_to_repeat()) }
     }
 
-    /// Repeats all actions on the ring of `file` and under other settings, to the end of the story. The error is a clause.
+    /// Repeats all actions on the ring of `file` and under other settings, until nothing is left to show. The error is a clause.
     pub(crate) fn retold(
         &self,
         file: &ScenarioFile,
@@ -107,7 +107,8 @@ impl Recording {
 }
 
 impl Twin {
-    /// Returns [`Telling::actions`], and how many of its own actions come before the original's first manual one.
+    /// Repeats the original's actions with the changes in `recasting`. Returns [`Telling::actions`], and how many of the rerun's
+    /// actions come before the original's first manual one.
     fn retell(
         &mut self,
         original: &Recording,
@@ -150,7 +151,8 @@ impl Twin {
         Ok((actions, scripted.unwrap_or(self.run.acts.len())))
     }
 
-    /// Sends the request at this position of the original to another node, if its own is down here and was not down there.
+    /// Redirects the request at `position` of the original to another node, if the node that it contacts is down in this run but
+    /// was not down in the original.
     fn ask_another(
         &mut self,
         original: &Recording,

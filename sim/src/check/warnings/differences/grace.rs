@@ -1,4 +1,5 @@
-//! A node here counts the grace period of a tombstone from when it got it, or last started. Cassandra counts from the delete.
+//! Warns of a difference from Cassandra: our nodes count a tombstone's grace period from when they received the tombstone or last
+//! started, whereas Cassandra counts from the delete.
 
 use crate::check::noted::noted;
 use crate::history::snapshot::Snapshot;
@@ -8,7 +9,7 @@ use crate::model::vocabulary::lasting;
 use crate::recording::Recording;
 use ringside_core::{NodeId, Note, Siblings, Span, Tombstones};
 
-/// The most restarts that are examined. Each takes a snapshot.
+/// The maximum number of restarts to examine, since each needs a snapshot.
 const EXAMINED: usize = 16;
 
 /// The first restart that made a node keep a tombstone beyond the end of its grace period.

@@ -1,5 +1,5 @@
-//! Our hint window limits the age of a hint; Cassandra's limits the downtime during which hints are written, and its grace
-//! period their age.
+//! Warns where hints behave differently in Cassandra. Our hint window limits the age of a hint. Cassandra's limits the downtime
+//! during which hints are written, and there the tombstone grace period limits a hint's age.
 
 use crate::history::snapshot::{NodeSnapshot, Snapshot};
 use crate::history::trace::{HintFact, HintRecord, What};
@@ -9,7 +9,8 @@ use crate::recording::Recording;
 use ringside_core::{Change, Tombstones};
 use std::collections::BTreeMap;
 
-/// The first hint that only one of the two stores would have for a node that has come back.
+/// Warns of the first hint that expired, or was stored after a downtime longer than the hint window, if its owner is running
+/// again. Cassandra would have replayed the former, and never stored the latter.
 pub(super) fn warning(recording: &Recording, snapshot: &Snapshot) -> Option<String> {
     let (setup, trace) = (recording.setup(), recording.trace());
     let (mut acts, mut window) = (trace.acts().peekable(), setup.config.hint_window);
@@ -76,7 +77,7 @@ pub(super) fn older_than_grace(recording: &Recording, position: u64) -> Option<S
     None
 }
 
-/// The first hint that went to a key's new owners after its own had been removed.
+/// Warns of the first hint that was passed on to the key's current owners because its intended owner had been removed.
 pub(super) fn outlives_owner(recording: &Recording, snapshot: &Snapshot) -> Option<String> {
     let mut hints = recording.trace().hints.iter().take_while(|hint| hint.position <= snapshot.position);
     let is_removed = |hint: &HintRecord| {

@@ -82,8 +82,8 @@ fn suggests_cassandra(setup: &Setup, config: &Config, level: Level) -> bool {
         || (config.quorum, config.versions) == (Quorum::Strict, Versions::LastWriteWins)
 }
 
-/// A setup does not record whether N was one number. Up to 3 replicas in several datacenters almost always were, except under the
-/// Cassandra preset, which does not divide a number.
+/// Warns if a single N seems to have been divided among the datacenters; Cassandra applies it to each. A setup does not record
+/// this, but an N of 2 or 3 almost always was divided, except under the Cassandra preset, which never divides N.
 fn divided_replicas(setup: &Setup) -> Option<String> {
     let (n, datacenters) = (setup.config.n, &setup.centres);
     let shares = ringside_core::ring::Centre::share(n, datacenters.iter().map(|_| Vec::new()));

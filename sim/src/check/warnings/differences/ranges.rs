@@ -10,12 +10,12 @@ use ringside_core::node::plan::Change;
 use ringside_core::{NodeId, Note};
 use std::collections::BTreeSet;
 
-/// The warnings about the first keys that were streamed for a higher N, and the first that a member dropped.
+/// Two warnings: about the first keys that were streamed because N was raised, and about the first keys that a member dropped.
 pub(super) fn warnings(recording: &Recording, snapshot: &Snapshot) -> [Option<String>; 2] {
     let setup = recording.setup();
     let (mut dropped, mut raised_to) = (None, None);
     let mut streamed: Option<(u32, BTreeSet<NodeId>)> = None;
-    // The moments before the ring or N changed, at which a node may have owned what it drops later.
+    // Snapshots from just before the ring or N changed. They show whether a node once owned the keys that it drops later.
     let mut earlier: Vec<Snapshot> =
         lowered_at(recording).map(|at| recording.snapshot(at - 1)).into_iter().collect();
     for (position, node, note) in noted(recording.trace(), 0, snapshot.position) {
@@ -34,7 +34,7 @@ pub(super) fn warnings(recording: &Recording, snapshot: &Snapshot) -> [Option<St
                 recording.ring().owns(node, key, setup.config.n)
                     || earlier.iter().any(|then| then.position < position && then.owners(key).contains(&node))
             });
-            // What a node keeps after it has left the cluster is never read.
+            // Ignore a node that has left the cluster: the keys that it would keep in Cassandra are never read.
             if was_owner && snapshot.plan.has(node) {
                 dropped = Some(node);
             }

@@ -6,7 +6,7 @@ use crate::model::references::OpOutcome;
 use ringside_core::version::Rules;
 use ringside_core::{Kind, Level, Message, NodeId, ReadRepair};
 
-/// Warns if a get repaired a replica that its level did not need, or repaired others with the data of one.
+/// Warns if a get read a replica that its level did not need, and then repaired that replica or repaired others with its data.
 pub(super) fn needless_read(request: &Request<'_>) -> Option<String> {
     let Request { recording, config, end, level, .. } = request;
     if request.op.kind.is_write()
@@ -39,9 +39,10 @@ pub(super) fn needless_read(request: &Request<'_>) -> Option<String> {
     ))
 }
 
-/// Cassandra repairs before it answers. Warns if a later get read a replica that was still waiting for that, and went back in time.
+/// Warns if a get answered before its read repair reached a replica, and a later get read an older value from that replica.
+/// Cassandra repairs before it answers.
 pub(super) fn late_repair(request: &Request<'_>) -> Option<String> {
-    /// The most later requests that are searched.
+    /// The maximum number of later requests to search for such a get.
     const SEARCHED: usize = 256;
     let Request { recording, position, config, op, end, .. } = *request;
     let returned = end.returned.as_ref().filter(|_| config.read_repair == ReadRepair::Async)?;
@@ -75,7 +76,7 @@ fn retries<'r>(request: &'r Request<'_>) -> impl Iterator<Item = &'r MessageReco
     request.messages(Kind::Read).filter(is_original).filter(is_on_a_timer)
 }
 
-/// A replica that counted for a get although it was not the first that the get asked in place of a silent one.
+/// A replica whose reply counted for a get, and which was asked in the get's second or a later retry after a silent replica.
 fn second_retry(request: &Request<'_>) -> Option<NodeId> {
     if request.end.outcome != OpOutcome::Ok || request.level == Level::EachQuorum {
         return None;

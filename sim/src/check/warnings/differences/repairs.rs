@@ -7,10 +7,11 @@ use crate::recording::Recording;
 use ringside_core::version::Rules;
 use ringside_core::{NodeId, Note};
 
-/// Each repair that is examined takes a pass over the run.
+/// The maximum number of repairs to examine, since each needs a pass over the run.
 const EXAMINED: usize = 8;
 
-/// The first repair that brought its node a version, and left another replica that took part without it.
+/// Warns of the first repair in which the repairing node received a version that another participating replica still lacks
+/// afterwards.
 pub(super) fn warning(recording: &Recording, position: u64) -> Option<String> {
     let acts = recording.trace().acts().take_while(|(at, _)| *at <= position);
     let repairs = acts.filter_map(|(at, event)| {

@@ -10,7 +10,7 @@ use ringside_core::{
     Config, Kind, Level, Message, NodeId, Note, Quorum, ReadRepair, Ring, Span, Time, Versions,
 };
 
-/// A request that has ended by `position`, with the settings that it met.
+/// A request that has ended by `position`, with the configuration that was in force when it began.
 pub(super) struct Request<'r> {
     pub(super) recording: &'r Recording,
     pub(super) position: u64,
@@ -41,7 +41,8 @@ pub(super) const CASSANDRA_RULES: &[Rule] = &[
 ];
 pub(super) const RIAK_RULES: &[Rule] = &[distinct_nodes, tombstone_sibling];
 
-/// Comparing placements walks the ring. Where they differ at all, they do so for a large share of the keys.
+/// The number of requests, from the first, for which replica placement is compared with Cassandra's. Each comparison walks the
+/// ring, and placements that differ at all differ for a large share of the keys.
 const PLACEMENTS_COMPARED: u64 = 256;
 
 impl Request<'_> {
@@ -49,7 +50,7 @@ impl Request<'_> {
         self.recording.setup().name(node)
     }
 
-    /// `The get r1 at level local-quorum`
+    /// Names the request at the start of a sentence: `The get r1 at level local-quorum`.
     pub(super) fn subject(&self) -> String {
         format!("The {} {} at level {}", self.op.kind.name(), self.op.id, level_name(self.level))
     }
@@ -88,7 +89,7 @@ impl Request<'_> {
         self.recording.trace().preference(self.op, self.position)
     }
 
-    /// The settings under which it would not have been forwarded.
+    /// The settings under which this request would not have been forwarded, as text for a warning.
     fn without_forward(&self) -> &'static str {
         if !self.op.kind.is_write() || self.config.versions == Versions::LastWriteWins {
             "coordinator = \"any\""
@@ -135,7 +136,8 @@ fn blocking_repair(request: &Request<'_>) -> Option<String> {
     let waited = if let Outcome::NotRepaired { have, .. } = answer.outcome {
         have as usize >= answer.replies.len()
     } else {
-        // A read of one replica is answered as soon as that one counts, unless it waits for others.
+        // A get that needs one reply normally ends in the event in which that reply counts. If it ended later, it waited for
+        // other replicas.
         let counts_then =
             request.event(end.position)?.notes.iter().any(|note| matches!(note, Note::Counted { .. }));
         end.outcome == OpOutcome::Ok && answer.replies.len() == 1 && !counts_then
@@ -182,7 +184,7 @@ fn free_reply(request: &Request<'_>) -> Option<String> {
 }
 
 fn early_hint(request: &Request<'_>) -> Option<String> {
-    // Such a coordinator waits for the whole timeout, as Cassandra does.
+    // Under a strict quorum, a coordinator that holds the hints itself waits for the whole timeout, as Cassandra does.
     if request.config.quorum == Quorum::Strict && request.recording.ring().coordinator_holds_hints() {
         return None;
     }
@@ -213,7 +215,7 @@ fn balanced_racks(request: &Request<'_>) -> Option<String> {
     let (_, datacenter) = (0..).zip(&setup.centres).find(|(number, datacenter)| {
         let racks = ring.centres()[*number as usize].zones.len();
         let repeats = (datacenter.copies as usize).saturating_sub(racks);
-        // With one rack, or one repeat, both rules pick the same nodes.
+        // With one rack, or only one more replica than racks, our placement and Cassandra's pick the same nodes.
         racks > 1
             && repeats > 1
             && first_repeats(ring, *number, ring.position(key))
@@ -227,8 +229,8 @@ fn balanced_racks(request: &Request<'_>) -> Option<String> {
     ))
 }
 
-/// The nodes of a datacenter whose rack was met before, clockwise from `position`. Cassandra takes these for the replicas
-/// beyond one per rack.
+/// The nodes of a datacenter, clockwise from `position`, that share a rack with an earlier node of that walk. Cassandra picks
+/// these nodes for the replicas beyond one per rack.
 fn first_repeats(ring: &Ring, datacenter: u32, position: u64) -> impl Iterator<Item = NodeId> {
     let (before, after) =
         ring.tokens().split_at(ring.tokens().partition_point(|token| token.position < position));
@@ -247,7 +249,7 @@ fn distinct_nodes(request: &Request<'_>) -> Option<String> {
     let Outcome::Refused(Refusal::TooFewNodes { have: have @ 1.., need }) = request.answer()?.outcome else {
         return None;
     };
-    // A strict quorum stands for Riak's `pr` and `pw`, which a node that is down makes fail there, too.
+    // A strict quorum corresponds to Riak's `pr` and `pw`. With those, a node that is down fails the request in Riak too.
     let is_everyone = have as usize >= request.recording.ring().members().len();
     (request.config.quorum == Quorum::Sloppy || is_everyone).then(|| {
         format!(

@@ -1,5 +1,5 @@
-//! Under last-write-wins, our coordinator stamps a write, and ties go by node. In Cassandra the node that was asked stamps
-//! it, and ties go by content.
+//! Warns where last-write-wins picks another winner in Cassandra. Our coordinator stamps a write, and node ids break ties. In
+//! Cassandra the node that the client contacted stamps the write, and the content breaks ties.
 
 use crate::check::Clocks;
 use crate::history::trace::{Op, OpKind, Trace};
@@ -7,7 +7,8 @@ use crate::recording::Recording;
 use ringside_core::{Dot, Key, Kind, Time, Versions};
 use std::collections::BTreeMap;
 
-/// The warnings about the first write that wins here and would lose in Cassandra: by another clock, and in a tie.
+/// Two warnings, each about the first write that wins here but would lose in Cassandra: one because another node's clock would
+/// stamp the write, and one because a tie would be broken differently.
 pub(super) fn warnings(recording: &Recording, position: u64) -> [Option<String>; 2] {
     let (mut by_clock, mut by_tie) = (None, None);
     if recording.setup().config.versions != Versions::LastWriteWins {
@@ -54,7 +55,7 @@ struct Write<'r> {
     dot: Dot,
     /// Its timestamp, by the clock of its coordinator.
     stamp: Time,
-    /// The timestamp that the node that was asked would have given it.
+    /// The timestamp that the write would have got from the node that the client contacted.
     asked: Time,
 }
 
@@ -72,7 +73,7 @@ impl<'r> Write<'r> {
         (self.stamp, self.dot)
     }
 
-    /// The timestamp, whether it is a delete, and the bytes of the value.
+    /// The key by which Cassandra orders writes: the timestamp, then whether the write is a delete, then the bytes of the value.
     fn cassandra_rank(&self) -> (Time, bool, &str) {
         match &self.op.kind {
             OpKind::Put(value) => (self.asked, false, value.as_str()),

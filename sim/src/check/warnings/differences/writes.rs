@@ -7,7 +7,7 @@ use crate::model::act::Act;
 use crate::model::references::OpOutcome;
 use ringside_core::{Kind, Level, Message, NodeId, Note, Quorum, Versions};
 
-/// Cassandra waits for one more ack for each pending owner of the key. Warns if a write succeeded without so many.
+/// Cassandra waits for one more ack for each pending owner of the key. Warns if a write succeeded with fewer acks than that.
 pub(super) fn pending_owner(request: &Request<'_>) -> Option<String> {
     let Request { recording, position, config, op, end, level } = *request;
     let is_over = recording.trace().time_of(position) >= op.start + config.timeout;
@@ -60,7 +60,8 @@ fn pending_owners(request: &Request<'_>, preference: &[NodeId]) -> Vec<NodeId> {
     owners
 }
 
-/// Our coordinator sends the version that wins on its own disk, and Cassandra's the new one.
+/// Warns if a write lost under last-write-wins on its coordinator's disk, so that the coordinator sent the winning version to the
+/// replicas instead. Cassandra always sends the new write.
 pub(super) fn kept_version(request: &Request<'_>) -> Option<String> {
     let Request { recording, config, op, .. } = *request;
     if config.versions != Versions::LastWriteWins {
@@ -80,7 +81,8 @@ pub(super) fn kept_version(request: &Request<'_>) -> Option<String> {
     })
 }
 
-/// Cassandra's coordinator keeps the hints. Warns if a fault struck it or the fallback while that still had one.
+/// Warns if a fallback held an undelivered hint when the fallback or the coordinator stopped, or a partition separated the two.
+/// Cassandra keeps hints on the coordinator, so such a fault has another effect there.
 pub(super) fn hint_on_fallback(request: &Request<'_>) -> Option<String> {
     let Request { recording, position, config, op, .. } = *request;
     let trace = recording.trace();
