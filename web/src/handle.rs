@@ -21,7 +21,7 @@ pub(crate) const TURNS: usize = 6;
 /// The update interval of the last turn's panels, in milliseconds. Their content hardly changes during playback.
 const SELDOM_MS: f64 = 1_000.0;
 
-/// For each turn, the revision that its panels show.
+/// For each update turn (see `TURNS`), the session revision that the panels of that turn show.
 pub(crate) type Revisions = [u64; TURNS];
 
 /// Called with all revisions whenever one of them is new.
@@ -125,7 +125,8 @@ impl Handle {
         session.handle(intent)
     }
 
-    /// Makes a change now or, with a notice, once that is painted. It stays behind the changes that are already waiting.
+    /// Applies a change now or, given a busy `notice`, once that notice is painted.
+    /// Changes keep their order: this one waits behind any that are queued.
     fn schedule(&self, notice: Option<&str>, change: Change) {
         if let Some(notice) = notice {
             tell(&mut self.0.session.borrow_mut(), Intent::Say(notice.to_owned()));
@@ -201,7 +202,8 @@ impl Handle {
         let was_playing = self.read().playing();
         let was_touring = self.read().is_touring();
         let mut changed = false;
-        // A clock that outruns the simulation stands at the last simulated event, whose snapshot needs no replay.
+        // Simulate before moving the clock: a clock that outruns the simulation then stops at the last simulated event, whose
+        // snapshot needs no replay.
         while self.0.session.borrow_mut().look_ahead(BATCH) {
             changed = true;
             if out_of_time() {
@@ -225,7 +227,7 @@ impl Handle {
             // The caption and the name of the view change in the same frame as the picture.
             self.publish_to(0..2);
         } else if turn + 1 < TURNS {
-            // The panels of the last turn lie inside those of the turn before, so both are updated together.
+            // The last turn's panels are nested in those of the turn before, so they are updated only together with that turn.
             let seldom = turn + 2 == TURNS && now_ms - self.0.seldom.get() >= SELDOM_MS;
             if seldom {
                 self.0.seldom.set(now_ms);

@@ -11,7 +11,7 @@ use wasm_bindgen::JsCast;
 use web_sys::Element;
 use yew::prelude::*;
 
-/// The key listener of a region.
+/// The `keydown` listener that handles shortcuts in the stage or the sequence diagram.
 pub(crate) fn listener(page: &Page) -> Callback<KeyboardEvent> {
     let page = page.clone();
     Callback::from(move |event: KeyboardEvent| {
@@ -100,7 +100,7 @@ fn act(page: &Page, key: &str, shift: bool) -> bool {
     true
 }
 
-/// Drops the selected message, or else holds or releases it.
+/// With `drop`, drops the selected message; otherwise holds it, or releases it if it is held.
 fn to_message(page: &Page, drop: bool) {
     let chosen = page.selection().message;
     let there = chosen.and_then(|id| Some((id, page.session().hold_or_release(id)?)));

@@ -5,18 +5,18 @@ use ringside_player::Session;
 use ringside_sim::trace::OpKind;
 use std::cell::RefCell;
 
-/// How many requests count from the beginning of a run, and how many before its present moment.
+/// Names are collected from this many requests at the start of a run, and as many before the clock's position.
 const REQUESTS: usize = 64;
 /// Sentences shorten a value of more bytes than this.
 const LONGEST: usize = 64;
-/// The clients and values of the worst case, which is no part of the run.
+/// The client names and values in the worst-case quorum view, which do not come from the run.
 const WORST_CASE: [&str; 4] = ["Alice", "Bob", "milk", "eggs"];
 
 thread_local! {
     static PAGE: RefCell<Option<Handle>> = RefCell::default();
 }
 
-/// Makes this the session of [`on_page`].
+/// Sets the session whose names [`on_page`] returns.
 pub(crate) fn follow(handle: &Handle) {
     PAGE.set(Some(handle.clone()));
 }

@@ -55,7 +55,7 @@ impl ScenarioFile {
         rejected.chain(warnings(&self.0, &self.0.snapshot(self.0.len()))).collect()
     }
 
-    /// What is wrong with its challenge, as `ringside run` says it.
+    /// The mistake in the scenario's challenge, if any, worded as by `ringside run`.
     #[wasm_bindgen(js_name = challengeMistake)]
     #[must_use]
     pub fn challenge_mistake(&self) -> Option<String> {

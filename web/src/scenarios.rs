@@ -3,7 +3,7 @@
 use ringside_sim::ScenarioFile;
 use ringside_sim::scenario::{self, PLAYGROUND};
 
-/// The essentials, in order, each with its name as a topic of the first page.
+/// The essential lessons in order: the name of each scenario, and its label in the topic list of the landing page.
 pub(crate) const TOPICS: [(&str, &str); 10] = [
     ("hash-ring", "Consistent hashing"),
     ("load-balance", "Virtual nodes"),
@@ -84,7 +84,7 @@ pub(crate) fn title(name: &str) -> &'static str {
     line.unwrap_or_default().trim_matches('"')
 }
 
-/// The number of stops of a built-in lesson, likewise without parsing it.
+/// The number of stops of a built-in lesson. It counts lines instead of parsing the file, which would delay a first visit.
 pub(crate) fn stops(name: &str) -> usize {
     scenario::builtin(name).map_or(0, |file| file.lines().filter(|line| *line == "[[lesson.stop]]").count())
 }
@@ -140,7 +140,7 @@ pub(crate) fn empty() -> ScenarioFile {
     ScenarioFile::default().edited(|scenario| "Sandbox".clone_into(&mut scenario.title))
 }
 
-/// Whether it is a playground, which opens on its last step.
+/// Whether `name` is the playground's scenario, or one that it supersedes. Such a scenario opens on its last step.
 pub(crate) fn is_playground(name: Option<&str>) -> bool {
     name.map(current) == Some(PLAYGROUND)
 }

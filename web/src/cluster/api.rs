@@ -22,8 +22,8 @@ use wasm_bindgen::prelude::wasm_bindgen;
 
 type Thrown<T> = Result<T, JsValue>;
 
-/// An independent cluster: `new Cluster({ nodes: 5, n: 3, r: 2, w: 2, seed: 7 })`. A scenario's text or a link will do,
-/// too.
+/// An independent cluster: `new Cluster({ nodes: 5, n: 3, r: 2, w: 2, seed: 7 })`.
+/// Instead of settings, the constructor also accepts a scenario's text or a link.
 #[wasm_bindgen(js_name = Cluster)]
 #[derive(Debug)]
 pub struct Class(Cluster);
@@ -134,7 +134,7 @@ impl Class {
         self.0.head_for(&text(&when)?).map_err(thrown)
     }
 
-    /// As `headFor`, but a time after the end of the story means that end.
+    /// As `headFor`, but a time after the end of the scenario's story is clamped to that end.
     ///
     /// # Errors
     /// The argument is neither a moment nor a number.
@@ -257,7 +257,7 @@ impl Class {
         crate::package::incomplete(self.0.session.recording())
     }
 
-    /// Goes to the moment that the scenario's figure shows, or that of a view.
+    /// Seeks to the moment that the scenario's static figure shows. With `view`, it uses the figure of that view.
     #[wasm_bindgen(js_name = goToFigure)]
     pub fn go_to_figure(&mut self, view: JsValue) {
         self.0.go_to_figure(view.as_string().as_deref());
@@ -308,7 +308,7 @@ impl Class {
         self.0.compare(&text(&versus)?).map_err(thrown)
     }
 
-    /// Sets an attribute that changes what is drawn of a moment: `present("bare", true)`.
+    /// Sets a display attribute of the embed, which changes the drawing but not the run: `present("bare", true)`.
     ///
     /// # Errors
     /// The attribute or its value is invalid.
@@ -413,7 +413,7 @@ impl Class {
         given(&self.0.words(view.as_string().as_deref()))
     }
 
-    /// The scenario's language, words and colours, for the controls.
+    /// The scenario's language, label overrides and colours, which the embed applies to its controls.
     #[must_use]
     pub fn look(&self) -> JsValue {
         given(&self.0.look())
@@ -425,7 +425,7 @@ impl Class {
         crate::names::of(&self.0.session)
     }
 
-    /// The styles of an author's text: `[[text, elements]]`.
+    /// Parses inline Markdown into spans, each with the HTML tags that style it: `[[text, elements]]`.
     #[must_use]
     #[expect(clippy::unused_self, reason = "a player's parts have the cluster, and not the module")]
     pub fn styled(&self, markdown: JsValue) -> JsValue {

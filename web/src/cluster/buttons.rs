@@ -30,7 +30,7 @@ impl Cluster {
                 if without_nodes { sites::handles(view, &Floor::new(view, size)) } else { all(view, size) };
             handles.iter().map(|handle| button(view.words(), handle)).collect()
         });
-        // The buttons have the coordinates of the layout, and lie where the picture does.
+        // The buttons are in layout coordinates, so the `viewBox` gives them the same scale and offset as the picture.
         let [x, y, width, height] =
             [-fit.corner.x, -fit.corner.y, room.width, room.height].map(|it| it / fit.scale);
         format!(
@@ -93,7 +93,7 @@ fn all(view: &View<'_>, size: Size) -> Vec<Handle> {
     nodes.chain(sites::handles(view, &floor)).collect()
 }
 
-/// A button in the author's words; empty if they hide it. Its English name identifies it.
+/// A button as SVG, with the author's label override; empty if the author hides it. Its English name stays its identifier.
 fn button(words: &Words, handle: &Handle) -> String {
     let word = words.word(handle.word());
     if word.is_empty() {
@@ -114,7 +114,7 @@ fn button(words: &Words, handle: &Handle) -> String {
         "fill=\"transparent\""
     };
     let word = if handle.has_word {
-        // The estimate of a width is generous, so only a word that exceeds it by far is set smaller.
+        // Text widths are overestimated, so the font shrinks only if the estimate exceeds the button's width by more than 5%.
         let size = (11.5 * wide * 1.05 / Lettering::plain(11.5).width(word)).min(11.5);
         let (x, y, word) = (middle.x, middle.y, svg::escape(word));
         format!(

@@ -8,7 +8,7 @@ use ringside_sim::challenge::{Trial, Tunable};
 use serde_json::{Value as Json, json};
 
 impl Cluster {
-    /// From now on, the controls have the scenario's challenge.
+    /// Starts the scenario's challenge, so that the embed's controls show it.
     pub(crate) fn begin_challenge(&mut self) -> Result<(), String> {
         self.send(Intent::BeginChallenge).map_err(|why| format!("controls=\"challenge\": {why}"))
     }
@@ -40,7 +40,7 @@ pub(super) fn setting(control: &Control) -> Json {
     json!({ "name": tunable.name(), "label": label, "choices": choices, "chosen": chosen, "slider": is_slider })
 }
 
-/// The intent of a gesture that belongs to a challenge; `None` if it is another one.
+/// The intent for a gesture on a challenge's controls; `None` for any other gesture.
 pub(super) fn intent(gesture: &[&str]) -> Option<Intent> {
     Some(match *gesture {
         ["tune", name, value] => {
@@ -54,7 +54,8 @@ pub(super) fn intent(gesture: &[&str]) -> Option<Intent> {
     })
 }
 
-/// The settings that solve a challenge, since some may do so only by the luck of its story; or the author's mistake.
+/// A sentence that lists the settings that solve a challenge, so that its author can spot any that pass only by luck.
+/// The error describes a mistake in the challenge.
 fn advice(file: &ScenarioFile) -> Result<String, String> {
     /// The most events to simulate for each keystroke in the Editor.
     const EFFORT: u64 = 20_000;

@@ -7,7 +7,7 @@ use ringside_sim::lesson::{Question, Way};
 use ringside_sim::{Act, ConfigChange, Judged, check};
 use serde_json::{Value as Json, json};
 
-/// The name of the slider that only a task has.
+/// The name of the slider for tokens per node, which appears only in a lesson's task.
 const VNODES: &str = "Virtual nodes";
 
 impl Cluster {
@@ -102,7 +102,7 @@ impl Cluster {
         json!({ "name": VNODES, "value": value, "max": max, "text": value.to_string(), "fixed": null })
     }
 
-    /// The intent of a gesture that belongs to the lesson; `None` if it is another one.
+    /// The intent for a gesture on a lesson's controls; `None` for any other gesture, or without a lesson.
     pub(super) fn intent_in_lesson(&self, gesture: &[&str]) -> Option<Intent> {
         self.session.lesson()?;
         Some(match *gesture {

@@ -36,16 +36,16 @@ pub(crate) struct Cluster {
     session: Session,
     /// The pending destination of [`Cluster::head_on`].
     destination: Option<Seek>,
-    /// What a link shows at its destination.
+    /// Intents from the opened link, which are sent once the clock reaches `destination`.
     on_arrival: Vec<Intent>,
-    /// The view of the still. While it has nothing to draw, the story's view is shown instead.
+    /// The view of the embed's first picture. At moments when that view has nothing to draw, the story's view is shown instead.
     awaited: Option<StageView>,
     presentation: Presentation,
-    /// The room that the picture has chosen for its story; `None` while its height is given.
+    /// The picture size that was chosen to fit the story; `None` while the host sets the height.
     chosen: Option<room::Chosen>,
-    /// The pointer that is down on a grip.
+    /// The pointer press in progress on a grip (a draggable key or node).
     press: Option<Press>,
-    /// The search for violations, and the generation that it belongs to.
+    /// The incremental search for violations, with the generation of the run that it searches.
     violations: RefCell<(u64, BreachSearch)>,
 }
 
@@ -107,7 +107,7 @@ impl Cluster {
         Ok(run(&self.session) != before)
     }
 
-    /// Sends an intent that only moves the clock or turns the stage.
+    /// Sends an intent that cannot be refused, such as one that only moves the clock or switches the view.
     fn show(&mut self, intent: impl Into<Intent>) {
         self.send(intent).expect("only actions and answers are refused");
     }
@@ -217,7 +217,7 @@ impl Cluster {
         (tokens as u64).max(self.session.recording().len()) > 4 * Self::SOON
     }
 
-    /// Starts the clock. From the still or the end, playback restarts at the beginning.
+    /// Starts the clock. From the embed's first picture or from the end, playback restarts at the beginning.
     pub(crate) fn play(&mut self) {
         self.look_ahead();
         self.show(Seek::Play);
@@ -248,7 +248,7 @@ impl Cluster {
         Ok(id.expect("a request is an operation"))
     }
 
-    /// The action of such a request.
+    /// The action for a `put`, `get` or `delete` of a key. `via` defaults to the key's first node that is up.
     fn request(&self, kind: &str, key: &str, mut options: Map<String, Json>) -> Result<Vec<Act>, String> {
         options.insert("key".to_owned(), json!(key));
         if let Some(via) = self.first_up(key).filter(|_| !options.contains_key("via")) {
@@ -257,7 +257,7 @@ impl Cluster {
         self.parse(&source::fields(&alone(kind, options))).map(|(acts, _)| acts)
     }
 
-    /// The actions of a step, and the setup with the machine that it may add.
+    /// Parses a scenario step into its actions and the resulting setup, which has one more node if the step adds one.
     fn parse(&self, step: &str) -> Result<(Vec<Act>, Setup), String> {
         Scenario::parse_acts(step, self.session.recording(), &self.session.snapshot().config)
             .map_err(|error| error.message)
@@ -331,7 +331,7 @@ impl Cluster {
     }
 }
 
-/// `{ name: table }`
+/// The JSON object `{ name: table }`.
 fn alone(name: &str, table: Map<String, Json>) -> Map<String, Json> {
     inserted([(name.to_owned(), Json::Object(table))])
 }

@@ -108,12 +108,12 @@ impl Cluster {
     }
 
     /// The text beside the picture, led by what just happened: `{ lead, rest, spans, setting, skipping, title, own }`.
-    /// With `own`, all of it is the author's.
+    /// `own` is true if the caption is just the text that the scenario's author wrote for the step.
     pub(crate) fn words(&self, view: Option<&str>) -> Json {
         let shown = self.shown(view).unwrap_or(StageView::RING);
         let compared = self.pair(|pair| pair.caption(shown));
         let skips = self.session.skipping().map(|span| format!("skipping {}", text::rounded(span)));
-        // The worst case on the ring states R and W itself, and its frame would cross the line of settings.
+        // The worst-case view prints R and W itself, and its border would cross the settings line, so that line is omitted.
         let is_framed = shown == StageView::WHAT_IF;
         let has_setting = !self.presentation.bare && compared.is_none() && !is_framed;
         let is_skipping = has_setting && skips.is_some();
@@ -155,7 +155,8 @@ impl Cluster {
         self.session.tuning().is_some_and(|tuning| !tuning.changeable().is_empty())
     }
 
-    /// The latest step's text, while a custom scenario shows its first picture. That picture may be all that a reader sees.
+    /// The author's text for the latest step, while a custom scenario shows its first picture; otherwise `None`.
+    /// It is added to the caption, since that picture may be all that a reader sees.
     fn still_caption(&self) -> Option<String> {
         let is_first = self.session.name().is_none() && self.session.shows_still();
         is_first.then(|| self.scene(|scene| scene.said())).flatten()
@@ -232,7 +233,8 @@ fn in_pane(scene: &Scene<'_>, shown: StageView, pane: &Pane, whole: f64, inks: I
         Some(marks) => svg::themed_element(&marks, room, &format!("board {}", shown.name()), inks),
         None => element(&pane.presented(scene, shown), shown, room, inks),
     };
-    // A share also fills the fraction of a pixel that the room's size lacks, as a ready-made figure does.
+    // The height is a percentage, so that the view also fills the fraction of a pixel that the measured size leaves out, as a
+    // pre-rendered figure does.
     let share = room.height / whole * 100.0;
     format!("<svg y=\"{}\" height=\"{share}%\">{picture}</svg>", pane.top + pane.inset(shown))
 }

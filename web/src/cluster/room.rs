@@ -1,4 +1,4 @@
-//! The room of a player's picture: as its host gives it, or as tall as its story needs.
+//! The size of an embedded player's picture: either set by the host page, or as tall as the scenario's story needs.
 
 use super::Cluster;
 use ringside_scene::figure::{Extent, Space};
@@ -12,10 +12,11 @@ use ringside_sim::tuning::Pick;
 /// The height of the labels in the upper corners of a player, in pixels. A ring of the usual size fits between them; any other
 /// picture starts below.
 pub(super) const TOP: f64 = 20.0;
-/// The most events of a story that are simulated to choose its height, as for the moment of its figure.
+/// The most events that are simulated to choose a picture's height. The same limit applies to finding the moment of its figure.
 const MOST_EVENTS: u64 = 20_000;
 
-/// The room that a player has chosen for its story. The picture is laid out for it, and scaled if a long caption takes some of it.
+/// The size and panes that a player has chosen to fit its story.
+/// The picture is laid out at this size, and scaled down if a long caption takes some of the space.
 #[derive(Debug)]
 pub(super) struct Chosen {
     size: Size,
@@ -28,7 +29,7 @@ pub(super) struct Chosen {
 pub(super) struct Pane {
     pub(super) top: f64,
     pub(super) size: Size,
-    /// `None` if the height is given.
+    /// How the story's views use the pane's size; `None` if the host sets the height.
     pub(super) extent: Option<Extent>,
 }
 
@@ -57,8 +58,8 @@ impl Pane {
 }
 
 impl Cluster {
-    /// Chooses the height of the picture for the whole story and all its cases. `usual` is the room that it has if its story fits,
-    /// and `width` its width otherwise. Returns the height if the picture has to grow.
+    /// Chooses one picture height for the whole story and all its cases. The picture has the size `usual` if the story fits in
+    /// that; otherwise it grows taller and is `width` wide. Returns the new height if the picture has to grow.
     ///
     /// # Errors
     /// There is no such view.
@@ -104,7 +105,7 @@ impl Cluster {
     /// # Errors
     /// There is no such view.
     pub(crate) fn longest_caption(&self, view: Option<&str>) -> Result<Sentence, String> {
-        /// The most beats whose captions are compared.
+        /// The most caption changes (beats) of a story that are searched for the longest caption.
         const MOST_BEATS: usize = 64;
         let shown = view.map(|_| self.shown(view)).transpose()?;
         let mut longest = Sentence::default();
@@ -126,7 +127,7 @@ impl Cluster {
         Ok(longest)
     }
 
-    /// Lets the picture take the room that it is given.
+    /// Discards the chosen size, so that the picture is laid out for whatever size the host gives it.
     pub(crate) fn give_height(&mut self) {
         self.chosen = None;
     }

@@ -16,11 +16,11 @@ pub(super) struct Opened {
     pub(super) scenario: ScenarioFile,
     /// The manual actions in it.
     pub(super) acts: Vec<Placed>,
-    /// Those whose coordinator the page has picked.
+    /// The indices of the manual actions whose coordinator the page has picked.
     pub(super) picked: Vec<usize>,
     /// The place in the run to begin at.
     pub(super) place: Option<Place>,
-    /// The step or the key to show there.
+    /// Intents to send on reaching `place`: they show a request's phase, or look up a key.
     pub(super) on_arrival: Vec<Intent>,
     /// The settings to compare it with.
     pub(super) versus: Option<String>,

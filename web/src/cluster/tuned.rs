@@ -1,4 +1,4 @@
-//! A figure with something to try: its controls, its grips, and choices as a script writes them.
+//! Interactive figures: their controls, their grips (draggable keys and nodes), and the reader's choices as JSON for scripts.
 
 use super::{Cluster, challenge, word};
 use ringside_core::NodeId;
@@ -14,7 +14,7 @@ use serde_json::{Map, Value as Json, json};
 const MOST_SLIDERS: usize = 8;
 
 impl Cluster {
-    /// Lets the reader change what this list names.
+    /// Lets the reader change the parameters in a comma-separated list, such as `r,w`.
     pub(crate) fn tune(&mut self, list: &str) -> Result<(), String> {
         Tune::parse(list)
             .and_then(|tune| self.send(Intent::BeginTuning(tune)))
@@ -86,7 +86,7 @@ impl Cluster {
         }))
     }
 
-    /// The intent of a gesture that makes a choice; `None` if it is another one.
+    /// The intent for a gesture on an interactive figure's controls; `None` for any other gesture.
     pub(super) fn intent_in_figure(&self, gesture: &[&str]) -> Option<Result<Intent, String>> {
         let tuning = self.session.tuning()?;
         let pick = match *gesture {
@@ -96,7 +96,7 @@ impl Cluster {
             ["place", index, number] => {
                 let (what, _) = tuning.movable().into_iter().nth(index.parse().ok()?)?;
                 let picked = tuning.tuner().position(number).map(|position| placed(what, position));
-                // A slider passes over the positions of other nodes.
+                // Ignore a position that another node occupies, rather than fail, so that the slider can move past it.
                 let is_free = |pick: &Pick| tuning.tuner().with(tuning.choices(), [pick.clone()]).is_ok();
                 return Some(picked.map(|pick| Intent::Choose(pick.filter(is_free).into_iter().collect())));
             }
@@ -126,13 +126,13 @@ impl Cluster {
         Some(self.send_all(vec![action.into()]))
     }
 
-    /// The pointer of [`Cluster::grab`] moves. Returns whether the run has changed, as the next two do.
+    /// Handles a move of the pointer that [`Cluster::grab`] began to track. Returns whether the run has changed.
     pub(crate) fn drag_to(&mut self, at: Point) -> Result<bool, String> {
         let intents = self.press.as_mut().map(|press| press.follow(at));
         self.send_all(intents.unwrap_or_default())
     }
 
-    /// That pointer is released, or else cancelled.
+    /// Ends the drag: a release if `is_released`, otherwise a cancellation. Returns whether the choices have changed.
     pub(crate) fn let_go(&mut self, is_released: bool) -> Result<bool, String> {
         let before = self.choices();
         let intents =
@@ -190,7 +190,7 @@ fn placed(what: Movable, position: u64) -> Option<Pick> {
     }
 }
 
-/// A whole position in the units of the file.
+/// A ring position as a JSON number in the scenario file's units: an integer if it divides evenly, otherwise a fraction.
 fn number(run: &Recording, position: u64) -> Json {
     let unit = run.file().ring_options().unit();
     if position.is_multiple_of(unit) { json!(position / unit) } else { json!(position as f64 / unit as f64) }
@@ -220,7 +220,8 @@ fn value_of(tuner: &Tuner, choices: &Choices, knob: Knob) -> Option<Json> {
     })
 }
 
-/// All that a script can choose, in the order in which it applies: the others build on the case, and N bounds R and W.
+/// The parameters that a script can set, in the order in which they are applied.
+/// The case comes first, since the others modify it, and N comes before R and W, which it bounds.
 fn choosable() -> impl Iterator<Item = Knob> {
     [Knob::Case].into_iter().chain(Knob::all())
 }

@@ -17,7 +17,7 @@ mod workbench;
 
 pub(crate) use app::App;
 
-/// Actions that single keys trigger, too.
+/// The button actions that are also bound to keyboard shortcuts, re-exported for `keys.rs`.
 pub(crate) mod shortcuts {
     pub(crate) use crate::components::workbench::node_actions::crash_or_restart;
     pub(crate) use crate::components::workbench::partition::begin as partition;

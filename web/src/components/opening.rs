@@ -15,7 +15,7 @@ use wasm_bindgen::JsCast;
 use web_sys::HashChangeEvent;
 use yew::prelude::*;
 
-/// What routing knows when the page has just loaded.
+/// The initial routing state, from the URL with which the page has loaded.
 pub(super) fn first_navigation() -> Navigation {
     Navigation::at(&fragment())
 }
@@ -106,7 +106,7 @@ fn open_topic(handle: &Handle, fragment: &str) {
     }
 }
 
-/// Goes to the playground or the workbench, with the run that is on the page or behind it.
+/// Switches to the simple layout or the workbench with the current run. A screen or topic that covers the run is closed.
 pub(super) fn show_own_run(page: &Page, depth: Depth) {
     let is_topic = page.session().is_topic();
     if page.ui.screen.is_some() || is_topic || page.depth() != depth {
@@ -119,7 +119,8 @@ pub(super) fn show_own_run(page: &Page, depth: Depth) {
     show_depth(&page.handle, &page.ui.dispatcher(), depth);
 }
 
-/// Goes to the playground: with the visitor's run if that is the playground's own, and otherwise with the one that was left there.
+/// Goes to the playground. The current run stays if it is the playground's own scenario; otherwise the run that the visitor left
+/// in the playground is restored.
 pub(super) fn show_playground(page: &Page) {
     let is_home = {
         let session = page.session();
@@ -137,7 +138,8 @@ pub(super) fn show_playground(page: &Page) {
 fn show_depth(handle: &Handle, ui: &UseReducerDispatcher<Ui>, depth: Depth) {
     let leaves = depth == Depth::Story && handle.read().is_workbench();
     if leaves {
-        // Only the workbench has the controls to clear its selection and, in a lesson, its picked view.
+        // Clear the selection and the picked view: outside the workbench, no control clears the selection or,
+        // in a lesson, the view.
         ui.dispatch(UiAction::NewRun);
         handle.send(Intent::View(None));
     }
@@ -176,7 +178,7 @@ pub(super) fn go_to_fragment(to: &str) {
 /// Goes to a screen.
 pub(super) fn show(screen: Screen) {
     if let Some(window) = web_sys::window() {
-        // This does not fail with a fragment of our own.
+        // Setting the hash does not fail for the page's own fragments.
         let _ = window.location().set_hash(screen.fragment());
     }
 }

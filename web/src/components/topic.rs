@@ -1,4 +1,4 @@
-//! The topics of the first page: their list, the stops of the open one, and the way through them.
+//! The topics of the landing page: the topic list, the stops of the open topic, and the buttons that step through those stops.
 
 use super::opening;
 use super::widgets::icons::{self, icon};
@@ -25,7 +25,7 @@ pub(super) fn Topics() -> Html {
         if open != Some(at) {
             return html! { <li key={name}><a href={topic::link(name)}>{ label }</a></li> };
         }
-        // The URL may already be that of the link, which then would not start the topic again.
+        // A link to the current URL fires no `hashchange`, so handle the click here to restart the open topic.
         let onclick = move |event: MouseEvent| {
             event.prevent_default();
             opening::go_to_fragment(&topic::link(name));

@@ -11,7 +11,7 @@ use ringside_sim::share::link::FileLink;
 const MOST: usize = 5;
 
 impl Handle {
-    /// Opens a scenario that is not built in, in the present layout. A challenge opens as such.
+    /// Opens a scenario that is not built in, in the current layout. A challenge always opens in the challenge layout.
     pub(crate) fn open_file(&self, file: ScenarioFile) {
         let mut bookmark = Bookmark::default();
         bookmark.is_workbench = self.read().is_workbench() && file.challenge().is_none();
@@ -19,7 +19,7 @@ impl Handle {
         self.open(bookmark);
     }
 
-    /// Opens the run of a bookmark, and shows what it was left at.
+    /// Opens the run of a bookmark, and restores the position and view that the bookmark records.
     pub(crate) fn open(&self, bookmark: Bookmark) {
         self.leave_topic();
         self.leave_counterexample();
@@ -39,14 +39,14 @@ impl Handle {
         true
     }
 
-    /// Returns to the visitor's own run, if a topic stands in for it.
+    /// Closes the open topic, if any, and returns to the visitor's own run.
     pub(crate) fn leave_topic(&self) {
         if self.read().is_topic() {
             self.send(Intent::Topic(None));
         }
     }
 
-    /// Returns whether a counterexample stood in for the visitor's own run.
+    /// Closes the counterexample on the stage and returns to the visitor's own run. Returns whether there was one to close.
     fn leave_counterexample(&self) -> bool {
         let is_aside = self.read().set_aside().is_some();
         if is_aside {
@@ -89,7 +89,7 @@ impl Handle {
     fn replace(&self, mut next: Session) {
         next.succeed(&self.read());
         let mut last = self.0.session.replace(next);
-        // A large ring takes much memory, so it is kept only for what was done on it.
+        // A session with a large ring takes much memory, so it is kept only if it has manual actions or branches.
         if is_big(last.recording().setup()) && !last.is_touched() {
             return;
         }

@@ -38,7 +38,7 @@ fn ask(handle: Handle, asking: Rc<Cell<bool>>, before: Option<(u64, u64)>) {
     if rest == 0 || rested {
         spawn_local(async move {
             let judged = judges::check(&question).await;
-            // Without checkers the page works, but shows no verdicts. It asks again at the next moment.
+            // If the worker fails, the page still works but shows no verdicts. It retries when the run or the position changes.
             handle.take_verdicts(question.moment, judged);
             ask(handle, asking, None);
         });

@@ -16,7 +16,7 @@ use yew::prelude::*;
 pub(crate) struct Page {
     /// The session.
     pub(crate) handle: Handle,
-    /// For each turn, the revision of the session that its panels show.
+    /// For each update turn (see `handle::TURNS`), the session revision that the panels of that turn show.
     pub(crate) revisions: Revisions,
     /// The page's own state.
     pub(crate) ui: UseReducerHandle<Ui>,
@@ -70,7 +70,8 @@ impl Page {
         self.send(Intent::Say(status.into()));
     }
 
-    /// Sends an action that leads to a run with other requests and messages, in which the selection means nothing.
+    /// Clears the selection, then sends an intent that leads to another run, where the selected request or
+    /// message would not exist.
     pub(crate) fn switch_run(&self, intent: impl Into<Intent>) {
         self.dispatch(UiAction::NewRun);
         self.send(intent);
@@ -102,7 +103,7 @@ impl Page {
         self.session().staged_view(&self.selection())
     }
 
-    /// The view whose tab is open, and whose nodes can be touched. The worst case is drawn on the ring.
+    /// The view whose tab is open, and whose nodes take pointer input. While the worst-case view is shown, this is the ring.
     pub(crate) fn tab_view(&self) -> StageView {
         if self.shows_what_if() { StageView::RING } else { self.view() }
     }
@@ -117,7 +118,7 @@ impl Page {
         self.mode() == Mode::Workbench && !self.compares()
     }
 
-    /// One step. A `large` one by events takes the next larger unit.
+    /// Steps forward or back once. When stepping by events, `large` uses the next larger unit.
     pub(crate) fn step(&self, forward: bool, large: bool) {
         let unit = self.steps_by_events().then(|| if large { self.ui.unit.larger() } else { self.ui.unit });
         self.send(if forward { Seek::Forward(unit) } else { Seek::Back(unit) });
@@ -152,7 +153,7 @@ impl Page {
         }
     }
 
-    /// Selects a thing; with a message also its request.
+    /// Selects a thing. Selecting a message also selects the request that it belongs to.
     pub(crate) fn select(&self, thing: Thing) {
         if let Thing::Message(id) = thing {
             let request = self.session().recording().trace().message(id).envelope.message.request();
@@ -163,7 +164,8 @@ impl Page {
         self.dispatch(UiAction::Select(thing));
     }
 
-    /// Selects a thing that was pressed on the stage. The playground has one at a time, and pauses so that it stays in its place.
+    /// Selects a thing that was pressed on the stage.
+    /// The playground selects one thing at a time, and pauses for a message, so that the message stays in place.
     pub(crate) fn touch(&self, thing: Thing) {
         let node = if let Thing::Node(node) = thing { Some(node) } else { None };
         let is_choice =

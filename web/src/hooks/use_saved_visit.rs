@@ -9,7 +9,7 @@ use std::rc::Rc;
 use web_sys::{Storage, Window};
 use yew::prelude::*;
 
-/// The storage key, which static/first.js also reads, and the state that marks an entry of the tab's history.
+/// The session storage key, which static/first.js also reads. The same string marks a history entry, as its `history.state`.
 const NAME: &str = "ringside-visit";
 /// The visit is saved once no further action has followed for this many milliseconds.
 const SOON: u32 = 500;

@@ -5,9 +5,8 @@ use wasm_bindgen::prelude::Closure;
 use web_sys::{Element, KeyboardEvent};
 use yew::prelude::*;
 
-/// Calls `pressed` with `of` and every key that is pressed without modifiers anywhere in the window, while the
-/// component is there. If `pressed` returns true, the key does nothing else. Keys in a `<textarea>` are left to the
-/// text: there they move the caret.
+/// Calls `pressed(of, key)` for each key press without modifiers anywhere in the window, while the component is mounted.
+/// If it returns true, the default action is prevented. Keys in a `<textarea>` are ignored, since there they move the caret.
 #[hook]
 pub(crate) fn use_window_keys<T: Copy + PartialEq + 'static>(
     of: T,

@@ -5,7 +5,7 @@ use wasm_bindgen::prelude::Closure;
 use web_sys::VisualViewport;
 use yew::prelude::*;
 
-/// A pinch back to the usual size can end a little above it.
+/// The viewport scale above which the page counts as zoomed. It is not 1, since pinching back out can end slightly above 1.
 const LEAST_ZOOM: f64 = 1.02;
 
 #[hook]

@@ -88,9 +88,9 @@ pub fn predict(scenario: &[u8], n: u32, r: u32, w: u32) -> Result<Vec<f64>, JsVa
     Ok([puts, gets, waits].concat())
 }
 
-/// The same model's predictions for all R and W of `n` replicas, in the form that
-/// `ringside_scene::quorum_table::Figures` reads: the median time of a put by W, that of a get by R, both in µs, and the
-/// shares of gets that miss the put right before them, those of R = 1 first. Infinity stands for an unknown time.
+/// The WARS model's predictions for all R and W of `n` replicas, in the form that `ringside_scene::quorum_table::Figures` reads:
+/// the median put latency for each W, the median get latency for each R, both in µs, and then, for each R and W, the share of
+/// gets that are stale right after a put, with R = 1 first. Infinity stands for an unknown time.
 ///
 /// # Errors
 /// A JavaScript `Error` where the bytes are not a valid scenario, or `n` is out of range.

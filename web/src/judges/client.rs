@@ -66,7 +66,7 @@ pub(crate) async fn read(file: &Uint8Array) -> Result<ScenarioFile, String> {
 /// # Errors
 /// The worker cannot be reached.
 pub(crate) async fn check(question: &Question) -> Result<Judged, String> {
-    // Copies, since posting a view would copy the whole memory of the wasm to the worker.
+    // Copy the bytes: posting a typed-array view into wasm memory would clone that whole memory to the worker.
     let (scenario, acts) = (Uint8Array::from(&*question.scenario), Uint8Array::from(&*question.acts));
     let (length, position) = (question.length as f64, question.position as f64);
     let judged = bytes(call_check("judge", &scenario, &acts, length, position)).await?;

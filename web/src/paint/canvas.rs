@@ -14,7 +14,7 @@ use web_sys::{CanvasRenderingContext2d, CanvasWindingRule};
 
 #[wasm_bindgen]
 extern "C" {
-    /// The same context, for texts that are JavaScript strings already.
+    /// The 2D canvas context, with bindings that take JavaScript strings, so that cached texts need no conversion.
     type Lettered;
 
     #[wasm_bindgen(method, js_name = fillText)]
@@ -74,7 +74,7 @@ pub(super) fn paint(context: &CanvasRenderingContext2d, marks: &[Mark], inks: &I
     context.set_line_cap("round");
     context.set_line_join("round");
     for mark in marks {
-        // Forced colours have no faint one, and the system's grey is unpredictable, so draw hairlines translucent instead.
+        // Forced-colours mode has no faint colour, and the system's grey is unpredictable, so draw hairlines translucent instead.
         let faint = forced && mark.stroke.is_some_and(|stroke| stroke.ink == Ink::Hair);
         context.set_global_alpha(if faint { mark.opacity * 0.4 } else { mark.opacity });
         painter.mark(mark);
@@ -171,11 +171,11 @@ impl Painter<'_> {
     }
 
     fn dashes(&self, lengths: &js_sys::Array) {
-        // Only lengths that are no numbers would be refused.
+        // `setLineDash` fails only for lengths that are not numbers.
         let _ = self.context.set_line_dash(lengths);
     }
 
-    /// Paints the runs of a centred line of a callout.
+    /// Paints one line of a callout, centred at `at`. Each of the `runs` is a part of the text in one style.
     fn runs(&self, at: Point, runs: &[runs::Run<'_>], fill: Option<Ink>) {
         let width = |run: &runs::Run<'_>| {
             self.font((run.lettering, run.italic));

@@ -1,4 +1,4 @@
-//! How the picture follows a step: it glides from the old moment to the new one. Pure.
+//! The animation after a step: the drawn time glides from the old moment to the new one. It uses no browser API.
 
 /// A glide takes this long, in milliseconds.
 const GLIDE_MS: f64 = 350.0;

@@ -19,14 +19,15 @@ const ENOUGH: u64 = 2_000;
 /// A step over more events than this is a jump without a glide: nobody could follow it.
 const GLIDES_OVER: u64 = 8;
 
-/// The changes after which a canvas is painted again, besides another size or theme. Each layer adds to the one before.
+/// The stacked canvases of a view, named by the changes that repaint them.
+/// A new size or theme repaints all layers, and whatever repaints one layer also repaints the later ones.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Layer {
-    /// Another run, another ring, or a node in another condition.
+    /// Repainted when the run, the ring or a node's state changes.
     Ring,
-    /// Also another position or selection, or a longer run.
+    /// Also repainted when the position or the selection changes, or the run gets longer.
     Position,
-    /// Also every new moment.
+    /// Also repainted whenever the simulated time changes.
     Moment,
 }
 
@@ -58,7 +59,7 @@ pub(crate) struct Stage {
     pictures: RefCell<Vec<Rc<Shown>>>,
     glide: Cell<Glide>,
     at: Cell<u64>,
-    /// Which picture had its turn last.
+    /// The index of the picture that was painted last while pictures take turns.
     turn: Cell<usize>,
     last_frame: Cell<Option<f64>>,
 }
@@ -87,7 +88,7 @@ struct Drawn {
 }
 
 impl Drawn {
-    /// Only what a layer depends on; the rest is set to 0, so that it makes no difference.
+    /// This state reduced to what `layer` depends on. The other fields are zeroed, so that changes to them cause no repaint.
     fn of(self, layer: Layer) -> Self {
         let (beat, previewed, right) = (None, None, self.compared);
         match layer {
@@ -120,7 +121,7 @@ impl Drawn {
 struct Shown {
     surface: Surface,
     layer: Layer,
-    /// The view that it always shows, unscaled; `None` for the stage's.
+    /// The view that this canvas always shows, unscaled; `None` if it follows the stage's view.
     fixed: Option<StageView>,
     drawn: Cell<Option<Drawn>>,
 }
@@ -271,7 +272,8 @@ impl Stage {
             let waits = match shown.layer {
                 Layer::Ring => false,
                 Layer::Position => same_subject && turn.is_some_and(|turn| turn != at),
-                // The playhead belongs to the diagram below it. Drawn alone, it would choose the next diagram just for its place.
+                // The playhead waits with the sequence diagram under it.
+                // Painting it alone would lay out the next diagram just to find the playhead's position.
                 Layer::Moment => below_waits && view == StageView::SEQUENCE,
             };
             below_waits = waits;

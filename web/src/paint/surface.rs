@@ -71,7 +71,8 @@ impl Surface {
         true
     }
 
-    /// Clears the canvas and paints these marks. With `fit`, they are in board coordinates and are scaled to the canvas.
+    /// Clears the canvas and paints these marks.
+    /// With `fit`, they are in the view's layout coordinates and are scaled to the canvas.
     pub(crate) fn paint(&self, marks: &[Mark], fit: Option<Fit>, inks: &Inks, forced: bool) {
         let (size, ratio) = self.fitted.get();
         // A context takes any scale; an error here would mean that it is gone, and then nothing is drawn anyway.
@@ -88,7 +89,8 @@ impl Surface {
 /// The size of an element, and the factor by which CSS enlarges it. Measured only when the size changes, since it forces a layout.
 fn measure(canvas: &HtmlCanvasElement) -> (Size, f64) {
     let size = Size { width: f64::from(canvas.client_width()), height: f64::from(canvas.client_height()) };
-    // The width is in whole pixels, so the quotient is rounded. A smaller scale may be the start of an animation, and is ignored.
+    // `clientWidth` is in whole pixels, so round the ratio to a tenth.
+    // A scale below 1 may be the start of an animation, and is ignored.
     let scale = (canvas.get_bounding_client_rect().width() / size.width.max(1.0) * 10.0).round() / 10.0;
     (size, if scale > 1.0 { scale.max(zoom(canvas)) } else { zoom(canvas) })
 }

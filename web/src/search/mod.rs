@@ -22,7 +22,7 @@ extern "C" {
     fn start(scenario: &Uint8Array, writers: u32, listener: &Listener) -> Result<Function, JsValue>;
 }
 
-/// In a worker: [`schedule::perform`], with replies as text.
+/// The worker's entry point: runs [`schedule::perform`], and encodes its replies as JSON text.
 #[wasm_bindgen]
 #[allow(unreachable_pub, reason = "JavaScript reaches it")]
 pub fn search(

@@ -5,9 +5,9 @@ use serde_json::Value as Json;
 
 #[derive(Debug, PartialEq)]
 pub(super) struct Reply {
-    /// `None` for the first job.
+    /// The cell that was searched; `None` for the first job, which only fetches the blank table.
     pub(super) task: Option<usize>,
-    /// The row of the task alone; without a task, all rows before any search.
+    /// A table of just the task's row; without a task, the whole table before any search.
     pub(super) table: Table,
 }
 

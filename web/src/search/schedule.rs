@@ -1,4 +1,4 @@
-//! Divides the table among workers. A task is a cell, numbered row by row.
+//! Divides the search of the Guarantees table among workers. A task is one cell, and cells are numbered row by row.
 //!
 //! A cell is needed only if those to its left have no counterexample. Idle workers search cells speculatively, but a reply is
 //! used only once its cell is known to be needed. So the number of workers changes how soon the table is complete, and nothing else.

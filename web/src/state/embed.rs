@@ -34,7 +34,7 @@ impl Embedded {
         page[..page.rfind('/').map_or(0, |slash| slash + 1)].to_owned()
     }
 
-    /// The fragment of its frame.
+    /// The URL fragment for the `<iframe>`: that of the run, followed by the embed's options.
     pub(crate) fn frame_fragment(&self) -> String {
         self.options()
             .fold(self.fragment.clone(), |fragment, (name, value)| format!("{fragment}&{name}={value}"))
@@ -45,7 +45,7 @@ impl Embedded {
         options.into_iter().filter_map(|(name, value)| Some((name, value?)))
     }
 
-    /// A frame, which needs no script in the document.
+    /// The `<iframe>` snippet, which needs no script in the host document.
     pub(crate) fn frame(&self) -> String {
         let title = escaped(&self.title);
         let address = escaped(&format!("{}embed.html{}", self.base, self.frame_fragment()));
@@ -62,7 +62,7 @@ impl Embedded {
         )
     }
 
-    /// An element, and the script that defines it.
+    /// The `<ringside-player>` snippet, with the script that defines that element.
     pub(crate) fn element(&self) -> String {
         let option = |name: &str, value: Option<&str>| {
             value.map(|value| format!(" {name}=\"{value}\"")).unwrap_or_default()
@@ -112,7 +112,7 @@ impl Embedded {
     }
 }
 
-/// The options of a `#:player` line, with which a scenario's text gives the picture on the page.
+/// The options of a `#:player` line. Above a scenario's text, that line makes an embed show the same picture as the page.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct PlayerLine {
     pub(crate) view: Option<&'static str>,
@@ -125,13 +125,14 @@ pub(crate) struct PlayerLine {
 impl PlayerLine {
     /// The moment and the comparison of a session.
     pub(crate) fn of(session: &Session) -> Self {
-        // Written as a step, each manual action may be delayed by a microsecond, so shift the moment by as much.
+        // Writing a manual action as a step may delay it by a microsecond, so shift the moment by a microsecond per action.
         let late = Span::from_micros(session.recording().acts().len() as u64);
         let versus = session.comparison().map(|comparison| comparison.versus().to_string());
         Self { at: Some(session.time() + late), versus, ..Self::default() }
     }
 
-    /// The line and the run for a fence: the session as it stands or, `as_challenge`, its challenge as a reader begins it.
+    /// The `#:player` line and the run for a fenced code block: the session's current state or, with
+    /// `as_challenge`, its unsolved challenge.
     pub(crate) fn with_run(session: &Session, as_challenge: bool) -> (Self, Cow<'_, Recording>) {
         if session.tuning().is_some() && session.lesson().is_none() {
             // The figure of a topic needs neither its lesson nor the author's checks.

@@ -6,8 +6,8 @@ use ringside_core::Time;
 /// The longest part of a name that comes from a title, in characters.
 const LONGEST: usize = 50;
 
-/// The scenario's part of a name: that of the built-in scenario, else the title in letters, digits
-/// and hyphens, which every system takes.
+/// The part of a file name that identifies the scenario: its built-in name, or else its title reduced to letters, digits and
+/// hyphens, which every file system accepts.
 fn scenario(name: Option<&str>, title: &str) -> String {
     if let Some(name) = name {
         return name.to_owned();

@@ -1,6 +1,6 @@
 //! The layouts of the page.
 
-/// What stands around the stage.
+/// The layout of the page: which panels surround the stage.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Mode {
     /// Put, get, the quorum, and the topics or the experiments.
@@ -15,16 +15,16 @@ pub(crate) enum Mode {
     Workbench,
     /// The narration alone, in large type.
     Lecture,
-    /// No stage.
+    /// A screen that replaces the stage.
     Screen(Screen),
 }
 
-/// A place of the page that is shown instead of the run. The run stays open behind it.
+/// A full-page screen that is shown instead of the run. The run stays open behind it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Screen {
     /// The index of lessons.
     Lessons,
-    /// The whole design on two sheets.
+    /// The recap: a two-sheet summary of the store's design.
     Recap,
     /// A scenario's text beside its picture.
     Editor,

@@ -4,7 +4,7 @@ use super::route::Route;
 use super::{Screen, topic};
 use std::mem;
 
-/// The memory of routing. `App` owns the only one.
+/// The routing state that persists between URL changes. `App` owns the only instance.
 #[derive(Debug)]
 pub(crate) struct Navigation {
     /// The fragment that opened the run on the page.
@@ -18,9 +18,9 @@ pub(crate) struct Navigation {
 /// The entry of the browser's history that the page has come to.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Entry {
-    /// A link or a button has led to it.
+    /// An entry that a link or a button has created.
     New,
-    /// Back or Forward has led to it.
+    /// An existing entry, reached by Back or Forward.
     Revisited,
 }
 
@@ -38,7 +38,8 @@ pub(crate) enum Arrival {
 }
 
 impl Navigation {
-    /// The state of a page that has loaded with this fragment. Behind a screen or a topic is the run of an empty fragment.
+    /// The state of a page that has loaded with this fragment.
+    /// If the fragment names a screen or a topic, the run behind that is the default one, which an empty fragment opens.
     pub(crate) fn at(fragment: &str) -> Self {
         let opened = if is_aside(fragment) { "" } else { fragment };
         Self { opened: opened.to_owned(), behind: None, returns: false }

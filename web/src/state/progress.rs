@@ -41,7 +41,7 @@ impl Progress {
         self.0.push((name.to_owned(), reached));
     }
 
-    /// The essential or challenge to go on with: the first that is not done, from the most recent one on.
+    /// The essential lesson or challenge to continue with: the first unfinished one, starting at the most recently visited.
     pub(crate) fn next(&self) -> Option<&'static str> {
         let all = [&scenarios::ESSENTIALS[..], &scenarios::CHALLENGES].concat();
         let recent = self.0.iter().rev().find_map(|(name, _)| all.iter().position(|known| known == name));

@@ -12,7 +12,7 @@ use ringside_sim::share::link::{FileLink, Place};
 /// The scenario, moment and stage to open.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Route {
-    /// The built-in scenario; `None` for the first one.
+    /// The name of a built-in scenario; `None` for the default, the playground.
     pub(crate) scenario: Option<String>,
     /// The contents of a share link, in place of a name.
     pub(crate) link: Option<Box<FileLink>>,
@@ -26,7 +26,7 @@ pub(crate) struct Route {
     pub(crate) view: Option<String>,
     /// Whether the worst case of the Quorum view is drawn on the ring.
     on_ring: bool,
-    /// The step of a request at its moment.
+    /// Which phase of a request to show, where several share the same moment.
     pub(crate) phase: Option<u32>,
     /// The key of the next request.
     key: Option<String>,
@@ -128,7 +128,7 @@ impl Route {
         }
     }
 
-    /// What it asks for. Where that cannot be opened, it is something else, and a notice says so.
+    /// The bookmark that this route opens, and a notice if a part was invalid. An unknown scenario falls back to the sandbox.
     pub(crate) fn bookmark(self) -> (Bookmark, Option<String>) {
         let look = self.look();
         let mut notice = self.notice;
@@ -206,7 +206,7 @@ impl Look {
         }
     }
 
-    /// The look with this depth and the view of this name, if there is one.
+    /// A `Look` with this depth and the named view. An unknown name selects no view.
     pub(crate) fn named(depth: Depth, view: Option<&str>) -> Self {
         Self {
             depth,

@@ -34,12 +34,12 @@ pub(crate) fn of_embed(bookmark: &Bookmark) -> String {
     bookmark.link.to_text() + &details(bookmark) + &settings(bookmark)
 }
 
-/// The fragment for an embed of the run as it stands. Unlike [`fragment`], it holds the run itself also in a challenge.
+/// The fragment for an embed of the current run. Unlike [`fragment`], it encodes the run itself even during a challenge.
 pub(crate) fn embedded(session: &Session) -> String {
     let mut bookmark = session.bookmark();
     bookmark.link = FileLink::to_run(bookmark.link.name, session.recording(), bookmark.link.place);
     bookmark.tune = None;
-    // A name becomes the attribute `scenario`, which has no room for details.
+    // A link by scenario name becomes the embed's `scenario` attribute, which cannot carry details; those need a `#v1.…` link.
     if details(&bookmark).is_empty() {
         text(&bookmark.link, Look::usual(session.name())) + &settings(&bookmark)
     } else {
@@ -47,7 +47,7 @@ pub(crate) fn embedded(session: &Session) -> String {
     }
 }
 
-/// The fragment that opens the scenario as it was opened, and so a challenge as a reader begins it.
+/// The fragment for the scenario as it was first opened, without the visitor's changes. A challenge thus opens unsolved.
 pub(crate) fn unsolved(session: &Session) -> String {
     let mut link = FileLink::default();
     link.name = session.name().map(str::to_owned);

@@ -1,4 +1,5 @@
-//! The reducer of the page's own state: its panels, dialogs, preferences and selection. The session owns every mode of a run.
+//! The reducer of the page's own state: its panels, dialogs, preferences and selection.
+//! State about the run, such as an open lesson or comparison, belongs to the session.
 
 use super::{ClusterTab, Panel, Screen, Tab};
 use ringside_core::Key;
@@ -12,7 +13,7 @@ use yew::Reducible;
 /// Which theme the visitor wants.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(crate) enum ThemeChoice {
-    /// That of the system.
+    /// Follows the system's theme.
     #[default]
     Auto,
     /// Dark on light.
@@ -140,7 +141,7 @@ pub(crate) enum UiAction {
     NewRun,
 }
 
-/// The values that the form suggests, one put after another. If two puts had the same value, it would be both stale and current.
+/// The values that the form suggests for successive puts. They differ, so that a stale value never looks like the current one.
 const SUGGESTED_VALUES: [&str; 6] = ["honey", "rice", "salt", "oats", "figs", "nuts"];
 
 impl Default for Ui {

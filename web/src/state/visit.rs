@@ -32,7 +32,7 @@ pub(crate) struct Visit {
     actions: Vec<(String, String)>,
     /// The key as typed.
     key: Option<String>,
-    /// The picked view, which the first releases did not write into `run`.
+    /// The picked view, for visits saved by early releases, whose `run` fragment lacks it.
     view: Option<StageView>,
     sender: Sender,
     answers: Answers,
@@ -68,7 +68,7 @@ impl Visit {
         let mut bookmark = open(&self.run)?;
         bookmark.key = self.key.clone().or(bookmark.key);
         bookmark.view = bookmark.view.or(self.view);
-        // Earlier releases showed a typed key by selecting it.
+        // In visits saved by earlier releases, a selected key stands for a lookup of the typed key.
         bookmark.looks_up |= !bookmark.is_workbench && self.ui.selection.key.take().is_some();
         let opened = match &self.opened {
             Some(opened) => open(opened),
@@ -177,7 +177,7 @@ fn choose(visit: &mut Visit, name: &str, value: &str) -> Option<()> {
         "context" => visit.sender.is_blind = !on,
         "step" => ui.unit = Unit::named(value)?,
         "tab" => ui.tab = named(Tab::ALL, Tab::name, value)?,
-        // Stored visits may name these as tabs of the inspector.
+        // Visits saved by earlier releases may name `Claims`, `Merkle` or `Versions` as a tab of the inspector.
         "cluster" if value == "Claims" => ui.cluster = ClusterTab::Claims,
         "cluster" if matches!(value, "Merkle" | "Versions") => visit.view = StageView::named(value),
         "cluster" => ui.cluster = named(ClusterTab::ALL, ClusterTab::name, value)?,

@@ -7,8 +7,8 @@ use wasm_bindgen::prelude::wasm_bindgen;
 
 #[wasm_bindgen(js_class = Cluster)]
 impl Class {
-    /// Chooses the height of the picture for the whole story. `width` and `height` are its size if the story fits that, and
-    /// `widest` is its width otherwise. Returns the height if it has to grow.
+    /// Chooses one picture height for the whole story. The picture is `width` by `height` if the story fits in that; otherwise it
+    /// grows taller and is `widest` wide. Returns the new height if the picture has to grow.
     ///
     /// # Errors
     /// There is no such view.
@@ -23,7 +23,7 @@ impl Class {
         self.0.choose_height(Size { width, height }, widest, word(&view)?.as_deref()).map_err(thrown)
     }
 
-    /// The longest caption of a small story, as its lead and its rest.
+    /// The longest caption of a small story as `[lead, rest]`, so that the player can reserve space for it.
     ///
     /// # Errors
     /// There is no such view.
@@ -33,7 +33,7 @@ impl Class {
         Ok(given(&[caption.lead, caption.rest]))
     }
 
-    /// Lets the picture take the room that it is given.
+    /// Undoes `chooseHeight`: the picture is laid out for whatever size the host gives it.
     #[wasm_bindgen(js_name = giveHeight)]
     pub fn give_height(&mut self) {
         self.0.give_height();

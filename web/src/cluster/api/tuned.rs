@@ -1,4 +1,4 @@
-//! The methods of the JavaScript class `Cluster` for figures with something to try, and for loops.
+//! The methods of the JavaScript class `Cluster` for interactive figures and for looping playback.
 
 use super::{Class, Thrown, given, text, thrown, word};
 use ringside_player::Intent;
@@ -8,7 +8,7 @@ use wasm_bindgen::prelude::wasm_bindgen;
 
 #[wasm_bindgen(js_class = Cluster)]
 impl Class {
-    /// Lets the reader change what this list names: `tune("r,w")`.
+    /// Lets the reader change the parameters in a comma-separated list: `tune("r,w")`.
     ///
     /// # Errors
     /// One of them cannot work with this scenario.
@@ -41,7 +41,7 @@ impl Class {
         given(&self.0.choices())
     }
 
-    /// The controls of `tune` for a picture of this size; null without it.
+    /// The controls of an interactive figure, for a picture of this size; null unless `tune` or `cases` was called.
     ///
     /// # Errors
     /// `view` cannot be converted to text.
@@ -49,7 +49,7 @@ impl Class {
         Ok(given(&self.0.tuned(Size { width, height }, word(&view)?.as_deref())))
     }
 
-    /// A pointer goes down on a grip, in a picture of this size.
+    /// Handles a pointer press on a grip (a draggable key or node), in a picture of this size.
     ///
     /// # Errors
     /// `view` cannot be converted to text.
@@ -58,7 +58,7 @@ impl Class {
         Ok(())
     }
 
-    /// That pointer moves. Returns whether the run has changed.
+    /// Handles a move of the pointer that `grab` began to track. Returns whether the run has changed.
     ///
     /// # Errors
     /// Why the story cannot be repeated with the grip there.
@@ -67,7 +67,8 @@ impl Class {
         self.0.drag_to(Point::new(x, y)).map_err(thrown)
     }
 
-    /// That pointer is released, or else cancelled. Returns whether the choices have changed.
+    /// Ends the drag that `grab` began: a release if `is_released`, otherwise a cancellation.
+    /// Returns whether the choices have changed.
     ///
     /// # Errors
     /// As `dragTo`.
@@ -110,7 +111,7 @@ impl Class {
         moved.transpose().map_err(thrown)
     }
 
-    /// Sets whether playback starts over after a rest.
+    /// Sets whether playback loops: at the end it waits briefly, then starts over.
     #[wasm_bindgen(js_name = setLoop)]
     pub fn set_loop(&mut self, loops: bool) {
         self.0.show(Intent::Loop(loops));

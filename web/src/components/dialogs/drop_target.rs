@@ -24,7 +24,7 @@ pub(crate) fn DropTarget() -> Html {
         use_effect_with((), move |()| {
             let dragged = Callback::from(move |event: DragEvent| {
                 let Some(files) = event.data_transfer().filter(has_files) else { return };
-                // Else the browser would leave the page and show the file.
+                // By default, the browser would navigate away from the page to show the dropped file.
                 event.prevent_default();
                 if is_covered() {
                     files.set_drop_effect("none");

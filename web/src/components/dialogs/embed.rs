@@ -150,7 +150,8 @@ fn embedded(session: &Session, is_challenge: bool) -> Embedded {
     }
 }
 
-/// The `#:player` line and the text of the scenario, once a worker has written it. The worker answers in order.
+/// The `#:player` line and the scenario's text; `None` until the worker has written the text.
+/// The worker replies in request order, so an older reply cannot overwrite a newer one.
 #[hook]
 fn use_written(source: &Rc<Source>, as_challenge: bool) -> Option<(PlayerLine, Result<String, String>)> {
     let written = use_state_eq(|| None);

@@ -12,7 +12,7 @@ use crate::state::OpenDialog;
 use ringside_scene::StageView;
 use yew::prelude::*;
 
-/// The dialog that is open. Those about the run are not shown while a screen hides it.
+/// Renders the open dialog. Dialogs about the run are hidden while a screen, such as the Editor, replaces the run.
 pub(super) fn open(page: &Page) -> Html {
     let Some(dialog) = page.ui.dialog else { return Html::default() };
     match dialog {
@@ -28,7 +28,7 @@ pub(super) fn open(page: &Page) -> Html {
     }
 }
 
-/// The views that a dialog offers. The worst case on the ring has no tab, and is among them while the stage shows it.
+/// The views that a dialog offers. The worst-case view on the ring has no tab, and is included only while the stage shows it.
 fn views(page: &Page) -> impl Iterator<Item = StageView> {
     StageView::ALL.iter().copied().chain(page.shows_what_if().then_some(StageView::WHAT_IF))
 }

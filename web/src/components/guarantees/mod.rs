@@ -115,7 +115,7 @@ struct Watched {
     link: String,
     /// The settings that remove the violation, once they are found.
     remedy: Option<String>,
-    /// Whether it opens beside its remedy, instead of being played.
+    /// Whether the counterexample opens side by side with its remedy, instead of being played.
     compares: bool,
 }
 

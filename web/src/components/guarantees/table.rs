@@ -126,11 +126,11 @@ fn cell(
     } else {
         format!(" {}", faults(&columns))
     };
-    // A click selects the strongest statement: the mildest fault for a violation, and otherwise the worst.
+    // Clicking merged cells selects the one that says the most: the mildest fault for a violation, otherwise the worst fault.
     let onclick = choose.reform(move |_| if status == Status::Violated { first } else { last });
     let cells = &row.cells[columns.clone()];
     let notes = footnotes.numbers(cells);
-    // The strongest cell has the most assumptions.
+    // Of the merged cells, the one with the worst fault has the most assumptions, so the tooltip lists those.
     let description = row.cells[last].assumptions.join("; ");
     let description = (!notes.is_empty()).then(|| format!("Assumes that {description}."));
     let pressed = chosen.is_some_and(|column| columns.contains(&column));

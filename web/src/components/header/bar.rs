@@ -12,7 +12,7 @@ use crate::state::{Depth, Mode, Screen};
 use ringside_scene::markdown::plain;
 use yew::prelude::*;
 
-/// The value of the list's entry for a file of the visitor's own.
+/// The option value, in the scenario list, that stands for a file that the visitor opened.
 const OWN: &str = "";
 /// The page of the manual that explains the store.
 const ARTICLE: &str = "how-it-works.html";
@@ -53,8 +53,8 @@ pub(crate) fn Header() -> Html {
     }
 }
 
-/// The buttons Playground, Workbench, Editor and Fewer controls, which leaves the workbench for the run's simpler layout. All but
-/// Playground keep the run, and that returns to its own.
+/// The navigation buttons: Playground, Workbench, Editor, and Fewer controls, which leaves the workbench for the simpler layout.
+/// Playground returns to the playground's own run; the others keep the current run.
 pub(super) fn places(page: &Page, pressed: &Callback<()>) -> [Html; 4] {
     let button = |name: &'static str, current: bool, depth: Option<Depth>| {
         let (page, pressed) = (page.clone(), pressed.clone());

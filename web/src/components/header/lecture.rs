@@ -90,7 +90,7 @@ fn large(large: bool) {
     let root =
         web_sys::window().and_then(|window| window.document()).and_then(|page| page.document_element());
     if let Some(root) = root {
-        // These fail only for a malformed attribute name.
+        // Toggling an attribute fails only for a malformed name.
         let _ = root.toggle_attribute_with_force("data-zooms", large && measures_zoom(&root) == Some(true));
         let _ = root.toggle_attribute_with_force("data-lecture", large);
     }

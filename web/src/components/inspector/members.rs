@@ -29,7 +29,7 @@ pub(super) fn MembersTab() -> Html {
     })
 }
 
-/// The beliefs as a grid of squares, for clusters too large for a table.
+/// Which nodes suspect which others, as a grid of squares, for clusters too large for a table.
 fn picture(view: &View<'_>, width: f64) -> Html {
     let Some(map) = Bitmap::of(view) else { return html! { <p class="quiet">{ SILENT }</p> } };
     let (marks, size) = map.marks(view, width.min(420.0));

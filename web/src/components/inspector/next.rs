@@ -101,7 +101,7 @@ const fn stop(first: bool) -> &'static str {
     if first { "0" } else { "-1" }
 }
 
-/// How many messages there are.
+/// A label that counts the pending messages and the held ones, such as `2 of 5 held`.
 fn counted(next: &Next) -> String {
     let (all, held) = (next.messages.len(), next.messages.iter().filter(|one| one.due.is_none()).count());
     match (all, held) {
@@ -153,7 +153,7 @@ pub(crate) fn buttons(page: &Page, id: MessageId, held: bool, listed: Option<&st
     html! { <span class="deeds">{ for deeds(held).into_iter().map(button) }</span> }
 }
 
-/// A moment in few characters.
+/// A simulated time, rounded to a short label.
 fn moment(at: Time) -> String {
     text::rounded(at.since(Time::ZERO))
 }

@@ -50,7 +50,7 @@ fn property(guarantee: &Guarantee, judgement: Option<&Judgement>, over: bool) ->
                 </summary>
                 <p>{ why }</p>
                 if alarm { <Why of={Of::Property(claim)}/> }
-                // The explanation of a violation says this already.
+                // Omitted for a violated property, whose explanation already says whether the settings guarantee it.
                 if !alarm { <p class="quiet">{ format!("With these settings, it is {guarantee}.") }</p> }
             </details>
         </li>

@@ -14,7 +14,7 @@ use ringside_sim::Op;
 use ringside_sim::trace::OpKind;
 use yew::prelude::*;
 
-/// Requests in the list: while paused, and while playing.
+/// How many requests the list shows: `[while paused, while playing]`.
 const LISTED: [usize; 2] = [25, 12];
 
 #[function_component]

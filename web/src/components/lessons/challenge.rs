@@ -1,4 +1,4 @@
-//! A design challenge: its requirements, the reader's settings, and the way on.
+//! The panel of a design challenge: its requirements, the reader's settings, and the button to the next challenge.
 
 use super::step::Because;
 use super::store;
@@ -62,7 +62,7 @@ pub(crate) fn Challenge() -> Html {
     }
 }
 
-/// A callback that works on the challenge, or says why that is impossible.
+/// A callback that clears the selection and sends an intent for the challenge. A refusal is shown as a warning.
 fn does<E: 'static>(page: &Page, intent: impl Fn(E) -> Intent + 'static) -> Callback<E> {
     let page = page.clone();
     Callback::from(move |event| page.switch_run(intent(event)))

@@ -1,4 +1,4 @@
-//! The index of lessons: the essentials with their stills, the challenges and the recap, then the others by topic.
+//! The index of lessons: the essential lessons with thumbnails, the challenges and the recap, then the other lessons by topic.
 
 use super::store;
 use crate::components::dialogs::help::GlossaryLink;

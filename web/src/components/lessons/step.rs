@@ -35,7 +35,7 @@ pub(crate) fn Lesson() -> Html {
         let page = page.clone();
         let before = use_mut_ref(|| false);
         use_effect_with(asks_for_nodes, move |asks| {
-            // The picked nodes do not belong to the next step.
+            // On leaving a task that asks for nodes, clear the selection, so that it does not carry over to the next step.
             if before.replace(*asks) && !*asks {
                 page.dispatch(UiAction::Clear);
             }
@@ -241,7 +241,7 @@ fn steps(page: &Page, lesson: &lesson::Lesson, step: usize) -> Html {
 enum Onward {
     Lesson(&'static str),
     Index,
-    /// The visitor's own file has no successor.
+    /// Back to the start of the same lesson, since a visitor's own file has no next lesson.
     Beginning,
 }
 

@@ -15,7 +15,7 @@ pub(crate) fn Experiments() -> Html {
     let button = |experiment: Experiment| {
         let class =
             (matches!(experiment, Experiment::Restart | Experiment::Heal) && !is_midway).then_some("primary");
-        // The workbench also has a plain Restart and a plain Heal, below the stage.
+        // The workbench has plain Restart and Heal buttons below the stage, so these two experiments need longer labels there.
         let label = match (page.mode(), experiment) {
             (Mode::Workbench, Experiment::Restart) => "Restart and replay hints",
             (Mode::Workbench, Experiment::Heal) => "Heal and get",
@@ -28,7 +28,7 @@ pub(crate) fn Experiments() -> Html {
             </button>
         }
     };
-    // In the order of the course.
+    // The buttons are ordered as the course teaches their mechanisms.
     let [crash, split, repair, add] = page.session().experiments();
     let balance = (page.mode() == Mode::Playground).then_some(Experiment::Balance);
     let offered = [add].into_iter().chain(balance).chain([
@@ -60,7 +60,8 @@ fn start(page: &Page, until: Until, experiment: Experiment) -> Callback<MouseEve
     })
 }
 
-/// The key that the picture is about, if the typed one is invalid. An experiment's button is far from that field, and acts on the picture.
+/// The key to use if the typed key is invalid: the one that the picture shows. `None` if the typed key is valid.
+/// An experiment's button is far from the key field, so it acts on the picture rather than report an error there.
 fn replacement_key(session: &Session) -> Option<String> {
     check_key(session.key()).err()?;
     let selection = session.selection(&Selection::default());

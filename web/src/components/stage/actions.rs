@@ -24,7 +24,7 @@ pub(super) struct ActionsProps {
 /// What the card is about.
 struct Subject {
     name: String,
-    /// Its middle and its radius on the stage.
+    /// The subject's centre on the stage. `radius` is in the same coordinates.
     at: Point,
     radius: f64,
     buttons: Html,
@@ -34,7 +34,7 @@ struct Subject {
 pub(super) fn Actions(&ActionsProps { room, panel }: &ActionsProps) -> Html {
     let (page, card) = (use_page(), use_node_ref());
     let subject = subject(&page, room).filter(|_| page.mode() == Mode::Playground);
-    // The obstacles of a picture that plays would chase the card around, so they are kept until it rests.
+    // Cache the obstacles during playback. Otherwise the card would jump around to avoid the moving parts of the picture.
     let seen = use_mut_ref(|| None::<(String, Rc<[Obstacle]>)>);
     let is_playing = page.session().playing();
     let kept =
@@ -53,7 +53,7 @@ pub(super) fn Actions(&ActionsProps { room, panel }: &ActionsProps) -> Html {
             {
                 let size = Size { width: card.offset_width().into(), height: card.offset_height().into() };
                 let corner = beside(place, size, Size { width: room.width + panel, ..room }, obstacles);
-                // The page's policy allows no style attribute. Setting a valid property never fails.
+                // The page's Content Security Policy forbids `style` attributes, so use the CSSOM. A valid property never fails.
                 let _ = card.style().set_property("translate", &format!("{}px {}px", corner.x, corner.y));
             }
         });
@@ -83,7 +83,7 @@ fn subject(page: &Page, room: Size) -> Option<Subject> {
     Some(on_stage(name, at, radius, buttons))
 }
 
-/// A button that closes the card, which would cover what it starts.
+/// A button that closes the card before it runs `act`, since the card would cover the action's animation.
 fn closing(page: &Page, label: String, act: impl Fn(&Page) + 'static) -> Html {
     let page = page.clone();
     let onclick = Callback::from(move |_: MouseEvent| {
@@ -129,7 +129,7 @@ fn of_node(page: &Page, node: NodeId, name: &str) -> Html {
             let repairs = closing(page, format!("Repair {name}"), move |page| {
                 page.send(Action::Act(Act::Repair(node)));
             });
-            // A crash starts nothing to watch, so the card stays, with the action that undoes it.
+            // A crash has no animation that the card could cover, so the card stays open and then offers Restart.
             let onclick = page.on(Action::Act(Act::Crash(node)));
             let crashes = html! { <button type="button" {onclick}>{ format!("Crash {name}") }</button> };
             html! {
@@ -150,7 +150,8 @@ fn other_client(session: &Session, node: NodeId) -> Option<String> {
     Some(format!("{place}, requests are {client}’s."))
 }
 
-/// The nodes that are outside the largest side, together with `node`. `None` if it is among them, or nobody would be left.
+/// The nodes to cut off so as to separate `node` from the largest side of the network: `node`, and all nodes on other sides.
+/// `None` if `node` is not on the largest side, or is alone there.
 fn cut_off_with(snapshot: &Snapshot, node: NodeId) -> Option<Vec<NodeId>> {
     let all = || snapshot.nodes.iter().map(|node| node.id);
     let members = |side: u32| all().filter(|other| snapshot.side(*other) == side).count();

@@ -28,7 +28,8 @@ pub(super) fn controls(page: &Page, view: StageView, empty: bool) -> Html {
         Mode::Playground if view == StageView::RING => html! {
             <>
                 <p class="quiet hint">{ hint(page) }</p>
-                // An opened file has it among its experiments.
+                // Only the playground's own scenario needs this button: an opened file lists the same action
+                // among its experiments.
                 if page.session().is_preloaded() {
                     <button type="button" class="add" onclick={experiments::run(page, Experiment::AddNode)}>{ Experiment::AddNode.label() }</button>
                 }
@@ -38,7 +39,7 @@ pub(super) fn controls(page: &Page, view: StageView, empty: bool) -> Html {
     }
 }
 
-/// What can be done in the ring.
+/// A hint that names the gestures that the ring currently accepts.
 fn hint(page: &Page) -> &'static str {
     let snapshot = page.session().snapshot();
     if snapshot.is_split() {
@@ -50,7 +51,7 @@ fn hint(page: &Page) -> &'static str {
     }
 }
 
-/// The button for the action that fills a view.
+/// A button that gives a view something to show: it turns gossip on, or runs the experiment that the view suggests.
 pub(super) fn offer(page: &Page, view: StageView) -> Html {
     if [StageView::GOSSIP, StageView::MEMBERS].contains(&view)
         && page.session().snapshot().config.gossip.is_none()
@@ -64,7 +65,8 @@ pub(super) fn offer(page: &Page, view: StageView) -> Html {
     html! { <button type="button" class="offer" onclick={experiments::run(page, experiment)}>{ label }</button> }
 }
 
-/// The buttons that play the race of the worst case, and its caveat, on the visitor's cluster.
+/// The buttons that reproduce the Quorum view's worst case on the visitor's cluster: the race between a put and a get, and the
+/// fallback experiment if the view offers it.
 pub(super) fn watch(page: &Page) -> Html {
     let caveat = page.with_scene(|scene| StageView::QUORUM.offer(scene));
     html! {
@@ -91,7 +93,7 @@ fn vnodes(page: &Page) -> Html {
             page.switch_run(Action::Ring(change));
         })
     };
-    // After a reload the session no longer knows the placed ring, but that of the playground is built in.
+    // A reload loses the ring with explicitly placed tokens, except for the playground's, which is built in.
     let has_way_back = is_placed || page.session().is_preloaded() || page.session().placed_ring().is_some();
     let back = {
         let page = page.clone();
@@ -103,9 +105,10 @@ fn vnodes(page: &Page) -> Html {
             }
         })
     };
-    // Each step doubles the tokens. A placed ring has a step of its own, to the left of one hashed token.
+    // Each slider step doubles the hashed tokens per node. Step -1, left of one token, stands for explicitly placed tokens.
     let step = if is_placed { -1 } else { value.max(1).ilog2() as i32 };
-    // The playground's visitor has placed nothing, and sees one token for each node. The author of a file knows its tokens as placed.
+    // The label of step -1. A playground visitor has placed no tokens and sees one per node, so "off" is clearer there.
+    // The author of a file has placed them, and gets "placed".
     let placed = if page.session().is_preloaded() { "off" } else { "placed" };
     let words = Callback::from(move |to: i32| match to {
         ..0 => placed.to_owned(),

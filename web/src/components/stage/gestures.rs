@@ -25,7 +25,7 @@ pub(super) struct Gestures {
     pub(super) is_zoomed: bool,
 }
 
-/// The grips on the stage; `None` if it shows something that cannot be touched.
+/// The grips (draggable keys and nodes) on the stage; `None` if the current view is not interactive.
 pub(super) fn grips(page: &Page, room: Size) -> Option<Grips> {
     let view = page.tab_view();
     let size = view.fit(room).0;
@@ -38,7 +38,8 @@ pub(super) fn grips(page: &Page, room: Size) -> Option<Grips> {
     is_touchable.then(|| page.with_staged_scene(|scene| Grips::of(scene, size)))
 }
 
-/// Whether selecting this crashes or restarts it.
+/// Whether selecting `what` crashes or restarts it: true for a node, if the figure lets the reader choose the
+/// nodes that are down.
 fn crashes(page: &Page, what: &Movable) -> bool {
     matches!(what, Movable::Node(_)) && page.session().tuning().is_some_and(|tuning| tuning.down().is_some())
 }
@@ -57,7 +58,7 @@ fn use_grip_without_scrolling(stage: &NodeRef, press: &Rc<RefCell<Option<(i32, P
         let listening = stage.get().map(|stage| {
             EventListener::new_with_options(&stage, "touchmove", options, move |event| {
                 let holds_grip = press.borrow().as_ref().is_some_and(|(_, press)| press.holds_grip());
-                // A second finger pinches.
+                // Block scrolling only for a single finger, so that two fingers can still pinch to zoom.
                 if holds_grip && event.cancelable() && fingers(event) == Some(1.0) {
                     event.prevent_default();
                 }
@@ -75,10 +76,10 @@ fn fingers(event: &Event) -> Option<f64> {
 
 #[hook]
 pub(super) fn use_gestures(page: &Page, stage: &NodeRef, room: Size) -> Gestures {
-    // With the id of its pointer.
+    // The press in progress, with the id of its pointer.
     let press = use_mut_ref(|| None::<(i32, Press)>);
     let line = use_state_eq(|| None::<[Point; 2]>);
-    // With the generation of the run, since a selection lasts only until something else is done.
+    // The selected key or node, with the generation of the run, so that the selection expires when the run changes.
     let selection = use_state_eq(|| None::<(Movable, u64)>);
     let generation = page.session().generation();
     let selected = (*selection).clone().filter(|(_, since)| *since == generation).map(|(what, _)| what);

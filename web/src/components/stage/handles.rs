@@ -52,7 +52,7 @@ fn circle(class: &'static str, at: Point, radius: f64) -> Html {
     html! { <circle {class} cx={at.x.to_string()} cy={at.y.to_string()} r={radius.to_string()}/> }
 }
 
-/// The area of a word at which its key can be taken.
+/// The hit area over a key's name in the picture, by which the key can also be dragged.
 fn word([from, to]: &[Point; 2]) -> Html {
     let [x, y, width, height] = [from.x, from.y, to.x - from.x, to.y - from.y].map(|it| it.to_string());
     html! { <rect class="word" {x} {y} {width} {height} rx="4"/> }
@@ -80,7 +80,7 @@ fn wall(page: &Page, walls: &[[Point; 2]]) -> Html {
     }
 }
 
-/// `last` is the last position of the ring.
+/// The slider handle that moves a key or a node along the ring. `last` is the highest position of the ring.
 fn slider(page: &Page, room: Size, last: u64, grip: &Grip, selected: Option<&Movable>) -> Html {
     let reach = Press::REACH / page.tab_view().fit(room).1.scale;
     let onkeydown = {
@@ -92,7 +92,7 @@ fn slider(page: &Page, room: Size, last: u64, grip: &Grip, selected: Option<&Mov
                 return;
             };
             event.prevent_default();
-            // The run has other messages and requests now.
+            // The move repeats the run with other messages and requests, so the selection is no longer valid.
             page.dispatch(UiAction::Deselect);
             page.send(action);
         })

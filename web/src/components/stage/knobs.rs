@@ -1,4 +1,5 @@
-//! The controls of a lesson's or a topic's last stop, below its picture. Keys and nodes are touched in the picture itself.
+//! The controls below the picture at the last stop of a lesson or topic.
+//! Keys and nodes have none: the reader drags or selects them in the picture.
 
 use crate::components::widgets::controls::Slider;
 use crate::components::widgets::design;
@@ -8,7 +9,7 @@ use ringside_player::{Intent, Tuning};
 use ringside_sim::tuning::{Knob, Pick};
 use yew::prelude::*;
 
-/// What to do in the picture, for each knob that has no control below it.
+/// An instruction for each parameter that the reader changes in the picture itself, rather than with a control below it.
 const HINTS: [(Knob, &str); 3] = [
     (Knob::Keys, "Drag the key."),
     (Knob::Tokens, "Drag a node."),

@@ -45,7 +45,7 @@ pub(crate) fn Narration() -> Html {
     let (parts, quoted) =
         page.with_scene(|scene| (scene.styled(&sentence), has_lang.then(|| scene.said()).flatten()));
     let [lead, rest] = markdown::caption(&page, &parts, &quoted.unwrap_or_default(), help::explained);
-    // The workbench shows its status anyway.
+    // Only the playground puts notices in front of the caption; the workbench shows them in its status line.
     let prelude = if mode == Mode::Playground { session.notice() } else { session.prelude() };
     // While the clock runs, the caption is outside the live region, so the status repeats the notice.
     let is_status_in_caption = prelude == Some(session.status()) && !session.playing();
@@ -82,7 +82,7 @@ pub(crate) fn Narration() -> Html {
         && !session.is_sketching()
         && !session.looks_up()
         && session.tuning().is_none()
-        // The opening's first step comes before anything that could have a cause.
+        // The playground's introduction comes before any event, so it has no causes for *Why?* to list.
         && !(session.is_preloaded() && page.with_scene(|scene| Opening::introduction(scene).is_some()));
     // While playing, the sentence changes too fast to be read out: only the status is announced.
     html! {

@@ -28,7 +28,7 @@ pub(super) struct Obstacle {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Kind {
-    /// A key or a value, also that of a hint.
+    /// A key or a value, including the value in a hint.
     Data,
     Node,
     /// A text beside a value that says what it is, such as `hint for C`.
@@ -42,7 +42,7 @@ enum Kind {
 }
 
 impl Obstacle {
-    /// From the coordinates of its drawing to those of the stage.
+    /// Converts the obstacle from drawing coordinates to stage coordinates.
     fn on_stage(self, fit: Fit) -> Self {
         let Bounds { centre, size } = self.bounds;
         let size = Size { width: size.width * fit.scale, height: size.height * fit.scale };
@@ -51,7 +51,7 @@ impl Obstacle {
 }
 
 impl Kind {
-    /// The cost of hiding one, as the pixels that a card would rather move away from its subject.
+    /// The penalty for covering an obstacle of this kind, in pixels: how far a card would move from its subject to avoid that.
     const fn cost(self) -> f64 {
         match self {
             Self::Data => 2_000.0,
@@ -85,7 +85,7 @@ impl Bounds {
         self.gaps(other).iter().all(|gap| *gap < 0.0)
     }
 
-    /// Moved into a room. If it is too large for that, its top left corner stays inside.
+    /// This rectangle, moved to lie inside `room`. If it is too large to fit, its top left corner stays inside.
     fn kept_within(self, room: Size) -> Self {
         let keep =
             |at: f64, length: f64, room: f64| at.min(room - MARGIN - length / 2.0).max(MARGIN + length / 2.0);
@@ -129,7 +129,7 @@ fn text(mark: &Mark) -> Option<Obstacle> {
         Anchor::End => -width / 2.0,
     };
     let size = Size { width: width + MARGIN * 2.0, height: lettering.size + MARGIN * 2.0 };
-    // Letters of a fixed width are for keys and values, and for the pale numbers of positions.
+    // Monospace text is a key or a value, unless it is a muted number, which labels a ring position.
     let is_position =
         mark.fill == Some(Ink::Muted) && text.chars().all(|it| it.is_ascii_digit() || it == '.');
     let kind = if lettering.mono && !is_position {

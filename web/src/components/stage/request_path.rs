@@ -9,10 +9,11 @@ use yew::prelude::*;
 const ANSWERS: usize = 5;
 const SEEN: &str = "What clients saw";
 
-/// The media query for a phone that is held upright. It has the path's current line below the ring, and the answers further down.
+/// The media query for a phone in portrait orientation.
+/// There, the current line of the request's path is below the ring, and the clients' answers are further down.
 pub(crate) const PHONE: &str = "(max-width: 34.99em)";
 
-/// The parts that one instance shows.
+/// What a `RequestPath` component shows: the request's path, the clients' answers, or both.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Parts {
     Both,

@@ -100,7 +100,7 @@ fn Stage() -> Html {
     let ring_has_panel = beside && has_request_path_in(&page, StageView::RING);
     let panel_share = if ring_has_panel { panel.width / whole.width } else { 0.0 };
     page.stage.present(Presentation::default().with_ring_panel(panel_share));
-    // The table is about the run's settings, not about those that a reader tries.
+    // The trade-off table describes the run's settings, so it is hidden while a reader tries others in a topic or figure.
     let has_trade_offs = beside
         && view == StageView::QUORUM
         && page.mode() != Mode::Topic
@@ -154,7 +154,8 @@ fn has_request_path_in(page: &Page, view: StageView) -> bool {
     page.mode() == Mode::Playground && !page.compares() && !page.session().shows_guarantees() && view == home
 }
 
-/// Both sides of a comparison. Nothing in them can be selected, so in the playground a press returns to the run, where it can.
+/// Both sides of a comparison.
+/// Nothing in them can be selected, so in the playground a press ends the comparison and returns to the interactive run.
 #[function_component]
 fn Compared() -> Html {
     let page = use_page();

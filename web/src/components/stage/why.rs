@@ -38,7 +38,7 @@ pub(crate) struct WhyProps {
     pub(crate) of: Of,
 }
 
-/// The button and its list, which Esc closes, too.
+/// The *Why?* button and the list of causes that it toggles. Esc also closes the list.
 #[function_component]
 pub(crate) fn Why(props: &WhyProps) -> Html {
     let page = use_page();

@@ -7,7 +7,7 @@ use std::ops::Range;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-/// The slider's values in one chapter.
+/// The number of slider steps per chapter.
 const PARTS: f64 = 60.0;
 /// The most chapters whose labels all fit. With more, only the current chapter and its neighbours show theirs.
 const ALL_LABELLED: usize = 7;
@@ -71,7 +71,8 @@ fn bars(timeline: &Timeline) -> Html {
     html! { { for chapters.map(|(at, chapter)| bar(chapter.alarm.then_some("alarm"), timeline.reached - at as f64)) } }
 }
 
-/// A row of its own, so that a label can be wider than its bar. Each chapter has an item, which keeps the labels below their bars.
+/// The chapter labels. They have their own row, so that a label can be wider than its chapter's bar.
+/// Unlabelled chapters get an empty item, which keeps each label below its bar.
 fn labels(timeline: &Timeline, words: &str) -> Html {
     if timeline.chapters.is_empty() {
         return html! { if timeline.count > 0 { <li class="current"><span>{ words }</span></li> } };

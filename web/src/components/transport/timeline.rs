@@ -77,7 +77,7 @@ pub(crate) fn Timeline() -> Html {
     }
 }
 
-/// Such as `event 18 of 52` and `5.3 ms`.
+/// The clock's position and time as labels, such as `event 18 of 52` and `5.3 ms`.
 pub(super) fn moment(session: &Session) -> [String; 2] {
     [format!("event {} of {}", session.position(), session.recording().len()), session.time().to_string()]
 }

@@ -1,4 +1,4 @@
-//! The slider and the list of the page, as native controls.
+//! The page's slider and drop-down list components, built on `<input type="range">` and `<select>`.
 
 use gloo_timers::callback::Timeout;
 use std::cell::RefCell;
@@ -25,7 +25,7 @@ pub(crate) struct SliderProps {
     /// The value in words, shown and read out in place of the number.
     #[prop_or_default]
     pub(crate) words: Option<Callback<i32, String>>,
-    /// The element that explains it.
+    /// The id of the element that describes the slider, for `aria-describedby`.
     #[prop_or_default]
     pub(crate) described_by: Option<AttrValue>,
     /// Called with the value once it is chosen, not while it is dragged.
@@ -126,7 +126,7 @@ fn readout(props: &SliderProps, value: i32, words: Option<String>) -> Html {
             commit.emit(input.value_as_number() as i32);
         }
     });
-    // A default value, since a controlled one would overwrite what is being typed at each render.
+    // Set `defaultValue` rather than `value`: a controlled input would overwrite what is being typed at each render.
     html! {
         <input key={value} class="slider-value" type="number" required=true aria-label={format!("{}, exact number", props.name)}
             min={props.min.to_string()} max={max.to_string()} ~defaultValue={value.to_string()} {onchange}/>
@@ -157,7 +157,7 @@ pub(crate) struct ListProps {
     pub(crate) choose: Callback<String>,
 }
 
-/// A native list.
+/// A drop-down list: a native `<select>`.
 #[function_component]
 pub(crate) fn List(props: &ListProps) -> Html {
     let select = use_node_ref();

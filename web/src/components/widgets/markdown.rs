@@ -23,8 +23,8 @@ pub(crate) fn in_language(page: &Page, content: Html) -> Html {
     }
 }
 
-/// The lead and the rest of a caption. Where they quote `said`, they are in the author's language. `explained` renders the other
-/// spans of the rest that have no style.
+/// Renders the two parts of a caption, its lead and its rest. Any quotation of the author's text `said` is marked with the
+/// scenario's `lang`. `explained` renders the spans of the second part that are neither quoted nor styled.
 pub(crate) fn caption(
     page: &Page,
     parts: &[Styled; 2],
@@ -60,7 +60,7 @@ pub(crate) fn caption(
     [part(&lead, 0, plain), part(&rest, rest_begins, explained)]
 }
 
-/// A text within its elements, from the inside out. `unstyled` renders a text that has none.
+/// Wraps `text` in the HTML elements `tags`, innermost first. `unstyled` renders a text without tags.
 fn span(text: &str, tags: &[&'static str], unstyled: fn(&str) -> Html) -> Html {
     if text.is_empty() {
         return Html::default();

@@ -9,7 +9,8 @@ use yew::prelude::*;
 pub(crate) struct PopoverProps {
     pub(crate) class: &'static str,
     pub(crate) title: AttrValue,
-    /// Whether pressing a button in it closes it, so that the effect can be seen. The buttons of a popover within it do not.
+    /// Whether pressing a button inside the popover closes the popover, so that the button's effect can be seen.
+    /// Buttons in a nested popover do not close it.
     #[prop_or_default]
     pub(crate) closes_on_press: bool,
     pub(crate) children: Html,

@@ -10,7 +10,7 @@ pub(crate) struct StaggeredProps {
     pub(crate) children: Html,
 }
 
-/// Panels that see a new state of the session only in their turn, and every other change at once.
+/// Passes a new session revision to its children only in their turn. Every other change of the page context reaches them at once.
 #[function_component]
 pub(crate) fn Staggered(props: &StaggeredProps) -> Html {
     let page = use_page();

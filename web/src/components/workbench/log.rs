@@ -13,7 +13,8 @@ use ringside_sim::plural;
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
-/// Lines before and after the position: while paused, and while playing, when nobody reads far.
+/// How many lines are shown on each side of the clock's position: `[while paused, while playing]`.
+/// Nobody reads far during playback.
 const AROUND: [u64; 2] = [20, 10];
 
 #[function_component]
@@ -55,8 +56,8 @@ pub(crate) fn EventLog() -> Html {
                 let words = narrate::line(view, at);
                 let time = view.trace().time_of(at).to_string();
                 let (now, latest) = (at == position, Some(at) == shown.latest);
-                // Keys repeat after as many lines as are shown. A new line thus reuses the element of the line that scrolled out, which is
-                // cheaper than creating one, and all other lines are unchanged.
+                // The Yew keys cycle with a period of the number of lines shown. A new line thus reuses the element of the line
+                // that scrolled out, which is cheaper than creating one, and all other lines are unchanged.
                 let key = number % (2 * AROUND[usize::from(playing)] + 1);
                 let class = classes!("line", (at > position).then_some("future"), now.then_some("now"));
                 html! {

@@ -1,4 +1,5 @@
-//! Lists that switch mechanisms and set how often they run. Each choice is an action where the clock stands.
+//! Drop-down lists that turn mechanisms on or off and set their intervals.
+//! Each choice is a manual action at the clock's position.
 
 use crate::components::widgets::controls;
 use crate::hooks::{Page, use_page};

@@ -1,4 +1,4 @@
-//! Lists that set delay, loss and duplicates for all messages. Each choice is an action where the clock stands.
+//! Drop-down lists for the delay, loss and duplication of all messages. Each choice is a manual action at the clock's position.
 
 use crate::components::widgets::controls::choices;
 use crate::hooks::use_page;
@@ -8,7 +8,7 @@ use ringside_scene::text;
 use ringside_sim::{Act, Delay, Delays, NetworkChange, Preset, Ratio};
 use yew::prelude::*;
 
-/// Shares of the messages, in percent.
+/// The offered rates of message loss and duplication, in percent.
 const SHARES: [u32; 7] = [0, 1, 5, 10, 25, 50, 100];
 
 #[function_component]

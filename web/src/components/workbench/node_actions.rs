@@ -14,7 +14,7 @@ use yew::prelude::*;
 const SLOWER: u32 = 10;
 /// How far a clock is set ahead, in microseconds: ten seconds.
 const AHEAD: i64 = 10_000_000;
-/// How much a fast clock gains, in millionths: a hundredth.
+/// The drift of a fast clock, in parts per million: it gains 1%.
 const FAST: i32 = 10_000;
 
 #[function_component]

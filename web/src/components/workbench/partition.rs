@@ -1,5 +1,5 @@
-//! A partition in two clicks: `Partition` opens a choice of the nodes of one side, with a likely one preselected, and
-//! `Cut` separates them from the rest. While it is open, nodes are chosen in the ring, too.
+//! A partition in two clicks: `Partition` opens a picker for the nodes of one side, with a likely side preselected, and `Cut`
+//! separates them from the rest. While the picker is open, nodes can also be chosen in the ring.
 
 use crate::hooks::{Page, use_page};
 use ringside_core::NodeId;

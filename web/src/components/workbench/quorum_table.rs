@@ -1,5 +1,5 @@
-//! Beside the worst case: what the settings cost, and the table of all R and W for this N. A cell says how often a get misses
-//! the put before it; choosing one sets both numbers.
+//! The panel beside the Quorum view: the trade-offs of the settings, and a table of all R and W for this N.
+//! A cell says how often a get is stale right after a put; choosing a cell sets both R and W.
 
 use super::levels;
 use crate::components::dialogs::help;
@@ -28,7 +28,7 @@ const CONDITIONS: &str = "quorum-table-conditions";
 #[function_component]
 pub(crate) fn TradeOffs() -> Html {
     let page = use_page();
-    // The model knows neither levels nor datacenters.
+    // The WARS model behind the table covers neither consistency levels nor datacenters.
     if levels::are_in_use(&page) {
         return Html::default();
     }

@@ -13,7 +13,7 @@ use ringside_sim::{NodeSnapshot, NodeState};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-/// The value of the choice to ask any node. No node has such a name.
+/// The option value for "any node" in the list of coordinators. No node can have this name.
 const ANY: &str = "#";
 
 #[function_component]
@@ -71,7 +71,7 @@ pub(crate) fn RequestForm() -> Html {
     }
 }
 
-/// A reason as a sentence of its own.
+/// An error message as a sentence: capitalized, with a full stop.
 pub(crate) fn sentence(why: &str) -> String {
     format!("{}.", ringside_scene::text::capital(why))
 }

@@ -15,11 +15,11 @@ struct Typed {
     rate: String,
     clients: String,
     keys: String,
-    /// Percent.
+    /// The share of requests that are gets, in percent.
     reads: String,
     /// The exponent of Zipf's law in thousandths; absent for a uniform distribution.
     zipf: String,
-    /// Seconds.
+    /// The duration of the workload, in seconds.
     lasts: String,
 }
 
