@@ -16,7 +16,7 @@ use std::fmt;
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Availability {
-    /// Each member, with the share of keys that it is a replica of, by datacenter and rack.
+    /// Each member, with the share of keys that it is a replica of, sorted by datacenter and rack.
     pub ownership: Vec<(NodeId, Share)>,
     /// The kinds of failure that the cluster can have: the columns of the table.
     pub scopes: Vec<Scope>,
@@ -24,7 +24,7 @@ pub struct Availability {
     pub rows: Vec<Row>,
     /// What the table assumes, in sentences.
     pub assumptions: Vec<&'static str>,
-    /// By [`NodeId`].
+    /// The state of each node, indexed by [`NodeId`].
     states: Vec<NodeState>,
 }
 
@@ -52,7 +52,7 @@ pub struct Row {
     pub level: Level,
     /// Whether this is the level's extra row for gets, which blocking read repair makes less available than puts.
     pub blocking_gets: bool,
-    /// Without a further failure; `None` if all members are up. It names nothing as lost.
+    /// The availability as it is now, without a further failure; `None` if all members are up. Its `lost` is always `None`.
     pub now: Option<Outage>,
     /// The worst further failure of each of [`Availability::scopes`].
     pub worst: Vec<Outage>,
@@ -106,7 +106,8 @@ impl Availability {
     #[must_use]
     pub fn at(setup: &Setup, snapshot: &Snapshot) -> Self {
         let mut config = snapshot.config.clone();
-        // A raised N waits for its new replicas. With datacenters N never changes.
+        // While N is being raised, requests use the old N until the new replicas have their data. With datacenters N never
+        // changes.
         if setup.centres.is_empty() {
             config.n = snapshot.replicas();
         }
@@ -171,7 +172,7 @@ impl Availability {
 }
 
 impl Share {
-    /// From 0 to 1.
+    /// The share as a number from 0 to 1.
     #[must_use]
     pub fn fraction(self) -> f64 {
         self.0 as f64 / Ring::WHOLE as f64

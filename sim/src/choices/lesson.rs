@@ -19,7 +19,7 @@ pub struct Walked {
     pub at: Option<Time>,
     /// Whether the stop's task was done; `None` if the stop has no task.
     pub done: Option<bool>,
-    /// The explanation, in sentences.
+    /// Why the stop's task counts as done or not done, in sentences.
     pub why: String,
 }
 

@@ -1,4 +1,5 @@
-//! A story under a reader's choices: the tasks of a lesson, the settings of a challenge, the controls of a figure, and a race.
+//! Runs a scenario under a reader's choices: the tasks of a lesson, the settings of a challenge, the controls of an embedded
+//! figure, and a race between a put and a get.
 
 pub mod challenge;
 pub mod lesson;

@@ -23,7 +23,8 @@ pub struct Race {
 #[derive(Clone, Copy, Debug)]
 pub struct Timing<'a> {
     order: &'a [NodeId],
-    /// Between the arrivals of the write at two replicas. The pause and the whole get, with its read repair, take less.
+    /// The time between the write's arrival at one replica and at the next. The pause before the get and the whole get, with its
+    /// read repair, together take less.
     slow: Span,
     fast: Span,
 }
@@ -38,8 +39,8 @@ impl Race {
     /// The client that gets.
     pub const READER: &str = "Bob";
 
-    /// The worst case for these replicas of `setup` under `config`: a stale read if there can be one while nothing fails.
-    /// Its get asks all of them. `None` without replicas.
+    /// Runs the worst-case race on these replicas of `setup` under `config`: it ends in a stale read if one is possible while
+    /// nothing fails. The race's get asks all replicas. `None` if `replicas` is empty.
     #[must_use]
     pub fn worst(setup: &Setup, config: &Config, replicas: &[NodeId]) -> Option<Self> {
         let mut homes: Vec<Option<&str>> = Vec::new();
@@ -54,10 +55,11 @@ impl Race {
         Some(if first.is_stale() { first } else { races.find(Self::is_stale).unwrap_or(first) })
     }
 
-    /// As [`Race::worst`], for a preference list of `ring`. If its gets ask only the replicas that they need, the write reaches
-    /// the list from its end, so that the get counts those that it asks first.
+    /// As [`Race::worst`], for a preference list of `ring`. If gets on that ring ask only as many replicas as they need, the
+    /// write reaches the list in reverse order, so that the replies that count come from the replicas that a get asks first.
     ///
-    /// With datacenters, the worst case may still count others. A get asks those once the nearer ones are silent.
+    /// With datacenters, the worst case may still count replies of other replicas. A get asks those once the nearer ones are
+    /// silent.
     #[must_use]
     pub fn worst_on(ring: &Ring, setup: &Setup, config: &Config, replicas: &[NodeId]) -> Option<Self> {
         let mut replicas = replicas.to_vec();
@@ -150,7 +152,8 @@ impl Race {
 }
 
 impl<'a> Timing<'a> {
-    /// For replicas in the order of [`Race::order`]. All delays stay below half the timeout, so no fallback is asked.
+    /// Computes the delays for replicas in the order of [`Race::order`]. All delays stay below half the timeout, so no fallback
+    /// is asked.
     #[must_use]
     pub fn new(order: &'a [NodeId], timeout: Span) -> Self {
         let round = |micros: u64| {
@@ -167,7 +170,7 @@ impl<'a> Timing<'a> {
         links(self.order.iter().copied(), |rank| [self.slow.times(rank), self.fast])
     }
 
-    /// The time from the put's answer to the get. The next write is then almost half way.
+    /// The time from the put's answer to the start of the get: almost half the time until the write reaches the next replica.
     #[must_use]
     pub fn pause(&self) -> Span {
         self.fast.times(self.order.len() as u64 + 2)
@@ -180,7 +183,8 @@ impl<'a> Timing<'a> {
     }
 }
 
-/// Sets the delays from the first node to each other one and back, by the other one's rank from 1.
+/// Sets the delays of the links between the first node and each other node. `delays` maps the other node's rank, counted from 1,
+/// to the delays there and back.
 fn links(mut nodes: impl Iterator<Item = NodeId>, delays: impl Fn(u64) -> [Span; 2]) -> Vec<Act> {
     let Some(hub) = nodes.next() else { return Vec::new() };
     let link = |from, to, span| {
@@ -193,8 +197,8 @@ fn links(mut nodes: impl Iterator<Item = NodeId>, delays: impl Fn(u64) -> [Span;
     (1..).zip(nodes).flat_map(both).collect()
 }
 
-/// Replicas that the put needs from their datacenter come first, and those that the get needs last. A plain count takes
-/// any replicas, so it leaves the order of the preference list.
+/// Orders the replicas for the race. Those that the put's level needs from a particular datacenter come first, and those that the
+/// get's level needs come last. A level that accepts any replicas leaves the order of the preference list.
 fn order(
     setup: &Setup,
     config: &Config,

@@ -10,7 +10,7 @@ use crate::support::spelling::text::{listed, quoted};
 use ringside_core::Config;
 use ringside_core::ring::Centre;
 
-/// The datacenter that nodetool prints for a node whose own is not known.
+/// The datacenter name that nodetool prints for a node whose datacenter is unknown.
 const PLACEHOLDER: &str = "UNKNOWN_DC";
 
 #[derive(Clone, Copy)]
@@ -32,8 +32,8 @@ fn counts_replicas(rows: &[Row]) -> bool {
         || implied(rows, None).is_some_and(|all| all.copies > 1)
 }
 
-/// Effective ownership adds up to 100 % per replica, in a datacenter or in the whole cluster. Where rows or shares are
-/// missing, this is the lowest factor that the others allow.
+/// The replication factor that the `Owns` column implies for a datacenter, or for the whole cluster: effective ownership adds up
+/// to 100 % per replica. Where rows or shares are missing, it is the lowest factor that the known shares allow.
 fn implied(rows: &[Row], datacenter: Option<&str>) -> Option<Factor> {
     let rows = || rows.iter().filter(|row| datacenter.is_none_or(|name| row.datacenter == name));
     let sum = rows().filter_map(|row| row.owns).reduce(|sum, owns| sum + owns)?;
@@ -46,7 +46,7 @@ fn implied(rows: &[Row], datacenter: Option<&str>) -> Option<Factor> {
     Some(Factor { copies: copies.max(assumed.into()), assumed })
 }
 
-/// `SimpleStrategy`, if only the whole cluster's ownership adds up to a number of replicas.
+/// Infers `SimpleStrategy` if ownership adds up to a whole number of replicas across the cluster, but not in every datacenter.
 pub(super) fn across_datacenters(rows: &[Row], assumptions: &mut Vec<String>) -> Option<Replication> {
     let all = implied(rows, None).filter(|all| !all.assumed)?;
     let datacenters = groups(rows, |row| &row.datacenter);
@@ -62,7 +62,7 @@ pub(super) fn across_datacenters(rows: &[Row], assumptions: &mut Vec<String>) ->
     })
 }
 
-/// The factor of each datacenter. `rows` also has the nodes that are left out of them.
+/// The replication factor of each datacenter. `rows` has all nodes of the input, including those that `datacenters` omits.
 pub(super) fn factors(
     given: Option<&Replication>,
     rows: &[Row],
@@ -105,7 +105,8 @@ pub(super) fn factors(
     })
 }
 
-/// What the `Owns` column gives, or else the usual factor. `per_rack` is for a keyspace that gives no number.
+/// The factors where the user states none: those that the `Owns` column implies, or else up to 3. With `per_rack`, for a keyspace
+/// that gives no number, the default is one replica per rack.
 fn unstated(
     datacenters: &[Group<'_>],
     owned: &[Option<Factor>],

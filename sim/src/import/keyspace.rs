@@ -10,15 +10,15 @@ use std::str::FromStr;
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Replication {
     pub(super) named: Vec<(String, u32)>,
-    /// The factor of all other datacenters, or of the whole cluster if `simple`.
+    /// The factor of every datacenter that is not in `named`, or of the whole cluster if `simple`.
     pub(super) others: Option<u32>,
-    /// Datacenters with a list of racks instead of a number, and each of these racks.
+    /// Pairs of a datacenter and a rack, for the datacenters whose replication is a list of racks instead of a number.
     pub(super) racks: Vec<(String, String)>,
     /// Whether the class is `SimpleStrategy`.
     pub(super) simple: bool,
-    /// Whether the input allows other factors, too.
+    /// Whether these factors are a guess, because the input is also consistent with others.
     pub(super) assumed: bool,
-    /// Where the statement begins.
+    /// The line and column at which the statement begins in the input.
     pub(super) place: Option<(u32, u32)>,
 }
 
@@ -96,7 +96,8 @@ impl Replication {
                 return Err("this keyspace names more than 1,024 datacenters".to_owned());
             }
         }
-        // ScyllaDB allows a map without factors, but an entry without quotes must not pass for none.
+        // ScyllaDB allows a map without factors. But an entry that was skipped because it lacks quotes must be an error, and not
+        // be taken for such a map.
         if !replication.has_factors() && (replication.simple || rest.contains(':')) {
             return Err(SHAPE.to_owned());
         }
@@ -115,7 +116,7 @@ impl Replication {
         Err(format!("{} is not modelled; use NetworkTopologyStrategy or SimpleStrategy", quoted(class)))
     }
 
-    /// Reads ScyllaDB's `['r1', 'r2'`: one replica in each of these racks.
+    /// Reads ScyllaDB's list of racks, such as `['r1', 'r2'` (without its closing bracket): one replica in each of these racks.
     fn add_racks(&mut self, datacenter: &str, list: &str, quote: char) -> Result<(), String> {
         let racks: Vec<&str> = list.split(quote).skip(1).step_by(2).collect();
         self.add(datacenter, &racks.len().to_string())?;
@@ -142,7 +143,7 @@ fn replication_map(statement: &str) -> Option<&str> {
 
 /// A `CREATE KEYSPACE` or `ALTER KEYSPACE` statement about replication, with the text up to the next one.
 struct Statement<'t> {
-    /// In lower case.
+    /// The name of the keyspace, in lower case.
     keyspace: &'t str,
     start: usize,
     end: usize,
@@ -155,7 +156,8 @@ pub(super) fn find(text: &str, assumptions: &mut Vec<String>) -> Read<Option<Rep
     let statements = statements(&lower);
     let asked = lower.lines().find_map(|line| asked_keyspace(line, &statements));
     let is_users = |name: &&str| !name.starts_with("system");
-    // The list runs backwards: this finds the first of the best keyspaces, and then its last statement.
+    // `statements` is in reverse order, and `max_by_key` returns the last maximum. So this picks the first user keyspace in the
+    // text, or else the first system keyspace; `find` below then picks its last statement.
     let name = asked.or_else(|| statements.iter().map(|statement| statement.keyspace).max_by_key(is_users));
     let Some(name) = name else { return Ok(None) };
     let Some(chosen) = statements.iter().find(|statement| statement.keyspace == name) else {
@@ -174,7 +176,7 @@ pub(super) fn find(text: &str, assumptions: &mut Vec<String>) -> Read<Option<Rep
     Ok(Some(Replication { assumed, place: Some(place(text.as_bytes(), chosen.start)), ..replication }))
 }
 
-/// From the last to the first.
+/// All keyspace statements about replication in the lower-cased text, from the last to the first.
 fn statements(lower: &str) -> Vec<Statement<'_>> {
     let (mut statements, mut end) = (Vec::new(), lower.len());
     for (at, _) in lower.rmatch_indices("keyspace") {

@@ -51,11 +51,12 @@ pub struct Import {
     pub summary: Vec<String>,
     /// What the input does not say or Ringside does not model, as sentences. The scenario's `about` has them, too.
     pub assumptions: Vec<String>,
-    /// The import with tokens that are spaced in each datacenter, if those fit better, and the text that it is meant to replace.
+    /// An alternative import whose tokens are evenly spaced in each datacenter, if that fits the `Owns` column better. It is
+    /// paired with the original `toml`, so that `upgraded` uses it only while `toml` is unedited.
     spaced: Option<Box<(String, Self)>>,
 }
 
-/// Nodes that share a name: a datacenter or a rack.
+/// The nodes of one datacenter or one rack, with its name.
 struct Group<'r> {
     name: &'r str,
     rows: Vec<&'r Row>,
@@ -117,9 +118,9 @@ impl Import {
         })
     }
 
-    /// In format 2, where the preset also has Cassandra's coordinator, hints and reads. [`Scenario::parse`] refuses that format,
-    /// which is why [`Import::read`] writes the first. It also spaces each datacenter's tokens in `[ring]`, if that fits the
-    /// ownership in the input better.
+    /// Converts the import to file format 2, where the preset also has Cassandra's coordinator, hints and reads.
+    /// [`Scenario::parse`] refuses that format, which is why [`Import::read`] writes format 1. The conversion also spaces each
+    /// datacenter's tokens evenly in `[ring]`, if that fits the ownership in the input better.
     ///
     /// # Errors
     /// Only if [`Import::toml`] has been changed, and is no longer a valid file.
@@ -134,7 +135,7 @@ impl Import {
     }
 }
 
-/// A place in the generated file would mean nothing to the user.
+/// Parses the generated file. An error loses its line and column, which would mean nothing to the user.
 fn parsed(toml: &str) -> Read<ScenarioFile> {
     ScenarioFile::parse(toml).map_err(|error| ScenarioError { place: None, ..error })
 }
@@ -261,7 +262,7 @@ fn tokens(rows: &[&Row], assumptions: &mut Vec<String>) -> String {
     counts.inline()
 }
 
-/// The replication and topology of `[cluster]`, and `[network]`.
+/// The TOML for the replication and topology settings of `[cluster]`, and for the table `[network]`.
 fn tables(
     rows: &[&Row],
     datacenters: &[Group<'_>],

@@ -1,6 +1,7 @@
 //! Compares a ring with the `Owns` column.
 //!
-//! Cassandra can allocate a few tokens per node so that they balance. As many random ones may be far from that.
+//! Cassandra can choose a few tokens per node so that ownership is balanced. The same number of random tokens may give very
+//! different shares.
 
 use super::status::{Row, WHOLE};
 use super::{Group, groups};
@@ -21,10 +22,11 @@ pub(super) fn error(file: &ScenarioFile, rows: &[&Row]) -> Option<u32> {
     rows.iter().filter_map(error).max()
 }
 
-/// An order in which racks and datacenters alternate. Evenly spaced tokens go to the nodes in turn, so this balances them.
+/// Orders the nodes so that racks and datacenters alternate. Evenly spaced tokens go to the nodes in turn, so this order balances
+/// ownership.
 ///
-/// Only neighbours in it share keys, whereas with real vnodes almost any two nodes do. So the nodes that are down come
-/// first, where they take the most replicas of the same keys.
+/// Only neighbours in this order share keys, whereas with real vnodes almost any two nodes do. So the nodes that are down come
+/// first, next to each other, where they take out the most replicas of the same keys.
 pub(super) fn alternating<'r>(datacenters: &[Group<'r>]) -> Vec<&'r Row> {
     let by_rack = |datacenter: &Group<'r>| {
         let those = |up| datacenter.rows.iter().copied().filter(move |row| row.is_up() == up);

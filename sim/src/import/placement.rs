@@ -7,16 +7,17 @@ use crate::support::plural;
 use crate::support::spelling::read::Read;
 use crate::support::spelling::write::{Fields, key, list, quoted};
 
-/// An error of this many percentage points is good enough.
+/// A ring whose ownership is within this many percentage points of the `Owns` column is good enough.
 const CLOSE: u32 = 2;
 /// The most tokens that are written out in `[ring]`.
 const MOST_TOKENS: usize = 1_024;
 /// The positions of a `[ring]` of the default size, in thousandths.
 const POSITIONS: usize = 100_000;
-/// The text before the error, in the sentence that states it. Saved files have it.
+/// The words before the number in the sentence that states the ownership error. `ownership_error` searches for them in saved
+/// files, so they must not change.
 const ERROR: &str = "Ownership is within ";
 
-/// The tables of a cluster with one placement of its tokens.
+/// One candidate placement of the tokens: the TOML tables that describe the cluster with it, and their parsed form.
 pub(super) struct Placed {
     pub(super) tables: String,
     pub(super) file: ScenarioFile,
@@ -59,8 +60,8 @@ pub(super) fn random_or_even(tables: &str, rows: &[&Row], datacenters: &[Group<'
     Ok(if even.error <= Some(CLOSE.max(error / 2)) { even } else { random })
 }
 
-/// Completes the tables with tokens that are evenly spaced within each datacenter. `None` unless that fits better than `best`, which
-/// is not close itself.
+/// Completes the tables with tokens that are evenly spaced within each datacenter. `None` if `best`, the placement so far, is
+/// already close to the `Owns` column or has too many tokens to write out, or if this placement fits no better.
 pub(super) fn spaced(
     tables: &str,
     rows: &[&Row],
@@ -79,7 +80,7 @@ pub(super) fn spaced(
         let repeated: Vec<_> =
             nodes.iter().map(|row| Group { name: &row.address, rows: vec![*row; count(row)] }).collect();
         let turns = ownership::interleaved(&repeated);
-        // Each datacenter has its own remainder, so that no two tokens share a position.
+        // Each datacenter's positions have a different remainder modulo the number of datacenters, so no two tokens collide.
         let position =
             |turn: usize| turn * (POSITIONS / datacenters.len()) / turns.len() * datacenters.len() + offset;
         for row in nodes {

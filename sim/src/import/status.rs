@@ -21,7 +21,7 @@ pub(super) const WHOLE: u32 = 10_000;
 /// The longest host name that DNS allows, in bytes.
 const MAX_ADDRESS: usize = 253;
 
-/// One node.
+/// One node's row in the output of `nodetool status`.
 pub(super) struct Row {
     pub(super) line: u32,
     /// Status and state, such as `UN`.
@@ -35,7 +35,7 @@ pub(super) struct Row {
     pub(super) datacenter: String,
     /// Whether no heading named its datacenter.
     pub(super) unplaced: bool,
-    /// Empty if the column is missing.
+    /// The node's rack; empty if the column is missing.
     pub(super) rack: String,
 }
 
@@ -70,11 +70,12 @@ struct Reader {
     has_racks: bool,
     /// Whether the last header has `Owns (effective)`.
     effective: Option<bool>,
-    /// The line at which a second output begins, and what shows it. Any row below it is an error.
+    /// The line at which a second output of the command begins, and a message that says how that was noticed. Any row below that
+    /// line is an error.
     second_output: Option<(u32, String)>,
     /// Whether this is a log that names the command on every line.
     command_in_prefix: bool,
-    /// The first line that looks like the output of another command, and the error if there are no rows.
+    /// The first line that looks like the output of another command, and the error to report if the text has no rows.
     other_command: Option<(u32, &'static str)>,
 }
 
@@ -155,7 +156,7 @@ fn is_host_id(word: &str) -> bool {
     word.len() >= 8 && word.bytes().all(|byte| byte.is_ascii_hexdigit() || byte == b'-')
 }
 
-/// The columns after Load, if these words begin with one: `?`, `1.2 GiB` or `1.2GiB`.
+/// The words after the Load column, if `words` begins with a load: `?`, `1.2 GiB` or `1.2GiB`.
 fn after_load<'w, 't>(words: &'w [&'t str]) -> Option<&'w [&'t str]> {
     let is_unit = |word: &str| word.ends_with(['B', 'b']) || same_word(word, "bytes");
     match words {

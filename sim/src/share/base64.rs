@@ -15,7 +15,8 @@ pub(super) fn encode(bytes: &[u8]) -> String {
     out
 }
 
-/// The bytes, or the position, from 1, of the first wrong character. Where the text ends wrongly, that is the last one.
+/// Decodes base64url. The error is the position, counted from 1, of the first invalid character, or that of the last character if
+/// the text does not end on a whole byte with its unused bits zero.
 pub(super) fn decode(text: &str) -> Result<Vec<u8>, usize> {
     let mut out = Vec::with_capacity(text.len() / 4 * 3 + 2);
     let (mut bits, mut count) = (0_u32, 0);

@@ -27,7 +27,7 @@ pub fn fragment(text: &str) -> String {
     inside.replace("&amp;", "&").replace('?', "&")
 }
 
-/// The value of a part such as `&versus=r=2%20w=2`, whose spaces and quotes count.
+/// The value of the parameter `name` in a copied URL, as in `&versus=r=2%20w=2`. Spaces and quotes in the value are kept.
 #[must_use]
 pub fn value(text: &str, name: &str) -> Option<String> {
     let mut parts = text.split(['&', '?']).map(|part| part.trim_start_matches("amp;"));
@@ -35,7 +35,7 @@ pub fn value(text: &str, name: &str) -> Option<String> {
     Some(unescaped(value.trim_end_matches(['.', ')', ']', '>', '”'])))
 }
 
-/// White space, invisible characters, and quotes of all kinds.
+/// Whether a character cannot be part of a link: white space, invisible characters, and quotes of all kinds.
 fn is_foreign(letter: char) -> bool {
     letter.is_whitespace()
         || matches!(letter, '"' | '\'' | '`' | '<' | '>' | '«' | '»' | '\u{ad}' | '\u{feff}')

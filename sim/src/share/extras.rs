@@ -1,7 +1,7 @@
 //! The binary form of the settings that a [`Scenario`](crate::Scenario) has no field for.
 //!
-//! They come last, as tagged settings up to the end of the bytes. So a file without them has the bytes of its scenario, and a
-//! further kind takes a further tag.
+//! These settings follow the scenario's bytes, each with a tag, up to the end of the input. So a file without them is encoded
+//! exactly like its scenario, and a new kind of setting only needs a new tag.
 
 use super::Damaged;
 use super::code::{Code, Reader, fields, variants};
@@ -44,7 +44,7 @@ enum Addition {
     Callout(Callout),
     Word(String, String),
     Node(String, u32),
-    /// `None` is transparent.
+    /// The background colour; `None` is transparent.
     Ground(Option<u32>),
     Ink(u32),
 }
@@ -108,7 +108,7 @@ fields! {
 }
 
 impl Code for Design {
-    /// Each setting with its value as text.
+    /// Writes each setting of the design with its value as text.
     fn write(&self, out: &mut Vec<u8>) {
         let values: Vec<(Tunable, String)> =
             self.values().map(|(tunable, text)| (tunable, text.to_owned())).collect();

@@ -138,8 +138,8 @@ pub(super) fn check_acts(acts: &[Placed], scenario: &Scenario) -> Result<(), Dam
     acts.iter().try_for_each(|placed| check_act(&placed.act, &scenario.setup))
 }
 
-/// Whether the events before the first action can have happened by its time. A cluster without gossip and anti-entropy has no
-/// event before its first step.
+/// Whether the run can have had any events by the time of the first manual action, if that action is placed after some. A cluster
+/// without gossip and anti-entropy has no event before its first step.
 fn can_follow(first: &Placed, scenario: &Scenario) -> bool {
     let config = &scenario.setup.config;
     let begun =
@@ -212,7 +212,7 @@ fn is_name(name: &str) -> bool {
     !name.trim().is_empty() && name.len() <= MAX_NAME && !name.chars().any(char::is_control)
 }
 
-/// Checks that a file could say the same.
+/// Checks that a scenario file could express this change of settings, by writing it as TOML and reading it back.
 fn check_settings(change: &ConfigChange) -> Result<(), Damaged> {
     let same = ConfigChange::from_toml(&change.to_toml()).map_err(|error| Damaged(error.message))?;
     within(same == *change, "a setting is out of bounds")

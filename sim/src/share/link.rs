@@ -35,7 +35,7 @@ pub struct FileLink {
     pub acts: Vec<Placed>,
     /// The viewer's place in the run; `None` for the place at which a page opens a scenario.
     pub place: Option<Place>,
-    /// Kept for [`Link`].
+    /// The view, which is stored only so that a [`Link`] keeps its view when it is read or written through this type.
     view: OptionalView,
 }
 
@@ -120,7 +120,8 @@ impl FileLink {
     /// A link to a file alone, without actions or a place. A built-in scenario is linked by its name.
     #[must_use]
     pub fn to(file: ScenarioFile) -> Self {
-        // Parsing every file takes 30 ms in a browser. No built-in title has escapes, so its file contains it.
+        // Parsing every built-in file takes 30 ms in a browser, so only files that contain the title are parsed. That misses
+        // none, since no built-in title has escapes.
         let same = |text: &str| {
             text.contains(&file.scenario.title) && ScenarioFile::parse(text).is_ok_and(|known| known == file)
         };
@@ -165,7 +166,8 @@ impl FileLink {
         };
         let (mut bytes, mut extras) = (Vec::new(), Extras::clone(&self.file.extras));
         if matches!(what, What::Changed(_)) {
-            // Like the lesson itself, these come from the built-in file, where they may be reworded.
+            // The link omits the lesson's extras and the challenge. Like the lesson itself, they are taken from the built-in file
+            // when the link is read, so they can be reworded there.
             (extras.lesson, extras.challenge) = (LessonExtras::default(), None);
         }
         LinkBytes { what, acts: self.acts.clone(), place: self.place, view: self.view, extras }
@@ -191,7 +193,8 @@ impl FileLink {
             What::Taught(name, scenario, lesson) => (name, Scenario { lesson: Some(lesson), ..scenario }),
             What::Changed(changed) => {
                 let is_its = |file: &ScenarioFile| changed::version_of(file.scenario()) == changed.version;
-                // Editions that differ only in their extras have the same version, but other texts.
+                // Editions of a built-in scenario that differ only in their extras have the same `version` but different texts,
+                // so the extras in the link decide which edition is meant.
                 let has_its_extras = |file: &ScenarioFile| {
                     Extras { lesson: LessonExtras::default(), challenge: None, ..Extras::clone(&file.extras) }
                         == extras

@@ -60,7 +60,7 @@ impl Scenario {
 }
 
 impl ScenarioFile {
-    /// The file as bytes. If its scenario represents the whole file, they are those of [`Scenario::to_bytes`].
+    /// The file as bytes. If the file has no settings beyond its scenario, the bytes equal those of [`Scenario::to_bytes`].
     #[must_use]
     pub fn to_bytes(&self) -> Vec<u8> {
         let mut out = self.scenario.to_bytes();

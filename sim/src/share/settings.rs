@@ -1,7 +1,7 @@
 //! The binary form of settings.
 //!
-//! Version 1 of links encodes its original settings in a fixed order. Settings that were added later precede them, as the table
-//! of a `set`, and only if they differ from their defaults. So old links keep their meaning, and links without later settings
+//! Version 1 of links encodes its original settings in a fixed order. Newer settings precede them, as a TOML table like that of a
+//! `set` step, and only if they differ from their defaults. So old links keep their meaning, and links without newer settings
 //! keep their bytes.
 
 use super::Damaged;
@@ -64,7 +64,7 @@ first! { ConfigChange {
 
 impl Code for Config {
     fn write(&self, out: &mut Vec<u8>) {
-        // In version 1 the first byte is N, which is never 0.
+        // 0 can mark the newer settings, since the original encoding begins with N, which is never 0.
         write_later(0, &ConfigChange::to(self), &ConfigChange::to(&Self::default()), out);
         self.write_first(out);
     }
@@ -77,7 +77,7 @@ impl Code for Config {
 
 impl Code for ConfigChange {
     fn write(&self, out: &mut Vec<u8>) {
-        // In version 1 the first byte says whether N changes: 0 or 1.
+        // 2 can mark the newer settings, since the original encoding begins with 0 or 1, for whether N changes.
         write_later(2, self, &Self::default(), out);
         self.write_first(out);
     }

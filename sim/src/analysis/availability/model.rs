@@ -5,24 +5,24 @@ use crate::model::setup::Setup;
 use ringside_core::{Config, Level, NodeId, Quorum, Ring};
 use std::collections::BTreeMap;
 
-/// Each datacenter with copies has at least one of a key's N.
+/// The most datacenters that can hold replicas, since each of them holds at least one of a key's N.
 const MAX_DATACENTERS: usize = Config::MAX_N as usize;
 
 pub(super) struct Model {
-    /// A cluster without datacenters counts as one. Those without copies are left out.
+    /// The datacenters that hold replicas. A cluster without datacenters counts as one datacenter.
     datacenters: Vec<Datacenter>,
-    /// All keys, as they are now.
+    /// The whole key space, grouped by the replicas that answer now, before any further failure.
     keys: Keys,
-    /// In the order of their scopes.
+    /// The failure domains, sorted by scope: nodes, then racks, then datacenters.
     domains: Vec<Domain>,
     pub(super) sloppy: bool,
 }
 
 struct Datacenter {
-    /// Its number on the ring.
+    /// The datacenter's index in the ring's list; `None` in a cluster without datacenters.
     id: Option<u32>,
     copies: u32,
-    /// How many of the copies have a node.
+    /// How many replicas of a key the datacenter really has: `copies`, or its number of members if that is smaller.
     placed: u32,
     /// How many members are up.
     up: u32,
@@ -40,7 +40,8 @@ struct Domain {
     keys: Keys,
 }
 
-/// Positions of the ring, grouped by the answers for them in each datacenter now, and by how many of these a failure takes.
+/// Amounts of key space, in ring positions. They are grouped by how many replicas answer in each datacenter now, and by how many
+/// of those answers a failure removes.
 type Keys = BTreeMap<(Answers, u32), u128>;
 type Answers = [u32; MAX_DATACENTERS];
 
@@ -104,9 +105,10 @@ impl Model {
         (now, self.scopes().into_iter().filter_map(worst).collect())
     }
 
-    /// The share that the worst placed clients keep after a failure, from the positions that are served now.
+    /// The share of keys that stays available after `failed` is lost, for the clients of the worst-off datacenter. `served` has
+    /// the number of ring positions that are available now to each kind of request.
     fn available(&self, served: &[(Request, u128)], failed: Option<&Domain>) -> Share {
-        // The clients of a datacenter without any node have gone elsewhere.
+        // A datacenter without any running node is ignored, since its clients have moved to another one.
         let has_clients = |home: usize| {
             let here = failed.filter(|domain| domain.datacenter == Some(home));
             self.datacenters[home].up > here.map_or(0, |domain| domain.up)
@@ -142,7 +144,8 @@ impl Model {
         }
     }
 
-    /// Returns the domains of each node that is up, beginning with the node's own.
+    /// Creates the failure domains. Returns, for each node, the indices of its domains, beginning with the domain of that node
+    /// alone. A node that is down has none.
     fn add_domains(&mut self, setup: &Setup, ring: &Ring, is_up: &dyn Fn(NodeId) -> bool) -> Vec<Vec<usize>> {
         let (mut known, mut domains_of) = (BTreeMap::new(), vec![Vec::new(); setup.names.len()]);
         for scope in [Scope::Node, Scope::Rack, Scope::Datacenter] {
@@ -174,7 +177,8 @@ impl Model {
             let touched = || owners.iter().flat_map(|node| &domains_of[node.index()]).copied();
             touched().for_each(|at| replicas[at] += 1);
             for at in touched() {
-                // A domain that comes up again has a count of 0 by then.
+                // A domain with several of the replicas is visited several times; `take` resets its count, so it is added only
+                // once.
                 if let taken @ 1.. = std::mem::take(&mut replicas[at]) {
                     *self.domains[at].keys.entry((answers, taken)).or_default() += range.len();
                 }

@@ -17,7 +17,8 @@ use std::collections::BTreeMap;
 use std::fmt;
 use std::panic::{AssertUnwindSafe, catch_unwind};
 
-/// What a [`Break::Unrest`] begins with if it is about a request. `Break` is released, and so cannot get a variant for that.
+/// The prefix of the text of a [`Break::Unrest`] that reports a needlessly failed request. `Break` is part of the released API,
+/// and so cannot get a variant for that.
 const NEEDLESS: &str = "a request failed needlessly: ";
 
 /// A failure of a run.
@@ -101,7 +102,8 @@ impl fmt::Display for Break {
     }
 }
 
-/// Whether the text of a [`Break::Unrest`] is about a request. `starts_with` is not `const`, as [`Break::name`] is.
+/// Whether the text of a [`Break::Unrest`] reports a needlessly failed request. It compares bytes in a loop because
+/// [`Break::name`] is `const`, and `starts_with` is not.
 const fn is_needless(why: &str) -> bool {
     let (why, prefix) = (why.as_bytes(), NEEDLESS.as_bytes());
     let mut at = 0;
@@ -123,8 +125,8 @@ pub fn examine_with_extent(scenario: &Scenario, thorough: bool) -> (Examined, Ex
     examine_file(&scenario.clone().into(), thorough)
 }
 
-/// As [`examine`], of a whole file, and says whether the run reached its end. It has the memory limit of any other run, so that
-/// [`audit`] finds the same in a run of the same file.
+/// As [`examine`], for a whole file, and also says whether the run reached its end. The run has the same memory limit as any
+/// other, so that [`audit`] gives the same result for a run of the same file.
 #[must_use]
 pub fn examine_file(file: &ScenarioFile, thorough: bool) -> (Examined, Extent) {
     let run = || {
@@ -193,7 +195,7 @@ fn outside_the_exceptions(recording: &Recording, judgements: &[Judgement]) -> Op
 }
 
 fn repeats_and_seeks(recording: &Recording) -> Option<Break> {
-    // A second trace would double the memory.
+    // The second run records no trace, which would double the memory.
     let mut again = World::open(recording.file()).0;
     let mut digest_at = |position| {
         while again.position() < position && again.step(None) {}

@@ -10,7 +10,8 @@ use ringside_core::version::Rules;
 use ringside_core::{Input, Key, Kind, Node, Note, Now, Outbox, merkle};
 use std::collections::VecDeque;
 
-/// Replicas differ most while writes are in flight, so the moments follow writes.
+/// The most moments of a run at which exchanges are tried. Each follows a write, since replicas differ most while writes are in
+/// flight.
 const MOMENTS: usize = 8;
 /// The most nodes that are paired at one moment.
 const NODES: usize = 5;
@@ -41,7 +42,7 @@ fn among_replicas(recording: &Recording, world: &World, key: &Key) -> Option<Str
     ))
 }
 
-/// Whether each of the two takes both for replicas of the key.
+/// Whether both nodes, each by its own view of the ring, consider both to be replicas of the key.
 fn share(pair: [&Node; 2], key: &Key) -> bool {
     pair.iter().all(|node| pair.iter().all(|owner| node.ring().owns(owner.id(), key, node.config().n)))
 }
@@ -51,8 +52,8 @@ fn differ(pair: [&Node; 2], key: &Key) -> bool {
     first != second
 }
 
-/// Whether a side that gets the merge of both copies ends with just that. With truncated clocks, it may keep a version that the
-/// merge has dropped, or cut a clock from before the limit, and no single exchange makes the two equal.
+/// Whether each node, given the merge of both copies, would store exactly that merge. With truncated clocks, a node may keep a
+/// version that the merge has dropped, or truncate a clock that predates the limit; no single exchange then makes the two equal.
 fn have_one_merge(pair: [&Node; 2], key: &Key) -> bool {
     let rules = Rules::of(pair[0].config());
     let copies = pair.map(|node| node.store().get(key).cloned().unwrap_or_default());

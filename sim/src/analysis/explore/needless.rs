@@ -22,7 +22,8 @@ struct Expired<'a> {
     config: Config,
 }
 
-/// The first request that failed needlessly, as a clause. Only if `any_node_coordinates` is a declined request sent again.
+/// The first request that failed needlessly, as a clause. The check that a declined request is sent again to the new owner
+/// applies only if `any_node_coordinates`.
 pub(super) fn needless_failure(setup: &Setup, trace: &Trace, any_node_coordinates: bool) -> Option<String> {
     let mut expired = trace.requests().iter().filter_map(|op| Expired::of(setup, trace, op));
     expired.find_map(|request| {
@@ -48,13 +49,14 @@ impl<'a> Expired<'a> {
         Some(Self { setup, trace, op, end, node, config })
     }
 
-    /// The notes of its node while it was in flight, each with its position.
+    /// The trace notes that `self.node` made while the request was in flight, each with its position.
     fn notes(&self) -> impl Iterator<Item = (u64, &'a Note)> {
         let notes = noted(self.trace, self.op.start_at - 1, self.end.position);
         notes.filter(|(_, node, _)| *node == self.node).map(|(position, _, note)| (position, note))
     }
 
-    /// Its fallbacks in the order of their notes: the position, the fallback, its owner, and whether its response counts.
+    /// The request's fallbacks, in the order in which they were chosen: the position in the trace, the fallback, the owner that
+    /// it stands in for, and whether its response counts towards the quorum.
     fn fallbacks(&self) -> impl Iterator<Item = (u64, NodeId, NodeId, bool)> {
         self.notes().filter_map(|(position, note)| {
             let Note::StandsIn { request, fallback, owner, counts, .. } = *note else { return None };
@@ -62,7 +64,8 @@ impl<'a> Expired<'a> {
         })
     }
 
-    /// The owners in the datacenter of `node` for which nothing had counted in the end, if the level lacked a response from there.
+    /// The owners in the datacenter of `node` for which neither their own response nor a fallback's had counted when the request
+    /// ended. Empty unless the consistency level still needed a response from that datacenter.
     fn open_slots_near(&self, node: NodeId) -> Vec<NodeId> {
         let is_near = |other: &NodeId| self.setup.centre(*other) == self.setup.centre(node);
         let level = self.trace.level(self.setup, self.op);
@@ -80,7 +83,8 @@ impl<'a> Expired<'a> {
         silent.into_iter().flatten().copied().filter(|owner| lacks && is_near(owner)).collect()
     }
 
-    /// The coordinator of a write counted for an owner that acked too, while another slot stayed open.
+    /// Detects that a write's coordinator stood in for an owner that also acked, so two acks counted as one, while another owner
+    /// had no response counted.
     fn shared_a_slot(&self) -> Option<String> {
         let (_, _, owner, _) =
             self.fallbacks().filter(|(_, fallback, _, counts)| *fallback == self.node && *counts).last()?;
@@ -95,7 +99,8 @@ impl<'a> Expired<'a> {
         ))
     }
 
-    /// A spare node got a hint for another datacenter as the write began, and an owner in its own was then left without a fallback.
+    /// Detects that a spare node got a hint for an owner in another datacenter as the write began, so that an owner in the spare
+    /// node's own datacenter was left without a fallback.
     fn gave_away_a_fallback(&self) -> Option<String> {
         let (_, began) = self.op.coordinator.filter(|_| self.config.quorum == Quorum::Sloppy)?;
         let has_fallback =
@@ -130,7 +135,8 @@ impl<'a> Expired<'a> {
         })
     }
 
-    /// Whether its node has asked anybody, or given a slot to a new owner, from a position on.
+    /// Whether, at or after position `since`, the request's node has sent a read or write, or has assigned a new owner to the
+    /// request.
     fn has_acted_since(&self, since: u64) -> bool {
         let mut sent = self.op.sent.iter().map(|id| self.trace.message(*id));
         let reassigns =
@@ -141,7 +147,7 @@ impl<'a> Expired<'a> {
     }
 }
 
-/// What the node of a request knew once it had the ring of a node that declined.
+/// What the node that handled a request knew once it had learned the newer ring of a node that declined the request.
 struct Knowledge {
     /// The position at which it learned that ring.
     since: u64,
@@ -152,7 +158,7 @@ struct Knowledge {
 }
 
 impl Knowledge {
-    /// `None` if it did not learn that ring before the timeout.
+    /// Reconstructs that knowledge from the trace. `None` if the node did not learn the newer ring before the request timed out.
     fn of(request: &Expired<'_>, decline: Decline) -> Option<Self> {
         let Expired { setup, trace, end, node, config, .. } = request;
         // A node forgets the ring with its disk.

@@ -37,7 +37,8 @@ pub(super) fn contradiction(recording: &Recording, judgements: &[Judgement]) -> 
         }
         Verdict::Broken => {
             let op = recording.trace().op_named(checked.ops.first()?)?;
-            // A write that superseded it after the loss is no copy of it.
+            // A recorded loss is checked at the moment of the loss, since a write that supersedes the lost one later is not a
+            // copy of it.
             let is_found = match snapshot.lost_writes.latest().find(|lost| lost.request == op.request) {
                 Some(lost) => is_stored(recording, &recording.snapshot(lost.position), op, true),
                 None => is_healed(recording, snapshot) && is_read(op),
@@ -70,7 +71,8 @@ fn lost_to_a_fault(recording: &Recording) -> Option<(&Op, u64)> {
     })
 }
 
-/// The writes acknowledged by a position that neither an acknowledged write nor a collected tombstone has replaced.
+/// The writes that must survive at `position`: those acknowledged by then, unless another acknowledged write or a collected
+/// tombstone has superseded them.
 fn required(recording: &Recording, position: u64) -> Vec<&Op> {
     let trace = recording.trace();
     let is_acknowledged =
@@ -92,7 +94,8 @@ fn required(recording: &Recording, position: u64) -> Vec<&Op> {
         .collect()
 }
 
-/// Whether writes that saw `seen`, the last of which began at `began`, supersede this one.
+/// Whether other writes supersede `op`. `seen` has the writes that they had seen, and `began` is the position at which the last
+/// of them began.
 fn is_replaced(recording: &Recording, op: &Op, seen: &Writes, began: u64) -> bool {
     op.write.is_some_and(|write| seen.contains(write))
         || recording.setup().config.versions == Versions::LastWriteWins

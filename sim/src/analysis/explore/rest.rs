@@ -8,7 +8,7 @@ use crate::support::delay::Delay;
 use crate::support::ratio::Ratio;
 use ringside_core::{Config, Span};
 
-/// The longest interval of background work. With longer ones, an hour may be too short.
+/// The longest interval of background work under which a run must come to rest. With longer ones, an hour may be too short.
 const RAREST: Span = Span::from_secs(60);
 /// The largest share of lost messages. With more, an exchange of several messages may never complete.
 const MOST_LOST: Ratio = Ratio { numerator: 1, denominator: 4 };
@@ -18,7 +18,7 @@ const MOST_DROPPED: u32 = 100;
 const SLOWEST: Span = Span::from_secs(10);
 /// The largest probability that a message takes an hour or more. A run has up to a million messages.
 const SELDOM: f64 = 1e-12;
-/// In microseconds.
+/// One hour, in microseconds.
 const HOUR: f64 = 3.6e9;
 /// The longest timeout. Retries come up to 32 timeouts apart.
 const LONGEST_TIMEOUT: Span = Span::from_secs(5);

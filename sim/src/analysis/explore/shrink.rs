@@ -82,8 +82,8 @@ impl Search<'_> {
         self.offer_file(&ScenarioFile::new(candidate.clone(), self.extras.clone()))
     }
 
-    /// Takes the candidate if it fails, too. It is tested as read back from its file, since without a step that names a
-    /// node, other joiners may get other numbers.
+    /// Keeps the candidate as the best so far if it still fails. It is written as TOML and read back first, since removing a step
+    /// that names a joining node may renumber the other joiners.
     fn offer_file(&mut self, candidate: &ScenarioFile) -> bool {
         let Ok(candidate) = ScenarioFile::parse(&candidate.to_toml()) else { return false };
         if self.left == 0 || candidate == self.file() {
@@ -155,7 +155,8 @@ impl Search<'_> {
         }
     }
 
-    /// Puts settings back to where nothing happens but what requests cause, first those that need each other.
+    /// Tries to reset each setting to its value in a cluster without background work. Settings that depend on each other are
+    /// tried first, in pairs.
     fn simplify_settings(&mut self) {
         let bare = ConfigChange::to(&Config::bare());
         let (quorum, hinted_handoff) = (bare.quorum, bare.hinted_handoff);

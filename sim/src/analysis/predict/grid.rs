@@ -7,9 +7,9 @@ use crate::support::rng::{Purpose, Rng};
 /// same seed.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Grid {
-    /// By R.
+    /// The read latencies for each R, at index R − 1.
     reads: Vec<Waits>,
-    /// By W.
+    /// The write latencies for each W, at index W − 1.
     writes: Vec<Waits>,
     /// By W, then by R: how many trials' reads missed the write.
     missed: Vec<Vec<u32>>,

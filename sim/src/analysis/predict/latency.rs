@@ -24,7 +24,7 @@ pub struct Latency {
 const WAN: &str = "wan";
 
 impl Latency {
-    /// The same for every leg.
+    /// The same delay for all four legs.
     #[must_use]
     pub const fn all(delay: Delay) -> Self {
         Self { write: delay, ack: delay, read: delay, reply: delay, far: Span::ZERO }

@@ -102,7 +102,7 @@ impl Trials {
         Self { model, rng, waits: Vec::new(), reads: Vec::new(), writes: Vec::new() }
     }
 
-    /// Runs `count` more, but never more than [`Trials::MAX`] in all.
+    /// Runs `count` more trials, but never more than [`Trials::MAX`] in all.
     pub fn run(&mut self, count: u32) {
         for _ in 0..count.min(Self::MAX - self.count()) {
             let sample = self.model.sample(&mut self.rng);
@@ -112,7 +112,7 @@ impl Trials {
         }
     }
 
-    /// How many there are.
+    /// How many trials have been run.
     #[must_use]
     pub fn count(&self) -> u32 {
         u32::try_from(self.waits.len()).unwrap_or(u32::MAX)

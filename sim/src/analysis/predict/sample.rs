@@ -34,7 +34,7 @@ pub(super) struct Drawn {
     asked: [u64; MOST],
     /// When the replies come.
     replies: Sorted,
-    /// Writes that take this long were cut, so that their arrival is unknown.
+    /// Write delays are capped at this value, so the real arrival time of a write that takes this long is unknown.
     cut: u64,
 }
 
@@ -98,8 +98,8 @@ impl Drawn {
         self.replies.items[r as usize - 1].0
     }
 
-    /// How many replies come before the first of a replica that had the write when asked, if the read begins when the
-    /// write is acknowledged, after `commit`. A read that waits for no more replies misses the write.
+    /// How many stale replies arrive before the first fresh one, if the read begins as the write is acknowledged, at `commit`. A
+    /// read whose R is at most this number misses the write.
     pub(super) fn stale_replies(&self, commit: u64) -> usize {
         let replies = self.replies.items[..self.replies.count].iter();
         replies.take_while(|(_, replica)| self.wait_for(*replica, commit) > 0).count()
@@ -132,7 +132,7 @@ impl Sorted {
         self.insert_at(at, (number, of));
     }
 
-    /// Inserts a replica before all others, with 0.
+    /// Inserts a replica before all others, with the time 0.
     fn insert_first(&mut self, of: usize) {
         self.insert_at(0, (0, of));
     }

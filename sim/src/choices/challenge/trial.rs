@@ -9,7 +9,7 @@ use crate::recording::{Recasting, Recording, Telling};
 use crate::support::spelling::read::grouped;
 use crate::support::spelling::text::quoted;
 
-/// The most choices of settings that are all tried, and the most [effort](Trial::effort) of that.
+/// Limits on trying every combination of settings: the number of combinations, and their total [effort](Trial::effort) in events.
 const MAX_CHOICES: usize = 1_000;
 const MAX_EFFORT: u64 = 5_000_000;
 
@@ -31,7 +31,8 @@ pub struct Attempt {
     pub run: Recording,
     /// For each need, whether the run meets it.
     pub needs: Vec<Standing>,
-    /// For each need, what the settings guarantee of its property. `None` if it asks for none, or the run violates it.
+    /// For each need (requirement), what the settings guarantee about the property that it asks for. `None` if the need asks for
+    /// no property, or if one of its expectations fails.
     pub guarantees: Vec<Option<Guarantee>>,
 }
 
@@ -39,12 +40,13 @@ pub struct Attempt {
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Standing {
-    /// Met: the property holds, the settings guarantee it, and the story has none of the exceptions. The clause says why.
+    /// Met: the property holds, the settings guarantee it, and none of the guarantee's exceptions has occurred in the run. The
+    /// text is a clause that says why the property is guaranteed.
     Guaranteed(Claim, String),
     /// Met in this run. That says nothing about other runs.
     Held,
-    /// Not met: the property holds in this run, but the settings do not guarantee it or the story has an exception. The clause
-    /// says which.
+    /// Not met: the property holds in this run, but the settings do not guarantee it, or one of the guarantee's exceptions has
+    /// occurred. The text is a clause that says which.
     NotGuaranteed(String),
     /// Not met: an expectation does not hold.
     Failed {
@@ -101,7 +103,7 @@ impl Standing {
 }
 
 impl Attempt {
-    /// Whether it meets every need.
+    /// Whether the attempt meets every need of the challenge.
     #[must_use]
     pub fn is_solved(&self) -> bool {
         self.needs.iter().all(Standing::is_met)
@@ -120,7 +122,7 @@ impl Trial {
         Ok(Self { challenge, original })
     }
 
-    /// Its challenge.
+    /// The challenge that is attempted.
     #[must_use]
     pub const fn challenge(&self) -> &Challenge {
         &self.challenge
@@ -150,7 +152,7 @@ impl Trial {
         self.start().all(setup).len() as u64 * (start + self.original.len())
     }
 
-    /// All choices of settings with which a reader solves it; `None` if there are too many to try.
+    /// All combinations of settings that solve the challenge; `None` if there are too many to try.
     #[must_use]
     pub fn solutions(&self) -> Option<Vec<Design>> {
         let mut all = self.choices().ok()?;
@@ -159,8 +161,8 @@ impl Trial {
         Some(all)
     }
 
-    /// Checks that the file's own settings leave a need unmet, and that its solution meets all. If it has none, all choices
-    /// of settings are tried.
+    /// Checks that the file's own settings leave a need unmet, and that the author's solution meets all needs. If the author says
+    /// that there is no solution, every combination of settings is tried to confirm that.
     ///
     /// # Errors
     /// The author's mistake, as a clause; also if there are too many choices to try.

@@ -1,9 +1,10 @@
-//! The attribute `cases`: an author's labelled alternatives, each written like a `versus`.
+//! The `cases` attribute of an embedded figure: labelled sets of settings that its author offers to the reader. Each set is
+//! written like the `versus` attribute, as in `r=2 w=2`.
 
 use crate::support::spelling::text::{listed, quoted};
 use std::ops::RangeInclusive;
 
-/// A switch needs two positions, and more than six do not fit on a phone.
+/// How many cases a figure may have: its switch needs at least two positions, and more than six do not fit on a phone.
 const COUNT: RangeInclusive<usize> = 2..=6;
 const EXAMPLE: &str = "cases=\"ONE: r=one; ALL: r=all\"";
 
@@ -20,7 +21,7 @@ pub struct Cases(Vec<Case>);
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Case {
     pub(super) label: String,
-    /// As a [`Versus`](crate::Versus) reads them; empty for the file as it is.
+    /// The settings that this case changes, in the syntax of [`Versus`](crate::Versus); empty if it leaves the file as it is.
     pub(super) settings: String,
 }
 
@@ -47,12 +48,12 @@ impl Cases {
         Ok(Self(cases))
     }
 
-    /// Their labels, in the author's order.
+    /// The labels of the cases, in the author's order.
     pub fn labels(&self) -> impl ExactSizeIterator<Item = &str> {
         self.0.iter().map(|case| case.label.as_str())
     }
 
-    /// Whether there are none, as in the default.
+    /// Whether there are no cases, as in the default value.
     #[must_use]
     pub const fn is_empty(&self) -> bool {
         self.0.is_empty()

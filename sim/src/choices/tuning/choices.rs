@@ -5,7 +5,8 @@ use crate::model::tune::Knob;
 use ringside_core::{Key, NodeId};
 use std::collections::BTreeMap;
 
-/// One change by a reader. Positions are whole ones, as [`RingOptions`](ringside_core::ring::RingOptions) has them.
+/// One change that the reader of a figure makes. Positions are integers on the scenario's own ring size ("whole positions"), as
+/// in [`RingOptions`](ringside_core::ring::RingOptions).
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Pick {
@@ -24,7 +25,7 @@ pub enum Pick {
 }
 
 impl Pick {
-    /// What it changes.
+    /// The control that this change belongs to.
     #[must_use]
     pub const fn knob(&self) -> Knob {
         match self {
@@ -38,7 +39,8 @@ impl Pick {
     }
 }
 
-/// A reader's choices, as far as they differ from the file. The default has none. A [`Tuner`](super::Tuner) makes others.
+/// A reader's choices, as far as they differ from the scenario file. The default value has no choices; a [`Tuner`](super::Tuner)
+/// creates all other values.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Choices {
     /// The other choices apply on top of this case.
@@ -47,7 +49,7 @@ pub struct Choices {
     pub(super) vnodes: Option<u32>,
     pub(super) keys: BTreeMap<Key, u64>,
     pub(super) tokens: BTreeMap<NodeId, u64>,
-    /// In the order of the nodes.
+    /// The nodes that crash, in the order of the cluster's nodes; `None` if they are the same as in the file.
     pub(super) down: Option<Vec<NodeId>>,
 }
 
@@ -64,7 +66,7 @@ impl Choices {
         self.case
     }
 
-    /// The changes that lead from the file to them.
+    /// These choices as a list of single changes to the scenario file.
     pub fn picks(&self) -> impl Iterator<Item = Pick> {
         let settings =
             self.settings.iter().map(|(tunable, choice)| Pick::Setting(*tunable, choice.to_string()));

@@ -1,4 +1,4 @@
-//! The first crash of a story, and the same story with other nodes in it.
+//! Finds the first outage in a scenario's run, and rewrites it so that other nodes crash instead.
 
 use crate::history::trace::What;
 use crate::model::act::Act;
@@ -8,7 +8,7 @@ use ringside_core::NodeId;
 /// The first crashes of a story that no other action separates, and the restarts that end them.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Outage {
-    /// Each with the position of its action.
+    /// The nodes that crash, each with the position of its crash in the trace.
     crashes: Vec<(u64, NodeId)>,
     restarts: Vec<(u64, NodeId)>,
 }
@@ -32,12 +32,13 @@ impl Outage {
         Self { restarts: crashes.iter().filter_map(restart).collect(), crashes }
     }
 
-    /// The nodes that crash, in their order.
+    /// The nodes that crash in this outage, in the order of the cluster's nodes.
     pub(super) fn nodes(&self, run: &Recording) -> Vec<NodeId> {
         run.setup().nodes().filter(|node| self.has(*node)).collect()
     }
 
-    /// The changes to the story with which exactly these nodes crash. Further ones crash and restart with the first of the story's own.
+    /// The changes to the run's actions that make exactly the nodes in `down` crash. A node that the original outage does not
+    /// include crashes with its first crash, and restarts with its first restart.
     pub(super) fn recast(&self, down: &[NodeId]) -> Recasting {
         let further = || down.iter().copied().filter(|node| !self.has(*node));
         let first = |acts: &[(u64, NodeId)]| acts.iter().map(|(position, _)| *position).min();

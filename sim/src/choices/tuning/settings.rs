@@ -26,7 +26,8 @@ impl Tuner {
         [named, Level::One, Level::Quorum, Level::All].into_iter().find(|level| level.of(config.n) == number)
     }
 
-    /// All that these choices change in `[cluster]`. `file` is the story's, with the chosen positions.
+    /// All settings of `[cluster]` that these choices change, including those of the chosen case. `file` is the scenario file,
+    /// with keys and tokens at the chosen positions.
     pub(super) fn versus(&self, choices: &Choices, file: &ScenarioFile) -> Result<Versus, String> {
         self.of_case(choices, file)?.then(&choices.versus(), file)
     }
@@ -37,7 +38,8 @@ impl Tuner {
         Versus::parse_for(case.map_or("", |case| &case.settings), file, &file.setup().config)
     }
 
-    /// Adds a setting to the choices. Where R or W is a number, a level stands for the number that it equals.
+    /// Adds a setting to the choices. If the control for R or W is numeric, a consistency level such as `quorum` is taken as its
+    /// number of replicas.
     pub(super) fn set(&self, choices: &mut Choices, tunable: Tunable, value: &str) -> Result<(), String> {
         let setup = self.file().setup();
         let n = self.versus(choices, self.file())?.config().n;

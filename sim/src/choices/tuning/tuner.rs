@@ -15,11 +15,11 @@ use crate::support::spelling::text::{listed, quoted};
 use ringside_core::ring::Placement;
 use ringside_core::{Key, NodeId};
 
-/// The most tokens per node that the slider reaches by doubling, and the most of the whole ring.
+/// Limits of the vnodes slider, which doubles the number of tokens at each step: tokens per node, and tokens on the whole ring.
 const MOST_VNODES: u32 = 256;
 const MOST_TOKENS: usize = 16_384;
 
-/// A story that a reader can change.
+/// A scenario's run (its *story*), which a reader can repeat with other settings, ring positions or crashed nodes.
 #[derive(Clone, Debug)]
 pub struct Tuner {
     original: Telling,
@@ -44,7 +44,8 @@ impl Tuner {
         })
     }
 
-    /// Adds an author's cases, and runs each of them. `versus` has the settings of a second side, which cannot go with cases.
+    /// Adds an author's cases, and runs each of them. `versus` has the settings of the second side if the figure is a
+    /// side-by-side comparison, which cannot be combined with cases.
     ///
     /// # Errors
     /// A clause that names the case that does not work, and says what to write.
@@ -84,7 +85,8 @@ impl Tuner {
         &self.cases
     }
 
-    /// What the cases change, in the terms of `tune`. It has [`Knob::Case`] unless there are none.
+    /// The controls whose values the cases change, as the `tune` attribute would list them. It includes [`Knob::Case`] if there
+    /// are any cases.
     #[must_use]
     pub fn changed_by_cases(&self) -> Tune {
         let is_set = |key: &str| self.set_by_cases.contains(&key);
@@ -99,7 +101,7 @@ impl Tuner {
         Choices { case: (!self.cases.is_empty()).then_some(0), ..Choices::default() }
     }
 
-    /// Whether the story under these choices is another one than the file's. A case need not change anything.
+    /// Whether these choices change anything in the scenario file. A chosen case alone may change nothing.
     #[must_use]
     pub fn differs(&self, choices: &Choices) -> bool {
         let has_others = !Choices { case: None, ..choices.clone() }.is_empty();
@@ -122,7 +124,8 @@ impl Tuner {
         &self.original
     }
 
-    /// Checks that a reader can change this. `versus` has the settings of a second side.
+    /// Checks that a reader can use the control `knob`. `versus` has the settings of the second side if the figure is a
+    /// side-by-side comparison.
     ///
     /// # Errors
     /// A clause that says why not, and what to write.
@@ -193,7 +196,8 @@ impl Tuner {
         }
     }
 
-    /// The kind of request that R or W is for, if each of those has a level of its own. The setting then changes nothing.
+    /// "get" for R or "write" for W, if every request of that kind names its own consistency level, so that the setting would
+    /// have no effect. `None` otherwise.
     fn kind_with_own_levels(&self, tunable: Tunable) -> Option<&'static str> {
         let (is_write, kind) = match tunable {
             Tunable::R => (false, "get"),
@@ -275,7 +279,8 @@ impl Tuner {
         let run = self.original.run();
         let mut recasting =
             choices.down.as_ref().map_or_else(Recasting::default, |down| self.outage.recast(down));
-        // A note only carries the author's text. Among manual actions, two of them would mark an experiment.
+        // Notes are dropped, since they only carry the author's text. The steps are repeated as manual actions, where the player
+        // would take a pair of notes for the start and end of an experiment.
         let notes =
             run.trace().acts().filter(|(_, event)| matches!(event.what, What::Act { act: Act::Note, .. }));
         recasting.dropped.extend(notes.map(|(position, _)| position));
@@ -288,7 +293,7 @@ impl Tuner {
         choices.vnodes.unwrap_or(self.file().setup().vnodes)
     }
 
-    /// The numbers of tokens per node that halving and doubling the file's own leads to, in rising order.
+    /// The values of the vnodes slider, ascending: the file's number of tokens per node, halved and doubled repeatedly.
     #[must_use]
     pub fn doublings(&self) -> Vec<u32> {
         let setup = self.file().setup();
@@ -330,7 +335,8 @@ impl Tuner {
         setup.nodes().filter_map(only).collect()
     }
 
-    /// The nodes of the story's first crash. Without one, the reader's nodes are down from the start.
+    /// The nodes that crash: those that the reader chose, or else those of the story's first outage. If the story has no crash,
+    /// the chosen nodes are down from the start.
     #[must_use]
     pub fn down(&self, choices: &Choices) -> Vec<NodeId> {
         choices.down.clone().unwrap_or_else(|| self.outage.nodes(self.original.run()))
@@ -354,12 +360,12 @@ impl Tuner {
     /// The key with this name.
     ///
     /// # Errors
-    /// No store would take it.
+    /// The name is not a valid key.
     pub fn key(name: &str) -> Result<Key, String> {
         check_key(name).map(|()| Key::new(name))
     }
 
-    /// The whole position for a number as a file writes it, such as `60` or `70.5`.
+    /// Parses a ring position as a file writes it, such as `60` or `70.5`, into an integer in the ring's unit (a whole position).
     ///
     /// # Errors
     /// A clause that says which numbers the ring has.

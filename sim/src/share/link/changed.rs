@@ -12,7 +12,8 @@ use std::collections::BTreeMap;
 /// A built-in scenario and what was changed in it.
 pub(super) struct Changed {
     pub(super) name: String,
-    /// The digest of everything that its run depends on. It shows whether the built-in scenario has changed since.
+    /// The digest of everything that the built-in scenario's run depends on. It shows whether that scenario has changed since the
+    /// link was made.
     pub(super) version: u32,
     pub(super) setup: Option<Setup>,
     pub(super) until: Option<Option<Span>>,

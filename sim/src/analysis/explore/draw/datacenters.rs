@@ -13,8 +13,8 @@ use std::mem::replace;
 
 /// The first seed that may have datacenters. The digests of the seeds before it are pinned in tests.
 pub(super) const FIRST: u64 = 64;
-/// The one value in eight that selects datacenters. It is chosen so that no seed that is known to expose a faulty node gets
-/// any.
+/// A run gets datacenters if a draw from 0 to 7 gives this value. It is chosen so that no seed that is known to expose a faulty
+/// node gets datacenters.
 const DRAWN: u64 = 4;
 
 impl Draw {
@@ -55,7 +55,7 @@ impl Draw {
         }
     }
 
-    /// N, and numbers or levels for R and W.
+    /// Draws R and W, each as a number or a consistency level, and returns them with this N as a change of settings.
     fn levels(&mut self, n: u32) -> ConfigChange {
         let mut change = ConfigChange { n: Some(n), ..ConfigChange::default() };
         match self.level(false) {
@@ -69,9 +69,9 @@ impl Draw {
         change
     }
 
-    /// A level with a name, in three of four cases.
+    /// Draws a named consistency level in three of four cases, and `None` otherwise.
     fn level(&mut self, of_write: bool) -> Option<Level> {
-        // The last one is only for writes.
+        // The last level, `any`, is only for writes.
         let most = LEVELS.len() - usize::from(!of_write);
         let at = self.rng.below(most as u64);
         let (_, level) = LEVELS[usize::try_from(at).expect("there are few levels")];

@@ -51,7 +51,7 @@ impl Draw {
         }
     }
 
-    /// The same kind of operation, or a write in its place.
+    /// Replaces an operation by a delete (two in five) or a put (one in five), or else keeps `kind`.
     fn write_or_delete(&mut self, id: &str, kind: &OperationKind) -> OperationKind {
         let context = if self.rng.below(3) == 0 { Carried::Nothing } else { Carried::Session };
         match self.rng.below(5) {

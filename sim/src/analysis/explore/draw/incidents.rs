@@ -16,7 +16,8 @@ use std::mem::replace;
 const MOST_NODES: u32 = 9;
 
 impl Draw {
-    /// Adds an incident to some scenarios. Their faults fall within `busy`, and are healed at twice that time.
+    /// Adds an incident to some scenarios. The scenario's faults fall within the first `busy` of the run, and are healed at twice
+    /// that time.
     pub(super) fn incident(&mut self, scenario: &mut Scenario, busy: Span) {
         let seed = scenario.setup.seed;
         let others = replace(&mut self.rng, Rng::named(seed, "incident"));

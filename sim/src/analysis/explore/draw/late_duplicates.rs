@@ -9,16 +9,17 @@ use crate::support::ratio::Ratio;
 use crate::support::rng::Rng;
 use ringside_core::{Key, Kind, NodeId, Quorum, ReadRepair, Span, Time, Value};
 
-/// One in so many suitable clusters gets such a run.
+/// One in this many suitable clusters gets a run with late duplicates.
 const ONE_IN: u64 = 8;
 const EPISODES: u32 = 6;
 const HOP: Delay = Delay::Uniform { low: Span::from_millis(1), high: Span::from_millis(2) };
 /// The time between two steps: enough for a forward, a read and a repair.
 const BEAT: Span = Span::from_millis(12);
-/// Long enough for a client to wait through an episode.
+/// The request timeout: long enough for a client to wait through one episode of faults.
 const TIMEOUT: Span = Span::from_millis(250);
 
-/// For some seeds, the cluster of `file` with such episodes in place of its steps. It needs a node that forwards.
+/// For some seeds, replaces the steps of `file` by episodes with late duplicates; `None` for the other seeds. The cluster must
+/// have more than N nodes, so that some node has to forward requests.
 pub(super) fn instead_of(file: &ScenarioFile) -> Option<ScenarioFile> {
     let setup = file.setup();
     let mut rng = Rng::named(setup.seed, "late duplicates");
@@ -65,7 +66,7 @@ impl Script {
         let responses =
             of_kind(self.pick(&[Kind::RepairAck, Kind::RepairAck, Kind::ReadReply, Kind::WriteAck]));
         if self.is_harsh {
-            // A write that has seen the coordinator's can then still lose to it.
+            // With the coordinator's clock ahead, a later write that has seen the coordinator's write can still lose to it.
             let by = self.pick(&[0, 100_000]);
             self.add(Act::Skew { node: coordinator, by });
         }

@@ -69,7 +69,7 @@ impl Draw {
                 let limit = Span::from_millis(u64::from(self.small(20, 250)));
                 ConfigChange { timeout: Some(limit), ..none }
             }
-            // These void most guarantees, so most runs do without.
+            // The following settings void most guarantees, so most runs do not change them.
             14 if self.rng.below(4) == 0 => ConfigChange { clock_limit: Some(self.small(0, 4)), ..none },
             15 if self.rng.below(4) == 0 => ConfigChange {
                 stream_from: Some(if self.rng.below(2) == 0 { StreamFrom::Any } else { StreamFrom::Giver }),
@@ -152,7 +152,7 @@ fn in_hand(scenario: &ScenarioFile, moments: &[u64], mut rng: Rng) -> Vec<Step> 
     steps
 }
 
-/// Whether this changes work in the background.
+/// Whether a change of settings affects background work, such as gossip, anti-entropy or hints.
 const fn background(change: &ConfigChange) -> bool {
     change.gossip.is_some()
         || change.anti_entropy.is_some()

@@ -27,8 +27,8 @@ pub fn scenario(seed: u64) -> Scenario {
     drawn(seed, |_, _| Extras::default()).scenario().clone()
 }
 
-/// As [`scenario`], in half of all runs with placed tokens and keys, token counts per node, a shape of Merkle trees or
-/// preloaded data. Some have late duplicates in place of their steps. This is what the swarm runs.
+/// As [`scenario`], but half of all files also have placed tokens and keys, token counts per node, a shape of Merkle trees or
+/// preloaded data. In some, episodes of late duplicate messages replace the steps. Random testing (the swarm) runs these files.
 #[must_use]
 pub fn file(seed: u64) -> ScenarioFile {
     let file = drawn(seed, ring::extras);
@@ -104,7 +104,7 @@ fn heal(nodes: u32, undo: Vec<Act>, at: Time) -> impl Iterator<Item = Step> {
     acts.map(move |act| Step { when: When::At(at), act, say: None })
 }
 
-/// When a run that is not stretched is healed.
+/// The time at which all faults end, unless the run is stretched.
 const HEALED: Span = Span::from_secs(2);
 
 struct Draw {

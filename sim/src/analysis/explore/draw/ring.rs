@@ -9,7 +9,7 @@ use ringside_core::{Coordination, HintHolder, Key, ReadFanout, Value};
 /// The most keys that the steps of a drawn scenario use.
 const KEYS: u32 = 3;
 
-/// Most kinds of setting are drawn in one run of six. They have a random stream of their own.
+/// Draws the ring options and the preloaded data from their own random stream. Most kinds of setting appear in one run of six.
 pub(super) fn extras(seed: u64, scenario: &Scenario) -> Extras {
     let mut rng = Rng::named(seed, "ring options");
     let mut below = |bound: u64| u32::try_from(rng.below(bound)).expect("the bounds are small");

@@ -14,11 +14,12 @@ use std::sync::Mutex;
 const RUNS: u64 = 50;
 /// A batch ends early once its events, times the nodes of the cluster, exceed this.
 const WORK: u64 = 150_000;
-/// How often a plan is varied in vain before other requests are drawn, for each degree of its nearness to a violation.
+/// How many variations of a plan are tried before new requests are drawn. It is multiplied by the plan's nearness to a violation,
+/// if that is above 0.
 const DEPTH: usize = 4;
-/// How many hits are shrunk, of which the best is kept.
+/// How many hits (plans that violate the property) are collected and shrunk. The best of them is kept.
 const HITS: usize = 8;
-/// How many batches after the first hit are searched for the others.
+/// For how many batches after the first hit the search goes on to collect more hits.
 const PATIENCE: u64 = 16;
 
 pub(super) struct Batch {
@@ -32,7 +33,7 @@ struct Ledger {
     next: u64,
     /// The number of batches that are needed, as far as is known.
     end: u64,
-    /// In the order of their numbers.
+    /// The finished batches, in the order of their numbers.
     done: Vec<Batch>,
     hits: Vec<u64>,
     runs: u64,
@@ -51,7 +52,8 @@ impl Ledger {
 }
 
 impl Search {
-    /// The number of runs, and the hits, the best first. `progress` gets the runs so far.
+    /// Searches for violations of a goal. Returns the number of runs, and the violating plans, the best first. `progress` is
+    /// called with the number of runs so far.
     pub(super) fn hits(&self, goal: Goal<'_>, progress: &mut dyn FnMut(u64)) -> (u64, Vec<Hit>) {
         let end = self.tries.div_ceil(RUNS);
         let ledger = Mutex::new(Ledger { next: 0, end, done: Vec::new(), hits: Vec::new(), runs: 0 });

@@ -9,7 +9,8 @@ use ringside_core::{Key, Value};
 
 const VALUES: [&str; 4] = ["milk", "eggs", "bread", "tea"];
 
-/// Those of a story, so that its reader recognises them. By default there are none, and a shopping cart stands in.
+/// The key, values and client names of a user's scenario, reused in a counterexample so that its reader recognises them. The
+/// default has no values or clients, and a shopping cart example is used instead.
 #[derive(Clone, Debug)]
 pub(super) struct Cast {
     pub(super) key: Key,
@@ -41,7 +42,8 @@ impl Cast {
         cast
     }
 
-    /// Gives the requests their key, values and clients. The story's own are used only if it has enough of them.
+    /// Gives the requests their key, values and clients. The scenario's own values and clients are used only if there are enough
+    /// of them.
     pub(super) fn assign(&self, steps: &mut [Step]) {
         let mut requests: Vec<_> = steps
             .iter_mut()

@@ -22,7 +22,7 @@ pub(super) enum Change {
 }
 
 impl Change {
-    /// Those that change this setup, and that its store offers. The smaller ones come first.
+    /// The changes that would alter `setup` and that `store`, if given, offers. The smaller changes come first.
     pub(super) fn all(setup: &Setup, store: Option<Store>) -> Vec<Self> {
         let config = &setup.config;
         let mut all = vec![
@@ -58,7 +58,7 @@ impl Change {
         all
     }
 
-    /// As a line of `[cluster]`.
+    /// The change as a line of `[cluster]`.
     pub(super) fn setting(self) -> String {
         let fixed = match self {
             Self::Dotted => "versions = \"dotted\"",
@@ -79,7 +79,7 @@ impl Change {
         line.unwrap_or_else(|| fixed.to_owned())
     }
 
-    /// Its cost that no run shows.
+    /// The cost of the change that a simulated run does not show, as a sentence.
     pub(super) fn price(self, ring: &Ring) -> &'static str {
         match self {
             Self::Blocking if ring.reads_only_needed() => {
@@ -100,7 +100,7 @@ impl Change {
         }
     }
 
-    /// What an operator of that store does for it, as a clause. `None` if the store does not offer it.
+    /// How an operator of `store` makes this change, as a clause. `None` if the store does not offer it.
     pub(super) fn in_words_of(self, store: Store) -> Option<String> {
         let words = match (store, self) {
             (Store::Cassandra, Self::Reads(level) | Self::Writes(level)) => {
@@ -130,7 +130,7 @@ impl Change {
         Some(words.to_owned())
     }
 
-    /// The part of it that a running cluster can change.
+    /// The part of this change that can be applied to a running cluster.
     fn live(self) -> ConfigChange {
         let mut change = ConfigChange::default();
         match self {
@@ -164,7 +164,7 @@ pub(super) fn applied(setup: &Setup, changes: &[Change]) -> Setup {
     setup
 }
 
-/// Cassandra's blocking read repair makes only such reads monotonic.
+/// Whether gets wait for a majority of the replicas. Cassandra's blocking read repair makes only such reads monotonic.
 pub(super) fn reads_a_quorum(config: &Config) -> bool {
     config.reads().of(config.n) > config.n / 2
 }

@@ -11,7 +11,7 @@ use crate::model::claim::Claim;
 use crate::world::Detail;
 use ringside_core::{NodeId, Span};
 
-/// Some replicas are down.
+/// A set of replicas that are down, and whether requests survive that.
 pub(super) struct Outage {
     down: Vec<NodeId>,
     /// Whether the other nodes have had time to notice.
@@ -20,7 +20,8 @@ pub(super) struct Outage {
     survived: [bool; 2],
 }
 
-/// The outages of this cluster, the smallest first. A client of the first datacenter loses its own replicas first, or last.
+/// The outages to test on this cluster, the smallest first. The client is in the first datacenter, and replicas fail in two
+/// orders: those of its own datacenter first, or last.
 pub(super) fn outages(lab: &Lab) -> Vec<Outage> {
     let (near, far): (Vec<NodeId>, Vec<NodeId>) = lab.replicas.iter().partition(|node| is_near(lab, **node));
     let mut orders = vec![[&*far, &near].concat(), [near, far].concat()];
@@ -35,7 +36,8 @@ pub(super) fn outages(lab: &Lab) -> Vec<Outage> {
     all.flat_map(|down| [outage(&down, true), outage(&down, false)]).collect()
 }
 
-/// The smallest outage that requests survived and no longer do on `lab`: its size, and a sentence.
+/// The smallest outage that a put or get survived under the original settings, but no longer survives under those of `lab`: the
+/// number of replicas that are down, and a sentence.
 pub(super) fn first_new_failure(outages: &[Outage], lab: &Lab) -> Option<(usize, String)> {
     outages.iter().filter(|outage| outage.survived.contains(&true)).find_map(
         |Outage { down, detected, survived: before }| {
@@ -69,7 +71,7 @@ fn survived(lab: &Lab, down: &[NodeId], detected: bool) -> [bool; 2] {
     let mut nodes = lab.replicas.iter().copied().chain(lab.setup.nodes());
     let Some(via) = nodes.find(|node| is_near(lab, *node) && !down.contains(node)) else { return [false; 2] };
     let mut plan: Vec<Move> = down.iter().map(|node| Move::new(Wait::Answer, Act::Crash(*node))).collect();
-    // Both begin at once, since a put that times out would reveal the outage to its coordinator.
+    // The put and the get begin at the same time, since a put that timed out first would reveal the outage to the coordinator.
     plan.push(Move::new(
         if detected { Wait::Detection } else { Wait::Answer },
         request(CLIENTS[0], via, put()),
@@ -81,12 +83,12 @@ fn survived(lab: &Lab, down: &[NodeId], detected: bool) -> [bool; 2] {
     [0, 1].map(|at| ops.get(at).is_some_and(succeeded))
 }
 
-/// `None` unless it succeeded.
+/// How long a request took; `None` unless it succeeded.
 fn latency(op: &Op) -> Option<Span> {
     op.end.as_ref().filter(|_| succeeded(op)).map(|end| end.at.since(op.start))
 }
 
-/// The request that now fails, or else the one that has slowed down most.
+/// A sentence about a request that fails only after the remedy, or else about the one that the remedy slows down most.
 pub(super) fn of_requests(before: &[Op], after: &[Op]) -> Option<String> {
     let pairs = before.iter().zip(after).filter_map(|(before, op)| Some((op, latency(before)?, latency(op))));
     let worse = pairs.filter(|(_, before, after)| after.is_none_or(|after| after > *before));
@@ -104,7 +106,7 @@ pub(super) fn of_requests(before: &[Op], after: &[Op]) -> Option<String> {
     })
 }
 
-/// Three significant digits.
+/// Rounds a duration to three significant digits.
 fn rough(span: Span) -> Span {
     let unit = 10_u64.pow(span.as_micros().max(100).ilog10() - 2);
     Span::from_micros((span.as_micros() + unit / 2) / unit * unit)

@@ -10,11 +10,12 @@ use crate::world::Detail;
 use ringside_core::{NodeId, Span};
 
 impl Draw<'_> {
-    /// Now and then, the plan with one of its writes delayed. `ops` are those of a run of it.
+    /// At random, returns a copy of the plan in which one write is delayed; mostly `None`. `ops` are the requests of a run of the
+    /// plan.
     pub(super) fn delay_a_write(&mut self, plan: &[Move], ops: &[Op]) -> Option<Vec<Move>> {
         let requests: Vec<usize> = (0..plan.len()).filter(|at| plan[*at].request().is_some()).collect();
         let writes = ops.iter().take_while(|op| op.kind.is_write()).count().min(requests.len() - 1);
-        // Such a variation leaves no room for other faults.
+        // Delaying a write takes so many steps that no other fault fits, so only plans without faults are varied.
         if writes == 0 || requests.len() < plan.len() {
             return None;
         }
@@ -46,7 +47,8 @@ impl Draw<'_> {
         Some(plan)
     }
 
-    /// Delays a write, on its way to the coordinator or to a replica, until the following requests are over but for the last.
+    /// Delays a write, on its way to the coordinator or to a replica, so that it arrives after all following requests except the
+    /// last.
     fn outlast(&mut self, mut plan: Vec<Move>, at: usize, write: &Op) -> Option<Vec<Move>> {
         let (setup, replicas) = (&self.lab.setup, &self.lab.replicas);
         let spare: Vec<NodeId> = setup.nodes().filter(|node| !replicas.contains(node)).collect();

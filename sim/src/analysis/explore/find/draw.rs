@@ -11,7 +11,7 @@ use crate::support::delay::Delay;
 use crate::support::rng::Rng;
 use ringside_core::{Key, Kind, NodeId, Span, Tombstones, Value};
 
-/// The writers, and then the reader.
+/// The client names: those of the writers come first, and the reader takes the next one.
 pub(super) const CLIENTS: [&str; 4] = ["alice", "bob", "carol", "dave"];
 
 pub(super) struct Draw<'a> {
@@ -52,7 +52,8 @@ impl Draw<'_> {
             | Claim::CausalSiblings => self.pick(&[1, 1, 1, 1, 1, 2]),
             Claim::UniqueDots | Claim::HintConservation | Claim::RingAgreement | Claim::Convergence => 0,
         };
-        // The period after which the cluster forgets something that the property needs, and the request that follows it.
+        // The wait after which the cluster drops a tombstone or a hint that the property depends on, and the index of the request
+        // that comes after that wait.
         let expiry = if deletes {
             Some((Wait::Grace, 2))
         } else {
@@ -73,7 +74,8 @@ impl Draw<'_> {
                 _ if number == 0 => Wait::Answer,
                 _ => self.wait(),
             };
-            // The first of two reads is to see the write, and the last one to miss it.
+            // The first of two reads mostly goes through the same node as the last write, so that it sees the write. The last
+            // read should miss it.
             if number != writes || reads == 1 || self.one_in(4) {
                 via = self.node();
             }
@@ -92,7 +94,8 @@ impl Draw<'_> {
         let mut plan = plan.to_vec();
         let requests: Vec<usize> = (0..plan.len()).filter(|at| plan[*at].request().is_some()).collect();
         let (ops, last) = (&run.trace.ops, requests.len() - 1);
-        // First the last write is kept from some replicas, then the last read from the others.
+        // Chooses the request to aim at: mostly the last write, to keep it from some replicas. Once some replicas are stale,
+        // mostly the last read, to keep it from the others.
         let number = match self.below(4) {
             0 => self.below(requests.len()),
             1 | 2 if !run.stale.is_empty() => last,
@@ -118,7 +121,7 @@ impl Draw<'_> {
         if let Some(plan) = self.delay_a_write(&plan, ops) {
             return plan;
         }
-        // The milder classes have been searched by themselves.
+        // Prefers the most severe fault class, since the milder ones have already been searched without it.
         let newest = self.goal.faults.last().copied().filter(|_| self.one_in(2));
         let fault = newest.unwrap_or_else(|| self.pick(self.goal.faults));
         let (begin, end) = self.fault(fault, op, &run.stale);
@@ -146,7 +149,7 @@ impl Draw<'_> {
         }
         let from = if afterwards && !later.is_empty() { at + 1 } else { at };
         if fault == Fault::Timing && !later.is_empty() && !self.one_in(4) {
-            // Only the messages that the request sends at once are affected.
+            // The delay ends right after the request begins, so it affects only the messages that the request sends at once.
             plan.splice(at + 1..at + 1, end.into_iter().map(|act| Move::new(Wait::Concurrent, act)));
         } else if !later.is_empty() && !self.one_in(3) {
             let (before, steps) = (self.pick(later), end.len());
@@ -200,7 +203,7 @@ impl Draw<'_> {
     }
 
     fn delay(&mut self, coordinator: NodeId, nodes: &[NodeId]) -> Episode {
-        // Below and above half the timeout, when a coordinator turns to fallbacks.
+        // The delay is 40 % or 80 % of the timeout: below or above the half at which a coordinator turns to fallbacks.
         let micros = self.lab.waits.timeout.as_micros() / 5 * self.pick(&[2, 4]);
         if nodes == [coordinator] || self.one_in(3) {
             let factor = u32::try_from(micros / self.lab.waits.hop.as_micros()).unwrap_or(u32::MAX);

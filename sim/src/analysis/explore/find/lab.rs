@@ -35,14 +35,15 @@ pub(super) struct PlanRun {
     pub(super) world: World,
     pub(super) trace: Trace,
     pub(super) events: u64,
-    /// Whether it ended, and kept within the fault classes.
+    /// Whether the run is valid for the search: it ended, and its faults stayed within the allowed classes.
     pub(super) counts: bool,
     /// The replicas that lacked the last write when the last request began.
     pub(super) stale: Vec<NodeId>,
 }
 
 impl PlanRun {
-    /// How near it came to a violation: how many replicas lacked a write that a client knew of by the last request.
+    /// How near the run came to a violation: 1 plus the number of replicas that lacked the last write when the last request
+    /// began. 0 if no client had been told of that write by then, or if the last request failed.
     pub(super) fn nearness(&self) -> usize {
         let Some((last, earlier)) = self.trace.ops.split_last() else { return 0 };
         let write = earlier.iter().rfind(|op| op.kind.is_write()).map(|op| op.request);
@@ -80,7 +81,8 @@ impl Lab {
         }
     }
 
-    /// Runs a plan until its verdict stands. `luck` above 0 gives the network other random delays.
+    /// Runs a plan until the verdict on the goal's property can no longer change. Each `luck` above 0 gives the network other
+    /// random delays.
     pub(super) fn run(&self, goal: &Goal<'_>, plan: &[Move], detail: Detail, luck: u64) -> PlanRun {
         let mut world = self.start.fork(self.scenario(plan), detail, luck);
         let is_over = match goal.property {
@@ -103,10 +105,11 @@ impl Lab {
             }
         }
 
-        // Slowdowns multiply, so their effect is known only now.
+        // A delay beyond the timeout amounts to a partition. Slowdowns multiply, so the longest delay is known only after the
+        // run.
         let cut_off = world.longest_delay() > self.waits.timeout
             && plan.iter().any(|step| matches!(step.act, Act::Slow { .. }));
-        // A request may also fail if the search has slowed nothing down.
+        // Unless messages may be lost, a run with a failed request is valid only if the search has slowed nothing down.
         let is_slowed = plan.iter().any(|step| matches!(step.act, Act::Slow { .. } | Act::Link(_)));
         let wipes = plan.iter().filter(|step| matches!(step.act, Act::Wipe(_))).count();
         let counts = events < MOST_EVENTS

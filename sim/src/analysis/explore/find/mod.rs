@@ -99,7 +99,7 @@ impl Counterexample {
     }
 }
 
-/// What one cell of the table searches for.
+/// What one search looks for: a violation of one property under some fault classes. That is one cell of the table of results.
 #[derive(Clone, Copy)]
 struct Goal<'a> {
     property: Claim,
@@ -170,7 +170,7 @@ impl Search {
         })
     }
 
-    /// Allows only these classes; all if there are none.
+    /// Allows only these fault classes; an empty list allows all.
     #[must_use]
     pub fn with_faults(self, faults: &[Fault]) -> Self {
         Self {
@@ -195,7 +195,7 @@ impl Search {
         Self { tries, ..self }
     }
 
-    /// Draws other requests and faults. The cluster keeps its own seed.
+    /// Sets the seed from which the search draws requests and faults. The cluster keeps its own seed.
     #[must_use]
     pub fn with_seed(self, seed: u64) -> Self {
         Self { seed, ..self }
@@ -247,7 +247,8 @@ impl Search {
         if !found.counterexample.as_ref().is_some_and(is_late) {
             return found;
         }
-        // Late forwards are easy to hit, and would hide the violations that the real store has, too.
+        // A forwarded write that arrives late is easy to find, but the real store handles it differently. So the search is
+        // repeated without those, to find a violation that the real store has too.
         let again =
             self.best(Goal { delays_forwards: false, ..goal }, &mut |runs| progress(found.runs + runs));
         let real = again.counterexample.filter(|again| again.difference.is_none());
@@ -258,7 +259,8 @@ impl Search {
         let (property, column) = (goal.property, goal.faults.len() - 1);
         let (runs, hits) = self.hits(goal, progress);
         let confirmed = |plan| self.confirmed(property, plan, column);
-        // With the real periods, the last read may miss the damage that it showed with the short ones.
+        // The search used shortened grace periods and hint windows. With the real ones, the last read may no longer show the
+        // damage, so a hit whose last read still returns the same values is preferred.
         let mut counterexample = None;
         for (answer, found) in hits.into_iter().filter_map(|hit| Some((hit.answer, confirmed(hit.plan)?))) {
             if lab::last_answer(&found.ops) == answer {
@@ -269,7 +271,8 @@ impl Search {
         Found { runs, counterexample }
     }
 
-    /// The counterexample, if a hit of this column still violates the property in a full run with the real periods.
+    /// Replays a violating plan in a full run, with the real grace period and hint window. Returns the counterexample if the
+    /// property is still violated. `column` is the index of the most severe fault class that was allowed.
     fn confirmed(&self, property: Claim, plan: Vec<Move>, column: usize) -> Option<Counterexample> {
         self.confirmed_on(self.origin.cluster(self.setup.clone()), property, plan, column)
     }
@@ -291,7 +294,8 @@ impl Search {
         Some(Counterexample { property, fault, scenario, story, why, difference, plan, ops, cluster })
     }
 
-    /// The first column that allows a plan. Shrinking may have removed the fault that led to it.
+    /// The index of the mildest fault class that allows a plan, at most `column`. It can be lower, since shrinking may have
+    /// removed the most severe fault.
     fn mildest(&self, property: Claim, plan: &[Move], column: usize) -> usize {
         let worst = plan.iter().filter_map(|step| Fault::of(&step.act, self.setup.config.timeout)).max();
         let allows = |column: &usize| {

@@ -12,12 +12,12 @@ use ringside_core::{Detector, Span, Time, Tombstones};
 /// The key that all requests are about, unless a [`Cast`] has another.
 pub(super) const KEY: &str = "cart";
 
-/// What passes before a step.
+/// How long a plan waits before a step. Each variant names the event that it waits for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Wait {
-    /// Nothing: a request before it is still in flight.
+    /// No wait: the previous request is still in flight.
     Concurrent,
-    /// The request before it ends. All longer waits begin then.
+    /// Until the previous request ends. All longer waits are counted from that moment.
     Answer,
     /// Messages at the normal delay arrive.
     Delivery,
@@ -70,7 +70,7 @@ impl Waits {
             .chain(setup.between);
         let high = legs.filter_map(|delay| (0..8).map(|_| delay.sample(true, &mut rng)).max());
         let detection = config.gossip.and_then(|every| match config.failure_detector {
-            // Phi rises by one in 2.3 heartbeats.
+            // Phi rises by 1 for every 2.3 heartbeat intervals of silence.
             Detector::Phi { thousandths } => {
                 Some(every.times(3 * u64::from(thousandths.div_ceil(1_000)) + 1))
             }
@@ -87,7 +87,7 @@ impl Waits {
         }
     }
 
-    /// `None` if the mechanism is off, or the wait is too long to simulate.
+    /// The length of a wait; `None` if the mechanism that it waits for is off, or if it is too long to simulate.
     pub(super) fn span(&self, wait: Wait) -> Option<Span> {
         let beyond = |period: Option<Span>| {
             Some(period.filter(|period| *period <= self.longest)? + self.timeout.times(4))
@@ -120,8 +120,8 @@ impl Waits {
         })
     }
 
-    /// The same cluster with long periods cut short, in the same order, so that waiting for them is cheap. A hit on it counts
-    /// only once it is replayed on the real one.
+    /// A copy of `setup` with a shortened grace period and hint window, so that waiting for them is cheap. The longer of the two
+    /// stays the longer. A violation on the copy counts only once it is replayed on the real setup.
     pub(super) fn abridge(&self, setup: &Setup) -> Setup {
         let short = self.detection.unwrap_or_default().max(self.timeout.times(16));
         let cut = |period: Span, other: Option<Span>| match period {

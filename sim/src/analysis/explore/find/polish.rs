@@ -14,17 +14,17 @@ use ringside_core::{Kind, Siblings, Span, Versions};
 
 use crate::world::Detail;
 
-/// How many other draws of the network's delays a hit is tried with.
+/// With how many other sets of random network delays a violating plan is rerun, to see whether it depends on luck.
 const DRAWS: u64 = 16;
-/// How many variations are tried to get rid of its flaws.
+/// How many variations of a violating plan are tried to get rid of its flaws.
 const VARIATIONS: u32 = 20;
 
-/// What is wrong with a hit as a story, the worst first.
+/// What makes a violating plan a poor example. The fields are compared in order, so the worst flaw comes first.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 struct Flaws {
     /// It does not end on a read that shows the damage.
     unseen: bool,
-    /// In how many of the other draws the violation does not happen.
+    /// In how many of the reruns with other network delays the violation does not happen.
     lucky: u64,
 }
 
@@ -39,12 +39,12 @@ pub(super) struct Hit {
 }
 
 impl Hit {
-    /// As [`Hit::rank`], for a reader to whom a short story matters more than mild faults.
+    /// An alternative to [`Hit::rank`] that prefers fewer steps to milder faults. Lower is better.
     pub(super) fn length(&self) -> impl Ord + use<> {
         (self.flaws, self.plan.len())
     }
 
-    /// The better story has the lower rank.
+    /// A sort key by which the clearer counterexample comes first: fewer flaws, then milder faults, then fewer steps.
     pub(super) fn rank(&self, timeout: Span) -> impl Ord + use<> {
         let faults = || self.plan.iter().filter_map(|step| Fault::of(&step.act, timeout));
         let severity: usize = faults().map(|fault| fault as usize).sum();
@@ -58,7 +58,7 @@ impl Hit {
     }
 }
 
-/// `None` if it remains too long.
+/// Removes what flaws it can from a violating plan, and shrinks the plan. `None` if the plan still has too many steps.
 pub(super) fn polish(draw: &mut Draw<'_>, plan: Vec<Move>) -> Option<Hit> {
     let cause = cause(draw, &draw.lab.run(&draw.goal, &plan, Detail::Data, 0))?;
     let mut hit = Hit { plan, answer: None, cause, flaws: Flaws { unseen: true, lucky: DRAWS } };
@@ -144,7 +144,7 @@ fn simpler(plan: &[Move], at: usize, draw: &Draw<'_>) -> Vec<Vec<Move>> {
         next.wait = next.wait.max(step.wait);
     }
     let mut plans = Vec::new();
-    // A fault may be needless, and still not go without the step that ends it.
+    // A needless fault may be removable only together with the later step that ends it, so such pairs are tried too.
     for end in (at..without.len()).filter(|end| step.request().is_none() && without[*end].request().is_none())
     {
         plans.push([&without[..end], &without[end + 1..]].concat());

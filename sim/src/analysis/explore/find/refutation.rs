@@ -16,8 +16,8 @@ const BATCHES: u64 = 20;
 /// The batches after the first hit in which a better story may turn up.
 const PATIENCE: u64 = 6;
 
-/// A search in progress. Its counterexample has no exception that the original run lacks, since that would break the property
-/// under good settings too.
+/// A search in progress. Its counterexample triggers only those exceptions to the guarantee that occurred in the original run,
+/// since any other exception would violate the property under good settings too.
 #[derive(Debug)]
 pub struct Refutation {
     search: Search,
@@ -27,14 +27,14 @@ pub struct Refutation {
     /// shorter stories: one partition does the work of several slow links.
     columns: Vec<usize>,
     batch: u64,
-    /// The batch before which this class ends.
+    /// The number of the batch at which the search of the current fault class stops; that batch is not run.
     end: u64,
     runs: u64,
     best: Option<(Hit, Counterexample)>,
 }
 
 impl Refutation {
-    /// `guarantee` is [that of the run](Recording::guarantee).
+    /// Starts a search for a counterexample on the cluster of `run`. `guarantee` is [that of the run](Recording::guarantee).
     ///
     /// # Errors
     /// The cluster is too large or too busy to search.

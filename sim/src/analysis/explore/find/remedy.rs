@@ -22,7 +22,7 @@ pub struct Remedy {
     pub guaranteed: bool,
     /// What that guarantee assumes, as clauses.
     pub assumptions: Vec<String>,
-    /// If it is not: the number of runs in which no violation was found.
+    /// If the property is not guaranteed: the number of runs that were searched without finding a violation.
     pub runs: u64,
     /// What it costs, as sentences.
     pub cost: String,
@@ -34,7 +34,7 @@ pub struct Remedy {
 }
 
 impl Remedy {
-    /// Its replay, on the ring that was searched.
+    /// The replay as a whole scenario file, on the ring that was searched.
     #[must_use]
     pub fn file(&self) -> ScenarioFile {
         self.cluster.with_scenario(self.replay.clone())
@@ -51,7 +51,8 @@ struct Candidate {
 }
 
 impl Candidate {
-    /// The cheapest has the lowest rank. A second change is better than to tolerate no failure at all.
+    /// A sort key by which the cheapest candidate comes first. Two changes are better than one after which a single failed
+    /// replica makes requests fail.
     fn rank(&self) -> impl Ord + use<> {
         let fatal = self.failure.as_ref().map_or(usize::MAX, |(down, _)| *down);
         let failed = self.replay.ops.iter().filter(|op| !succeeded(op)).count();
@@ -81,7 +82,7 @@ impl Search {
             return Some(described(best, &goal, found, store, 0));
         }
         self.candidates(&singles, false, &goal, found, &outages).into_iter().find_map(|candidate| {
-            // Where the search is blind, finding nothing would say nothing.
+            // If the search cannot reach the remaining violation, finding none would prove nothing, so the candidate is skipped.
             rules::ruling(&candidate.lab, &goal).unsearchable.is_none().then_some(())?;
             let search = Self { setup: candidate.lab.setup.clone(), faults: faults.clone(), ..self.clone() };
             let again = search.find(found.property, &mut |_| ());
@@ -89,7 +90,8 @@ impl Search {
         })
     }
 
-    /// Those that make the property guaranteed, or those that do not. The cheapest comes first, and of equals the earlier.
+    /// The sets of changes in `all` that remove the violation from the counterexample, and that guarantee the property or do not,
+    /// as `guaranteed` says. The cheapest comes first; equally cheap ones keep their order.
     fn candidates(
         &self,
         all: &[Vec<Change>],

@@ -1,5 +1,5 @@
-//! Decides whether a property is guaranteed for every run that a search could generate: whether its faults can bring about
-//! none of the property's risks. The others become assumptions.
+//! Decides whether a property is guaranteed for every run that a search could generate. It is if the search's faults can cause
+//! none of the property's risks (the ways in which it can be violated). Risks that they cannot cause become assumptions.
 
 use super::lab::Lab;
 use super::plan::Wait;
@@ -12,7 +12,7 @@ use ringside_core::{ReadFanout, ReadRepair, Tombstones};
 
 /// What the rules say about one goal.
 pub(super) struct Ruling {
-    /// Why it is guaranteed, with its assumptions, or why not: a clause.
+    /// Why the property is guaranteed, with the assumptions, or why it is not: a clause.
     pub(super) guarantee: Result<String, String>,
     /// What a guarantee rests on besides the settings: clauses.
     pub(super) assumptions: Vec<String>,
@@ -72,7 +72,8 @@ fn assumptions(lab: &Lab, goal: &Goal<'_>, guarantee: &Guarantee) -> Vec<String>
     all
 }
 
-/// The assumption that a risk does not occur. `None` where the table itself says so: by a later column, or by its fixed members.
+/// The assumption that a risk does not occur, as a clause. `None` where the table of results already implies it: the risk needs a
+/// more severe fault class, or a membership change, which the search never makes.
 #[expect(clippy::wildcard_enum_match_arm, reason = "the other risks need a worse fault, or another member")]
 fn assumption(lab: &Lab, goal: &Goal<'_>, risk: &Risk) -> Option<String> {
     let config = &lab.setup.config;

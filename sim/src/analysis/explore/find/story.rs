@@ -24,7 +24,7 @@ pub(super) struct Narrated {
     pub(super) difference: Option<String>,
 }
 
-/// `steps` are those of `plan`. `None` if the run is too long.
+/// Replays a plan on `cluster` and describes each step. `steps` are `plan` as scenario steps. `None` if the run is too long.
 pub(super) fn narrate(
     cluster: &ScenarioFile,
     plan: &[Move],

@@ -34,13 +34,13 @@ pub struct Row {
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Cell {
-    /// The class.
+    /// The most severe fault class that this cell allows.
     pub fault: Fault,
     /// Why the property is guaranteed or why not, as a clause. This follows from rules, never from the search.
     pub guarantee: Result<String, String>,
     /// What a guarantee rests on besides the settings, as clauses. The text of `guarantee` ends with them.
     pub assumptions: Vec<String>,
-    /// Why it is not searched although it is not guaranteed, as a sentence.
+    /// Why the cell is not searched although the property is not guaranteed, as a sentence.
     pub unsearchable: Option<String>,
     /// How many runs were searched; `None` if it has not been searched.
     pub runs: Option<u64>,
