@@ -3,7 +3,7 @@
 #[expect(deprecated, reason = "released programs use it")]
 pub use crate::compat::BUILTIN;
 
-/// The scenarios of these names, each with its file. The build script knows the folder; `in` names one below it.
+/// Pairs each scenario name with the text of its file. The build script provides the folder; `in` names a subfolder of it.
 macro_rules! scenarios {
     ($($name:literal $(in $folder:literal)?,)*) => {
         &[$(($name, include_str!(concat!(env!("RINGSIDE_SCENARIOS"), "/", $($folder, "/",)? $name, ".toml")))),*]
@@ -78,7 +78,8 @@ pub(crate) const OLDER: &[(&str, &str)] = scenarios![
     "sandbox",
 ];
 
-/// Earlier editions of built-in scenarios, with other settings or steps. Only links that were made from them read them.
+/// Earlier editions of built-in scenarios, with other settings or steps. They are only read to open links that were made from
+/// them.
 const EARLIER: &[(&str, &str)] = scenarios![
     "write-path" in "earlier/1a4e93e2",
     "sloppy-quorum" in "earlier/1a4e93e2",

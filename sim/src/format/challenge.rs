@@ -10,7 +10,7 @@ use crate::support::spelling::read::{Item, Read};
 
 const NEEDS: &str = "a challenge has 1 to 12 needs: write [[challenge.need]], in two brackets, above each";
 
-/// Reads the needs, which name the nodes and requests of the steps.
+/// Reads the requirements in `[[challenge.need]]`, which refer to the nodes and requests of the steps.
 pub(super) fn needs(item: &Item<'_>, known: &Scope<'_>) -> Read<Vec<Need>> {
     let table = item.table(&names(&schema::challenge()), "a table: write [challenge] above it")?;
     let list = table.get("need").ok_or_else(|| table.error(NEEDS))?;
@@ -26,7 +26,7 @@ pub(super) fn needs(item: &Item<'_>, known: &Scope<'_>) -> Read<Vec<Need>> {
     items.iter().map(need).collect()
 }
 
-/// Reads the other keys against the rest of the file.
+/// Reads `tune`, `solution` and `because` of `[challenge]`, and checks them against the rest of the file.
 pub(super) fn read(item: &Item<'_>, needs: Vec<Need>, file: &ScenarioFile) -> Read<Challenge> {
     let table = item.table(&names(&schema::challenge()), "a table: write [challenge] above it")?;
     if file.scenario().lesson.is_some() {

@@ -59,10 +59,10 @@ fn settings(table: &Table<'_>, preset: Option<Store>, setup: &mut Setup) -> Read
     copies(table, setup)
 }
 
-/// Reads how keys are placed, and when they are synced.
+/// Reads `vnodes` and `partitioning`, which place keys on the ring, and `sync`, which says when writes reach the disk.
 pub(super) fn storage(table: &Table<'_>, setup: &mut Setup) -> Read<()> {
     if let Some(item) = table.get("vnodes") {
-        // A preset's fixed partitions would ignore this explicit key.
+        // An explicit `vnodes` overrides a preset's fixed partitions, under which it would have no effect.
         setup.placement = Placement::Random;
         if !item.is_table() {
             setup.vnodes = item.count(Setup::MAX_VNODES)?;
@@ -77,7 +77,7 @@ pub(super) fn storage(table: &Table<'_>, setup: &mut Setup) -> Read<()> {
     Ok(())
 }
 
-/// N, where one replication factor applies to each datacenter.
+/// The total N if every datacenter has the replication factor `factor`.
 fn in_each_datacenter(table: &Table<'_>, factor: u32, setup: &Setup) -> Read<u32> {
     let (datacenters, most) = (u32::try_from(setup.centres.len().max(1)).unwrap_or(u32::MAX), Config::MAX_N);
     factor.checked_mul(datacenters).filter(|n| *n <= most).ok_or_else(|| {
@@ -88,7 +88,7 @@ fn in_each_datacenter(table: &Table<'_>, factor: u32, setup: &Setup) -> Read<u32
     })
 }
 
-/// Gives each datacenter its copies: as `n` says, or as even shares of it.
+/// Sets each datacenter's replication factor: from `n` if that is a table, otherwise by dividing N evenly among them.
 pub(super) fn copies(table: &Table<'_>, setup: &mut Setup) -> Read<()> {
     let Some(item) = table.get("n").filter(Item::is_table) else {
         let shares = ring::Centre::share(setup.config.n, setup.centres.iter().map(|_| Vec::new()));
@@ -126,7 +126,7 @@ pub(super) fn copies(table: &Table<'_>, setup: &mut Setup) -> Read<()> {
     Ok(())
 }
 
-/// Refuses a change of N while the cluster runs if there are datacenters, or if it names some.
+/// Refuses `n` in a `set` if the cluster has datacenters or `n` is a table by datacenter: such factors are fixed for a whole run.
 pub(super) fn check_copies(set: &Table<'_>, setup: &Setup) -> Read<()> {
     match set.get("n") {
         Some(item) if !setup.centres.is_empty() || item.is_table() => Err(item.error(
@@ -165,8 +165,8 @@ pub(super) fn change(item: &Item<'_>) -> Read<ConfigChange> {
     Ok(change)
 }
 
-/// Refuses settings that contradict each other; the error points to the one in this table. `others` holds the settings
-/// that the table leaves out. An R or W that it leaves out is at most N.
+/// Refuses settings that contradict each other; the error points to the one in this table. `others` holds the settings that the
+/// table leaves out. An R or W that the table leaves out is lowered to N if necessary, so it causes no error.
 pub(super) fn check(table: &Table<'_>, change: &ConfigChange, others: &Config) -> Read<()> {
     let applied = change.apply(others);
     let config = Config {

@@ -16,7 +16,8 @@ impl Design {
         let given = Versus::parse_for(text, file, &setup.config)?;
         let config = given.config();
         let design = Self::of(tune, &config, setup);
-        // A lower N lowers R and W, and a sloppy quorum switches hinted handoff on.
+        // Side effects of an allowed change are allowed: a lower N lowers R and W, and a sloppy quorum switches hinted handoff
+        // on.
         let is_implied = |key: &str| match key {
             "r" => config.r == config.n && config.n < setup.config.r,
             "w" => config.w == config.n && config.n < setup.config.w,

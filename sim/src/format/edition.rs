@@ -1,5 +1,5 @@
-//! The versions of the format. They have the same keys and other defaults, which are resolved where a file is read: a
-//! [`ScenarioFile`](super::ScenarioFile) has only settings.
+//! The versions of the file format. They have the same keys but different defaults. The defaults are resolved when a file is
+//! read, so a [`ScenarioFile`](super::ScenarioFile) holds only settings, and no version.
 
 use super::schema;
 use crate::model::preset::Store;
@@ -34,12 +34,13 @@ impl Edition {
         }
     }
 
-    /// The one in which a file need not name its coordinator. So earlier releases can read what was read from their files.
+    /// The version to write a file in: the one whose default `coordinator` matches `options`, so that the key can be left out. A
+    /// file that came from an earlier release thus stays readable by that release.
     pub(super) fn for_writing(options: &RingOptions) -> Self {
         if options.coordinator() == Coordination::Any { Self::Second } else { Self::First }
     }
 
-    /// The options of a file that has at most a preset.
+    /// The default ring options in this version of the format, for a file with this preset or with none.
     pub(super) fn options(self, preset: Option<Store>) -> RingOptions {
         match (self, preset) {
             (Self::First, _) => RingOptions::default(),

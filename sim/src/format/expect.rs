@@ -38,7 +38,8 @@ pub(super) fn untimed(item: &Item<'_>, known: &Scope<'_>) -> Read<Expected> {
     expected(&table, &keys, known)
 }
 
-/// Reads the need of a challenge. It may name several requests, and its property holds unless it says otherwise.
+/// Reads the expectations of one need of a challenge. Its `op` may list several requests, and a `claim` without a `verdict` is
+/// expected to hold.
 pub(super) fn of_need(table: &Table<'_>, known: &Scope<'_>) -> Read<Vec<Expectation>> {
     const WANTED: &str = "an operation's id, or a list of 1 to 12";
     let keys = names(&schema::expectation());
@@ -169,7 +170,7 @@ fn stored(table: &Table<'_>, subject: &Item<'_>, known: &Scope<'_>) -> Read<Expe
     Ok(Expected::Stored { key, node: known.nodes.resolve(&node)?, values: values(&held)? })
 }
 
-/// The values, sorted. Equal ones stay, since two clients may write the same.
+/// Reads the expected values and sorts them. Duplicates are kept, since two clients may write the same value.
 fn values(item: &Item<'_>) -> Read<Vec<String>> {
     let wanted = "a list of texts, such as [\"milk\"], or [] for none";
     let elements = item.list(wanted)?;

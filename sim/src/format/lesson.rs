@@ -95,7 +95,7 @@ impl<'t> Raw<'t> {
             for deed in &raw.deeds {
                 let mut plus = deed.plus.map_or(Ok(Span::ZERO), |item| item.span())?;
                 for act in action::acts(&deed.action, &known, names.next().flatten())? {
-                    // All nodes of a datacenter or a zone at once.
+                    // An action on a datacenter or a zone affects all its nodes at once, so only the first gets the delay.
                     deeds.push(Deed { plus: std::mem::take(&mut plus), act });
                 }
             }
@@ -163,7 +163,7 @@ fn last_time(stops: &[Stop]) -> Option<Time> {
     stops.iter().rev().find_map(|stop| if let When::At(at) = stop.when { Some(at) } else { None })
 }
 
-/// `after` is the time that its `at` must exceed.
+/// Reads one stop. If the stop has an `at`, that time must be later than `after`.
 fn stop(
     raw: &RawStop<'_>,
     deeds: Vec<Deed>,
@@ -188,7 +188,7 @@ fn stop(
     Ok(stop)
 }
 
-/// What a stop without a name is called, before its number.
+/// The word that begins the default name of a stop, as in `Question 2`.
 const fn kind(stop: &Stop) -> &'static str {
     match (&stop.question, &stop.task) {
         (Some(_), _) => "Question",
@@ -197,7 +197,8 @@ const fn kind(stop: &Stop) -> &'static str {
     }
 }
 
-/// Reports the missing keys of a stop together. A single one gets a fuller message where it is read.
+/// Reports several missing keys of a stop in one error. A single missing key is left to the code that reads it, which gives a
+/// fuller message.
 fn check_complete(table: &Table<'_>) -> Read<()> {
     let has = |keys: &[&'static str]| !table.present(keys).is_empty();
     let mut missing = Vec::new();

@@ -6,7 +6,7 @@ use crate::support::ratio::Ratio;
 use crate::support::spelling::read::{Item, Read};
 use crate::support::spelling::value::decimal;
 
-/// Whether it is `workload = "stop"`.
+/// Whether the action is `workload = "stop"`, rather than a table that starts a workload.
 pub(super) fn stops(item: &Item<'_>) -> Read<bool> {
     if item.is_table() {
         return Ok(false);
@@ -36,7 +36,7 @@ pub(super) fn workload(item: &Item<'_>) -> Read<Workload> {
     Ok(workload)
 }
 
-/// An exponent, in thousandths.
+/// Reads the key skew: the exponent of Zipf's law, in thousandths.
 fn zipf(item: &Item<'_>) -> Read<u32> {
     let thousandths = item.digits().and_then(decimal).and_then(|(whole, fraction, scale)| {
         let exact = (fraction * 1_000).is_multiple_of(scale);

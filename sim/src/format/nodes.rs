@@ -39,7 +39,7 @@ impl<'s> Nodes<'s> {
         self.find(item, None)
     }
 
-    /// As `resolve`, for an item beside a key of the store: `#PLACE` alone is a place on that key's walk.
+    /// As `resolve`, but `#PLACE` without a key is also accepted, and means that rank in the preference order of `key`.
     pub(super) fn resolve_for(&self, item: &Item<'_>, key: &Key) -> Read<NodeId> {
         self.find(item, Some(key))
     }

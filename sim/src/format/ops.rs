@@ -144,7 +144,8 @@ impl Ops {
                 Some((*step, op.as_deref().map_or(step.checked_sub(1), step_of)?))
             }));
         let mut fine: BTreeSet<usize> = BTreeSet::new();
-        // A step without a time waits for an earlier one, so every circle has one that names an operation.
+        // A step without a time waits for the step before it, so every cycle includes a step that waits for a named operation. It
+        // is enough to search from those.
         for (step, op, item) in waits {
             let Some(op) = op else { continue };
             let mut path = BTreeSet::new();

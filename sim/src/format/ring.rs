@@ -71,7 +71,7 @@ fn thousandths(item: &Item<'_>) -> Option<u64> {
     format!("{whole}{part:0<3}").parse().ok()
 }
 
-/// A number as a whole position of this ring, which it may lie outside of.
+/// Converts a number in the file to an integer position in the ring's unit. Does not check that the position lies on the ring.
 pub(super) fn given_position(item: &Item<'_>, options: &RingOptions) -> Option<u64> {
     let each = 1_000 / options.unit();
     thousandths(item).filter(|number| number % each == 0).map(|number| number / each)
@@ -90,7 +90,7 @@ fn position(item: &Item<'_>, options: &RingOptions, size: u64) -> Read<u64> {
     )))
 }
 
-/// The key of the store that names an entry of a table.
+/// Reads the name of a table entry as a key of the store. The name begins at byte `start`.
 pub(super) fn key(entry: &Item<'_>, start: usize) -> Read<Key> {
     check_key(entry.name()).map_err(|why| entry.key_error(start, why))?;
     Ok(Key::new(entry.name()))
@@ -130,7 +130,8 @@ pub(super) fn of_cluster(cluster: &Table<'_>, setup: &Setup, mut options: RingOp
     Ok(options)
 }
 
-/// Chosen tokens replace a preset's fixed partitions, and contradict an explicit `partitioning`.
+/// Resolves tokens that were chosen for single nodes against the partitioning: they replace a preset's fixed partitions, and are
+/// an error beside an explicit `partitioning` other than `"tokens"`.
 pub(super) fn check_placement(cluster: &Table<'_>, setup: &mut Setup, options: &RingOptions) -> Read<()> {
     if options.nodes().next().is_some() && setup.placement != Placement::Random {
         if let Some(item) = cluster.get("partitioning") {

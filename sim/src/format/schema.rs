@@ -34,7 +34,7 @@ const DELAY: Shape = Shape::Form(
 const OP: Shape = Shape::Form("an operation's name, such as \"w1\"");
 /// The [`Shape::Form`] of any number, for which [`Shape`] has no variant.
 pub const DECIMAL: &str = "a number";
-/// Likewise, of a number that is not negative.
+/// The `Shape::Form` of a number that is not negative.
 pub const UNSIGNED: &str = "a number from 0";
 /// A key or a value of the store.
 const CONTENT: Shape = Shape::Any(&[Shape::Text, Shape::Form(DECIMAL)]);

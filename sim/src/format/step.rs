@@ -25,7 +25,7 @@ struct Raw<'t> {
 /// The steps of a file.
 pub(super) struct Steps {
     pub(super) all: Vec<Step>,
-    /// For each step as it is written, the number of the last one that it has become.
+    /// For each step in the file, the index in `all` of the last step that it expands to.
     pub(super) written: Vec<usize>,
     /// Their operations, which expectations refer to.
     pub(super) ops: Ops,
@@ -38,7 +38,7 @@ pub(super) fn steps(items: &[Item<'_>], setup: &Setup, nodes: &Nodes<'_>) -> Rea
     let known = Scope { nodes, ops: &ops };
     let mut steps = Vec::with_capacity(raws.len());
     let mut waits = Vec::new();
-    // What each step does to the other nodes of a group, before its own action.
+    // A step on a datacenter or a rack expands to one action per node. This holds, for each step, all but the last of them.
     let mut before = Vec::with_capacity(raws.len());
     let mut count = raws.len();
     for (number, raw) in raws.iter().enumerate() {
@@ -73,7 +73,7 @@ pub(super) fn steps(items: &[Item<'_>], setup: &Setup, nodes: &Nodes<'_>) -> Rea
     for (acts, mut step) in before.into_iter().zip(steps) {
         for act in acts {
             all.push(Step { when: step.when.clone(), act, say: None });
-            // The nodes of a group are affected at one moment.
+            // All nodes of a datacenter or a rack are affected at the same moment, so only the first action keeps the pause.
             if step.when.pause().is_some() {
                 step.when = When::after_previous(Span::ZERO);
             }
@@ -125,7 +125,7 @@ pub(super) fn only<'t>(table: &Table<'t>, actions: &[&'static str]) -> Read<Item
     }
 }
 
-/// The time of a stop, or of a step that has one.
+/// Reads `at`, or `after` and `plus`: the time of a lesson's stop, or of a step that gives a time.
 pub(super) fn when(table: &Table<'_>, ops: &Ops) -> Read<When> {
     let plus = table.get("plus");
     match (table.get("at"), table.get("after")) {

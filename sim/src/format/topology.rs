@@ -74,7 +74,7 @@ fn name_by_datacenters(item: &Item<'_>, setup: &mut Setup, later: &[Item<'_>]) -
             }
         }
     }
-    // Datacenters of exactly the default nodes leave their order alone: a run depends on it.
+    // If the datacenters list exactly the default nodes, the nodes keep their default order, since a run depends on that order.
     if others || defaults < setup.names.len() && !founders.is_empty() {
         setup.names = distinct_names(item, founders)?;
     }
@@ -191,7 +191,7 @@ fn listed_node(item: &Item<'_>, setup: &Setup) -> Read<NodeId> {
     })
 }
 
-/// The node that names an entry of the table at `key`. Its name begins at `start`.
+/// The node that an entry of the table `key` is named after; an error if there is none. The name begins at byte `start`.
 pub(super) fn check_known(entry: &Item<'_>, start: usize, key: &str, setup: &Setup) -> Read<NodeId> {
     setup.node(entry.name()).ok_or_else(|| {
         let (name, known) = (quoted(entry.name()), known_nodes(entry.name(), setup));

@@ -60,7 +60,8 @@ fn is_foreign(letter: char) -> bool {
     is_quote(letter) || invisible || (letter.is_whitespace() && !letter.is_ascii())
 }
 
-/// The first such character outside strings and comments. In a string that is not closed, it is the first curly quote.
+/// The first curly quote, invisible character or non-ASCII space outside strings and comments, with its byte offset. In a string
+/// that is not closed, it is the first curly quote on that line.
 fn misplaced(text: &str) -> Option<(usize, char)> {
     let mut at = 0;
     while let Some(letter) = text[at..].chars().next() {

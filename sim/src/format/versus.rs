@@ -12,7 +12,8 @@ use ringside_core::ring::RingOptions;
 use std::fmt;
 use toml::de::DeTable;
 
-/// The keys that only `[cluster]` can set and that may differ. The others decide which nodes the steps refer to.
+/// The keys that only `[cluster]` can set and in which the sides of a comparison may differ. Its other such keys must be equal on
+/// both sides, since they decide which nodes the steps refer to.
 const FIXED: [&str; 10] = [
     "vnodes",
     "salt",
@@ -26,7 +27,7 @@ const FIXED: [&str; 10] = [
     "sync",
 ];
 
-/// Other settings for a run. [`Recording::twin`](crate::Recording::twin) repeats the run's steps under them.
+/// The settings of the other side of a comparison. [`Recording::twin`](crate::Recording::twin) repeats a run's steps under them.
 ///
 /// ```
 /// use ringside_sim::{Setup, Versus};
@@ -36,17 +37,17 @@ const FIXED: [&str; 10] = [
 /// ```
 #[derive(Clone, Debug)]
 pub struct Versus {
-    /// The settings that it was read against.
+    /// The settings of the original run, which the other side is compared with.
     base: Config,
-    /// Only those that differ from `base`.
+    /// The live settings that differ from `base`.
     change: ConfigChange,
     /// The keys that were asked for, whether they differ from `base` or not.
     given: ConfigChange,
     /// The keys that cannot change while a cluster runs, with their values as TOML.
     fixed: Vec<(&'static str, String)>,
-    /// With the keys of `fixed` applied.
+    /// The setup of the other side: the original one with the keys of `fixed` applied.
     setup: Setup,
-    /// The options of its ring, if `fixed` changes them.
+    /// The ring options of the other side, if `fixed` changes them.
     ring: Option<RingOptions>,
 }
 
@@ -67,7 +68,7 @@ impl Versus {
         Self::read(&pairs(&text.replace('+', " "))?, file, config).map_err(|error| error.message)
     }
 
-    /// A change of settings that may change while a cluster runs.
+    /// A comparison whose other side differs by `change`, which holds only settings that may change while a cluster runs.
     #[must_use]
     pub fn of(change: &ConfigChange, setup: &Setup, config: &Config) -> Self {
         let (base, setup) = (config.clone(), setup.clone());
@@ -82,7 +83,7 @@ impl Versus {
         .with(change)
     }
 
-    /// With a further change. As in a `set`, a lower N lowers R and W.
+    /// A copy with a further change to the other side's settings. As in a `set`, a lower N lowers R and W.
     #[must_use]
     pub fn with(&self, change: &ConfigChange) -> Self {
         let given = self.given.then(change);
@@ -93,8 +94,8 @@ impl Versus {
         }
     }
 
-    /// For a story whose requests ran under several `configs`. The other side keeps one value throughout for each of their
-    /// differences that was asked for or, with `all`, for every one.
+    /// A copy for a run whose requests ran under several `configs`. If a setting varies among them and was asked for, the other
+    /// side keeps it at one value throughout. With `all`, that applies to every setting that varies.
     #[must_use]
     pub fn constant(&self, configs: &[Config], all: bool) -> Self {
         let (values, none) = (ConfigChange::to(&self.config()), ConfigChange::default());
@@ -133,13 +134,14 @@ impl Versus {
         live.chain(self.fixed.iter().cloned()).map(|(key, value)| (key, bare(value))).collect()
     }
 
-    /// The keys that were written, including those of a running cluster that do not differ.
+    /// The keys that were asked for, including live settings whose value equals that of the original run.
     pub(crate) fn given_keys(&self) -> Vec<&'static str> {
         let live = SETTINGS.iter().filter(|setting| setting.only(&self.given) != ConfigChange::default());
         live.map(|setting| setting.key.name).chain(self.fixed.iter().map(|(key, _)| *key)).collect()
     }
 
-    /// These settings, and then those in `text`, which are read against the result. `file` is the one that `self` was read against.
+    /// A copy with the further settings in `text`, which are read on top of those of `self`. `file` is the one that `self` was
+    /// read against.
     pub(crate) fn then(&self, text: &str, file: &ScenarioFile) -> Result<Self, String> {
         let ring = self.ring.as_ref().unwrap_or(file.ring_options()).clone();
         let changed = file.with_ring_options(ring).cluster(self.setup.clone());
@@ -158,7 +160,7 @@ impl Versus {
         &self.change
     }
 
-    /// An action as the other side performs it: a `set` there cannot take back what differs.
+    /// An action as the other side performs it: a `set` is amended so that it cannot undo the settings that are being compared.
     pub(crate) fn overriding(&self, act: &Act) -> Act {
         if let Act::Set(set) = act { Act::Set(set.then(&self.change)) } else { act.clone() }
     }
@@ -199,7 +201,7 @@ impl Versus {
             ring::of_cluster(&table, &setup, file.ring_options().clone().for_nodes(&|_| !is_hashed))?;
         ring::check_placement(&table, &mut setup, &options)?;
         let ring = Some(options).filter(|options| options != file.ring_options());
-        // Datacenters keep their replicas while a cluster runs.
+        // With datacenters, N cannot change while a cluster runs, so `n` counts among the fixed keys.
         let copies = table.get("n").filter(|item| item.is_table() || !setup.centres.is_empty()).map(|_| "n");
         if copies.is_some() {
             setup.config.n = change.apply(config).n;

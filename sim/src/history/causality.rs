@@ -110,7 +110,7 @@ impl Writes {
     }
 
     fn add(&mut self, (actor, first, last): (Actor, u64, u64)) {
-        // Most of what is added is there already, and there are few runs.
+        // Fast path: most added writes are in the set already, and there are few runs to scan.
         if self.runs.iter().any(|run| run.0 == actor && run.1 <= first && last <= run.2) {
             return;
         }
@@ -185,8 +185,8 @@ impl Causality {
         self.requests.get(request.0).is_some_and(|asked| asked.saw.contains(write))
     }
 
-    /// Adds to `writes` everything that a client sees in the answer `returned`. What it shares with `before` is there
-    /// already.
+    /// Adds to `writes` every write that a client sees in the answer `returned`. Versions that are also in `before` are skipped,
+    /// since their writes are in `writes` already.
     pub(crate) fn see(&self, writes: &mut Writes, returned: &Siblings, before: &[Arc<Version>]) {
         let new = |version: &&Arc<Version>| !before.iter().any(|known| Arc::ptr_eq(known, version));
         for version in returned.versions().iter().filter(new) {

@@ -89,12 +89,13 @@ impl Links {
         self.changes.iter().filter(|(_, link)| *link != LinkState::default())
     }
 
-    /// Whether nothing passes from one to the other.
+    /// Whether a partition or a cut link blocks all messages from `from` to `to`.
     pub(crate) fn cut(&self, from: NodeId, to: NodeId) -> bool {
         self.group(from) != self.group(to) || self.changes.get(&(from, to)).is_some_and(|link| link.cut)
     }
 
-    /// How long a message takes. `between` is the delay between datacenters, where that counts.
+    /// The delay of a message: that of its link if one is set, else `between`, else the network's. `between` is the delay between
+    /// datacenters, if it applies to these two nodes.
     pub(crate) fn delay(
         &self,
         network: &setup::Network,

@@ -126,33 +126,33 @@ pub struct Belief {
     pub phi_thousandths: Option<u64>,
 }
 
-/// An acknowledged write of which no disk had a copy, or a write that supersedes it.
+/// An acknowledged write that was lost: no disk held it, nor any write that supersedes it.
 #[derive(Clone, Debug)]
 pub(crate) struct LostWrite {
     pub(crate) request: RequestId,
-    /// A position at which that was so.
+    /// A position in the run at which the write was on no disk.
     pub(crate) position: u64,
     /// What all disks held of its key then, merged.
     pub(crate) remains: Siblings,
-    /// The former members that were down then, and still had it. They may have run again since.
+    /// The former members that were down at that position, and still had the write. They may have run again since.
     pub(crate) abandoned: Vec<NodeId>,
     /// The nodes that were not members then, and whose data did not count. They may have joined since.
     pub(crate) outsiders: Vec<NodeId>,
 }
 
 impl Snapshot {
-    /// How many replicas of a key requests use. While N is being raised, this is the earlier number until the new
-    /// replicas have their copies.
+    /// The number of replicas per key that requests use. While N is being raised, this is the earlier N until the new replicas
+    /// have their copies.
     #[must_use]
     pub fn replicas(&self) -> u32 {
-        // Without gossip there are no plans to wait for.
+        // Without gossip no membership plan spreads, so a new N applies at once.
         let n = if self.config.gossip.is_some() {
             self.config.n.min(self.plan.replicas())
         } else {
             self.config.n
         };
         let ring = self.plan.ring();
-        // A datacenter may have fewer nodes than copies.
+        // A datacenter may have fewer nodes than its replication factor.
         if ring.centres().is_empty() { n } else { ring.replicas(n) }
     }
 
@@ -319,7 +319,7 @@ pub struct Coordinating {
     pub request: RequestId,
     /// Its key.
     pub key: Key,
-    /// Its slots, in the order of the preference list.
+    /// One slot for each position in the preference list, in order, with the nodes that were asked and have answered for it.
     pub slots: Vec<Slot>,
     /// The number of responses required.
     pub need: u32,

@@ -29,7 +29,7 @@ pub struct Event {
     pub at: Time,
     /// What happened.
     pub what: What,
-    /// The notes of the nodes involved, in order.
+    /// What the nodes involved reported during this event, in order.
     pub notes: Vec<Note>,
     /// The messages that were sent in it.
     pub sent: Vec<MessageId>,
@@ -93,8 +93,8 @@ pub struct Trace {
     pub again: BTreeMap<(RequestId, Dot), WriteId>,
     /// The life cycle of all hints, in order.
     pub hints: Vec<HintRecord>,
-    /// The node that made each note of an action, since an action may affect several nodes. Keyed by the position after the
-    /// action.
+    /// For each action, the node that reported each of its event's `notes`, since an action may affect several nodes. Keyed by
+    /// the position after the action.
     pub acted: BTreeMap<u64, Vec<NodeId>>,
     /// The messages that were lost, in the order in which they were lost.
     pub lost: Vec<MessageId>,

@@ -38,9 +38,12 @@ pub fn encoded_bytes(message: &Message) -> u64 {
         }
 }
 
-/// A list takes 2 and its items. A line of a digest takes 20 (node 4, boot 4, heartbeat 4, stamp 8). A fact takes 13 (node 4,
-/// boot 4, heartbeat 4, 1 for whether more follows); if more follows, another 41 and the name. The rank of a plan takes 12. A
-/// plan takes 20, and for each change in its log 13 and the name of the node that joined.
+/// The size of a gossip message in bytes:
+/// - a list: 2, and its items;
+/// - an entry of a digest: 20 (node 4, boot 4, heartbeat 4, stamp 8);
+/// - a `Fact` about a member: 13 (node 4, boot 4, heartbeat 4, 1 for whether details follow); details add 41 and the name;
+/// - the version of a membership plan: 12;
+/// - a plan: 20, and for each change in its log 13 and the name of the node that joined.
 fn gossip(exchange: &ringside_core::Exchange) -> u64 {
     use ringside_core::Exchange;
     use ringside_core::node::membership::{Fact, Known};
@@ -61,15 +64,15 @@ fn plan(plan: Option<&Plan>) -> u64 {
         13 + match change {
             Change::Join(new) | Change::Replace { new, .. } => text(&new.name),
             Change::Leave(_) | Change::Replicas(_) => 0,
-            // The first of them is counted already.
+            // The 13 bytes of a change already include the first removed node.
             Change::Remove(dead) => 4 * dead.len().saturating_sub(1) as u64,
         }
     };
     plan.map_or(0, |plan| 20 + plan.log().iter().chain(plan.pending()).map(change).sum::<u64>())
 }
 
-/// The rank of the plan takes 12, a batch number 8, the number of keys left 4. Keys and versions take what they take in
-/// a write.
+/// The size of a range transfer message in bytes. The version of the membership plan takes 12, a batch number 8, and the number
+/// of keys left 4. Keys and their versions take as much as in a write.
 fn transfer(transfer: &Transfer) -> u64 {
     let all = |keys: &[(Key, Siblings)]| {
         2 + keys.iter().map(|(key, versions)| key_bytes(key) + siblings(versions)).sum::<u64>()

@@ -139,7 +139,7 @@ pub enum Deed {
 }
 
 impl Deed {
-    /// All of them.
+    /// Every action on a single message.
     pub const ALL: [Self; 5] = [Self::Deliver, Self::Drop, Self::Hold, Self::Release, Self::Duplicate];
 
     /// Its key in a step of a scenario.
@@ -381,7 +381,7 @@ impl Act {
         }
     }
 
-    /// The node that this action leaves running, on whichever disk.
+    /// The node that this action restarts, whether on its current disk, an empty one or an old snapshot.
     #[must_use]
     pub const fn starts(&self) -> Option<NodeId> {
         if let Self::Restart(node) | Self::Wipe(node) | Self::RestartOld(node) = self {

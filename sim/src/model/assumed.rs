@@ -1,10 +1,11 @@
 //! Replication factors that an import had to assume.
 //!
-//! A scenario has no field for "assumed". A sentence in its `about` says it, which files and links keep.
+//! A scenario has no field that marks a factor as assumed. A sentence in its `about` does, which files and links keep.
 
 use super::scenario::Scenario;
 
-/// The text before the datacenter and before the number, in the sentence about an assumed factor. Saved files have it.
+/// The fixed parts of the sentence about an assumed factor: before the datacenter, and before the number. Saved files contain
+/// this wording, so it must not change.
 const SENTENCE: [&str; 2] = ["The replication factor of ", " is assumed to be "];
 
 /// A sentence to show with every result of an imported scenario whose replication factor the input did not give.
@@ -21,7 +22,7 @@ const SENTENCE: [&str; 2] = ["The replication factor of ", " is assumed to be "]
 #[must_use]
 pub fn assumed_replication(Scenario { about, setup, .. }: &Scenario) -> Option<String> {
     let noted = noted(about);
-    // Renaming, dividing or merging datacenters states no factor.
+    // A factor still counts as assumed after its datacenter was renamed, divided or merged: none of these confirms the factor.
     let is_gone = |datacenter: &str| setup.centres.iter().all(|centre| centre.name != datacenter);
     let is_assumed = |name: &str, copies: u32| {
         noted

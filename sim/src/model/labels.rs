@@ -6,7 +6,8 @@ use ringside_core::order::inserted;
 use std::cmp::Reverse;
 use std::collections::BTreeSet;
 
-/// Names up to this many characters are their own labels, and longer ones are cut to it where that leaves them distinct.
+/// A name of up to this many characters is its own label. Longer names are shortened to at most this length,
+/// provided that their labels stay distinct.
 const SHORT: usize = 7;
 /// The length of the shortest beginning of a name that may serve as its label: `fra` for `frankfurt`.
 const FEWEST_LETTERS: usize = 3;
@@ -49,7 +50,8 @@ impl Labels {
             .or_else(|| accept(differing_parts(&long, words), SHORT))
             .or_else(|| (FEWEST_LETTERS..SHORT).find_map(|letters| accept(beginnings(letters), SHORT)))
             .or_else(|| {
-                // A name that is too short for the differing columns would be left with `…` in their place.
+                // A name with fewer parts than the others may lack a part that tells names apart, and would get `…` for it. In
+                // that case all long names are abbreviated instead.
                 let parts = differing_parts(&long, letters_and_numbers);
                 let lacks_a_part = parts.iter().any(|label| label.contains('…'));
                 let abbreviations = long.iter().copied().map(abbreviation).collect();
@@ -91,8 +93,8 @@ impl Labels {
     }
 }
 
-/// Puts a character before a label that would read as a number: the first letter of the name, or the dot of an IP address. In a
-/// picture, such a label would stand beside counters and the numbers of replicas.
+/// Prefixes a label that would read as a number with the first letter of the name, the dot of an IP address, or `#`. In a
+/// picture, a bare number could be mistaken for a counter or the number of a replica.
 fn unlike_a_number(label: String, name: &str) -> String {
     let is_number = label.starts_with(|letter: char| letter.is_ascii_digit())
         && label.chars().all(|letter| letter.is_ascii_digit() || letter == '.');
@@ -103,7 +105,8 @@ fn unlike_a_number(label: String, name: &str) -> String {
     format!("{}{label}", name.chars().next().filter(|first| first.is_alphabetic()).unwrap_or(other))
 }
 
-/// The first character of each label with its last if that is a number or a part of its own, else its first two or last two.
+/// At most two characters for each label, by the first rule that keeps all labels distinct: the first and last character (if the
+/// last is a digit or follows a separator), the first two, or the last two. Empty if no rule does.
 /// Initials never cut a number, since `13` for `123` would read as another node.
 fn initials(labels: &[String]) -> Vec<String> {
     let letters: Vec<Vec<char>> =
@@ -130,7 +133,7 @@ fn initials(labels: &[String]) -> Vec<String> {
     choices.into_iter().map(of_all).find(are_clear).unwrap_or_default()
 }
 
-/// Whether each number in a short form is a whole number of the full text, leading zeros aside.
+/// Whether every number in `short` also occurs uncut in `full`, ignoring leading zeros.
 fn keeps_numbers(short: &str, full: &str) -> bool {
     numbers(short).all(|number| numbers(full).any(|whole| whole == number))
 }

@@ -13,7 +13,8 @@ use ringside_core::{Key, NodeId, Span, Time};
 pub struct Lesson {
     /// Its place in the list of lessons, 1 to [`Lesson::MAX_NUMBER`].
     pub number: u32,
-    /// Where playback pauses, in chronological order, except that a last stop with `tune` may look back; 1 to [`Lesson::MAX_STOPS`].
+    /// The 1 to [`Lesson::MAX_STOPS`] points at which playback pauses, in chronological order. If the lesson has `tune`, its last
+    /// stop may go back to an earlier time.
     pub stops: Vec<Stop>,
 }
 
@@ -50,9 +51,9 @@ pub struct Question {
 pub struct Task {
     /// The instruction.
     pub ask: String,
-    /// How the page does it for visitors who would rather watch.
+    /// How the page performs the task for visitors who would rather watch.
     pub way: Way,
-    /// What must hold afterwards; `None` if doing it is enough.
+    /// What must hold after the task; `None` if performing its actions is enough.
     pub done: Option<Expected>,
     /// The text shown once the task is done, which explains the result; may be empty.
     pub then: String,
@@ -83,7 +84,7 @@ pub struct Deed {
 pub struct Spot {
     /// The number of events before it.
     pub position: u64,
-    /// At this time.
+    /// The simulated time of the stop.
     pub at: Time,
 }
 
@@ -108,8 +109,8 @@ impl Lesson {
         self.stops.iter().flat_map(Stop::deeds)
     }
 
-    /// The key that the words of a stop name, such as `list` in “the replicas of the list”. `None` if they name none,
-    /// or the one that is `shown` already. `steps` are those of the scenario.
+    /// The store key that a stop's texts mention, such as `list` in “the replicas of the list”. `None` if they mention no key, or
+    /// mention the one that is `shown` already. `steps` are those of the scenario.
     #[must_use]
     pub fn key_named<'a>(&'a self, stop: &Stop, steps: &'a [Step], shown: Option<&Key>) -> Option<&'a Key> {
         let acts = steps.iter().map(|step| &step.act).chain(self.deeds().map(|deed| &deed.act));
@@ -196,7 +197,7 @@ pub(crate) const fn operation(act: &Act) -> Option<&Operation> {
     if let Act::Operation(operation) = act { Some(operation) } else { None }
 }
 
-/// Whether both are of the same kind on the same key.
+/// Whether two operations are of the same kind (put, get or delete) and on the same key.
 pub(crate) fn same_kind_and_key(one: &Operation, other: &Operation) -> bool {
     one.key == other.key && one.kind.name() == other.kind.name()
 }

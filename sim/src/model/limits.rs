@@ -1,4 +1,4 @@
-//! The limits on what a story says that files, links and manual actions share.
+//! Checks of keys, values, nodes and expectations that apply equally to scenario files, links and manual actions.
 
 use super::scenario::Expected;
 use super::setup::Setup;

@@ -1,5 +1,5 @@
-//! What a story can say: its cluster, its actions, its expectations, and what an author adds to it. Nothing here reads a file or
-//! runs one.
+//! The data model of a scenario: its cluster, its actions, its expectations, and what an author adds to it. Nothing here reads a
+//! file or runs one.
 
 pub mod act;
 pub(crate) mod assumed;

@@ -42,8 +42,8 @@ impl Store {
         }
     }
 
-    /// A file with the preset of format 2: as [`Store::apply`], and with this store's coordinator, hint holder, read fan-out and
-    /// read repair.
+    /// A copy of `file` with this store's preset as version 2 of the file format defines it: [`Store::apply`], plus the store's
+    /// coordinator, hint holder, read fan-out and read repair.
     #[must_use]
     pub fn applied_to(self, file: &ScenarioFile) -> ScenarioFile {
         file.with_ring_options(file.ring_options().clone().with_routing_of(&self.routing())).edited(
@@ -54,7 +54,7 @@ impl Store {
         )
     }
 
-    /// Its coordinator, hint holder and read fan-out, in format 2.
+    /// The coordinator, hint holder and read fan-out of this store's preset, in version 2 of the file format.
     pub(crate) fn routing(self) -> RingOptions {
         let holder = match self {
             Self::Dynamo | Self::Riak => HintHolder::Fallback,
@@ -66,8 +66,8 @@ impl Store {
             .with_read_fanout(self.read_fanout())
     }
 
-    /// Its read repair, in format 2. Where a get asks all replicas, our blocking kind would make `LOCAL_ONE` wait for every
-    /// local one.
+    /// The read repair of this store's preset, in version 2 of the file format. Cassandra's is blocking only if a get asks just
+    /// the replicas that it needs: if it asks all, blocking repair would make `LOCAL_ONE` wait for every local replica.
     pub(crate) fn read_repair(self, fanout: ReadFanout) -> ReadRepair {
         if self == Self::Cassandra && fanout == ReadFanout::Needed {
             ReadRepair::Blocking
@@ -93,8 +93,8 @@ impl Store {
         }
     }
 
-    /// The store whose preset these settings resemble. A setup does not record its preset, and a file may override any part
-    /// of one. So it is the store with the same kind of versions, and at least half of the other settings that mark it.
+    /// The store whose preset these settings resemble: it has the same `versions`, and at least half of its other typical
+    /// settings match. This is a guess, since a setup does not record its preset and a file may override any part of one.
     pub(crate) fn of(setup: &Setup) -> Option<Self> {
         let Config { versions, quorum, clock_limit, hint_window, anti_entropy, tombstones, timeout, .. } =
             setup.config;

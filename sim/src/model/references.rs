@@ -1,4 +1,4 @@
-//! What a story can refer to in its run: a message, a hint, and the outcome of a request.
+//! The things in a run that a scenario can refer to: a message, a hint, and the outcome of a request.
 
 use ringside_core::NodeId;
 
@@ -15,7 +15,7 @@ pub struct Hinted {
     pub owner: NodeId,
 }
 
-/// The three outcomes.
+/// The outcome of a client operation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum OpOutcome {
     /// It did what was asked.

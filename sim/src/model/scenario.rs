@@ -23,7 +23,7 @@ pub struct Scenario {
     pub about: String,
     /// The seed, the cluster and the network that the run starts with.
     pub setup: Setup,
-    /// When the run ends; where the file does not say, once the cluster is quiet.
+    /// The time at which the run ends. `None` if the file gives none: the run then ends once the cluster is quiet.
     pub until: Option<Span>,
     /// The steps, in file order.
     pub steps: Vec<Step>,

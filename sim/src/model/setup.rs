@@ -25,7 +25,7 @@ pub struct Setup {
     /// The nodes that are in a named zone, with its name: sorted, each node once. All other nodes share one more zone,
     /// which has no name.
     pub zones: Vec<(NodeId, String)>,
-    /// The datacenters, in the order of the file. Each node is in one of them; or there are none.
+    /// The datacenters, in file order. If there are any, each node is in exactly one.
     pub centres: Vec<Centre>,
     /// The settings that all nodes start with.
     pub config: Config,
@@ -73,12 +73,12 @@ impl Network {
 }
 
 impl Setup {
-    /// Stands for the writer of `filler` in dots and version vectors. It is no node of any cluster.
+    /// The pseudo-node that appears as the writer of `filler` keys in dots and version vectors. It belongs to no cluster.
     pub(crate) const FILLER: NodeId = NodeId(u32::MAX);
-    /// Its name, the value of its keys, and the beginning of their names.
+    /// The name of the `FILLER` pseudo-node. It is also the value of every filler key, and the prefix of their names.
     pub(crate) const FILLER_NAME: &str = "filler";
 
-    /// The default cluster with nothing in the background: see [`Config::bare`].
+    /// The default cluster without background activity such as hints, anti-entropy or gossip: see [`Config::bare`].
     #[must_use]
     pub fn bare() -> Self {
         Self { config: Config::bare(), ..Self::default() }
@@ -171,8 +171,8 @@ impl Setup {
         self.between.filter(|_| self.datacenter_index(one) != self.datacenter_index(other))
     }
 
-    /// The nodes that a name stands for: one node, all of a datacenter, or all of a zone, whichever has that name first.
-    /// `west/rack 1` is the zone of that name in one datacenter.
+    /// The nodes that a name stands for. It is looked up as a node, then as a datacenter, then as a zone. `west/rack 1` is the
+    /// zone `rack 1` in the datacenter `west`.
     #[must_use]
     pub fn group(&self, name: &str) -> Vec<NodeId> {
         if let Some(node) = self.node(name) {
@@ -238,7 +238,8 @@ impl Setup {
         self.ring_with(&RingOptions::default())
     }
 
-    /// Whether a key has any replica at the start. With datacenters, those that are to keep copies may all be empty.
+    /// Whether keys have any replica at the start. They have none if no initial member is in a datacenter whose replication
+    /// factor is above 0.
     pub(crate) fn has_replicas(&self) -> bool {
         let keeps_copies =
             |node| self.centres.iter().any(|centre| centre.copies > 0 && centre.nodes.contains(&node));

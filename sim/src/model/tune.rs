@@ -23,7 +23,7 @@ pub enum Knob {
 }
 
 impl Knob {
-    /// All that `tune` can name, in the order of their controls.
+    /// Every knob that `tune` can name, in the order of their controls.
     pub fn all() -> impl Iterator<Item = Self> {
         Tunable::ALL.map(Self::Setting).into_iter().chain([
             Self::Vnodes,
@@ -46,7 +46,7 @@ impl Knob {
         }
     }
 
-    /// The one with this name.
+    /// The knob with this name.
     ///
     /// # Errors
     /// A clause that lists the names.
@@ -81,7 +81,7 @@ impl Tune {
         names.filter(|name| !name.is_empty()).map(Knob::named).collect()
     }
 
-    /// Whether it lists this one.
+    /// Whether the reader may change this knob.
     #[must_use]
     pub fn has(self, knob: Knob) -> bool {
         self.0 & knob.bit() != 0
@@ -93,7 +93,7 @@ impl Tune {
         self.0 == 0
     }
 
-    /// Whether it lists something that gives a key other replicas.
+    /// Whether the reader may change something that affects which nodes are a key's replicas.
     #[must_use]
     pub fn moves_replicas(self) -> bool {
         [Knob::Keys, Knob::Tokens, Knob::Vnodes, Knob::Setting(Tunable::N)]
@@ -101,13 +101,13 @@ impl Tune {
             .any(|knob| self.has(knob))
     }
 
-    /// What either of the two lists.
+    /// The union of two lists of knobs.
     #[must_use]
     pub const fn and(self, other: Self) -> Self {
         Self(self.0 | other.0)
     }
 
-    /// What it lists, without [`Knob::Case`].
+    /// The knobs that the reader may change, without [`Knob::Case`].
     pub fn knobs(self) -> impl Iterator<Item = Knob> {
         Knob::all().filter(move |knob| self.has(*knob))
     }

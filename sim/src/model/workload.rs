@@ -47,7 +47,7 @@ impl Workload {
         u64::try_from(rated.div_ceil(1_000_000)).unwrap_or(u64::MAX)
     }
 
-    /// How long after the beginning request number `index`, from 0, is made.
+    /// The time from the start of the workload to its request number `index`, counted from 0.
     #[must_use]
     pub fn moment(&self, index: u64) -> Span {
         let micros = u128::from(index) * 1_000_000 / u128::from(self.rate.max(1));

@@ -10,7 +10,7 @@ use ringside_core::{Kind, Span};
 /// How long a message takes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Delay {
-    /// Always the same.
+    /// The same delay for every message.
     Fixed(Span),
     /// Anything from `low` to `high`, each µs equally likely.
     Uniform {
@@ -72,7 +72,8 @@ impl Preset {
         }
     }
 
-    /// (share of the Pareto part, its minimum in ms, its alpha, rate of the exponential part per ms)
+    /// The published fit, a mix of a Pareto and an exponential distribution: the share of the Pareto part, its minimum in ms, its
+    /// alpha, and the rate of the exponential part per ms.
     const fn fit(self, write: bool) -> (f64, f64, f64, f64) {
         match (self, write) {
             (Self::LnkdSsd, _) | (Self::LnkdDisk, false) => (0.9122, 0.235, 10.0, 1.66),
@@ -137,7 +138,7 @@ impl Delay {
 }
 
 impl Delays {
-    /// The same for every leg.
+    /// The same delay for every kind of message.
     #[must_use]
     pub const fn all(delay: Delay) -> Self {
         Self { write: delay, ack: delay, read: delay, reply: delay, other: delay }
@@ -167,7 +168,7 @@ impl Delays {
 }
 
 impl Default for Delays {
-    /// One millisecond.
+    /// A fixed delay of one millisecond for every kind of message.
     fn default() -> Self {
         Self::all(Delay::Fixed(Span::from_millis(1)))
     }

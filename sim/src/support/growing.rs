@@ -5,17 +5,17 @@ use rpds::HashTrieMapSync;
 use std::hash::{BuildHasherDefault, DefaultHasher, Hash};
 use std::sync::Arc;
 
-/// Items by number, in blocks.
+/// An append-only list, stored in blocks that its clones share.
 #[derive(Clone, Debug)]
 pub(crate) struct Growing<T>(Vec<Arc<Vec<T>>>);
 
-/// The items of a block. More would make changes slower after a copy, fewer would make copies slower.
+/// The number of items per block. Larger blocks make the first change after a clone slower; smaller ones make cloning slower.
 const BLOCK: usize = 32;
 
 /// Values by key. The table is never iterated, so its order cannot affect a run.
 #[derive(Clone, Debug)]
 pub(crate) struct Table<K: Eq + Hash, V> {
-    /// The number of each key's value.
+    /// For each key, the index of its value in `values`.
     numbers: HashTrieMapSync<K, u64, BuildHasherDefault<DefaultHasher>>,
     values: Growing<V>,
 }

@@ -1,4 +1,5 @@
-//! Small types and helpers that know nothing of a story or a run: containers, words, the spelling of values, and randomness.
+//! Small types and helpers that know nothing of scenarios or runs: containers, English wording, the syntax of values, and
+//! randomness.
 
 pub mod delay;
 pub(crate) mod growing;

@@ -22,7 +22,7 @@ pub enum Purpose {
     Loss,
     /// The basic steps and settings of a random scenario.
     Scenario,
-    /// Additions to a random scenario: see [`crate::explore::draw`].
+    /// The steps that are added to the basic ones of a random scenario: see [`crate::explore::draw`].
     More,
     /// The deletes of a random scenario: see [`crate::explore::draw`].
     Deletes,

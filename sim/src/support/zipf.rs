@@ -6,7 +6,7 @@
 
 use super::rng::Rng;
 
-/// A law over the ranks from 1 to some number.
+/// A Zipf distribution over the ranks from 1 to `ranks`.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(crate) struct Zipf {
     ranks: u32,

@@ -49,7 +49,8 @@ fn write(file: &ScenarioFile, mut fields: Fields) -> Fields {
     let usual = Setup::default();
     // Nodes that join later are named in the steps in which they join.
     let names = &names[..names.len().saturating_sub(*joiners as usize)];
-    // Without `nodes`, placed tokens would name the members.
+    // If tokens are placed, `nodes` is written even for the default names: otherwise only the nodes with tokens would be read
+    // back as members.
     fields.add_unless(*names == usual.names && options.tokens().next().is_none(), "nodes", || nodes(names));
     match extras::vnodes(file) {
         Some(counts) => fields.add("vnodes", counts),
@@ -86,7 +87,7 @@ fn write(file: &ScenarioFile, mut fields: Fields) -> Fields {
         fields.add("read_fanout", quoted(options.read_fanout().word().name));
     }
     if options.coordinator() != Coordination::Replica {
-        // In a file, the version of the format says it.
+        // A file leaves `coordinator` out, since its format version implies it. Only the full list of settings has it.
         fields.add_unless(true, "coordinator", || quoted(options.coordinator().word().name));
     }
     if options.hint_holder() != HintHolder::Fallback {

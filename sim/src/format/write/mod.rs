@@ -19,8 +19,8 @@ use crate::support::spelling::write::{self, Fields, list, quoted, ratio, span, t
 use ringside_core::{NodeId, Span};
 
 impl Scenario {
-    /// The scenario as a file that [`Scenario::parse`] reads back as the same scenario. Places on a key's walk, such as
-    /// `cart#1`, have become names.
+    /// The scenario as a file that [`Scenario::parse`] reads back as the same scenario. A node that was given by its rank in a
+    /// key's preference order, such as `cart#1`, is written by name.
     ///
     /// ```
     /// use ringside_sim::Scenario;
@@ -69,7 +69,7 @@ impl ScenarioFile {
     }
 }
 
-/// Names nodes, and knows which operations need no name in the file.
+/// The state for writing steps: it looks up node names, and tracks which operations can leave out their `id`.
 struct Writer<'s> {
     setup: &'s Setup,
     nodes: Nodes<'s>,

@@ -5,7 +5,7 @@ use ringside_core::{Key, NodeId};
 /// One step in the life of a hint.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct HintRecord {
-    /// The position from which this holds.
+    /// The position in the run just after the event in which this happened to the hint.
     pub position: u64,
     /// The node that keeps the hint.
     pub holder: NodeId,
@@ -25,13 +25,13 @@ pub enum HintFact {
         /// Whether it merged with an earlier one for the same owner and key, and superseded that.
         superseding: bool,
     },
-    /// The owner merged it.
+    /// The owner received the hint and merged it into its store.
     Merged,
     /// The owner's acknowledgement came, and it was deleted.
     Delivered,
     /// Hints for the key's current owners superseded it.
     PassedOn,
-    /// Its window ended.
+    /// The hint window ended before the hint was delivered.
     Expired,
     /// It was lost with the holder's disk, or in a crash before it was synced.
     Lost,

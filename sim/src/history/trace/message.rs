@@ -25,7 +25,7 @@ pub struct MessageRecord {
     pub envelope: Envelope,
     /// When it was sent.
     pub sent: Time,
-    /// The position that the sending event leads to.
+    /// The position in the run just after the event in which the message was sent.
     pub sent_at: u64,
     /// The message that this is a copy of: the network duplicated it, or it was replayed.
     pub copy_of: Option<MessageId>,
@@ -53,7 +53,7 @@ pub struct Travel {
 pub struct Fate {
     /// The simulated time.
     pub at: Time,
-    /// The position from which this holds.
+    /// The position in the run from which the message counts as delivered or lost.
     pub position: u64,
     /// The cause of its loss; `None` if it was delivered.
     pub lost: Option<Loss>,

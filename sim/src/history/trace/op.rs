@@ -28,7 +28,7 @@ pub struct Op {
     pub saw: Arc<Writes>,
     /// When it was invoked.
     pub start: Time,
-    /// The position that the invocation leads to.
+    /// The position in the run just after the event that invoked the operation.
     pub start_at: u64,
     /// The node that coordinated it, and the position at which it began to.
     pub coordinator: Option<(NodeId, u64)>,
@@ -63,7 +63,7 @@ pub enum OpKind {
 pub struct OpEnd {
     /// The simulated time.
     pub at: Time,
-    /// The position from which this holds.
+    /// The position in the run from which the operation counts as ended.
     pub position: u64,
     /// The outcome.
     pub outcome: OpOutcome,
@@ -76,7 +76,7 @@ pub struct OpEnd {
 }
 
 impl OpEnd {
-    /// The responses that were available, if it was refused before it began: `0 of 2 acks from west`.
+    /// If the request was refused as unavailable before it began, the responses that were available: `0 of 2 acks from west`.
     #[must_use]
     pub fn refused(&self) -> Option<&str> {
         self.error.as_deref()?.strip_prefix("unavailable: ")

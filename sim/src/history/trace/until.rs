@@ -4,8 +4,8 @@ use super::{MessageRecord, Op, Trace};
 use ringside_core::order::inserted;
 
 impl Trace {
-    /// The trace as it was after `position` events. `None` if that cannot be determined: a write that was made again by another
-    /// node has no position.
+    /// The trace as it was after `position` events. `None` if a duplicated message made any request write twice: the trace does
+    /// not record the position of the second write.
     pub(crate) fn until(&self, position: u64) -> Option<Self> {
         if !self.again.is_empty() {
             return None;
@@ -49,7 +49,7 @@ impl MessageRecord {
 }
 
 impl Op {
-    /// `messages` is the number of messages sent by then.
+    /// The operation as it was at `position`. `messages` is the number of messages sent by then.
     fn until(&self, position: u64, messages: usize) -> Self {
         let mut op = self.clone();
         op.end = op.end.filter(|end| end.position <= position);

@@ -84,7 +84,7 @@ impl Trace {
             dot: None,
             write: None,
             own: None,
-            // Most operations send five to eight.
+            // Most operations send five to eight messages.
             sent: Vec::with_capacity(8),
             hinted: Vec::new(),
             end: None,
@@ -109,7 +109,7 @@ impl Trace {
         }
     }
 
-    /// Records the identifier of a write. Call this before its note is recorded.
+    /// Records the identifier of a write. Call this before recording the node's `Note` about that write.
     pub(crate) fn wrote(&mut self, request: RequestId, dot: Dot, write: WriteId) {
         let op = usize::try_from(request.0).ok().and_then(|at| self.ops.get_mut(at));
         let op = op.expect("a write is made after it was asked for");

@@ -1,4 +1,4 @@
-//! The settings that a reader of a challenge can change, and a choice of them.
+//! The settings that the reader of a challenge can change, and the values chosen for them.
 
 use super::Choice;
 use crate::model::act::Act;
@@ -28,7 +28,7 @@ pub enum Tunable {
 }
 
 impl Tunable {
-    /// All of them. N comes first, since it bounds R and W.
+    /// Every tunable setting. N comes first, since it bounds R and W.
     pub const ALL: [Self; 6] = [Self::N, Self::R, Self::W, Self::Quorum, Self::Versions, Self::ReadRepair];
 
     /// Its key in `[cluster]`.
@@ -44,7 +44,7 @@ impl Tunable {
         }
     }
 
-    /// Whether its values are the numbers from 1. With datacenters, R and W are levels.
+    /// Whether this setting is chosen as a number from 1 up. With datacenters none is: R and W are then consistency levels.
     #[must_use]
     pub const fn is_number(self, setup: &Setup) -> bool {
         matches!(self, Self::N | Self::R | Self::W) && setup.centres.is_empty()
@@ -64,12 +64,12 @@ impl Tunable {
         }
     }
 
-    /// Why the reader of this scenario cannot choose it, as a clause.
+    /// Why the reader of this scenario cannot change this setting, as a clause; `None` if the reader can.
     pub(crate) fn obstacle(self, scenario: &Scenario) -> Option<&'static str> {
         self.obstacle_among(&scenario.setup, scenario.steps.iter().map(|step| &step.act))
     }
 
-    /// [`Tunable::obstacle`], for a story with these actions.
+    /// As [`Tunable::obstacle`], for a scenario with this setup and these actions.
     pub(crate) fn obstacle_among<'a>(
         self,
         setup: &Setup,
@@ -129,7 +129,8 @@ impl Design {
         self.entries.iter().map(|entry| (entry.tunable, entry.text.as_str()))
     }
 
-    /// The values that a reader can give a setting, while the others stay. The file's own is among them, unless it exceeds N.
+    /// The values that a reader can give one setting while the other settings stay as they are. The value in the file is among
+    /// them, unless it exceeds N.
     #[must_use]
     pub fn options(&self, tunable: Tunable, setup: &Setup) -> Vec<Choice> {
         let numbers = |most: u32| (1..=most).map(Choice::Number).collect();
@@ -180,7 +181,7 @@ impl Design {
         Ok(Self::new(changed.settings().map(|(known, choice)| (known, lowered(choice)))))
     }
 
-    /// Every choice of the same settings.
+    /// Every combination of values for the settings of this design.
     #[must_use]
     pub fn all(&self, setup: &Setup) -> Vec<Self> {
         self.settings().fold(vec![Self::new([])], |begun, (tunable, _)| {
@@ -192,7 +193,7 @@ impl Design {
         })
     }
 
-    /// Whether a reader who may change `tune` can arrive at it.
+    /// Whether this design has exactly the settings in `tune`, each with a value that a reader can choose.
     pub(super) fn is_choice_of(&self, tune: &[Tunable], setup: &Setup) -> bool {
         self.entries.iter().map(|entry| &entry.tunable).eq(tune) && self.unavailable(setup).is_none()
     }

@@ -18,7 +18,7 @@ pub struct Challenge {
     pub tune: Vec<Tunable>,
     /// Settings that meet every need; `None` if the author says that there are none.
     pub solution: Option<Design>,
-    /// Why that works and what it costs, in inline Markdown.
+    /// Why the solution works and what it costs, in inline Markdown.
     pub because: String,
     /// The requirements.
     pub needs: Vec<Need>,
@@ -30,17 +30,17 @@ pub struct Challenge {
 pub struct Need {
     /// What the reader sees, in inline Markdown.
     pub text: String,
-    /// What must be true. There are several only if it is the same of several requests.
+    /// What must be true. A need has several expectations only if it expects the same of several requests.
     pub expectations: Vec<Expectation>,
 }
 
 impl Challenge {
-    /// The most needs of a challenge, and the most requests of a need.
+    /// The most needs in a challenge, and also the most requests that one need may name.
     pub const MAX_NEEDS: usize = 12;
     /// The longest text of a need, in bytes.
     pub const MAX_NEED: usize = 200;
 
-    /// Whether a file with this scenario could state it.
+    /// Whether this challenge is valid for the scenario, so that one file could contain both.
     pub(crate) fn fits(&self, scenario: &Scenario) -> bool {
         let (setup, acts) = (&scenario.setup, || scenario.steps.iter().map(|step| &step.act));
         let is_known = |id: &str| {

@@ -68,13 +68,13 @@ const LABELS: &[&str] = &[
     "{one} or {other}",
     // The Charts view.
     "Puts answered within", "Gets answered within",
-    // The headings of a comparison, which are its settings unless they are replaced.
+    // The headings of the two sides of a comparison. Each shows that side's settings, unless an author replaces it.
     "{left}", "{right}",
     // Callouts that have no room.
     "callouts not shown: {n}",
 ];
 
-/// Labels that no picture has, and that released files may still replace.
+/// Labels that no picture shows. They are still accepted in `[words]`, since existing scenario files may replace them.
 pub(super) const UNUSED: &[&str] = &[
     "acked the {request}",
     "stored the {request}",
@@ -137,7 +137,8 @@ pub fn controls_to_tune(tune: Tune) -> Vec<&'static str> {
         .collect()
 }
 
-/// The labels of a player with these `controls`. One with datacenters also has buttons in its picture.
+/// The labels of a player's controls, given the value of its `controls` option. A player of a cluster with datacenters also has
+/// buttons in its picture.
 #[must_use]
 pub fn controls(controls: &str, has_datacenters: bool) -> Vec<&'static str> {
     let has = |part: &str| match part {

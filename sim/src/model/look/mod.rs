@@ -51,7 +51,7 @@ pub struct Callout {
     pub from: Option<When>,
     /// When it disappears. `None` for never.
     pub until: Option<When>,
-    /// The sides of a comparison that have it.
+    /// The side of a comparison on which the callout is shown, or both.
     pub side: Side,
 }
 
@@ -69,7 +69,7 @@ pub enum Side {
 }
 
 impl Side {
-    /// Each with its word in a file.
+    /// Each side, with the word that names it in a scenario file.
     pub(crate) const WORDS: [(&str, Self); 3] =
         [("left", Self::Left), ("right", Self::Right), ("both", Self::Both)];
 }
@@ -80,7 +80,7 @@ impl Side {
 pub enum Target {
     /// A node, by name.
     Node(String),
-    /// A placed token, by its whole position.
+    /// An explicitly placed token, by its position on the ring as an integer (in thousandths on a ring that counts in those).
     Token(u64),
     /// A key.
     Key(Key),
@@ -100,7 +100,7 @@ impl Callout {
 }
 
 impl Look {
-    /// Drops the callouts and colours whose subject is gone, since a file could not state them.
+    /// Drops the callouts and colours that refer to something that the scenario lacks, since a file with them would not parse.
     pub(crate) fn fitted(mut self, scenario: &Scenario, extras: &Extras) -> Self {
         let happens =
             |when: &When| when.awaited().is_none_or(|id| operations(scenario).any(|op| op.id == id));
@@ -113,7 +113,7 @@ impl Look {
 }
 
 impl Target {
-    /// Whether a file has it. A workload or `filler` may have any key.
+    /// Whether this target exists in the scenario. With a workload or `filler`, every key counts as existing.
     pub(crate) fn is_in(&self, scenario: &Scenario, extras: &Extras) -> bool {
         match self {
             Self::Node(name) => scenario.setup.node(name).is_some(),
@@ -158,7 +158,8 @@ pub(crate) fn check_lang(tag: &str) -> Result<(), &'static str> {
 /// Makes the rest of a line run from right to left. SVG viewers disagree on the attribute `direction`, but follow this character.
 pub const RIGHT_TO_LEFT: char = '\u{202b}';
 
-/// Whether most letters of a text are Hebrew or Arabic. Its first letter does not tell, since that may be a node's name.
+/// Whether most letters of a text are Hebrew or Arabic. The first letter alone cannot decide, since the text may begin with a
+/// node's name.
 #[must_use]
 pub fn is_right_to_left(text: &str) -> bool {
     let is_reversed = |letter: &char| matches!(letter, '\u{590}'..='\u{8ff}' | '\u{fb1d}'..='\u{fdcf}' | '\u{fe70}'..='\u{fefc}');

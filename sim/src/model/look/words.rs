@@ -57,7 +57,7 @@ impl Words {
         while let Some((before, name, after)) = next_placeholder(rest) {
             let value = placeholders(label).zip(values).find(|(known, _)| *known == name);
             let value = value.map_or("", |(_, value)| value);
-            // The value may be a hidden label, whose punctuation must not remain.
+            // An empty value at the end, such as a label that the author has hidden, takes the punctuation before it away too.
             let is_dangling = value.is_empty() && after.is_empty();
             said.extend([
                 if is_dangling { before.trim_end_matches([' ', ',', ':', '=']) } else { before },

@@ -40,7 +40,7 @@ pub struct ScenarioFile {
 pub(crate) struct Extras {
     /// `[ring]`, `merkle`, `salt`, `read_fanout`, `coordinator`, `hint_holder`, and `vnodes` per node.
     pub(crate) ring: RingOptions,
-    /// In file order, each key once.
+    /// The preloaded keys with their values, in file order, each key once.
     pub(crate) data: Vec<(Key, Value)>,
     /// The number of further preloaded keys.
     pub(crate) filler: u32,
@@ -59,9 +59,9 @@ impl Extras {
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct LessonExtras {
     pub(crate) takeaways: Vec<String>,
-    /// Each with the index of its stop, in order.
+    /// The views that stops ask for, each with the index of its stop, in the order of the stops.
     pub(crate) views: Vec<(u32, &'static str)>,
-    /// Likewise.
+    /// The settings that stops compare the run with, each with the index of its stop, in the order of the stops.
     pub(crate) versus: Vec<(u32, String)>,
     /// What the reader may change at the last stop.
     pub(crate) tune: Tune,
@@ -143,7 +143,7 @@ impl ScenarioFile {
         self.with_look(Look { words, ..self.look().clone() })
     }
 
-    /// A copy without callouts, for a run of which they may not be true.
+    /// A copy without callouts, for a changed run in which their texts may no longer be true.
     #[must_use]
     pub fn without_callouts(&self) -> Self {
         self.with_look(Look { callouts: Vec::new(), ..self.look().clone() })
@@ -186,7 +186,8 @@ impl ScenarioFile {
         self.extras.lesson.views.iter().find(|(at, _)| *at as usize == stop).map(|(_, view)| *view)
     }
 
-    /// The settings with which the lesson's stop with this index compares the steps so far; see [`Versus`](super::Versus).
+    /// The alternative settings that the lesson's stop with this index compares the run so far with; see
+    /// [`Versus`](super::Versus).
     #[must_use]
     pub fn versus_at(&self, stop: usize) -> Option<&str> {
         self.extras.lesson.versus.iter().find(|(at, _)| *at as usize == stop).map(|(_, versus)| &**versus)
@@ -213,7 +214,7 @@ impl ScenarioFile {
         Self::new(scenario, Extras::clone(&self.extras))
     }
 
-    /// A copy with other ring options, of which the same are dropped as in [`ScenarioFile::edited`].
+    /// A copy with other ring options. Options that do not fit the scenario are dropped, as in [`ScenarioFile::edited`].
     #[must_use]
     pub fn with_ring_options(&self, ring: RingOptions) -> Self {
         Self::new(self.scenario().clone(), Extras { ring, ..Extras::clone(&self.extras) })
@@ -282,7 +283,8 @@ fn fitted(mut ring: RingOptions, setup: &mut Setup) -> RingOptions {
     if ring.nodes().next().is_some() {
         ring = ring.for_nodes(&|name| setup.placement == Placement::Random && setup.node(name).is_some());
     }
-    // `vnodes` is either one number or a table, whose other nodes have the default.
+    // A file gives `vnodes` as one number, or as a table in which unlisted nodes get the default. So beside a table, a common
+    // count other than the default must be listed for each node.
     let usual = Setup::default().vnodes;
     if ring.vnodes().next().is_some() && setup.vnodes != usual {
         for name in &setup.names {
@@ -311,7 +313,7 @@ impl When {
     /// The pause before a step without a time. It keeps the timestamps of consecutive writes apart.
     pub const PAUSE: Span = Span::from_millis(1);
 
-    /// Once the step before it has played out, and after a further pause.
+    /// The time of a step that begins once the previous step has played out and `pause` has passed.
     ///
     /// This is [`When::After`] with an empty name, which no operation has. Only a [`ScenarioFile`] is read with such steps.
     #[must_use]

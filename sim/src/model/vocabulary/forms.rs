@@ -17,7 +17,7 @@ pub(super) struct Form<T> {
     pub(super) label: fn(T) -> String,
 }
 
-/// N. A table has the copies of each datacenter, and stands for their sum.
+/// N: a number, or a table of replication factors by datacenter, which stands for their sum.
 pub(super) const REPLICAS: Form<u32> = Form {
     shape: Shape::Any(&[
         Shape::Number(1, Config::MAX_N as u64),
@@ -40,7 +40,7 @@ pub(super) const REPLIES: Form<u32> = Form { shape: READS, read: super::level::c
 /// W, where it is a number.
 pub(super) const ACKS: Form<u32> = Form { shape: WRITES, ..REPLIES };
 
-/// The copies of each datacenter, with the entry that says so.
+/// Reads a table of replication factors by datacenter. Each factor comes with its table entry, which names the datacenter.
 pub(crate) fn copies<'t>(item: &Item<'t>) -> Read<Vec<(Item<'t>, u32)>> {
     let mut copies = Vec::new();
     for (_, entry) in item.entries("a number, or a table such as { east = 3, west = 3 }")? {
@@ -56,14 +56,14 @@ pub(crate) fn copies<'t>(item: &Item<'t>) -> Read<Vec<(Item<'t>, u32)>> {
     Ok(copies)
 }
 
-/// How many members are asked.
+/// The gossip fan-out: how many members a node gossips with per round.
 pub(super) const FANOUT: Form<u32> = Form {
     shape: Shape::Number(1, Config::MAX_FANOUT as u64),
     read: |item| item.count(Config::MAX_FANOUT),
     ..REPLICAS
 };
 
-/// How many entries are kept; 0 keeps all.
+/// How many entries a version vector keeps; 0 keeps all.
 pub(super) const ENTRIES: Form<u32> = Form {
     shape: Shape::Number(0, u32::MAX as u64),
     read: |item| item.count_or_none(u32::MAX),
@@ -81,7 +81,7 @@ pub(super) const SWITCH: Form<bool> = Form {
     label: |on| if on { "on" } else { "off" }.to_owned(),
 };
 
-/// Some time, at most a year.
+/// A duration of more than 0 and at most a year.
 pub(super) const TIME: Form<Span> = Form {
     shape: Shape::Form("a duration, such as \"250ms\""),
     read: |item| item.some_time(),

@@ -17,7 +17,7 @@ pub const LEVELS: [(&str, Level); 7] = [
     ("any", Level::Any),
 ];
 
-/// How many of them a get may have: all but `any`, which stands last.
+/// How many of `LEVELS` a get may use: all but `any`, which is the last.
 const OF_GETS: usize = LEVELS.len() - 1;
 
 const NUMBER: Shape = Shape::Number(1, Config::MAX_N as u64);
@@ -60,7 +60,7 @@ pub(crate) fn written(level: Level) -> String {
     if let Level::Count(count) = level { count.to_string() } else { quoted(&level_name(level)) }
 }
 
-/// Reads the name of a level; none for a number or any other value. `r` is for gets, which have no `any`.
+/// Reads a level that is given by name; `None` for a number or any other value. The key `r` is for gets, so it refuses `any`.
 pub(crate) fn named(item: &Item<'_>) -> Read<Option<Level>> {
     let levels = if item.name() == "r" { &LEVELS[..OF_GETS] } else { &LEVELS[..] };
     let is_name = item.is_text() && !item.is_number() && spelt_out(item).is_none();

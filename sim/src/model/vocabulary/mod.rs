@@ -37,7 +37,7 @@ pub struct Key {
 pub enum Shape {
     /// Any text.
     Text,
-    /// A text with a form of its own, such as a duration. The clause says which, with an example.
+    /// A string with a syntax of its own, such as a duration. The field describes that syntax, with an example.
     Form(&'static str),
     /// A whole number within these bounds.
     Number(u64, u64),
@@ -77,7 +77,7 @@ impl Key {
 }
 
 impl Shape {
-    /// The keys of the table that may stand here, if any.
+    /// The keys of the table that this shape accepts; empty if it accepts no table with fixed keys.
     #[must_use]
     pub fn keys(&self) -> Vec<Key> {
         match self {

@@ -53,7 +53,7 @@ macro_rules! settings {
         }
 
         impl Hash for ConfigChange {
-            /// Levels came later, and add nothing unless they are set: so runs without them keep their digests.
+            /// Hashes a consistency level only if it is set, so that runs without levels keep their digests.
             fn hash<H: Hasher>(&self, state: &mut H) {
                 $(self.$field.hash(state);)+
                 $($(if let Some(level) = self.$level {
@@ -63,7 +63,7 @@ macro_rules! settings {
         }
 
         impl ConfigChange {
-            /// The change that leads to these settings, whatever they were.
+            /// A change that sets every live setting to its value in `config`, whatever it was before.
             #[must_use]
             pub fn to(config: &Config) -> Self {
                 let mut change = Self { $($field: Some(config.$field),)+ ..Self::default() };
@@ -86,13 +86,13 @@ macro_rules! settings {
             /// The settings with the new values, whether they fit together or not.
             pub(crate) fn replace(&self, config: &Config) -> Config {
                 let mut new = Config { $($field: self.$field.unwrap_or(config.$field),)+ ..config.clone() };
-                // A number takes the place of a level.
+                // Setting R or W to a number clears the consistency level that was set for it.
                 $($(new.$level = self.$level.or(if self.$field.is_some() { None } else { config.$level });)?)+
                 new
             }
         }
 
-        /// All of them, in the order of files and of the page.
+        /// Every setting that may change while a cluster runs, in the order in which files and the page list them.
         pub const SETTINGS: &[Setting] = &[$({
             const FORM: Form<$type> = $form;
             Setting {
@@ -179,7 +179,7 @@ settings! {
         offered: [ReadRepair::Off, ReadRepair::Async, ReadRepair::Blocking],
         said: said,
     }
-    // With a sloppy quorum both values have the same effect. The page shows the first: “on”.
+    // With a sloppy quorum, hinted handoff is on whichever value is set. The page then shows the first offered value, “on”.
     hinted_handoff: bool {
         about: "Whether fallbacks keep writes for replicas that are not up.",
         see: "hinted-handoff",

@@ -8,7 +8,7 @@ use ringside_core::{
 
 /// A type whose values have words in scenario files.
 pub trait Words: Copy + PartialEq + 'static {
-    /// All of them. A link holds the place in this list, so an entry keeps its place for ever.
+    /// Every value with its word. Links encode a value as its index in this list, so an entry must never move.
     const WORDS: &'static [Word<Self>];
 
     /// The word for this value.

@@ -43,7 +43,7 @@ pub(crate) fn means(given: &str, word: &'static str) -> bool {
     spellings(word).any(|spelling| same_word(given, spelling))
 }
 
-/// Words, and what to write instead.
+/// Terms of another store, and the advice that an error message gives for them.
 type Advice = (&'static [&'static str], &'static str);
 
 /// Keys and levels without an equivalent.
@@ -64,7 +64,7 @@ const NOT_MODELLED: [Advice; 8] = [
     (&["node_confirms"], "\"w\" already counts distinct nodes"),
 ];
 
-/// Riak's keys for which Ringside has a setting with other values, or a similar one.
+/// Riak's keys for which Ringside has only a similar setting, or one that takes other values.
 const OF_RIAK: [Advice; 7] = [
     (
         &["allow_mult", "last_write_wins"],

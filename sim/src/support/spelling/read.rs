@@ -56,28 +56,28 @@ impl<'t> Item<'t> {
         self.start
     }
 
-    /// A mistake here.
+    /// An error that points to this value.
     pub(crate) fn error(&self, message: impl Display) -> ScenarioError {
         mistake(self.text, self.start, message)
     }
 
-    /// A mistake in its key, which stands at `start`.
+    /// An error that points to this value's key, which begins at byte `start`.
     pub(crate) fn key_error(&self, start: usize, message: impl Display) -> ScenarioError {
         mistake(self.text, start, message)
     }
 
-    /// A mistake here: it should have been `wanted`.
+    /// An error saying that this value must be `wanted`, and what was found instead.
     pub(crate) fn wanted(&self, wanted: impl Display) -> ScenarioError {
         let each = if self.of_list { "each of " } else { "" };
         self.error(format_args!("{each}\"{}\" must be {wanted}, not {}", self.spelt, found(self.value)))
     }
 
-    /// Any text.
+    /// The value as a string. `wanted` describes the expected value in the error.
     pub(crate) fn string(&self, wanted: impl Display) -> Read<&'t str> {
         self.value.as_str().ok_or_else(|| self.wanted(wanted))
     }
 
-    /// A text, or a number, which stands for its text as it was typed: `1.50` is not `1.5`.
+    /// A key or a value of the store: a string, or a number taken exactly as typed, so that `1.50` differs from `1.5`.
     pub(crate) fn content(&self, wanted: impl Display) -> Read<&'t str> {
         if !matches!(self.value, DeValue::Integer(_) | DeValue::Float(_)) {
             return self.string(wanted);
@@ -238,7 +238,7 @@ impl<'t> Item<'t> {
         Ok(keys.filter_map(|(start, key)| Some((start, table.free(key)?))).collect())
     }
 
-    /// A table with no other keys than these; `wanted` says what it looks like.
+    /// The value as a table that has no keys other than `keys`. `wanted` describes the table if the value is of another type.
     pub(crate) fn table(&self, keys: &[&'static str], wanted: impl Display) -> Read<Table<'t>> {
         let entries = self.value.as_table().ok_or_else(|| self.wanted(wanted))?;
         let table = Table { text: self.text, name: self.name, start: self.start, entries };
@@ -293,7 +293,7 @@ impl<'t> Table<'t> {
         found.try_into().map_err(|_| self.lacks(&keys))
     }
 
-    /// The mistake that some of these keys are missing.
+    /// An error that names those of `keys` that the table lacks, each with its example.
     pub(crate) fn lacks(&self, keys: &[(&'static str, &str)]) -> ScenarioError {
         let missing = keys.iter().filter(|(key, _)| self.get(key).is_none());
         let names: Vec<String> = missing.clone().map(|(key, _)| quoted(key)).collect();
@@ -344,7 +344,7 @@ impl<'t> Table<'t> {
         Ok(())
     }
 
-    /// Whether a key is most likely a misspelling of `word`.
+    /// Whether the table has a key that is most likely a misspelling of `word`.
     pub(crate) fn misspells(&self, word: &'static str) -> bool {
         self.unknown(&[word]).any(|(_, key)| meant(key, [word].into_iter()).is_some())
     }

@@ -29,7 +29,7 @@ pub(crate) fn same_word(given: &str, word: &str) -> bool {
     letters(given.trim()).eq(letters(word))
 }
 
-/// The first words, as in `A, B, C`, and the total number where some are left out.
+/// Joins words as in `A, B, C`. A long list is cut short, and ends with the total number of words.
 pub(crate) fn listed<'a>(words: impl ExactSizeIterator<Item = &'a str>) -> String {
     const SHOWN: usize = 32;
     let all = words.len();

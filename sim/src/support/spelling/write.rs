@@ -75,7 +75,7 @@ pub(crate) fn quoted(text: &str) -> String {
     out + "\""
 }
 
-/// A text; one of several lines is written on several lines.
+/// A TOML string. A text with line breaks becomes a multi-line string.
 pub(crate) fn text(text: &str) -> String {
     if !text.contains('\n') {
         return quoted(text);
@@ -169,7 +169,8 @@ pub(crate) fn delay(delay: &Delay) -> String {
     format!("\"{text}\"")
 }
 
-/// One delay where all kinds of messages have the same, otherwise a table of those that differ from the defaults.
+/// The network's delays: a single value if all kinds of message have the same delay, otherwise a table of the delays that differ
+/// from the defaults.
 pub(crate) fn delays(delays: &Delays) -> String {
     if *delays == Delays::all(delays.write) {
         return delay(&delays.write);
