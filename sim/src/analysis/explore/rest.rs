@@ -14,7 +14,7 @@ const RAREST: Span = Span::from_secs(60);
 const MOST_LOST: Ratio = Ratio { numerator: 1, denominator: 4 };
 /// The most messages that are still to be dropped. More may outlast the run.
 const MOST_DROPPED: u32 = 100;
-/// The longest delay of messages. With longer ones, a run need not come to rest.
+/// The longest delay of messages, or the longest mean of an exponential one. With longer delays, a run need not come to rest.
 const SLOWEST: Span = Span::from_secs(10);
 /// The largest probability that a message takes an hour or more. A run has up to a million messages.
 const SELDOM: f64 = 1e-12;
