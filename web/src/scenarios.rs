@@ -140,7 +140,7 @@ pub(crate) fn empty() -> ScenarioFile {
     ScenarioFile::default().edited(|scenario| "Sandbox".clone_into(&mut scenario.title))
 }
 
-/// Whether `name` is the playground's scenario, or one that it supersedes. Such a scenario opens on its last step.
+/// Whether `name` is the playground's scenario, or an earlier scenario of the playground. Such a scenario opens on its last step.
 pub(crate) fn is_playground(name: Option<&str>) -> bool {
     name.map(current) == Some(PLAYGROUND)
 }

@@ -49,7 +49,7 @@ impl Lesson {
         Some(Spot { position, at: at.min(recording.ended()) })
     }
 
-    /// The moment of the latest stop, leaving out those that wait for an operation.
+    /// The time of the lesson's latest stop. A stop that follows an operation counts only once that operation has ended.
     pub(super) fn last_moment(&self, recording: &Recording) -> Option<Time> {
         self.stops.iter().filter_map(|stop| self.moment(stop, recording)).max()
     }

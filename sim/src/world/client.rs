@@ -59,7 +59,7 @@ pub(crate) struct Waiting {
 }
 
 impl Clients {
-    /// The request for the node, with its context resolved, and the writes of its key that this context truly covers.
+    /// The request to send to the node, and the writes that its client had seen according to the simulator's own record.
     pub(crate) fn ask(&self, operation: &Operation, causality: &Causality) -> (Ask, Arc<Writes>) {
         let kind = &operation.kind;
         let carried = kind.context().and_then(|carried| self.context(operation, carried, causality));

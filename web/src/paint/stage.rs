@@ -230,7 +230,7 @@ impl Stage {
                 position,
                 now: now.to_bits(),
                 is_playing: session.playing(),
-                // Include the key: a lesson may switch keys at a moment without an event.
+                // A lesson may switch keys without an event, so the key's hash is added to make that redraw the picture.
                 selected: self.selected.get().wrapping_add(scene.view().key().map_or(0, hash::position)),
                 appearance: self.appearance.get(),
                 previewed: session.previewed(),

@@ -30,7 +30,7 @@ pub(crate) struct Recasting {
     /// The added actions. Each runs just before the original's action at its position; for position 0, at the very beginning.
     pub(crate) added: Vec<(u64, Act)>,
     pub(crate) dropped: Vec<u64>,
-    /// The nodes that the user has crashed but the original run does not. Their clients contact other nodes.
+    /// The nodes that the user has crashed, and that stay up in the original run. Their clients contact other nodes.
     pub(crate) crashed: Vec<NodeId>,
 }
 
@@ -69,7 +69,8 @@ impl Recording {
         if self.run_story(left) && !self.is_cut_short() { Ok(()) } else { Err(self.too_long_to_repeat()) }
     }
 
-    /// Repeats all actions on the ring of `file` and under other settings, until nothing is left to show. The error is a clause.
+    /// Runs this recording's actions again, with the ring of `file` and the settings of `versus`, to the end of the story. The
+    /// error says why that failed, in words that can follow a colon.
     pub(crate) fn retold(
         &self,
         file: &ScenarioFile,

@@ -127,14 +127,14 @@ impl Source {
         }
     }
 
-    /// The entry of [`TUNES`] for what the figure's reader may change.
+    /// The entry of [`TUNES`] that equals the `tune` attribute of the figure on the page.
     fn tune(&self) -> &'static str {
         let own = self.figure.as_ref().and_then(Session::tuning).map(|tuning| tuning.tune().to_string());
         TUNES.into_iter().map(|(list, _)| list).find(|list| own.as_deref() == Some(list)).unwrap_or(NOTHING)
     }
 }
 
-/// A session's run, before the author's choices.
+/// What to embed for a session's run, with every option of the *Embed* dialog at its default.
 fn embedded(session: &Session, is_challenge: bool) -> Embedded {
     let here = web_sys::window().and_then(|window| window.location().href().ok()).unwrap_or_default();
     let title = plain(&session.recording().scenario().title);

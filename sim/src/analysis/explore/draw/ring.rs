@@ -1,4 +1,5 @@
-//! Placed tokens and keys, token counts per node, shapes of Merkle trees, preloaded data, and the routing of requests.
+//! Draws the random ring of a swarm scenario: placed tokens and keys, token counts, the shape of Merkle trees, preloaded data,
+//! and the routing of requests.
 
 use crate::model::scenario::{Extras, Scenario};
 use crate::support::rng::Rng;

@@ -58,7 +58,8 @@ impl Hit {
     }
 }
 
-/// Removes what flaws it can from a violating plan, and shrinks the plan. `None` if the plan still has too many steps.
+/// Makes a counterexample shorter and more convincing: if possible, it ends on a read that shows the violation, and does not
+/// depend on lucky delays. `None` if its plan still has too many steps.
 pub(super) fn polish(draw: &mut Draw<'_>, plan: Vec<Move>) -> Option<Hit> {
     let cause = cause(draw, &draw.lab.run(&draw.goal, &plan, Detail::Data, 0))?;
     let mut hit = Hit { plan, answer: None, cause, flaws: Flaws { unseen: true, lucky: DRAWS } };
