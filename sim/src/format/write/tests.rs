@@ -132,9 +132,12 @@ proptest! {
 fn every_setting_is_written_and_read_again() {
     let setup = Setup { vnodes: 3, ..Setup::default() };
     let settings = setup.settings();
-    // Datacenters, `salt`, `merkle`, `read_fanout`, `coordinator` and `hint_holder` are mentioned only where they are set, and a
-    // preset is written as its settings.
-    assert_eq!(settings.len() + 7, schema::cluster().len(), "as many as the format has: {settings:?}");
+    // A preset is written as its settings, and the others only where they are set.
+    let optional = ["preset", "salt", "merkle", "centres", "read_fanout", "coordinator", "hint_holder"];
+    let keys = schema::cluster().into_iter().map(|key| key.name);
+    let missing: Vec<_> = keys.filter(|key| settings.iter().all(|(name, _)| name != key)).collect();
+    assert_eq!(missing, optional, "the keys of [cluster] that a default setup does not write");
+    assert_eq!(settings.len() + optional.len(), schema::cluster().len(), "{settings:?}");
     let lines: String = settings.iter().map(|(key, value)| format!("{key} = {value}\n")).collect();
     let read = Scenario::parse(&format!("ringside = 1\n[cluster]\n{lines}")).unwrap();
     assert_eq!(read.setup, setup);
