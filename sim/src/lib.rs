@@ -62,7 +62,7 @@ pub use format::Versus;
 pub use history::links::LinkState;
 pub use history::snapshot::{NodeSnapshot, NodeState, Nodes, Snapshot};
 pub use history::trace::{Event, Fate, Loss, MessageRecord, Op, OpEnd, Trace, What};
-pub use history::{causality, clock, hints, snapshot, trace, wire};
+pub use history::{causality, hints, snapshot, trace, wire};
 pub use model::act::{Act, Carried, Deed, LinkChange, Matcher, NetworkChange, Operation, OperationKind};
 pub use model::claim::{Claim, Verdict};
 pub use model::references::{Hinted, MessageId, OpOutcome};
@@ -75,7 +75,7 @@ pub use recording::{Cursor, Placed, Recording};
 pub use support::delay::{Delay, Delays, Preset};
 pub use support::ratio::Ratio;
 pub use support::spelling::ScenarioError;
-pub use support::{delay, names, plural, rng};
+pub use support::{clock, delay, names, plural, rng};
 pub use world::{Standstill, World};
 
 /// Scenario files: reading them, writing them, and errors with line and column.

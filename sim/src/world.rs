@@ -21,9 +21,9 @@ mod requests;
 mod snapshots;
 mod untimed;
 
-pub use crate::history::clock;
 pub use crate::history::links::LinkState;
 pub use crate::model::workload;
+pub use crate::support::clock;
 pub use crate::support::{delay, rng};
 pub(crate) use detail::Detail;
 pub use quiet::Standstill;

@@ -38,7 +38,7 @@ fn the_first_screen_says_what_it_is_and_goes_on_by_itself_unless_motion_is_reduc
         page.status().wait_text(if plays {
             "Your turn: move R to 1."
         } else {
-            "One server can fail, so five of them keep three copies of each key."
+            "One server can fail, so each key is stored on three."
         });
         assert_eq!(page.execute("return played", &[]), plays);
         for (role, name) in [

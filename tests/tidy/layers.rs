@@ -133,7 +133,9 @@ impl Crate {
     /// Its source files, without those that have only tests.
     fn sources(&self) -> Vec<Source> {
         let folder = root().join(self.name).join("src");
-        let name = |file: &Path| file.strip_prefix(&folder).unwrap().to_string_lossy().replace('\\', "/");
+        let name = |file: &Path| {
+            file.strip_prefix(&folder).expect("it is in the folder").to_string_lossy().replace('\\', "/")
+        };
         let all = files(&folder).filter(|file| is_rust(file));
         let all = all.map(|file| Source::new(&name(&file), &read(&file).replace('\r', "")));
         all.filter(|source| !source.module().contains(&"tests")).collect()

@@ -11,7 +11,14 @@ fn keywords(shape: Shape) -> Vec<&'static str> {
     match shape {
         Shape::Words(words) => words(),
         Shape::Any(shapes) => shapes.iter().copied().flat_map(keywords).collect(),
-        _ => Vec::new(),
+        Shape::Text
+        | Shape::Form(_)
+        | Shape::Number(..)
+        | Shape::Switch
+        | Shape::True
+        | Shape::List(_)
+        | Shape::Table(_)
+        | Shape::Map(_) => Vec::new(),
     }
 }
 
@@ -42,7 +49,7 @@ fn headings(file: ScenarioFile, versus: &str) -> Result<Vec<String>, String> {
     let view = View { recording: &recording, snapshot, position: spot.position, now: spot.at, selection };
     let lines =
         comparison.show(&Story::of(&recording), &view, progress, |pair| pair.describe(StageView::RING));
-    Ok(lines.iter().map(|line| line.split(':').next().unwrap().to_lowercase()).collect())
+    Ok(lines.iter().map(|line| line.split_once(':').expect("it has a heading").0.to_lowercase()).collect())
 }
 
 #[test]

@@ -317,7 +317,7 @@ fn captions_explain_a_forward_a_new_client_and_the_problem() {
     assert!(!caption(&after(&[Cut(1), PutVia(0, "jam"), GetVia(0)])).contains("is a client"));
     assert_eq!(after(&[PutVia(2, "jam")]).recording().trace().ops.last().unwrap().client, Session::CLIENT);
     for moves in [&[][..], &[Put("jam"), StartOver], &[Put("jam"), StartOver, Reload]] {
-        assert_says(moves, "One server can fail, so five of them keep three copies of each key.");
+        assert_says(moves, "One server can fail, so each key is stored on three.");
         assert!(after(moves).has_next());
     }
 }

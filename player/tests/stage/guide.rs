@@ -59,10 +59,7 @@ fn the_opening_rests_at_each_step_of_a_put_and_a_get_and_ends_with_an_invitation
             seen.push((said(&session), 0));
         }
     }
-    assert!(
-        seen[0].0.starts_with("One server can fail, so five of them keep three copies of each key."),
-        "{seen:#?}"
-    );
+    assert!(seen[0].0.starts_with("One server can fail, so each key is stored on three."), "{seen:#?}");
     assert!(seen.iter().map(|(_, ms)| ms).sum::<u32>() <= 30_000, "{seen:#?}");
     assert!(seen[1].0.starts_with("The client puts") && seen[5].0.starts_with("Bob gets"), "{seen:#?}");
     assert!(seen.len() == 9 && seen[..8].iter().all(|(_, ms)| *ms >= 2_500), "{seen:#?}");

@@ -98,7 +98,7 @@ fn the_quorum_view_and_the_merkle_trees_show_their_rules() {
     let mut session = playground();
     assert!(texts(&session, StageView::QUORUM).join(" ").contains("the next 3 nodes clockwise"));
     jump(&mut session, Repair);
-    assert!(texts(&session, StageView::MERKLE).join(" ").contains("comes from its 2 children’s"));
+    assert!(texts(&session, StageView::MERKLE).join(" ").contains("is a hash of its 2 children"));
 }
 
 /// How the captions of the playground's exchange begin, from the roots down.

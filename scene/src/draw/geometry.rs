@@ -279,6 +279,13 @@ impl Segment {
         })
     }
 
+    /// The parts of the line that lie outside `hole`: none, one or two.
+    pub(crate) fn outside(self, hole: Rect) -> Vec<Self> {
+        let Some(inside) = self.within(hole) else { return vec![self] };
+        let parts = [Self::new(self.from, inside.from), Self::new(inside.to, self.to)];
+        parts.into_iter().filter(|part| part.length() > 0.0).collect()
+    }
+
     pub(crate) fn mark(self) -> Mark {
         Mark::line(self.from, self.to)
     }

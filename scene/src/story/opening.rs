@@ -85,9 +85,9 @@ impl Opening {
         let Copies { key, value, holders } = Copies::at_start(scene)?;
         let [nodes, copies] = [view.snapshot.plan.members().len(), holders.len()].map(spelled);
         Some(Sentence::new(
-            format!("One server can fail, so {nodes} of them keep {copies} copies of each key."),
+            format!("One server can fail, so each key is stored on {copies}."),
             format!(
-                "Each circle is a server, or node. {} hold {} = {value}.",
+                "These {nodes} servers are called nodes. {} hold {} = {value}.",
                 text::capital(&copies),
                 text::brief(key.as_str())
             ),

@@ -258,7 +258,7 @@ impl Story {
             actor: Actor { node: id, boot: 0 },
             minted: 0,
             store: store.clone(),
-            clock: crate::history::clock::Clock::default(),
+            clock: crate::support::clock::Clock::default(),
             slow: 1,
             drift: 0,
             waiting: 0,

@@ -2,10 +2,10 @@
 
 use super::history::{History, grouped};
 use super::words::name;
-use crate::history::clock::Clock;
 use crate::history::staleness::Misorder;
 use crate::history::trace::{Op, Trace, What};
 use crate::model::act::Act;
+use crate::support::clock::Clock;
 use ringside_core::order::by_number;
 use ringside_core::{Dot, Key, NodeId, Siblings, Time};
 use std::collections::BTreeMap;

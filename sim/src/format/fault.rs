@@ -2,8 +2,8 @@
 
 use super::action;
 use super::nodes::Nodes;
-use crate::history::clock::MAX_DRIFT;
 use crate::model::act::Act;
+use crate::support::clock::MAX_DRIFT;
 use crate::support::spelling::read::{Item, Read};
 use crate::support::spelling::text::quoted;
 use crate::support::spelling::value::{decimal, measure, short_span};

@@ -2,7 +2,6 @@
 //! them.
 
 pub mod causality;
-pub mod clock;
 pub mod hints;
 pub(crate) mod links;
 pub mod snapshot;

@@ -2,11 +2,11 @@
 
 mod nodes;
 
-use crate::history::clock::Clock;
 use crate::history::links::{self, LinkState, Links};
 use crate::model::act::Matcher;
 use crate::model::references::MessageId;
 use crate::model::setup::Network;
+use crate::support::clock::Clock;
 use crate::support::delay::Delays;
 use crate::support::growing::Growing;
 use ringside_core::merkle::Tree;

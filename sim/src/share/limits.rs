@@ -2,7 +2,6 @@
 
 use super::Damaged;
 use crate::format::{MAX_COUNT, MAX_EXPECTATIONS, MAX_FACTOR, MAX_STEPS};
-use crate::history::clock::MAX_DRIFT;
 use crate::model::act::{Act, Carried, Operation};
 use crate::model::lesson::{Lesson, Question, Stop, Task, Way};
 use crate::model::limits::{check_key, check_value};
@@ -11,6 +10,7 @@ use crate::model::setup::Setup;
 use crate::model::vocabulary::ConfigChange;
 use crate::model::{limits, workload};
 use crate::recording::Placed;
+use crate::support::clock::MAX_DRIFT;
 use crate::support::delay::{Delay, Delays};
 use crate::support::names::MAX_NAME;
 use crate::support::ratio::Ratio;

@@ -4,10 +4,10 @@
 //! run began, before anything else at that moment. It needs no event of its own: a node changes only on input, so the
 //! next input, or the crash, finds out whether a sync has passed.
 
-use crate::history::clock::Clock;
 use crate::history::snapshot::{Coordinating, Mind, NodeSnapshot, NodeState, is_evicted};
 use crate::model::references::MessageId;
 use crate::model::setup::Setup;
+use crate::support::clock::Clock;
 use ringside_core::node::outbox::Request;
 use ringside_core::{Actor, Config, Disk, Envelope, Founders, Node, NodeId, Plan, Span, Start, Status, Time};
 use std::collections::BTreeSet;

@@ -242,3 +242,16 @@ fn charts_predict_nothing_for_fewer_replicas_than_n() {
     contains(&svg("view=charts at=end", file), &["No prediction: a key has fewer than N replicas"]);
     contains(&svg("view=charts at=end", &file.replace("nodes = 2", "nodes = 3")), &["Dashed: predicted"]);
 }
+
+#[test]
+fn moving_the_key_of_the_merkle_topic_changes_only_the_hashes_above_its_two_leaves() {
+    let file = include_str!("../../../static/scenarios/merkle-repair.toml").replace("ringside = 2", "");
+    let hashes = |position: &str| -> std::collections::BTreeSet<String> {
+        let drawn = svg("view=merkle at=80ms", &file.replace("cart = 99", position));
+        let is_hash = |text: &&str| text.len() == 4 && text.chars().all(|it| it.is_ascii_hexdigit());
+        drawn.split(['>', '<']).filter(is_hash).map(str::to_owned).collect()
+    };
+    let (last, third) = (hashes("cart = 99"), hashes("cart = 30"));
+    // Six leaves, two of their parents, and the key `feed`, whose name looks like a hash.
+    assert_eq!(last.intersection(&third).count(), 9, "{last:?} {third:?}");
+}

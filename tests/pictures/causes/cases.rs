@@ -186,3 +186,27 @@ fn a_get_that_is_stale_with_the_later_value_says_why_the_earlier_one_still_count
         "Stale read: the get returned salt. It misses rice. The client had not seen Bob’s rice when putting salt, so both are kept."
     );
 }
+
+#[test]
+fn the_line_of_a_partition_does_not_run_through_the_tally() {
+    let story = "step = [{ partition = [['C', 'D']] }, { put = { key = 'cart', value = 'eggs', via = 'A' } }, \
+                 { get = { key = 'cart', via = 'C' } }]";
+    after(story, |scene| {
+        for side in [300.0, 350.0, 420.0, 510.0] {
+            let marks = StageView::RING.marks(scene, Size { width: side, height: side });
+            let is_wall = |mark: &&Mark| mark.stroke.is_some_and(|it| it.dashed && it.width > 1.9);
+            let walls = marks.iter().filter(is_wall).filter_map(|mark| match &mark.shape {
+                Shape::Path { points, .. } if points.len() == 2 => Some([points[0], points[1]]),
+                _ => None,
+            });
+            let along =
+                |[from, to]: [Point; 2]| (0..=200).map(move |step| from.towards(to, f64::from(step) / 200.0));
+            let line: Vec<Point> = walls.flat_map(along).collect();
+            assert!(!line.is_empty(), "the partition is drawn at {side}");
+            let rows = texts(&marks).filter(|(text, _)| ["A", "B", "C", "put", "get"].contains(text));
+            for (text, at) in rows {
+                assert!(line.iter().all(|point| point.distance(at) > 8.0), "it touches {text} at {side}");
+            }
+        }
+    });
+}

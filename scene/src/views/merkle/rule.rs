@@ -28,7 +28,7 @@ pub(super) fn room(scene: &Scene<'_>, size: Size) -> Size {
 }
 
 pub(super) fn sentence(replicas: &Replicas) -> String {
-    format!("A parent’s hash comes from its {} children’s.", replicas.shape.width())
+    format!("Each parent is a hash of its {} children.", replicas.shape.width())
 }
 
 /// Draws the explanation of how a parent's hash is computed, below the y coordinate `top`. Draws nothing if the canvas ends there.

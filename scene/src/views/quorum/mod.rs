@@ -305,7 +305,7 @@ impl Case {
             }
             Outcome::Unavailable => UNAVAILABLE_ADVICE.to_owned(),
         };
-        self.with_caveats(view, Sentence::new("The worst case while no node fails.", happens))
+        self.with_caveats(view, Sentence::new("This is the worst case while no node fails.", happens))
     }
 
     /// Appends the caveats to a caption, and says so if the values are not those of a put in the run.

@@ -2,11 +2,11 @@
 
 use super::*;
 use crate::format::MAX_STEPS;
-use crate::history::clock::MAX_DRIFT;
 use crate::model::act::{Carried, Operation, OperationKind};
 use crate::model::lesson::{Lesson, Stop, Task, Way};
 use crate::model::vocabulary::ConfigChange;
 use crate::model::workload::Workload;
+use crate::support::clock::MAX_DRIFT;
 use crate::support::delay::Delay;
 use crate::support::spelling::value::{MAX_SETTING, MAX_SPAN, MAX_TIME};
 use ringside_core::ring::Placement;

@@ -77,13 +77,15 @@ pub(crate) fn Narration() -> Html {
         step.is_some_and(|step| step.is_here && (step.say.is_some() || step.stop.question.is_some()));
     let yields = mode == Mode::Lesson && !playing && (is_told || session.position() == 0);
     let class = if yields { "narration yields" } else { "narration" };
+    // The playground's introduction comes before any event, so it has no causes for *Why?* to list.
+    let is_introduction =
+        session.is_preloaded() && page.with_scene(|scene| Opening::introduction(scene).is_some());
     let is_about_run = mode != Mode::Topic
         && !compares
         && !session.is_sketching()
         && !session.looks_up()
         && session.tuning().is_none()
-        // The playground's introduction comes before any event, so it has no causes for *Why?* to list.
-        && !(session.is_preloaded() && page.with_scene(|scene| Opening::introduction(scene).is_some()));
+        && !is_introduction;
     // While playing, the sentence changes too fast to be read out: only the status is announced.
     html! {
         <section {class} aria-label="Narration" tabindex="0">

@@ -1,9 +1,9 @@
 //! Variations that delay one write on every link that it uses. Each needs several steps, none of which has a visible effect
 //! alone.
 
-use super::Fault;
 use super::draw::{Draw, insert, slow_link};
 use super::plan::{Move, Wait};
+use crate::check::guarantee::Fault;
 use crate::history::trace::Op;
 use crate::model::act::Act;
 use crate::world::Detail;

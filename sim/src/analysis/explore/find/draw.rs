@@ -1,9 +1,10 @@
 //! Draws requests, and then faults aimed at what a run of them relied on: the nodes whose answers a request counted, and
 //! the replicas that had or lacked the last write. This follows the idea of lineage-driven fault injection.
 
+use super::Goal;
 use super::lab::{Lab, PlanRun};
 use super::plan::{KEY, Move, Wait};
-use super::{Fault, Goal};
+use crate::check::guarantee::Fault;
 use crate::history::trace::Op;
 use crate::model::act::{Act, Carried, LinkChange, Matcher, Operation, OperationKind};
 use crate::model::claim::Claim;

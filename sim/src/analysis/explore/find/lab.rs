@@ -1,8 +1,9 @@
 //! Runs plans on the fast path: no checkpoints, no digest, and only the records that one checker needs.
 
+use super::Goal;
 use super::cast::Cast;
 use super::plan::{Move, Waits};
-use super::{Fault, Goal};
+use crate::check::guarantee::Fault;
 use crate::check::guarantee::{Guarantee, Settings};
 use crate::check::{self, Evidence};
 use crate::history::trace::{Op, OpKind, Trace};

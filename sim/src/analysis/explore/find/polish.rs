@@ -1,9 +1,10 @@
 //! Shrinks a violating plan until it is short, does not depend on random delays, and ends on the read that shows the violation.
 
+use super::MOST_STEPS;
 use super::draw::{CLIENTS, Draw, insert, request, slow_link};
 use super::lab::{PlanRun, last_answer, succeeded};
 use super::plan::{Move, Wait};
-use super::{Fault, MOST_STEPS};
+use crate::check::guarantee::Fault;
 use crate::check::{self, Cause};
 use crate::history::trace::Op;
 use crate::model::act::{Act, OperationKind};

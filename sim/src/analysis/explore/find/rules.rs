@@ -1,9 +1,10 @@
 //! Decides whether a property is guaranteed for every run that a search could generate. It is if the search's faults can cause
 //! none of the property's risks (the ways in which it can be violated). Risks that they cannot cause become assumptions.
 
+use super::Goal;
 use super::lab::Lab;
 use super::plan::Wait;
-use super::{Fault, Goal};
+use crate::check::guarantee::Fault;
 use crate::check::guarantee::{Guarantee, Risk, Threat};
 use crate::model::claim::Claim;
 use crate::model::preset::Store;

@@ -1,7 +1,8 @@
 //! The table of all properties by fault class.
 
 use super::rules::{self, Ruling};
-use super::{Counterexample, Fault, Search};
+use super::{Counterexample, Search};
+use crate::check::guarantee::Fault;
 use crate::model::claim::Claim;
 
 const ROWS: [Claim; Claim::ALL.len()] = [
