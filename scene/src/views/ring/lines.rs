@@ -4,7 +4,7 @@
 
 use super::dial::Dial;
 use super::labels::Row;
-use super::messages::{Course, part};
+use super::messages::Course;
 use super::partition::Partition;
 use super::routes::{Lane, Link, Routes};
 use super::staging::Staging;
@@ -15,6 +15,7 @@ use crate::draw::mark::{Ink, Lettering, Mark, Point, arrowhead, cross};
 use crate::draw::placer::Weight;
 use crate::facts::delivery::{carries_value, delivered_at, is_lost_by};
 use crate::facts::probe;
+use crate::facts::transit::part;
 use crate::{Size, View};
 use ringside_core::Kind;
 use ringside_sim::{Loss, MessageId, MessageRecord};

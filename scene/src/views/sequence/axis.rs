@@ -278,7 +278,7 @@ impl Axis {
         let passed = self.columns.partition_point(|column| column.tick.position() <= position);
         let last = &self.columns[passed.checked_sub(1)?];
         let next = self.columns.get(passed)?;
-        Some(last.x + (next.x - last.x) * crate::views::ring::messages::part(last.at, next.at, now))
+        Some(last.x + (next.x - last.x) * crate::facts::transit::part(last.at, next.at, now))
     }
 
     /// The simulated time at an x coordinate; `None` if the axis has no columns.

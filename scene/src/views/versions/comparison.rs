@@ -1,12 +1,12 @@
 //! The table that compares two version vectors entry by entry, to show whether one version supersedes the other.
 
-use super::history::Versions;
 use super::history::card::Card;
 use crate::draw::canvas::Canvas;
 use crate::draw::chip::{Chip, Finish};
 use crate::draw::label::Label;
 use crate::draw::mark::{Ink, Lettering, Point};
 use crate::facts::client::Client;
+use crate::facts::versions::Versions;
 use crate::facts::writes::Write;
 use crate::narration::text;
 use crate::{Size, View};

@@ -1,10 +1,10 @@
 //! The notes below a key's history, which explain the unusual notation of its clocks.
 
 use super::history::card::Card;
-use super::history::{MOST_VERSIONS, Versions};
 use crate::View;
 use crate::facts::siblings::SiblingCause;
 use crate::facts::versions::writes;
+use crate::facts::versions::{MOST_VERSIONS, Versions};
 use crate::narration::{label, text};
 use crate::story::Scene;
 use crate::story::detail::Detail;

@@ -2,7 +2,6 @@
 //! that compares two version vectors.
 
 use super::comparison::Comparison;
-use super::history::Versions;
 use super::history::card::{BoxStyle, Card};
 use super::history::graph::{Graph, LEAST_SPACING, USUAL_SPACING};
 use super::history::tree::{Fit, Tree};
@@ -14,6 +13,7 @@ use crate::draw::geometry::Rect;
 use crate::draw::label::Label;
 use crate::draw::mark::{Ink, Lettering, Point};
 use crate::draw::parts::{SMALLEST_TEXT, headline, is_narrow};
+use crate::facts::versions::Versions;
 use crate::facts::writes::Write;
 use crate::narration::text;
 use crate::story::Scene;

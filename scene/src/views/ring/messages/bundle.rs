@@ -1,12 +1,13 @@
 //! Bundles the messages in flight by link, when there are too many to draw individually.
 
-use super::{Course, Stand};
+use super::Course;
 use crate::View;
 use crate::draw::canvas::Canvas;
 use crate::draw::geometry::Rect;
 use crate::draw::label::Label;
 use crate::draw::mark::{Ink, Lettering, Mark};
 use crate::draw::placer::ANY_LINES;
+use crate::facts::transit::Stand;
 use crate::views::ring::dial::Dial;
 use ringside_core::NodeId;
 use ringside_core::order::by_number;

@@ -1,7 +1,7 @@
 //! The highlighted messages in flight. Each is a chip, a small box with the message's value or else its kind, that travels along a
 //! bold line.
 
-use super::{Course, Stand, bars, form};
+use super::{Course, bars, form};
 use crate::Size;
 use crate::View;
 use crate::draw::canvas::Canvas;
@@ -10,6 +10,7 @@ use crate::draw::label::Label;
 use crate::draw::mark::{Ink, Lettering, Mark, Point, Stroke, Thing, arrowhead, cross};
 use crate::draw::placer::Placer;
 use crate::facts::delivery;
+use crate::facts::transit::Stand;
 use crate::narration::text;
 use crate::views::ring::chips::Chips;
 use crate::views::ring::dial::Dial;

@@ -1,12 +1,13 @@
 //! The texts that describe one version (a [`Card`]), and the version's box in the compact graph.
 
+use super::node_count;
 use super::vector::Vector;
-use super::{Version, Versions, node_count};
 use crate::View;
 use crate::draw::canvas::{Canvas, Pinned};
 use crate::draw::geometry::Rect;
 use crate::draw::mark::{Ink, Lettering, Mark, Point, Stroke};
 use crate::draw::parts::left;
+use crate::facts::versions::{Version, Versions};
 use crate::facts::writes::{Fate, Write};
 use crate::narration::{label, shorten, text};
 use crate::story::detail::{Detail, Hidden};

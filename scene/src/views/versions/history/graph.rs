@@ -1,12 +1,12 @@
 //! The compact graph, for a history that is too large for a tree: a row or more for each generation, and a box for each version.
 
 use super::card::{BoxStyle, Card, GAP, HOLDERS, LINE};
-use super::{Version, Versions};
 use crate::draw::canvas::Canvas;
 use crate::draw::geometry::Rect;
 use crate::draw::label::Label;
 use crate::draw::mark::{Ink, Mark, Point, arrowhead};
 use crate::draw::parts::left;
+use crate::facts::versions::{Version, Versions};
 use crate::story::detail::Hidden;
 use crate::{Size, View};
 use ringside_core::order::by_number;

@@ -6,7 +6,7 @@
 
 use super::card::{Card, GAP, HOLDERS, LINE};
 use super::graph::arrows;
-use super::{Version, Versions, node_count};
+use super::node_count;
 use crate::draw::canvas::{Canvas, Pinned};
 use crate::draw::chip::{Chip, Finish};
 use crate::draw::geometry::Rect;
@@ -14,6 +14,7 @@ use crate::draw::label::Label;
 use crate::draw::mark::{Ink, Lettering, Point};
 use crate::draw::parts::SMALLEST_TEXT;
 use crate::facts::fork::Fork;
+use crate::facts::versions::{Version, Versions};
 use crate::facts::writes::{self, Fate, Write};
 use crate::narration::label;
 use crate::story::detail::{Detail, Hidden};

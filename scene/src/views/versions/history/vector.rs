@@ -1,11 +1,11 @@
 //! The version vector of a version, in textbook notation wherever that notation is accurate.
 
-use super::{MOST_VERSIONS, Version};
 use crate::View;
 use crate::draw::canvas::Canvas;
 use crate::draw::mark::{Ink, Lettering, Mark, Point};
 use crate::draw::parts::left;
 use crate::facts::versions::writes;
+use crate::facts::versions::{MOST_VERSIONS, Version};
 use crate::narration::text;
 use crate::story::detail::{Detail, Hidden};
 use ringside_core::{Dot, VersionVector};
