@@ -15,7 +15,7 @@ packages=()
 for library in core sim scene report player gif; do
   git cat-file -e "$release:$library/Cargo.toml" 2>/dev/null || continue
   packages+=(--package "ringside-$library")
-  # c1d44f2 has the breaks of "Upgrading from c8b4918" in docs/guides/library.md. Its own check refuses any further one.
+  # c1d44f2 has the breaks that CHANGELOG.md lists. Its own check refuses any further one.
   if [[ $release == c8b4918* ]]; then
     cat >>"$library/Cargo.toml" <<'TOML'
 
