@@ -184,6 +184,7 @@ fn a_message_in_flight_is_dropped_from_a_card_beside_it() {
     for hand in [Some(Hand::Mouse), Some(Hand::Finger), None] {
         let visit = playground(hand.unwrap_or(Hand::Mouse));
         let page = &visit.page;
+        page.button("Next").click();
         page.button("Node A writes, and sends it to B and C").click();
         let handles = page.get("group", "Handles");
         let name =

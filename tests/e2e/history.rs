@@ -72,9 +72,9 @@ fn space_and_the_arrows_need_no_click_on_the_stage() {
     let visit = Visit::to("");
     let page = &visit.page;
     page.press(keys::RIGHT);
-    page.status().wait_text("Preference list");
-    page.press(keys::LEFT);
     page.status().wait_text("The client puts");
+    page.press(keys::LEFT);
+    page.status().wait_text("One server can fail");
     page.press(" ");
     page.button("Pause").wait();
     page.press(" ");

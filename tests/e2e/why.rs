@@ -56,6 +56,10 @@ fn an_event_and_an_answer_say_why_in_place() {
 fn the_list_opens_next_to_its_button() {
     for fragment in ["", "#s=stale-read&at=24ms"] {
         let visit = Visit::to(fragment);
+        if fragment.is_empty() {
+            // The opening's first step has no causes to list.
+            visit.page.button("Next").click();
+        }
         let narration = visit.page.region("Narration");
         narration.get("button", "Why?").click();
         for (width, height) in [(1366, 768), (390, 844)] {
