@@ -184,8 +184,10 @@ fn a_message_in_flight_is_dropped_from_a_card_beside_it() {
     for hand in [Some(Hand::Mouse), Some(Hand::Finger), None] {
         let visit = playground(hand.unwrap_or(Hand::Mouse));
         let page = &visit.page;
-        page.button("Next").click();
-        page.button("Node A writes, and sends it to B and C").click();
+        for caption in ["The client puts", "Node A stores eggs"] {
+            page.button("Next").click();
+            page.status().wait_text(caption);
+        }
         let handles = page.get("group", "Handles");
         let name =
             page.poll(|| handles.all("button").names().pop().ok_or("no message has a button".to_owned()));
