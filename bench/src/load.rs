@@ -42,7 +42,7 @@ const SLOW_NEXT: Click = Click {
     row: "on a slow line: answer to *Next*, median",
     budget: 2_250.0,
     button: "#first .next-step",
-    answer: ["#first .sentence", "Preference list"],
+    answer: ["#first .sentence", "The client puts"],
     ..SLOW_GET
 };
 
