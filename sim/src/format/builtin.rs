@@ -107,7 +107,7 @@ pub(crate) fn earlier(name: &str) -> impl Iterator<Item = crate::model::scenario
         .map(|(_, file)| crate::model::scenario::ScenarioFile::parse(file).expect("built-in files are valid"))
 }
 
-/// The name and the file of every built-in scenario. Read them with [`ScenarioFile::parse`](super::ScenarioFile::parse).
+/// The name and the file of every built-in scenario. Read them with [`ScenarioFile::parse`](crate::ScenarioFile::parse).
 pub fn builtins() -> impl Iterator<Item = (&'static str, &'static str)> {
     NEWER.iter().chain(OLDER).copied()
 }

@@ -18,7 +18,7 @@ pub enum Knob {
     Tokens,
     /// Which nodes crash.
     Down,
-    /// Which of the author's [`Cases`](super::Cases) applies. `tune` cannot name it.
+    /// Which of the author's [`Cases`](crate::tuning::Cases) applies. `tune` cannot name it.
     Case,
 }
 

@@ -187,7 +187,7 @@ impl ScenarioFile {
     }
 
     /// The alternative settings that the lesson's stop with this index compares the run so far with; see
-    /// [`Versus`](super::Versus).
+    /// [`Versus`](crate::Versus).
     #[must_use]
     pub fn versus_at(&self, stop: usize) -> Option<&str> {
         self.extras.lesson.versus.iter().find(|(at, _)| *at as usize == stop).map(|(_, versus)| &**versus)
