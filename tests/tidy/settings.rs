@@ -30,13 +30,17 @@ fn settings() -> Vec<(&'static str, Vec<&'static str>)> {
     all
 }
 
-/// A file with one setting. It has datacenters, since some consistency levels need them.
 fn file(key: &str, word: &str) -> ScenarioFile {
+    file_with(&format!("{key} = '{word}'"))
+}
+
+/// A file with this line in `[cluster]`. It has datacenters, since some consistency levels need them.
+fn file_with(setting: &str) -> ScenarioFile {
     let text = format!(
         "ringside = 2\nstep = [{{ put = {{ key = 'k', value = 'v' }} }}]\n\
-         [cluster]\ncentres = {{ east = ['A', 'B', 'C'], west = ['D', 'E', 'F'] }}\n{key} = '{word}'\n"
+         [cluster]\ncentres = {{ east = ['A', 'B', 'C'], west = ['D', 'E', 'F'] }}\n{setting}\n"
     );
-    ScenarioFile::parse(&text).unwrap_or_else(|error| panic!("{key} = {word}: {error}"))
+    ScenarioFile::parse(&text).unwrap_or_else(|error| panic!("{setting}: {error}"))
 }
 
 /// The headings of the two sides of a comparison.
@@ -82,4 +86,35 @@ fn each_keyword_is_named_on_either_side_of_a_comparison() {
             );
         }
     }
+}
+
+#[test]
+fn the_left_side_of_a_comparison_names_its_salt_and_its_merkle_trees() {
+    for (cluster, versus, expected) in [
+        ("", "salt=3", "salt = 0"),
+        ("salt = 7", "salt=3", "salt = 7"),
+        ("", "merkle={ width = 2, depth = 2 }", "default merkle trees"),
+        (
+            "merkle = { width = 4, depth = 3 }",
+            "merkle={ width = 2, depth = 2 }",
+            "merkle = { width = 4, depth = 3 }",
+        ),
+    ] {
+        assert_eq!(headings(file_with(cluster), versus).unwrap()[0], expected);
+    }
+}
+
+#[test]
+fn no_fixed_setting_reads_as_before_in_a_comparison() {
+    let mut refused = Vec::new();
+    for key in format::fixed() {
+        match headings(file_with(""), &format!("{}={}", key.name, key.example)) {
+            Ok(found) => {
+                assert!(!found[0].contains("as before"), "scene/src/compare/sides.rs lacks {}", key.name)
+            }
+            Err(why) => refused.push((key.name, why)),
+        }
+    }
+    let names: Vec<&str> = refused.iter().map(|(name, _)| *name).collect();
+    assert_eq!(names, ["nodes", "preset", "zones", "centres"], "{refused:?}");
 }

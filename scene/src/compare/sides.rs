@@ -72,8 +72,11 @@ fn original(left: &Recording, Extent { config, configs, .. }: &Extent, key: &str
         "read_fanout" => ring.read_fanout().word().name.to_owned(),
         "coordinator" => ring.coordinator().word().name.to_owned(),
         "hint_holder" => ring.hint_holder().word().name.to_owned(),
-        "partitioning"
-            if let Some((_, value)) = setup.settings().into_iter().find(|(name, _)| name == key) =>
+        "salt" => ring.salt().unwrap_or(0).to_string(),
+        // The default trees divide keys in another way than chosen ones of the same shape, so their shape would not identify them.
+        "merkle" if ring.merkle().is_none() => return Setting::named("default Merkle trees"),
+        "merkle" | "partitioning"
+            if let Some((_, value)) = left.file().settings().into_iter().find(|(name, _)| name == key) =>
         {
             value
         }
