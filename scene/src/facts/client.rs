@@ -3,6 +3,7 @@
 use super::answer::reflects;
 use super::{SEARCHED, before, succeeded};
 use crate::View;
+use ringside_core::{Key, NodeId};
 use ringside_sim::{Act, NodeState, Op, OpOutcome, What, Workload};
 
 /// The default name of a client.
@@ -60,7 +61,7 @@ pub(crate) fn has_failed(view: &View<'_>, op: &Op) -> bool {
 }
 
 /// Whether a successful request could be mistaken for a current one. A write could once a successful write supersedes it. A get
-/// could once the node that it asked has gone down, or a write has succeeded since it began that its answer lacks.
+/// could once the node that it asked has gone down, its quorum is lost, or a write has succeeded since it began that its answer lacks.
 pub(crate) fn is_old_answer(view: &View<'_>, op: &Op) -> bool {
     let Some(end) = op.end_by(view.position).filter(|end| end.outcome == OpOutcome::Ok) else { return false };
     let begun = before(view.trace(), &op.key, view.position + 1);
@@ -76,7 +77,16 @@ pub(crate) fn is_old_answer(view: &View<'_>, op: &Op) -> bool {
     };
     view.state(op.via) == NodeState::Down
         || later.any(|(_, act, _)| act.stops() == Some(op.via))
+        || has_lost_quorum(view, &op.key, &end.replies)
         || writes.any(is_news)
+}
+
+/// Whether more nodes of a get's quorum are down than the key's other replicas could replace.
+fn has_lost_quorum(view: &View<'_>, key: &Key, quorum: &[NodeId]) -> bool {
+    let is_down = |node: &&NodeId| view.state(**node) == NodeState::Down;
+    let replicas = view.snapshot.owners(key);
+    let spare = replicas.iter().filter(|node| !quorum.contains(node) && !is_down(node));
+    quorum.iter().filter(is_down).count() > spare.count()
 }
 
 /// The latest request of each other client, if that request failed and its client would presumably fail again: no fault has ended

@@ -210,3 +210,19 @@ fn the_line_of_a_partition_does_not_run_through_the_tally() {
         }
     });
 }
+
+#[test]
+fn another_clients_answer_goes_once_too_few_replicas_are_left_to_give_it() {
+    let has_card = |r: u32, crashes: &str| {
+        let story = format!(
+            "cluster = {{ quorum = 'strict', r = {r}, w = 3 }}
+             step = [{{ slow = {{ node = 'A', factor = 5 }} }}, {{ get = {{ key = 'cart', via = 'D', client = 'Bob' }} }},
+                     {crashes}, {{ put = {{ key = 'cart', value = 'tea', via = 'A', client = 'Alice' }} }}]"
+        );
+        after(&story, |scene| words(scene, StageView::RING).contains("Bob|"))
+    };
+    assert!(has_card(2, "{ crash = 'B' }"));
+    assert!(!has_card(2, "{ crash = 'B' }, { crash = 'C' }"));
+    assert!(has_card(1, "{ crash = 'B' }, { crash = 'C' }"));
+    assert!(!has_card(3, "{ crash = 'B' }"));
+}

@@ -1,8 +1,9 @@
 //! The clients' cards: an old answer never looks current, and a card says nothing false about its answer.
 
+use ringside_core::NodeId;
 use ringside_sim::{NodeState, Op};
 
-use super::super::reading::{shows, succeeded, value};
+use super::super::reading::{Reading, replies, shows, succeeded, value};
 use super::{Checked, Picture};
 
 /// `own` is the request that the scene is about.
@@ -21,6 +22,8 @@ pub(super) fn check(picture: &Picture<'_>, own: Option<&Op>, checked: &mut Check
             checked.expect("an answer before a later put", !has_card, detail);
         } else if reading.now.nodes[get.via.index()].state == NodeState::Down {
             checked.expect("an answer of a node that is down", !has_card, detail);
+        } else if has_lost_its_quorum(reading, get) {
+            checked.expect("an answer of a quorum that is down", !has_card, detail);
         } else if has_card {
             checked.cases.insert("an answer that is still current");
         }
@@ -65,4 +68,13 @@ pub(super) fn check(picture: &Picture<'_>, own: Option<&Op>, checked: &mut Check
             checked.expect("a put beside other values", is_told, || format!("{others:?}"));
         }
     }
+}
+
+/// Whether the replicas that a get did not count are too few to replace those of its repliers that are down.
+fn has_lost_its_quorum(reading: &Reading<'_>, get: &Op) -> bool {
+    let is_down = |node: &NodeId| reading.now.nodes[node.index()].state == NodeState::Down;
+    let counted = replies(get);
+    let mut spare = reading.replicas(&get.key);
+    spare.retain(|node| !counted.contains(node) && !is_down(node));
+    counted.into_iter().filter(is_down).count() > spare.len()
 }
