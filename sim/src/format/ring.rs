@@ -1,5 +1,4 @@
-//! `[ring]`, and the keys of `[cluster]` that are options of the ring: `vnodes` per node, `salt`, `merkle`,
-//! `read_fanout`, `coordinator` and `hint_holder`.
+//! `[ring]`, and the keys of `[cluster]` that are options of the ring, such as `salt` and `coordinator`.
 
 use super::{schema, topology};
 use crate::model::limits::check_key;
@@ -96,7 +95,7 @@ pub(super) fn key(entry: &Item<'_>, start: usize) -> Read<Key> {
     Ok(Key::new(entry.name()))
 }
 
-/// Reads `merkle`, `salt`, `read_fanout`, `coordinator`, `hint_holder`, and `vnodes` if it is a table.
+/// Reads the keys of `[cluster]` that are options of the ring. `vnodes` is one only if it is a table.
 pub(super) fn of_cluster(cluster: &Table<'_>, setup: &Setup, mut options: RingOptions) -> Read<RingOptions> {
     if let Some(item) = cluster.get("merkle") {
         let table = item.table(&names(&schema::merkle()), "a table such as { width = 2, depth = 2 }")?;

@@ -18,7 +18,7 @@ impl Setup {
 }
 
 impl ScenarioFile {
-    /// As [`Setup::settings`], with `merkle`, `read_fanout`, `coordinator`, `hint_holder` and the `vnodes` of single nodes if they
+    /// As [`Setup::settings`], with the ring's options, such as `coordinator` or the `vnodes` of single nodes, if they
     /// differ from the defaults of format 1.
     #[must_use]
     pub fn settings(&self) -> Vec<(String, String)> {

@@ -38,7 +38,7 @@ pub struct ScenarioFile {
 /// The settings that [`Scenario`] has no field for. The default of each adds nothing to a run, a file or a link.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Extras {
-    /// `[ring]`, `merkle`, `salt`, `read_fanout`, `coordinator`, `hint_holder`, and `vnodes` per node.
+    /// `[ring]`, and the keys of `[cluster]` that a [`Setup`] has no field for, such as `salt` and `coordinator`.
     pub(crate) ring: RingOptions,
     /// The preloaded keys with their values, in file order, each key once.
     pub(crate) data: Vec<(Key, Value)>,
