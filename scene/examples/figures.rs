@@ -193,7 +193,7 @@ fn sentence(caption: &narrate::Sentence) -> String {
     format!("<b>{}</b> {}", svg::escape(&caption.lead), svg::escape(&caption.rest))
 }
 
-/// The list of web/src/components/stage/request_path.rs.
+/// The path and its current step, as web/src/components/stage/request_path.rs renders them.
 fn path_list(path: &ringside_scene::Path) -> String {
     let line = |(index, words): (usize, &String)| {
         let state = match index.cmp(&path.current) {
@@ -204,5 +204,11 @@ fn path_list(path: &ringside_scene::Path) -> String {
         format!("<li{state}><button type=\"button\">{}</button></li>", svg::escape(words))
     };
     let lines: String = path.lines.iter().enumerate().map(line).collect();
-    format!("<div class=\"path-room\"><h2>{}</h2><ol class=\"path\">{lines}</ol></div>", path.title)
+    let title = path.title;
+    let number = path.current + 1;
+    let current = svg::escape(&path.lines[path.current]);
+    format!(
+        "<div class=\"path-room\"><h2>{title}</h2><ol class=\"path\">{lines}</ol></div>\
+         <p class=\"path-step\"><b>{title}</b><span class=\"number\">{number}</span><span>{current}</span></p>"
+    )
 }

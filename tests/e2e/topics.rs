@@ -165,8 +165,20 @@ fn a_phone_shows_the_step_of_the_path_a_menu_below_the_ring_and_the_way_to_the_f
     let page = &visit.page;
     page.resize(390, 844);
     visit.ask("Get");
-    let step = page.get("list", "Read path").all("button");
+    let step = page.get("note", "Current step");
+    step.wait_text("No read repair took place");
     assert_in_sight(&step);
+    let overlap = |upper: &str, lower: &str| {
+        let script = format!(
+            "const box = (part) => document.querySelector(`#app ${{part}}`).getBoundingClientRect();
+             return box('{upper}').bottom - box('{lower}').top"
+        );
+        page.execute(&script, &[]).as_f64().unwrap()
+    };
+    assert!(overlap(".stage", ".path-step") <= 0.0, "the step covers the picture");
+    assert!(overlap(".meaning", ".transport") <= 0.0, "the meaning of R + W is cut");
+    // The other steps are below the controls.
+    assert_eq!(page.get("list", "Read path").all("button").names().len(), 4);
     visit.select_node("B", "up");
     let is_below =
         "return this.getBoundingClientRect().top >= this.parentElement.getBoundingClientRect().bottom - 1";

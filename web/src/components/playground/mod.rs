@@ -3,7 +3,7 @@
 pub(super) mod experiments;
 
 use super::opening;
-use super::stage::request_path::{PHONE, Parts, RequestPath};
+use super::stage::request_path::RequestPath;
 use super::stage::views::{ROOM_BESIDE, has_request_path};
 use super::topic::Topics;
 use super::widgets::about::About;
@@ -20,8 +20,6 @@ use yew::prelude::*;
 #[function_component]
 pub(super) fn Playground() -> Html {
     let (page, wide) = (use_page(), use_media(ROOM_BESIDE));
-    let is_phone = use_media(PHONE);
-    let parts = if is_phone { Parts::Answers } else { Parts::Both };
     let lesson = opening::link(scenarios::QUORUMS, Depth::Story);
     let title = page.session().recording().scenario().title.clone();
     let summary = match title.as_str() {
@@ -48,7 +46,7 @@ pub(super) fn Playground() -> Html {
                 </section>
                 <p class="onward">{ "New to quorums? " }<a href={lesson}>{ "Take the lesson" }</a></p>
             }
-            if !wide && has_request_path(&page) { <RequestPath {parts}/> }
+            if !wide && has_request_path(&page) { <RequestPath/> }
         </div>
     }
 }

@@ -9,40 +9,30 @@ use yew::prelude::*;
 const ANSWERS: usize = 5;
 const SEEN: &str = "What clients saw";
 
-/// The media query for a phone in portrait orientation.
-/// There, the current line of the request's path is below the ring, and the clients' answers are further down.
-pub(crate) const PHONE: &str = "(max-width: 34.99em)";
-
-/// What a `RequestPath` component shows: the request's path, the clients' answers, or both.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Parts {
-    Both,
-    Path,
-    Answers,
-}
-
-#[derive(Properties, PartialEq)]
-pub(crate) struct RequestPathProps {
-    pub(crate) parts: Parts,
-}
-
 #[function_component]
-pub(crate) fn RequestPath(&RequestPathProps { parts }: &RequestPathProps) -> Html {
+pub(crate) fn RequestPath() -> Html {
     let page = use_page();
     let (path, answers) = page.with_scene(|scene| (scene.path_of_subject(), scene.answers(ANSWERS)));
-    let path = html! { <div class="path-room">{ for path.map(|path| phases(&page, path)) }</div> };
-    if parts == Parts::Path {
-        return html! { <div class="trail">{ path }</div> };
-    }
     html! {
         <div class="trail" role="group" aria-label="Requests" tabindex="0">
-            if parts == Parts::Both { { path } }
+            <div class="path-room">{ for path.map(|path| phases(&page, path)) }</div>
             if !answers.is_empty() {
                 <h2>{ SEEN }</h2>
                 <ul class="answers" aria-label={SEEN}>{ for answers.into_iter().map(answer) }</ul>
             }
         </div>
     }
+}
+
+/// The current step of the path, which a phone shows below the ring. The whole path is out of sight there, below the controls.
+#[function_component]
+pub(crate) fn CurrentStep() -> Html {
+    let step = use_page().with_scene(|scene| scene.path_of_subject()).map(
+        |Path { title, lines, current, .. }| {
+            html! { <><b>{ title }</b><span class="number">{ current + 1 }</span><span>{ &lines[current] }</span></> }
+        },
+    );
+    html! { <p class="path-step" role="note" aria-label="Current step">{ for step }</p> }
 }
 
 fn phases(page: &Page, Path { title, lines, current, steps, .. }: Path) -> Html {

@@ -8,7 +8,7 @@ use super::handles::Handles;
 use super::legend::Legend;
 use super::nodes::Nodes;
 use super::pointer::Pointer;
-use super::request_path::{PHONE, Parts, RequestPath};
+use super::request_path::{CurrentStep, RequestPath};
 use super::{bar, datacenters};
 use crate::components::guarantees::{self, Guarantees, Memory};
 use crate::components::inspector::charts::ChartsTab;
@@ -96,7 +96,6 @@ fn Stage() -> Html {
     let Gestures { onpointerdown, onpointermove, onpointerup, onpointercancel, line, selected, is_zoomed } =
         use_gestures(&page, &stage, size);
     let beside = use_media(ROOM_BESIDE) && !page.ui.lecture;
-    let is_phone = use_media(PHONE);
     let ring_has_panel = beside && has_request_path_in(&page, StageView::RING);
     let panel_share = if ring_has_panel { panel.width / whole.width } else { 0.0 };
     page.stage.present(Presentation::default().with_ring_panel(panel_share));
@@ -129,7 +128,9 @@ fn Stage() -> Html {
             if watches_beside {
                 <div class="what-if"><div class="buttons">{ bar::watch(&page) }</div><TradeOffs/></div>
             }
-            if has_request_path(&page) && (beside || is_phone) { <RequestPath parts={if beside { Parts::Both } else { Parts::Path }}/> }
+            if has_request_path(&page) {
+                if beside { <RequestPath/> } else { <CurrentStep/> }
+            }
             if !playing {
                 { alternative(lines) }
                 { page.with_view(in_flight) }
