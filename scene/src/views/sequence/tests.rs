@@ -387,6 +387,22 @@ fn sides_that_differ_only_in_time_share_one_scale_and_have_both_finished() {
 }
 
 #[test]
+fn a_message_in_flight_has_an_arrowhead_and_never_a_tick() {
+    let run = run(REPAIR);
+    let mut arrowheads = 0;
+    for position in 0..=run.end() {
+        for mark in look(&run, position, |scene| StageView::SEQUENCE.moving(scene, FENCE).marks) {
+            let Shape::Path { points, closed } = mark.shape else { continue };
+            if let [tip, corner, _] = points[..] {
+                assert!(closed && tip.distance(corner) > 5.0, "at {position}: {points:?}");
+                arrowheads += 1;
+            }
+        }
+    }
+    assert!(arrowheads > 0);
+}
+
+#[test]
 fn the_responses_with_a_tick_are_those_that_the_coordinator_counted() {
     for (name, run) in builtin().chain(random()) {
         look(&run, run.end(), |scene| {

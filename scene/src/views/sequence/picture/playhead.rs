@@ -6,9 +6,12 @@ use super::super::axis::Axis;
 use super::{Picture, stroke};
 use crate::draw::canvas::{Canvas, Motion};
 use crate::draw::geometry::{Rect, Segment};
-use crate::draw::mark::{Ink, Mark, Point, Stroke};
-use crate::views::ring::messages::form;
-use ringside_core::{Kind, Time};
+use crate::draw::mark::{Ink, Mark, Point, Stroke, arrowhead};
+use ringside_core::Time;
+
+/// The size of the arrowhead of a message in flight. The ring's symbols would mislead here: the tick of an ack that passes a lane
+/// reads as that node's counted response.
+const HEAD: f64 = 9.0;
 
 #[derive(Debug)]
 pub(super) struct Playhead {
@@ -23,7 +26,6 @@ pub(super) struct Playhead {
 struct Flight {
     line: Segment,
     stroke: Stroke,
-    kind: Kind,
 }
 
 impl Playhead {
@@ -34,11 +36,7 @@ impl Playhead {
             let is_in_flight = picture.has_reached(arrow.start)
                 && !picture.has_ended(message)
                 && message.way(view.position).is_some();
-            is_in_flight.then(|| Flight {
-                line: *line,
-                stroke: stroke(arrow, Ink::Text, 1.5),
-                kind: message.envelope.message.kind(),
-            })
+            is_in_flight.then(|| Flight { line: *line, stroke: stroke(arrow, Ink::Text, 1.5) })
         });
         Self {
             axis: diagram.axis.clone(),
@@ -61,11 +59,13 @@ impl Playhead {
         let Some(x) = self.axis.playhead(self.position, now) else { return };
         let playhead = Mark::line(Point::new(x, self.top), Point::new(x, self.bottom));
         canvas.underlay([playhead.line_of(Ink::Muted, 1.0).faded(0.7)]);
-        for Flight { line, stroke, kind } in &self.flights {
+        for Flight { line, stroke } in &self.flights {
             let head = line.at(((x - line.from.x) / (line.to.x - line.from.x).max(1.0)).clamp(0.0, 1.0));
             canvas.underlay([Mark::line(line.from, head).stroke(*stroke)]);
             if !canvas.hides_a_text(Rect::square(head, 16.0)) {
-                canvas.draw_all(form(*kind, head, 0.0, 4.5, Ink::Text));
+                // A message that was just sent has no length yet, so its direction comes from a point behind its start.
+                let behind = line.to.towards(line.from, 2.0);
+                canvas.draw_all([arrowhead(behind, head, HEAD, Ink::Text)]);
             }
         }
     }
