@@ -152,3 +152,16 @@ fn every_stop_of_every_topic_is_true_and_legible_under_every_choice() {
         RULES.iter().map(|rule| rule.0).filter(|pattern| !findings.checked.contains_key(pattern)).collect();
     assert!(unused.is_empty(), "no topic has these sentences; has their wording changed? {unused:?}");
 }
+
+/// A topic does not show its `about`, and the playground beside it has sloppy quorums, where the same steps end differently.
+#[test]
+fn the_topics_on_acks_and_overlap_say_that_their_quorums_are_strict() {
+    let mut saying = Vec::new();
+    for (name, mut session) in topics() {
+        for stop in 0..session.lesson().unwrap().stops.len() {
+            session.handle(Seek::Stop(stop)).unwrap();
+            saying.extend(session.topic_caption().filter(|it| it.contains("*strict*")).map(|_| name));
+        }
+    }
+    assert!(saying.contains(&"write-path") && saying.contains(&"quorum-overlap"), "{saying:?}");
+}
