@@ -110,7 +110,7 @@ fn no_fixed_setting_reads_as_before_in_a_comparison() {
     for key in format::fixed() {
         match headings(file_with(""), &format!("{}={}", key.name, key.example)) {
             Ok(found) => {
-                assert!(!found[0].contains("as before"), "scene/src/compare/sides.rs lacks {}", key.name)
+                assert!(!found[0].contains("as before"), "scene/src/compare/sides.rs lacks {}", key.name);
             }
             Err(why) => refused.push((key.name, why)),
         }
