@@ -14,6 +14,7 @@ mod tidy;
 mod oracle {
     mod claims;
     mod gossip;
+    mod imports;
     mod merkle;
     mod ring;
     mod staleness;

@@ -6,7 +6,7 @@ use crate::failure::Failure;
 use crate::{input, options, print};
 use ringside_core::ring::{Change, Member, PER_MILLION, Placement, Ring};
 use ringside_core::{Config, Key, NodeId};
-use ringside_sim::import::assumed_replication;
+use ringside_sim::import::{assumed_replication, has_assumed_tokens};
 use ringside_sim::names::node_name;
 use ringside_sim::{ScenarioFile, Setup};
 use serde::Serialize;
@@ -74,7 +74,14 @@ pub(crate) fn run(arguments: Arguments) -> Result<ExitCode, Failure> {
                 let setup = scenario.setup();
                 let walk =
                     Walk::new(&scenario.ring(), setup.config.n, key, |node| setup.name(node).to_owned());
-                Walk { assumptions: assumed_replication(scenario.scenario()).into_iter().collect(), ..walk }
+                let mut assumptions = Vec::from_iter(assumed_replication(scenario.scenario()));
+                if has_assumed_tokens(scenario.scenario()) {
+                    assumptions.push(
+                        "Token positions were assumed, so the real cluster may keep this key on other nodes."
+                            .to_owned(),
+                    );
+                }
+                Walk { assumptions, ..walk }
             };
             let walk = scenario.map_or_else(|| walk(&options, key), in_file);
             print(&if options.json { json(&walk) } else { walk.to_table() })

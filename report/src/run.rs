@@ -12,7 +12,7 @@ use ringside_sim::challenge::Trial;
 use ringside_sim::check::expect::{expect, left};
 use ringside_sim::check::lesson::{Walked, walk_file};
 use ringside_sim::check::words;
-use ringside_sim::refusal::{Refusal, refusals};
+use ringside_sim::refusal::{Refusal, explained};
 use ringside_sim::trace::OpKind;
 use ringside_sim::warnings::warnings;
 use ringside_sim::{Hinted, Judgement, Op, Recording, ScenarioFile, Setup, Snapshot, Verdict};
@@ -211,9 +211,8 @@ impl Hint {
 }
 
 impl Refused {
-    fn of(Refusal { at, act, why }: Refusal) -> Self {
-        let (at_ms, sentence) = (ms(at.as_micros()), words::unwilling(why));
-        Self { at_ms, act, why: unwilling(why), sentence, at }
+    fn of((Refusal { at, act, why }, sentence): (Refusal, &'static str)) -> Self {
+        Self { at_ms: ms(at.as_micros()), act, why: unwilling(why), sentence, at }
     }
 }
 
@@ -264,7 +263,7 @@ impl Report {
             challenge: Solvable::of(recording.file()),
             nodes: nodes(&end),
             keys: BTreeMap::new(),
-            refused: refusals(setup, recording.trace()).into_iter().map(Refused::of).collect(),
+            refused: explained(recording).into_iter().map(Refused::of).collect(),
             warnings: warnings(recording, &end),
             metrics: Metrics::of(recording, &end),
         }

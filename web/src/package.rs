@@ -9,8 +9,7 @@ use ringside_scene::figure::Request;
 use ringside_sim::Recording;
 use ringside_sim::challenge::Trial;
 use ringside_sim::check::expect::expect;
-use ringside_sim::check::words::unwilling;
-use ringside_sim::warnings::refusal::refusals;
+use ringside_sim::warnings::refusal::explained;
 use ringside_sim::warnings::warnings;
 use wasm_bindgen::JsError;
 use wasm_bindgen::prelude::wasm_bindgen;
@@ -49,8 +48,8 @@ impl ScenarioFile {
     /// Runs the scenario, and returns the rejected admin actions and the warnings that `ringside run` prints.
     pub fn warnings(&mut self) -> Vec<String> {
         self.0.run_to_end();
-        let rejected = refusals(self.0.setup(), self.0.trace()).into_iter().map(|refusal| {
-            format!("At {}, \"{}\" was rejected. {}", refusal.at, refusal.act, unwilling(refusal.why))
+        let rejected = explained(&self.0).into_iter().map(|(refusal, reason)| {
+            format!("At {}, \"{}\" was rejected. {reason}", refusal.at, refusal.act)
         });
         rejected.chain(warnings(&self.0, &self.0.snapshot(self.0.len()))).collect()
     }

@@ -2,7 +2,7 @@
 
 use ringside_scene::text::cells;
 use ringside_sim::ScenarioFile;
-use ringside_sim::availability::{Availability, Outage, Row, Scope};
+use ringside_sim::availability::{Availability, Outage, Row, Scope, Share, omitted_faults};
 use ringside_sim::import::{assumed_replication, ownership_error};
 use ringside_sim::vocabulary::level_name;
 use serde_json::{Value, json};
@@ -12,12 +12,14 @@ pub(super) fn to_json(scenario: &ScenarioFile) -> Value {
     let nodes = table.ownership.iter().map(|(node, share)| {
         let (name, datacenter, rack) = (setup.name(*node), setup.centre(*node), setup.zone(*node));
         let state = table.state(*node).name();
-        json!({ "node": name, "datacenter": datacenter, "rack": rack, "owns": share.fraction(), "state": state })
+        let node = json!({ "node": name, "datacenter": datacenter, "rack": rack, "owns": share.fraction(), "state": state });
+        marked(node, *share)
     });
     let level = |row: &Row| {
         let mut level = json!({ "level": level_name(row.level), "blocking_gets": row.blocking_gets });
         for (column, outage) in columns(&table).zip(row.now.iter().chain(&row.worst)) {
-            level[column] = json!({ "available": outage.available.fraction(), "lost": outage.lost });
+            let cell = json!({ "available": outage.available.fraction(), "lost": outage.lost });
+            level[column] = marked(cell, outage.available);
         }
         level
     };
@@ -28,6 +30,14 @@ pub(super) fn to_json(scenario: &ScenarioFile) -> Value {
     })
 }
 
+/// Marks the JSON object that holds a share, if the share is an estimate.
+fn marked(mut object: Value, share: Share) -> Value {
+    if share.is_estimate() {
+        object["estimate"] = true.into();
+    }
+    object
+}
+
 pub(super) fn to_text(scenario: &ScenarioFile) -> String {
     let (setup, table) = (scenario.setup(), Availability::of_file(scenario));
     let (scopes, degraded) = (table.scopes.iter().map(|scope| scope.name()), table.is_degraded());
@@ -35,12 +45,12 @@ pub(super) fn to_text(scenario: &ScenarioFile) -> String {
         vec![scopes.chain(["owns"]).chain(degraded.then_some("state")).map(str::to_owned).collect()];
     for (node, share) in &table.ownership {
         let rack = table.scopes.contains(&Scope::Rack).then(|| setup.zone(*node).unwrap_or("-"));
-        let (share, state) = (share.to_string(), degraded.then(|| table.state(*node).name()));
+        let (share, state) = (share.marked(), degraded.then(|| table.state(*node).name()));
         let cells = [Some(setup.name(*node)), rack, setup.centre(*node), Some(&share), state];
         nodes.push(cells.into_iter().flatten().map(str::to_owned).collect());
     }
     let cell = |Outage { available, lost, .. }: &Outage| {
-        lost.as_ref().map_or_else(|| available.to_string(), |lost| format!("{available} ({lost})"))
+        lost.as_ref().map_or_else(|| available.marked(), |lost| format!("{} ({lost})", available.marked()))
     };
     let mut levels = vec![["level"].into_iter().chain(columns(&table)).map(str::to_owned).collect()];
     for row in &table.rows {
@@ -62,7 +72,7 @@ pub(super) fn to_text(scenario: &ScenarioFile) -> String {
 fn assumptions(scenario: &ScenarioFile, table: &Availability) -> Vec<String> {
     let general = table.assumptions.iter().map(|sentence| (*sentence).to_owned());
     let of_import = [assumed_replication, ownership_error].map(|sentence| sentence(scenario.scenario()));
-    of_import.into_iter().flatten().chain(general).collect()
+    omitted_faults(scenario).into_iter().chain(of_import.into_iter().flatten()).chain(general).collect()
 }
 
 /// The names of a row's outages.

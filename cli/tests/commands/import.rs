@@ -1,6 +1,6 @@
 //! `ringside import` as a user runs it.
 
-use crate::piped;
+use crate::{input, piped, stdout};
 use serde_json::Value;
 
 const STATUS: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../docs/nodetool-status.txt");
@@ -21,8 +21,6 @@ fn the_printed_scenario_runs() {
 #[test]
 fn results_name_an_assumed_factor_and_the_nodes_that_are_down() {
     let status = ["UN a", "DN b", "DN c"].map(|node| format!("{node} 1 GiB 8 ? 0a0a0a0a-01 r1\n")).concat();
-    let stdout =
-        |args: &[&str], input: &str| String::from_utf8(piped(args, input.as_bytes()).stdout).unwrap();
     let (assumed, stated) =
         (stdout(&["import", "-"], &status), stdout(&["import", "-", "--rf", "3"], &status));
     for command in [
@@ -92,13 +90,79 @@ fn shares_follow_the_owns_column_or_state_their_error() {
         let south = [("UN", "d", 48.9, "r1"), ("UN", "e", 51.1, "r1")].map(row).concat();
         format!("Datacenter: north\n{north}Datacenter: south\n{south}")
     };
-    let shares = |status: &str| {
-        let imported = piped(&["import", "-", "--rf", "north=2,south=1"], status.as_bytes()).stdout;
-        String::from_utf8(piped(&["ring", "-"], &imported).stdout).unwrap()
+    let import = |status: &str| stdout(&["import", "-", "--rf", "north=2,south=1"], status);
+    for fitted in [status(16), status(16).replace("48.9", "20.0").replace("51.1", "80.0")] {
+        let table = ring(&import(&fitted));
+        assert!((percent_now(&table, "local-quorum") - 32.9).abs() <= 0.5, "{table}");
+        assert!(!table["assumptions"].to_string().contains("Owns column"), "{table}");
+    }
+    // With two replicas in two racks, a node that is alone in its rack owns every key, whatever its row says.
+    let unfit = stdout(&["ring", "-"], &import(&status(16).replace("r3", "r1")));
+    assert!(unfit.contains("differs from the imported Owns column by up to 33 points"), "{unfit}");
+}
+
+fn ring(file: &str) -> Value {
+    serde_json::from_str(&stdout(&["ring", "-", "--json"], file)).expect("it prints JSON")
+}
+
+fn percent_now(table: &Value, level: &str) -> f64 {
+    let row = table["availability"].as_array().into_iter().flatten().find(|row| row["level"] == level);
+    row.and_then(|row| row["now"]["available"].as_f64()).expect("a node is down") * 100.0
+}
+
+#[test]
+fn datacenters_may_have_different_numbers_of_tokens() {
+    let file = stdout(&["import", "-"], &input("mixed-token-counts.txt"));
+    assert!(file.contains("replication_factor = { reports = 1, shop = 2 }"), "{file}");
+    assert!(piped(&["run", "-"], file.as_bytes()).status.success());
+}
+
+#[test]
+fn a_load_needs_no_unit() {
+    let file = stdout(&["import", "-"], &input("load-without-unit.txt"));
+    assert!(file.contains("main: 3 nodes in 1 rack") && file.contains("num_tokens = 256"), "{file}");
+}
+
+#[test]
+fn any_two_nodes_with_many_tokens_share_keys() {
+    let file = stdout(&["import", "-"], &input("random-tokens.txt"));
+    for second in ["192.0.2.9", "192.0.2.3", "192.0.2.6"] {
+        let table = ring(&file.replace("crash = \"192.0.2.9\"", &format!("crash = '{second}'")));
+        assert!((percent_now(&table, "quorum") - 95.5).abs() <= 1.5, "{table}");
+    }
+}
+
+#[test]
+fn only_shares_that_hold_for_any_tokens_are_unmarked() {
+    let rows = |racks: [u32; 6]| -> String {
+        let row = |(node, rack)| {
+            format!("{} n{node} 1 GiB 1 ? 0a0a0a0a-01 r{rack}\n", if node < 2 { "DN" } else { "UN" })
+        };
+        racks.into_iter().enumerate().map(row).collect()
     };
-    let close = shares(&status(16));
-    let row = close.lines().find(|line| line.starts_with("local-quorum")).unwrap();
-    assert!(row.contains(" 33.3 %") && !close.contains("Owns column"), "{close}");
-    let skewed = shares(&status(16).replace("48.9", "20.0").replace("51.1", "80.0"));
-    assert!(skewed.contains("differs from the imported Owns column by up to "), "{skewed}");
+    let is_estimate =
+        |file: &str| [0, 1].map(|level| ring(file)["availability"][level]["now"]["estimate"] == true);
+    let one_rack = stdout(&["import", "-"], &rows([1; 6]));
+    assert_eq!(is_estimate(&one_rack), [false, true], "two of three replicas can be down");
+    assert_eq!(is_estimate(&stdout(&["import", "-"], &rows([1, 1, 2, 2, 3, 3]))), [false, false]);
+    assert_eq!(is_estimate(&one_rack.replace("Token positions are random.", "")), [false, false]);
+    assert!(stdout(&["ring", "-", "--key", "k"], &one_rack).contains("Token positions were assumed"));
+
+    // `SimpleStrategy` may put both replicas on the two nodes that are down.
+    let simple = format!(
+        "Datacenter: x\n{}create keyspace k with replication = {{'class': 'SimpleStrategy', 'replication_factor': 2}};",
+        rows([1; 6]).replace("UN n3", "Datacenter: y\nUN n3")
+    );
+    assert_eq!(is_estimate(&stdout(&["import", "-"], &simple)), [true, true]);
+}
+
+#[test]
+fn ring_names_the_faults_that_it_leaves_out() {
+    let file = input("untimed-crashes.toml");
+    let text = stdout(&["ring", "-"], &file);
+    assert!(text.contains("leave out step 1 (crash A), step 2 (crash B) and step 3 (crash C)."), "{text}");
+    let advised = ring(&file.replace("[[step]]", "[[step]]\nat = '0ms'"));
+    assert!(
+        (percent_now(&advised, "quorum") - 50.9).abs() < 0.1 && !advised.to_string().contains("leave out")
+    );
 }

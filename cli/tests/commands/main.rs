@@ -36,6 +36,19 @@ fn piped(args: &[&str], input: &[u8]) -> Output {
     child.wait_with_output().expect("the command ends")
 }
 
+/// What a command prints for `input`. It must print something.
+fn stdout(args: &[&str], input: &str) -> String {
+    let output = piped(args, input.as_bytes());
+    assert!(!output.stdout.is_empty(), "{output:?}");
+    String::from_utf8(output.stdout).expect("it prints text")
+}
+
+/// The text of a file in `inputs/`.
+fn input(name: &str) -> String {
+    std::fs::read_to_string(format!("{}/tests/inputs/{name}", env!("CARGO_MANIFEST_DIR")))
+        .expect("the file exists")
+}
+
 /// The path of a built-in scenario's file.
 fn builtin_file(name: &str) -> String {
     let path = |folder| format!("{}/../static/scenarios/{folder}{name}.toml", env!("CARGO_MANIFEST_DIR"));

@@ -1,13 +1,18 @@
 //! What a cluster survives: the share of keys that each node owns, and the share that stays available at each consistency
-//! level after losing a node, a rack or a datacenter. Computed exactly, from the ranges of the ring.
+//! level after losing a node, a rack or a datacenter. Computed exactly, from the ranges of the ring. An imported ring is not the real
+//! one, so its shares are estimates unless every ring has them.
 
 mod model;
+mod spread;
 
+use crate::check::warnings::named_steps;
 use crate::history::snapshot::{NodeState, Snapshot};
 use crate::model::act::Act;
-use crate::model::scenario::{Scenario, ScenarioFile, When};
+use crate::model::assumed::{DIVIDED_REPLICAS, has_assumed_tokens};
+use crate::model::scenario::{Scenario, ScenarioFile, Step, When};
 use crate::model::setup::Setup;
 use crate::model::vocabulary::level_name;
+use crate::support::lists::list;
 use model::Model;
 use ringside_core::{Config, Detector, Level, NodeId, ReadRepair, Ring, Time};
 use std::fmt;
@@ -30,7 +35,21 @@ pub struct Availability {
 
 /// A part of the key space. It displays as a percentage that is 0 or 100 only if that is exact.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub struct Share(u128);
+pub struct Share {
+    /// A number of ring positions.
+    positions: u128,
+    is_estimate: bool,
+}
+
+/// How much is known of where the real cluster has its replicas.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Known {
+    Tokens,
+    /// How many replicas each datacenter has, and that they are spread over its racks.
+    Counts,
+    /// Not even the replicas of each datacenter, as under `SimpleStrategy`.
+    Nothing,
+}
 
 /// What fails at once.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -72,7 +91,13 @@ impl Availability {
     /// The availability of the initial cluster, with all members up.
     #[must_use]
     pub fn of(setup: &Setup) -> Self {
-        Self::of_ring(setup, &setup.ring(), &setup.config, vec![NodeState::Up; setup.names.len()])
+        Self::of_ring(
+            setup,
+            &setup.ring(),
+            &setup.config,
+            vec![NodeState::Up; setup.names.len()],
+            Known::Tokens,
+        )
     }
 
     /// As [`Availability::of_file`].
@@ -99,12 +124,23 @@ impl Availability {
             };
             states[node.index()] = state;
         }
-        Self::of_ring(setup, &file.ring(), &setup.config, states)
+        Self::of_ring(setup, &file.ring(), &setup.config, states, Known::of(file.scenario()))
     }
 
-    /// The availability for the ring, the settings and the node states of a snapshot.
+    /// The availability for the ring, the settings and the node states of a snapshot. A setup does not say that it was imported,
+    /// so only [`Availability::during`] marks estimates.
     #[must_use]
     pub fn at(setup: &Setup, snapshot: &Snapshot) -> Self {
+        Self::of_snapshot(setup, snapshot, Known::Tokens)
+    }
+
+    /// The availability at a snapshot of a scenario's run.
+    #[must_use]
+    pub fn during(scenario: &Scenario, snapshot: &Snapshot) -> Self {
+        Self::of_snapshot(&scenario.setup, snapshot, Known::of(scenario))
+    }
+
+    fn of_snapshot(setup: &Setup, snapshot: &Snapshot, known: Known) -> Self {
         let mut config = snapshot.config.clone();
         // While N is being raised, requests use the old N until the new replicas have their data. With datacenters N never
         // changes.
@@ -112,7 +148,7 @@ impl Availability {
             config.n = snapshot.replicas();
         }
         let states = snapshot.nodes.iter().map(|node| node.state).collect();
-        Self::of_ring(setup, snapshot.plan.ring(), &config, states)
+        Self::of_ring(setup, snapshot.plan.ring(), &config, states, known)
     }
 
     /// The state that the table starts from. A node that is down or paused does not answer.
@@ -127,11 +163,11 @@ impl Availability {
         self.rows.iter().any(|row| row.now.is_some())
     }
 
-    fn of_ring(setup: &Setup, ring: &Ring, config: &Config, states: Vec<NodeState>) -> Self {
+    fn of_ring(setup: &Setup, ring: &Ring, config: &Config, states: Vec<NodeState>, known: Known) -> Self {
         let is_up =
             |node: NodeId| !matches!(states.get(node.index()), Some(NodeState::Down | NodeState::Paused));
         let degraded = !ring.members().iter().all(|node| is_up(*node));
-        let model = Model::new(setup, ring, config, &is_up);
+        let model = Model::new(setup, ring, config, &is_up, known);
         let scopes = model.scopes();
         let mut rows = Vec::new();
         for level in levels(setup, config) {
@@ -147,11 +183,17 @@ impl Availability {
             rows.extend([puts].into_iter().chain(gets));
         }
         let owned = owned(setup, ring, config.n);
-        let mut ownership: Vec<_> =
-            ring.members().iter().map(|node| (*node, Share(owned[node.index()]))).collect();
+        let share = |node: NodeId| Share {
+            positions: owned[node.index()],
+            is_estimate: model.estimates_ownership(ring, node),
+        };
+        let mut ownership: Vec<_> = ring.members().iter().map(|node| (*node, share(*node))).collect();
         let place = |node: NodeId| (ring.centre(node), setup.zone(node));
         ringside_core::order::sort_by(&mut ownership, |one, other| place(one.0).cmp(&place(other.0)));
         let mut assumptions = Vec::new();
+        if known != Known::Tokens {
+            assumptions.push("Shares with ≈ are estimates, since nodetool status has no token positions. The others hold for any tokens.");
+        }
         if degraded {
             assumptions.push("Each failure comes on top of the nodes that are down now.");
         }
@@ -171,20 +213,44 @@ impl Availability {
     }
 }
 
+impl Known {
+    fn of(scenario: &Scenario) -> Self {
+        if !has_assumed_tokens(scenario) {
+            Self::Tokens
+        } else if scenario.about.contains(DIVIDED_REPLICAS) {
+            Self::Nothing
+        } else {
+            Self::Counts
+        }
+    }
+}
+
 impl Share {
+    /// Whether the share depends on token positions that an import had to assume.
+    #[must_use]
+    pub const fn is_estimate(self) -> bool {
+        self.is_estimate
+    }
+
+    /// The percentage, after `≈` if it is an estimate.
+    #[must_use]
+    pub fn marked(self) -> String {
+        if self.is_estimate { format!("≈ {self}") } else { self.to_string() }
+    }
+
     /// The share as a number from 0 to 1.
     #[must_use]
     pub fn fraction(self) -> f64 {
-        self.0 as f64 / Ring::WHOLE as f64
+        self.positions as f64 / Ring::WHOLE as f64
     }
 }
 
 impl fmt::Display for Share {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        if self.0 == 0 || self.0 == Ring::WHOLE {
-            return f.write_str(if self.0 == 0 { "0 %" } else { "100 %" });
+        if self.positions == 0 || self.positions == Ring::WHOLE {
+            return f.write_str(if self.positions == 0 { "0 %" } else { "100 %" });
         }
-        let tenths = ((self.0 * 1_000 + Ring::WHOLE / 2) / Ring::WHOLE).clamp(1, 999);
+        let tenths = ((self.positions * 1_000 + Ring::WHOLE / 2) / Ring::WHOLE).clamp(1, 999);
         write!(f, "{}.{} %", tenths / 10, tenths % 10)
     }
 }
@@ -207,6 +273,28 @@ impl Row {
     pub fn title(&self) -> String {
         level_name(self.level) + if self.blocking_gets { ", blocking gets" } else { "" }
     }
+}
+
+/// Sentences that name the faults and changes of a file that [`Availability::of_file`] leaves out; `None` if there are none.
+#[must_use]
+pub fn omitted_faults(file: &ScenarioFile) -> Option<String> {
+    let Scenario { setup, steps, .. } = file.scenario();
+    let omitted: Vec<(u32, &Step)> = (0..).zip(steps).filter(|(_, step)| is_omitted(step)).collect();
+    let loss = (setup.network.loss.numerator > 0).then(|| "the network's loss".to_owned());
+    let all: Vec<String> = loss.into_iter().chain(named_steps(setup, &omitted)).collect();
+    (!all.is_empty()).then(|| {
+        format!("The tables leave out {}. Only crashes and pauses with at = \"0ms\" count.", list(&all))
+    })
+}
+
+fn is_omitted(step: &Step) -> bool {
+    let is_counted = matches!(step.act, Act::Crash(_) | Act::Pause(_)) && step.when == When::At(Time::ZERO);
+    let is_work = matches!(
+        step.act,
+        Act::Operation(_) | Act::Workload(_) | Act::StopWorkloads | Act::Repair(_) | Act::Note
+    );
+    let is_recovery = matches!(step.act, Act::Restart(_) | Act::Resume(_) | Act::Heal | Act::Release(_));
+    !(is_counted || is_work || is_recovery)
 }
 
 /// The named levels that differ in this cluster, and R and W where they are numbers.

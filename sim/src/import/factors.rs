@@ -3,7 +3,7 @@
 use super::keyspace::Replication;
 use super::status::{Row, WHOLE, at_line};
 use super::{Group, groups};
-use crate::model::assumed::sentence;
+use crate::model::assumed::{DIVIDED_REPLICAS, sentence};
 use crate::support::spelling::ScenarioError;
 use crate::support::spelling::read::Read;
 use crate::support::spelling::text::{listed, quoted};
@@ -156,9 +156,7 @@ fn of_replication(
     }
     assumptions.push("SimpleStrategy ignores racks, so they are left out.".to_owned());
     if datacenters.len() > 1 {
-        assumptions.push(
-            "Replicas are divided among the datacenters; SimpleStrategy may put all into one.".to_owned(),
-        );
+        assumptions.push(DIVIDED_REPLICAS.to_owned());
     }
     Ok(Centre::share(others, names().map(|_| Vec::new())).iter().map(|share| factor(share.copies)).collect())
 }

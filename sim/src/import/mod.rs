@@ -9,30 +9,32 @@
 //! ```
 
 mod factors;
+mod fitting;
 mod keyspace;
 mod ownership;
 mod placement;
 mod status;
+mod tables;
 #[cfg(test)]
 mod tests;
 
-pub use crate::model::assumed::{assumed_replication, inherit_assumed_replication};
+pub use crate::model::assumed::{assumed_replication, has_assumed_tokens, inherit_assumed_replication};
 pub use keyspace::Replication;
 pub use placement::ownership_error;
 
 use crate::model::labels::Labels;
 use crate::model::scenario::{Scenario, ScenarioFile};
-use crate::model::setup::Setup;
 use crate::support::names::MAX_NAME;
 use crate::support::plural;
 use crate::support::spelling::read::Read;
 use crate::support::spelling::text::{self, listed};
-use crate::support::spelling::write::{Fields, key, list, quoted, text};
+use crate::support::spelling::write::{quoted, text};
 use crate::support::spelling::{ScenarioError, source};
 use factors::Factor;
-use placement::Placed;
+use placement::{Cluster, Placed, Placements};
 use ringside_core::{Key, NodeId};
 use status::{Row, at_line};
+use tables::Tables;
 
 /// The beginning of the settings in an imported file.
 pub(crate) const CLUSTER: &str = "\n[cluster]\npreset = \"cassandra\"\n";
@@ -51,9 +53,9 @@ pub struct Import {
     pub summary: Vec<String>,
     /// What the input does not say or Ringside does not model, as sentences. The scenario's `about` has them, too.
     pub assumptions: Vec<String>,
-    /// An alternative import whose tokens are evenly spaced in each datacenter, if that fits the `Owns` column better. It is
+    /// An alternative import with `[ring]` or a salt, if that comes closer to the real ring. It is
     /// paired with the original `toml`, so that `upgraded` uses it only while `toml` is unedited.
-    spaced: Option<Box<(String, Self)>>,
+    best: Option<Box<(String, Self)>>,
 }
 
 /// The nodes of one datacenter or one rack, with its name.
@@ -92,13 +94,14 @@ impl Import {
         let datacenters = groups(rows.iter().copied(), |row| &row.datacenter);
         let factors = factors::factors(replication.as_ref(), &all, &datacenters, &mut assumptions)?;
         let simple = replication.is_some_and(|replication| replication.simple);
-        let tables = tables(&rows, &datacenters, &factors, simple, &mut assumptions);
+        let tables = Tables::new(&rows, &datacenters, &factors, simple, &mut assumptions);
         let summary: Vec<String> = datacenters.iter().zip(factors).map(summary).collect();
-        let placed = placement::random_or_even(&tables, &rows, &datacenters)?;
-        let import = Self::of(&placed, &rows, &summary, &assumptions)?;
-        let spaced = placement::spaced(&tables, &rows, &datacenters, &placed)?;
-        let spaced = spaced.map(|placed| Self::of(&placed, &rows, &summary, &assumptions)).transpose()?;
-        Ok(Self { spaced: spaced.map(|spaced| Box::new((import.toml.clone(), spaced))), ..import })
+        let Placements { plain, best } =
+            Cluster { tables: &tables, rows: &rows, datacenters: &datacenters }.place()?;
+        let import = Self::of(&plain, &rows, &summary, &assumptions)?;
+        let best = best.filter(|best| best.tables != plain.tables);
+        let best = best.map(|placed| Self::of(&placed, &rows, &summary, &assumptions)).transpose()?;
+        Ok(Self { best: best.map(|best| Box::new((import.toml.clone(), best))), ..import })
     }
 
     fn of(placed: &Placed, rows: &[&Row], summary: &[String], assumptions: &[String]) -> Read<Self> {
@@ -114,19 +117,20 @@ impl Import {
             toml,
             summary: summary.to_vec(),
             assumptions,
-            spaced: None,
+            best: None,
         })
     }
 
     /// Converts the import to file format 2, where the preset also has Cassandra's coordinator, hints and reads.
-    /// [`Scenario::parse`] refuses that format, which is why [`Import::read`] writes format 1. The conversion also spaces each
-    /// datacenter's tokens evenly in `[ring]`, if that fits the ownership in the input better.
+    /// [`Scenario::parse`] refuses that format, which is why [`Import::read`] writes format 1. The conversion also fits the
+    /// tokens to the ownership in the input, with `[ring]` or a salt. Without it, they are only random or evenly spaced, and
+    /// availability can be far from the real one.
     ///
     /// # Errors
     /// Only if [`Import::toml`] has been changed, and is no longer a valid file.
     pub fn upgraded(mut self) -> Result<Self, ScenarioError> {
-        if let Some(spaced) = self.spaced.take().filter(|spaced| spaced.0 == self.toml) {
-            return spaced.1.upgraded();
+        if let Some(best) = self.best.take().filter(|best| best.0 == self.toml) {
+            return best.1.upgraded();
         }
         let Some(rest) = self.toml.strip_prefix("ringside = 1\n") else { return Ok(self) };
         let toml = format!("ringside = 2\n{rest}");
@@ -235,76 +239,6 @@ fn summary((datacenter, factor): (&Group<'_>, Factor)) -> String {
     let down = if down == 0 { String::new() } else { format!(" ({down} down)") };
     let assumed = if factor.assumed { " (assumed)" } else { "" };
     format!("{name}: {nodes}{down} in {racks}, replication factor {}{assumed}.", factor.copies)
-}
-
-/// The value of `num_tokens`: one number, or a table if the nodes differ. A row without a usable number gets the most common one.
-fn tokens(rows: &[&Row], assumptions: &mut Vec<String>) -> String {
-    let given =
-        |row: &Row| row.tokens.filter(|tokens| *tokens > 0).map(|tokens| tokens.min(Setup::MAX_VNODES));
-    let nodes_with = |tokens: &u32| rows.iter().filter(|row| given(row) == Some(*tokens)).count();
-    let common = rows.iter().filter_map(|row| given(row)).max_by_key(nodes_with).unwrap_or(16);
-    let of = |row: &Row| given(row).unwrap_or(common);
-    let altered = rows.iter().filter(|row| row.tokens != Some(of(row))).count();
-    if rows.iter().all(|row| of(row) == common) {
-        if altered > 0 {
-            let (matching, all) = (rows.len() - altered, rows.len());
-            assumptions
-                .push(format!("Every node has {common} tokens; in the input, {matching} of {all} do."));
-        }
-        return common.to_string();
-    }
-    if altered > 0 {
-        assumptions
-            .push(format!("A node without a token count has {common} tokens, and none has more than 1,024."));
-    }
-    let mut counts = Fields::default();
-    rows.iter().for_each(|row| counts.add(&key(&row.address), of(row).to_string()));
-    counts.inline()
-}
-
-/// The TOML for the replication and topology settings of `[cluster]`, and for the table `[network]`.
-fn tables(
-    rows: &[&Row],
-    datacenters: &[Group<'_>],
-    factors: &[Factor],
-    simple: bool,
-    assumptions: &mut Vec<String>,
-) -> String {
-    let table = |header: &str, groups: &[Group<'_>]| {
-        let mut fields = Fields::default();
-        for group in groups.iter().filter(|group| !group.name.is_empty()) {
-            fields.add(&key(group.name), list(group.rows.iter().map(|row| quoted(&row.address))));
-        }
-        format!("\n[cluster.{header}]\n{}", fields.lines())
-    };
-    let mut replicas = Fields::default();
-    for (datacenter, factor) in datacenters.iter().zip(factors) {
-        replicas.add(&key(datacenter.name), factor.copies.to_string());
-    }
-    let (tokens, replicas) = (tokens(rows, assumptions), replicas.inline());
-    let level = if simple { "QUORUM" } else { "LOCAL_QUORUM" };
-    let advice = if factors.iter().any(|factor| factor.assumed) {
-        "# Assumed. Correct it here, or confirm it by deleting \"The replication factor of ...\" above.\n"
-    } else {
-        ""
-    };
-    let mut out = format!(
-        "num_tokens = {tokens}\n{advice}replication_factor = {replicas}\n\
-         r = \"{level}\"\nw = \"{level}\"\n"
-    );
-    out += &table("datacenters", datacenters);
-    if !simple {
-        out += &table("racks", &groups(rows.iter().copied(), |row| &row.rack));
-    }
-    out += "\n[network]\ndelay = \"1ms\"\n";
-    let mut between = "";
-    if datacenters.len() > 1 {
-        out += "between = { delay = \"40ms\" }\n";
-        between = ", and 40 ms between datacenters";
-    }
-    assumptions.push(format!("The one-way delay is 1 ms{between}."));
-    assumptions.push(format!("Requests use {level}. Other settings come from the cassandra preset."));
-    out
 }
 
 /// Crashes the nodes that are down, and sends a first put to the first listed replica that is up.

@@ -6,20 +6,28 @@
 use super::status::{Row, WHOLE};
 use super::{Group, groups};
 use crate::analysis::availability::owned;
-use crate::model::scenario::ScenarioFile;
+use crate::model::setup::Setup;
 use ringside_core::Ring;
 
-/// The largest difference between what a node owns and what its row says, in percentage points, rounded up. `None` if no
-/// row says it.
-pub(super) fn error(file: &ScenarioFile, rows: &[&Row]) -> Option<u32> {
-    rows.iter().find_map(|row| row.owns)?;
-    let setup = file.setup();
-    let owned = owned(setup, &file.ring(), setup.config.n);
-    let error = |row: &&Row| {
-        let share = owned[setup.node(&row.address)?.index()] * u128::from(WHOLE) / Ring::WHOLE;
-        Some(u32::try_from(share).ok()?.abs_diff(row.owns?).div_ceil(100))
-    };
-    rows.iter().filter_map(error).max()
+/// How far what the nodes own on one ring is from what their rows say.
+pub(super) struct Errors<'a> {
+    setup: &'a Setup,
+    owned: Vec<u128>,
+}
+
+impl<'a> Errors<'a> {
+    pub(super) fn of(setup: &'a Setup, ring: &Ring) -> Self {
+        Self { setup, owned: owned(setup, ring, setup.config.n) }
+    }
+
+    /// The largest difference among these rows, in hundredths of a percentage point; 0 if none says what it owns.
+    pub(super) fn largest(&self, rows: &[&Row]) -> u32 {
+        let error = |row: &&Row| {
+            let share = self.owned[self.setup.node(&row.address)?.index()] * u128::from(WHOLE) / Ring::WHOLE;
+            Some(u32::try_from(share).ok()?.abs_diff(row.owns?))
+        };
+        rows.iter().filter_map(error).max().unwrap_or(0)
+    }
 }
 
 /// Orders the nodes so that racks and datacenters alternate. Evenly spaced tokens go to the nodes in turn, so this order balances
@@ -41,7 +49,7 @@ pub(super) fn alternating<'r>(datacenters: &[Group<'r>]) -> Vec<&'r Row> {
 }
 
 /// Spreads the rows of each group evenly over one list.
-pub(super) fn interleaved<'r>(groups: &[Group<'r>]) -> Vec<&'r Row> {
+fn interleaved<'r>(groups: &[Group<'r>]) -> Vec<&'r Row> {
     let mut placed: Vec<(u64, &Row)> = Vec::new();
     for (offset, group) in (0..).zip(groups) {
         for (turn, row) in (0..).zip(&group.rows) {

@@ -1,18 +1,30 @@
 //! Places the tokens of an imported cluster, as close to the `Owns` column as it can.
 
+use super::fitting::Datacenter;
+use super::ownership::{self, Errors};
 use super::status::Row;
-use super::{CLUSTER, Group, ownership, parsed};
+use super::{CLUSTER, Group, Tables, parsed};
+use crate::model::assumed::Positions;
 use crate::model::scenario::{Scenario, ScenarioFile};
 use crate::support::plural;
 use crate::support::spelling::read::Read;
 use crate::support::spelling::write::{Fields, key, list, quoted};
+use ringside_core::order::by_number;
+use ringside_core::ring::RingOptions;
+use std::collections::BTreeMap;
 
-/// A ring whose ownership is within this many percentage points of the `Owns` column is good enough.
+/// A ring whose ownership is within this many percentage points of the `Owns` column needs no caveat.
 const CLOSE: u32 = 2;
-/// The most tokens that are written out in `[ring]`.
-const MOST_TOKENS: usize = 1_024;
+/// nodetool prints shares in steps of this many hundredths of a point, so a smaller error is none.
+const PRINTED: u32 = 10;
 /// The positions of a `[ring]` of the default size, in thousandths.
 const POSITIONS: usize = 100_000;
+/// The size of a `[ring]` with fitted tokens. Keys are hashed to whole positions, so there must be far more of those than tokens.
+const FITTED_SIZE: u64 = 1_000_000;
+/// The most salts that are tried.
+const SALTS: u64 = 32;
+/// Limits the salts of a large cluster, so that an import stays within a second: the most steps of [`cost_of_salt`] in all.
+const SALT_BUDGET: u64 = 2_000_000;
 /// The words before the number in the sentence that states the ownership error. `ownership_error` searches for them in saved
 /// files, so they must not change.
 const ERROR: &str = "Ownership is within ";
@@ -22,15 +34,17 @@ pub(super) struct Placed {
     pub(super) tables: String,
     pub(super) file: ScenarioFile,
     /// A sentence about the tokens' positions.
-    positions: &'static str,
-    /// The distance from the `Owns` column, in percentage points; `None` without that column.
+    positions: String,
+    /// The distance from the `Owns` column, in percentage points, rounded up; `None` without that column.
     error: Option<u32>,
 }
 
 impl Placed {
-    fn new(tables: String, positions: &'static str, rows: &[&Row]) -> Read<Self> {
+    fn new(tables: String, positions: String, rows: &[&Row]) -> Read<Self> {
         let file = parsed(&format!("ringside = 1\n{tables}"))?;
-        Ok(Self { error: ownership::error(&file, rows), tables, file, positions })
+        let has_owns = rows.iter().any(|row| row.owns.is_some());
+        let error = has_owns.then(|| Errors::of(file.setup(), &file.ring()).largest(rows).div_ceil(100));
+        Ok(Self { tables, file, positions, error })
     }
 
     pub(super) fn assumption(&self) -> String {
@@ -45,55 +59,159 @@ impl Placed {
     }
 }
 
-/// Completes the tables with random tokens, or with even ones if those fit the ownership in the input much better.
-pub(super) fn random_or_even(tables: &str, rows: &[&Row], datacenters: &[Group<'_>]) -> Read<Placed> {
-    let random = Placed::new(format!("{CLUSTER}{tables}"), "Token positions are random.", rows)?;
-    // Even spacing gives every node the same number of tokens.
-    let is_uniform = random.file.ring_options().vnodes().next().is_none();
-    let Some(error) = random.error.filter(|error| *error > CLOSE && is_uniform) else { return Ok(random) };
-    let nodes = list(ownership::alternating(datacenters).into_iter().map(|row| quoted(&row.address)));
-    let even = Placed::new(
-        format!("{CLUSTER}nodes = {nodes}\npartitioning = \"even\"\n{tables}"),
-        "Token positions are evenly spaced, so only neighbours share keys, and a join or leave moves more data than in Cassandra.",
-        rows,
-    )?;
-    Ok(if even.error <= Some(CLOSE.max(error / 2)) { even } else { random })
+/// A pasted cluster whose tokens are to be placed.
+pub(super) struct Cluster<'a> {
+    pub(super) tables: &'a Tables<'a>,
+    pub(super) rows: &'a [&'a Row],
+    pub(super) datacenters: &'a [Group<'a>],
 }
 
-/// Completes the tables with tokens that are evenly spaced within each datacenter. `None` if `best`, the placement so far, is
-/// already close to the `Owns` column or has too many tokens to write out, or if this placement fits no better.
-pub(super) fn spaced(
-    tables: &str,
-    rows: &[&Row],
-    datacenters: &[Group<'_>],
-    best: &Placed,
-) -> Read<Option<Placed>> {
-    let ring = best.file.ring();
-    if best.error.is_none_or(|error| error <= CLOSE) || ring.tokens().len() > MOST_TOKENS {
-        return Ok(None);
+/// The placements that an import chooses between.
+pub(super) struct Placements {
+    /// The best one without `[ring]` and `salt`, which a [`Scenario`] cannot hold.
+    pub(super) plain: Placed,
+    /// The best of all; `None` if that is `plain`.
+    pub(super) best: Option<Placed>,
+}
+
+impl Cluster<'_> {
+    pub(super) fn place(&self) -> Read<Placements> {
+        let tables = format!("{CLUSTER}{}", self.tables.toml(self.rows));
+        let random = Placed::new(tables, Positions::Random.sentence(""), self.rows)?;
+        let even = self.even(&random)?;
+        let best = if random.error.is_none_or(|error| error == 0) {
+            None
+        } else if self.tables.has_vnodes() {
+            Some(self.fitted(&random.file)?)
+        } else {
+            self.spaced(even.as_ref().unwrap_or(&random))?
+        };
+        Ok(Placements { plain: even.unwrap_or(random), best })
     }
-    let count =
-        |row: &Row| best.file.setup().node(&row.address).map_or(0, |node| ring.tokens_of(node).count());
-    let mut tokens = Fields::default();
-    for (offset, datacenter) in datacenters.iter().enumerate() {
-        let nodes = ownership::alternating(std::slice::from_ref(datacenter));
-        let repeated: Vec<_> =
-            nodes.iter().map(|row| Group { name: &row.address, rows: vec![*row; count(row)] }).collect();
-        let turns = ownership::interleaved(&repeated);
-        // Each datacenter's positions have a different remainder modulo the number of datacenters, so no two tokens collide.
-        let position =
-            |turn: usize| turn * (POSITIONS / datacenters.len()) / turns.len() * datacenters.len() + offset;
-        for row in nodes {
-            let own = (0..turns.len()).filter(|turn| turns[*turn].address == row.address).map(position);
-            tokens.add(&key(&row.address), list(own.map(|at| format!("{}.{:03}", at / 1_000, at % 1_000))));
+
+    /// Tokens that are evenly spaced around the whole ring, if those fit the `Owns` column much better than `random` ones.
+    fn even(&self, random: &Placed) -> Read<Option<Placed>> {
+        // Even spacing gives every node the same number of tokens.
+        let is_uniform = random.file.ring_options().vnodes().next().is_none();
+        let Some(error) = random.error.filter(|error| *error > CLOSE && is_uniform) else { return Ok(None) };
+        let nodes =
+            list(ownership::alternating(self.datacenters).into_iter().map(|row| quoted(&row.address)));
+        let even = Placed::new(
+            format!("{CLUSTER}nodes = {nodes}\npartitioning = \"even\"\n{}", self.tables.toml(self.rows)),
+            Positions::Even.sentence(
+                ", so only neighbours share keys, and a join or leave moves more data than in Cassandra",
+            ),
+            self.rows,
+        )?;
+        Ok(Some(even).filter(|even| even.error <= Some(CLOSE.max(error / 2))))
+    }
+
+    /// One token for each node, evenly spaced within each datacenter. `None` if `so_far` is already close to the `Owns` column, or
+    /// if this placement fits no better.
+    fn spaced(&self, so_far: &Placed) -> Read<Option<Placed>> {
+        if so_far.error <= Some(CLOSE) {
+            return Ok(None);
+        }
+        let stride = self.datacenters.len();
+        let mut tokens = Fields::default();
+        for (offset, datacenter) in self.datacenters.iter().enumerate() {
+            let nodes = ownership::alternating(std::slice::from_ref(datacenter));
+            for (turn, row) in nodes.iter().enumerate() {
+                // Each datacenter's positions have a different remainder modulo `stride`, so no two tokens collide.
+                let at = turn * (POSITIONS / stride) / nodes.len() * stride + offset;
+                tokens.add(&key(&row.address), format!("[{}.{:03}]", at / 1_000, at % 1_000));
+            }
+        }
+        let spaced = Placed::new(
+            format!("{CLUSTER}{}\n[ring.tokens]\n{}", self.tables.toml(self.rows), tokens.lines()),
+            Positions::Even.sentence(" in each datacenter, so only neighbours share keys"),
+            self.rows,
+        )?;
+        Ok(Some(spaced).filter(|spaced| spaced.error < so_far.error))
+    }
+
+    /// Fitted tokens for as many datacenters as `[ring]` has room for, and the best salt for the others.
+    fn fitted(&self, random: &ScenarioFile) -> Read<Placed> {
+        let positions = self.fitted_positions(random);
+        let mut tokens = Fields::default();
+        let mut hashed = Vec::new();
+        for row in self.rows {
+            let mut own = positions.iter().filter(|(node, _)| *node == row.address).peekable();
+            if own.peek().is_some() {
+                tokens.add(&key(&row.address), list(own.map(|(_, at)| at.to_string())));
+            } else {
+                hashed.push(*row);
+            }
+        }
+        let salt = match best_salt(random, &hashed) {
+            0 => String::new(),
+            salt => format!("salt = {salt}\n"),
+        };
+        let tables = format!("{CLUSTER}{salt}{}", self.tables.toml(&hashed));
+        if tokens.is_empty() {
+            return Placed::new(tables, Positions::Random.sentence(""), self.rows);
+        }
+        Placed::new(
+            format!("{tables}\n[ring]\nsize = {FITTED_SIZE}\n\n[ring.tokens]\n{}", tokens.lines()),
+            Positions::Fitted.sentence(""),
+            self.rows,
+        )
+    }
+
+    /// The node and the position of each token in the datacenters that `random` tokens do not fit.
+    fn fitted_positions<'a>(&'a self, random: &'a ScenarioFile) -> Vec<(&'a str, u64)> {
+        let ring = random.ring();
+        let errors = Errors::of(random.setup(), &ring);
+        let unfit = self.datacenters.iter().filter(|group| errors.largest(&group.rows) > PRINTED);
+        let mut unfit: Vec<_> =
+            unfit.filter_map(|group| Datacenter::new(group, random.setup(), &ring)).collect();
+        by_number(&mut unfit, Datacenter::tokens);
+        let mut written = 0;
+        unfit.retain(|datacenter| {
+            written += datacenter.tokens();
+            written <= RingOptions::MAX_PLACED as u64
+        });
+        // Each datacenter's positions have a different remainder modulo `stride`, so no two tokens collide.
+        let stride = unfit.len() as u64;
+        let mut all = Vec::new();
+        for (offset, datacenter) in (0..).zip(&unfit) {
+            let own = datacenter.positions(FITTED_SIZE / stride);
+            all.extend(own.into_iter().map(|(node, at)| (node, at * stride + offset)));
+        }
+        all
+    }
+}
+
+/// The salt with which the hashed tokens of these nodes come closest to the `Owns` column.
+fn best_salt(random: &ScenarioFile, rows: &[&Row]) -> u64 {
+    let setup = random.setup();
+    let mut best = 0;
+    let mut least_error = u32::MAX;
+    for salt in 0..(SALT_BUDGET / cost_of_salt(random)).min(SALTS) {
+        let ring = setup.ring_with(&random.ring_options().clone().with_salt(salt));
+        let error = Errors::of(setup, &ring).largest(rows);
+        if error < least_error {
+            best = salt;
+            least_error = error;
+        }
+        if error <= PRINTED {
+            break;
         }
     }
-    let spaced = Placed::new(
-        format!("{CLUSTER}{tables}\n[ring.tokens]\n{}", tokens.lines()),
-        "Token positions are evenly spaced in each datacenter, so only neighbours share keys.",
-        rows,
-    )?;
-    Ok(Some(spaced).filter(|spaced| spaced.error < best.error))
+    best
+}
+
+/// About how many steps it takes to find the replicas of all ranges. A walk may have to pass tokens until it meets the rack that has
+/// the fewest.
+fn cost_of_salt(file: &ScenarioFile) -> u64 {
+    let ring = file.ring();
+    let mut by_rack = BTreeMap::new();
+    for node in ring.members() {
+        *by_rack.entry(ring.zone(*node)).or_default() += ring.tokens_of(*node).count() as u64;
+    }
+    let tokens = ring.tokens().len() as u64;
+    let fewest: u64 = by_rack.into_values().min().unwrap_or(1);
+    tokens * (u64::from(file.setup().config.n) + tokens / fewest)
 }
 
 /// A sentence to show with the shares of an imported scenario whose ring is more than two percentage points off the `Owns` column.

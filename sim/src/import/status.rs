@@ -156,13 +156,17 @@ fn is_host_id(word: &str) -> bool {
     word.len() >= 8 && word.bytes().all(|byte| byte.is_ascii_hexdigit() || byte == b'-')
 }
 
-/// The words after the Load column, if `words` begins with a load: `?`, `1.2 GiB` or `1.2GiB`.
+/// The words after the Load column, if `words` begins with a load: `?`, `1.2 GiB`, `1.2GiB` or `1200`.
 fn after_load<'w, 't>(words: &'w [&'t str]) -> Option<&'w [&'t str]> {
     let is_unit = |word: &str| word.ends_with(['B', 'b']) || same_word(word, "bytes");
     match words {
         ["?", rest @ ..] => Some(rest),
         [size, rest @ ..] if is_number(size) && is_unit(size) => Some(rest),
         [size, unit, rest @ ..] if is_number(size) && is_unit(unit) => Some(rest),
+        // Only the columns that follow tell a load without a unit from the number of tokens.
+        [size, tokens, owns, ..] if is_number(size) && tokens.parse::<u32>().is_ok() && is_share(owns) => {
+            Some(&words[1..])
+        }
         _ => None,
     }
 }
@@ -228,7 +232,10 @@ impl Reader {
             // A note may mention a node that is listed above it.
             let is_new = |word: &str| is_ip(word) && self.row_of(word.trim_end_matches('.')).is_none();
             if let Some(at) = starts.find(|at| is_new(words[at + 1])) {
-                return Err(format!("the row of {} has no load; expected {EXAMPLE}", quoted(words[at + 1])));
+                return Err(format!(
+                    "the row of {} has no load with a unit; expected {EXAMPLE}",
+                    quoted(words[at + 1])
+                ));
             }
             if let Some(at) =
                 (0..words.len()).find(|at| is_new(words[*at]) && after_load(&words[at + 1..]).is_some())

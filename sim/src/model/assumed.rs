@@ -1,12 +1,51 @@
-//! Replication factors that an import had to assume.
+//! What an import had to assume: replication factors, and the positions of tokens.
 //!
-//! A scenario has no field that marks a factor as assumed. A sentence in its `about` does, which files and links keep.
+//! A scenario has no field that marks them as assumed. A sentence in its `about` does, which files and links keep.
 
 use super::scenario::Scenario;
 
 /// The fixed parts of the sentence about an assumed factor: before the datacenter, and before the number. Saved files contain
 /// this wording, so it must not change.
 const SENTENCE: [&str; 2] = ["The replication factor of ", " is assumed to be "];
+
+/// The sentence for a keyspace that ignores the datacenters. Saved files contain this wording, so it must not change.
+pub(crate) const DIVIDED_REPLICAS: &str =
+    "Replicas are divided among the datacenters; SimpleStrategy may put all into one.";
+
+/// How an import has chosen the positions of tokens.
+#[derive(Clone, Copy)]
+pub(crate) enum Positions {
+    Random,
+    Even,
+    Fitted,
+}
+
+impl Positions {
+    /// The sentence that states the choice, with `detail` before its full stop.
+    pub(crate) fn sentence(self, detail: &str) -> String {
+        format!("{}{detail}.", self.opening())
+    }
+
+    /// Saved files contain this wording, so it must not change.
+    const fn opening(self) -> &'static str {
+        match self {
+            Self::Random => "Token positions are random",
+            Self::Even => "Token positions are evenly spaced",
+            Self::Fitted => "Token positions are estimated",
+        }
+    }
+}
+
+/// Whether a scenario was imported, so that its token positions are not those of the real cluster.
+///
+/// False once the user has removed the sentence about them from the assumptions in the scenario's `about`.
+#[must_use]
+pub fn has_assumed_tokens(scenario: &Scenario) -> bool {
+    let Some((_, assumed)) = scenario.about.split_once("**Assumed:**") else { return false };
+    [Positions::Random, Positions::Even, Positions::Fitted]
+        .into_iter()
+        .any(|kind| assumed.contains(kind.opening()))
+}
 
 /// A sentence to show with every result of an imported scenario whose replication factor the input did not give.
 ///

@@ -88,13 +88,18 @@ fn ownership(scene: &Scene<'_>) -> Rc<Vec<(NodeId, Share)>> {
         return Rc::default();
     }
     let ring = [snapshot.plan.log().len() as u64, snapshot.replicas().into()];
-    scene.story.ownership.get(ring, || Availability::at(setup, snapshot).ownership)
+    scene
+        .story
+        .ownership
+        .get(ring, || Availability::during(scene.view.recording.scenario(), snapshot).ownership)
 }
 
 fn describe(scene: &Scene<'_>) -> Vec<String> {
     let mut lines = super::ring::describe(scene);
-    let shares: Vec<String> =
-        ownership(scene).iter().map(|(node, share)| format!("{} {share}", scene.view.name(*node))).collect();
+    let shares: Vec<String> = ownership(scene)
+        .iter()
+        .map(|(node, share)| format!("{} {}", scene.view.name(*node), share.marked()))
+        .collect();
     lines.extend((!shares.is_empty()).then(|| format!("Ownership: {}.", shares.join(", "))));
     lines
 }

@@ -1,9 +1,11 @@
 //! Counts the replicas that answer for each range of the ring, now and after each failure.
 
-use super::{Outage, Scope, Share, detects_failures};
+use super::spread::{Rack, replicas_up};
+use super::{Known, Outage, Scope, Share, detects_failures};
 use crate::model::setup::Setup;
 use ringside_core::{Config, Level, NodeId, Quorum, Ring};
 use std::collections::BTreeMap;
+use std::ops::RangeInclusive;
 
 /// The most datacenters that can hold replicas, since each of them holds at least one of a key's N.
 const MAX_DATACENTERS: usize = Config::MAX_N as usize;
@@ -16,6 +18,7 @@ pub(super) struct Model {
     /// The failure domains, sorted by scope: nodes, then racks, then datacenters.
     domains: Vec<Domain>,
     pub(super) sloppy: bool,
+    known: Known,
 }
 
 struct Datacenter {
@@ -26,6 +29,20 @@ struct Datacenter {
     placed: u32,
     /// How many members are up.
     up: u32,
+    /// By zone.
+    racks: BTreeMap<Option<u32>, Rack>,
+}
+
+impl Datacenter {
+    /// How many replicas of a key can be up, with any tokens, once `failed` is lost. That domain must be in this datacenter.
+    fn replicas_up(&self, failed: Option<&Domain>) -> RangeInclusive<u32> {
+        let after = |(zone, rack): (&Option<u32>, &Rack)| {
+            let here = failed.filter(|domain| domain.scope == Scope::Datacenter || domain.zone == *zone);
+            let lost = here.map_or(0, |domain| domain.up.min(rack.up));
+            Rack { up: rack.up - lost, down: rack.down + lost }
+        };
+        replicas_up(&self.racks.iter().map(after).collect::<Vec<_>>(), self.placed)
+    }
 }
 
 /// Nodes that fail together. They are always in one datacenter.
@@ -34,6 +51,8 @@ struct Domain {
     name: String,
     /// An index into [`Model::datacenters`].
     datacenter: Option<usize>,
+    /// The zone of its first node.
+    zone: Option<u32>,
     /// How many of its nodes are up.
     up: u32,
     /// The keys that lose answers when it fails.
@@ -55,19 +74,35 @@ struct Request {
 }
 
 impl Model {
-    pub(super) fn new(setup: &Setup, ring: &Ring, config: &Config, is_up: &dyn Fn(NodeId) -> bool) -> Self {
+    pub(super) fn new(
+        setup: &Setup,
+        ring: &Ring,
+        config: &Config,
+        is_up: &dyn Fn(NodeId) -> bool,
+        known: Known,
+    ) -> Self {
         let copies = (0..).zip(ring.centres()).map(|(id, centre)| (Some(id), centre.copies));
         let copies = copies.chain(ring.centres().is_empty().then_some((None, config.n)));
         let datacenters =
             copies.filter(|(_, copies)| *copies > 0).take(MAX_DATACENTERS).map(|(id, copies)| {
-                let members = ring.members().iter().filter(|node| ring.centre(**node) == id);
-                let (all, up) =
-                    members.fold((0, 0), |(all, up), node| (all + 1, up + u32::from(is_up(*node))));
-                Datacenter { id, copies, placed: copies.min(all), up }
+                let mut racks: BTreeMap<_, Rack> = BTreeMap::new();
+                for node in ring.members().iter().filter(|node| ring.centre(**node) == id) {
+                    let rack = racks.entry(ring.zone(*node)).or_default();
+                    rack.up += u32::from(is_up(*node));
+                    rack.down += u32::from(!is_up(*node));
+                }
+                let up = racks.values().map(|rack| rack.up).sum();
+                let down: u32 = racks.values().map(|rack| rack.down).sum();
+                Datacenter { id, copies, placed: copies.min(up + down), up, racks }
             });
         let sloppy = config.quorum == Quorum::Sloppy && detects_failures(config);
-        let mut model =
-            Self { datacenters: datacenters.collect(), keys: Keys::new(), domains: Vec::new(), sloppy };
+        let mut model = Self {
+            datacenters: datacenters.collect(),
+            keys: Keys::new(),
+            domains: Vec::new(),
+            sloppy,
+            known,
+        };
         let domains_of = model.add_domains(setup, ring, is_up);
         if sloppy {
             model.count_with_fallbacks();
@@ -97,8 +132,9 @@ impl Model {
             let domains = self.domains.iter().filter(|domain| domain.scope == scope);
             let outcomes: Vec<(Share, &String)> =
                 domains.map(|domain| (self.available(&served, Some(domain)), &domain.name)).collect();
-            let (available, name) = *outcomes.iter().min()?;
-            let differ = outcomes.iter().any(|(other, _)| *other != available);
+            let (first, name) = *outcomes.iter().min()?;
+            let differ = outcomes.iter().any(|(other, _)| other.positions != first.positions);
+            let available = outcomes.iter().map(|(share, _)| *share).reduce(worse)?;
             Some(Outage { available, lost: differ.then(|| name.clone()) })
         };
         let now = Outage { available: self.available(&served, None), lost: None };
@@ -114,9 +150,41 @@ impl Model {
             self.datacenters[home].up > here.map_or(0, |domain| domain.up)
         };
         let served = served.iter().filter(|(request, _)| request.home.is_none_or(has_clients));
-        let left =
-            served.map(|(request, keys)| keys - failed.map_or(0, |domain| self.lost(*request, domain)));
-        Share(left.min().unwrap_or(0))
+        let left = served.map(|(request, keys)| Share {
+            positions: keys - failed.map_or(0, |domain| self.lost(*request, domain)),
+            is_estimate: self.estimates(*request, failed),
+        });
+        left.reduce(worse).unwrap_or(Share { positions: 0, is_estimate: self.known == Known::Nothing })
+    }
+
+    /// Whether assumed token positions decide which keys are served after `failed` is lost.
+    fn estimates(&self, request: Request, failed: Option<&Domain>) -> bool {
+        if self.known != Known::Counts || self.sloppy {
+            return self.known == Known::Nothing;
+        }
+        let mut fewest = Answers::default();
+        let mut most = Answers::default();
+        for (at, datacenter) in self.datacenters.iter().enumerate() {
+            let here = failed.filter(|domain| domain.datacenter == Some(at));
+            (fewest[at], most[at]) = datacenter.replicas_up(here).into_inner();
+        }
+        self.serves(request, &fewest) != self.serves(request, &most)
+    }
+
+    /// Whether assumed token positions decide what a member owns.
+    pub(super) fn estimates_ownership(&self, ring: &Ring, node: NodeId) -> bool {
+        if self.known != Known::Counts {
+            return self.known == Known::Nothing;
+        }
+        let Some(datacenter) = self.datacenters.iter().find(|it| it.id == ring.centre(node)) else {
+            return false;
+        };
+        // The node owns every key if every key would have a replica up with only this node up.
+        let alone = |(zone, rack): (&Option<u32>, &Rack)| {
+            let up = u32::from(*zone == ring.zone(node));
+            Rack { up, down: rack.up + rack.down - up }
+        };
+        replicas_up(&datacenter.racks.iter().map(alone).collect::<Vec<_>>(), datacenter.placed).contains(&0)
     }
 
     /// How many positions are served now, but not without this domain.
@@ -155,7 +223,14 @@ impl Model {
                 let at = *known.entry((scope, id, name.clone())).or_insert(self.domains.len());
                 if at == self.domains.len() {
                     let datacenter = self.datacenters.iter().position(|datacenter| datacenter.id == id);
-                    self.domains.push(Domain { scope, name, datacenter, up: 0, keys: Keys::new() });
+                    self.domains.push(Domain {
+                        scope,
+                        name,
+                        datacenter,
+                        zone: ring.zone(*node),
+                        up: 0,
+                        keys: Keys::new(),
+                    });
                 }
                 if is_up(*node) {
                     self.domains[at].up += 1;
@@ -199,6 +274,16 @@ impl Model {
                 domain.keys.insert((answers, taken), Ring::WHOLE);
             }
         }
+    }
+}
+
+/// The smaller of two shares. If either is an estimate, that one may really be the smaller, unless the other is certainly nothing.
+fn worse(one: Share, other: Share) -> Share {
+    let least = one.min(other);
+    if least.positions == 0 {
+        least
+    } else {
+        Share { is_estimate: one.is_estimate || other.is_estimate, ..least }
     }
 }
 

@@ -82,15 +82,19 @@ fn simulate(mut file: String, levels: &[Level]) -> Vec<[Share; 2]> {
         .map(|op| &op.id)
         .collect();
     let share = |kind, row, via| {
-        Share(
+        exact(
             keys.iter()
                 .filter(|(key, _)| ok.contains(&format!("{kind}{row}{via}{key}")))
                 .map(|(_, len)| len)
                 .sum(),
         )
     };
-    let worst = |kind, row| entries.values().map(|via| share(kind, row, via)).min().unwrap_or(Share(0));
+    let worst = |kind, row| entries.values().map(|via| share(kind, row, via)).min().unwrap_or(exact(0));
     (0..levels.len()).map(|row| [worst("put", row), worst("get", row)]).collect()
+}
+
+const fn exact(positions: u128) -> Share {
+    Share { positions, is_estimate: false }
 }
 
 #[test]
@@ -110,7 +114,7 @@ fn the_table_equals_simulated_requests_on_random_topologies() {
         if table.is_degraded() {
             let now = levels.iter().map(|level| rows(level).map(|row| row.now.as_ref().unwrap().available));
             assert_eq!(now.clone().collect::<Vec<_>>(), simulate(cluster.clone(), &levels), "{cluster}");
-            partial_now += now.filter(|[puts, _]| (1..Ring::WHOLE).contains(&puts.0)).count();
+            partial_now += now.filter(|[puts, _]| (1..Ring::WHOLE).contains(&puts.positions)).count();
         }
         for (column, scope) in table.scopes.iter().enumerate() {
             let names: BTreeSet<String> =
@@ -129,7 +133,7 @@ fn the_table_equals_simulated_requests_on_random_topologies() {
                             ["puts", "gets"][kind]
                         );
                     }
-                    partial += u32::from((1..Ring::WHOLE).contains(&available.0));
+                    partial += u32::from((1..Ring::WHOLE).contains(&available.positions));
                     blocking += u32::from(row.blocking_gets);
                 }
             }
@@ -159,12 +163,12 @@ fn the_table_starts_from_the_states_that_a_run_has_at_time_0() {
 #[test]
 fn the_largest_cluster_owns_each_key_n_times() {
     let setup = Scenario::parse("ringside = 1\n[cluster]\nnodes = 1024\nvnodes = 16").unwrap().setup;
-    let owned: u128 = Availability::of(&setup).ownership.iter().map(|(_, share)| share.0).sum();
+    let owned: u128 = Availability::of(&setup).ownership.iter().map(|(_, share)| share.positions).sum();
     assert_eq!(owned, 3 * Ring::WHOLE);
 }
 
 #[test]
 fn rounding_hides_no_outage() {
-    let shown = [0, 1, Ring::WHOLE / 2, Ring::WHOLE - 1, Ring::WHOLE].map(|keys| Share(keys).to_string());
+    let shown = [0, 1, Ring::WHOLE / 2, Ring::WHOLE - 1, Ring::WHOLE].map(|keys| exact(keys).to_string());
     assert_eq!(shown, ["0 %", "0.1 %", "50.0 %", "99.9 %", "100 %"]);
 }

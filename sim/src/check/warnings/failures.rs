@@ -106,9 +106,11 @@ impl Failed<'_> {
                 format!("had not heard that the range had moved, as {} had", self.name(from))
             }
             std::cmp::Ordering::Equal => {
-                let [before, after] =
-                    [forward.sent_at, arrived].map(|at| self.recording.snapshot(at).config.n);
-                (after < before).then(|| format!("no longer owned the key: N had been lowered to {after}"))?
+                // The receiver is chosen among the replicas that were probed when the request began.
+                let [probed, sent, after] = [self.op.start_at, forward.sent_at, arrived]
+                    .map(|at| self.recording.snapshot(at).config.n);
+                (after < probed.max(sent))
+                    .then(|| format!("no longer owned the key: N had been lowered to {after}"))?
             }
         };
         Some(format!(

@@ -9,11 +9,14 @@ mod held;
 mod levels;
 mod members;
 pub mod refusal;
+mod repairs;
 mod unreached;
 mod unsuspected;
 pub mod waits;
 
 pub use differences::{compared_store, differences};
+pub use repairs::IncompleteRepair;
+pub(crate) use unreached::named_steps;
 pub use unreached::not_begun;
 pub use unsuspected::unsuspected;
 
@@ -35,11 +38,12 @@ const KINDS: [Kind; 6] =
 pub fn warnings(recording: &Recording, snapshot: &Snapshot) -> Vec<String> {
     let failed_get = Vec::from_iter(unsuspected::warning(recording, snapshot.position));
     let failures = failures::warnings(recording, snapshot);
-    [obstacles(recording, snapshot), failures, failed_get, differences(recording, snapshot)].concat()
+    let repairs = repairs::warnings(recording, snapshot);
+    [obstacles(recording, snapshot), repairs, failures, failed_get, differences(recording, snapshot)].concat()
 }
 
 /// The warnings about what keeps the run from going as written, or makes its results unreliable: all but the [`differences`]
-/// from other stores, and the causes of failed requests, such as why a get [asked no fallback](unsuspected()).
+/// from other stores, incomplete repairs, and the causes of failed requests, such as why a get [asked no fallback](unsuspected()).
 #[must_use]
 pub fn obstacles(recording: &Recording, snapshot: &Snapshot) -> Vec<String> {
     KINDS.iter().flat_map(|kind| kind(recording, snapshot)).collect()

@@ -1,8 +1,10 @@
 //! Rejected admin actions, with reasons. A run reports them, since they have no other visible effect.
 
+use crate::check::words::unwilling;
 use crate::history::trace::{Trace, What};
 use crate::model::act::Act;
 use crate::model::setup::Setup;
+use crate::recording::Recording;
 use ringside_core::{NodeId, Note, Time, Unwilling};
 
 /// A rejected admin action.
@@ -19,17 +21,51 @@ pub struct Refusal {
 /// All refusals of a run, in order.
 #[must_use]
 pub fn refusals(setup: &Setup, trace: &Trace) -> Vec<Refusal> {
-    let mut refusals = Vec::new();
-    for event in &trace.events {
-        let why = |note: &Note| if let Note::Refused { why } = note { Some(*why) } else { None };
-        let refused = event.notes.iter().filter_map(why);
-        refusals.extend(refused.map(|why| Refusal {
-            at: event.at,
-            act: asked(setup, trace, &event.what),
-            why,
-        }));
+    with_positions(setup, trace).map(|(_, refusal)| refusal).collect()
+}
+
+/// All refusals of a run, in order, each with its [`reason`].
+#[must_use]
+pub fn explained(recording: &Recording) -> Vec<(Refusal, &'static str)> {
+    let explain = |(position, refusal): (u64, Refusal)| {
+        let reason = reason(recording, position, refusal.why);
+        (refusal, reason)
+    };
+    with_positions(recording.setup(), recording.trace()).map(explain).collect()
+}
+
+/// Why the action at `position` was rejected, and what to do instead, in a sentence or two.
+///
+/// The trace calls every node that does not run down, also one that is no member and so cannot be replaced or removed.
+#[must_use]
+pub fn reason(recording: &Recording, position: u64, why: Unwilling) -> &'static str {
+    let trace = recording.trace();
+    let Some(What::Act { act, .. }) = trace.event(position).map(|event| &event.what) else {
+        return unwilling(why);
+    };
+    let (Act::Leave(node) | Act::Abort(node) | Act::Remove(node) | Act::Replace { dead: node, .. }) = *act
+    else {
+        return unwilling(why);
+    };
+    let brings_it = |what: &What| matches!(what, What::Act { act: Act::Join(new) | Act::Replace { new, .. }, .. } if *new == node);
+    let has_joined = recording.setup().founding().any(|founder| founder == node)
+        || trace.acts().take_while(|(at, _)| *at < position).any(|(_, event)| brings_it(&event.what));
+    if !has_joined {
+        "It has not joined yet. To make it a member from the start, list it in \"nodes\"."
+    } else if why == Unwilling::IsDown && !recording.snapshot(position).plan.has(node) {
+        unwilling(Unwilling::IsNoMember)
+    } else {
+        unwilling(why)
     }
-    refusals
+}
+
+fn with_positions(setup: &Setup, trace: &Trace) -> impl Iterator<Item = (u64, Refusal)> {
+    (1..).zip(&trace.events).flat_map(move |(position, event)| {
+        event.notes.iter().filter_map(move |note| {
+            let Note::Refused { why } = *note else { return None };
+            Some((position, Refusal { at: event.at, act: asked(setup, trace, &event.what), why }))
+        })
+    })
 }
 
 /// The rejected action of an event, in words. If the event is not an action, it is a leave that was rejected because all other
@@ -55,7 +91,6 @@ mod tests {
     use super::*;
     use crate::history::snapshot::NodeState;
     use crate::model::scenario::Scenario;
-    use crate::recording::Recording;
 
     fn run(steps: &str) -> (Recording, Vec<(String, Unwilling)>) {
         let text = format!("ringside = 1\n[cluster]\nnodes = 3\ngossip = \"100ms\"\n{steps}");

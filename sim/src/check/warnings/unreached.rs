@@ -29,12 +29,12 @@ pub(super) fn warnings(recording: &Recording, snapshot: &Snapshot) -> Vec<String
     let setup = recording.setup();
     let mut told = Vec::new();
     if !late.is_empty() {
-        let (end, late) = (recording.ended(), named(setup, &late));
+        let (end, late) = (recording.ended(), list(&named_steps(setup, &late)));
         told.push(format!("The run ended at {end}, before {late}."));
     }
     let (waiting, more) = waiting.split_at(waiting.len().min(NAMED));
     for (number, step) in waiting {
-        let name = named(setup, &[(*number, *step)]);
+        let name = list(&named_steps(setup, &[(*number, *step)]));
         told.push(match step.when.awaited() {
             Some(op) => {
                 format!("The run never reached {name}, which waits for {op}: {op} {}.", fate(recording, op))
@@ -81,8 +81,8 @@ fn fate(recording: &Recording, op: &str) -> String {
     }
 }
 
-/// Lists steps for a warning: `step 2 (get r1, at 5 s) and step 3 (crash B, at 6 s)`.
-fn named(setup: &Setup, steps: &[(u32, &Step)]) -> String {
+/// Names the first few steps, as in `step 2 (get r1, at 5 s)`, and counts the rest.
+pub(crate) fn named_steps(setup: &Setup, steps: &[(u32, &Step)]) -> Vec<String> {
     let name = |(number, step): &(u32, &Step)| {
         let when = if let When::At(at) = step.when { format!(", at {at}") } else { String::new() };
         format!("step {} ({}{when})", number + 1, act(setup, &step.act))
@@ -91,7 +91,7 @@ fn named(setup: &Setup, steps: &[(u32, &Step)]) -> String {
     if steps.len() > NAMED {
         names.push(format!("{} more", steps.len() - NAMED));
     }
-    list(&names)
+    names
 }
 
 /// Describes an action briefly: `get r1`, `crash B`, `heal`.

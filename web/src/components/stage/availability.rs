@@ -6,7 +6,7 @@ use crate::state::{OpenDialog, UiAction};
 use ringside_scene::View;
 use ringside_scene::text::capital;
 use ringside_sim::availability::{Availability, Outage, Scope};
-use ringside_sim::import::assumed_replication;
+use ringside_sim::import::{assumed_replication, ownership_error};
 use yew::prelude::*;
 
 const TITLE: &str = "What does it survive?";
@@ -16,12 +16,7 @@ const TITLE: &str = "What does it survive?";
 pub(super) fn Survival() -> Html {
     let page = use_page();
     let is_open = page.ui.dialog == Some(OpenDialog::Survival);
-    let content = use_memo(is_open, |is_open| {
-        is_open.then(|| {
-            let assumed = assumed_replication(page.session().recording().scenario());
-            page.with_view(|view| tables(view, assumed))
-        })
-    });
+    let content = use_memo(is_open, |is_open| is_open.then(|| page.with_view(tables)));
     let ui = page.ui.dispatcher();
     let closed = Callback::from(move |()| ui.dispatch(UiAction::Close(OpenDialog::Survival)));
     {
@@ -40,9 +35,11 @@ pub(super) fn Survival() -> Html {
     }
 }
 
-fn tables(view: &View<'_>, assumed: Option<String>) -> Html {
+fn tables(view: &View<'_>) -> Html {
     let setup = view.setup();
-    let table = Availability::at(setup, view.snapshot);
+    let scenario = view.recording.scenario();
+    let table = Availability::during(scenario, view.snapshot);
+    let caveats = [assumed_replication(scenario), ownership_error(scenario)].into_iter().flatten();
     let degraded = table.is_degraded();
     let scopes = || table.scopes.iter().map(|scope| heading(&capital(scope.name())));
     let levels = table.rows.iter().map(|row| {
@@ -54,7 +51,7 @@ fn tables(view: &View<'_>, assumed: Option<String>) -> Html {
                 <th scope="row">{ setup.name(*node) }</th>
                 if table.scopes.contains(&Scope::Rack) { <td>{ setup.zone(*node).unwrap_or("–") }</td> }
                 if let Some(datacenter) = setup.centre(*node) { <td>{ datacenter }</td> }
-                <td>{ share.to_string() }</td>
+                <td>{ share.marked() }</td>
                 if degraded { <td>{ table.state(*node).name() }</td> }
             </tr>
         }
@@ -66,7 +63,7 @@ fn tables(view: &View<'_>, assumed: Option<String>) -> Html {
     };
     html! {
         <div class="availability-tables" role="group" aria-label="Availability and ownership" tabindex="0">
-            if let Some(assumed) = assumed { <p><b>{ assumed }</b></p> }
+            { for caveats.map(|caveat| html! { <p><b>{ caveat }</b></p> }) }
             <table>
                 <caption>{ caption }</caption>
                 <thead><tr>{ heading("Level") }if degraded { { heading("Now") } }{ for scopes() }</tr></thead>
@@ -89,7 +86,7 @@ fn heading(name: &str) -> Html {
 fn outage(Outage { available, lost, .. }: &Outage) -> Html {
     html! {
         <td>
-            if available.fraction() < 1.0 { <strong>{ available.to_string() }</strong> } else { { available.to_string() } }
+            if available.fraction() < 1.0 { <strong>{ available.marked() }</strong> } else { { available.marked() } }
             if let Some(lost) = lost { <small class="quiet">{ format!(" without {lost}") }</small> }
         </td>
     }

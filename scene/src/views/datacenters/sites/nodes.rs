@@ -161,7 +161,7 @@ fn notes<'a>(
     if view.snapshot.nodes.get(node.index()).is_some_and(|it| it.state == NodeState::Up && it.slow > 1) {
         notes.push(vec![view.word("slow")]);
     }
-    notes.extend(share.map(|share| vec![view.say("owns {share}", &[&share.to_string()]), share.to_string()]));
+    notes.extend(share.map(|share| vec![view.say("owns {share}", &[&share.marked()]), share.marked()]));
     notes.retain(|wordings| wordings.iter().all(|words| !words.is_empty()));
     notes
 }

@@ -1,5 +1,6 @@
 //! Warnings about rules in which Cassandra or Riak differs, once such a rule has taken effect. `docs/reference/comparison.md` lists them.
 
+mod departures;
 mod grace;
 mod hint_window;
 mod ranges;
@@ -67,6 +68,7 @@ pub fn differences(recording: &Recording, snapshot: &Snapshot) -> Vec<String> {
         found.push(grace::warning(recording, snapshot));
         found.push(repairs::warning(recording, snapshot.position));
         found.extend(ranges::warnings(recording, snapshot));
+        found.extend(departures::warnings(recording, snapshot));
         found.extend(timestamps::warnings(recording, snapshot.position));
     }
     found.into_iter().flatten().collect()
