@@ -3,10 +3,11 @@
 //! The messages that a replica merged show which writes reached it (see `reached`), and the simulator's own record shows what each
 //! write had seen. So the check does not trust the version vectors or the merge that it tests. If a node started on a disk of
 //! unknown content, the versions that it keeps count as having reached it. Once some node has collected a tombstone, any replica
-//! may lose that tombstone: the next write by a node that has forgotten the tombstone replaces it.
+//! may lose that tombstone: the next write by a node that has forgotten the tombstone replaces it. A replica may
+//! also discard a late write that such a tombstone had deleted.
 
 use super::history::History;
-use super::reached::{DiskTracker, Reached};
+use super::reached::{Collected, DiskTracker, Reached};
 use super::repeated::Repeated;
 use super::threats::Run;
 use super::words::{content, quoted, written};
@@ -17,8 +18,6 @@ use crate::model::claim::Claim;
 use crate::support::plural::count;
 use ringside_core::{Key, NodeId, Siblings, Version};
 use std::sync::Arc;
-
-const NO_WRITES: Writes = Writes::new();
 
 pub(super) fn check(history: &History<'_>, evidence: Evidence<'_>) -> Finding {
     let mut tracker = DiskTracker::of(evidence);
@@ -42,7 +41,7 @@ pub(super) fn check(history: &History<'_>, evidence: Evidence<'_>) -> Finding {
                 history,
                 evidence,
                 (node.id, key),
-                (&reached, tracker.collected.get(key).unwrap_or(&NO_WRITES)),
+                (&reached, tracker.collected.get(key).unwrap_or(&Collected::default())),
                 kept,
             ) {
                 // Under last-write-wins, the write that the replica kept instead may have won by a wrong clock.
@@ -101,7 +100,7 @@ fn differs(
     history: &History<'_>,
     evidence: Evidence<'_>,
     (node, key): (NodeId, &Key),
-    (reached, collected): (&Reached, &Writes),
+    (reached, collected): (&Reached, &Collected),
     kept: &[Arc<Version>],
 ) -> Option<Finding> {
     let mut keeps = Writes::new();
@@ -111,8 +110,10 @@ fn differs(
             None => return Some(unknown_version(history, node, key)),
         }
     }
-    let should = reached.writes.minus(&reached.seen);
-    let missing = should.minus(&keeps).minus(collected).first();
+    let mut arrived = reached.discarded.minus(&collected.deleted);
+    arrived.join(&reached.writes);
+    let should = arrived.minus(&reached.seen).minus(&reached.seen_by_discarded);
+    let missing = should.minus(&keeps).minus(&collected.deletes).first();
     let extra = keeps.minus(&should).first();
     let op = |write: WriteId| writer(evidence, key, write);
     let at = format!("at {} {}", evidence.snapshot.at, history.setup.name(node));
@@ -129,7 +130,9 @@ fn differs(
         }
         (None, Some(surplus)) => {
             let by = history.writes().find(|op| {
-                let here = history.write(op).is_some_and(|write| reached.writes.contains(write));
+                let here = history
+                    .write(op)
+                    .is_some_and(|write| reached.writes.contains(write) || reached.discarded.contains(write));
                 op.key == *key && here && surplus.write.is_some_and(|seen| op.saw.contains(seen))
             });
             let because = by.map_or_else(

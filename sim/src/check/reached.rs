@@ -18,6 +18,10 @@ pub(super) struct Reached {
     pub(super) writes: Writes,
     /// The writes that any of `writes` had seen, and so supersedes.
     pub(super) seen: Writes,
+    /// The writes that arrived, but left the replica's copy unchanged. They are no gain, and the disk need not hold them.
+    pub(super) discarded: Writes,
+    /// The writes that any of `discarded` had seen.
+    pub(super) seen_by_discarded: Writes,
     /// The joined causal contexts of the versions that reached the replica, which drops any version that they cover. A context
     /// also covers each actor's earlier dots, even those of deleted and collected writes that its writer never saw.
     covered: VersionVector,
@@ -50,6 +54,15 @@ pub(super) struct Gain<'a> {
     pub(super) is_outdated: bool,
 }
 
+/// What the nodes have collected of one key.
+#[derive(Clone, Debug, Default)]
+pub(super) struct Collected {
+    /// The deletes whose tombstones were collected.
+    pub(super) deletes: Writes,
+    /// The writes that those had seen.
+    pub(super) deleted: Writes,
+}
+
 /// Tracks, event by event, which writes have reached the disk of each node.
 pub(super) struct DiskTracker<'a> {
     evidence: Evidence<'a>,
@@ -59,8 +72,7 @@ pub(super) struct DiskTracker<'a> {
     /// seen, or it already held the write when it joined the ring.
     pub(super) gains: Vec<Gain<'a>>,
     pub(super) disks: BTreeMap<NodeId, Disk<'a>>,
-    /// By key, the deletes whose tombstones some node has collected.
-    pub(super) collected: BTreeMap<&'a Key, Writes>,
+    pub(super) collected: BTreeMap<&'a Key, Collected>,
     /// The content of each node's disk when the node last started. `Act::RestartOld` restores this content.
     started_on: BTreeMap<NodeId, Disk<'a>>,
     down: Vec<NodeId>,
@@ -174,8 +186,11 @@ impl<'a> DiskTracker<'a> {
                 }
             } else if let Note::HintStored { key, request, .. } = note {
                 self.stores_hint(node, key, *request);
-            } else if let Note::HintMerged { from, key, .. } = note {
-                self.hint_merged(node, *from, key, message);
+            } else if let Note::HintMerged { from, key, .. } = note
+                && *from == node
+            {
+                // The node held the hint itself and has become an owner of the key. No message shows what the hint contained.
+                self.reached(node, key).unsure = true;
             } else if let Note::Counted { request, .. }
             | Note::CountedLate { request, .. }
             | Note::NotCounted { request, .. } = note
@@ -191,26 +206,40 @@ impl<'a> DiskTracker<'a> {
                 self.takes_over(node, message);
             } else if let Note::Finished { request, .. } = note {
                 self.replies.remove(&(node, *request));
-            } else if let Note::Stored { request, key, changed: true } = note {
-                match message.and_then(|message| of_key(message, key)).or_else(|| self.sent_earlier(*request))
-                {
-                    Some(versions) => self.merges(node, key, versions),
-                    // Read repair of the coordinator's own copy: it merges the replies that it has received.
-                    None => {
-                        let replies = self.replies.get(&(node, *request)).cloned().unwrap_or_default();
-                        replies.into_iter().for_each(|versions| self.merges(node, key, versions));
+            } else if let Note::Collected { key, versions } = note {
+                self.collects(node, key, versions);
+            } else if let Note::Stored { key, changed, .. }
+            | Note::HintMerged { key, changed, .. }
+            | Note::Synchronised { key, changed, .. } = note
+            {
+                for versions in self.offered(node, key, note, message) {
+                    if *changed {
+                        self.merges(node, key, versions);
+                    } else {
+                        self.discards(node, key, versions);
                     }
                 }
-            } else if let Note::Collected { key, versions } = note {
-                self.drops(node, key);
-                let writes =
-                    versions.versions().iter().filter_map(|version| self.evidence.trace.write_of(version));
-                self.collected.entry(key).or_default().join(&writes.collect());
-            } else if let Note::Synchronised { key, changed: true, .. } = note
-                && let Some(versions) = message.and_then(|message| of_key(message, key))
-            {
-                self.merges(node, key, versions);
             }
+        }
+    }
+
+    /// The versions that a node merged into its copy of `key` when it made `note`.
+    fn offered(
+        &self,
+        node: NodeId,
+        key: &Key,
+        note: &Note,
+        message: Option<&'a Message>,
+    ) -> Vec<&'a Siblings> {
+        if let (Note::HintMerged { .. }, Some(Message::Hint { hints, .. })) = (note, message) {
+            return hints.iter().filter(|(of, _)| of == key).map(|(_, versions)| versions).collect();
+        }
+        let carried = message.and_then(|message| of_key(message, key));
+        let Note::Stored { request, .. } = *note else { return Vec::from_iter(carried) };
+        match carried.or_else(|| self.sent_earlier(request)) {
+            Some(versions) => vec![versions],
+            // Read repair of the coordinator's own copy: it merges the replies that it has received.
+            None => self.replies.get(&(node, request)).cloned().unwrap_or_default(),
         }
     }
 
@@ -279,16 +308,21 @@ impl<'a> DiskTracker<'a> {
         }
     }
 
-    /// Records that `node` merged a hint, held by `from`, into the data that it stores as a replica.
-    fn hint_merged(&mut self, node: NodeId, from: NodeId, key: &'a Key, message: Option<&'a Message>) {
-        match message {
-            // The node held the hint itself and has become an owner of the key. No message shows what the hint contained.
-            _ if from == node => self.reached(node, key).unsure = true,
-            Some(Message::Hint { hints, .. }) => {
-                let of_key = hints.iter().filter(|(of, _)| of == key);
-                of_key.for_each(|(_, versions)| self.merges(node, key, versions));
-            }
-            _ => {}
+    fn collects(&mut self, node: NodeId, key: &'a Key, tombstones: &Siblings) {
+        self.drops(node, key);
+        let collected = self.collected.entry(key).or_default();
+        for (write, op) in writes_of(self.evidence, tombstones) {
+            collected.deletes.insert(write);
+            collected.deleted.join(&op.saw);
+        }
+    }
+
+    /// Records that `versions` reached a node, and left its copy of `key` unchanged.
+    fn discards(&mut self, node: NodeId, key: &'a Key, versions: &Siblings) {
+        for (write, op) in writes_of(self.evidence, versions) {
+            let reached = self.reached(node, key);
+            reached.discarded.insert(write);
+            reached.seen_by_discarded.join(&op.saw);
         }
     }
 
@@ -361,6 +395,15 @@ impl Reached {
             self.began = self.began.max(op.start_at);
         }
     }
+}
+
+/// The write that made each of these versions, with its operation.
+fn writes_of<'e>(evidence: Evidence<'e>, versions: &Siblings) -> impl Iterator<Item = (WriteId, &'e Op)> {
+    let trace = evidence.trace;
+    versions
+        .versions()
+        .iter()
+        .filter_map(move |version| trace.write_of(version).zip(trace.op(version.request)))
 }
 
 /// The versions of a key that a message brings.

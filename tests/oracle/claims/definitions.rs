@@ -1,18 +1,21 @@
-//! Four properties as `docs/reference/claims.md` defines them. Each function says whether its property is violated.
+//! Six properties as `docs/reference/claims.md` defines them. Each function says whether its property is violated.
 
 use ringside_core::Note;
 use ringside_sim::check::Claim;
 use ringside_sim::{Cursor, NodeState, Op, Snapshot, What};
 
 use super::facts::{Facts, is_delete, succeeded, succeeded_before};
+use super::stores;
 
 type Definition = fn(&Facts<'_>) -> bool;
 
-pub(super) const ALL: [(Claim, Definition); 4] = [
+pub(super) const ALL: [(Claim, Definition); 6] = [
     (Claim::FreshReads, |facts| misses_a_write(facts, |_, _| true)),
     (Claim::ReadYourWrites, |facts| misses_a_write(facts, |write, get| write.client == get.client)),
     (Claim::MonotonicReads, goes_back),
     (Claim::NoResurrection, brings_deleted_data_back),
+    (Claim::CausalSiblings, stores::keeps_other_siblings),
+    (Claim::Convergence, stores::diverges),
 ];
 
 fn misses_a_write(facts: &Facts<'_>, counts: fn(&Op, &Op) -> bool) -> bool {

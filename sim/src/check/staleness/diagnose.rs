@@ -120,18 +120,19 @@ pub(in crate::check) fn lost_at(
         };
         let loss =
             if matches!(act, Act::Wipe(_)) { Removal::Wiped(position) } else { Removal::Reverted(position) };
-        (loses_disk(setup, act) == Some(node) && !is_kept).then_some(loss)
+        (loses_disk(setup, act) == Some(node) && !is_kept).then_some((position, loss))
     });
-    let loss = of_disk.or_else(|| {
-        let mut there = noted(trace, since, until).filter(|(_, at, _)| *at == node);
-        there.find_map(|(position, _, note)| {
-            if matches!(note, Note::Collected { key, .. } if *key == write.key) {
-                return Some(Removal::Collected(position));
-            }
-            matches!(note, Note::RangeDropped { keys, .. } if keys.contains(&write.key))
-                .then_some(Removal::Dropped(position))
-        })
-    })?;
+    // A lost disk is not to blame if the node had already forgotten the key.
+    let until = of_disk.map_or(until, |(position, _)| position);
+    let mut there = noted(trace, since, until).filter(|(_, at, _)| *at == node);
+    let forgotten = there.find_map(|(position, _, note)| {
+        if matches!(note, Note::Collected { key, .. } if *key == write.key) {
+            return Some(Removal::Collected(position));
+        }
+        matches!(note, Note::RangeDropped { keys, .. } if keys.contains(&write.key))
+            .then_some(Removal::Dropped(position))
+    });
+    let loss = forgotten.or(of_disk.map(|(_, loss)| loss))?;
     Some(Staleness::NotKept { node, loss: Some(loss) })
 }
 
