@@ -2,8 +2,8 @@
 
 mod cases;
 mod gossip;
-mod placement;
-mod rebalancing;
+pub(super) mod placement;
+pub(super) mod rebalancing;
 mod rings;
 mod versions;
 
@@ -16,6 +16,7 @@ use ringside_sim::{Recording, ScenarioFile};
 use super::reading::Reading;
 use super::statement::{Rule, Subject, parts};
 use super::unchecked;
+pub(super) use rings::story;
 
 pub(crate) const RULES: [&[Rule]; 5] =
     [rebalancing::CHANGES, rebalancing::MODULO, rebalancing::SHARES, gossip::RULES, versions::RULES];
@@ -69,13 +70,9 @@ impl Findings {
     /// By the first rule for its kind. A statement without a rule passes.
     fn is_true(&mut self, statement: &str, subject: &Subject<'_>) -> bool {
         let statement = self.forgery.map_or_else(|| statement.to_owned(), |forge| forge(statement));
-        // A caption may have a drawn clause as a sentence.
-        let clause = statement.trim_end_matches('.').to_lowercase();
-        for (pattern, rule) in RULES.into_iter().flatten() {
-            if let Some(said) = parts(pattern, &statement).or_else(|| (*pattern == clause).then(Vec::new)) {
-                self.checked.insert(pattern);
-                return rule(subject, &said) == Some(true);
-            }
+        if let Some((pattern, is_true)) = verdict(&statement, subject) {
+            self.checked.insert(pattern);
+            return is_true;
         }
         // Other views' sentences have their rules elsewhere.
         if super::all_rules().all(|(pattern, _)| parts(pattern, &statement).is_none()) {
@@ -85,6 +82,20 @@ impl Findings {
         }
         true
     }
+}
+
+/// The pattern of the first rule for a statement, and whether the statement is true by that rule.
+pub(super) fn verdict(statement: &str, subject: &Subject<'_>) -> Option<(&'static str, bool)> {
+    // A caption may have a drawn clause as a sentence.
+    let clause = statement.trim_end_matches('.').to_lowercase();
+    RULES.into_iter().flatten().find_map(|(pattern, rule)| {
+        let said = parts(pattern, statement).or_else(|| (*pattern == clause).then(Vec::new))?;
+        Some((*pattern, rule(subject, &said) == Some(true)))
+    })
+}
+
+pub(super) fn rare_stories() -> impl Iterator<Item = String> {
+    cases::RARE.iter().map(|file| format!("ringside = 1\n{file}"))
 }
 
 /// The sentences of the captions, the lines of the text alternatives, and the drawn texts.
@@ -111,8 +122,8 @@ fn number(text: &str) -> Option<usize> {
 #[test]
 fn generated_rings_are_described_truthfully() {
     let mut findings = Findings::default();
-    SEEDS.for_each(|seed| findings.examine(&rings::story(seed)));
-    cases::RARE.iter().for_each(|file| findings.examine(&format!("ringside = 1\n{file}")));
+    SEEDS.for_each(|seed| findings.examine(&story(seed)));
+    rare_stories().for_each(|file| findings.examine(&file));
     findings.unchecked.iter().for_each(|(kind, count)| println!("unchecked: {count:>6} × {kind}"));
     findings.untrue.iter().for_each(|fault| println!("untrue: {fault}"));
     assert_eq!(findings.untrue.len(), 0);
@@ -141,7 +152,7 @@ fn wrong_facts_about_rings_are_noticed() {
     for (what, forgery) in forgeries {
         let is_noticed = |seed| {
             let mut findings = Findings { forgery: Some(forgery), ..Findings::default() };
-            findings.examine(&rings::story(seed));
+            findings.examine(&story(seed));
             !findings.untrue.is_empty()
         };
         assert!(SEEDS.into_iter().any(is_noticed), "{what}");

@@ -7,6 +7,7 @@
 )]
 
 mod authored;
+mod background;
 mod balance;
 mod causes;
 mod clients;

@@ -254,10 +254,7 @@ const HOLDINGS: &[Rule] = &[
     }),
     ("{} holds {} key{}", |s, said| {
         let node = s.node(said[0])?;
-        Some(
-            said[1].parse() == Ok(s.reading.now.nodes[node.index()].store.len())
-                || said[1] == "0" && !s.reading.now.plan.has(node),
-        )
+        Some(said[1].parse() == Ok(s.reading.now.nodes[node.index()].store.len()))
     }),
     ("{} holds {}.", holds),
     ("{} ({}), by {}: {}; {}.", version),

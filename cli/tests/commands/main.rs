@@ -3,6 +3,7 @@
 mod authored;
 mod challenge;
 mod conventions;
+mod explanations;
 mod find;
 mod gif;
 mod import;

@@ -1,6 +1,6 @@
 //! What each of the two nodes of an anti-entropy exchange holds of a key in which they differ.
 
-use super::exchange::Replicas;
+use super::replicas::Replicas;
 use crate::View;
 use ringside_core::{Key, Rules, Siblings};
 
@@ -26,7 +26,7 @@ impl<'a> Difference<'a> {
         let others = differing.count();
         Some([0, 1].map(|side| {
             let held = replicas.latest_versions(side, key);
-            let compared = replicas.stores[side].get(key).cloned().unwrap_or_default();
+            let compared = replicas.versions(side, key).cloned().unwrap_or_default();
             let mut merged = held.clone();
             Rules::of(&view.snapshot.config).merge(&mut merged, &replicas.latest_versions(1 - side, key));
             Self {

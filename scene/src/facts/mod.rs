@@ -19,6 +19,7 @@ pub(crate) mod probe;
 pub mod progress;
 pub(crate) mod race;
 pub(crate) mod relay;
+pub(crate) mod replicas;
 pub(crate) mod siblings;
 pub(crate) mod small;
 pub mod spells;

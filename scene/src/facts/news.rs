@@ -3,9 +3,9 @@
 use super::actions;
 use super::delivery::delivered_at;
 use crate::View;
-use ringside_core::{Exchange, Message, NodeId, Note, Pulse, Status};
+use ringside_core::{Exchange, Kind, Message, NodeId, Note, Pulse, Status};
 use ringside_sim::trace::MessageRecord;
-use ringside_sim::{Act, NodeSnapshot, Recording, Trace, What};
+use ringside_sim::{Act, NodeSnapshot, Recording, Snapshot, Trace, What};
 
 /// The most messages that are searched for those that informed a node. That is enough, since only small clusters draw them.
 const SEARCHED: usize = 600;
@@ -120,6 +120,27 @@ impl<'a> Report<'a> {
         reports.reverse();
         reports
     }
+}
+
+/// The nodes that a member's heartbeats cannot reach, not even through other nodes. A node adopts counters only from an answer to its
+/// own message, so gossip needs both directions of a link.
+pub(crate) fn out_of_reach(snapshot: &Snapshot, member: NodeId) -> Vec<NodeId> {
+    let is_blocked = |from: NodeId, to: NodeId| {
+        let link = snapshot.changed_links().find(|(ends, _)| *ends == (from, to));
+        let loss = link.and_then(|(_, link)| link.loss).unwrap_or(snapshot.network.loss);
+        loss.numerator >= loss.denominator
+            || snapshot.holds().iter().any(|hold| hold.matches(Kind::Gossip, from, to))
+    };
+    let mut unreached: Vec<NodeId> =
+        snapshot.nodes.iter().map(|node| node.id).filter(|node| *node != member).collect();
+    let mut reached = vec![member];
+    while let Some(from) = reached.pop() {
+        let can_gossip = |to: &mut NodeId| {
+            snapshot.reachable(from, *to) && !is_blocked(from, *to) && !is_blocked(*to, from)
+        };
+        reached.extend(unreached.extract_if(.., can_gossip));
+    }
+    unreached
 }
 
 /// The highest heartbeat counter of a member that a node knows; `None` if the node has crashed.

@@ -41,10 +41,11 @@ pub use waypoints::Waypoint;
 
 use crate::facts::answer::Flaw;
 use crate::facts::balance::Curve;
-use crate::facts::exchange::{Replicas, exchange_of};
+use crate::facts::exchange::exchange_of;
 use crate::facts::harm::Harm;
 use crate::facts::movement::{Movement, keys_in};
 use crate::facts::race::Case;
+use crate::facts::replicas::Replicas;
 use reader::Reader;
 use ringside_core::{Config, Kind, Message, NodeId, Note, RequestId};
 use ringside_sim::availability::Share;

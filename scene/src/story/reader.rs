@@ -305,7 +305,7 @@ impl Reader {
             subject == Subject::Handoff(id)
                 || matches!(subject, Subject::Exchange(_)) && subject.follows(trace, id)
         };
-        if arrived.is_some_and(continues) {
+        if arrived.is_some_and(continues) || breaks_off_same_repair(trace, event, subject) {
             return Some(subject).filter(|_| !only_asks_for_keys(trace, event));
         }
         let is_under_load = self.last_workload_request.is_some_and(|at| event.at.since(at) < LULL);
@@ -459,4 +459,11 @@ pub(super) fn request_of(trace: &Trace, event: &Event) -> Option<RequestId> {
         What::Woke(..) => None,
     };
     event.answers.last().map(|(answered, _)| *answered).or(request)
+}
+
+/// Whether an event is the loss of a message of the repair that `subject` shows another exchange of.
+fn breaks_off_same_repair(trace: &Trace, event: &Event, subject: Subject) -> bool {
+    let (Subject::Exchange(shown), What::Lost(id, _)) = (subject, &event.what) else { return false };
+    Exchange::root_of(trace, *id)
+        .is_some_and(|root| trace.message(root).sent_at == trace.message(shown).sent_at)
 }

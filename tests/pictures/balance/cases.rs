@@ -164,7 +164,12 @@ fn a_leave_that_moves_nothing_still_changes_the_modulus() {
     let file = "filler = 100\ncluster = { nodes = 3, n = 3, gossip = '200ms' }\nstep = [{ leave = 'C' }]";
     says(
         file,
-        &["mod 3 → mod 2", "all nodes store all keys", "C holds 0 keys, 100 before.", "!assigned again"],
+        &[
+            "mod 3 → mod 2",
+            "all nodes store all keys",
+            "C holds 100 keys, but is no longer a member.",
+            "!assigned again",
+        ],
     );
 }
 

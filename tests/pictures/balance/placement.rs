@@ -8,7 +8,7 @@ use ringside_sim::Setup;
 use crate::pictures::reading::Reading;
 
 /// The distinct nodes, clockwise from a position.
-pub(super) fn clockwise(ring: &Ring, position: u64) -> Vec<NodeId> {
+pub(crate) fn clockwise(ring: &Ring, position: u64) -> Vec<NodeId> {
     let mut tokens = ring.tokens().to_vec();
     tokens.sort_by_key(|token| token.position.wrapping_sub(position));
     let mut met = BTreeSet::new();
@@ -16,7 +16,7 @@ pub(super) fn clockwise(ring: &Ring, position: u64) -> Vec<NodeId> {
 }
 
 /// In each datacenter, the first node of each rack and then the others, as far as it has copies.
-pub(super) fn replicas(setup: &Setup, ring: &Ring, position: u64) -> BTreeSet<NodeId> {
+pub(crate) fn replicas(setup: &Setup, ring: &Ring, position: u64) -> BTreeSet<NodeId> {
     let choose = |nodes: Vec<NodeId>, copies: u32| {
         let mut racks = BTreeSet::new();
         let (first, others): (Vec<_>, Vec<_>) =
@@ -31,27 +31,29 @@ pub(super) fn replicas(setup: &Setup, ring: &Ring, position: u64) -> BTreeSet<No
     setup.centres.iter().flat_map(|centre| choose(local(&centre.nodes), centre.copies)).collect()
 }
 
-pub(super) fn percent(part: usize, total: usize) -> usize {
+pub(crate) fn percent(part: usize, total: usize) -> usize {
     (100.0 * part as f64 / total as f64).round() as usize
 }
 
 /// The latest membership change.
-pub(super) struct Rebalance<'a> {
-    pub(super) setup: &'a Setup,
-    pub(super) change: &'a Change,
+pub(crate) struct Rebalance<'a> {
+    pub(crate) setup: &'a Setup,
+    pub(crate) change: &'a Change,
+    /// The position at which it began.
+    pub(crate) begun: u64,
     /// The moves that the cluster has planned.
-    pub(super) planned: &'a [Move],
-    pub(super) old: Ring,
-    pub(super) new: Ring,
+    pub(crate) planned: &'a [Move],
+    pub(crate) old: Ring,
+    pub(crate) new: Ring,
     /// The changes before it.
     earlier: Vec<Change>,
-    pub(super) keys: BTreeSet<Key>,
+    pub(crate) keys: BTreeSet<Key>,
     /// The keys that only dead nodes have.
-    pub(super) stranded: BTreeSet<Key>,
+    pub(crate) stranded: BTreeSet<Key>,
 }
 
 impl<'a> Rebalance<'a> {
-    pub(super) fn latest(reading: &Reading<'a>) -> Option<Self> {
+    pub(crate) fn latest(reading: &Reading<'a>) -> Option<Self> {
         let notes = reading.events().flat_map(|(at, event)| event.notes.iter().map(move |note| (at, note)));
         let (begun, Note::ChangeBegun { change, moves, epoch }) =
             notes.filter(|(_, note)| matches!(note, Note::ChangeBegun { .. })).last()?
@@ -76,21 +78,21 @@ impl<'a> Rebalance<'a> {
             keys.extend(old.options().keys().map(|(key, _)| key.clone()));
         }
         let earlier = plan.log()[..*epoch as usize - 1].to_vec();
-        Some(Self { setup: run.setup(), change, planned: moves, old, new, earlier, keys, stranded })
+        Some(Self { setup: run.setup(), change, begun, planned: moves, old, new, earlier, keys, stranded })
     }
 
     /// The replicas of a position on the old and on the new ring.
-    pub(super) fn replicas(&self, position: u64) -> [BTreeSet<NodeId>; 2] {
+    pub(crate) fn replicas(&self, position: u64) -> [BTreeSet<NodeId>; 2] {
         [&self.old, &self.new].map(|ring| replicas(self.setup, ring, position))
     }
 
     /// The positions at which the replicas of either ring may change.
-    pub(super) fn boundaries(&self) -> impl Iterator<Item = u64> {
+    pub(crate) fn boundaries(&self) -> impl Iterator<Item = u64> {
         self.old.tokens().iter().chain(self.new.tokens()).map(|token| token.position)
     }
 
     /// Each copy that gets a new node, with that node.
-    pub(super) fn reassigned(&self) -> Vec<(&Key, NodeId)> {
+    pub(crate) fn reassigned(&self) -> Vec<(&Key, NodeId)> {
         let mut copies = Vec::new();
         for key in &self.keys {
             let [old, new] = self.replicas(self.old.position(key));
@@ -99,12 +101,12 @@ impl<'a> Rebalance<'a> {
         copies
     }
 
-    pub(super) fn moving(&self) -> Vec<(&Key, NodeId)> {
+    pub(crate) fn moving(&self) -> Vec<(&Key, NodeId)> {
         self.reassigned().into_iter().filter(|(key, _)| !self.stranded.contains(*key)).collect()
     }
 
     /// The number of copies after the change.
-    pub(super) fn total(&self) -> usize {
+    pub(crate) fn total(&self) -> usize {
         self.keys.iter().map(|key| replicas(self.setup, &self.new, self.new.position(key)).len()).sum()
     }
 
@@ -119,7 +121,7 @@ impl<'a> Rebalance<'a> {
 
     /// The keys that get another node if their positions are divided by the number of nodes, each with both nodes. `None` unless
     /// keys have positions, and one copy each.
-    pub(super) fn moved_by_position(&self) -> Option<Vec<(Key, [NodeId; 2])>> {
+    pub(crate) fn moved_by_position(&self) -> Option<Vec<(Key, [NodeId; 2])>> {
         let options = self.old.options();
         options.size().filter(|_| self.total() == self.keys.len())?;
         let way = |key: &Key| {
@@ -131,7 +133,7 @@ impl<'a> Rebalance<'a> {
     }
 
     /// The percentage of copies that `hash mod nodes` gives a new node.
-    pub(super) fn modulo(&self) -> usize {
+    pub(crate) fn modulo(&self) -> usize {
         let [before, slots] = self.slots();
         let nodes = |slots: &[NodeId], key: &Key| -> BTreeSet<NodeId> {
             let first = (hash::position(key) % slots.len() as u64) as usize;

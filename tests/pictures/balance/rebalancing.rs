@@ -102,7 +102,11 @@ pub(super) const CHANGES: &[Rule] = &[
     }),
     ("A previous or new owner is unreachable.", |s, _| {
         let now = &s.reading.now;
-        Some(now.is_split() || now.nodes.iter().any(|node| now.plan.has(node.id) && !node.runs()))
+        let is_cut = |moved: &Move| match moved.from {
+            Some(from) => !now.reachable(from, moved.to),
+            None => moved.owners.iter().all(|owner| !now.reachable(*owner, moved.to)),
+        };
+        Some(latest(s)?.planned.iter().any(is_cut))
     }),
     ("The ring has not switched yet.", |s, _| Some(s.reading.now.plan.pending().is_some())),
     ("The change was aborted.", |s, _| {
@@ -251,7 +255,7 @@ pub(super) const SHARES: &[Rule] = &[
     }),
     ("{} holds {} key{}", |s, said| {
         let (node, now) = (s.node(said[0])?, &s.reading.now);
-        Some(number(said[1])? == now.nodes[node.index()].store.len() || said[1] == "0" && !now.plan.has(node))
+        Some(number(said[1])? == now.nodes[node.index()].store.len())
     }),
 ];
 
@@ -260,7 +264,7 @@ fn latest<'a>(s: &Subject<'a>) -> Option<Rebalance<'a>> {
 }
 
 /// Whether a heading says that the change has taken effect; `None` if the heading is wrong.
-fn is_done(s: &Subject<'_>, heading: &str) -> Option<bool> {
+pub(crate) fn is_done(s: &Subject<'_>, heading: &str) -> Option<bool> {
     let (change, plan) = (latest(s)?, &s.reading.now.plan);
     let name = |node: &NodeId| change.setup.name(*node);
     let [pending, done] = match change.change {
@@ -352,7 +356,7 @@ fn are_successors(s: &Subject<'_>, n: &str) -> Option<bool> {
 }
 
 /// The part of the ring, from 0 to 1, that ends at a node's tokens.
-fn share(ring: &Ring, node: NodeId) -> f64 {
+pub(crate) fn share(ring: &Ring, node: NodeId) -> f64 {
     let tokens = ring.tokens();
     if matches!(tokens, [only] if only.node == node) {
         return 1.0;
@@ -362,7 +366,7 @@ fn share(ring: &Ring, node: NodeId) -> f64 {
 }
 
 /// Whether a number is a part from 0 to 1, in whole per cent.
-fn is_percent(shown: &str, part: f64) -> bool {
+pub(crate) fn is_percent(shown: &str, part: f64) -> bool {
     shown.parse().is_ok_and(|shown: f64| (shown - part * 100.0).abs() <= 0.501)
 }
 

@@ -12,7 +12,7 @@ struct Author {
     named: Vec<&'static str>,
 }
 
-pub(super) fn story(seed: u64) -> String {
+pub(crate) fn story(seed: u64) -> String {
     let mut author = Author { dice: Dice::new(seed), members: Vec::new(), named: Vec::new() };
     author.members = ["A", "B", "C", "D", "E", "F", "G"][..3 + author.dice.below(5)].to_vec();
     author.named = author.members.clone();

@@ -3,7 +3,7 @@
 use super::{Sentence, settings};
 use crate::View;
 use crate::narration::text;
-use ringside_core::{NodeId, Span};
+use ringside_core::{NodeId, Note, Span};
 use ringside_sim::{
     Act, Deed, LinkChange, Matcher, MessageId, MessageRecord, NetworkChange, Ratio, What, Workload, plural,
 };
@@ -212,6 +212,18 @@ fn drift(view: &View<'_>, node: NodeId, millionths: i32) -> Sentence {
 }
 
 fn repair(view: &View<'_>, node: NodeId) -> Sentence {
+    let begins = |note: &Note| matches!(note, Note::ExchangeBegins { .. });
+    if view.trace().event(view.position).is_some_and(|event| !event.notes.iter().any(begins)) {
+        let why = if view.runs(node) {
+            "shares no range with another node".to_owned()
+        } else {
+            text::condition(view, node)
+        };
+        return Sentence::new(
+            format!("The repair of {} does not run.", view.name(node)),
+            format!("It {why}."),
+        );
+    }
     Sentence::new(
         format!("{} is asked to compare its data with its peers.", view.name(node)),
         "It sends each peer the root hash of the Merkle tree over the keys they share.",

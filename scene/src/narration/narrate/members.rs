@@ -7,7 +7,7 @@ use crate::narration::text;
 use ringside_core::{Change, Message, Move, NodeId, Note, Transfer};
 use ringside_sim::check::words::unwilling;
 use ringside_sim::warnings::waits::Waits;
-use ringside_sim::{Act, Event, MessageRecord, NodeSnapshot};
+use ringside_sim::{Act, Event, MessageRecord, NodeSnapshot, refusal};
 use std::collections::BTreeSet;
 
 /// Narrates an operator's membership action: a join, leave, replacement, removal or abort.
@@ -15,7 +15,7 @@ pub(super) fn action(view: &View<'_>, event: &Event, act: &Act) -> Sentence {
     let refused =
         event.notes.iter().find_map(|note| if let Note::Refused { why } = note { Some(*why) } else { None });
     if let Some(why) = refused {
-        return Sentence::new("The change is rejected.", unwilling(why));
+        return Sentence::new("The change is rejected.", refusal::reason(view.recording, view.position, why));
     }
     if let Act::Join(node) = act {
         return Sentence::new(

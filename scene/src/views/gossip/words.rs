@@ -4,7 +4,7 @@ use super::MOST_LISTED;
 use super::opening::Opening;
 use super::suspicion::{Observer, Suspicion};
 use crate::View;
-use crate::facts::news::{Fanout, News};
+use crate::facts::news::{Fanout, News, out_of_reach};
 use crate::narration::narrate::Sentence;
 use crate::narration::text;
 use crate::story::Scene;
@@ -91,9 +91,6 @@ pub(crate) fn caption(scene: &Scene<'_>) -> Option<Sentence> {
     if !beliefs.shows_suspicion {
         return Some(Sentence::new("Gossip spreads the heartbeat counters.", rounds(view)));
     }
-    let is_cut_off =
-        beliefs.observers.iter().all(|observer| !view.snapshot.passes(beliefs.member, observer.node));
-    let all_run = view.setup().nodes().all(|node| view.runs(node));
     let (lead, rest) = match (beliefs.suspects, view.runs(beliefs.member)) {
         _ if view.snapshot.config.failure_detector == Detector::Off => {
             ("The failure detector is off.".to_owned(), "Every node counts as up.")
@@ -102,13 +99,7 @@ pub(crate) fn caption(scene: &Scene<'_>) -> Option<Sentence> {
             (format!("{name} {}.", text::condition(view, beliefs.member)), "")
         }
         _ if beliefs.observers.is_empty() => (format!("No node is left to watch {name}’s heartbeats."), ""),
-        (0, true) if is_cut_off => {
-            (format!("No node suspects {name}."), "But its heartbeats cannot get through.")
-        }
-        (0, true) => (
-            format!("{}No node suspects {name}.", if all_run { "Every node is running. " } else { "" }),
-            "Gossip spreads its heartbeats, and each new one resets the suspicion.",
-        ),
+        (0, true) => return Some(unsuspected(view, &beliefs)),
         (0, false) => (format!("{name}’s heartbeats have stopped."), "Suspicion rises with the silence."),
         (_, true) => (
             format!("{name} is suspected, although it is running."),
@@ -124,6 +115,27 @@ pub(crate) fn caption(scene: &Scene<'_>) -> Option<Sentence> {
         (_, false) => (format!("{name} is now suspected, but not by all."), "Each decides for itself."),
     };
     Some(Sentence::new(lead, rest))
+}
+
+/// The caption for a running member that no node suspects.
+fn unsuspected(view: &View<'_>, beliefs: &Suspicion) -> Sentence {
+    let lead = format!("No node suspects {}.", view.name(beliefs.member));
+    let mut cut_off = out_of_reach(view.snapshot, beliefs.member);
+    cut_off.retain(|node| beliefs.observers.iter().any(|observer| observer.node == *node));
+    if cut_off.len() == beliefs.observers.len() {
+        return Sentence::new(lead, "But its heartbeats cannot get through.");
+    }
+    if !cut_off.is_empty() {
+        return Sentence::new(
+            lead,
+            format!("But its heartbeats cannot reach {}.", text::few(view, &cut_off)),
+        );
+    }
+    let all_run = view.setup().nodes().all(|node| view.runs(node));
+    Sentence::new(
+        format!("{}{lead}", if all_run { "Every node is running. " } else { "" }),
+        "Gossip spreads its heartbeats, and each new one resets the suspicion.",
+    )
 }
 
 /// The sentence that says with how many peers a node gossips in each round.

@@ -10,7 +10,7 @@ use crate::draw::label::Label;
 use crate::draw::mark::{Ink, Lettering, Mark, Point};
 use crate::draw::parts::{SMALLEST_TEXT, bar};
 use crate::facts::difference::Difference;
-use crate::facts::exchange::Hash;
+use crate::facts::replicas::Hash;
 use crate::narration::text;
 
 /// The width in pixels that one expanded path from the root to a leaf needs. It limits how many paths a tree expands.

@@ -4,7 +4,7 @@
 use crate::draw::geometry::{Rect, Segment};
 use crate::draw::mark::Point;
 use crate::draw::parts::is_narrow;
-use crate::facts::exchange::{Hash, Replicas};
+use crate::facts::replicas::{Hash, Replicas};
 use crate::story::Presentation;
 use crate::views::rail::Rail;
 use crate::{Size, View};

@@ -24,8 +24,9 @@ mod write;
 use super::ring::grips::Grips;
 use super::{Experiment, Row};
 use crate::draw::canvas::Canvas;
-use crate::facts::exchange::{Exchange, Hash, Replicas, range_of};
+use crate::facts::exchange::{Exchange, range_of};
 use crate::facts::harm::Harm;
+use crate::facts::replicas::{Hash, Replicas};
 use crate::narration::narrate::Sentence;
 use crate::narration::text::{self, counted};
 use crate::story::{Presentation, Scene, Subject};
@@ -148,7 +149,7 @@ fn latest(scene: &Scene<'_>) -> Option<Exchange> {
 }
 
 fn replicas(scene: &Scene<'_>, exchange: &Exchange) -> Rc<Replicas> {
-    let key = [exchange.root.0.into(), exchange.repaired_at.unwrap_or(exchange.compared_at)];
+    let key = [exchange.root.0.into(), exchange.latest];
     scene.story.replicas.get(key, || Replicas::of(scene.view.recording, exchange))
 }
 
@@ -161,14 +162,28 @@ pub(super) fn caption(scene: &Scene<'_>) -> Option<Sentence> {
     let exchange = latest(scene)?;
     let (lead, rest) = progress(scene, &exchange);
     let harm = Harm::of_exchange(view, &exchange).map(|harm| harm.sentence(view).whole());
-    Some(Sentence::new(lead, harm.or_else(|| path(view, &exchange)).unwrap_or_else(|| rest.to_owned())))
+    let faults: Vec<String> = harm.into_iter().chain(missed_peers(view, &exchange)).collect();
+    if !faults.is_empty() {
+        return Some(Sentence::new(lead, faults.join(" ")));
+    }
+    Some(Sentence::new(lead, path(view, &exchange).unwrap_or_else(|| rest.to_owned())))
+}
+
+fn missed_peers(view: &View<'_>, exchange: &Exchange) -> Option<String> {
+    picture::missed_peers(view, exchange).map(|[whole, ..]| whole + ".")
 }
 
 /// The caption for the current step of an exchange: its main sentence, and a second sentence that may be empty.
 fn progress(scene: &Scene<'_>, exchange: &Exchange) -> (String, &'static str) {
     let view = &scene.view;
     let [one, other] = exchange.between.map(|node| view.name(node));
-    let sent = counted(exchange.sent.len(), "key");
+    let differing = counted(exchange.differing, "key");
+    let is_partial = exchange.sent.len() < exchange.differing;
+    let sent = if is_partial {
+        format!("{} of the {differing}", text::grouped(exchange.sent.len()))
+    } else {
+        format!("the {differing}")
+    };
     let over = exchange.in_flight.is_empty();
     match (exchange.levels.last(), exchange.sender()) {
         _ if exchange.lost => {
@@ -182,31 +197,37 @@ fn progress(scene: &Scene<'_>, exchange: &Exchange) -> (String, &'static str) {
             let (from, to) = if side == 0 { (one, other) } else { (other, one) };
             let replicas = replicas(scene, exchange);
             let skips = (1..exchange.levels.len()).any(|depth| replicas.skipped(exchange, depth) > 0);
-            let only = if exchange.sent.len() < replicas.keys[side] { "only " } else { "" };
+            let only =
+                if !is_partial && exchange.sent.len() < replicas.latest_keys[side] { "only " } else { "" };
             let rest = if over && skips { "Subtrees with equal hashes were never opened." } else { "" };
             (
                 text::of_node(format!(
-                    "{from} {} {to} {only}the {sent} that differed.",
+                    "{from} {} {to} {only}{sent} that differed.",
                     if over { "sent" } else { "sends" }
                 )),
                 rest,
             )
         }
-        _ if !exchange.sent.is_empty() => {
-            (format!("{one} and {other} exchange the {sent} that differed."), "")
-        }
+        _ if !exchange.sent.is_empty() => (format!("{one} and {other} exchange {sent} that differed."), ""),
         (Some(level), _) if level.different == 0 && exchange.levels.len() == 1 => {
             if replicas(scene, exchange).shared.is_empty() {
                 let lead = format!("Nodes {one} and {other} share no key.");
                 return (lead, "There is nothing to repair between them.");
             }
             let rest = match view.snapshot.config.counters {
-                Counters::PerActor => "One hash shows that all their shared keys are equal.",
+                Counters::PerActor => "One hash shows that all their shared keys were equal.",
                 Counters::PerKey => "With per-key counters, two different writes can have the same hash.",
             };
             (format!("The root hashes of {one} and {other} match."), rest)
         }
-        _ if over => (format!("{one} and {other} no longer differ."), "The keys arrived by another way."),
+        _ if over => {
+            let why = if exchange.has_lost_its_difference() {
+                "Their data changed during the exchange."
+            } else {
+                ""
+            };
+            (format!("{one} and {other} found no key to send."), why)
+        }
         _ if exchange.levels.len() == 1 => (format!("The roots of {one} and {other} differ."), ""),
         (Some(level), _) => {
             let depth = exchange.levels.len() - 1;
@@ -267,10 +288,12 @@ fn describe(scene: &Scene<'_>, exchange: &Exchange, replicas: &Replicas) -> Vec<
         lines.push(format!("{}.", write::effect(exchange, replicas, |node| view.name(node))));
         return lines;
     }
-    for (key, (side, _)) in exchange.sent.iter().take(MOST_NAMED) {
-        lines.push(format!("{} sent {}.", view.name(exchange.between[*side]), text::brief(key.as_str())));
+    for (key, by) in exchange.sent.iter().take(MOST_NAMED) {
+        let senders: Vec<_> = (0..2).filter(|side| by[*side]).map(|side| exchange.between[side]).collect();
+        lines.push(format!("{} sent {}.", text::nodes(view, &senders), text::brief(key.as_str())));
     }
     lines.extend(replicas.have_converged().then(|| "After the repair, the root hashes match.".to_owned()));
-    lines.push(format!("{}.", picture::cost(exchange, replicas).join(" ").trim_end()));
+    lines.push(format!("{}.", picture::cost_in_one_line(exchange, replicas)[0]));
+    lines.extend(missed_peers(view, exchange));
     lines
 }

@@ -7,9 +7,10 @@ use crate::draw::canvas::Canvas;
 use crate::draw::geometry::{Circle, Rect};
 use crate::draw::label::Label;
 use crate::draw::mark::{Ink, Lettering, Mark, Point};
-use crate::draw::parts::{arrow, is_narrow, left, right};
-use crate::facts::exchange::{Exchange, Hash, Replicas};
-use crate::narration::text::counted;
+use crate::draw::parts::{SMALLEST_TEXT, arrow, is_narrow, left, right};
+use crate::facts::exchange::Exchange;
+use crate::facts::replicas::{Hash, Replicas};
+use crate::narration::text::{counted, few, grouped};
 use crate::views::ring::node;
 
 /// The text shown in place of the hash of a subtree without keys.
@@ -37,15 +38,9 @@ pub(super) fn digits_or_empty(hash: u128, digits: usize) -> String {
     if hash == 0 { EMPTY.to_owned() } else { short(hash)[..digits].to_owned() }
 }
 
-/// How many of the shared keys one side holds, including those that it has gained through the exchange.
-pub(super) fn keys_held(exchange: &Exchange, replicas: &Replicas, side: usize) -> usize {
-    let gained = exchange.repaired_on(side).filter(|key| replicas.stores[side].get(key).is_none());
-    replicas.keys[side] + gained.count()
-}
-
 /// The cost summary in two parts: how many hashes were compared and keys sent and, once the exchange is over, how that compares with
 /// checking every key. The second part may be empty.
-pub(super) fn cost(exchange: &Exchange, replicas: &Replicas) -> [String; 2] {
+fn cost(exchange: &Exchange, replicas: &Replicas) -> [String; 2] {
     let compared: usize = exchange.levels.iter().map(|level| level.compared).sum();
     let hashes = counted(compared, "hash");
     let sent = exchange.sent.len();
@@ -55,7 +50,14 @@ pub(super) fn cost(exchange: &Exchange, replicas: &Replicas) -> [String; 2] {
     }
     let spent = format!("{hashes} compared and {} sent", counted(sent, "key"));
     let all = counted(shared, "key");
-    if compared > shared.max(1) {
+    let saves_nothing = compared > shared.max(1);
+    let hashes_for_one_key = (1 + replicas.shape.width() * replicas.shape.depth()) as usize;
+    let are_few = shared < hashes_for_one_key;
+    let differing = exchange.differing;
+    // More keys would help only if most of them were equal.
+    if saves_nothing && differing > 1 && (!are_few || differing * 2 >= shared) {
+        [format!("{spent}:"), format!("no saving, as {} of {all} differed", grouped(differing))]
+    } else if saves_nothing && are_few {
         [format!("{spent}:"), format!("no saving with only {all}")]
     } else if compared + sent < shared {
         [format!("{spent},"), format!("instead of {all}")]
@@ -64,13 +66,38 @@ pub(super) fn cost(exchange: &Exchange, replicas: &Replicas) -> [String; 2] {
     }
 }
 
+/// The cost summary as one line, with and without its second part.
+pub(super) fn cost_in_one_line(exchange: &Exchange, replicas: &Replicas) -> [String; 2] {
+    let [spent, saved] = cost(exchange, replicas);
+    [format!("{spent} {saved}").trim_end().to_owned(), spent.trim_end_matches([',', ':']).to_owned()]
+}
+
+/// The line that takes the place of the cost summary if the trees alone would mislead, in several wordings, the longest first.
+pub(super) fn caveat(view: &View<'_>, exchange: &Exchange) -> Option<Vec<String>> {
+    let changed =
+        exchange.has_lost_its_difference().then(|| vec!["Their data changed during the exchange".to_owned()]);
+    missed_peers(view, exchange).map(Vec::from).or(changed)
+}
+
+/// The wordings for the peers that the exchange's repair has missed, the longest first.
+pub(super) fn missed_peers(view: &View<'_>, exchange: &Exchange) -> Option<[String; 3]> {
+    let repair = exchange.incomplete_repair(view)?;
+    let peers = repair.peers();
+    let forms = [
+        repair.describe(view.setup(), &|peers| few(view, peers)),
+        few(view, &peers),
+        counted(peers.len(), "node"),
+    ];
+    Some(forms.map(|peers| format!("The repair missed {peers}")))
+}
+
 impl Picture<'_> {
     /// Writes between the trees how many hashes differ, for each level compared so far.
     pub(super) fn draw_counts(&self, canvas: &mut Canvas) {
         let Self { exchange, replicas, grid, .. } = self;
         for (depth, level) in exchange.levels.iter().enumerate() {
             let (count, verb) = match depth {
-                0 if !exchange.repaired.is_empty() => ("Roots".to_owned(), "differed"),
+                0 if exchange.has_outdated_roots() => ("Roots".to_owned(), "differed"),
                 0 => ("Roots".to_owned(), if level.different == 0 { "match" } else { "differ" }),
                 _ => (format!("{} of {}", level.different, level.compared), level.verb()),
             };
@@ -103,11 +130,20 @@ impl Picture<'_> {
     /// Draws the cost summary, with its first line at `y`.
     pub(super) fn draw_cost(&self, y: f64, canvas: &mut Canvas) {
         let grid = &self.grid;
-        let [spent, saved] = cost(self.exchange, self.replicas);
-        let lines = if is_narrow(grid.size) { vec![spent, saved] } else { vec![format!("{spent} {saved}")] };
-        for (line, words) in (0..).zip(lines) {
+        let lettering = Lettering::plain(grid.font_size + 1.5).bold();
+        let lines = match caveat(self.view, self.exchange) {
+            Some(forms) => vec![forms],
+            None if is_narrow(grid.size) => {
+                cost(self.exchange, self.replicas).map(|part| vec![part]).to_vec()
+            }
+            None => vec![cost_in_one_line(self.exchange, self.replicas).to_vec()],
+        };
+        for (line, forms) in (0..).zip(lines) {
             let at = Point::new(grid.size.width / 2.0, y + grid.font_size * 1.3 * f64::from(line));
-            canvas.comment(Mark::text(at, words, Lettering::plain(grid.font_size + 1.5).bold(), Ink::Text));
+            let label = Label::of_forms(forms, lettering, Ink::Text).down_to(SMALLEST_TEXT);
+            if let Some(text) = label.whole_within(grid.size.width) {
+                canvas.comment(text.at(at));
+            }
         }
     }
 
@@ -137,11 +173,11 @@ impl Picture<'_> {
             canvas.label(&now, at.moved(font_size * 2.8, 0.0), room);
         }
         let noun = if grid.tree < NARROW_TREE { "key" } else { "shared key" };
-        let keys = counted(keys_held(exchange, replicas, side), noun);
+        let keys = counted(replicas.latest_keys[side], noun);
         let beside = node::half_width(view, node, disc.radius) + font_size * 0.3;
         canvas.comment(Mark::text(disc.centre.moved(beside, 0.0), keys, lettering, Ink::Muted));
         let plaque = Rect::new(at, Size::new(font_size * 4.8, font_size * 2.0)).plaque();
         canvas.draw(plaque.fill(Ink::Node(node)).line_of(Ink::Rim, 1.0));
-        canvas.text(at, short(replicas.roots[side]), grid.bold().mono(), Ink::OnNode(node));
+        canvas.text(at, short(replicas.root(side)), grid.bold().mono(), Ink::OnNode(node));
     }
 }

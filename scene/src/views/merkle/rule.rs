@@ -6,7 +6,8 @@ use crate::draw::canvas::Canvas;
 use crate::draw::geometry::Rect;
 use crate::draw::mark::{Ink, Lettering, Point};
 use crate::draw::parts::{arrow, is_narrow};
-use crate::facts::exchange::{Exchange, Hash, Replicas};
+use crate::facts::exchange::Exchange;
+use crate::facts::replicas::Replicas;
 use crate::story::Scene;
 use crate::{Size, View};
 
@@ -57,11 +58,11 @@ pub(super) fn draw(view: &View<'_>, exchange: &Exchange, replicas: &Replicas, to
     let width = 34.0 + PITCH * f64::from(shown) + if more > 0 { 24.0 } else { 0.0 };
     let root = Point::new((size.width - width) / 2.0, top + 34.0);
     canvas.draw(Rect::new(root, HASH).plaque().fill(Ink::Node(node)).line_of(Ink::Rim, 1.0));
-    canvas.text(root, short(replicas.roots[0]), mono.bold(), Ink::OnNode(node));
+    canvas.text(root, short(replicas.root(0)), mono.bold(), Ink::OnNode(node));
     canvas.draw_all(arrow(root.moved(55.0, 0.0), root.moved(25.0, 0.0), Ink::Text));
     let child = |index: u32| root.moved(80.0 + PITCH * f64::from(index), 0.0);
     for index in 0..shown {
-        let words = digits_or_empty(replicas.hash(Hash { side: 0, depth: 1, index }), SHORT_DIGITS);
+        let words = digits_or_empty(replicas.child_of_root(0, index), SHORT_DIGITS);
         canvas.draw(Rect::new(child(index), HASH).plaque().fill(Ink::Ground).line_of(Ink::Text, 1.0));
         canvas.text(child(index), words, mono, Ink::Text);
     }

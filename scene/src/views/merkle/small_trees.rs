@@ -1,7 +1,7 @@
 //! Two small Merkle trees, drawn whole: every hash, and between them the keys of each leaf.
 
 use super::mirror::Mirror;
-use super::picture::{SHORT_DIGITS, cost, digits_or_empty, keys_held};
+use super::picture::{SHORT_DIGITS, caveat, cost_in_one_line, digits_or_empty};
 use super::{leaves, rule, values, write};
 use crate::View;
 use crate::draw::canvas::Canvas;
@@ -9,7 +9,8 @@ use crate::draw::geometry::{Circle, Rect};
 use crate::draw::label::Label;
 use crate::draw::mark::{Ink, Lettering, Mark, Point};
 use crate::draw::parts::{SMALLEST_TEXT, left, right};
-use crate::facts::exchange::{Exchange, Hash, Replicas};
+use crate::facts::exchange::Exchange;
+use crate::facts::replicas::{Hash, Replicas};
 use crate::narration::text::counted;
 use crate::story::Presentation;
 use crate::views::ring::node;
@@ -145,7 +146,7 @@ impl Trees<'_> {
             let name = Label::new(view.name(node), lettering.bold(), Ink::Text).or(shorter);
             end.x = canvas.label(&name, end, end.x - GAP).left() - GAP;
         }
-        let held = keys_held(exchange, replicas, side);
+        let held = replicas.latest_keys[side];
         let forms = ["shared key", "key"].map(|noun| counted(held, noun));
         if let Some(keys) = Label::of_forms(forms, lettering, Ink::Muted).whole_within(end.x - GAP) {
             canvas.comment(keys.at(end));
@@ -203,7 +204,7 @@ impl Trees<'_> {
             Finding::Changed | Finding::NotCompared => return,
             Finding::Matches => "match",
             Finding::Differs if self.replicas.have_converged() => "match now",
-            Finding::Differs if self.exchange.repaired.is_empty() => "differ",
+            Finding::Differs if !self.exchange.has_outdated_roots() => "differ",
             Finding::Differs => "differed",
         };
         let rect = self.mirror.hash(root);
@@ -223,10 +224,11 @@ impl Trees<'_> {
         let Mirror { footer, font_size, .. } = *self.mirror;
         let forms = if self.replicas.written.is_some() {
             let effect = write::effect(self.exchange, self.replicas, |node| self.view.name(node));
-            [effect, format!("{} changed", write::changed_hashes(self.replicas))]
+            vec![effect, format!("{} changed", write::changed_hashes(self.replicas))]
+        } else if let Some(forms) = caveat(self.view, self.exchange) {
+            forms
         } else {
-            let [spent, saved] = cost(self.exchange, self.replicas);
-            [format!("{spent} {saved}").trim_end().to_owned(), spent.trim_end_matches([',', ':']).to_owned()]
+            cost_in_one_line(self.exchange, self.replicas).to_vec()
         };
         let summary = Label::of_forms(forms, Lettering::plain(font_size + 1.0).bold(), Ink::Text)
             .down_to(SMALLEST_TEXT + 0.5);

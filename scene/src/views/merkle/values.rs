@@ -11,7 +11,7 @@ use crate::draw::mark::{Ink, Lettering, Point};
 use crate::draw::needs::Part;
 use crate::draw::parts::SMALLEST_TEXT;
 use crate::facts::difference::Difference;
-use crate::facts::exchange::Replicas;
+use crate::facts::replicas::Replicas;
 use crate::facts::small;
 use crate::narration::{shorten, text};
 use crate::views::below::{Entry, entries};

@@ -2,7 +2,8 @@
 //! that the exchange will later find to differ.
 
 use super::mirror::is_small;
-use crate::facts::exchange::{Exchange, Replicas};
+use crate::facts::exchange::Exchange;
+use crate::facts::replicas::Replicas;
 use crate::narration::text;
 use crate::story::{Scene, Subject};
 use ringside_core::NodeId;

@@ -6,7 +6,7 @@ use crate::draw::canvas::Canvas;
 use crate::draw::geometry::Rect;
 use crate::draw::label::Label;
 use crate::draw::mark::{Ink, Lettering, Mark, Point, Stroke};
-use crate::draw::parts::{bar, left, right};
+use crate::draw::parts::{SMALLEST_TEXT, bar, left, right};
 use crate::facts::balance::percent;
 use crate::facts::movement::{Movement, Phase};
 use crate::narration::text::grouped;
@@ -159,16 +159,25 @@ impl Bars {
         let widest = numbers.width(&self.measure.words(if has_changed { most - 1 } else { most }, most));
         let end = room.right() - 4.0;
         let mut start = end;
-        for (Load { node, before, now }, at) in rows.all() {
+        for (Load { node, before, now, is_unused }, at) in rows.all() {
             // The numbers are to the left of the bars. With a fixed scale most bars are short, and a column of numbers on the
             // right would be far from them.
             let number = bar_label(view, node, at, rows.height, canvas).moved(widest - 2.0, 0.0);
             canvas.text(number, self.measure.words(before, now), numbers, Ink::Text);
             let from = number.moved(8.0, 0.0);
             start = from.x;
-            let sized = |load: usize| {
-                bar(from, (end - from.x) * load as f64 / most as f64, (rows.height * 0.62).min(19.0))
-            };
+            let length = |load: usize| (end - from.x) * load as f64 / most as f64;
+            let sized = |load: usize| bar(from, length(load), (rows.height * 0.62).min(19.0));
+            if is_unused {
+                let forms = ["unused, still on its disk", "unused"].map(|words| view.word(words));
+                let label = Label::of_forms(forms, left(numbers.size), Ink::Muted).down_to(SMALLEST_TEXT);
+                // The words take the place of the bar, since the node carries no load.
+                match label.whole_within(end - from.x).filter(|text| !text.words.is_empty()) {
+                    Some(text) => canvas.draw(text.at(from)),
+                    None => canvas.draw(sized(now).stroke(Stroke::dashed(Ink::Muted, 1.0))),
+                }
+                continue;
+            }
             if before > now {
                 canvas.draw(sized(before).stroke(Stroke::dashed(Ink::Muted, 1.0)));
             }

@@ -55,7 +55,7 @@ pub(super) fn caption(scene: &Scene<'_>, balance: Balance) -> Sentence {
     }
     let copies = if copies_even_it_out(&scene.view, balance) { " Copies even it out further." } else { "" };
     Sentence::new(
-        format!("With {} tokens each (virtual nodes), luck averages out.", balance.tokens),
+        format!("With {} tokens each (virtual nodes), luck tends to average out.", balance.tokens),
         own + copies,
     )
 }

@@ -125,6 +125,8 @@ struct Load {
     node: NodeId,
     before: usize,
     now: usize,
+    /// Whether `now` counts keys on the disk of a former member, which no request reads.
+    is_unused: bool,
 }
 
 /// The load of each node that is a member, is joining or leaving, or had keys.
@@ -132,12 +134,12 @@ fn loads(view: &View<'_>, movement: Option<&Movement>) -> Vec<Load> {
     let is_done = movement.is_some_and(|movement| movement.phase(view) == Phase::Done);
     let load = |node: &ringside_sim::NodeSnapshot| {
         let before = movement.map_or(node.store.len(), |movement| movement.before[node.id.index()]);
-        // Keys that remain on the disk of a node that has left do not count.
-        let now = if is_done && !view.snapshot.plan.has(node.id) { 0 } else { node.store.len() };
+        let now = node.store.len();
         (view.snapshot.plan.has(node.id) || node.state.is_moving() || before > 0).then_some(Load {
             node: node.id,
             before,
             now,
+            is_unused: is_done && now > 0 && !view.snapshot.plan.has(node.id),
         })
     };
     view.snapshot.nodes.iter().filter_map(load).collect()
@@ -150,7 +152,7 @@ fn shares(view: &View<'_>, movement: Option<&Movement>) -> Vec<Load> {
         let now = balance.shares().iter().find(|(member, _)| *member == node).map_or(0, |(_, part)| *part);
         let before = movement.map_or(now, |movement| movement.part_before(node));
         let counts = view.snapshot.plan.has(node) || view.state(node).is_moving() || before > 0;
-        counts.then_some(Load { node, before: percent(before), now: percent(now) })
+        counts.then_some(Load { node, before: percent(before), now: percent(now), is_unused: false })
     };
     view.setup().nodes().filter_map(share).collect()
 }
@@ -379,14 +381,17 @@ fn describe(scene: &Scene<'_>) -> Vec<String> {
         vec![if below.is_empty() { format!("{heading}.") } else { format!("{heading}: {below}.") }];
     let shows_shares = is_about_shares(scene);
     if shows_shares {
-        for Load { node, before, now } in shares(view, movement.as_deref()).into_iter().take(DESCRIBED) {
+        for Load { node, before, now, .. } in shares(view, movement.as_deref()).into_iter().take(DESCRIBED) {
             let earlier = if before == now { String::new() } else { format!(", {before} % before") };
             lines.push(format!("{} is the first replica for {now} % of the ring{earlier}.", view.name(node)));
         }
     } else {
-        for Load { node, before, now } in loads(view, movement.as_deref()).into_iter().take(DESCRIBED) {
+        for Load { node, before, now, is_unused } in
+            loads(view, movement.as_deref()).into_iter().take(DESCRIBED)
+        {
             let earlier = if before == now { String::new() } else { format!(", {} before", grouped(before)) };
-            lines.push(format!("{} holds {}{earlier}.", view.name(node), counted(now, "key")));
+            let unused = if is_unused { ", but is no longer a member" } else { "" };
+            lines.push(format!("{} holds {}{earlier}{unused}.", view.name(node), counted(now, "key")));
         }
     }
     if let Some(movement) = movement.filter(|movement| movement.phase(view) != Phase::Aborted) {

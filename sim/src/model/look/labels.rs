@@ -53,7 +53,7 @@ const LABELS: &[&str] = &[
     "loses, still {place}", "collected", "lost update", "overwritten unseen", "via {node}", "{client}, via {node}",
     "has seen {clock}", "with {clock}",
     // The Rebalancing view.
-    "fair share",
+    "fair share", "unused, still on its disk", "unused",
     // The Merkle trees view.
     "now {hash}", "was {value}", "had none",
     "Suspicion of {node}", "Suspicion of {node} (phi)", "was {hash}", "missing", "{n} hashes", "key list", "request",

@@ -1,0 +1,167 @@
+//! What reports and figures say about the files in `inputs/`, and about files that are almost the same.
+
+use crate::{input, stdout};
+use serde_json::Value;
+
+fn report(file: &str) -> Value {
+    serde_json::from_str(&stdout(&["run", "-", "--json"], file)).expect("it prints JSON")
+}
+
+fn verdict(file: &str, property: &str) -> Value {
+    let report = report(file);
+    let all = report["claims"].as_array().expect("it is a list");
+    all.iter().find(|it| it["claim"] == property).expect("it is checked")["verdict"].clone()
+}
+
+fn warnings(file: &str) -> String {
+    report(file)["warnings"].to_string()
+}
+
+fn figure(file: &str, options: &str) -> String {
+    let command = format!("render - --size 900 --view {options}");
+    stdout(&command.split(' ').collect::<Vec<_>>(), file)
+}
+
+#[track_caller]
+fn assert_has(text: &str, wanted: &str) {
+    assert!(text.contains(wanted), "{wanted:?} is not in {text}");
+}
+
+/// Asserts that an input gets a warning, but not once `from` is replaced by `to`.
+#[track_caller]
+fn warns_unless(name: &str, warning: &str, [from, to]: [&str; 2]) {
+    assert_has(&warnings(&input(name)), warning);
+    let other = warnings(&input(name).replace(from, to));
+    assert!(!other.contains(warning), "{other}");
+}
+
+#[test]
+fn a_write_that_every_replica_discards_has_reached_them() {
+    assert_eq!(verdict(&input("discarded-write.toml"), "causal-siblings"), "broken");
+}
+
+#[test]
+fn a_late_value_that_was_deleted_may_be_discarded() {
+    for name in ["late-deleted-dotted.toml", "late-deleted-lww.toml"] {
+        for property in ["causal-siblings", "no-resurrection"] {
+            assert_eq!(verdict(&input(name), property), "holds", "{property} of {name}");
+        }
+    }
+}
+
+#[test]
+fn a_repair_names_the_peer_that_it_missed() {
+    let name = "repair-with-a-peer-down.toml";
+    warns_unless(name, "missed C (down), so replicas may still differ.", ["crash = \"C\"", "note = true"]);
+    for (fault, cause) in [
+        ("partition = [['C']]", "cut off"),
+        ("pause = 'C'", "paused"),
+        ("drop = { kind = 'merkle', to = 'C' }", "a message was lost"),
+    ] {
+        assert_has(&warnings(&input(name).replace("crash = \"C\"", fault)), &format!("missed C ({cause})"));
+    }
+    for seed in 0..4 {
+        assert_has(
+            &figure(&format!("seed = {seed}\n{}", input(name)), "merkle"),
+            ">The repair missed C (down)<",
+        );
+    }
+}
+
+#[test]
+fn a_repair_of_a_node_that_is_down_does_not_run() {
+    let file = "ringside = 2\nstep = [{ crash = 'C' }, { at = '1s', repair = 'C' }]";
+    assert_has(&warnings(file), "The repair of C at 1 s did not run: C was down.");
+    assert_has(&figure(file, "ring --at 1s"), "The repair of C does not run. It is down.");
+}
+
+#[test]
+fn a_duplicate_can_complete_a_repair() {
+    let file =
+        "ringside = 2\nstep = [{ duplicate.kind = 'merkle' }, { drop.kind = 'merkle' }, { repair = 'A' }]";
+    assert_eq!(warnings(file), "[]");
+}
+
+#[test]
+fn a_forward_is_ignored_because_n_fell_during_the_probes() {
+    warns_unless(
+        "forward-after-lower-n.toml",
+        "no longer owned the key: N had been lowered to 2",
+        ["64ms", "1s"],
+    );
+}
+
+#[test]
+fn only_a_member_is_said_to_be_down() {
+    let file = input("leave-before-join.toml");
+    assert_has(&report(&file)["refused"].to_string(), "It has not joined yet.");
+    let advised = file.replace("[cluster]", "[cluster]\nnodes = ['e1', 'e2', 'e3', 'w1', 'w2', 'w3']");
+    assert!(report(&advised)["refused"][0].is_null());
+    let removed =
+        report("ringside = 2\nstep = [{ crash = 'C' }, { leave = 'C' }, { remove = 'C' }, { leave = 'C' }]");
+    assert_has(&removed["refused"][0].to_string(), "It is down");
+    assert_has(&removed["refused"][1].to_string(), "It is not a member.");
+}
+
+#[test]
+fn cassandra_hands_the_hints_of_a_leaver_on() {
+    warns_unless(
+        "cassandra-leaver-hands-on-hints.toml",
+        "decommission hands hints",
+        ["crash = \"cart#5\"", "note = true"],
+    );
+}
+
+#[test]
+fn cassandra_takes_nothing_from_a_removed_node() {
+    warns_unless("cassandra-removed-node-pushes.toml", "came back after its removal", ["\"30s\"", "\"10d\""]);
+}
+
+#[test]
+fn cassandra_streams_from_one_survivor() {
+    warns_unless(
+        "cassandra-replace-streams-once.toml",
+        "streams each range from one replica",
+        ["crash = \"cart#3\"", "note = true"],
+    );
+}
+
+#[test]
+fn heartbeats_do_not_cross_a_partition() {
+    assert_has(
+        &figure(&input("gossip-in-a-partition.toml"), "gossip --node A --at 15s"),
+        "But its heartbeats cannot reach C, D and E.",
+    );
+}
+
+#[test]
+fn a_node_that_has_left_keeps_its_keys() {
+    let file = input("leaver-keeps-its-keys.toml");
+    let figure = figure(&file, "rebalancing --at end");
+    assert_has(
+        &figure,
+        &format!("C holds {} keys, but is no longer a member.", report(&file)["nodes"][2]["keys"]),
+    );
+    assert_has(&figure, ">unused, still on its disk<");
+}
+
+#[test]
+fn trees_save_nothing_if_all_keys_differ() {
+    assert_has(
+        &figure(&input("all-keys-differ.toml"), "merkle"),
+        "no saving, as 10,000 of 10,000 keys differed",
+    );
+}
+
+#[test]
+fn a_key_that_went_both_ways_has_two_senders() {
+    assert_has(&figure(&input("both-send-a-key.toml"), "merkle"), "A and B sent k.");
+}
+
+#[test]
+fn a_write_during_an_exchange_leaves_no_stale_value_below_a_match() {
+    let figure = figure(&input("write-during-an-exchange.toml"), "merkle --at end");
+    assert_has(&figure, "match: 1 key skipped");
+    assert_has(&figure, "Their data changed during the exchange.");
+    assert!(!figure.contains(">old<"), "{figure}");
+}
