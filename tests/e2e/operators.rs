@@ -60,6 +60,7 @@ fn an_assumed_factor_and_a_down_node_show_in_the_results() {
     let dialog = visit.page.get("dialog", "What does it survive?");
     dialog.wait_text(assumed);
     dialog.wait_text("Keys available now");
+    dialog.wait_text("Shares with ≈ are estimates");
     assert_eq!(visit.page.accessibility_violations(), Vec::<String>::new());
     visit.page.assert_no_errors();
 }

@@ -60,6 +60,10 @@ fn a_repair_names_the_peer_that_it_missed() {
     ] {
         assert_has(&warnings(&input(name).replace("crash = \"C\"", fault)), &format!("missed C ({cause})"));
     }
+    assert_has(
+        &stdout(&["render", "-"], &input(name).replace("repair =", "at = '40s'\nrepair =")),
+        ">The repair missed C",
+    );
     for seed in 0..4 {
         assert_has(
             &figure(&format!("seed = {seed}\n{}", input(name)), "merkle"),

@@ -115,6 +115,11 @@ fn datacenters_may_have_different_numbers_of_tokens() {
     let file = stdout(&["import", "-"], &input("mixed-token-counts.txt"));
     assert!(file.contains("replication_factor = { reports = 1, shop = 2 }"), "{file}");
     assert!(piped(&["run", "-"], file.as_bytes()).status.success());
+    let figure = stdout(&["render", "-", "--view", "ring"], &file);
+    assert!(
+        figure.contains(">cart<") && !figure.contains(">cart at "),
+        "made-up positions are not drawn: {figure}"
+    );
 }
 
 #[test]

@@ -10,7 +10,9 @@ use ringside_core::{Kind, Note, Versions};
 use ringside_sim::check::{Claim, Verdict};
 use ringside_sim::lesson::Spot;
 use ringside_sim::trace::OpEnd;
+use ringside_sim::warnings::IncompleteRepair;
 use ringside_sim::{Op, OpOutcome, Recording};
+use std::cell::LazyCell;
 
 /// The most events that are searched.
 const MAX_EVENTS: u64 = 20_000;
@@ -44,7 +46,9 @@ pub fn moment_for(recording: &mut Recording, view: StageView) -> Spot {
     }
     let own = match view.highlight() {
         Highlight::Point => None,
-        Highlight::Exchange => search.exchange(1).or_else(|| search.exchange(0)),
+        Highlight::Exchange => {
+            search.exchange(1).or_else(|| search.incomplete_repair()).or_else(|| search.exchange(0))
+        }
         Highlight::Suspicion => search.false_suspicion().or_else(|| search.suspicion()),
         Highlight::Rebalancing => search.rebalancing().or(Some(search.spot(search.end))),
         Highlight::LastWrite => {
@@ -86,6 +90,7 @@ impl<'a> Search<'a> {
             .or_else(|| self.false_suspicion())
             .or_else(|| self.answer(|_, end| end.outcome != OpOutcome::Ok))
             .or_else(|| self.exchange(1))
+            .or_else(|| self.incomplete_repair())
             .or_else(|| self.siblings())
             .or_else(|| self.hint())
             .or_else(|| self.noted(|note| matches!(note, Note::Repairs { .. })))
@@ -133,6 +138,16 @@ impl<'a> Search<'a> {
         let repairs = |root| Exchange::of(self.recording.trace(), root, self.end).repaired.len() >= keys;
         let first =
             self.beats().find(|beat| matches!(beat.subject, Subject::Exchange(root) if repairs(root)))?;
+        self.outcome(first.subject)
+    }
+
+    /// The outcome of the first repair that misses a peer.
+    fn incomplete_repair(&self) -> Option<Spot> {
+        let trace = self.recording.trace();
+        let end = LazyCell::new(|| self.recording.snapshot(self.end));
+        let misses = |root| IncompleteRepair::of(trace, trace.message(root).sent_at, &end).is_some();
+        let first =
+            self.beats().find(|beat| matches!(beat.subject, Subject::Exchange(root) if misses(root)))?;
         self.outcome(first.subject)
     }
 

@@ -106,7 +106,7 @@ impl Import {
 
     fn of(placed: &Placed, rows: &[&Row], summary: &[String], assumptions: &[String]) -> Read<Self> {
         let mut assumptions = [&[placed.assumption()], assumptions].concat();
-        let steps = steps(rows, &placed.file, &mut assumptions);
+        let steps = steps(rows, placed, &mut assumptions);
         let about = text(&format!("{}\n\n**Assumed:**\n{}\n", summary.join("\n"), assumptions.join("\n")));
         let toml =
             format!("ringside = 1\ntitle = \"{}\"\nabout = {about}\n{}{steps}", Self::TITLE, placed.tables);
@@ -242,14 +242,14 @@ fn summary((datacenter, factor): (&Group<'_>, Factor)) -> String {
 }
 
 /// Crashes the nodes that are down, and sends a first put to the first listed replica that is up.
-fn steps(rows: &[&Row], cluster: &ScenarioFile, assumptions: &mut Vec<String>) -> String {
-    let setup = cluster.setup();
+fn steps(rows: &[&Row], placed: &Placed, assumptions: &mut Vec<String>) -> String {
+    let setup = placed.file.setup();
     let step = |at: &str, action: String| format!("\n[[step]]\nat = \"{at}\"\n{action}\n");
     let down: Vec<&str> = rows.iter().filter(|row| !row.is_up()).map(|row| &*row.address).collect();
     let mut out: String = down.iter().map(|name| step("0ms", format!("crash = {}", quoted(name)))).collect();
     let crashes = if down.is_empty() { "" } else { ", and down nodes crash at the start" };
     assumptions.push(format!("The cluster holds no data{crashes}."));
-    let replicas = cluster.ring().preference(&Key::new("cart"), setup.config.n);
+    let replicas = placed.ring.preference(&Key::new("cart"), setup.config.n);
     let is_replica = |row: &Row| replicas.iter().any(|node| setup.name(*node) == row.address);
     if let Some(via) = rows.iter().find(|row| row.is_up() && is_replica(row)) {
         // The failure detectors need about 20 s to mark a node down.

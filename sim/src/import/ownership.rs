@@ -8,25 +8,24 @@ use super::{Group, groups};
 use crate::analysis::availability::owned;
 use crate::model::setup::Setup;
 use ringside_core::Ring;
+use ringside_core::order::inserted;
+use std::collections::BTreeMap;
 
-/// How far what the nodes own on one ring is from what their rows say.
-pub(super) struct Errors<'a> {
-    setup: &'a Setup,
-    owned: Vec<u128>,
-}
+/// What each node owns on one ring, by name, in the unit of [`Row::owns`].
+#[derive(Clone)]
+pub(super) struct Ownership(BTreeMap<String, u32>);
 
-impl<'a> Errors<'a> {
-    pub(super) fn of(setup: &'a Setup, ring: &Ring) -> Self {
-        Self { setup, owned: owned(setup, ring, setup.config.n) }
+impl Ownership {
+    pub(super) fn of(setup: &Setup, ring: &Ring) -> Self {
+        let share =
+            |positions| u32::try_from(positions * u128::from(WHOLE) / Ring::WHOLE).expect("at most `WHOLE`");
+        let shares = owned(setup, ring, setup.config.n).into_iter().map(share);
+        Self(inserted(setup.names.iter().cloned().zip(shares)))
     }
 
-    /// The largest difference among these rows, in hundredths of a percentage point; 0 if none says what it owns.
-    pub(super) fn largest(&self, rows: &[&Row]) -> u32 {
-        let error = |row: &&Row| {
-            let share = self.owned[self.setup.node(&row.address)?.index()] * u128::from(WHOLE) / Ring::WHOLE;
-            Some(u32::try_from(share).ok()?.abs_diff(row.owns?))
-        };
-        rows.iter().filter_map(error).max().unwrap_or(0)
+    /// The largest difference from these rows, in hundredths of a percentage point; 0 if none says what it owns.
+    pub(super) fn error(&self, rows: &[&Row]) -> u32 {
+        rows.iter().filter_map(|row| Some(self.0.get(&row.address)?.abs_diff(row.owns?))).max().unwrap_or(0)
     }
 }
 

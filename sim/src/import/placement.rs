@@ -1,7 +1,7 @@
 //! Places the tokens of an imported cluster, as close to the `Owns` column as it can.
 
 use super::fitting::Datacenter;
-use super::ownership::{self, Errors};
+use super::ownership::{self, Ownership};
 use super::status::Row;
 use super::{CLUSTER, Group, Tables, parsed};
 use crate::model::assumed::Positions;
@@ -9,6 +9,7 @@ use crate::model::scenario::{Scenario, ScenarioFile};
 use crate::support::plural;
 use crate::support::spelling::read::Read;
 use crate::support::spelling::write::{Fields, key, list, quoted};
+use ringside_core::Ring;
 use ringside_core::order::by_number;
 use ringside_core::ring::RingOptions;
 use std::collections::BTreeMap;
@@ -30,9 +31,12 @@ const SALT_BUDGET: u64 = 2_000_000;
 const ERROR: &str = "Ownership is within ";
 
 /// One candidate placement of the tokens: the TOML tables that describe the cluster with it, and their parsed form.
+#[derive(Clone)]
 pub(super) struct Placed {
     pub(super) tables: String,
     pub(super) file: ScenarioFile,
+    pub(super) ring: Ring,
+    ownership: Ownership,
     /// A sentence about the tokens' positions.
     positions: String,
     /// The distance from the `Owns` column, in percentage points, rounded up; `None` without that column.
@@ -42,9 +46,11 @@ pub(super) struct Placed {
 impl Placed {
     fn new(tables: String, positions: String, rows: &[&Row]) -> Read<Self> {
         let file = parsed(&format!("ringside = 1\n{tables}"))?;
+        let ring = file.ring();
+        let ownership = Ownership::of(file.setup(), &ring);
         let has_owns = rows.iter().any(|row| row.owns.is_some());
-        let error = has_owns.then(|| Errors::of(file.setup(), &file.ring()).largest(rows).div_ceil(100));
-        Ok(Self { tables, file, positions, error })
+        let error = has_owns.then(|| ownership.error(rows).div_ceil(100));
+        Ok(Self { tables, file, ring, ownership, positions, error })
     }
 
     pub(super) fn assumption(&self) -> String {
@@ -82,7 +88,7 @@ impl Cluster<'_> {
         let best = if random.error.is_none_or(|error| error == 0) {
             None
         } else if self.tables.has_vnodes() {
-            Some(self.fitted(&random.file)?)
+            Some(self.fitted(&random)?)
         } else {
             self.spaced(even.as_ref().unwrap_or(&random))?
         };
@@ -131,7 +137,7 @@ impl Cluster<'_> {
     }
 
     /// Fitted tokens for as many datacenters as `[ring]` has room for, and the best salt for the others.
-    fn fitted(&self, random: &ScenarioFile) -> Read<Placed> {
+    fn fitted(&self, random: &Placed) -> Read<Placed> {
         let positions = self.fitted_positions(random);
         let mut tokens = Fields::default();
         let mut hashed = Vec::new();
@@ -144,6 +150,7 @@ impl Cluster<'_> {
             }
         }
         let salt = match best_salt(random, &hashed) {
+            0 if tokens.is_empty() => return Ok(random.clone()),
             0 => String::new(),
             salt => format!("salt = {salt}\n"),
         };
@@ -159,12 +166,10 @@ impl Cluster<'_> {
     }
 
     /// The node and the position of each token in the datacenters that `random` tokens do not fit.
-    fn fitted_positions<'a>(&'a self, random: &'a ScenarioFile) -> Vec<(&'a str, u64)> {
-        let ring = random.ring();
-        let errors = Errors::of(random.setup(), &ring);
-        let unfit = self.datacenters.iter().filter(|group| errors.largest(&group.rows) > PRINTED);
+    fn fitted_positions<'a>(&'a self, random: &'a Placed) -> Vec<(&'a str, u64)> {
+        let unfit = self.datacenters.iter().filter(|group| random.ownership.error(&group.rows) > PRINTED);
         let mut unfit: Vec<_> =
-            unfit.filter_map(|group| Datacenter::new(group, random.setup(), &ring)).collect();
+            unfit.filter_map(|group| Datacenter::new(group, random.file.setup(), &random.ring)).collect();
         by_number(&mut unfit, Datacenter::tokens);
         let mut written = 0;
         unfit.retain(|datacenter| {
@@ -183,19 +188,19 @@ impl Cluster<'_> {
 }
 
 /// The salt with which the hashed tokens of these nodes come closest to the `Owns` column.
-fn best_salt(random: &ScenarioFile, rows: &[&Row]) -> u64 {
-    let setup = random.setup();
+fn best_salt(random: &Placed, rows: &[&Row]) -> u64 {
+    let setup = random.file.setup();
     let mut best = 0;
-    let mut least_error = u32::MAX;
-    for salt in 0..(SALT_BUDGET / cost_of_salt(random)).min(SALTS) {
-        let ring = setup.ring_with(&random.ring_options().clone().with_salt(salt));
-        let error = Errors::of(setup, &ring).largest(rows);
+    let mut least_error = random.ownership.error(rows);
+    for salt in 1..(SALT_BUDGET / cost_of_salt(random)).min(SALTS) {
+        if least_error <= PRINTED {
+            break;
+        }
+        let ring = setup.ring_with(&random.file.ring_options().clone().with_salt(salt));
+        let error = Ownership::of(setup, &ring).error(rows);
         if error < least_error {
             best = salt;
             least_error = error;
-        }
-        if error <= PRINTED {
-            break;
         }
     }
     best
@@ -203,8 +208,7 @@ fn best_salt(random: &ScenarioFile, rows: &[&Row]) -> u64 {
 
 /// About how many steps it takes to find the replicas of all ranges. A walk may have to pass tokens until it meets the rack that has
 /// the fewest.
-fn cost_of_salt(file: &ScenarioFile) -> u64 {
-    let ring = file.ring();
+fn cost_of_salt(Placed { file, ring, .. }: &Placed) -> u64 {
     let mut by_rack = BTreeMap::new();
     for node in ring.members() {
         *by_rack.entry(ring.zone(*node)).or_default() += ring.tokens_of(*node).count() as u64;

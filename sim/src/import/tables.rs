@@ -36,15 +36,16 @@ impl<'r> Tables<'r> {
 
     /// The TOML from `num_tokens` on. That key lists only the `hashed` nodes, since a node with placed tokens must not have a count.
     pub(super) fn toml(&self, hashed: &[&Row]) -> String {
-        let first = hashed.first().map_or(self.common, |row| self.tokens(row));
-        let tokens = if hashed.iter().all(|row| self.tokens(row) == first) {
-            first.to_string()
-        } else {
-            let mut counts = Fields::default();
-            hashed.iter().for_each(|row| counts.add(&key(&row.address), self.tokens(row).to_string()));
-            counts.inline()
-        };
-        format!("num_tokens = {tokens}\n{}", self.topology)
+        if self.rows.iter().all(|row| self.tokens(row) == self.common) {
+            return format!("num_tokens = {}\n{}", self.common, self.topology);
+        }
+        let mut counts = Fields::default();
+        hashed.iter().for_each(|row| counts.add(&key(&row.address), self.tokens(row).to_string()));
+        let counts = if counts.is_empty() { self.common.to_string() } else { counts.inline() };
+        format!(
+            "# If you let a node join, give its number of tokens here.\nnum_tokens = {counts}\n{}",
+            self.topology
+        )
     }
 
     fn tokens(&self, row: &Row) -> u32 {

@@ -13,10 +13,11 @@ use crate::draw::placer::Placer;
 use crate::facts::movement::Whereabouts;
 use crate::narration::{label, text};
 use crate::story::Scene;
-use crate::story::detail::Detail;
+use crate::story::detail::{Detail, Hidden};
 use crate::views::below::{Entry, entries};
 use crate::views::ring::node;
 use ringside_core::{Key, NodeId};
+use ringside_sim::import::has_assumed_tokens;
 use std::f64::consts::PI;
 
 /// The most tokens or keys that get labels. No picture has room for more.
@@ -68,6 +69,11 @@ pub(crate) fn holders(view: &View<'_>, dial: &Dial, key: &Key) -> Vec<Row> {
     forms.map(|words| Row::text(words, Lettering::plain(dial.small - 1.0), Ink::Muted)).into()
 }
 
+/// Whether tokens and keys get their numbers. Those of an imported cluster are made up, and would pass for its real tokens.
+fn shows_positions(view: &View<'_>, hidden: Hidden) -> bool {
+    !hidden.has(Detail::Positions) && !has_assumed_tokens(view.recording.scenario())
+}
+
 fn listed(view: &View<'_>, nodes: &[NodeId]) -> String {
     nodes.iter().map(|node| view.name(*node)).collect::<Vec<_>>().join(", ")
 }
@@ -90,7 +96,7 @@ pub(in crate::views) fn entries<'k>(scene: &Scene<'_>, keys: impl Iterator<Item 
     let ring = view.snapshot.plan.ring();
     let entry = |key: &Key| {
         let position = text::position(ring, ring.position(key));
-        let position = position.filter(|_| !scene.presentation.hidden.has(Detail::Positions));
+        let position = position.filter(|_| shows_positions(view, scene.presentation.hidden));
         let at = position.map(|at| view.say("{key} at {position}", &["", &at]).trim().to_owned());
         let is_shown = !view.selection.asked && !scene.presentation.bare;
         let holders = is_shown.then(|| whereabouts(view, key, listed));
@@ -159,7 +165,7 @@ pub(crate) fn numbers(view: &View<'_>, dial: &Dial, canvas: &mut Canvas) {
     }
     numbered.dedup_by_key(|(token, _)| *token);
     let zero = dial.on_band(0);
-    let is_numbered = !dial.hidden.has(Detail::Positions);
+    let is_numbered = shows_positions(view, dial.hidden);
     if is_numbered
         && numbered.iter().all(|(token, radius)| dial.on_band(*token).distance(zero) > radius + 8.0)
     {
@@ -271,7 +277,7 @@ impl Named<'_> {
         let row = |words: &str| Row::text(words, lettering, ink);
         let ring = view.snapshot.plan.ring();
         let has_position =
-            matches!(notes, Notes::All | Notes::Important) && !dial.hidden.has(Detail::Positions);
+            matches!(notes, Notes::All | Notes::Important) && shows_positions(view, dial.hidden);
         let position = text::position(ring, ring.position(self.key)).filter(|_| has_position);
         let full =
             row(&position.map_or_else(|| name.clone(), |at| view.say("{key} at {position}", &[&name, &at])));

@@ -117,9 +117,19 @@ impl<'a> Expired<'a> {
     fn ignored_the_new_ring(&self) -> Option<String> {
         let is_probing = self.op.coordinator.is_none();
         let is_of_this_phase = |decline: &Decline| decline.read == (is_probing || !self.op.kind.is_write());
-        let mut declines = self.trace.declines(self.op).filter(|decline| {
-            decline.to == self.node && decline.why == Unserved::Moved && is_of_this_phase(decline)
-        });
+        let all = || {
+            self.trace.declines(self.op).filter(|decline| {
+                decline.to == self.node && decline.why == Unserved::Moved && is_of_this_phase(decline)
+            })
+        };
+        // A duplicate of a decline says nothing new: the node has to act on the first.
+        let is_repeated = |decline: &Decline| {
+            all().any(|first| {
+                (first.from, first.epoch) == (decline.from, decline.epoch)
+                    && first.position < decline.position
+            })
+        };
+        let mut declines = all().filter(|decline| !is_repeated(decline));
         // A fallback may have filled the slot, or hold the place of the new owner. A pending owner may have counted already.
         if self.fallbacks().next().is_some() || self.config.pending_acks == PendingAcks::Count {
             return None;

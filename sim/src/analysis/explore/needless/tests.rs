@@ -186,3 +186,15 @@ fn a_declined_slot_stays_in_its_datacenter() {
     let get = &run.trace().requests()[0];
     assert_eq!((outcome(&run), run.trace().declines(get).count()), (OpOutcome::Ok, 1));
 }
+
+#[test]
+fn a_duplicate_of_a_decline_needs_no_second_retry() {
+    let run = run(&format!(
+        "cluster = {{ n = 1, r = 1, w = 1, quorum = 'strict' }}\n{FOUR_NODES}
+        step = [{{ at = '1ms', hold = {{ kind = 'gossip', to = 'D' }} }}, {{ at = '2ms', leave = 'A' }}, {{ at = '9999ms', crash = 'B' }},
+            {{ at = '10s', get = {{ key = 'k', via = 'D' }} }}, {{ at = '10001ms', release = {{}} }},
+            {{ at = '10200ms', replay = {{ kind = 'read-reply', from = 'A' }} }}]"
+    ));
+    assert_eq!(run.trace().declines(&run.trace().requests()[0]).count(), 2);
+    assert_eq!((outcome(&run), checked(&run)), (OpOutcome::Failed, None));
+}
