@@ -64,6 +64,11 @@ impl<'a> Datacenter<'a> {
 
     /// The name of each token's node, with a distinct position below `size`. There must be fewer tokens than positions, and at
     /// most [`RingOptions::MAX_PLACED`].
+    #[expect(
+        clippy::cast_possible_truncation,
+        clippy::cast_sign_loss,
+        reason = "a fraction of `size`, rounded down"
+    )]
     pub(super) fn positions(&self, size: u64) -> Vec<(&'a str, u64)> {
         // Each token takes one position, so that a range that has shrunk to nothing causes no collision.
         let free = (size - self.tokens()) as f64;

@@ -75,10 +75,10 @@ fn disks<'a>(facts: &Facts<'a>) -> Vec<Disk<'a>> {
         let after = facts.run.snapshot_from(&mut cursor, at);
         match event.what {
             What::Act { act: Act::Crash(node), .. } if setup.sync.is_some() => {
-                disks[node.index()] = fresh(&after, node)
+                disks[node.index()] = fresh(&after, node);
             }
             What::Act { act: Act::RestartOld(node), .. } => {
-                disks[node.index()] = started_on[node.index()].clone()
+                disks[node.index()] = started_on[node.index()].clone();
             }
             _ => {}
         }
