@@ -48,7 +48,7 @@ pub(crate) struct Options {
     /// Draw the scenario's title above the picture
     #[arg(long, value_name = "false", num_args = 0..=1, require_equals = true, default_missing_value = "true")]
     heading: Option<String>,
-    /// What to leave out: positions, timestamps, vectors, tally, late, background
+    /// What to leave out: positions, timestamps, vectors, tally, late, background, baseline
     #[arg(long, value_name = "LIST")]
     hide: Option<String>,
     /// The member that the Gossip view is about

@@ -51,7 +51,9 @@ fn the_default_figure_of_a_small_story_cuts_nothing_and_warns_of_no_omission() {
             let default = request(&[("view", view.name())]);
             let Ok(svg) = default.svg(&mut run) else { continue };
             let warnings = default.warnings(&mut run).expect("there is a figure");
-            assert!(!visible(&svg).contains('…'), "{} of\n{file}", view.name());
+            let texts: Vec<&str> =
+                visible(&svg).split("</text>").filter_map(|part| Some(part.rsplit_once('>')?.1)).collect();
+            assert_eq!(super::whole::cut(&texts, &run), [""; 0], "{} of\n{file}", view.name());
             // A view that does not draw a key has nothing that its callout could point at.
             let is_omission =
                 |warning: &String| warning.contains("leaves out") && !warning.contains("out the callout");
@@ -65,7 +67,7 @@ fn the_default_figure_of_a_small_story_cuts_nothing_and_warns_of_no_omission() {
 #[test]
 fn at_its_own_size_the_default_figure_of_a_large_story_is_the_sized_one_with_the_same_warnings() {
     let mut compared = 0;
-    for (file, mut run) in stories(200).filter(|(_, run)| !Extent::suits(run)).take(24) {
+    for (file, mut run) in stories(600).filter(|(_, run)| !Extent::suits(run)).take(24) {
         for view in StageView::ALL.iter().map(|view| view.name()) {
             let default = request(&[("view", view)]);
             let Ok(svg) = default.svg(&mut run) else { continue };

@@ -194,7 +194,7 @@ fn the_sequence_has_every_handoff_of_the_key_and_a_timeout_names_its_datacenter(
                 { at = '800ms', heal = true }, { at = '5s', get = { key = 'k', via = 'D' } }]";
     says("view=spacetime at=end from=800ms", file, &["milk @ 10 ms|", "tea @ 100 ms|"]);
     assert_eq!(figure("view=spacetime at=end from=800ms", file).matches("hinted handoff|").count(), 6);
-    says("view=ring at=2.1s", file, &["Only 2 of 4 acks arrived, too few from west."]);
+    says("view=ring at=2.1s", file, &["Only 2 of 4 acks counted, too few from west."]);
 }
 
 #[test]

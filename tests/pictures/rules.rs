@@ -45,7 +45,7 @@ const ANSWERS: &[Rule] = &[
     ("Only {} of {} arrived.", |s, said| Some(said[0].parse() == Ok(replies(s.op?).len()))),
     ("0 of {} arrived.", |s, _| Some(replies(s.op?).is_empty())),
     ("Only {} of {} counted.", |s, said| Some(said[0].parse() == Ok(replies(s.op?).len()))),
-    ("Only {} of {} arrived, too few from {}.", |s, said| {
+    ("Only {} of {}, too few from {}.", |s, said| {
         let (setup, replies) = (s.reading.run.setup(), replies(s.op?));
         let there =
             |nodes: &[NodeId], name| nodes.iter().filter(|node| setup.centre(**node) == Some(name)).count();

@@ -1,4 +1,5 @@
-//! The promise about small stories: where a figure chooses its height, it cuts nothing, writes its subject's values and its nodes'
+//! The promise about small stories: where a figure chooses its height, it cuts nothing that it does not also write whole,
+//! writes its subject's values and its nodes'
 //! names whole, and is legible. There is no list of exceptions.
 
 mod story;
@@ -11,7 +12,7 @@ use std::fs;
 use std::path::Path;
 
 use super::layout;
-use super::reading::{Reading, value};
+use super::reading::{Reading, shows, value};
 
 /// The pictures of players that are 340, 358 and 688 pixels wide: the size that they have if their story fits, and their width if
 /// they grow.
@@ -38,7 +39,7 @@ impl Drawn<'_> {
 
     fn broken_promises(&self) -> Vec<String> {
         let view = self.scene.view();
-        let cut = self.texts.iter().filter(|text| text.contains('…')).map(|text| format!("cut: {text:?}"));
+        let cut = cut(&self.texts, view.recording).into_iter().map(|text| format!("cut: {text:?}"));
         let mut faults: Vec<String> = cut.collect();
         for node in view.setup().nodes() {
             let (name, label) = (view.name(node), view.recording.labels().get(node));
@@ -87,6 +88,15 @@ impl Drawn<'_> {
     }
 }
 
+/// The texts of a figure that are cut, except values of more than 20 characters that another text has whole.
+pub(super) fn cut<'t>(texts: &[&'t str], run: &Recording) -> Vec<&'t str> {
+    let long = || run.trace().ops.iter().filter_map(value).filter(|whole| whole.len() > 20);
+    let is_also_whole = |text: &str| {
+        long().any(|whole| shows(text, whole) && texts.iter().any(|other| other.contains(whole)))
+    };
+    texts.iter().copied().filter(|text| text.contains('…') && !is_also_whole(text)).collect()
+}
+
 /// Whether the scene's caption changed with an event of this request.
 fn is_subject(scene: &Scene<'_>, op: &Op) -> bool {
     let beat = scene.beat().position();
@@ -120,7 +130,12 @@ fn examine(run: &Recording, shown: StageView, (today, width): (Size, f64)) -> Ve
                 .unwrap_or_else(|| shown.marks(&extent.presented(scene, shown), usual(shown)));
             let size = extent.grown().unwrap_or(usual(shown));
             let mut found = Drawn { scene, shown, texts: texts(&marks) }.broken_promises();
-            found.extend(layout::faults(&marks, (size, 9.0), &[]));
+            // `broken_promises` has already checked every text that is cut.
+            found.extend(
+                layout::faults(&marks, (size, 9.0), &[])
+                    .into_iter()
+                    .filter(|fault| !fault.starts_with("cut: ")),
+            );
             if !found.is_empty() {
                 // The picture is kept for inspection.
                 let name = format!("whole-{}-{}-{width}-{position}.svg", run.digest(), shown.name());
@@ -135,9 +150,18 @@ fn examine(run: &Recording, shown: StageView, (today, width): (Size, f64)) -> Ve
 
 #[test]
 fn a_small_story_is_drawn_whole_in_every_view() {
+    assert_whole(story::small);
+}
+
+#[test]
+fn long_names_keys_and_values_are_drawn_whole() {
+    assert_whole(story::with_long_texts);
+}
+
+fn assert_whole(story: fn(u64) -> String) {
     let seeds: Vec<u64> = super::chosen_seeds().unwrap_or(0..24).collect();
     let of_seed = |seed: &u64| {
-        let file = story::small(*seed);
+        let file = story(*seed);
         let mut run = Recording::open(
             ScenarioFile::parse(&file).unwrap_or_else(|why| panic!("{why}\n{file}")),
             Vec::new(),

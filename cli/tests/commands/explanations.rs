@@ -169,3 +169,37 @@ fn a_write_during_an_exchange_leaves_no_stale_value_below_a_match() {
     assert_has(&figure, "Their data changed during the exchange.");
     assert!(!figure.contains(">old<"), "{figure}");
 }
+
+#[test]
+fn an_ack_that_arrived_is_not_said_to_be_missing() {
+    assert_has(
+        &figure(&input("each-quorum-in-a-partition.toml"), "cluster"),
+        "Only 2 of 4 acks counted, too few from eu.",
+    );
+}
+
+#[test]
+fn the_baseline_can_be_hidden_from_the_picture_and_its_texts() {
+    let file = input("join-with-filler.toml");
+    let few_keys =
+        input("join-with-twelve-keys.toml").replace("num_tokens = 16", "rf = 1\n[ring]\nsize = 100");
+    for file in [&file, &few_keys] {
+        assert_has(&figure(file, "rebalancing"), "hash mod nodes");
+        assert!(!figure(file, "rebalancing --hide baseline").contains("mod "));
+    }
+    assert_has(&figure(&file, "rebalancing --hide baseline"), ">user:48201<");
+}
+
+#[test]
+fn a_join_names_all_of_twelve_keys_on_a_phone() {
+    let figure = stdout(&["render", "-", "--size", "358"], &input("join-with-twelve-keys.toml"));
+    (48_201..=48_212).for_each(|user| assert_has(&figure, &format!(">user:{user}<")));
+}
+
+#[test]
+fn a_sequence_diagram_gives_its_longest_pause() {
+    for width in ["358", "688"] {
+        let figure = stdout(&["render", "-", "--size", width], &input("restart-after-ten-minutes.toml"));
+        assert!(figure.contains(">10 min later<") || figure.contains(">+10 min<"), "{figure}");
+    }
+}

@@ -237,3 +237,13 @@ pub(crate) fn was_lost(message: &MessageRecord) -> bool {
 pub(crate) fn is_lost_by(message: &MessageRecord, position: u64) -> bool {
     message.fate.is_some_and(|fate| fate.lost.is_some() && fate.position <= position)
 }
+
+/// Whether a response reached the coordinator before the request ended, but did not count towards its level.
+pub(crate) fn has_uncounted_response(trace: &Trace, op: &Op) -> bool {
+    let arrivals = op.sent.iter().filter_map(|id| delivered_at(trace.message(*id)));
+    let in_time = arrivals.filter(|at| op.end.as_ref().is_none_or(|end| *at <= end.position));
+    in_time
+        .filter_map(|at| trace.event(at))
+        .flat_map(|event| &event.notes)
+        .any(|note| matches!(note, Note::NotCounted { .. }))
+}

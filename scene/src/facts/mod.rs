@@ -11,6 +11,7 @@ pub(crate) mod exchange;
 pub(crate) mod fork;
 pub(crate) mod harm;
 pub(crate) mod latency;
+pub(crate) mod levels;
 pub(crate) mod mending;
 pub(crate) mod modulo;
 pub(crate) mod movement;

@@ -47,6 +47,7 @@ pub(crate) struct Movement {
     /// for them.
     reassigned: usize,
     pub(crate) modulo: Modulo,
+    baseline: Baseline,
     /// The number of keys. In a scenario without writes, the keys that its file places on the ring are counted instead.
     pub(crate) keys: usize,
     /// Whether any key is stored.
@@ -65,6 +66,14 @@ pub(crate) struct Movement {
     pub(crate) respaces: bool,
     /// Keys that are spread evenly around the ring, in ring order.
     pub(crate) samples: Vec<Sample>,
+}
+
+/// Whether a change is compared with `hash mod nodes`.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(crate) enum Baseline {
+    #[default]
+    Shown,
+    Hidden,
 }
 
 /// The copies that a membership change would move if keys were placed by `hash mod nodes`.
@@ -105,9 +114,9 @@ pub(crate) enum Phase {
 }
 
 impl Movement {
-    pub(crate) fn of(recording: &Recording, begun: u64) -> Self {
+    pub(crate) fn of(recording: &Recording, begun: u64, baseline: Baseline) -> Self {
         let snapshot = recording.snapshot(begun);
-        let mut movement = Self { begun, ..Self::default() };
+        let mut movement = Self { begun, baseline, ..Self::default() };
         for note in recording.trace().event(begun).into_iter().flat_map(|event| &event.notes) {
             if let Note::ChangeBegun { epoch, change, moves } = note {
                 movement.epoch = *epoch;
@@ -153,8 +162,12 @@ impl Movement {
             }
         };
         movement.keys = keys.len();
-        let few =
-            keys.iter().copied().filter(|key| keys.len() <= NAMED && placed().all(|placed| placed != *key));
+        // Among filler keys, the author's own have room for their names only without the baseline's ring.
+        let data =
+            Some(recording.file().data()).filter(|data| baseline == Baseline::Hidden && data.len() <= NAMED);
+        let is_named =
+            |key: &Key| keys.len() <= NAMED || data.into_iter().flatten().any(|(own, _)| own == key);
+        let few = keys.iter().copied().filter(|key| is_named(key) && placed().all(|placed| placed != *key));
         movement.named = placed().chain(few).map(|key| (key.clone(), moving(key).to_vec())).collect();
         movement.modulo = Modulo { before, after, n, ..Modulo::default() };
         let moves: Vec<_> = keys.iter().map(|key| (*key, moving(key))).collect();
@@ -169,6 +182,7 @@ impl Movement {
         let suits = (ENOUGH_TO_LIST..=NAMED).contains(&self.keys)
             && [self.named.len(), self.total] == [self.keys; 2]
             && *n == 1
+            && self.baseline == Baseline::Shown
             && self.stranded.is_empty();
         suits.then(|| Reassignment::of_all(self.named.iter().map(|(key, _)| key), rings, [before, after]))?
     }
@@ -268,10 +282,10 @@ impl Movement {
         self.parts_before.iter().find(|(member, _)| *member == node).map_or(0, |(_, part)| *part)
     }
 
-    /// The percentages of copies that get a new node; `None` if there are too few keys for a meaningful comparison.
+    /// The percentages of copies that get a new node; `None` without the baseline, or with too few keys for a meaningful comparison.
     pub(crate) fn shares(&self) -> Option<Shares> {
         let percent = |part: usize, total: usize| (part * 100 + total / 2) / total.max(1);
-        (self.keys >= ENOUGH_TO_COMPARE).then(|| Shares {
+        (self.baseline == Baseline::Shown && self.keys >= ENOUGH_TO_COMPARE).then(|| Shares {
             ring: percent(self.reassigned, self.total),
             modulo: percent(self.modulo.reassigned, self.modulo.total),
         })

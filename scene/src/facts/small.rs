@@ -10,9 +10,9 @@ const MOST_REQUESTS: usize = 6;
 const MOST_STEPS: usize = 12;
 const MOST_KEYS: usize = 12;
 /// The most characters of the name of a node, a client, a rack or a datacenter.
-const LONGEST_NAME: usize = 12;
+pub(crate) const LONGEST_NAME: usize = 24;
 /// The most characters of a key or a value.
-const LONGEST_VALUE: usize = 20;
+const LONGEST_VALUE: usize = 40;
 
 pub(crate) fn is_small(recording: &Recording) -> bool {
     let setup = recording.setup();
@@ -102,9 +102,9 @@ mod tests {
             (12, &|n| {
                 (0..n).fold("filler = 50\n[data]\n".to_owned(), |all, at| format!("{all}k{at} = 'v'\n"))
             }),
-            (12, &|n| format!("cluster = {{ nodes = ['a', 'b', '{}'] }}", "c".repeat(n))),
-            (20, &|n| format!("data = {{ {} = 'v' }}", "k".repeat(n))),
-            (20, &|n| format!("step = [{{ put = {{ key = 'k', value = '{}' }} }}]", "é".repeat(n))),
+            (24, &|n| format!("cluster = {{ nodes = ['a', 'b', '{}'] }}", "c".repeat(n))),
+            (40, &|n| format!("data = {{ {} = 'v' }}", "k".repeat(n))),
+            (40, &|n| format!("step = [{{ put = {{ key = 'k', value = '{}' }} }}]", "é".repeat(n))),
         ];
         for (limit, story) in stories {
             assert!(small(&story(limit)), "{}", story(limit));

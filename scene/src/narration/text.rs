@@ -2,8 +2,9 @@
 
 use crate::View;
 use crate::facts::client::Client;
+use crate::facts::levels::Levels;
 use ringside_core::node::membership::{Fact, Known};
-use ringside_core::{Content, Dot, Exchange, Kind, NodeId, Pulse, Siblings, Span, Time};
+use ringside_core::{Content, Dot, Exchange, Kind, Level, NodeId, Pulse, Siblings, Span, Time};
 use ringside_sim::check::words;
 use ringside_sim::trace::OpKind;
 use ringside_sim::vocabulary::level_name;
@@ -308,15 +309,14 @@ pub fn thousandths(number: u32) -> String {
     if digits.is_empty() { whole } else { format!("{whole}.{digits}") }
 }
 
-/// The quorum settings: `N 3 · R 2 · W 2`.
+/// N and the levels that the story's requests use: `N 3 · R 2 · W 2`, or `N 3 · R one/quorum` if it only has gets at those two.
 pub(crate) fn setting(view: &View<'_>) -> String {
-    let config = &view.snapshot.config;
-    format!(
-        "N {} · R {} · W {}",
-        view.snapshot.replicas(),
-        level_name(config.reads()),
-        level_name(config.writes())
-    )
+    let Levels { reads, writes } = Levels::of(view);
+    let part = |(letter, levels): (&str, Vec<Level>)| {
+        let names: Vec<String> = levels.into_iter().map(level_name).collect();
+        if names.is_empty() { String::new() } else { format!(" · {letter} {}", names.join("/")) }
+    };
+    format!("N {}{}", view.snapshot.replicas(), [("R", reads), ("W", writes)].map(part).concat())
 }
 
 /// The width of a text in cells, as in a terminal: East Asian characters and emoji count as two, and combining marks as none.

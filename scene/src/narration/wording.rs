@@ -4,6 +4,7 @@
 use crate::View;
 use crate::facts::answer::{Failure, Flaw};
 use crate::facts::cause::Freshness;
+use crate::facts::delivery;
 use crate::facts::harm::{Effect, Harm, Mechanism};
 use crate::facts::progress::Progress;
 use crate::facts::relay::Relay;
@@ -39,13 +40,13 @@ impl Failure {
     /// Why `op` failed, such as `only 1 of 2 acks`. With `verb` the text is a whole clause, for a caption:
     /// `only 1 of 2 acks arrived`.
     pub(crate) fn clause(self, view: &View<'_>, op: &Op, verb: bool) -> String {
-        // Under a strict quorum, a node that stores a hint sends an ack that does not count. The text then says "counted", since
-        // more acks than that have arrived.
+        // Under a strict quorum, a node that stores a hint sends an ack that does not count, and so does a replica whose
+        // datacenter the level needs no more from. The text then says "counted", since more responses than that have arrived.
         let is_uncounted = |node| op.end.as_ref().is_some_and(|end| !end.replies.contains(&node));
         let mut holders = op.hinted.iter().map(|(hint, _)| hint.holder);
         let has_other_acks =
             holders.any(|node| is_uncounted(node) && op.coordinator.is_some_and(|(it, _)| it != node));
-        let arrived = match (verb, has_other_acks) {
+        let arrived = match (verb, has_other_acks || delivery::has_uncounted_response(view.trace(), op)) {
             (false, _) => "",
             (true, false) => " arrived",
             (true, true) => " counted",

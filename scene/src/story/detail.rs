@@ -17,15 +17,18 @@ pub(crate) enum Detail {
     Late,
     /// Handoff, anti-entropy, transfers and probes.
     Background,
+    /// The comparison of a membership change with `hash mod nodes`.
+    Baseline,
 }
 
-const NAMES: [(&str, Detail); 6] = [
+const NAMES: [(&str, Detail); 7] = [
     ("positions", Detail::Positions),
     ("timestamps", Detail::Timestamps),
     ("vectors", Detail::Vectors),
     ("tally", Detail::Tally),
     ("late", Detail::Late),
     ("background", Detail::Background),
+    ("baseline", Detail::Baseline),
 ];
 
 /// The set of details that an author has hidden, with one bit for each [`Detail`].

@@ -74,6 +74,15 @@ impl Scene<'_> {
         self.latest_says().as_ref().map(Styled::text)
     }
 
+    /// `caption`, led by what the author has [`said`](Self::said) unless it already has that.
+    #[must_use]
+    pub fn led_by_author(&self, caption: Sentence) -> Sentence {
+        match self.latest_says().filter(|said| !caption.whole().contains(&said.text())) {
+            Some(said) => authored(&said).and(&caption.whole()),
+            None => caption,
+        }
+    }
+
     /// The author's caption for the latest step that has run, with its Markdown styles.
     pub(crate) fn latest_says(&self) -> Option<Styled> {
         let acts = &self.view.trace().acts;
@@ -143,13 +152,7 @@ impl Scene<'_> {
     /// The caption of the current beat: the author's text, or else a generated sentence about the beat's subject.
     fn beat_caption(&self) -> Sentence {
         if let Some(said) = self.beat_says() {
-            let has_strong = said.has_strong();
-            let said = said.text();
-            // The lead, normally the first sentence, is drawn in bold. If the author has made some words bold, the lead stays
-            // empty so that those words stand out.
-            let (lead, rest) =
-                said.split_at(if has_strong { 0 } else { said.find(". ").map_or(said.len(), |at| at + 1) });
-            return Sentence::new(lead, rest.strip_prefix(' ').unwrap_or(rest));
+            return authored(&said);
         }
         let then = View { position: self.beat.position, ..self.view };
         let caption = match self.beat.subject {
@@ -341,4 +344,15 @@ fn placement_caption(view: &View<'_>) -> Option<Sentence> {
     }
     // The sentence has no bold lead, since it may fill three lines.
     Some(Sentence::new("", format!("The key {}.", clauses.join("; "))))
+}
+
+/// An author's text as a caption.
+fn authored(said: &Styled) -> Sentence {
+    let has_strong = said.has_strong();
+    let said = said.text();
+    // The lead, normally the first sentence, is drawn in bold. If the author has made some words bold, the lead stays
+    // empty so that those words stand out.
+    let (lead, rest) =
+        said.split_at(if has_strong { 0 } else { said.find(". ").map_or(said.len(), |at| at + 1) });
+    Sentence::new(lead, rest.strip_prefix(' ').unwrap_or(rest))
 }

@@ -50,6 +50,12 @@ impl Labels {
             .or_else(|| accept(differing_parts(&long, words), SHORT))
             .or_else(|| (FEWEST_LETTERS..SHORT).find_map(|letters| accept(beginnings(letters), SHORT)))
             .or_else(|| {
+                // Names with a long common beginning, such as `orders-primary-virginia`, get the beginning of their own word.
+                let own = Some(differing_parts(&long, words))
+                    .filter(|own| own.iter().all(|word| word.chars().all(char::is_alphabetic)))?;
+                accept(own.iter().map(|word| word.chars().take(FEWEST_LETTERS).collect()).collect(), SHORT)
+            })
+            .or_else(|| {
                 // A name with fewer parts than the others may lack a part that tells names apart, and would get `…` for it. In
                 // that case all long names are abbreviated instead.
                 let parts = differing_parts(&long, letters_and_numbers);

@@ -70,6 +70,33 @@ const PLOTS: [&[&str]; 10] = [
     &["put X", "leave X", "wait", "put Y", "get Y"],
 ];
 
+/// Texts of the stories, each with one at or near the limit for its kind.
+const LONGER: [(&str, &str); 18] = [
+    ("cass-eu-", "cassandra-prod-europe-0"),
+    ("riak-", "riak@10.120.200.1"),
+    ("db-", "orders-primary-"),
+    ("eu-central-1", "frankfurt-production-eu1"),
+    ("rack-north-1", "availability-zone-north1"),
+    ("checkout-api", "order-fulfilment-service"),
+    ("Alice", "order-service"),
+    ("billing", "billing-reconciliation"),
+    ("ticket:10442", "tenant:48213:support:ticket:10442:status"),
+    ("user:42:email", "user:48213:preferences:email"),
+    ("session:9f3a", "session:9f3a2c71d4e84b06a5c3f0e19b7d2a64"),
+    ("assigned", "550e8400-e29b-41d4-a716-446655440000"),
+    ("withdrawn", "550e8400-e29b-41d4-a716-446655440001"),
+    ("closed", "closed by the customer, without a reply."),
+    ("ann@old", "annabelle.lee-montgomery@old"),
+    ("ann@new", "annabelle.lee-montgomery@new"),
+    ("milk", "{items:[book,lamp,mug],total:120.00}"),
+    ("paid: ", "paid by card on 2024-11-07: "),
+];
+
+/// The story of [`small`] with longer names, keys and values.
+pub(super) fn with_long_texts(seed: u64) -> String {
+    LONGER.iter().fold(small(seed), |file, (short, long)| file.replace(short, long))
+}
+
 pub(super) fn small(seed: u64) -> String {
     let mut dice = Dice::new(seed);
     let names = NODES[seed as usize % NODES.len()];

@@ -9,7 +9,7 @@ use std::path::Path;
 use super::{PLAYERS, examine};
 
 /// A file in `written/`, and what its figure must say at every width.
-const FIGURES: [(&str, &[&str]); 15] = [
+const FIGURES: [(&str, &[&str]); 16] = [
     ("balance", &["balance:alice"]),
     ("caches", &["cache-a", "cache-c", "cache-d", "cache-f"]),
     ("fallback", &["riak-4", "order:1001"]),
@@ -18,6 +18,7 @@ const FIGURES: [(&str, &[&str]); 15] = [
     ("late-hint", &["hint for C"]),
     ("lost-write", &["milk", "eggs", "get cart:42"]),
     ("majorities", &["Ida", "Jon"]),
+    ("order-service", &["order-service", "(R = one)", "(R = quorum)"]),
     ("placement", &["cass-eu-1", "cass-eu-2", "cass-eu-6", "user:42"]),
     ("racks", &["get invoice:2024-117", "€120", "billing", "portal"]),
     ("scylla", &["suspect scylla-4"]),
@@ -130,4 +131,61 @@ fn a_client_stays_in_its_place_during_its_request() {
         places.dedup();
         assert!(matches!(places[..], [Some(_)]), "{width} × {height}: {places:?}");
     }
+}
+
+fn at_end(file: &str, look: impl FnMut(&Scene<'_>)) {
+    let mut run = Recording::open(
+        ScenarioFile::parse(&format!("ringside = 2\n{file}")).expect("it is valid"),
+        Vec::new(),
+    );
+    run.run_story(20_000);
+    at_each(&run, [run.len()].into_iter(), look);
+}
+
+#[test]
+fn the_header_names_the_levels_that_requests_use() {
+    for (steps, header) in [
+        ("{ get.key = 'k' }", "N 3 · R 2 · W 2"),
+        ("{ put = { key = 'k', value = 'v', w = 'one' } }", "N 3 · W one"),
+        (
+            "{ delete.key = 'k' }, { get = { key = 'k', r = 'one' } }, { get = { key = 'k', r = 'all' } }",
+            "N 3 · R one/all · W 2",
+        ),
+    ] {
+        at_end(&format!("step = [{steps}]"), |scene| {
+            assert_eq!(ringside_scene::figure::setting(scene.view()), header);
+        });
+    }
+}
+
+#[test]
+fn an_authors_sentence_comes_before_a_generated_one() {
+    at_end("until = '40s'\nstep = [{ at = '5s', crash = 'E', say = 'E *dies*.' }]", |scene| {
+        let generated = StageView::GOSSIP.caption(scene);
+        let caption = scene.led_by_author(generated.clone());
+        assert_eq!([&caption.lead, &caption.rest], ["E dies.", &generated.whole()]);
+        assert_eq!(scene.led_by_author(caption.clone()), caption, "it is said once");
+    });
+}
+
+#[test]
+fn a_new_write_is_current_before_any_replica_has_stored_it() {
+    let file = "ringside = 2\ncluster.preset = 'cassandra'
+        step = [{ at = '1ms', put = { key = 'order', value = 'PAID', via = 'order#4' } }]";
+    let mut run = Recording::open(ScenarioFile::parse(file).expect("it is valid"), Vec::new());
+    run.run_story(20_000);
+    let position = run.trace().requests()[0].start_at;
+    let snapshot = &run.snapshot(position);
+    let now = snapshot.at + ringside_core::Span::from_micros(500);
+    let view = View { recording: &run, snapshot, position, now, selection: &Selection::default() };
+    let marks =
+        Story::of(&run).show(&view, false, |scene| StageView::RING.marks(scene, StageView::RING.size()));
+    let chips = marks.iter().filter(|mark| matches!(&mark.shape, Shape::Text { text, .. } if text == "PAID"));
+    let mut inks: Vec<_> = chips.map(|mark| mark.fill).collect();
+    inks.dedup();
+    assert_eq!(
+        inks,
+        [Some(ringside_scene::Ink::Ground)],
+        "the letters of a filled chip have the ground's colour"
+    );
 }

@@ -21,7 +21,7 @@ Usage: ringside-player COMMAND
     --case LABEL   the case to draw, if the file has cases
     --bare         no generated headlines, counters, legends or captions
     --heading      the scenario's title above the picture
-    --hide LIST    what to leave out: positions, timestamps, vectors, tally, late, background
+    --hide LIST    what to leave out: positions, timestamps, vectors, tally, late, background, baseline
     --node NAME    the member that the Gossip view is about
     --caption TEXT your own text below the picture
     --words        instead of the figure, a [words] table with each label that it uses

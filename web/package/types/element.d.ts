@@ -31,7 +31,7 @@ export interface RingsidePlayerAttributes {
   bare?: boolean;
   /** Shows the scenario's title above the picture. */
   heading?: boolean;
-  /** What to leave out, separated by commas or spaces: positions, timestamps, vectors, tally, late, background. */
+  /** What to leave out, separated by commas or spaces: positions, timestamps, vectors, tally, late, background, baseline. */
   hide?: string;
   /** The member that the Gossip view is about. */
   node?: string;

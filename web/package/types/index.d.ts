@@ -46,7 +46,7 @@ export interface SvgOptions {
   size?: string | [width: number, height: number];
   /** Leaves out generated headlines, counters, legends and captions. */
   bare?: boolean;
-  /** What to leave out: positions, timestamps, vectors, tally, late, background. */
+  /** What to leave out: positions, timestamps, vectors, tally, late, background, baseline. */
   hide?: string | string[];
 }
 

@@ -141,25 +141,17 @@ impl Cluster {
             .shown(view)
             .ok()
             .filter(|_| view.is_some() || self.session.shows_worst_case() || self.is_tuned());
-        let Sentence { lead, rest } =
-            self.scene(|scene| shown.map_or_else(|| scene.caption(), |shown| shown.caption(scene)));
-        let rest =
-            match self.still_caption().filter(|_| shown.map(StageView::shared) != Some(StageView::QUORUM)) {
-                Some(said) if !format!("{lead} {rest}").contains(&said) => format!("{rest} {said}"),
-                _ => rest,
-            };
-        Sentence { lead, rest }
+        // The first picture of an author's scenario may be all that a reader sees, so it has the text of the latest step.
+        let is_first = self.session.name().is_none() && self.session.shows_still();
+        let has_step = is_first && shown.map(StageView::shared) != Some(StageView::QUORUM);
+        self.scene(|scene| {
+            let caption = shown.map_or_else(|| scene.caption(), |shown| shown.caption(scene));
+            if has_step { scene.led_by_author(caption) } else { caption }
+        })
     }
 
     fn is_tuned(&self) -> bool {
         self.session.tuning().is_some_and(|tuning| !tuning.changeable().is_empty())
-    }
-
-    /// The author's text for the latest step, while a custom scenario shows its first picture; otherwise `None`.
-    /// It is added to the caption, since that picture may be all that a reader sees.
-    fn still_caption(&self) -> Option<String> {
-        let is_first = self.session.name().is_none() && self.session.shows_still();
-        is_first.then(|| self.scene(|scene| scene.said())).flatten()
     }
 
     /// A view of this moment as an SVG file. `options` may have a `size`, `bare` and `hide`, as `render` reads them.

@@ -202,7 +202,10 @@ impl Cluster {
                 let (scene, (size, _)) = (&pane.presented(scene, shown), pane.fit(shown));
                 if shown.empty(scene).is_none() {
                     requests += shown.omitted_requests(scene, size);
-                    marks.extend(shown.marks(scene, size));
+                    // A figure that chooses its height shortens a value only if it also writes it whole.
+                    if pane.extent.is_none() || [StageView::MEMBERS, StageView::CHARTS].contains(&shown) {
+                        marks.extend(shown.marks(scene, size));
+                    }
                 }
             });
         }

@@ -5,6 +5,7 @@ use crate::draw::canvas::Canvas;
 use crate::draw::geometry::Circle;
 use crate::draw::mark::{Ink, Lettering, Point};
 use crate::draw::needs::Part;
+use crate::draw::parts::wrapped;
 use crate::facts::answer::{Flaw, Reply};
 use crate::narration::{label, text};
 use crate::views::ring::chips::{Chips, Version};
@@ -55,11 +56,12 @@ pub(in crate::views) fn holdings(view: &View<'_>, held: impl Iterator<Item = (No
 }
 
 /// An entry for a node that keeps a hint: its disc, its chips, and the `note` that says for whom.
-pub(in crate::views) fn hint(view: &View<'_>, node: NodeId, held: &Chips, note: String) -> Entry {
+pub(in crate::views) fn hint(view: &View<'_>, node: NodeId, held: &Chips, note: &str, width: f64) -> Entry {
     let mut pieces = vec![disc(view, node)];
     pieces.extend(chips(view, held));
-    pieces.push(Row::text(&note, PLAIN, Ink::Muted));
-    Entry { part: Part::Values, pieces, texts: held.values().map(str::to_owned).chain([note]).collect() }
+    let lines = wrapped(note, PLAIN, width);
+    pieces.extend(lines.iter().map(|line| Row::text(line, PLAIN, Ink::Muted)));
+    Entry { part: Part::Values, pieces, texts: held.values().map(str::to_owned).chain(lines).collect() }
 }
 
 /// An entry for a key, followed by `notes` such as its position.

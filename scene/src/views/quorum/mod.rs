@@ -180,14 +180,14 @@ impl Case {
         let put = Request {
             nodes: self.written.clone(),
             level: config.writes(),
-            action: Action::puts(view, &label::client(view, &roles.writer), &roles.new, room),
+            action: Action::puts(view, &label::client(view, &roles.writer), &roles.new),
             verdict: request::succeeded(&view.word("ok")),
             is_alarm: false,
             client: &roles.writer,
             id: None,
         };
         let is_stale = self.result == Outcome::Stale;
-        let returned = roles.chip(view, self.returned(), request::value_characters(room));
+        let returned = roles.chip(view, self.returned(), text::LONGEST);
         let get = Request {
             nodes: self.read.clone(),
             level: config.reads(),

@@ -70,26 +70,22 @@ fn heading(view: &View<'_>) -> Option<String> {
 }
 
 fn draw(scene: &Scene<'_>, canvas: &mut Canvas) {
-    let more = with_quorums(scene, canvas.size(), |then, quorums| picture::draw(then, quorums, canvas));
+    let more = with_quorums(scene, |then, quorums| picture::draw(then, quorums, canvas));
     if let Some(more) = more.flatten() {
         canvas.need_height(canvas.size().height + more);
     }
 }
 
 fn below(scene: &Scene<'_>, width: f64) -> Vec<Entry> {
-    let holdings = with_quorums(scene, Size { width, ..ROW.size }, |then, quorums| quorums.holdings(then));
+    let holdings = with_quorums(scene, |then, quorums| quorums.holdings(then));
     let requests =
         requests(&scene.view).into_iter().flatten().map(|op| entries::request(&scene.view, op, width));
     holdings.into_iter().flatten().chain(requests).collect()
 }
 
-/// Calls `look` with the quorums for a picture of this size, and with the moment at which their nodes are shown. `None` if there
+/// Calls `look` with the quorums, and with the moment at which their nodes are shown. `None` if there
 /// has been no request.
-fn with_quorums<T>(
-    scene: &Scene<'_>,
-    size: Size,
-    look: impl FnOnce(&View<'_>, &Quorums<'_>) -> T,
-) -> Option<T> {
+fn with_quorums<T>(scene: &Scene<'_>, look: impl FnOnce(&View<'_>, &Quorums<'_>) -> T) -> Option<T> {
     let view = &scene.view;
     let tracked = requests(view).map(|op| op.map(|op| Tracked { op, progress: Progress::of(view, op) }));
     let [put, get] = tracked.each_ref().map(Option::as_ref);
@@ -115,8 +111,8 @@ fn with_quorums<T>(
     let heading = heading(view).unwrap_or_default();
     let quorums = Quorums {
         replicas: nodes.iter().zip(holdings(&then, &nodes, last, [put, get])).map(replica).collect(),
-        put: put.map(|put| request(view, put.op, written.clone(), size)),
-        get: get.map(|get| request(view, get.op, read.clone(), size)),
+        put: put.map(|put| request(view, put.op, written.clone())),
+        get: get.map(|get| request(view, get.op, read.clone())),
         discs: Discs::AsInTheRun,
         tag: String::new(),
         heading: if is_alarm { format!("✕ {heading}") } else { heading },
@@ -127,10 +123,10 @@ fn with_quorums<T>(
     Some(look(&then, &quorums))
 }
 
-fn request<'a>(view: &View<'_>, op: &'a Op, nodes: Vec<NodeId>, room: Size) -> Request<'a> {
+fn request<'a>(view: &View<'_>, op: &'a Op, nodes: Vec<NodeId>) -> Request<'a> {
     let client = label::client(view, &op.client);
     let key = text::brief(op.key.as_str());
-    let answer = Answered::of(view, op, request::value_characters(room));
+    let answer = Answered::of(view, op, text::LONGEST);
     let flaw = answer.as_ref().and_then(|answer| answer.flaw);
     let is_alarm = flaw.is_some_and(Flaw::is_alarm);
     let mut verdict = match &answer {
@@ -142,9 +138,9 @@ fn request<'a>(view: &View<'_>, op: &'a Op, nodes: Vec<NodeId>, room: Size) -> R
         verdict = request::succeeded(&verdict);
     }
     let action = match (&op.kind, answer.filter(|answer| !answer.words.is_empty())) {
-        (OpKind::Put(value), _) => Action::puts(view, &client, value.as_str(), room),
-        (OpKind::Delete, _) => Action::of_words(&view.say("{client} deletes {key}", &[&client, &key])),
-        (OpKind::Get, None) => Action::of_words(&view.say("{client} reads {key}", &[&client, &key])),
+        (OpKind::Put(value), _) => Action::puts(view, &client, value.as_str()),
+        (OpKind::Delete, _) => Action::on_key(view, "{client} deletes {key}", &client, key),
+        (OpKind::Get, None) => Action::on_key(view, "{client} reads {key}", &client, key),
         (OpKind::Get, Some(answer)) => {
             // The returned value is drawn in its own box, so the verdict only names the flaw, if there is one.
             verdict = flaw.map(|flaw| label::marked(view, flaw)).unwrap_or_default();

@@ -145,16 +145,23 @@ impl Head {
 pub(super) fn draw(view: &View<'_>, quorums: &Quorums<'_>, canvas: &mut Canvas) -> Option<f64> {
     let room = canvas.size();
     let head = Head::new(quorums, canvas);
+    let wrapped_heights =
+        |width| [&quorums.put, &quorums.get].map(|it| it.as_ref().map_or(0.0, |it| it.wrapped_height(width)));
+    let [above, below] = wrapped_heights(room.width.max(head.width));
+    let texts = head.height() + above + below;
     // With many lines of caveats, the full layout would have to shrink until it is illegible, so the compact one is used.
-    let is_cramped = room.height < (head.height() + Heights::FULL.whole) * LEAST_SCALE;
+    let is_cramped = room.height < (texts + Heights::FULL.whole) * LEAST_SCALE;
     let heights = if head.is_low || is_cramped { &Heights::LOW } else { &Heights::FULL };
-    let height = head.height() + heights.whole;
+    let height = texts + heights.whole;
 
     let chip_width = |replica: &Replica| replica.chips.row(view, CHIP_SIZE, room.width).width();
     let widest_chip = quorums.replicas.iter().map(chip_width).fold(0.0, f64::max);
     let count = quorums.replicas.len() as f64;
     // The drawing is enlarged only as far as the replicas' values still fit side by side without being cut.
     let largest = (room.width / ((widest_chip + 6.0) * count + ROW_MARGINS)).clamp(1.0, LARGEST_SCALE);
+    // Nor may enlarging it wrap a line that has no height for that.
+    let largest =
+        if wrapped_heights((room.width / largest).max(head.width)) == [above, below] { largest } else { 1.0 };
     let scale = (room.height / height).min(room.width / head.width).min(largest);
     let width = room.width / scale;
 
@@ -166,12 +173,12 @@ pub(super) fn draw(view: &View<'_>, quorums: &Quorums<'_>, canvas: &mut Canvas) 
     Row { view, quorums, heights, width, pitch, smallest_text, chip_size }.draw(&mut row);
 
     let mut whole = canvas.part(Size::new(width, height));
-    whole.paste(row, 1.0, Point::new(0.0, head.height()));
+    whole.paste(row, 1.0, Point::new(0.0, head.height() + above));
     head.draw(&mut whole);
     canvas.paste(whole, scale, Point::new(0.0, (room.height - height * scale) / 2.0));
     // A phone has already scaled the picture down for its width.
     let legible = if is_narrow(room) { 1.0 } else { LEGIBLE_SCALE };
-    (room.height < height * legible).then(|| head.height() + Heights::FULL.whole - room.height)
+    (room.height < height * legible).then_some(texts + Heights::FULL.whole - room.height)
 }
 
 impl Quorums<'_> {

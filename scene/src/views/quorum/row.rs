@@ -157,8 +157,11 @@ impl Row<'_> {
             Quorum::Written => self.heights.put,
             Quorum::Read => self.heights.get,
         };
+        // A second line goes away from the replicas.
+        let first_line =
+            if quorum == Quorum::Written { client - request.wrapped_height(self.width) } else { client };
         let Some(frame) = self.frame(request, quorum) else {
-            return request.draw_line(Point::new(self.width / 2.0, client), canvas);
+            return request.draw_lines(Point::new(self.width / 2.0, first_line), canvas);
         };
         // The fills are translucent, so the overlap of the quorums is darker.
         canvas.draw(frame.plaque().fill(Ink::Text).faded(0.06));
@@ -177,7 +180,7 @@ impl Row<'_> {
             }
             Quorum::Read => arrow(at(frame.bottom() + ARROW_GAP), at(client - inset), request.ink()),
         });
-        request.draw_line(at(client), canvas);
+        request.draw_lines(at(first_line), canvas);
     }
 
     /// Labels a quorum's frame in the corner that the other frame does not cover: top left for the write, and bottom right for

@@ -27,9 +27,10 @@ use crate::draw::parts::is_narrow;
 use crate::facts::actions;
 use crate::facts::balance::{Balance, percent};
 use crate::facts::modulo::Reassignment;
-use crate::facts::movement::{Movement, NAMED, Phase, Shares, ranges_in};
+use crate::facts::movement::{Baseline, Movement, NAMED, Phase, Shares, ranges_in};
 use crate::narration::narrate::Sentence;
 use crate::narration::text::{self, counted, few, grouped};
+use crate::story::detail::Detail;
 use crate::story::{Scene, Subject};
 use crate::views::highlight::Highlight;
 use layout::Layout;
@@ -57,7 +58,7 @@ pub(super) const ROW: Row = Row {
     ..Row::BLANK
 };
 
-/// The entries for the table below the picture: each placed key, with its moves if it has any, or else with its holders.
+/// The entries for the table below the picture: each key that gets a label, with its moves if it has any, or else with its holders.
 fn keys_below(scene: &Scene<'_>) -> Vec<Entry> {
     let view = &scene.view;
     let movement = movement(scene).filter(|movement| movement.phase(view) != Phase::Aborted);
@@ -67,14 +68,25 @@ fn keys_below(scene: &Scene<'_>) -> Vec<Entry> {
         let moves: Vec<String> = moves.map(|moved| picture::from_and_to(view, moved)).collect();
         if moves.is_empty() { usual } else { entries::key(Part::Keys, key, moves) }
     };
-    places::placed(view).zip(places::entries(scene, places::placed(view))).map(entry).collect()
+    let keys: Vec<&Key> = match &movement {
+        Some(movement) => movement.named.iter().map(|(key, _)| key).collect(),
+        None => places::placed(view).collect(),
+    };
+    keys.iter().copied().zip(places::entries(scene, keys.iter().copied())).map(entry).collect()
 }
 
 /// The latest membership change.
 fn movement(scene: &Scene<'_>) -> Option<Rc<Movement>> {
     let begun =
         scene.latest(|subject| if let Subject::Rebalance(begun) = subject { Some(begun) } else { None })?;
-    Some(scene.story.movement.get([begun, 0], || Movement::of(scene.view.recording, begun)))
+    let baseline =
+        if scene.presentation.hidden.has(Detail::Baseline) { Baseline::Hidden } else { Baseline::Shown };
+    Some(
+        scene
+            .story
+            .movement
+            .get([begun, baseline as u64], || Movement::of(scene.view.recording, begun, baseline)),
+    )
 }
 
 /// Whether the scenario has filler keys or a workload, so that the view counts keys instead of following single ones.

@@ -103,7 +103,10 @@ pub(super) fn still(scene: &Scene<'_>, canvas: &mut Canvas) {
     } else if labelled.keys.is_empty() {
         draw_small_tokens(view, dial, canvas);
     }
+    let earlier = canvas.texts().len();
     draw_headline(scene, &layout, canvas);
+    // A key's label right beside the headline would read as a part of it.
+    canvas.texts().into_iter().skip(earlier).for_each(|line| canvas.placer().take(line.padded(10.0, 2.0)));
     draw_charts(scene, &layout, movement, canvas);
     dial.reserve(canvas.placer());
     if let Some((room, movement)) = layout.table.zip(movement) {
@@ -221,6 +224,10 @@ fn mark_ranges(view: &View<'_>, dial: &Dial, movement: &Movement, canvas: &mut C
     for range in ranges() {
         let tint = dial.range((range.start, range.end), dial.band_inner - spread, dial.band_outer + spread);
         canvas.draw(tint.fill(Ink::Node(range.to)).faded(0.25));
+        // The tint of a light hue hardly differs from the ground.
+        let edge =
+            dial.range((range.start, range.end), dial.band_outer + spread - 1.2, dial.band_outer + spread);
+        canvas.draw(edge.fill(Ink::Muted));
     }
     for range in ranges() {
         let changes = |owner: &NodeId| *owner == range.to || view.has_single_copies();

@@ -7,12 +7,14 @@ use crate::draw::chip::{Chip, Finish};
 use crate::draw::mark::{Ink, Lettering, Mark, Point};
 use crate::narration::{shorten, text};
 use crate::{Size, View};
-use ringside_core::{Content, Siblings};
+use ringside_core::{Content, Kind, Message, Rules, Siblings};
 
 /// The horizontal padding of a chip: left and right together.
 const PADDING: f64 = 7.0;
 /// The space between the chips of siblings.
 const GAP: f64 = 3.0;
+/// The most characters of a value that can stand whole beside a node.
+const LONGEST_AT_NODE: usize = 20;
 /// A width that no value reaches.
 pub(crate) const UNLIMITED: f64 = u16::MAX as f64;
 
@@ -60,6 +62,18 @@ impl Chips {
         Self { versions: versions.collect(), is_hint: false, is_nothing: false, is_pale: false }
     }
 
+    /// The chips of a message. A new write is current although no node has stored it yet, unless a `stored` version supersedes it.
+    pub(crate) fn in_flight(
+        view: &View<'_>,
+        message: &Message,
+        carried: &Siblings,
+        stored: &Siblings,
+    ) -> Self {
+        let mut newest = stored.clone();
+        Rules::of(&view.snapshot.config).merge(&mut newest, carried);
+        Self { is_hint: message.kind() == Kind::Hint, ..Self::of(view, carried, &newest) }
+    }
+
     pub(crate) fn of_value(words: String, is_current: bool) -> Self {
         Self {
             versions: vec![Version { words, is_tombstone: false, is_current }],
@@ -95,14 +109,19 @@ impl Chips {
     }
 
     /// Like [`row`](Self::row). In a picture that `is_whole`, siblings are counted instead of cut, and a single value that would be
-    /// cut gives `None`.
+    /// cut gives `None`, unless it [is long](Self::is_long). The table below the picture then has it whole.
     pub(crate) fn allowed_row(&self, view: &View<'_>, size: f64, widest: f64, is_whole: bool) -> Option<Row> {
-        let is_allowed = |row: &Row| !is_whole || !row.is_cut();
+        let is_allowed = |row: &Row| !is_whole || self.is_long() || !row.is_cut();
         let counted = || Some(self.counted(view).row(view, size, widest)).filter(is_allowed);
         Some(self.row(view, size, widest)).filter(is_allowed).or_else(counted)
     }
 
-    fn has_current(&self) -> bool {
+    /// Whether this is one value that is too long ever to stand whole beside a node.
+    pub(super) fn is_long(&self) -> bool {
+        matches!(&self.versions[..], [only] if text::cells(&only.words) > LONGEST_AT_NODE)
+    }
+
+    pub(super) fn has_current(&self) -> bool {
         self.versions.iter().any(|version| version.is_current)
     }
 

@@ -5,6 +5,7 @@ use super::verdict;
 use crate::draw::canvas::Canvas;
 use crate::draw::mark::Ink;
 use crate::facts::answer::{self, Flaw, Reply};
+use crate::facts::small::LONGEST_NAME;
 use crate::narration::{label, shorten, text};
 use crate::{Selection, View};
 use ringside_core::Value;
@@ -15,8 +16,6 @@ use ringside_sim::{Op, OpOutcome};
 pub(crate) const LETTERS: usize = 14;
 /// The number of characters of a value or key on the smallest cards.
 const FEWEST_LETTERS: usize = 8;
-/// The most characters of a client's name below its icon.
-const NAME_LETTERS: usize = 22;
 
 /// The answer to a request, as a picture shows it.
 pub(crate) struct Answered {
@@ -110,7 +109,7 @@ pub(crate) fn client(view: &View<'_>, op: &Op, canvas: &Canvas) -> Client {
     let answer = Answered::of(view, op, LETTERS);
     Client {
         name: op.client.clone(),
-        label: text::clipped(&label::client(view, &op.client), NAME_LETTERS),
+        label: text::clipped(&label::client(view, &op.client), LONGEST_NAME),
         request: Some(op.request),
         via: op.via,
         walls: Vec::new(),

@@ -28,7 +28,7 @@
 //! the tally moves outside the ring, cuts its replies, becomes compact, and is dropped. With more than 200 nodes, discs become dots,
 //! and more than 200 messages in flight are bundled by link.
 //!
-//! A figure that chooses its own height cuts nothing. What does not fit goes into a table below it.
+//! A figure that chooses its own height shows every name and value whole at least once. What does not fit goes into a table below it.
 
 pub mod band;
 mod beliefs;
@@ -61,7 +61,7 @@ pub mod values;
 pub mod verdict;
 pub mod walk;
 
-use super::below::{Entry, entries};
+use super::below::{Entry, Written, entries};
 use super::{Boards, Row};
 use crate::draw::board::Board;
 use crate::draw::canvas::Canvas;
@@ -97,10 +97,8 @@ pub(super) const ROW: Row = Row {
     describe,
     below: |scene, width| {
         let view = &scene.view;
-        let tally =
-            middle::tally_below(view, &Staging::of(scene), width).filter(|_| !scene.presentation.bare);
         let mut entries = holdings_and_requests(scene, width, HintOwners::Required);
-        entries.extend(tally.map(|rows| Entry { part: Part::Tally, pieces: vec![rows], texts: Vec::new() }));
+        entries.extend(tally_below(scene, width, &entries).unwrap_or_default());
         let others = places::placed(view).filter(|key| Some(*key) != view.key());
         entries.extend(places::entries(scene, view.key().into_iter().chain(others)));
         entries
@@ -136,6 +134,29 @@ fn draw_moving(scene: &Scene<'_>, canvas: &mut Canvas) {
     messages::draw(&scene.view, &Dial::of(scene, canvas.size()), &Staging::of(scene), canvas);
 }
 
+/// The entries for the tally below the picture. A reply that its row has to shorten follows whole, unless one of the `others` has it.
+fn tally_below(scene: &Scene<'_>, width: f64, others: &[Entry]) -> Option<Vec<Entry>> {
+    let view = &scene.view;
+    let staging = Staging::of(scene);
+    let rows = middle::tally_below(view, &staging, width).filter(|_| !scene.presentation.bare)?;
+    let written = Written::of(rows.marks());
+    let is_lacking =
+        |value: &str| !written.has(value) && others.iter().flat_map(|it| &it.texts).all(|text| text != value);
+    let table = Table::of(view, &staging);
+    let shortened = table
+        .iter()
+        .flat_map(Table::replies)
+        .filter(|(_, chips)| chips.is_long() && chips.values().any(is_lacking));
+    let whole = entries::holdings(view, shortened).into_iter().map(|entry| entry.pieces);
+    Some(
+        [vec![rows]]
+            .into_iter()
+            .chain(whole)
+            .map(|pieces| Entry { part: Part::Tally, pieces, texts: Vec::new() })
+            .collect(),
+    )
+}
+
 /// Whether a picture has to say for whom a node keeps a hint.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum HintOwners {
@@ -157,7 +178,9 @@ pub(super) fn holdings_and_requests(scene: &Scene<'_>, width: f64, owners: HintO
             .filter(|note| !note.is_empty() && owners == HintOwners::Required)
     };
     let mut entries = entries::holdings(view, held().filter(|(node, _)| note(*node).is_none()));
-    entries.extend(held().filter_map(|(node, chips)| Some(entries::hint(view, node, &chips, note(node)?))));
+    entries.extend(
+        held().filter_map(|(node, chips)| Some(entries::hint(view, node, &chips, &note(node)?, width))),
+    );
     let staging = Staging::of(scene);
     let own = staging.request.filter(|op| !op.is_preloaded() && op.start_at <= view.position);
     for op in staging.other_clients(view).into_iter().rev() {

@@ -7,6 +7,7 @@ pub(super) mod rows;
 
 pub(crate) use replies::Said;
 
+use super::chips::Chips;
 use super::clients;
 use super::labels::Row;
 use super::layout::LETTERED;
@@ -142,29 +143,42 @@ impl Table {
     pub(super) fn as_row(&self, view: &View<'_>, last: &Self, width: f64) -> Row {
         const PITCH: f64 = 22.0;
         const FONT_SIZE: f64 = 11.0;
-        let layout = |(table, wording, has_clocks): (&Self, Wording, bool)| {
-            let replies = Replies { widest: f64::INFINITY, has_clocks };
+        let layout = |table: &Self, wording: Wording, replies: Replies| {
             Rows::of(
                 view,
                 table,
                 Scale { wording, pitch: PITCH, font_size: FONT_SIZE, is_tight: false, replies },
             )
         };
+        let with_clocks = Replies { widest: f64::INFINITY, has_clocks: true };
+        let plain = Replies { has_clocks: false, ..with_clocks };
         let fits = |rows: &Rows| rows.size.width <= width;
         let whole = [Wording::Full, Wording::Level]
-            .map(|wording| layout((last, wording, true)))
+            .map(|wording| layout(last, wording, with_clocks))
             .into_iter()
             .find(fits);
         let (table, rows) = if let Some(rows) = whole {
             (self.clone(), rows)
         } else {
             let last = last.with_counted_siblings(view);
-            let rows = Some(layout((&last, Wording::Level, true))).filter(fits);
-            (self.with_counted_siblings(view), rows.unwrap_or_else(|| layout((&last, Wording::Level, false))))
+            let layout = |replies| layout(&last, Wording::Level, replies);
+            let shortened = || layout(Replies { widest: width / 2.0 / FONT_SIZE, ..plain });
+            (
+                self.with_counted_siblings(view),
+                [with_clocks, plain].map(layout).into_iter().find(fits).unwrap_or_else(shortened),
+            )
         };
         let draw =
             |canvas: &mut Canvas| rows.draw(view, &table, Rect::new(Point::default(), rows.size), canvas);
         Row::of_marks(Canvas::layer_of(rows.size, draw).marks, rows.size)
+    }
+
+    /// Each node that has replied with versions, and those.
+    pub(super) fn replies(&self) -> impl Iterator<Item = (NodeId, Chips)> {
+        self.nodes.iter().zip(&self.said).filter_map(|(node, said)| match said {
+            Said::Value(chips, _) => Some((*node, chips.clone())),
+            Said::Blank | Said::Unasked(_) | Said::Remark(_) => None,
+        })
     }
 
     fn with_counted_siblings(&self, view: &View<'_>) -> Self {

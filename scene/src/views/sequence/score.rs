@@ -207,7 +207,7 @@ impl<'a> Source<'_, 'a> {
 
         let mut heading = Heading::of_steps(view, since..self.end_of(row.clone()) + 1, start, self.width);
         if let Some(before) = row.start.checked_sub(1).map(|before| &self.episodes[before]) {
-            heading.add_pause(view, since - 1, start);
+            heading.add_pauses(view, since - 1, start);
             heading.add_change(self.settings.between(view, before.start, start));
         }
         heading.add_folded(view, fold, &whole, arrows.len());

@@ -177,7 +177,7 @@ fn the_sentence_names_the_client_that_has_failed_also_at_the_end() {
         step = [{ crash = 'B' }, { crash = 'C' }, { put = { key = 'k', value = 'v', via = 'A', client = 'web' } },
           { put = { key = 'k', value = 'w', via = 'D', client = 'mobile' } }]";
     let mut cluster = opened(file, "down", "").unwrap();
-    let expected = "Mobile’s put succeeded, but web’s put timed out. For web, only 1 of 2 acks arrived.";
+    let expected = "Mobile’s put succeeded, but web’s put timed out. For web, only 1 of 2 acks counted.";
     assert_eq!(sentence(&cluster), expected);
     cluster.begin_at("end").unwrap();
     while !cluster.head_on() {}

@@ -17,7 +17,7 @@ use crate::views::ring::chips::Chips;
 use crate::views::ring::lines::is_blocked;
 use crate::views::ring::messages;
 use crate::views::ring::staging::Staging;
-use ringside_core::{Kind, Message};
+use ringside_core::Message;
 use ringside_sim::MessageId;
 
 /// The radius of the dot of a message that travels along a bold line.
@@ -91,8 +91,7 @@ fn draw_chip(view: &View<'_>, floor: &Floor<'_>, message: &Message, at: Point, c
         return false;
     };
     let size = floor.small - 1.0;
-    let chips = Chips::of(view, versions, &newest(view.snapshot, key));
-    let chips = Chips { is_hint: message.kind() == Kind::Hint, ..chips };
+    let chips = Chips::in_flight(view, message, versions, &newest(view.snapshot, key));
     let row = chips.row(view, size, size * WIDEST_CHIP);
     let rect = Rect::new(at, crate::Size::new(row.width, row.height));
     let is_free = canvas.placer().heaviest(rect) < Some(Weight::Text)

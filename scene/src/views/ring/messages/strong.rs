@@ -109,8 +109,11 @@ impl Flight<'_> {
             let words = Some(view.word("no copy")).filter(|words| !words.is_empty());
             return words.map(|words| Row::word(&words, size)).or(word).into_iter().collect();
         }
-        let chips = Chips { is_hint: message.kind() == Kind::Hint, ..Chips::of(view, versions, newest) };
-        let row = |letters: f64| chips.allowed_row(view, size, letters * size, dial.is_whole);
+        let chips = Chips::in_flight(view, message, versions, newest);
+        // A superseded value may be on no node any more, and the table below the picture then lacks it.
+        let is_allowed = |row: &Row| !dial.is_whole || chips.has_current() || !row.is_cut();
+        let row =
+            |letters: f64| chips.allowed_row(view, size, letters * size, dial.is_whole).filter(is_allowed);
         let values: Vec<Row> = WIDTHS.into_iter().filter_map(row).collect();
         // Only a repair shows its kind above or instead of its value, since it would otherwise look like a write.
         let word = word.filter(|_| message.kind() == Kind::Repair);

@@ -13,8 +13,8 @@ use crate::views::sequence::changes::Change;
 use crate::views::sequence::diagram::Diagram;
 use crate::views::sequence::episodes::{Party, Tick};
 use crate::views::sequence::labels::{LINE, Style};
-use ringside_core::NodeId;
 use ringside_core::order::by_number;
+use ringside_core::{NodeId, Span};
 use ringside_sim::Loss;
 
 impl Picture<'_, '_> {
@@ -171,9 +171,8 @@ impl Picture<'_, '_> {
     }
 
     /// For each visible cut in the axis: its x coordinate, the idle time that it replaces, and the trace position before it.
-    pub(super) fn cuts(&self) -> Vec<(f64, String, u64)> {
-        let cuts = self.diagram.axis.cuts().map(|(x, idle, position)| (x, text::roughly(idle), position));
-        let mut cuts: Vec<_> = cuts.collect();
+    pub(super) fn cuts(&self) -> Vec<(f64, Span, u64)> {
+        let mut cuts: Vec<_> = self.diagram.axis.cuts().collect();
         cuts.retain(|(.., position)| *position < self.view.position || !self.view.selection.quiz);
         cuts
     }
@@ -219,14 +218,25 @@ impl Picture<'_, '_> {
             others.map(|(_, other)| (other.0 - cuts[index].0).abs()).fold(f64::MAX, f64::min)
         };
         // Two labels that nearly touch would read as one, so close labels alternate between the rows, or all use the short text.
-        let has_room = cuts.iter().enumerate().all(|(index, (_, words, _))| {
-            nearest(index) * rows.iter().flatten().count() as f64 >= small.width(&later(words)) + 10.0
+        let has_room = cuts.iter().enumerate().all(|(index, (_, idle, _))| {
+            nearest(index) * rows.iter().flatten().count() as f64
+                >= small.width(&later(&text::roughly(*idle))) + 10.0
         });
-        for (index, (x, words, position)) in cuts.clone().into_iter().enumerate() {
+        // The longest pause gets its place first: beside it, the label of a shorter one would seem to stand for both.
+        let mut longest_first: Vec<_> = cuts.iter().copied().enumerate().collect();
+        by_number(&mut longest_first, |(_, (_, idle, _))| u64::MAX - idle.as_micros());
+        for (index, (x, idle, position)) in longest_first {
+            let words = text::roughly(idle);
             let shown = position <= self.view.position;
             let (later, nearest) = (later(&words), nearest(index));
             let row = if nearest < small.width(&later) + 10.0 { rows[index % 2].unwrap_or(y) } else { y };
-            let places = [0.0, -10.0, 10.0, -20.0, 20.0, 30.0].map(|by| Point::new(x + by, row));
+            let mut places = [0.0, -10.0, 10.0, -20.0, 20.0, 30.0].map(|by| Point::new(x + by, row)).to_vec();
+            // If the last lane's labels have taken its row, the longest pause is written above its cut.
+            places.extend(
+                cuts.iter()
+                    .all(|(_, other, _)| *other <= idle)
+                    .then(|| Point::new(x, lanes.top - style.size)),
+            );
             let short = (!later.is_empty()).then(|| format!("+{words}"));
             let mut forms = has_room.then_some(later).into_iter().chain(short);
             let text = forms.find_map(|words| labels.write(&places, &words, small, Ink::Muted, ANY_LINES));

@@ -65,20 +65,23 @@ impl Heading {
         self.paragraphs.iter().all(Vec::is_empty)
     }
 
-    /// Adds the time between two trace positions, if that is long. Steps that came before most of it keep a line of their own.
-    pub(super) fn add_pause(&mut self, view: &View<'_>, before: u64, from: u64) {
-        let since_before = |position| view.trace().time_of(position).since(view.trace().time_of(before));
-        let pause = since_before(from);
-        if pause < LEAST_PAUSE {
-            return;
+    /// Adds each long pause between two trace positions. It begins a line, with the steps that follow it.
+    pub(super) fn add_pauses(&mut self, view: &View<'_>, before: u64, start: u64) {
+        let mut steps = std::mem::take(&mut self.paragraphs[0]).into_iter();
+        let mut since = before;
+        loop {
+            let step = steps.next();
+            let until = step.as_ref().map_or(start, |step| step.from.min(start));
+            let pause = view.trace().time_of(until).since(view.trace().time_of(since));
+            if pause >= LEAST_PAUSE {
+                let row =
+                    Row::text(view.say("{time} later", &[&text::roughly(pause)]), NOTE.bold(), Ink::Muted);
+                self.paragraphs.push(vec![Piece { row, from: since, is_comment: false }]);
+            }
+            let Some(step) = step else { return };
+            self.paragraphs.last_mut().expect("a heading has a paragraph").push(step);
+            since = until;
         }
-        let steps = &mut self.paragraphs[0];
-        let earlier = steps.partition_point(|step| since_before(step.from).times(2) < pause);
-        let mut later = steps.split_off(earlier);
-        let since = steps.last().map_or(before, |step| step.from);
-        let row = Row::text(view.say("{time} later", &[&text::roughly(pause)]), NOTE.bold(), Ink::Muted);
-        later.insert(0, Piece { row, from: since, is_comment: false });
-        self.paragraphs.push(later);
     }
 
     pub(super) fn add_change(&mut self, change: Option<Change>) {
