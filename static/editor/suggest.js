@@ -15,6 +15,7 @@ const ITEMS = {
     tally: "which responses counted",
     late: "responses that arrive after the client has its answer",
     background: "handoff, anti-entropy and transfers",
+    baseline: "the comparison with hash mod nodes",
   },
   tune: {
     n: "a slider for N",
