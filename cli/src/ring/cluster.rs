@@ -50,7 +50,8 @@ pub(super) fn to_text(scenario: &ScenarioFile) -> String {
         nodes.push(cells.into_iter().flatten().map(str::to_owned).collect());
     }
     let cell = |Outage { available, lost, .. }: &Outage| {
-        lost.as_ref().map_or_else(|| available.marked(), |lost| format!("{} ({lost})", available.marked()))
+        lost.as_ref()
+            .map_or_else(|| available.marked(), |lost| format!("{} without {lost}", available.marked()))
     };
     let mut levels = vec![["level"].into_iter().chain(columns(&table)).map(str::to_owned).collect()];
     for row in &table.rows {

@@ -203,3 +203,34 @@ fn a_sequence_diagram_gives_its_longest_pause() {
         assert!(figure.contains(">10 min later<") || figure.contains(">+10 min<"), "{figure}");
     }
 }
+
+#[test]
+fn a_sequence_diagram_shows_the_exchange_with_a_missed_peer() {
+    let file = input("read-after-a-missed-repair.toml");
+    let exchanges = |file: &str| figure(file, "spacetime --at end").matches(">anti-entropy<").count();
+    assert_eq!(exchanges(&file), 2);
+    assert_eq!(exchanges(&file.replace("crash =", "restart =")), 1);
+}
+
+#[test]
+fn a_headline_keeps_its_node_however_long_the_name() {
+    for letters in 0..=17 {
+        let [a, b, c, new] = [1, 2, 3, 4].map(|number| format!("cass{}-0{number}", "w".repeat(letters)));
+        let file = format!(
+            "ringside = 2\ndata.k = 'v'\ncluster = {{ num_tokens = 16, nodes = ['{a}', '{b}', '{c}'] }}\nstep = [{{ join = '{new}' }}]"
+        );
+        let figure = stdout(&["render", "-", "--size", "688", "--view", "rebalancing"], &file);
+        let lines: Vec<&str> = figure.split("</text>").filter_map(|it| it.rsplit('>').next()).collect();
+        let text = lines.join(" ");
+        let last = lines.iter().position(|line| line.ends_with("joined")).expect("it has a headline");
+        assert!(text.contains(&format!("{new} has joined")) || lines[last] == "c04 has joined", "{text}");
+    }
+}
+
+#[test]
+fn crowded_addresses_keep_their_last_numbers() {
+    let scenario = stdout(&["import", "-"], &input("fifteen-addresses.txt"));
+    let figure = stdout(&["render", "-", "--view", "cluster", "--size", "358x350"], &scenario);
+    assert!(!figure.contains('…'), "{figure}");
+    assert_has(&figure, ".13<");
+}

@@ -42,12 +42,15 @@ pub(crate) fn wrapped(words: &str, lettering: Lettering, width: f64) -> Vec<Stri
     lines
 }
 
+/// The smallest lettering of the heading of a [`headline`].
+pub(crate) const SMALLEST_HEADING: Lettering = Lettering::plain(12.0).bold();
+
 /// Draws a heading and a smaller subheading centred in the rectangle `room`, with font sizes that suit it, and wrapped to its
 /// width.
 pub(crate) fn headline(canvas: &mut Canvas, room: Rect, [heading, below]: &[String; 2]) {
     let Size { width, height } = room.size;
     let filling = width / Lettering::plain(1.0).bold().width(heading) - 0.01;
-    let size = filling.min(width / 9.0).min(height * 0.43).clamp(12.0, 23.0);
+    let size = filling.min(width / 9.0).min(height * 0.43).clamp(SMALLEST_HEADING.size, 23.0);
     let lines_of = |words: &str, lettering: Lettering, ink: Ink| {
         let lines = wrapped(words, lettering, width).into_iter().filter(|line| !line.is_empty());
         lines.map(|line| canvas.fitted(&Label::new(line, lettering.halo(), ink), width)).collect::<Vec<_>>()

@@ -23,7 +23,7 @@ use super::ring::places;
 use super::{Experiment, Row};
 use crate::View;
 use crate::draw::needs::Part;
-use crate::draw::parts::is_narrow;
+use crate::draw::parts::{SMALLEST_HEADING, is_narrow};
 use crate::facts::actions;
 use crate::facts::balance::{Balance, percent};
 use crate::facts::modulo::Reassignment;
@@ -176,6 +176,15 @@ pub(super) fn headline(scene: &Scene<'_>) -> [String; 2] {
         scene,
         |view, nodes| if nodes.len() > MOST_LISTED { few(view, nodes) } else { text::nodes(view, nodes) },
     )
+}
+
+/// The [`headline`], with the nodes' short labels if a name is wider than `width`.
+fn headline_within(scene: &Scene<'_>, width: f64) -> [String; 2] {
+    let whole = headline(scene);
+    if whole[0].split(' ').all(|word| SMALLEST_HEADING.width(word) <= width) {
+        return whole;
+    }
+    summary(scene, |view, nodes| text::list(nodes.iter().map(|node| view.label(*node).to_owned()).collect()))
 }
 
 /// A heading and a subheading for the latest membership change, or for the ring if there has been none. `names` formats a list

@@ -9,7 +9,7 @@ use crate::draw::chip::{Chip, Finish};
 use crate::draw::geometry::Rect;
 use crate::draw::mark::{Ink, Lettering, Mark, arrowhead};
 use crate::draw::needs::Part;
-use crate::draw::parts::headline;
+use crate::draw::parts::{SMALLEST_HEADING, headline};
 use crate::facts::movement::{DOTS, Movement, NAMED, Phase, keys_in};
 use crate::facts::transit::Stand;
 use crate::narration::label;
@@ -150,9 +150,8 @@ fn draw_charts(scene: &Scene<'_>, layout: &Layout, movement: Option<&Movement>, 
 }
 
 fn draw_headline(scene: &Scene<'_>, layout: &Layout, canvas: &mut Canvas) {
-    let [heading, below] = super::headline(scene);
     if let Some(room) = layout.headline {
-        return headline(canvas, room, &[heading, below]);
+        return headline(canvas, room, &super::headline_within(scene, room.size.width));
     }
     // The headline must leave space for the tokens' positions, which are written inside the ring if the scenario sets its size.
     let dial = &layout.dial;
@@ -163,8 +162,9 @@ fn draw_headline(scene: &Scene<'_>, layout: &Layout, canvas: &mut Canvas) {
     let beside = overhangs.fold(numbers, f64::max);
     let room = Rect::square(dial.centre, (dial.orbit - dial.disc - beside) * 1.9);
     // A heading that has to wrap reaches further up, where the ring is narrower.
-    let wraps = Lettering::plain(12.0).bold().width(&heading) > room.size.width;
+    let wraps = SMALLEST_HEADING.width(&super::headline(scene)[0]) > room.size.width;
     let room = if wraps { room.padded(-room.size.width * 0.07, 0.0) } else { room };
+    let [heading, below] = super::headline_within(scene, room.size.width);
     // A small ring has space only for the heading, or for no text. The caption gives the same facts.
     if room.size.width >= WIDTH_FOR_SUBHEADING {
         headline(canvas, room, &[heading, below]);

@@ -219,14 +219,14 @@ pub(super) fn of_story<'a>(view: &View<'a>, beats: &[Beat]) -> Vec<Episode<'a>> 
 /// An episode for each distinct topic that has something to draw. The topics must be in chronological order.
 fn of_topics<'a, 't>(trace: &Trace, topics: impl Iterator<Item = &'t Topic>) -> Vec<Episode<'a>> {
     let mut episodes: Vec<Episode<'a>> = Vec::new();
-    for topic in topics {
-        if episodes.iter().all(|episode| episode.topic != *topic) {
+    for topic in topics.flat_map(|topic| [*topic].into_iter().chain(lost_beside(trace, *topic))) {
+        if episodes.iter().all(|episode| episode.topic != topic) {
             let start = topic.start(trace);
             let mut messages = topic.messages(trace);
             // One handoff's chain of replies may lead into the next handoff, so drop messages that an earlier episode already has.
             messages.retain(|id| episodes.iter().all(|earlier| !earlier.messages.contains(id)));
             episodes.push(Episode {
-                topic: *topic,
+                topic,
                 start,
                 messages,
                 arrows: OnceCell::new(),
@@ -238,6 +238,15 @@ fn of_topics<'a, 't>(trace: &Trace, topics: impl Iterator<Item = &'t Topic>) -> 
         matches!(episode.topic, Topic::Request(_) | Topic::Loss(_)) || !episode.messages.is_empty()
     });
     episodes
+}
+
+/// The exchanges that began together with this one, and lost a message. Without them, a repair that missed a peer would look complete.
+fn lost_beside(trace: &Trace, topic: Topic) -> impl Iterator<Item = Topic> {
+    let began = trace.event(topic.start(trace)).filter(|_| matches!(topic, Topic::Exchange(_)));
+    let sent = began.into_iter().flat_map(|event| &event.sent).copied();
+    sent.filter(|id| Exchange::root_of(trace, *id) == Some(*id) && Exchange::of(trace, *id, u64::MAX).lost)
+        .take(NEAR)
+        .map(Topic::Exchange)
 }
 
 /// The hint messages near a trace position that changed a replica of the view's key. They are searched separately because only the

@@ -185,8 +185,13 @@ impl BelowDisc {
 
     fn write_name<'a>(&mut self, view: &View<'a>, floor: &Floor<'a>, canvas: &mut Canvas) {
         let name = floor.name(view, self.node);
-        let label = Label::new(name, floor.note_lettering().bold(), Ink::Text).down_to(SMALLEST_TEXT);
-        canvas.label(&label, self.take_row(floor.line_height()), floor.room(self.node) + 2.0);
+        let width = floor.room(self.node) + 2.0;
+        let label =
+            |words| Label::new(words, floor.note_lettering().bold(), Ink::Text).down_to(SMALLEST_TEXT);
+        // The addresses of a rack differ at their end, so one that is too wide loses its first numbers.
+        let endings = name.match_indices('.').filter(|_| name.starts_with('.')).map(|(at, _)| &name[at..]);
+        let fitting = endings.map(label).find(|label| label.whole_within(width).is_some());
+        canvas.label(&fitting.unwrap_or_else(|| label(name)), self.take_row(floor.line_height()), width);
     }
 
     fn draw_chip(&mut self, view: &View<'_>, floor: &Floor<'_>, holders: &KeyHolders, canvas: &mut Canvas) {
