@@ -4,6 +4,7 @@
 //! A file can hold several layouts of its picture, of which a style sheet shows one. The Ring and Datacenters views have a layout
 //! for each [`Board`], a fixed size that is scaled as a whole. Every other view has a full, a medium and a narrow layout.
 
+mod cuts;
 mod extent;
 mod frame;
 mod markers;
@@ -16,6 +17,7 @@ mod tuned;
 
 #[expect(deprecated, reason = "released programs use it")]
 pub use crate::compat::documents::document;
+pub use cuts::Cuts;
 pub use extent::{Extent, Space};
 pub use markers::{END, marker, markers, time_named};
 pub use moment::{moment, moment_for};

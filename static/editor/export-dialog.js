@@ -148,7 +148,7 @@ export class ExportDialog {
     const relevant = warnings.map(warningOf).filter(({ isOmission }) => !isOmission || format === "svg" || format === "png");
     const lines = relevant.map(({ text, size }) => {
       if (!size) return make("p", {}, text);
-      const take = button(`Use ${size.replace("x", " × ")}`);
+      const take = button(size.includes("x") ? `Use ${size.replace("x", " × ")}` : "Let the height grow");
       take.onclick = () => {
         // This button is about to disappear.
         confirm.focus();

@@ -8,14 +8,14 @@ export const sentence = (message) => message.replace(/^[a-z]/, (letter) => lette
 
 /**
  * @param {string} warning
- * @returns {{ text: string, isOmission: boolean, size?: string }} `isOmission` says whether it is about what a still leaves out,
+ * @returns {{ text: string, isOmission: boolean, size?: string }} `isOmission` says whether it is about what a still leaves out or cuts,
  *   and `size` is one at which that shows everything.
  */
 export function warningOf(warning) {
   // The options are at the end. The author's own words, which come before, stay as they are.
-  const [advice, size] = /; --size (\d+x\d+) shows everything$/.exec(warning) ?? [];
+  const [advice, size] = /; --size (\d+(?:x\d+)?) shows everything$/.exec(warning) ?? [];
   const text = advice
     ? `${warning.slice(0, -advice.length)}. Another size shows everything`
     : warning.replace(/; see --words$/, '. "Insert words" adds the missing labels').replace(/ or --rf\.$/, ".");
-  return { text: sentence(text), isOmission: warning.startsWith("the figure leaves out "), size };
+  return { text: sentence(text), isOmission: /^the figure (leaves out|cuts) /.test(warning), size };
 }

@@ -154,7 +154,7 @@ fn the_preview_is_the_file_at_a_typed_size_and_a_wrong_size_is_not_saved() {
 #[test]
 #[ignore = "needs dist/ and Chromium: cargo xtask test"]
 fn a_warning_offers_the_size_that_shows_everything() {
-    let steps = "{ put = { key = 'k', value = 'v' } }, { get = { key = 'k' } },".repeat(3);
+    let steps = "{ put = { key = 'k', value = 'v' } }, { get = { key = 'k' } },".repeat(4);
     let visit = offer(&format!("#:player view=spacetime at=end\nringside = 1\nstep = [{steps}]"));
     let (page, warnings) = (&visit.page, visit.page.region("Warnings"));
     page.textbox("Custom size").fill("400x400");
@@ -167,6 +167,21 @@ fn a_warning_offers_the_size_that_shows_everything() {
     warnings.wait_gone();
     page.get("dialog", "Export").wait_text(&format!("{} pixels", offered.trim_start_matches("Use ")));
     assert_eq!(page.focused().1, "Save");
+    page.assert_no_errors();
+}
+
+#[test]
+#[ignore = "needs dist/ and Chromium: cargo xtask test"]
+fn a_small_story_that_is_cut_is_offered_its_own_height() {
+    let put = "{ put = { key = 'k', value = '550e8400-e29b-41d4-a716-446655440000' } }";
+    let visit = offer(&format!("#:player view=ring\nringside = 2\nstep = [{put}]"));
+    let page = &visit.page;
+    let warnings = page.region("Warnings");
+    page.textbox("Custom size").fill("358x300");
+    warnings.wait_text("The figure cuts ");
+    page.button("Let the height grow").click();
+    warnings.wait_gone();
+    wait_preview(page, 358);
     page.assert_no_errors();
 }
 

@@ -234,3 +234,28 @@ fn crowded_addresses_keep_their_last_numbers() {
     assert!(!figure.contains('…'), "{figure}");
     assert_has(&figure, ".13<");
 }
+
+/// What `render` warns of at a size.
+fn figure_warnings(file: &str, view: &str, size: &str) -> String {
+    let output = crate::piped(&["render", "-", "--view", view, "--size", size], file.as_bytes());
+    assert!(output.status.success(), "{output:?}");
+    String::from_utf8(output.stderr).expect("it prints text")
+}
+
+#[test]
+fn a_cut_gets_a_warning_whose_advice_works() {
+    let uuid = "550e8400-e29b-41d4-a716-446655440000";
+    let file =
+        format!("ringside = 2\nstep = [{{ put = {{ key = 'k', value = '{uuid}' }} }}, {{ get.key = 'k' }}]");
+    for view in ["ring", "spacetime", "overlap"] {
+        let warning = figure_warnings(&file, view, "358x300");
+        assert_has(&warning, "cuts “");
+        assert_has(&warning, "; --size 358 shows everything");
+        assert_eq!(figure_warnings(&file, view, "358"), "");
+        assert_has(
+            &stdout(&["render", "-", "--view", view, "--size", "358"], &file),
+            &format!("{uuid}</text>"),
+        );
+        assert_eq!(figure_warnings(&file.replace(uuid, "hm…"), view, "700x400"), "");
+    }
+}

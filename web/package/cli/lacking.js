@@ -38,5 +38,5 @@ export function lacking(cluster, attribute) {
 function remedy(hasHeight, isCompared) {
   if (hasHeight) return "remove `height`, so that the story decides it";
   if (isCompared) return "use `cases` instead of `versus`, or shorter texts";
-  return "it can grow only with up to 8 nodes, 3 clients, 6 requests and 12 steps, names of 12 characters, and keys and values of 20";
+  return "it can grow only with up to 8 nodes, 3 clients, 6 requests and 12 steps, names of 24 characters, and keys and values of 40";
 }

@@ -1,11 +1,9 @@
 //! The size of an embedded player's picture: either set by the host page, or as tall as the scenario's story needs.
 
 use super::Cluster;
-use ringside_scene::figure::{Extent, Space};
+use ringside_scene::figure::{Cuts, Extent, Space};
 use ringside_scene::narrate::Sentence;
-use ringside_scene::{
-    Beat, Fit, Mark, Point, Presentation, Scene, Selection, Shape, Size, StageView, Story, View, text,
-};
+use ringside_scene::{Beat, Fit, Point, Presentation, Scene, Selection, Size, StageView, Story, View};
 use ringside_sim::Recording;
 use ringside_sim::tuning::Pick;
 
@@ -186,11 +184,12 @@ impl Cluster {
     /// # Errors
     /// There is no such view.
     pub(crate) fn lacks(&self, room: Size, view: Option<&str>) -> Result<Vec<String>, String> {
-        /// The most cut texts that are quoted.
-        const QUOTED: usize = 2;
         let shown = self.shown(view)?;
         let mut requests = 0;
-        let mut marks: Vec<Mark> = self.pair(|pair| pair.marks(shown, room)).unwrap_or_default();
+        let mut cuts = Cuts::default();
+        if let Some(marks) = self.pair(|pair| pair.marks(shown, room)) {
+            self.scene(|scene| cuts.add_marks(scene, marks));
+        }
         for (pane, asked) in self
             .panes(room, view)
             .iter()
@@ -202,26 +201,12 @@ impl Cluster {
                 let (scene, (size, _)) = (&pane.presented(scene, shown), pane.fit(shown));
                 if shown.empty(scene).is_none() {
                     requests += shown.omitted_requests(scene, size);
-                    // A figure that chooses its height shortens a value only if it also writes it whole.
-                    if pane.extent.is_none() || [StageView::MEMBERS, StageView::CHARTS].contains(&shown) {
-                        marks.extend(shown.marks(scene, size));
-                    }
                 }
+                cuts.add_view(scene, shown, size);
             });
         }
-        let callouts = &self.session.recording().file().look().callouts;
-        let mut cut: Vec<String> = Vec::new();
-        for mark in marks {
-            let Shape::Text { text, .. } = mark.shape else { continue };
-            let is_cut = text.contains('…') && !callouts.iter().any(|callout| callout.text.contains(&text));
-            cut.extend(Some(format!("“{text}”")).filter(|quoted| is_cut && !cut.contains(quoted)));
-        }
-        cut.truncate(QUOTED);
         let plural = if requests == 1 { "" } else { "s" };
         let left_out = (requests > 0).then(|| format!("leaves out {requests} request{plural}"));
-        Ok(left_out
-            .into_iter()
-            .chain((!cut.is_empty()).then(|| format!("cuts {}", text::list(cut))))
-            .collect())
+        Ok(left_out.into_iter().chain(cuts.phrase()).collect())
     }
 }

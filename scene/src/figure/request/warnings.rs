@@ -4,6 +4,7 @@ use super::Request;
 use super::drawing::Drawn;
 use crate::Size;
 use crate::compare::Pair;
+use crate::figure::Cuts;
 use crate::figure::frame::Frame;
 use crate::figure::still::{Framed, Sizing};
 use crate::narration::markdown::Styled;
@@ -19,7 +20,7 @@ const SUGGESTED_SIZES: [(f64, f64); 6] =
     [(960.0, 540.0), (1200.0, 540.0), (1500.0, 540.0), (1900.0, 540.0), (2400.0, 540.0), (3200.0, 540.0)];
 
 impl Request {
-    /// What an author should know before publishing the figure: what it leaves out, the labels that are not in its language,
+    /// What an author should know before publishing the figure: what it leaves out or cuts, the labels that are not in its language,
     /// and where a run with the rules of Cassandra or Riak differs from that store.
     ///
     /// # Errors
@@ -27,21 +28,13 @@ impl Request {
     pub fn warnings(&self, recording: &mut Recording) -> Result<Vec<String>, String> {
         let english = self.untranslated(recording.file())?;
         self.show(recording, |drawn, shown| {
-            let omitted = |size| drawn.omitted(shown, size, &self.caption);
-            let missing = omitted(match drawn {
+            let sizing = match drawn {
                 Drawn::One(_) => self.sizing(shown),
                 Drawn::Pair(_) => Sizing::Given(self.size_or(Pair::SIZE)),
-            });
-            let mut wider = SUGGESTED_SIZES.into_iter().map(|(width, height)| Size { width, height });
-            let omission = (!missing.is_empty()).then(|| {
-                let advice = match wider.find(|size| omitted(Sizing::Given(*size)).is_empty()) {
-                    Some(Size { width, height }) => {
-                        format!("--size {}x{} shows everything", width as u32, height as u32)
-                    }
-                    None => "choose another view or moment, or a shorter story".to_owned(),
-                };
-                format!("the figure leaves out {}; {advice}", text::list(missing))
-            });
+            };
+            let lacks = drawn.lacks(shown, sizing, &self.caption);
+            let omission = (!lacks.is_empty())
+                .then(|| format!("the figure {}; {}", lacks.join(", and "), self.remedy(drawn, shown)));
             let view = &drawn.scene().view;
             Ok(omission
                 .into_iter()
@@ -50,6 +43,23 @@ impl Request {
                 .chain(differences(view.recording, view.snapshot))
                 .collect())
         })
+    }
+
+    /// The advice for a figure that lacks something. A size is tried before it is suggested, the author's own width first.
+    fn remedy(&self, drawn: Drawn<'_, '_>, shown: StageView) -> String {
+        let own = self.size.filter(|_| matches!(drawn, Drawn::One(_)));
+        let growing = own.map(|Size { width, .. }| (Sizing::Width(width), (width as u32).to_string()));
+        let wider = SUGGESTED_SIZES.map(|(width, height)| {
+            (Sizing::Given(Size { width, height }), format!("{}x{}", width as u32, height as u32))
+        });
+        match growing
+            .into_iter()
+            .chain(wider)
+            .find(|(sizing, _)| drawn.lacks(shown, *sizing, &self.caption).is_empty())
+        {
+            Some((_, size)) => format!("--size {size} shows everything"),
+            None => "choose another view or moment, or a shorter story with shorter texts".to_owned(),
+        }
     }
 
     /// The warning for a run that reached the limit of events before all its steps had happened, mostly on periodic events such
@@ -88,18 +98,24 @@ impl Request {
 }
 
 impl Drawn<'_, '_> {
-    /// What a figure of this size leaves out.
-    fn omitted(self, shown: StageView, sizing: Sizing, caption: &str) -> Vec<String> {
-        match self {
+    /// What a figure of this size leaves out and cuts, as phrases.
+    fn lacks(self, shown: StageView, sizing: Sizing, caption: &str) -> Vec<String> {
+        let mut cuts = Cuts::default();
+        let omitted = match self {
             Self::One(scene) => {
                 let still = Framed::new(scene, shown, sizing, caption).still;
+                cuts.add_view(&still.scene, shown, still.layout());
                 shown.omitted(&still.scene, still.layout())
             }
             Self::Pair(pair) => {
                 let size = if let Sizing::Given(size) = sizing { size } else { Pair::SIZE };
                 let (room, _) = Frame::new(self.scene(), &Styled::default(), caption, size).room(size);
-                pair.for_still(shown, room).omitted(shown, room)
+                let pair = pair.for_still(shown, room);
+                cuts.add_marks(self.scene(), pair.marks(shown, room));
+                pair.omitted(shown, room)
             }
-        }
+        };
+        let left_out = (!omitted.is_empty()).then(|| format!("leaves out {}", text::list(omitted)));
+        left_out.into_iter().chain(cuts.phrase()).collect()
     }
 }
