@@ -145,7 +145,12 @@ impl<'a> Exchange<'a> {
             |then| sides.iter().flat_map(|side| self.keys(then, *side)).filter(|key| counts(key)).collect();
         let all: Vec<BTreeSet<&Key>> = self.moments.values().map(held).collect();
         let ever: BTreeSet<_> = all.iter().flatten().collect();
-        let always = ever.iter().filter(|key| all.iter().all(|then| then.contains(**key))).count();
+        // The two sides are compared at different moments, so only a key that stays on one side has to be counted.
+        let kept_by = |side: &usize| {
+            let held = self.moments.values().map(|then| BTreeSet::from_iter(self.keys(then, *side)));
+            held.reduce(|kept, then| &kept & &then).unwrap_or_default()
+        };
+        let always = sides.iter().flat_map(kept_by).filter(|key| counts(key)).collect::<BTreeSet<_>>().len();
         (always..=ever.len()).contains(&number)
     }
 
@@ -226,6 +231,16 @@ impl<'a> Exchange<'a> {
             _ if self.in_flight().any(|it| it.way(now.position).is_none()) => "a message is held".to_owned(),
             _ if self.is_ignored() => "the ring was changing".to_owned(),
             _ => return None,
+        })
+    }
+
+    /// Whether a duplicate of the lost message is in flight, and so may still continue the exchange.
+    pub(super) fn awaits_duplicate(&self) -> bool {
+        let Some((lost, _)) = self.lost() else { return false };
+        let trace = self.reading.run.trace();
+        trace.messages.iter().any(|copy| {
+            copy.copy_of.is_some_and(|original| std::ptr::eq(trace.message(original), lost))
+                && copy.fate.is_none_or(|fate| fate.position > self.reading.now.position)
         })
     }
 

@@ -255,8 +255,9 @@ const LABELS: &[Rule] = &[
 pub(super) fn untold(exchange: &Exchange<'_>, caption: &str, texts: &[(&str, Point)]) -> Option<String> {
     let is_told = caption.contains("The repair missed")
         && texts.iter().any(|(text, _)| text.starts_with("The repair missed"));
-    (!is_told && exchange.of_same_repair().iter().any(|part| part.obstacle().is_some()))
-        .then(|| "a missed peer is not named".to_owned())
+    (!is_told
+        && exchange.of_same_repair().iter().any(|part| part.obstacle().is_some() && !part.awaits_duplicate()))
+    .then(|| "a missed peer is not named".to_owned())
 }
 
 /// `C (down) and D (cut off)`, or only the peers.
@@ -265,6 +266,7 @@ fn missed(s: &Shown<'_>, said: &[&str]) -> Option<bool> {
         .exchange?
         .of_same_repair()
         .iter()
+        .filter(|part| !part.awaits_duplicate())
         .filter_map(|part| Some((part.between[1], part.obstacle()?)))
         .collect();
     let with = |cause: &str| {
