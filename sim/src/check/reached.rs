@@ -114,6 +114,14 @@ impl<'a> DiskTracker<'a> {
         tracker
     }
 
+    /// Whether a write has reached a node's disk, or the disk's content is unknown.
+    pub(super) fn may_hold(&self, node: NodeId, op: &Op) -> bool {
+        let has_it = |reached: &Reached| {
+            reached.unsure || op.write.is_some_and(|write| reached.writes.contains(write))
+        };
+        self.disks.get(&node).is_some_and(|disk| disk.unsure || disk.keys.get(&op.key).is_some_and(has_it))
+    }
+
     /// Processes the events from the current position up to `position`.
     pub(super) fn follow_until(&mut self, position: u64) {
         let from = usize::try_from(self.position).unwrap_or(usize::MAX);

@@ -20,7 +20,7 @@ use facts::Facts;
 /// The seeds of `cargo xtask test`.
 const SEEDS: Range<u64> = 0..600;
 /// Seeds in which a disk is wiped or an old snapshot is restored beside another possible cause.
-const RARE: [u64; 5] = [1_641, 1_821, 5_919, 7_067, 7_163];
+const RARE: [u64; 6] = [1_641, 1_821, 3_553, 5_919, 7_067, 7_163];
 /// In at least this many stories each property must hold, and in as many it must be violated.
 const FEWEST: usize = 20;
 

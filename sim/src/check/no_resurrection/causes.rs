@@ -2,7 +2,7 @@
 
 use crate::check::history::{Get, collections};
 use crate::check::noted::{noted, notes_until};
-use crate::check::reached::{Gain, carried};
+use crate::check::reached::{DiskTracker, Gain, carried};
 use crate::check::reason::Reason;
 use crate::check::settings::{configs, loses_disk};
 use crate::check::threats::lost_data;
@@ -65,18 +65,16 @@ pub(super) fn reason(evidence: Evidence<'_>, gain: &Gain<'_>, collected: u64) ->
 }
 
 /// Finds one of `nodes` that had collected a tombstone of the put's key, and then got the put back from an old snapshot.
-pub(super) fn restored(
-    Evidence { trace, .. }: Evidence<'_>,
-    put: &Op,
-    nodes: &[NodeId],
-    until: u64,
-) -> Option<Reason> {
+pub(super) fn restored(evidence: Evidence<'_>, put: &Op, nodes: &[NodeId], until: u64) -> Option<Reason> {
+    let trace = evidence.trace;
+    let mut disks = DiskTracker::new(evidence);
     trace.acts().take_while(|(position, _)| *position <= until).find_map(|(position, event)| {
         let What::Act { act: Act::RestartOld(node), .. } = event.what else { return None };
         let collects = |note: &Note| matches!(note, Note::Collected { key, .. } if *key == put.key);
         let had_collected =
             || noted(trace, put.start_at, position).any(|(_, by, note)| by == node && collects(note));
-        (nodes.contains(&node) && had_collected()).then_some(Reason::Disk {
+        disks.follow_until(position);
+        (nodes.contains(&node) && disks.may_hold(node, put) && had_collected()).then_some(Reason::Disk {
             write: put.request,
             node,
             position,
