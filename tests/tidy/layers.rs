@@ -186,6 +186,15 @@ fn every_file_imports_from_lower_layers_by_their_real_paths() {
 }
 
 #[test]
+fn no_other_view_imports_from_the_ring() {
+    let is_other = |source: &Source| matches!(source.module()[..], ["views", view, ..] if view != "ring");
+    for source in SCENE.sources().into_iter().filter(is_other) {
+        let found = source.paths().into_iter().find(|(path, _)| path.join("::").starts_with("views::ring"));
+        assert_eq!(found, None, "{}: move it to `views::shared`", source.file);
+    }
+}
+
+#[test]
 fn only_the_session_and_its_deprecated_methods_add_to_it() {
     let adding = PLAYER.sources().into_iter().filter(|source| source.code.contains("impl Session"));
     let mut modules: Vec<String> = adding.map(|source| source.module()[0].to_owned()).collect();

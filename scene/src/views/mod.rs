@@ -20,6 +20,7 @@ mod rail;
 mod rebalancing;
 pub(crate) mod ring;
 pub(crate) mod sequence;
+pub(crate) mod shared;
 mod split;
 #[cfg(test)]
 mod tests;
@@ -35,9 +36,9 @@ use crate::narration::narrate::Sentence;
 use crate::narration::text;
 use crate::story::{Experiment, Scene};
 use highlight::Highlight;
-use ring::grips::Grips;
 use ringside_core::NodeId;
 use ringside_sim::Setup;
+use shared::grips::Grips;
 
 /// The smallest legible scale: it shrinks the smallest font from 10 to 9 pixels.
 const LEGIBLE_SCALE: f64 = 0.9;
@@ -116,7 +117,7 @@ struct Row {
 
 /// The fixed sizes (boards) at which a view is laid out. A figure contains a drawing for each, and its style sheet shows the
 /// one that fits.
-#[derive(Debug)]
+#[derive(Clone, Copy, Debug)]
 pub(crate) struct Boards {
     /// The CSS classes of a figure of the view.
     pub(crate) class: &'static str,

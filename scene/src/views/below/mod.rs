@@ -9,7 +9,7 @@ use crate::Size;
 use crate::draw::canvas::Canvas;
 use crate::draw::mark::{Ink, Mark, Point, Shape};
 use crate::draw::needs::{Part, Parts};
-use crate::views::ring::labels::Row;
+use crate::views::shared::labels::Row;
 
 /// The space to the left and to the right of the table.
 pub(super) const MARGIN: f64 = 10.0;

@@ -21,7 +21,7 @@ mod small_trees;
 mod values;
 mod write;
 
-use super::ring::grips::Grips;
+use super::shared::grips::Grips;
 use super::{Experiment, Row};
 use crate::draw::canvas::Canvas;
 use crate::facts::exchange::{Exchange, range_of};

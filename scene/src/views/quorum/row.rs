@@ -11,7 +11,7 @@ use crate::draw::mark::{Anchor, Ink, Lettering, Point, Stroke};
 use crate::draw::needs::Part;
 use crate::draw::parts::{arrow, wrapped};
 use crate::narration::label;
-use crate::views::ring::node;
+use crate::views::shared::node;
 use std::ops::Range;
 
 /// The font size of a replica's value, unless the value must shrink to fit.

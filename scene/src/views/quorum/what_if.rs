@@ -13,11 +13,13 @@ use crate::narration::narrate::Sentence;
 use crate::narration::{label, text};
 use crate::story::Scene;
 use crate::views::Row;
-use crate::views::ring::cards::{self, Client, Form, Line};
-use crate::views::ring::dial::Dial;
-use crate::views::ring::middle::{Middle, Surroundings};
-use crate::views::ring::tally::{Said, Series, Table};
-use crate::views::ring::{self, clients, labels, layers, node, places, walk};
+use crate::views::StageView;
+use crate::views::shared::cards::{self, Client, Form, Line};
+use crate::views::shared::dial::Dial;
+use crate::views::shared::layout::CROWD;
+use crate::views::shared::middle::{Middle, Surroundings};
+use crate::views::shared::tally::{Said, Series, Table};
+use crate::views::shared::{clients, labels, node, places, walk};
 use crate::{Selection, View};
 use ringside_core::{Level, NodeId};
 
@@ -25,8 +27,8 @@ pub(in crate::views) const ROW: Row = Row {
     name: "what-if",
     title: "What if",
     has_tab: |_| false,
-    size: ring::ROW.size,
-    boards: ring::ROW.boards,
+    size: StageView::RING.0.size,
+    boards: StageView::RING.0.boards,
     still: |scene, canvas| {
         with_hypothetical_scene(scene, |hypothetical| draw(hypothetical, &Case::of(scene), canvas));
     },
@@ -50,7 +52,8 @@ fn draw(scene: &Scene<'_>, case: &Case, canvas: &mut Canvas) {
     let roles = Roles::of(view);
     canvas.underlay(dial.band(view));
     walk::pale_rest(view, &dial, canvas);
-    layers::reserve(view, &dial, canvas);
+    dial.reserve(canvas.placer());
+    node::badges(view, &dial).iter().for_each(|mark| canvas.placer().take_mark(mark));
     let middle = middle(view, case, &roles);
     let values = labels::usual_places(&dial, canvas.placer(), &case.replicas, dial.small * 4.0);
     let around = Surroundings::at_rest(&dial, values, case.coordinators.into_iter().flatten());
@@ -60,7 +63,7 @@ fn draw(scene: &Scene<'_>, case: &Case, canvas: &mut Canvas) {
     for node in view.snapshot.plan.ring().members().iter().copied() {
         let is_replica = case.replicas.contains(&node);
         let radius = if is_replica { dial.disc } else { node::small_radius(view, &dial, node) };
-        if is_replica || dial.nodes <= layers::CROWD {
+        if is_replica || dial.nodes <= CROWD {
             let circle = Circle::new(dial.node(node), radius);
             node::running_disc(view, node, circle, node::room_for_tag(&dial, node), canvas);
         }
@@ -70,7 +73,7 @@ fn draw(scene: &Scene<'_>, case: &Case, canvas: &mut Canvas) {
         }
     }
     places::further_tokens(view, &dial, canvas);
-    layers::key_and_walk(view, &dial, canvas);
+    walk::key_and_walk(view, &dial, canvas);
     if let Some([writer, reader]) = racing_clients(view, case, &roles) {
         let kept_free = labels::usual_places(&dial, canvas.placer(), &case.replicas, dial.small * 4.0);
         cards::draw(&dial, &reader, Some(&writer), &kept_free, canvas);

@@ -8,9 +8,9 @@ use crate::draw::parts::is_narrow;
 use crate::facts::balance::Balance;
 use crate::facts::movement::{Movement, Phase};
 use crate::story::Scene;
-use crate::views::ring::dial::Dial;
-use crate::views::ring::lesson::AtStop;
-use crate::views::ring::places;
+use crate::views::shared::dial::Dial;
+use crate::views::shared::lesson::AtStop;
+use crate::views::shared::places;
 use crate::views::split::{self, Split};
 use crate::{Size, View};
 

@@ -18,8 +18,8 @@ mod picture;
 mod table;
 
 use super::below::{Entry, entries};
-use super::ring::grips::Grips;
-use super::ring::places;
+use super::shared::grips::Grips;
+use super::shared::places;
 use super::{Experiment, Row};
 use crate::View;
 use crate::draw::needs::Part;

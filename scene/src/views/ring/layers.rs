@@ -1,17 +1,8 @@
 //! The ring's picture, in layers by how often they change. From the bottom up: [`band`] (ring, size, palette), [`crowd`]
 //! (condition of the nodes), [`still`] (position, selection) and [`moving`] (every frame).
 
-use super::cards::FixedPlace;
-use super::dial::Dial;
-use super::layout::Layout;
 use super::lines::Lines;
-use super::middle::Surroundings;
-use super::partition::Partition;
-use super::routes::{Lane, Routes};
-use super::staging::Staging;
-use super::tally::Table;
-use super::values::Values;
-use super::{beliefs, cards, clients, labels, messages, middle, node, part, places, reach, walk};
+use super::messages;
 use crate::draw::advances::MONO;
 use crate::draw::canvas::{Canvas, Pinned};
 use crate::draw::geometry::{Circle, Rect, Segment};
@@ -20,13 +11,24 @@ use crate::draw::placer::Placer;
 use crate::facts::progress;
 use crate::narration::text;
 use crate::views::callouts;
+use crate::views::shared::cards::FixedPlace;
+use crate::views::shared::dial::Dial;
+use crate::views::shared::layout::Layout;
+use crate::views::shared::middle::Surroundings;
+use crate::views::shared::partition::Partition;
+use crate::views::shared::routes::{Lane, Routes};
+use crate::views::shared::staging::Staging;
+use crate::views::shared::tally::Table;
+use crate::views::shared::values::Values;
+use crate::views::shared::{beliefs, cards, clients, labels, middle, node, part, places, reach, walk};
 use crate::{Size, View};
-use ringside_core::{Key, NodeId};
+use ringside_core::NodeId;
 use ringside_sim::trace::OpKind;
 use ringside_sim::{NodeState, Op};
 use std::collections::BTreeMap;
 
 pub use crate::draw::canvas::Layer;
+pub use crate::views::shared::layout::CROWD;
 
 /// The width of a typical value's chip including its padding, in characters.
 const USUAL_LETTERS: f64 = 6.5;
@@ -46,11 +48,8 @@ pub fn layout(view: &View<'_>, size: Size) -> Layout {
 #[must_use]
 pub fn band(view: &View<'_>, layout: &Layout) -> Layer {
     let plan = &view.snapshot.plan;
-    Layer { marks: crate::views::ring::band::marks(plan, view.setup(), layout), areas: Vec::new() }
+    Layer { marks: crate::views::shared::band::marks(plan, view.setup(), layout), areas: Vec::new() }
 }
-
-/// With more nodes than this, nodes are drawn as dots, and only the currently relevant ones get discs.
-pub const CROWD: u32 = 200;
 
 /// The layer with a dot for each node if there are too many nodes for discs; otherwise it is empty. It changes with the nodes'
 /// states.
@@ -112,7 +111,8 @@ pub fn still(view: &View<'_>, layout: &Layout) -> Layer {
 
 /// Draws the still layer. Each part avoids the parts placed before it, so the parts that must not move during a request come first.
 pub(super) fn draw_still<'a>(view: &View<'a>, dial: &Dial, staging: &Staging<'a>, canvas: &mut Canvas) {
-    reserve(view, dial, canvas);
+    dial.reserve(canvas.placer());
+    node::badges(view, dial).iter().for_each(|mark| canvas.placer().take_mark(mark));
     // Fade the ranges outside the key's walk, except with N = 1 and no request: such a picture is about the ranges themselves.
     if staging.follows_key && (staging.request.is_some() || !view.has_single_copies()) {
         walk::pale_rest(view, dial, canvas);
@@ -154,7 +154,7 @@ pub(super) fn draw_still<'a>(view: &View<'a>, dial: &Dial, staging: &Staging<'a>
     let named = draw_discs(view, dial, canvas);
     places::further_tokens(view, dial, canvas);
     let further = places::further_dots(view, dial, staging.keys, canvas);
-    key_and_walk_except(view, dial, &further, canvas);
+    walk::key_and_walk_except(view, dial, &further, canvas);
     let kept_free = space_for_labels(view, dial, staging, &replicas, chip_width, canvas.placer());
     if !dial.bare {
         let unplaced = staging.request.filter(|_| fixed_places.is_none());
@@ -223,31 +223,6 @@ fn space_for_labels(
     kept_free
 }
 
-/// Reserves the space of the ownership band, the nodes' discs and the replicas' numbers, since they are drawn only after the text in
-/// the ring's middle is placed.
-pub(crate) fn reserve(view: &View<'_>, dial: &Dial, canvas: &mut Canvas) {
-    dial.reserve(canvas.placer());
-    node::badges(view, dial).iter().for_each(|mark| canvas.placer().take_mark(mark));
-}
-
-/// Draws the keys on the ring, and the clockwise walk from the selected key to its replicas.
-pub(crate) fn key_and_walk(view: &View<'_>, dial: &Dial, canvas: &mut Canvas) {
-    key_and_walk_except(view, dial, &[], canvas);
-}
-
-/// Like [`key_and_walk`], but skips the keys in `drawn`, which already have their dots.
-fn key_and_walk_except(view: &View<'_>, dial: &Dial, drawn: &[&Key], canvas: &mut Canvas) {
-    canvas.draw_all(node::badges(view, dial));
-    walk::draw(view, dial, canvas);
-    let mut named = keys_to_label(view, dial);
-    named.retain(|named| !drawn.contains(&named.key));
-    for passed in named.extract_if(.., |named| dial.at_stop.passes_over(view, named.key)) {
-        places::pale_dot(view, dial, passed.key, canvas);
-    }
-    places::keys(view, dial, &named, canvas);
-    walk::skipped(view, dial, canvas);
-}
-
 /// The replicas and fallbacks that the scene's request uses at any time. Without a tally of responses, these are the replicas of the
 /// selected key.
 fn replicas_and_fallbacks<'a>(view: &View<'a>, staging: &Staging<'a>) -> Vec<NodeId> {
@@ -285,7 +260,7 @@ fn reserve_fixed_places<'a>(
         plan.placer().take_band(Circle::new(dial.centre, dial.band_outer + dial.small), dial.band_outer);
         view.setup().nodes().filter(|_| dial.nodes <= CROWD).collect()
     } else {
-        key_and_walk(view, dial, &mut plan);
+        walk::key_and_walk(view, dial, &mut plan);
         view.snapshot.owners(&request.key)
     };
     let kept_free = labels::usual_places(dial, plan.placer(), &nodes, dial.small * MONO * USUAL_LETTERS);
@@ -351,16 +326,6 @@ fn draw_labels<'a>(
         node::whole_label(view, dial, *node, *radius, values.as_ref(), role)
     };
     labels::draw(dial, &named.iter().map(label).collect::<Vec<_>>(), canvas);
-}
-
-/// The keys to label: the selected key if the ring has numbered positions, and the keys with explicit positions. A label lists the
-/// nodes that store its key only if there is no such selected key.
-fn keys_to_label<'a>(view: &View<'a>, dial: &Dial) -> Vec<places::Named<'a>> {
-    let shown = view.key().filter(|_| view.snapshot.plan.ring().options().size().is_some());
-    let notes = |key| if shown.is_none() { places::holders(view, dial, key) } else { Vec::new() };
-    let keys = shown.into_iter().chain(places::placed(view).filter(|key| Some(*key) != shown));
-    keys.map(|key| places::Named { key, notes: notes(key), matters: shown.is_none_or(|shown| shown == key) })
-        .collect()
 }
 
 /// Draws the discs. Returns the nodes that got a disc rather than a dot, with their radii.

@@ -5,7 +5,8 @@ use crate::draw::chip::{Chip, Finish};
 use crate::draw::geometry::Circle;
 use crate::draw::mark::{Ink, Lettering, Mark, Point, cross};
 use crate::facts::tally::Response;
-use crate::views::ring::{messages, node, tally};
+use crate::views::shared::symbols;
+use crate::views::shared::{node, tally};
 use ringside_core::{Kind, NodeId};
 use std::f64::consts::FRAC_PI_2;
 
@@ -100,13 +101,13 @@ fn of_messages() -> Vec<Entry> {
         (Kind::Collect, "A tombstone to collect."),
     ];
     let mut all = Vec::from(kinds.map(|(kind, meaning)| (dot(kind), meaning)));
-    all.push((messages::bars(MIDDLE.moved(-2.5, 0.0)).into(), "Held back."));
+    all.push((symbols::bars(MIDDLE.moved(-2.5, 0.0)).into(), "Held back."));
     all.push((cross(MIDDLE, 5.0, Ink::Text, 1.0).into(), "Lost."));
     all
 }
 
 fn dot(kind: Kind) -> Vec<Mark> {
-    messages::form(kind, MIDDLE, FRAC_PI_2, 6.5, Ink::Text)
+    symbols::form(kind, MIDDLE, FRAC_PI_2, 6.5, Ink::Text)
 }
 
 #[cfg(test)]

@@ -2,12 +2,6 @@
 //! the last message on that link that carried a value or was lost. An ack travels back along the line of its write, and does not
 //! turn it.
 
-use super::dial::Dial;
-use super::labels::Row;
-use super::messages::Course;
-use super::partition::Partition;
-use super::routes::{Lane, Link, Routes};
-use super::staging::Staging;
 use crate::draw::canvas::Canvas;
 use crate::draw::geometry::{Circle, Rect};
 use crate::draw::label::Label;
@@ -16,9 +10,16 @@ use crate::draw::placer::Weight;
 use crate::facts::delivery::{carries_value, delivered_at, is_lost_by};
 use crate::facts::probe;
 use crate::facts::transit::part;
+use crate::views::shared::course::Course;
+use crate::views::shared::dial::Dial;
+use crate::views::shared::flights::is_blocked;
+use crate::views::shared::labels::Row;
+use crate::views::shared::partition::Partition;
+use crate::views::shared::routes::{Lane, Link, Routes};
+use crate::views::shared::staging::Staging;
 use crate::{Size, View};
 use ringside_core::Kind;
-use ringside_sim::{Loss, MessageId, MessageRecord};
+use ringside_sim::{MessageId, MessageRecord};
 use std::collections::BTreeMap;
 
 /// The width of a bold line.
@@ -184,13 +185,6 @@ fn label_repair(view: &View<'_>, dial: &Dial, course: Course, canvas: &mut Canva
     if placed.is_none() && !word.is_empty() {
         draw_on_line(Row::word(&word, size), course, canvas);
     }
-}
-
-/// Whether a network partition stops a message. If the run has not been simulated as far as the message's arrival, the partition is
-/// assumed to last until then.
-pub(crate) fn is_blocked(view: &View<'_>, message: &MessageRecord) -> bool {
-    view.snapshot.side(message.envelope.from) != view.snapshot.side(message.envelope.to)
-        && message.fate.is_none_or(|fate| fate.lost == Some(Loss::Cut))
 }
 
 /// The curve of a message. If a partition stops the message, the curve ends at the line between the partition's sides.

@@ -9,7 +9,7 @@ use crate::draw::label::Label;
 use crate::draw::mark::{Anchor, Ink, Lettering, Point, Thing};
 use crate::draw::parts::left;
 use crate::narration::{label, text};
-use crate::views::ring::node;
+use crate::views::shared::node;
 use crate::{Size, View};
 use ringside_core::NodeId;
 use ringside_sim::Act;

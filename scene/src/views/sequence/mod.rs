@@ -36,7 +36,7 @@ use crate::story::detail::Detail;
 use crate::story::presentation::Height;
 use crate::story::{Scene, Subject};
 use crate::views::highlight::Highlight;
-use crate::views::ring::clients;
+use crate::views::shared::clients;
 use crate::{Size, View};
 use arrows::{Arrow, Role};
 use changes::Change;

@@ -13,10 +13,10 @@ use crate::facts::delivery::carried;
 use crate::facts::transit::Stand;
 use crate::facts::transit::is_speck;
 use crate::facts::writes::newest;
-use crate::views::ring::chips::Chips;
-use crate::views::ring::lines::is_blocked;
-use crate::views::ring::messages;
-use crate::views::ring::staging::Staging;
+use crate::views::shared::chips::Chips;
+use crate::views::shared::flights;
+use crate::views::shared::flights::is_blocked;
+use crate::views::shared::staging::Staging;
 use ringside_core::Message;
 use ringside_sim::MessageId;
 
@@ -35,7 +35,7 @@ pub(in crate::views::datacenters) fn draw<'a>(
     staging: &Staging<'a>,
     canvas: &mut Canvas,
 ) {
-    let mut visible = messages::visible(view);
+    let mut visible = flights::visible(view);
     visible.retain(|(id, _)| !staging.hidden.hides(view.trace(), view.trace().message(*id)));
     if visible.is_empty() {
         return;

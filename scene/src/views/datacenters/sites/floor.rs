@@ -10,7 +10,7 @@ use super::stack::{self, Stack};
 use crate::draw::geometry::{Circle, Rect};
 use crate::draw::mark::{Lettering, Point};
 use crate::draw::parts::SMALLEST_TEXT;
-use crate::views::ring::node;
+use crate::views::shared::node;
 use crate::{Size, View};
 use groups::{Grid, datacenters, involved_nodes, place_racks};
 use ringside_core::NodeId;

@@ -8,7 +8,7 @@ use crate::draw::label::Label;
 use crate::draw::mark::{Ink, Lettering, Mark};
 use crate::draw::placer::ANY_LINES;
 use crate::facts::transit::Stand;
-use crate::views::ring::dial::Dial;
+use crate::views::shared::dial::Dial;
 use ringside_core::NodeId;
 use ringside_core::order::by_number;
 use ringside_sim::MessageId;

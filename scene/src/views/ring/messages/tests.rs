@@ -1,5 +1,8 @@
 //! Tests that each dot is where its message is, at every moment.
 
+use crate::views::shared::layout::Layout;
+use crate::draw::mark::Shape;
+use ringside_core::NodeId;
 use super::*;
 use crate::testing::{Run, any, builtin, ms, put, setup, walk};
 use crate::views::ring::layers;

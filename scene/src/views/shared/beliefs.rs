@@ -1,0 +1,235 @@
+//! The thought bubble beside a node that has left another node out of the request, because it avoids or suspects that node.
+
+use super::cards::{self, Client};
+use super::dial::Dial;
+use super::staging::Staging;
+use crate::draw::canvas::Canvas;
+use crate::draw::geometry::{Circle, Rect, Segment};
+use crate::draw::mark::{Ink, Lettering, Mark, Point};
+use crate::draw::parts::wrapped;
+use crate::draw::placer::{ANY_LINES, Placer};
+use crate::facts::belief::Beliefs;
+use crate::{Size, View};
+use ringside_core::{Kind, NodeId};
+
+/// The space between a bubble's text and its outline: at the sides, and above and below.
+const PADDING: Size = Size::new(8.0, 4.0);
+/// The height of a line, as a multiple of its font size.
+const LINE: f64 = 1.25;
+/// The distances from a node's disc at which a bubble is tried, in pixels. The least leaves room for the bubble's tail.
+const GAPS: [f64; 4] = [14.0, 22.0, 34.0, 50.0];
+/// The greatest widths of a line that are tried, as multiples of its font size.
+const WIDTHS: [f64; 4] = [24.0, 12.0, 8.0, 4.5];
+/// The radii of the two small circles that lead from a node to its bubble.
+const TAIL: [f64; 2] = [1.8, 3.0];
+/// The least distance of a bubble from the edges of the picture.
+const MARGIN: f64 = 5.0;
+const RIM: f64 = 1.1;
+
+/// How the beliefs in a bubble are worded.
+#[derive(Clone, Copy)]
+struct Wording {
+    is_short: bool,
+    /// The width at which the lines wrap, in pixels.
+    width: f64,
+}
+
+/// What a bubble may do to find room.
+struct Compromise<'a> {
+    /// The greatest cost of the lines that it may cover.
+    lines: u32,
+    kept_free: &'a [Rect],
+    /// The lines of a partition that it must not be beyond.
+    walls: &'a [Segment],
+    may_be_short: bool,
+}
+
+/// The place of one node's bubble.
+struct Bubble {
+    wording: Wording,
+    rect: Rect,
+    /// The line from the node's disc to the bubble.
+    tail: Segment,
+}
+
+/// The beliefs that the scene's request has acted on so far, or those that have led to its handoff. A quiz question hides them,
+/// since they could give its answer away.
+pub(crate) fn shown<'a>(view: &View<'a>, staging: &Staging<'a>) -> Vec<Beliefs> {
+    if view.selection.quiz || view.selection.asked {
+        return Vec::new();
+    }
+    match staging.request {
+        Some(op) => Beliefs::behind(view, op),
+        None => {
+            let hint = staging.messages(view).find(|(_, sent)| sent.envelope.message.kind() == Kind::Hint);
+            Vec::from_iter(hint.and_then(|(_, hint)| Beliefs::behind_handoff(view, hint)))
+        }
+    }
+}
+
+/// Draws the bubbles. Each has its place from the start of the request, so that it displaces nothing when it appears. If possible,
+/// a bubble avoids `kept_free`, the space for the nodes' values, and leaves `client` in its usual place.
+pub(crate) fn draw<'a>(
+    view: &View<'a>,
+    dial: &Dial,
+    staging: &Staging<'a>,
+    client: impl Fn(&Canvas) -> Option<Client>,
+    walls: &[Segment],
+    kept_free: &[Rect],
+    canvas: &mut Canvas,
+) {
+    let last = shown(&View { position: staging.last_position(view), ..*view }, staging);
+    if last.is_empty() {
+        return;
+    }
+    let so_far = shown(view, staging);
+    let (mut usual, mut least) = (Vec::new(), Vec::new());
+    if let Some(client) = client(canvas) {
+        usual = cards::usual_place(dial, &client, kept_free, canvas.placer());
+        // In a crowded picture, a bubble could take the only place that is left for the client.
+        if usual.is_empty() {
+            least = cards::least_place(dial, &client, canvas.placer());
+        }
+    }
+    let kept_free = &[kept_free, &least].concat();
+    let with_client = [&kept_free[..], &usual].concat();
+    let compromises = [
+        Compromise { lines: 0, kept_free: &with_client, walls, may_be_short: false },
+        Compromise { lines: 0, kept_free, walls, may_be_short: false },
+        Compromise { lines: 0, kept_free, walls: &[], may_be_short: true },
+        Compromise { lines: ANY_LINES, kept_free, walls: &[], may_be_short: true },
+        Compromise { lines: ANY_LINES, kept_free: &least, walls: &[], may_be_short: true },
+    ];
+    for beliefs in last {
+        let placer = canvas.placer();
+        let found = compromises.iter().find_map(|it| Bubble::find(view, dial, &beliefs, it, placer));
+        let Some(bubble) = found else { continue };
+        canvas.placer().take(bubble.rect);
+        bubble.tail_circles().into_iter().for_each(|circle| canvas.placer().take_disc(circle));
+        if let Some(beliefs) = so_far.iter().find(|now| now.holder == beliefs.holder) {
+            bubble.draw(&bubble.wording.lines(view, dial, beliefs), dial, canvas);
+        }
+    }
+}
+
+fn lettering(dial: &Dial) -> Lettering {
+    Lettering::plain(dial.small - 0.5)
+}
+
+impl Wording {
+    fn lines(self, view: &View<'_>, dial: &Dial, beliefs: &Beliefs) -> Vec<String> {
+        let labels = if self.is_short { beliefs.short_labels(view) } else { beliefs.labels(view) };
+        labels.iter().flat_map(|label| wrapped(label, lettering(dial), self.width)).collect()
+    }
+
+    /// The size of the bubble; `None` if the author has hidden its words.
+    fn size(self, view: &View<'_>, dial: &Dial, beliefs: &Beliefs) -> Option<Size> {
+        let lettering = lettering(dial);
+        let lines = self.lines(view, dial, beliefs);
+        let width = lines.iter().map(|line| lettering.width(line)).reduce(f64::max)?;
+        let height = lines.len() as f64 * lettering.size * LINE;
+        Some(Size::new(width + PADDING.width * 2.0, height + PADDING.height * 2.0))
+    }
+}
+
+impl Bubble {
+    /// The place for the fullest wording that fits under a compromise.
+    fn find(
+        view: &View<'_>,
+        dial: &Dial,
+        beliefs: &Beliefs,
+        &Compromise { lines, kept_free, walls, may_be_short }: &Compromise<'_>,
+        placer: &Placer,
+    ) -> Option<Self> {
+        let lengths = [false, true].into_iter().filter(|is_short| may_be_short || !is_short);
+        let mut wordings = lengths.flat_map(|is_short| {
+            WIDTHS.map(|width| Wording { is_short, width: width * lettering(dial).size })
+        });
+        let is_free = |bubble: &Self| {
+            placer.allows(bubble.rect, lines)
+                && kept_free.iter().all(|kept| !kept.grown(3.0).overlaps(bubble.rect))
+                && walls.iter().all(|wall| !wall.meets(bubble.tail))
+                && bubble.has_clear_tail(kept_free, placer)
+        };
+        wordings.find_map(|wording| {
+            Self::places(dial, beliefs.holder, wording, wording.size(view, dial, beliefs)?, placer)
+                .find(is_free)
+        })
+    }
+
+    /// The places around a node that are nearer to it than to any other, the nearest first. Those above the node come before those
+    /// beside it, where its value and its client belong.
+    fn places(
+        dial: &Dial,
+        node: NodeId,
+        wording: Wording,
+        size: Size,
+        placer: &Placer,
+    ) -> impl Iterator<Item = Self> {
+        let disc = Circle::new(dial.node(node), dial.disc);
+        let is_upper = disc.centre.y < dial.centre.y + dial.orbit / 2.0;
+        let away = if is_upper { 0.0 } else { std::f64::consts::PI };
+        let picture = dial.picture().grown(-MARGIN);
+        let rects = GAPS.into_iter().flat_map(move |gap| placer.around(disc.grown(gap), away, size));
+        let rects = rects.map(|rect| rect.kept_within(picture));
+        let others = (0..dial.nodes).map(NodeId).filter(move |other| dial.around && *other != node);
+        let is_its_own = move |rect: &Rect| {
+            let own = rect.distance(disc.centre);
+            own >= disc.radius + GAPS[0] - 2.0
+                && others.clone().all(|other| own < rect.distance(dial.node(other)))
+        };
+        let (outside, inside): (Vec<Rect>, Vec<Rect>) =
+            rects.filter(is_its_own).partition(|rect| rect.centre.distance(dial.centre) > dial.band_outer);
+        outside.into_iter().chain(inside).map(move |rect| {
+            let end = rect.nearest(disc.centre);
+            Self { wording, rect, tail: Segment::new(Segment::new(disc.centre, end).along(disc.radius), end) }
+        })
+    }
+
+    fn tail_circles(&self) -> [Circle; 2] {
+        let length = self.tail.length();
+        let near = self.tail.along((length * 0.3).max(TAIL[0] + 2.5));
+        let far = self.tail.along((length * 0.7).min(length - TAIL[1] - 1.0));
+        [Circle::new(near, TAIL[0]), Circle::new(far, TAIL[1])]
+    }
+
+    fn has_clear_tail(&self, kept_free: &[Rect], placer: &Placer) -> bool {
+        let [near, far] = self.tail_circles();
+        let between = Circle::new(near.centre.towards(far.centre, 0.5), TAIL[0]);
+        [near, between, far].iter().all(|circle| {
+            let rect = Rect::square(circle.centre, circle.radius * 1.4);
+            !placer.is_solid(rect) && kept_free.iter().all(|kept| !kept.overlaps(rect))
+        })
+    }
+
+    fn draw(&self, lines: &[String], dial: &Dial, canvas: &mut Canvas) {
+        let outlines = self.tail_circles().map(Circle::mark).into_iter().chain([outline(self.rect)]);
+        canvas.draw_all(outlines.map(|mark| mark.fill(Ink::Ground).line_of(Ink::Text, RIM)));
+        canvas.mask(self.rect);
+        let lettering = lettering(dial);
+        let first = (1.0 - lines.len() as f64) / 2.0;
+        for (row, line) in (0..).zip(lines) {
+            let at = self.rect.centre.moved(0.0, (first + f64::from(row)) * lettering.size * LINE);
+            canvas.text(at, line, lettering, Ink::Text);
+        }
+    }
+}
+
+/// A box whose corners are much rounder than those of a client's card.
+fn outline(rect: Rect) -> Mark {
+    /// The number of straight pieces in a corner.
+    const PIECES: u32 = 6;
+    let radius = (rect.size.height / 2.0).min(13.0);
+    let inner = rect.grown(-radius);
+    let centres = [
+        Point::new(inner.right(), inner.top()),
+        Point::new(inner.right(), inner.bottom()),
+        Point::new(inner.left(), inner.bottom()),
+        Point::new(inner.left(), inner.top()),
+    ];
+    let corner = |(quarter, centre): (u32, Point)| {
+        let turn = move |piece: u32| f64::from(quarter) + f64::from(piece) / f64::from(PIECES);
+        (0..=PIECES).map(move |piece| centre.polar(radius, turn(piece) * std::f64::consts::FRAC_PI_2))
+    };
+    Mark::polygon(&(0..).zip(centres).flat_map(corner).collect::<Vec<_>>())
+}

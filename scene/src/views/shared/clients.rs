@@ -1,0 +1,280 @@
+//! The text on a client's card, the box beside the client that shows its request and the answer, at several levels of detail.
+
+use super::cards::{Client, Form, Line};
+use super::verdict;
+use crate::draw::canvas::Canvas;
+use crate::draw::mark::Ink;
+use crate::facts::answer::{self, Flaw, Reply};
+use crate::facts::small::LONGEST_NAME;
+use crate::narration::{label, shorten, text};
+use crate::{Selection, View};
+use ringside_core::Value;
+use ringside_sim::trace::OpKind;
+use ringside_sim::{Op, OpOutcome};
+
+/// The default number of characters of a value or key shown beside a client; more are shown where there is room.
+pub(crate) const LETTERS: usize = 14;
+/// The number of characters of a value or key on the smallest cards.
+const FEWEST_LETTERS: usize = 8;
+
+/// The answer to a request, as a picture shows it.
+pub(crate) struct Answered {
+    /// `ok`, a value or `not found`; empty if the request failed.
+    pub(crate) words: String,
+    /// What is wrong with the answer, if anything; always `None` during a quiz question.
+    pub(crate) flaw: Option<Flaw>,
+}
+
+impl Answered {
+    /// The answer to `op`, with values cut to `most` characters; `None` while the request is pending.
+    pub(crate) fn of(view: &View<'_>, op: &Op, most: usize) -> Option<Self> {
+        let reply = op.end_by(view.position).and(Reply::of(op))?;
+        let flaw = verdict::flaw(view, op);
+        let words = match reply {
+            Reply::Failed | Reply::TimedOut if flaw.is_some() => String::new(),
+            Reply::Failed => view.word(Flaw::Failed.word()),
+            Reply::TimedOut => view.word(Flaw::TimedOut.word()),
+            Reply::Written(others) if others.is_empty() => view.word("ok"),
+            Reply::Written(others) => beside_others(view, op, &others, most),
+            Reply::Found(found) => values(view, &found, most, "not found"),
+        };
+        Some(Self { words, flaw })
+    }
+
+    pub(crate) fn ink(&self) -> Ink {
+        if self.flaw.is_some_and(Flaw::is_alarm) { Ink::Alarm } else { Ink::Text }
+    }
+
+    /// The answer with its verdict: `ok`, `milk`, `milk ✕ stale`, `✕ failed`.
+    pub(crate) fn whole(&self, view: &View<'_>) -> String {
+        label::joined(
+            [self.words.clone()].into_iter().chain(self.flaw.map(|flaw| label::marked(view, flaw))),
+            " ",
+        )
+    }
+}
+
+/// The level of detail of a client's card, the box that shows its request and the answer.
+#[derive(Clone, Copy)]
+struct Verbosity {
+    /// The most characters of a value or key.
+    letters: usize,
+    shape: Shape,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Shape {
+    /// A put names its key as well as its value, and a wrong answer shares one line with the reason.
+    Wide,
+    /// A put names only its value, and the reason why an answer is wrong has its own line.
+    Narrow,
+    /// Like `Narrow`, but the answer replaces the request, which saves a line.
+    Low,
+    /// A single word or value: the kind of request while it is pending, and afterwards the answer or what is wrong with it.
+    Least,
+}
+
+/// The levels of detail that are tried for a card, in order of preference. `TERSEST` is the last resort.
+const VERBOSITIES: [Verbosity; 9] = [
+    Verbosity { letters: text::LONGEST, shape: Shape::Wide },
+    Verbosity { letters: text::LONGEST, shape: Shape::Narrow },
+    Verbosity { letters: 22, shape: Shape::Narrow },
+    Verbosity { letters: LETTERS, shape: Shape::Wide },
+    Verbosity { letters: LETTERS, shape: Shape::Narrow },
+    Verbosity { letters: text::LONGEST, shape: Shape::Low },
+    Verbosity { letters: LETTERS, shape: Shape::Low },
+    Verbosity { letters: FEWEST_LETTERS, shape: Shape::Narrow },
+    Verbosity { letters: FEWEST_LETTERS, shape: Shape::Low },
+];
+const TERSEST: Verbosity = Verbosity { letters: FEWEST_LETTERS, shape: Shape::Least };
+
+/// The client that sends `op`, with its card at each level of detail that `canvas` allows. The request need not have begun yet.
+pub(crate) fn client(view: &View<'_>, op: &Op, canvas: &Canvas) -> Client {
+    // A quiz question hides whether the answer is wrong. Size the card as if it did not, so that the card stays in place when the
+    // question is answered.
+    let selection = Selection { quiz: false, ..view.selection.clone() };
+    let position = op.end.as_ref().map_or(view.position, |end| end.position.max(view.position));
+    let later = View { position, selection: &selection, ..*view };
+    // A request that is answered at once is never seen pending.
+    let earlier = View { position: op.start_at.min(view.position), ..*view };
+    let form = |verbosity| {
+        let [first, now, last] = [&earlier, view, &later].map(|view| card(view, op, verbosity));
+        Form { first, now, last }
+    };
+    let mut forms: Vec<Form> = Vec::new();
+    for form in VERBOSITIES.map(form) {
+        forms.extend(Some(form).filter(|form| !forms.contains(form)));
+    }
+    forms.push(form(TERSEST));
+    let answer = Answered::of(view, op, LETTERS);
+    Client {
+        name: op.client.clone(),
+        label: text::clipped(&label::client(view, &op.client), LONGEST_NAME),
+        request: Some(op.request),
+        via: op.via,
+        walls: Vec::new(),
+        forms,
+        is_answered: answer.is_some(),
+        is_alarm: answer.is_some_and(|answer| answer.ink() == Ink::Alarm),
+        is_aside: false,
+    }
+    .allowed_by(canvas, &view.word("ok"))
+}
+
+/// The client that sends `op`, with cards that are large enough for the answers that it could get under other settings or faults.
+pub(crate) fn with_any_answer(view: &View<'_>, op: &Op, canvas: &Canvas) -> Client {
+    let verbosities = [
+        (text::LONGEST, Shape::Wide),
+        (if canvas.is_whole() { text::LONGEST } else { LETTERS }, Shape::Narrow),
+        (LETTERS, Shape::Narrow),
+        (FEWEST_LETTERS, Shape::Narrow),
+        (FEWEST_LETTERS, Shape::Low),
+        (FEWEST_LETTERS, Shape::Least),
+    ];
+    Client {
+        forms: verbosities
+            .map(|(letters, shape)| largest_form(view, op, Verbosity { letters, shape }))
+            .into(),
+        ..client(view, op, canvas)
+    }
+}
+
+/// The card of `op` while it is pending, and with the widest answer that it could get: a failure, or a value that another put wrote.
+fn largest_form(view: &View<'_>, op: &Op, Verbosity { letters, shape }: Verbosity) -> Form {
+    let puts = view.trace().ops.iter().filter(|other| other.key == op.key && other.request != op.request);
+    let values = puts
+        .filter(|put| !put.is_of_workload())
+        .filter_map(|put| if let OpKind::Put(value) = &put.kind { Some(value) } else { None });
+    let shown = |value: &Value| text::visible(&shorten::value(view.trace(), value.as_str(), letters));
+    let longest_value = values.max_by_key(|value| text::cells(&shown(value)));
+    let longest = longest_value.map(shown);
+    let mut answers =
+        [Flaw::Failed, Flaw::TimedOut].map(|flaw| Line::Answer(label::marked(view, flaw))).to_vec();
+    let mut remark = None;
+    if op.kind.is_write() {
+        let returned = longest_value.filter(|_| shape == Shape::Wide);
+        answers.extend(returned.map(|value| Line::Answer(beside_others(view, op, &[value], letters))));
+    } else if shape != Shape::Least {
+        let found =
+            [view.word("not found"), view.say_number("{n} siblings", 2)].into_iter().chain(longest.clone());
+        answers.extend(found.map(|words| Line::Answer(format!("✕ {words}"))));
+        remark = Some(Line::Remark(view.say("misses {value}", &[&longest.unwrap_or_default()])));
+    }
+    // A card shows one answer and is as wide as its widest line, so only the longest possible answer matters.
+    let answer = answers.into_iter().max_by_key(|line| text::cells(line.words()));
+    let pending = View { position: 0, ..*view };
+    let now = card(&pending, op, Verbosity { letters, shape });
+    let kept = now.iter().filter(|_| !matches!(shape, Shape::Low | Shape::Least)).cloned();
+    Form { last: kept.chain(answer).chain(remark).collect(), first: now.clone(), now }
+}
+
+/// The lines of the card of `op`: its request, its own consistency level if it has one, and its answer once that has arrived.
+fn card(view: &View<'_>, op: &Op, Verbosity { letters, shape }: Verbosity) -> Vec<Line> {
+    // Where space is short, a put's own value matters more than a long value of its sibling.
+    let spares_siblings = op.kind.is_write() && letters < text::LONGEST;
+    let answer = Answered::of(view, op, if spares_siblings { letters.min(LETTERS) } else { letters });
+    let mut lines = Vec::new();
+    match (&op.kind, shape) {
+        (_, Shape::Least) => lines.extend(answer.is_none().then(|| Line::Request(view.word(op.kind.name())))),
+        (OpKind::Put(value), Shape::Wide) if view.has_word_like("put {key} = {value}", "put {value}") => {
+            let key = text::typed(&text::clipped(op.key.as_str(), letters));
+            let value = text::typed(&shorten::value(view.trace(), value.as_str(), letters));
+            lines.push(Line::Request(view.say("put {key} = {value}", &[&key, &value])));
+        }
+        (_, Shape::Low) if answer.is_some() => {}
+        (_, Shape::Wide | Shape::Narrow | Shape::Low) => {
+            lines.push(Line::Request(request(view, op, letters)));
+        }
+    }
+    lines.extend(
+        label::own_level(view, op).filter(|_| matches!(shape, Shape::Wide | Shape::Narrow)).map(Line::Remark),
+    );
+    lines.extend(
+        answer.into_iter().flat_map(|answer| answer_lines(view, op, answer, Verbosity { letters, shape })),
+    );
+    lines.retain(|line| !line.words().is_empty());
+    lines
+}
+
+fn answer_lines(
+    view: &View<'_>,
+    op: &Op,
+    Answered { words, flaw }: Answered,
+    verbosity: Verbosity,
+) -> Vec<Line> {
+    let is_least = verbosity.shape == Shape::Least;
+    let has_succeeded = op.end.as_ref().is_some_and(|end| end.outcome == OpOutcome::Ok);
+    match flaw {
+        None if is_least && op.kind.is_write() && has_succeeded => vec![Line::Answer(view.word("ok"))],
+        None => vec![Line::Answer(words)],
+        Some(flaw) if !flaw.is_alarm() => {
+            let remark = (!is_least).then(|| Line::Remark(view.word(flaw.word())));
+            [Line::Answer(words)].into_iter().chain(remark).collect()
+        }
+        Some(flaw) if is_least || flaw.is_failure() => vec![Line::Answer(label::marked(view, flaw))],
+        Some(flaw) => {
+            let why = missed(view, op, verbosity.letters).filter(|_| flaw == Flaw::Stale);
+            let why = why.unwrap_or_else(|| view.word(flaw.word()));
+            let answer = format!("✕ {words}");
+            // Two cut values on one line would run into each other.
+            if verbosity.shape == Shape::Wide && verbosity.letters == text::LONGEST {
+                vec![Line::Answer(label::joined([answer, why], ", "))]
+            } else {
+                vec![Line::Answer(answer), Line::Remark(why)]
+            }
+        }
+    }
+}
+
+/// The answer to a write that has left `others` in place: as its siblings or, under last-write-wins, as the winner. A value of more
+/// than `most` characters is not named, since the nodes show it.
+fn beside_others(view: &View<'_>, write: &Op, others: &[&Value], most: usize) -> String {
+    const OLDER: &str = "ok, returns {value}";
+    let [named, unnamed] = match view.recording.write_order().timestamp(write) {
+        Some(_) => ["ok, but {value} wins", "ok, but discarded"],
+        None => ["ok, kept beside {value}", "ok, as a sibling"],
+    };
+    let is_long = matches!(others, [only] if text::cells(only.as_str()) > most);
+    let others = values(view, others, most, "nothing");
+    if !view.has_word_like(named, OLDER) {
+        view.say(OLDER, &[&others])
+    } else if is_long && view.has_word_like(unnamed, named) {
+        view.word(unnamed)
+    } else {
+        view.say(named, &[&others])
+    }
+}
+
+/// A phrase that names the write that a stale get has missed, such as `misses jam`.
+pub(crate) fn missed(view: &View<'_>, get: &Op, letters: usize) -> Option<String> {
+    let write = *answer::missed(view.recording, get).first()?;
+    let OpKind::Put(value) = &write.kind else {
+        return view.has_word_like("misses the delete", "stale").then(|| view.word("misses the delete"));
+    };
+    let value = text::visible(&shorten::value(view.trace(), value.as_str(), letters));
+    view.has_word_like("misses {value}", "stale").then(|| view.say("misses {value}", &[&value]))
+}
+
+/// The request with at most `most` letters of its value or key: `put oat milk`, `get cart`.
+pub(crate) fn request(view: &View<'_>, op: &Op, most: usize) -> String {
+    let (label, object) = match &op.kind {
+        OpKind::Put(value) => ("put {value}", shorten::value(view.trace(), value.as_str(), most)),
+        OpKind::Get => ("get {key}", text::clipped(op.key.as_str(), most)),
+        OpKind::Delete => ("delete {key}", text::clipped(op.key.as_str(), most)),
+    };
+    view.say(label, &[&text::typed(&object)])
+}
+
+/// The request with its per-request consistency level, if it has one: `put oat milk, W = one`.
+pub(crate) fn asked(view: &View<'_>, op: &Op, most: usize) -> String {
+    label::joined([request(view, op, most)].into_iter().chain(label::own_level(view, op)), ", ")
+}
+
+/// The value if there is one, `2 siblings` if there are several, or the label `none` if there are none.
+pub(crate) fn values(view: &View<'_>, values: &[&Value], most: usize, none: &'static str) -> String {
+    match values {
+        [] => view.word(none),
+        [value] => text::visible(&shorten::value(view.trace(), value.as_str(), most)),
+        many => view.say_number("{n} siblings", many.len()),
+    }
+}

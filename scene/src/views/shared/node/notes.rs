@@ -1,0 +1,156 @@
+//! What a node's label says: its versions of the selected key, its name, its state, and its role in the request.
+
+use super::{FULL_NAME, MOST_TAGS, MOST_WITH_NOTES, is_named};
+use crate::View;
+use crate::draw::mark::{Ink, Lettering, Thing};
+use crate::draw::needs::Part;
+use crate::narration::{label, text};
+use crate::story::detail::Detail;
+use crate::views::shared::chips::Chips;
+use crate::views::shared::dial::Dial;
+use crate::views::shared::labels::{Form, NodeLabel, Row};
+use crate::views::shared::layout::CROWD;
+use crate::views::shared::part::Role;
+use crate::views::shared::reach;
+use crate::views::shared::values::Values;
+use ringside_core::NodeId;
+use ringside_sim::NodeState;
+
+/// A node's label with its value chips and its name, in several widths, and without notes.
+pub(crate) fn label(
+    view: &View<'_>,
+    dial: &Dial,
+    node: NodeId,
+    radius: f64,
+    chips: Option<&Chips>,
+    name: Option<String>,
+) -> NodeLabel {
+    /// The maximum widths that are tried for the chips, as multiples of their font size.
+    const WIDTHS: [f64; 6] = [3.8, 5.8, 8.5, 12.0, 17.0, 26.0];
+    let small = Lettering::plain(dial.small - 0.5);
+    let name = name.map(|name| Row::text(name, small, Ink::Muted));
+    let with_name = |row: Option<Row>| Form::of(row.into_iter().chain(name.clone()).collect());
+    let mut values = vec![with_name(chips.map(|chips| chips.dot(view)))];
+    if let Some(chips) = chips.filter(|_| dial.around) {
+        let widths = WIDTHS.into_iter().filter(|letters| *letters >= chips.least_width());
+        let row = |letters: f64| chips.allowed_row(view, small.size, letters * small.size, dial.is_whole);
+        // A form that is left out keeps its index, since narrow forms may take places that wide ones may not.
+        values
+            .extend(widths.map(|letters| {
+                row(letters).map_or_else(|| Form::of(Vec::new()), |row| with_name(Some(row)))
+            }));
+    }
+    NodeLabel {
+        node,
+        radius: radius + (radius * 0.2).clamp(2.5, 5.0),
+        values,
+        has_value: chips.is_some(),
+        notes: Vec::new(),
+    }
+}
+
+/// A node's complete label: its versions of the selected key, its state, and its role in the request.
+pub(crate) fn whole_label(
+    view: &View<'_>,
+    dial: &Dial,
+    node: NodeId,
+    radius: f64,
+    values: Option<&Values>,
+    role: Role,
+) -> NodeLabel {
+    let is_named = is_named(view, node, radius);
+    let mut state = note_lines(view, dial, node, is_named);
+    let name = (!is_named && !state.is_empty()).then(|| state.remove(0));
+    // A disc that has only a short label gets the whole name as its first note, unless a key below the picture has it.
+    let is_spelled_out = is_named
+        && view.label(node) != view.name_within(node, FULL_NAME)
+        && view.setup().names.len() <= MOST_TAGS
+        && !dial.below.has(Part::Names);
+    let whole_name = Vec::from_iter(is_spelled_out.then(|| view.name(node).to_owned()));
+    let rumour = view.selection.rumour.filter(|_| dial.nodes <= MOST_WITH_NOTES);
+    let heard = rumour.into_iter().flat_map(|rumour| rumour.beside(view));
+    state.extend(heard.filter(|(of, _)| *of == node).map(|(_, heard)| heard));
+
+    let chips = values.and_then(|values| values.chips(view, node));
+    let values = values.filter(|_| dial.around);
+    state.extend(values.and_then(|values| values.word(view, node)));
+    let has_hint = chips.as_ref().is_some_and(|chips| chips.is_hint);
+    let role = if dial.around { role.words(view, has_hint) } else { Vec::new() };
+    let stamp =
+        values.filter(|_| !dial.hidden.has(Detail::Timestamps)).and_then(|it| it.timestamp(view, node));
+    let stamp = Vec::from_iter(stamp);
+
+    let small = Lettering::plain(dial.small - 0.5);
+    let form = |groups: &[&[String]]| {
+        let lines = groups.concat().into_iter().filter(|words| !words.is_empty());
+        Form::of(lines.map(|words| Row::text(words, small, Ink::Muted)).collect())
+    };
+    let first = &state[..state.len().min(1)];
+    let notes = vec![
+        form(&[&stamp]),
+        form(&[&stamp, first]),
+        form(&[&whole_name, &stamp, first]),
+        form(&[&whole_name, &stamp, &state]),
+        form(&[&whole_name, &stamp, &state, &role]),
+    ];
+    NodeLabel { notes, ..label(view, dial, node, radius, chips.as_ref(), name) }
+}
+
+/// The lines of text beside a node: its name unless the disc shows it (`named`), its zone, its state, its hints, and faults such as
+/// clock skew.
+fn note_lines(view: &View<'_>, dial: &Dial, node: NodeId, named: bool) -> Vec<String> {
+    let pointed = view.selection.hover == Some(Thing::Node(node)) || view.selection.node == Some(node);
+    let mut words = Vec::new();
+    if dial.nodes > MOST_WITH_NOTES && !pointed {
+        // In a large cluster, only the selected key's replicas and the node that the client contacted are named. If most nodes are
+        // mere dots, every node that has a disc is named.
+        let concerned = !view.selection.asked
+            && (view.key().is_some_and(|key| view.snapshot.owners(key).contains(&node))
+                || view.op().is_some_and(|op| op.via == node));
+        if concerned || dial.nodes > CROWD {
+            words.push(view.name_within(node, FULL_NAME).to_owned());
+        }
+        return words;
+    }
+    if !named {
+        words.push(view.name_within(node, FULL_NAME).to_owned());
+    }
+    words.extend(view.setup().zone(node).map(str::to_owned));
+    let state = view.state(node);
+    if state != NodeState::Up {
+        words.push(view.word(view.condition(node)));
+    } else if view.selection.node.is_some_and(|selected| reach::is_cut_off(view, selected, node)) {
+        words.push(view.word("cut off"));
+    }
+    words.extend(hints(view, node));
+
+    if state == NodeState::Up {
+        words.extend(
+            view.snapshot.nodes.get(node.index()).filter(|node| node.slow > 1).map(|_| view.word("slow")),
+        );
+        words.extend(clock(view, node));
+    }
+    words
+}
+
+/// The number of hints that a node holds for other keys, in words. A hint for the current key is shown as a chip instead.
+fn hints(view: &View<'_>, node: NodeId) -> Option<String> {
+    let kept = &view.snapshot.nodes.get(node.index())?.hints;
+    let shown = view.key().map_or(0, |key| kept.of_key(key).count());
+    match kept.len() - shown {
+        0 => None,
+        1 if shown > 0 => Some(view.word("1 more hint")),
+        more => Some(view.count(more, label::HINTS)),
+    }
+}
+
+/// How far a node's wall clock is off, such as `clock +3 s`.
+pub(crate) fn clock(view: &View<'_>, node: NodeId) -> Option<String> {
+    /// Clocks always differ slightly. A skew below this, in µs, is not shown as a fault.
+    const MIN_SKEW: u64 = 10_000;
+    let wall = view.snapshot.nodes.get(node.index())?.wall(view.snapshot.at);
+    let at = view.snapshot.at;
+    let (off, sign) = if wall > at { (wall.since(at), '+') } else { (at.since(wall), '−') };
+    (off.as_micros() >= MIN_SKEW)
+        .then(|| view.say("clock {offset}", &[&format!("{sign}{}", text::rounded(off))]))
+}

@@ -1,0 +1,278 @@
+//! The tally: a table that shows how each replica and each fallback has responded to the request. For a get, it also shows the
+//! responses to the put before it. [`rows`] draws its full form, and [`compact`] the form for a picture without room for that.
+
+pub(crate) mod compact;
+mod replies;
+pub(crate) mod rows;
+
+pub(crate) use replies::Said;
+
+use super::chips::Chips;
+use super::clients;
+use super::labels::Row;
+use super::layout::LETTERED;
+use super::staging::Staging;
+use crate::View;
+use crate::draw::canvas::{Canvas, Pinned};
+use crate::draw::geometry::{Circle, Rect};
+use crate::draw::mark::{Ink, Mark, Point, Stroke, cross};
+use crate::facts::tally::{Response, Tally};
+use crate::narration::{label, text};
+use ringside_core::NodeId;
+use ringside_sim::Op;
+use rows::{Replies, Rows, Scale};
+use std::ops::Range;
+
+/// The most characters of a request in a heading: `put `, and a value of the default length. A longer request shows only its kind.
+const LONGEST_REQUEST: usize = clients::LETTERS + 4;
+/// The responses in the order in which they are counted and described.
+const RESPONSES: [Response; 6] = [
+    Response::Counted,
+    Response::Late,
+    Response::Uncounted,
+    Response::Hint,
+    Response::Missing,
+    Response::Awaited,
+];
+
+#[derive(Clone)]
+pub(crate) struct Table {
+    /// The request's replicas, then its fallbacks, then the further nodes that counted for the write before it.
+    pub(crate) nodes: Vec<NodeId>,
+    /// The scene's request, preceded by the write that it is compared with if it is a get.
+    pub(crate) requests: Vec<Series>,
+    /// What each node has said in the scene's request.
+    pub(crate) said: Vec<Said>,
+    /// A line that explains the notation of a clock.
+    pub(crate) note: Option<String>,
+    /// Whether the nodes that counted for both requests are shaded.
+    pub(crate) shows_overlap: bool,
+}
+
+/// The responses to one request.
+#[derive(Clone)]
+pub(crate) struct Series {
+    /// The request, such as `put milk`.
+    pub(crate) request: String,
+    /// The request in the fewest words, such as `put`.
+    pub(crate) kind: String,
+    /// The consistency level, such as `W = 2`; empty if the figure's author has hidden it.
+    pub(crate) level: String,
+    /// A response for each node of the table; `None` for a node that has no part in the request.
+    pub(crate) cells: Vec<Option<Response>>,
+    /// The request and its client, so that callouts about them can point at its heading.
+    pub(crate) pins: Vec<Pinned>,
+}
+
+/// How much the heading of a request says.
+#[derive(Clone, Copy)]
+pub(crate) enum Wording {
+    /// `put milk, W = 2`
+    Full,
+    /// `put, W = 2`
+    Level,
+    /// `put`. Only the compact form has to drop the level.
+    Kind,
+}
+
+impl Series {
+    fn name(&self, wording: Wording) -> &str {
+        match wording {
+            Wording::Full => &self.request,
+            Wording::Level | Wording::Kind => &self.kind,
+        }
+    }
+
+    /// The heading as one line.
+    fn label(&self, wording: Wording) -> String {
+        let level = (!matches!(wording, Wording::Kind)).then(|| self.level.clone());
+        label::joined([self.name(wording).to_owned()].into_iter().chain(level), ", ")
+    }
+
+    /// Each kind of response that occurs, with its count.
+    fn counts(&self) -> impl Iterator<Item = (Response, usize)> {
+        let count = |response| self.cells.iter().filter(|cell| **cell == Some(response)).count();
+        RESPONSES.into_iter().map(move |response| (response, count(response))).filter(|(_, count)| *count > 0)
+    }
+}
+
+impl Table {
+    /// The table of responses to the scene's request and, for a get, to the write that it is compared with. `None` if there is no
+    /// quorum to show.
+    pub(crate) fn of<'a>(view: &View<'a>, staging: &Staging<'a>) -> Option<Self> {
+        let request = staging.request?;
+        let own = Tally::of(view, request).filter(|_| !view.has_single_copies())?;
+        // A write that was refused has no responses to show.
+        let earlier = staging.counterpart(view).filter(|write| write.dot.is_some());
+        let earlier = earlier.and_then(|write| Some((write, Tally::of(view, write)?)));
+        let tallies = || earlier.iter().map(|(write, tally)| (*write, tally)).chain([(request, &own)]);
+        let nodes_of = |tally: &Tally| {
+            let fallbacks = tally.fallbacks.iter().map(|fallback| fallback.node);
+            tally.replicas.iter().copied().chain(fallbacks).collect::<Vec<_>>()
+        };
+        let mut nodes = Vec::new();
+        // A node that has no part in the get matters only if it counted for the write before it.
+        let of_earlier = earlier.iter().flat_map(|(_, tally)| {
+            nodes_of(tally).into_iter().filter(|node| tally.response(*node) == Some(Response::Counted))
+        });
+        for node in nodes_of(&own).into_iter().chain(of_earlier) {
+            nodes.extend(Some(node).filter(|node| !nodes.contains(node)));
+        }
+        let is_one_of_two = request.kind.is_write() && staging.other_writer(view).is_some();
+        let series = |(op, tally): (&Op, &Tally)| {
+            let kind = view.word(op.kind.name());
+            let request =
+                if op.kind.is_write() { clients::request(view, op, text::LONGEST) } else { kind.clone() };
+            let request = if text::cells(&request) > LONGEST_REQUEST { kind.clone() } else { request };
+            Series {
+                // If two clients are writing, the heading "put" alone would not say whose write it is, so it keeps the value.
+                kind: if is_one_of_two { request.clone() } else { kind },
+                request,
+                level: level(view, op),
+                cells: nodes.iter().map(|node| tally.response(*node)).collect(),
+                pins: vec![Pinned::Request(op.request), Pinned::Client(op.client.clone())],
+            }
+        };
+        let requests = tallies().map(series).collect();
+        let said = Said::all(view, request, &own, &nodes, staging.hidden);
+        let note = replies::restart_note(view, &own, &nodes, &said);
+        Some(Self { nodes, requests, said, note, shows_overlap: !view.selection.quiz })
+    }
+
+    /// The table with rows, as one piece of at most this width. `last` is the table as it will be when its request is over.
+    pub(crate) fn as_row(&self, view: &View<'_>, last: &Self, width: f64) -> Row {
+        const PITCH: f64 = 22.0;
+        const FONT_SIZE: f64 = 11.0;
+        let layout = |table: &Self, wording: Wording, replies: Replies| {
+            Rows::of(
+                view,
+                table,
+                Scale { wording, pitch: PITCH, font_size: FONT_SIZE, is_tight: false, replies },
+            )
+        };
+        let with_clocks = Replies { widest: f64::INFINITY, has_clocks: true };
+        let plain = Replies { has_clocks: false, ..with_clocks };
+        let fits = |rows: &Rows| rows.size.width <= width;
+        let whole = [Wording::Full, Wording::Level]
+            .map(|wording| layout(last, wording, with_clocks))
+            .into_iter()
+            .find(fits);
+        let (table, rows) = if let Some(rows) = whole {
+            (self.clone(), rows)
+        } else {
+            let last = last.with_counted_siblings(view);
+            let layout = |replies| layout(&last, Wording::Level, replies);
+            let shortened = || layout(Replies { widest: width / 2.0 / FONT_SIZE, ..plain });
+            (
+                self.with_counted_siblings(view),
+                [with_clocks, plain].map(layout).into_iter().find(fits).unwrap_or_else(shortened),
+            )
+        };
+        let draw =
+            |canvas: &mut Canvas| rows.draw(view, &table, Rect::new(Point::default(), rows.size), canvas);
+        Row::of_marks(Canvas::layer_of(rows.size, draw).marks, rows.size)
+    }
+
+    /// Each node that has replied with versions, and those.
+    pub(crate) fn replies(&self) -> impl Iterator<Item = (NodeId, Chips)> {
+        self.nodes.iter().zip(&self.said).filter_map(|(node, said)| match said {
+            Said::Value(chips, _) => Some((*node, chips.clone())),
+            Said::Blank | Said::Unasked(_) | Said::Remark(_) => None,
+        })
+    }
+
+    fn with_counted_siblings(&self, view: &View<'_>) -> Self {
+        let counted = |said: &Said| match said {
+            Said::Value(chips, clock) => Said::Value(chips.counted(view), clock.clone()),
+            Said::Blank | Said::Unasked(_) | Said::Remark(_) => said.clone(),
+        };
+        Self { said: self.said.iter().map(counted).collect(), ..self.clone() }
+    }
+
+    fn index_of(&self, node: NodeId) -> Option<usize> {
+        self.nodes.iter().position(|own| *own == node)
+    }
+
+    /// The runs of adjacent `nodes` that counted towards both quorums, as ranges of indices.
+    fn overlap(&self, nodes: &[NodeId]) -> Vec<Range<usize>> {
+        let has_counted =
+            |index: usize| self.requests.iter().all(|it| it.cells[index] == Some(Response::Counted));
+        let is_shown = self.shows_overlap && self.requests.len() > 1;
+        let shared: Vec<usize> = (0..nodes.len())
+            .filter(|at| is_shown && self.index_of(nodes[*at]).is_some_and(has_counted))
+            .collect();
+        shared.chunk_by(|one, next| one + 1 == *next).map(|run| run[0]..run[run.len() - 1] + 1).collect()
+    }
+
+    /// A sentence for each request and one for the replies, for a text alternative.
+    pub(crate) fn describe(&self, view: &View<'_>) -> Vec<String> {
+        let sentence = |series: &Series| {
+            let clause = |(response, _): (Response, usize)| {
+                let cells = self.nodes.iter().zip(&series.cells).filter(|(_, cell)| **cell == Some(response));
+                let nodes: Vec<NodeId> = cells.map(|(node, _)| *node).collect();
+                format!("{}: {}", description(response), text::nodes(view, &nodes))
+            };
+            let heading = format!("Tally of {}", series.label(Wording::Full));
+            format!("{}.", label::joined([heading].into_iter().chain(series.counts().map(clause)), "; "))
+        };
+        let said = self.nodes.iter().zip(&self.said).filter_map(|(node, said)| {
+            Some(format!("{}: {}", view.name(*node), said.describe().filter(|words| !words.is_empty())?))
+        });
+        let said = Some(label::joined(said, "; ")).filter(|said| !said.is_empty());
+        let notes = said.map(|said| format!("In the tally, {said}")).into_iter().chain(self.note.clone());
+        self.requests.iter().map(sentence).chain(notes.map(|note| note + ".")).collect()
+    }
+}
+
+/// The radius of a node's disc in a table whose lines are `pitch` apart.
+const fn radius(pitch: f64) -> f64 {
+    (pitch * 0.41).max(LETTERED)
+}
+
+/// The shading behind the nodes that counted towards both quorums.
+fn shading(rect: Rect) -> Mark {
+    rect.plaque().fill(Ink::Text).faded(0.16)
+}
+
+/// A request's consistency level, such as `W = 2`; empty if the figure's author has hidden the label of that level.
+pub(crate) fn level(view: &View<'_>, op: &Op) -> String {
+    let level = label::level(view, view.trace().level(view.setup(), op));
+    let letter = if op.kind.is_write() { "W" } else { "R" };
+    if level.is_empty() { level } else { format!("{letter} = {level}") }
+}
+
+const fn description(response: Response) -> &'static str {
+    match response {
+        Response::Counted => "counted",
+        Response::Late => "late",
+        Response::Uncounted => "did not count",
+        Response::Hint => "a hint that does not count",
+        Response::Missing => "no response",
+        Response::Awaited => "awaited",
+    }
+}
+
+/// The word that is drawn in place of a response's symbol where there is room; `None` if it has none.
+fn word(view: &View<'_>, response: Response) -> Option<String> {
+    let word = match response {
+        Response::Late => view.word("late"),
+        Response::Hint => view.word("hint"),
+        Response::Counted | Response::Uncounted | Response::Missing | Response::Awaited => return None,
+    };
+    Some(word).filter(|word| !word.is_empty())
+}
+
+/// The symbol for a response: a tick in a disc if it counted, a pale tick if it did not, a cross if none came, and a dashed circle
+/// while it is awaited.
+pub(crate) fn sign(response: Response, circle: Circle) -> Vec<Mark> {
+    let Circle { centre, radius } = circle;
+    let tick = Mark::path(
+        &[(-0.48, 0.04), (-0.14, 0.4), (0.5, -0.36)].map(|(x, y)| centre.moved(x * radius, y * radius)),
+    );
+    match response {
+        Response::Counted => vec![circle.mark().fill(Ink::Text), tick.line_of(Ink::Ground, 2.0)],
+        Response::Late | Response::Uncounted | Response::Hint => vec![tick.line_of(Ink::Muted, 1.3)],
+        Response::Missing => cross(centre, radius * 0.42, Ink::Muted, 1.0).to_vec(),
+        Response::Awaited => vec![circle.grown(-1.0).mark().stroke(Stroke::dashed(Ink::Muted, 1.2))],
+    }
+}

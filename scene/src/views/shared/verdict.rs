@@ -1,0 +1,160 @@
+//! The text in the middle of the ring: the progress of the current request, then its outcome and the cause.
+
+use crate::View;
+use crate::facts::answer::{Failure, Flaw, reflects};
+use crate::facts::cause::Freshness;
+use crate::facts::harm::Harm;
+use crate::facts::mending::Mending;
+use crate::facts::probe::is_probing;
+use crate::facts::progress::Progress;
+use crate::facts::succeeded;
+use crate::narration::{text, wording};
+use crate::story::requests::discards;
+use crate::views::shared::part::Part;
+use ringside_core::NodeId;
+use ringside_sim::check::Staleness;
+use ringside_sim::vocabulary::level_name;
+use ringside_sim::{Op, OpEnd};
+
+/// The text in the middle of the ring: the progress or the outcome of a request.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Verdict {
+    /// The heading, followed by shorter alternatives for narrow spaces.
+    pub heading: Vec<String>,
+    /// Whether the request failed or timed out.
+    pub failed: bool,
+    /// The nodes that acked the put, as a sentence; empty where no put is shown.
+    pub acked: String,
+    /// The nodes that answered the get, as a sentence; empty if no get is shown.
+    pub answered: String,
+}
+
+impl Verdict {
+    /// The progress or outcome of the view's request; `None` if there is no request for the selected key.
+    #[must_use]
+    pub fn of(view: &View<'_>) -> Option<Self> {
+        /// The most nodes that a sentence names. More are only counted.
+        const MOST_NAMED: usize = 4;
+        let op = view.op()?;
+        let part = Part::of(view)?;
+        let names = |nodes: &[NodeId]| match nodes.len() {
+            0 => "nobody".to_owned(),
+            1..=MOST_NAMED => text::nodes(view, nodes),
+            more => format!("{more} nodes"),
+        };
+        let words = |op: Option<&Op>, nodes: &[NodeId], did: &str| {
+            op.map(|op| format!("{} {did} the {}", names(nodes), op.kind.name())).unwrap_or_default()
+        };
+        let heading = heading(view, op, &part);
+        let failed = flaw(view, op).is_some_and(Flaw::is_failure);
+        let acked = words(part.put, &part.acked, "acked");
+        let answered = words(part.get, &part.answered, "answered");
+        Some(Self { heading, failed, acked, answered })
+    }
+}
+
+/// What is wrong with the answer to a request; `None` if nothing is, while the request is pending, and during a quiz question.
+pub(crate) fn flaw(view: &View<'_>, op: &Op) -> Option<Flaw> {
+    op.end_by(view.position).filter(|_| !view.selection.quiz).and_then(|_| Flaw::of(view.recording, op))
+}
+
+fn heading(view: &View<'_>, op: &Op, part: &Part<'_>) -> Vec<String> {
+    let said = |words: &[&str]| words.iter().map(|words| (*words).to_owned()).collect::<Vec<_>>();
+    if view.selection.quiz && view.has_single_copies() {
+        return said(&["One copy of each key", "One copy"]);
+    }
+    if view.selection.quiz {
+        let config = &view.snapshot.config;
+        let n = view.snapshot.replicas();
+        let r = level_name(config.reads());
+        let w = level_name(config.writes());
+        return vec![format!("N = {n}, R = {r}, W = {w}"), format!("R {r} · W {w}"), format!("N = {n}")];
+    }
+    let kind = op.kind.name();
+    let progress = Progress::outline(view, op).filter(|progress| !progress.slots.is_empty());
+    let count = || match &progress {
+        Some(progress) if op.kind.is_write() && view.has_single_copies() => {
+            said(&[if progress.have() == 0 { "Not stored yet" } else { "Stored" }])
+        }
+        Some(progress) => {
+            let unit = if op.kind.is_write() { "ack" } else { "answer" };
+            let count = format!("{} of {}", progress.have(), progress.need);
+            vec![format!("{} of {}", progress.have(), text::counted(progress.need as usize, unit)), count]
+        }
+        None if is_probing(view, op) => said(&["Which replica is up?", "Who is up?", "probing"]),
+        None => vec![format!("{kind}: no coordinator yet"), "waiting".to_owned()],
+    };
+    match (flaw(view, op), op.end_by(view.position)) {
+        (Some(Flaw::Failed), _) => vec![format!("The {kind} failed"), "Failed".to_owned()],
+        (Some(Flaw::TimedOut), _) => vec![format!("The {kind} timed out"), "Timeout".to_owned()],
+        (Some(Flaw::Stale), _) if matches!(staleness(view, part), Some(Staleness::Resurrected { .. })) => {
+            said(&["Deleted data came back", "Resurrected data", "Stale"])
+        }
+        (Some(Flaw::Stale), _) => said(&["Stale read", "Stale"]),
+        (Some(Flaw::MissedTombstone), _) => {
+            said(&["The get missed the tombstone", "Missed the tombstone", "Missed it"])
+        }
+        (Some(Flaw::Older), _) => said(&["Older than the last read", "Older read", "Older"]),
+        (None, None) if progress.as_ref().is_some_and(|progress| progress.crashed) => {
+            said(&["The coordinator crashed", "coordinator down", "down"])
+        }
+        (None, Some(end))
+            if part.get.and(part.put).is_some_and(|put| !misses_unacknowledged(view, end, put)) =>
+        {
+            said(&["Fresh read", "Fresh"])
+        }
+        (None, _) => count(),
+    }
+}
+
+/// Why the view's request ended as it did, in a few words; empty if there is nothing to say.
+pub(crate) fn cause(view: &View<'_>) -> String {
+    cause_if_any(view).unwrap_or_default()
+}
+
+fn cause_if_any(view: &View<'_>) -> Option<String> {
+    let op = view.op().filter(|_| !view.selection.quiz)?;
+    let part = Part::of(view)?;
+    match flaw(view, op) {
+        Some(Flaw::Failed | Flaw::TimedOut) => Some(Failure::of(view.trace(), op)?.clause(view, op, false)),
+        Some(Flaw::Stale) => wording::stale_cause(view, part.put?, staleness(view, &part)?),
+        Some(Flaw::MissedTombstone) => Some("its answer is the expected one".to_owned()),
+        Some(Flaw::Older) => Some("it missed a write that the last get saw".to_owned()),
+        None if op.kind.is_write() => {
+            let discard = *discards(view, op).first()?;
+            let own = text::written(view.trace(), op);
+            Some(format!("{} discarded {own}: {}", view.name(discard.node), discard.defeat.words()))
+        }
+        None => remark_on_correct_get(view, op, &part),
+    }
+}
+
+/// A remark on a get that has ended without a flaw: the harm that its read repair did, the stale version that a replica sent, or
+/// why its answer is fresh.
+fn remark_on_correct_get(view: &View<'_>, get: &Op, part: &Part<'_>) -> Option<String> {
+    let end = get.end_by(view.position)?;
+    if let Some(harm) = Harm::of_read_repair(view, get) {
+        return Some(format!("after read repair, {}", harm.outcome(view)));
+    }
+    if let Some(Mending { replica, old, new }) =
+        Mending::of(view, get).filter(|_| end.position < view.position)
+    {
+        let [old, new] = [old, new].map(|write| text::written(view.trace(), write));
+        return Some(format!("{new} supersedes {old}, which {} sent", view.name(replica)));
+    }
+    let write = part.put.filter(|put| !put.is_preloaded())?;
+    Some(Freshness::of(view, write, get)?.clause(view, write))
+}
+
+/// Whether a get's answer lacks a write that had not succeeded when the get ended. Such a read is not stale, but it is not called
+/// fresh either.
+fn misses_unacknowledged(view: &View<'_>, end: &OpEnd, write: &Op) -> bool {
+    !succeeded(write, end.position) && !reflects(view.recording, end, write)
+}
+
+fn staleness(view: &View<'_>, part: &Part<'_>) -> Option<Staleness> {
+    view.recording.staleness(part.put?, part.get?)
+}
+
+#[cfg(test)]
+mod tests;
