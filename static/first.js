@@ -10,12 +10,12 @@ if (kept || location.hash.length > 1) document.documentElement.dataset.link = ""
 
 /** The step of the opening that the first picture shows, from 0. boot.js takes the live page there. */
 globalThis.ringsideStep = 0;
-/** The caption, the figure and the path of each step that has been shown. @type {Node[][][]} */
+/** The caption, the figure, the panel and the path of each step that has been shown. @type {Node[][][]} */
 const shownSteps = [];
 
 /** Shows another step of the opening, from the stills that the build has drawn. @param {number} step */
 const showStep = (step) => {
-  const parts = [...document.querySelectorAll("#first :is(.sentence, .stage, .trail)")];
+  const parts = [...document.querySelectorAll("#first :is(.sentence, .stage, .ring-panel, .trail)")];
   const still = document.querySelectorAll("#first template.step")[step - 1];
   shownSteps[ringsideStep] = parts.map((part) => [...part.childNodes]);
   const content = shownSteps[step] ?? (still && [...still.content.children].map((part) => [...part.childNodes]));

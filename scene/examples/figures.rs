@@ -22,6 +22,11 @@ use std::path::{Path, PathBuf};
 /// The room in which a lesson's still is drawn. The index shows it at half that size.
 const CARD: Size = Size { width: 400.0, height: 280.0 };
 
+/// The stage on a phone and in a window, and the ring's panel beside the latter.
+const PHONE: Size = Size { width: 390.0, height: 471.0 };
+const WINDOW: Size = Size { width: 766.0, height: 537.0 };
+const PANEL: Size = Size { width: 276.0, height: 200.0 };
+
 /// The figures of the recap: the name, the scenario, the view and the size of each. They are printed at that size.
 const RECAP: [(&str, &str, &str, &str); 3] = [
     ("ring", include_str!("recap/ring.toml"), "ring", "340x270"),
@@ -95,12 +100,15 @@ fn first_visit(html: &str) -> Result<String, Box<dyn Error>> {
     recording.run_to_end();
     let steps = opening_steps(&recording)?;
     let (first, later) = steps.split_first().ok_or("the opening has no steps")?;
-    let template = |Step { small_figure: figure, sentence, path, .. }: &Step| {
-        format!("<template class=\"step\"><p>{sentence}</p><div>{figure}</div><div>{path}</div></template>\n")
+    let template = |Step { small_figure: figure, panel, sentence, path, .. }: &Step| {
+        format!(
+            "<template class=\"step\"><p>{sentence}</p><div>{figure}</div><div>{panel}</div><div>{path}</div></template>\n"
+        )
     };
     let known = [
         ("figure", first.figure.clone()),
         ("sentence", first.sentence.clone()),
+        ("panel", first.panel.clone()),
         ("path", first.path.clone()),
         ("steps", later.iter().map(template).collect()),
     ];
@@ -150,6 +158,7 @@ struct Step {
     figure: String,
     /// The figure on two boards only, since a visit downloads those of all steps. static/story.css chooses between them.
     small_figure: String,
+    panel: String,
     sentence: String,
     path: String,
 }
@@ -175,14 +184,15 @@ fn step_at(recording: &Recording, step: Waypoint) -> Step {
     let (snapshot, selection) = (recording.snapshot(position), Selection::default());
     let view = View { recording, snapshot: &snapshot, position, now: at, selection: &selection };
     let title = &recording.scenario().title;
-    let two_boards: Vec<Board> =
-        Board::ALL.into_iter().filter(|board| ["window", "phone"].contains(&board.name)).collect();
     Story::of(recording).show_step(&view, step, |scene| {
         let scene = &Opening::present(scene);
         let caption = Opening::introduction(scene).or_else(|| Opening::caption(scene));
+        let apart = &scene.presented(Presentation::default().with_panel_apart(true));
+        let all = |scene| figure::inline_scene(scene, title, &Board::ALL[..Board::ALL.len() - 1]);
         Step {
-            figure: figure::inline_scene(scene, title, &Board::ALL[..Board::ALL.len() - 1]),
-            small_figure: figure::inline_scene(scene, title, &two_boards),
+            figure: all(scene) + &all(apart),
+            small_figure: figure::inline_for(scene, title, PHONE) + &figure::inline_for(apart, title, WINDOW),
+            panel: figure::inline_panel(apart, PANEL),
             sentence: sentence(&caption.unwrap_or_else(|| scene.caption())),
             path: scene.path_of_subject().map(|path| path_list(&path)).unwrap_or_default(),
         }
@@ -193,7 +203,7 @@ fn sentence(caption: &narrate::Sentence) -> String {
     format!("<b>{}</b> {}", svg::escape(&caption.lead), svg::escape(&caption.rest))
 }
 
-/// The path and its current step, as web/src/components/stage/request_path.rs renders them.
+/// The path, as web/src/components/stage/request_path.rs renders it.
 fn path_list(path: &ringside_scene::Path) -> String {
     let line = |(index, words): (usize, &String)| {
         let state = match index.cmp(&path.current) {
@@ -205,10 +215,5 @@ fn path_list(path: &ringside_scene::Path) -> String {
     };
     let lines: String = path.lines.iter().enumerate().map(line).collect();
     let title = path.title;
-    let number = path.current + 1;
-    let current = svg::escape(&path.lines[path.current]);
-    format!(
-        "<div class=\"path-room\"><h2>{title}</h2><ol class=\"path\">{lines}</ol></div>\
-         <p class=\"path-step\"><b>{title}</b><span class=\"number\">{number}</span><span>{current}</span></p>"
-    )
+    format!("<div class=\"path-room\"><h2>{title}</h2><ol class=\"path\">{lines}</ol></div>")
 }

@@ -79,6 +79,25 @@ pub fn inline_scene(scene: &Scene<'_>, title: &str, boards: &[Board]) -> String 
     svg::root(SIZE, &root_attributes(scene, shown), &markdown::plain(title), &content)
 }
 
+/// The Ring view for use inside a page, with only the layout for one `room`. It is scaled to any other.
+#[must_use]
+pub fn inline_for(scene: &Scene<'_>, title: &str, room: Size) -> String {
+    let (size, _) = StageView::RING.fit(room);
+    inline_marks(scene, title, &StageView::RING.marks(scene, size), size)
+}
+
+/// The ring's [panel](StageView::panel) by itself, for use inside a page.
+#[must_use]
+pub fn inline_panel(scene: &Scene<'_>, size: Size) -> String {
+    inline_marks(scene, "", &StageView::RING.panel(scene, size), size)
+}
+
+fn inline_marks(scene: &Scene<'_>, title: &str, marks: &[Mark], size: Size) -> String {
+    let paint = Paint::variables(Inks::of_nodes(scene.view.recording.file(), Palette::default()));
+    let content = svg::nested(marks, size, "only", &paint, true);
+    svg::root(size, " class=\"figure\"", &markdown::plain(title), &content)
+}
+
 /// The figure of a run at [`moment`], in the view that shows it best, with nothing selected.
 #[must_use]
 pub fn of(recording: &mut Recording) -> String {

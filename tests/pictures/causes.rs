@@ -18,7 +18,8 @@ use super::story;
 const SEEDS: u64 = 100;
 
 /// What the rules must have met in some story.
-const CASES: [&str; 29] = [
+const CASES: [&str; 30] = [
+    "a straight line",
     "a late reply",
     "a stale reply",
     "no copy",
@@ -155,6 +156,15 @@ fn check_layout(run: &Recording, story: &Story, op: &Op, checked: &mut Checked) 
     });
 }
 
+/// At the start, and at the end of each request, the lines are clear and the panel is in the same place.
+fn check_space(run: &Recording, story: &Story, checked: &mut Checked) {
+    let ends = run.trace().requests().iter().filter_map(|op| moments(run, op).pop_last());
+    let rules = |position| at(run, story, position, |scene, _| ring::space::check(scene, checked));
+    let mut rules: Vec<_> = [0].into_iter().chain(ends).map(rules).collect();
+    rules.dedup();
+    checked.faults.extend((rules.len() > 1).then(|| format!("the panel moves: {rules:?}")));
+}
+
 #[test]
 fn the_ring_shows_why() {
     let mut cases = BTreeSet::new();
@@ -171,6 +181,7 @@ fn the_ring_shows_why() {
             check_request(&run, &story, op, &mut checked);
             check_layout(&run, &story, op, &mut checked);
         }
+        check_space(&run, &story, &mut checked);
         check_meetings(&run, &story, &requests[0].key, &mut checked);
         cases.append(&mut checked.cases);
         faults.extend(checked.faults.first().map(|first| format!("{first}, in seed {seed}:\n{file}")));

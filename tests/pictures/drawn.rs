@@ -38,10 +38,11 @@ pub(crate) fn texts(marks: &[Mark]) -> impl Iterator<Item = (&str, Point)> {
 fn walk(scene: &Scene<'_>, marks: &[Mark], subject: &Subject<'_>) -> Option<Vec<String>> {
     let (ring, discs) = (subject.reading.now.plan.ring(), StageView::RING.discs(scene, ROOM));
     ring.options().size()?;
+    let room = StageView::RING.inner(scene, ROOM);
     let mut faults = Vec::new();
     for (position, node) in subject.reading.walk(subject.key?) {
         let (_, at, radius) = discs[node.index()];
-        let angle = (at.x - ROOM.width / 2.0).atan2(ROOM.height / 2.0 - at.y);
+        let angle = (at.x - room.width / 2.0).atan2(room.height / 2.0 - at.y);
         let turn = |token: u64| (angle - token as f64 / 2_f64.powi(64) * TAU).rem_euclid(TAU);
         let nearest = ring
             .tokens_of(node)

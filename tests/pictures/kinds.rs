@@ -55,7 +55,7 @@ fn last_write_wins_shows_timestamps_and_the_discarded_write() {
         &["1 lost write", "@ 502 ms|won, at A, B and C", "@ 5 ms|discarded: older timestamp"],
     );
     says("view=ring at=7ms", file, &["B discarded tea: older timestamp", "@ 502 ms", "!reached C"]);
-    says("view=ring at=end", file, &["Stale read|milk has a later timestamp", "!did not keep"]);
+    says("view=ring at=end", file, &["Stale read", "|milk has a later timestamp", "!did not keep"]);
     says(
         "view=spacetime at=end",
         file,

@@ -152,7 +152,7 @@ fn deleted_data_that_comes_back_is_blamed_on_the_collection() {
     says(
         "view=ring at=end",
         &story,
-        &["✕ Deleted data came back|the tombstone was collected", "!did not keep"],
+        &["✕ Deleted data came back", "|the tombstone was collected", "!did not keep"],
     );
     says("view=merkle", &story, &["Anti-entropy brought the deleted Ann back to"]);
     let words = why(&story);

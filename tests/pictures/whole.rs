@@ -88,11 +88,11 @@ impl Drawn<'_> {
     }
 }
 
-/// The texts of a figure that are cut, except values of more than 20 characters that another text has whole.
+/// The texts of a figure that are cut, except values that another text has whole.
 pub(super) fn cut<'t>(texts: &[&'t str], run: &Recording) -> Vec<&'t str> {
-    let long = || run.trace().ops.iter().filter_map(value).filter(|whole| whole.len() > 20);
+    let values = || run.trace().ops.iter().filter_map(value);
     let is_also_whole = |text: &str| {
-        long().any(|whole| shows(text, whole) && texts.iter().any(|other| other.contains(whole)))
+        values().any(|whole| shows(text, whole) && texts.iter().any(|other| other.contains(whole)))
     };
     texts.iter().copied().filter(|text| text.contains('…') && !is_also_whole(text)).collect()
 }

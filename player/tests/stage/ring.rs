@@ -63,7 +63,9 @@ fn faults(scene: &Scene<'_>, size: Size) -> Vec<String> {
         let covered =
             boxes.iter().filter(|(_, other, wide, high)| *wide > 0.0 && within(*other, *wide, *high));
         found.extend(covered.map(|(other, ..)| format!("“{text}” covers “{other}”")));
-        if mark.fill == Some(Ink::Alarm) && !text.starts_with("✕ ") {
+        // A verdict that is wrapped has its sign on its first line.
+        let goes_on = matches!(&marks[index - 1], Mark { shape: Shape::Text { lettering: above, .. }, fill: Some(Ink::Alarm), .. } if above == lettering);
+        if mark.fill == Some(Ink::Alarm) && !text.starts_with("✕ ") && !goes_on {
             found.push(format!("“{text}” is red without its sign"));
         }
         boxes.push((text, at, half, tall));

@@ -38,15 +38,21 @@ impl Board {
         Self::new("stamp", 280.0, 185.0),
     ];
 
-    /// An extra layout size for the Datacenters view, with the clients beside the datacenters. It suits a player of 640 × 400
+    /// An extra layout size with the panel beside the ring, or the clients beside the datacenters. It suits a player of 640 × 400
     /// pixels.
     pub const WIDE: Self = Self::new("wide", 608.0, 280.0);
 
     /// A taller variant of [`Board::WIDE`], which suits a figure with a control in a column of text.
     const HIGH: Self = Self::new("high", 608.0, 390.0);
 
-    /// The layout sizes that only the Datacenters view has, the taller one last.
+    /// The layout sizes that the Datacenters view adds, the taller one last.
     pub(crate) const FOR_SITES: [Self; 2] = [Self::WIDE, Self::HIGH];
+
+    /// The `phone` board with room for the ring's panel below it.
+    const TALL: Self = Self::new("tall", 350.0, 480.0);
+
+    /// The layout sizes that the Ring view adds.
+    pub(crate) const FOR_RING: [Self; 3] = [Self::TALL, Self::WIDE, Self::HIGH];
 
     const fn new(name: &'static str, width: f64, height: f64) -> Self {
         Self { name, size: Size { width, height } }
@@ -73,10 +79,19 @@ impl Board {
     /// The layout size of the Datacenters view for an available space (`room`).
     #[must_use]
     pub fn for_sites(room: Size) -> &'static Self {
+        Self::with_further(&Self::FOR_SITES, room)
+    }
+
+    /// The layout size of the Ring view for an available space.
+    pub(crate) fn for_ring(room: Size) -> &'static Self {
+        Self::with_further(&Self::FOR_RING, room)
+    }
+
+    /// The last of the `further` boards that fits, unless there is room for a large standard board.
+    fn with_further(further: &'static [Self], room: Size) -> &'static Self {
         let board = Self::for_room(room);
         let fits = |own: &&Self| room.width >= own.least().width && room.height >= own.least().height;
-        let for_sites: &'static [Self] = &Self::FOR_SITES;
-        let own = for_sites.iter().rfind(fits);
+        let own = further.iter().rfind(fits);
         own.filter(|_| board.size.width <= Self::WIDE.size.width).unwrap_or(board)
     }
 
@@ -93,22 +108,27 @@ impl Board {
     /// shown. The first fits any space.
     pub(crate) fn by_room() -> impl Iterator<Item = (&'static Self, Size)> {
         let [desk, window, smaller @ .., (stamp, _)] = Self::choices();
-        let for_sites: &'static [Self; 2] = &Self::FOR_SITES;
-        let [wide, high] = for_sites.each_ref().map(|board| (board, board.least()));
+        let further: &'static [Self; 3] = &Self::FOR_RING;
+        let [tall, wide, high] = further.each_ref().map(|board| (board, board.least()));
         let any = Size { width: 0.0, height: 0.0 };
-        [(stamp, any)].into_iter().chain(smaller.into_iter().rev()).chain([wide, high, window, desk])
+        [(stamp, any)].into_iter().chain(smaller.into_iter().rev()).chain([tall, wide, high, window, desk])
     }
 
     /// The rules that make a style sheet choose the same board as [`Board::for_room`]. `query` is `@media` for a file
-    /// by itself and `@container` for a figure inside a document. Only a figure of datacenters, whose class is `sites`, has
-    /// [`Board::WIDE`]. The rules are not scoped, so they act on every element with a board's class.
+    /// by itself and `@container` for a figure inside a document. A board that is not among [`Board::ALL`]
+    /// replaces the others only in a figure that has it.
+    /// The rules are not scoped, so they act on every element with a board's class.
     #[must_use]
     pub fn css(query: &str) -> String {
         let mut css = String::new();
         // Even the smallest board has a query, so a renderer without queries applies no rule at all.
         for (board, Size { width, height }) in Self::by_room() {
             let name = board.name;
-            let others = if Self::FOR_SITES.contains(board) { ":where(.sites) .board" } else { ".board" };
+            let others = if Self::ALL.contains(board) {
+                ".board".to_owned()
+            } else {
+                format!(":where(:has(>.{name}))>.board")
+            };
             let rules = format!("{others}{{display:none}}.{name}{{display:inline}}");
             css.push_str(&format!("{query}(min-width:{width}px) and (min-height:{height}px){{{rules}}}"));
         }
@@ -184,7 +204,7 @@ mod tests {
         for (Board { name, .. }, least) in Board::by_room().skip(1) {
             let query = format!("(min-width: {}px) and (min-height: {}px)", least.width, least.height);
             let at = sheet.find(&query).unwrap_or_else(|| panic!("{name}: {query}"));
-            assert!(sheet[at..].contains(&format!(".{name} {{")) && at > last, "{name}, the smallest first");
+            assert!(sheet[at..].contains(&format!(".{name} {{")) && at >= last, "{name}, the smallest first");
             last = at;
         }
     }

@@ -9,7 +9,6 @@ use super::needs::{Needs, Part};
 use super::parts::transform;
 use super::placer::{Placer, Weight};
 use crate::Size;
-use crate::narration::text;
 use ringside_core::{Key, NodeId, RequestId, Time};
 use std::rc::Rc;
 
@@ -55,8 +54,6 @@ pub(crate) struct Canvas {
     marks: Vec<Mark>,
     areas: Vec<Area>,
     pins: Vec<Pin>,
-    /// The boxes that lines bend around.
-    kept_clear: Vec<Rect>,
     /// The boxes behind which the lines of the layer above are interrupted, as they are behind a text.
     masks: Vec<Rect>,
     /// The space that labels must avoid. It is computed on demand, since many layers place no labels.
@@ -94,7 +91,7 @@ impl Canvas {
             marks: Vec::new(),
             areas: Vec::new(),
             pins: Vec::new(),
-            kept_clear: Vec::new(),
+
             masks: Vec::new(),
             taken: None,
             below: None,
@@ -181,15 +178,10 @@ impl Canvas {
         self.needs
     }
 
-    /// Whether a text may be drawn: it is not cut, or the canvas allows cuts.
-    pub(crate) fn allows(&self, words: &str) -> bool {
-        !self.is_whole || !text::is_cut(words)
-    }
-
-    /// A label as [`Label::within`] fits it to a width, but without its words if the canvas does not allow them.
+    /// A label as [`Label::within`] fits it to a width, but without its words if they are cut on a canvas without cuts.
     pub(crate) fn fitted(&self, label: &Label, width: f64) -> Text {
         let mut text = label.within(width);
-        if !self.allows(&text.words) {
+        if self.is_whole && text.is_cut {
             text.words.clear();
         }
         text
@@ -251,10 +243,9 @@ impl Canvas {
         label: &Label,
         find: impl Fn(&Placer, Size) -> Option<Rect>,
     ) -> Option<Rect> {
-        for text in label.forms() {
-            if self.allows(&text.words)
-                && let Some(rect) = find(self.placer(), Size::new(text.width(), text.lettering.size))
-            {
+        let is_whole = self.is_whole;
+        for text in label.forms().filter(|text| !(is_whole && text.is_cut)) {
+            if let Some(rect) = find(self.placer(), Size::new(text.width(), text.lettering.size)) {
                 self.draw(text.at(rect.centre));
                 return Some(rect);
             }
@@ -287,21 +278,9 @@ impl Canvas {
         &self.pins
     }
 
-    /// Reserves boxes that labels avoid and that lines should bend around, on this layer and the one above.
-    pub(crate) fn keep_clear(&mut self, rects: Vec<Rect>) {
-        rects.iter().for_each(|rect| self.placer().take(*rect));
-        self.kept_clear.extend(rects);
-    }
-
     /// Makes the lines of the layer above pass behind a box.
     pub(crate) fn mask(&mut self, rect: Rect) {
         self.masks.push(rect);
-    }
-
-    pub(crate) fn kept_clear(&self) -> Vec<Rect> {
-        let mut rects = self.below.as_ref().map(|below| below.kept_clear()).unwrap_or_default();
-        rects.extend(&self.kept_clear);
-        rects
     }
 
     /// The placer, in which all marks drawn so far are obstacles. Space that the caller reserves in it stays reserved.

@@ -219,6 +219,14 @@ impl Segment {
         Self { from, to }
     }
 
+    /// The distance from a point to the nearest point of the segment.
+    pub(crate) fn distance(self, at: Point) -> f64 {
+        let x = self.to.x - self.from.x;
+        let y = self.to.y - self.from.y;
+        let part = ((at.x - self.from.x) * x + (at.y - self.from.y) * y) / (x * x + y * y).max(1e-9);
+        Self::new(at, self.at(part.clamp(0.0, 1.0))).length()
+    }
+
     pub(crate) const fn reversed(self) -> Self {
         Self::new(self.to, self.from)
     }
@@ -277,13 +285,6 @@ impl Segment {
                 (false, false) => None,
             }
         })
-    }
-
-    /// The parts of the line that lie outside `hole`: none, one or two.
-    pub(crate) fn outside(self, hole: Rect) -> Vec<Self> {
-        let Some(inside) = self.within(hole) else { return vec![self] };
-        let parts = [Self::new(self.from, inside.from), Self::new(inside.to, self.to)];
-        parts.into_iter().filter(|part| part.length() > 0.0).collect()
     }
 
     pub(crate) fn mark(self) -> Mark {

@@ -1,5 +1,6 @@
 //! Hit testing: finds the thing under the pointer.
 
+use super::geometry::Segment;
 use crate::draw::mark::{Area, Point, Thing};
 
 /// The thing at `at`: the nearest area within reach, or the upper one of two that are equally near. A finger is less
@@ -19,14 +20,7 @@ pub fn thing(areas: &[Area], at: Point, slack: f64) -> Option<&Thing> {
 /// The distance from `at` to the line at the centre of an area, in pixels.
 #[must_use]
 pub fn distance(area: &Area, at: Point) -> f64 {
-    let x = area.to.x - area.from.x;
-    let y = area.to.y - area.from.y;
-    let length = x * x + y * y;
-    if length < 1e-9 {
-        return at.distance(area.from);
-    }
-    let part = ((at.x - area.from.x) * x + (at.y - area.from.y) * y) / length;
-    at.distance(area.from.towards(area.to, part.clamp(0.0, 1.0)))
+    Segment::new(area.from, area.to).distance(at)
 }
 
 #[cfg(test)]

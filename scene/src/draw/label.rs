@@ -13,6 +13,7 @@ pub(crate) struct Label {
     lettering: Lettering,
     /// The smallest font size to which the label may shrink.
     smallest: f64,
+    are_others_cut: bool,
     ink: Ink,
 }
 
@@ -21,6 +22,8 @@ pub(crate) struct Label {
 pub(crate) struct Text {
     pub(crate) words: String,
     pub(crate) lettering: Lettering,
+    /// Whether the wording has lost characters.
+    pub(crate) is_cut: bool,
     ink: Ink,
 }
 
@@ -35,13 +38,24 @@ impl Label {
         lettering: Lettering,
         ink: Ink,
     ) -> Self {
-        Self { forms: forms.into_iter().map(Into::into).collect(), lettering, smallest: lettering.size, ink }
+        Self {
+            forms: forms.into_iter().map(Into::into).collect(),
+            lettering,
+            smallest: lettering.size,
+            are_others_cut: false,
+            ink,
+        }
     }
 
     /// Adds a shorter wording.
     pub(crate) fn or(mut self, shorter: impl Into<String>) -> Self {
         self.forms.push(shorter.into());
         self
+    }
+
+    /// Marks every wording but the first as cut.
+    pub(crate) fn cut_after_first(self) -> Self {
+        Self { are_others_cut: true, ..self }
     }
 
     /// Lets each wording shrink to this font size before the next is tried.
@@ -70,12 +84,14 @@ impl Label {
     pub(crate) fn within(&self, width: f64) -> Text {
         self.whole_within(width).unwrap_or_else(|| {
             let last = self.forms.last().map_or("", String::as_str);
-            self.text(cut(last, self.lettering.sized(self.smallest), width), self.smallest)
+            let words = cut(last, self.lettering.sized(self.smallest), width);
+            Text { is_cut: words != last || self.are_others_cut, ..self.text(words, self.smallest) }
         })
     }
 
-    const fn text(&self, words: String, size: f64) -> Text {
-        Text { words, lettering: self.lettering.sized(size), ink: self.ink }
+    fn text(&self, words: String, size: f64) -> Text {
+        let is_cut = self.are_others_cut && self.forms.first() != Some(&words);
+        Text { words, lettering: self.lettering.sized(size), is_cut, ink: self.ink }
     }
 }
 

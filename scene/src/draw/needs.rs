@@ -3,8 +3,8 @@
 /// A part of a story that can go below its picture. The variants are in the order of the table's sections.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Part {
-    /// The rows of the ring's tally.
-    Tally,
+    /// The ring's panel, which has the ring's other parts wherever it is.
+    Panel,
     /// What each node holds.
     Values,
     /// The clients' requests and answers.
@@ -28,7 +28,7 @@ pub(crate) struct Needs {
 }
 
 impl Part {
-    pub(crate) const ALL: [Self; 5] = [Self::Tally, Self::Values, Self::Requests, Self::Keys, Self::Names];
+    pub(crate) const ALL: [Self; 5] = [Self::Panel, Self::Values, Self::Requests, Self::Keys, Self::Names];
 }
 
 impl Parts {
@@ -36,6 +36,11 @@ impl Parts {
 
     pub(crate) const fn has(self, part: Part) -> bool {
         self.0 & 1 << part as u8 != 0
+    }
+
+    /// Whether the set has no other parts than these.
+    pub(crate) const fn is_within(self, other: Self) -> bool {
+        self.0 & !other.0 == 0
     }
 
     pub(crate) const fn with(self, part: Part) -> Self {

@@ -51,6 +51,8 @@ pub(crate) struct Placer {
     size: Size,
     clearance: Clearance,
     obstacles: Obstacles,
+    /// The room of labels that are painted later.
+    allotted: Vec<Rect>,
 }
 
 impl Placer {
@@ -59,6 +61,7 @@ impl Placer {
             size,
             clearance: Clearance { sides: 2.0, around: 2.0, edge: 2.0 },
             obstacles: Obstacles::new(size),
+            allotted: Vec::new(),
         }
     }
 
@@ -77,6 +80,19 @@ impl Placer {
 
     pub(crate) fn take(&mut self, rect: Rect) {
         self.add(Outline::Box(rect), Weight::Solid);
+    }
+
+    /// Keeps other labels out of a box until it is [released](Self::release) for its own.
+    pub(crate) fn allot(&mut self, rect: Rect) {
+        self.allotted.push(rect);
+    }
+
+    pub(crate) fn is_allotted(&self, rect: Rect) -> bool {
+        self.allotted.iter().any(|it| it.grown(self.clearance.around).overlaps(rect))
+    }
+
+    pub(crate) fn release(&mut self) {
+        self.allotted.clear();
     }
 
     pub(crate) fn take_disc(&mut self, disc: Circle) {
@@ -180,7 +196,7 @@ impl Placer {
     /// The total cost of the lines that a label in `rect` would cover, not counting its `own` line. `None` if the label would
     /// leave the drawing or cover more than lines, or if the cost exceeds `limit`.
     fn cost(&self, rect: Rect, own: Option<Segment>, limit: u32) -> Option<u32> {
-        if !self.is_inside(rect) {
+        if !self.is_inside(rect) || self.is_allotted(rect) {
             return None;
         }
         self.in_the_way(rect).try_fold(0, |sum: u32, obstacle| match obstacle.weight {
@@ -226,7 +242,9 @@ impl Placer {
         const APART: f64 = 7.0;
         let steps = (line.length() / APART).max(1.0) as u32;
         let mut points = (0..=steps).map(|step| line.at(f64::from(step) / f64::from(steps)));
-        points.all(|at| self.heaviest(Rect::point(at).grown(self.clearance.around)) < Some(Weight::Solid))
+        !self.allotted.iter().any(|rect| line.crosses(rect.grown(self.clearance.around * 2.0)))
+            && points
+                .all(|at| self.heaviest(Rect::point(at).grown(self.clearance.around)) < Some(Weight::Solid))
     }
 
     pub(crate) fn first_free(&self, places: impl IntoIterator<Item = Rect>) -> Option<Rect> {

@@ -54,14 +54,17 @@ pub(crate) fn keys(recording: &Recording) -> Vec<&Key> {
 
 /// The values that a story puts or preloads.
 pub(crate) fn values(recording: &Recording) -> impl Iterator<Item = &Value> {
-    let put = actions(recording).filter_map(|act| {
-        let Act::Operation(operation) = act else { return None };
-        let (OperationKind::Put { value, .. } | OperationKind::PutAt { value, .. }) = &operation.kind else {
-            return None;
-        };
-        Some(value)
-    });
+    let put = actions(recording).filter_map(written);
     put.chain(recording.file().data().iter().map(|(_, value)| value))
+}
+
+/// The value that an action puts.
+pub(crate) const fn written(act: &Act) -> Option<&Value> {
+    let Act::Operation(operation) = act else { return None };
+    let (OperationKind::Put { value, .. } | OperationKind::PutAt { value, .. }) = &operation.kind else {
+        return None;
+    };
+    Some(value)
 }
 
 /// The distinct items in the order of their first appearance, up to one more than `most`.

@@ -5,6 +5,7 @@
 
 use crate::draw::board::Fit;
 use crate::draw::mark::{Mark, Point};
+use crate::draw::needs::Part;
 use crate::draw::needs::{Needs, Parts};
 use crate::draw::parts::{enlarge, transform};
 use crate::facts::small::is_small;
@@ -19,7 +20,7 @@ pub(crate) const MOST_HEIGHT: f64 = 2_400.0;
 /// A picture of this height is scaled only for its width.
 const TALL_ENOUGH: f64 = 330.0;
 /// How often a view may ask for more. A taller picture has another layout, which may have other needs.
-const MOST_ROUNDS: usize = 5;
+const MOST_ROUNDS: usize = 8;
 /// The most moments of one run that are laid out.
 const MOST_MOMENTS: usize = 64;
 
@@ -158,7 +159,7 @@ impl Extent {
         let (size, fit) = self.fit(shown).filter(|_| shown.empty(scene).is_none())?;
         let scene = &self.presented(scene, shown);
         let mut marks = shown.marks(scene, size);
-        let mut table = shown.table(scene, &marks, size).0;
+        let mut table = shown.table(scene, &marks, size, self.share(shown).map(|share| share.table)).0;
         transform(&mut table, 1.0, Point::new(0.0, size.height));
         marks.append(&mut table);
         enlarge(&mut marks, fit.scale);
@@ -201,7 +202,10 @@ impl Share {
             let mut needs = Needs::NONE;
             each(share, &mut |scene| needs = needs.and(view.needs(scene, share.picture)));
             let wanted = libm::ceil(needs.height).min(MOST_HEIGHT / share.scale);
-            if wanted > share.picture.height {
+            // The height that a panel needs beside the ring does not matter once it goes below.
+            if needs.below.has(Part::Panel) && !share.below.has(Part::Panel) {
+                share.below = Parts::NONE.with(Part::Panel);
+            } else if wanted > share.picture.height {
                 share.picture.height = wanted;
             } else if needs.below == share.below {
                 break;
@@ -213,7 +217,7 @@ impl Share {
         if share.below != Parts::NONE {
             each(share, &mut |scene| {
                 let picture = view.marks(scene, share.picture);
-                table = table.max(view.table(scene, &picture, share.picture).1);
+                table = table.max(view.table(scene, &picture, share.picture, None).1);
             });
         }
         let picture =

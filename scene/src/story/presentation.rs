@@ -30,6 +30,8 @@ pub struct Presentation {
     pub(crate) is_tight: bool,
     /// The share of the width that a panel beside the Ring view takes, in thousandths. See [`Presentation::with_ring_panel`].
     pub(crate) ring_panel: u16,
+    /// Whether the host shows the ring's panel outside the picture.
+    pub(crate) is_panel_apart: bool,
     /// The settings that the figure's reader may change. See [`Presentation::tuned`].
     pub(crate) tune: Tune,
     /// Whether the author's callouts are hidden. Their space stays reserved, so that the picture does not shift.
@@ -101,6 +103,12 @@ impl Presentation {
     #[must_use]
     pub fn with_ring_panel(self, share: f64) -> Self {
         Self { ring_panel: libm::round(share.clamp(0.0, 0.5) * 1_000.0) as u16, ..self }
+    }
+
+    /// Tells the views whether the host shows their [panel](crate::StageView::panel) outside the picture, which then has only the ring.
+    #[must_use]
+    pub const fn with_panel_apart(self, is_panel_apart: bool) -> Self {
+        Self { is_panel_apart, ..self }
     }
 
     /// Marks a figure whose reader may change the settings in `tune`, so that its layout stays the same under every choice. If

@@ -7,15 +7,17 @@ use super::callouts::{self, Placed};
 use crate::Size;
 use crate::draw::canvas::{Canvas, Layer};
 use crate::draw::mark::Mark;
+use crate::draw::needs::Part;
 use crate::narration::text;
 use crate::story::stills::{Stamp, Still};
 use crate::story::{Presentation, Scene};
 use std::rc::Rc;
 
 impl StageView {
-    /// The size in which the view itself is laid out, at the top left of `size`. The strip below is kept free for callouts.
+    /// The size in which the view itself is laid out, at the top left of `size`. The rest is for its panel and for callouts.
     #[must_use]
     pub fn inner(self, scene: &Scene<'_>, size: Size) -> Size {
+        let size = self.allotment(scene, size).map_or(size, |allotted| allotted.ring);
         if scene.presentation.is_tight {
             size
         } else {
@@ -62,7 +64,14 @@ impl StageView {
 
     fn draw_still(self, scene: &Scene<'_>, size: Size) -> Canvas {
         let mut canvas = scene.presentation.canvas(self.inner(scene, size));
-        (self.0.still)(scene, &mut canvas);
+        let mut presentation = scene.presentation;
+        if self.has_names_in_panel(scene, size) {
+            presentation.below = presentation.below.with(Part::Names);
+        }
+        (self.0.still)(&scene.presented(presentation), &mut canvas);
+        if let Some(allotted) = self.allotment(scene, size) {
+            self.draw_panel(scene, allotted, &mut canvas);
+        }
         canvas
     }
 

@@ -15,6 +15,7 @@ mod layers;
 mod members;
 pub(crate) mod merkle;
 pub(crate) mod needs;
+mod panels;
 mod quorum;
 mod rail;
 mod rebalancing;
@@ -109,6 +110,8 @@ struct Row {
     omitted: fn(&Scene<'_>, Size) -> Vec<String>,
     /// How many of the requests so far a picture of this size leaves out, although it is meant to have them.
     omitted_requests: fn(&Scene<'_>, Size) -> usize,
+    /// The panel, which takes the place of the table below the picture; `None` if the view has none.
+    panel: Option<panels::Panelled>,
     /// What can go into a table of this width below the picture, besides the names of the nodes.
     below: fn(&Scene<'_>, f64) -> Vec<below::Entry>,
     /// The height that is worth trying for a picture of this size before these parts go below it.
@@ -152,6 +155,7 @@ impl Row {
         describe: |_| Vec::new(),
         omitted: |_, _| Vec::new(),
         omitted_requests: |_, _| 0,
+        panel: None,
         below: |_, _| Vec::new(),
         roomy: |_, _, _| 0.0,
     };

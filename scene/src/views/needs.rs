@@ -5,7 +5,7 @@ use super::below::{self, Entry, Table, Written, entries};
 use crate::draw::canvas::{Canvas, Pinned};
 use crate::draw::mark::Mark;
 use crate::draw::needs::{Needs, Part, Parts};
-use crate::facts::small;
+use crate::story::Presentation;
 use crate::story::Scene;
 use crate::{Size, View};
 use ringside_core::NodeId;
@@ -20,26 +20,45 @@ impl StageView {
         if [Self::MEMBERS, Self::CHARTS].contains(&self) {
             return Needs::NONE;
         }
+        let of_panel = self.panel_needs(scene, size);
+        let is_first_try = scene.presentation.below.is_within(Parts::NONE.with(Part::Panel));
+        let below = scene.presentation.below.and(of_panel.below);
+        let scene = &scene.presented(Presentation { below, ..scene.presentation });
         let still = self.draw_and_cache(scene, size).canvas;
-        let marks = [still.layer().marks, self.moving(scene, size).marks].concat();
+        let (panel, _) = self.panel_below(scene, size.width, None);
+        let marks = [still.layer().marks, self.moving(scene, size).marks, panel].concat();
         let written = Written::of(&marks);
         let entries = self.entries(scene, size.width, |node| is_drawn(&scene.view, node, &written, &still));
         let asked = still.needs();
         let strip = size.height - still.size().height;
         let lacks_callout = self.callouts(scene, size).lacks_room;
         let below = below::lacking(&entries, written, asked.below.and(scene.presentation.below));
-        let is_first_try = below != Parts::NONE && scene.presentation.below == Parts::NONE;
-        let roomy = if is_first_try { (self.0.roomy)(scene, still.size(), below) } else { 0.0 };
+
+        let roomy = if is_first_try && below != Parts::NONE {
+            (self.0.roomy)(scene, still.size(), below)
+        } else {
+            0.0
+        };
         let height = match asked.height.max(roomy) {
             wanted if wanted > still.size().height => wanted + strip,
             _ if lacks_callout => size.height + HEIGHT_FOR_CALLOUT,
             _ => 0.0,
         };
-        Needs { height, below }
+        Needs { height, below }.and(of_panel)
     }
 
-    /// The marks of the table below a `picture` of this size, and the table's height.
-    pub(crate) fn table(self, scene: &Scene<'_>, picture: &[Mark], size: Size) -> (Vec<Mark>, f64) {
+    /// The marks of the table below a `picture` of this size, and the table's height. A panel adapts to the height that
+    /// has been `allotted` to it.
+    pub(crate) fn table(
+        self,
+        scene: &Scene<'_>,
+        picture: &[Mark],
+        size: Size,
+        allotted: Option<f64>,
+    ) -> (Vec<Mark>, f64) {
+        if self.0.panel.is_some() {
+            return self.panel_below(scene, size.width, allotted);
+        }
         let below = scene.presentation.below;
         if below == Parts::NONE {
             return (Vec::new(), 0.0);
@@ -69,8 +88,7 @@ impl StageView {
 /// The marks of a key with the whole name for each short label, and the key's height. It is empty if the cluster is too large for
 /// a key.
 pub(crate) fn key_of_names(view: &View<'_>, width: f64) -> (Vec<Mark>, f64) {
-    let mut entries = entries::names(view, |node| view.label(node) != view.name(node));
-    entries.retain(|entry| !entry.texts.is_empty() && view.setup().names.len() <= small::MOST_NODES);
+    let entries = entries::other_names(view, &[]);
     let Table { marks, height } = Table::of(entries, Parts::NONE.with(Part::Names), width);
     (marks, height)
 }

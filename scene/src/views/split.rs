@@ -162,7 +162,7 @@ mod tests {
     }
 
     fn at_the_end<T>(run: &Run, panel_share: f64, look: impl FnOnce(&Scene<'_>) -> T) -> T {
-        let presentation = Presentation::default().with_ring_panel(panel_share);
+        let presentation = Presentation::default().with_ring_panel(panel_share).with_panel_apart(true);
         let story = Story::of(&run.recording);
         run.at(run.end(), |view| story.show(view, false, |scene| look(&scene.presented(presentation))))
     }

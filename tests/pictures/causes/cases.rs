@@ -49,17 +49,17 @@ fn hide_applies_to_the_replies_of_the_tally() {
     assert!(!shown(&with_timestamps, "timestamps").contains('@'));
     let with_late_replies = MISSED_PUT.replace("r = 3", "r = 1");
     assert!(shown(&with_late_replies, "").contains("C|late|milk|[A:1]|"));
-    assert!(shown(&with_late_replies, "late").contains("A|tea|B|late|C|late|Fresh read|"));
+    assert!(shown(&with_late_replies, "late").contains("A|tea|B|late|C|late|the quorums"));
 }
 
 #[test]
-fn the_rows_stand_beside_a_ring_that_is_too_small_for_them() {
+fn the_panel_is_beside_the_ring_or_else_below_it_or_else_one_line() {
     after(MISSED_PUT, |scene| {
         let place = |width, height| ring::place_of_tally(scene, Size { width, height });
-        let radius = 200.0 * 0.385;
-        assert!(place(640.0, 480.0).is_some_and(|at| at.distance(Point::new(320.0, 240.0)) < radius * 2.0));
-        assert!(place(640.0, 200.0).is_some_and(|at| (at.x - 320.0).abs() > radius));
-        assert!(place(220.0, 640.0).is_some_and(|at| at.y > 320.0 + radius));
+        let ring = |width, height| StageView::RING.inner(scene, Size { width, height });
+        assert!(place(640.0, 480.0).is_some_and(|at| at.x > ring(640.0, 480.0).width));
+        assert!(place(640.0, 200.0).is_some_and(|at| at.x > ring(640.0, 200.0).width));
+        assert!(place(220.0, 640.0).is_some_and(|at| at.y > ring(220.0, 640.0).height));
         assert_eq!(place(220.0, 200.0), None);
     });
 }
@@ -106,9 +106,8 @@ fn a_client_and_the_cross_of_its_lost_read_stay_on_their_side_of_a_partition() {
                     ((to.x - from.x) * (at.y - from.y) - (to.y - from.y) * (at.x - from.x))
                         / from.distance(to)
                 };
-                let find = |wanted: &str| {
-                    texts(&marks).filter(|(text, _)| *text == wanted).last().expect("it is drawn").1
-                };
+                let find =
+                    |wanted: &str| texts(&marks).find(|(text, _)| *text == wanted).expect("it is drawn").1;
                 assert!(offset(find("client")) * offset(find(via)) > 0.0, "{story} in {room:?}");
                 let is_cross = |mark: &Mark| match &mark.shape {
                     Shape::Path { points, .. }
@@ -185,30 +184,6 @@ fn a_get_that_is_stale_with_the_later_value_says_why_the_earlier_one_still_count
         after(story, |scene| scene.caption().whole()),
         "Stale read: the get returned salt. It misses rice. The client had not seen Bob’s rice when putting salt, so both are kept."
     );
-}
-
-#[test]
-fn the_line_of_a_partition_does_not_run_through_the_tally() {
-    let story = "step = [{ partition = [['C', 'D']] }, { put = { key = 'cart', value = 'eggs', via = 'A' } }, \
-                 { get = { key = 'cart', via = 'C' } }]";
-    after(story, |scene| {
-        for side in [300.0, 350.0, 420.0, 510.0] {
-            let marks = StageView::RING.marks(scene, Size { width: side, height: side });
-            let is_wall = |mark: &&Mark| mark.stroke.is_some_and(|it| it.dashed && it.width > 1.9);
-            let walls = marks.iter().filter(is_wall).filter_map(|mark| match &mark.shape {
-                Shape::Path { points, .. } if points.len() == 2 => Some([points[0], points[1]]),
-                _ => None,
-            });
-            let along =
-                |[from, to]: [Point; 2]| (0..=200).map(move |step| from.towards(to, f64::from(step) / 200.0));
-            let line: Vec<Point> = walls.flat_map(along).collect();
-            assert!(!line.is_empty(), "the partition is drawn at {side}");
-            let rows = texts(&marks).filter(|(text, _)| ["A", "B", "C", "put", "get"].contains(text));
-            for (text, at) in rows {
-                assert!(line.iter().all(|point| point.distance(at) > 8.0), "it touches {text} at {side}");
-            }
-        }
-    });
 }
 
 #[test]

@@ -19,7 +19,7 @@ pub(super) enum Sign {
 pub(super) struct Drawn {
     pub(super) nodes: Vec<NodeId>,
     pub(super) requests: Vec<Request>,
-    /// What follows each node's signs. The compact form has none of it.
+    /// What follows each node's signs.
     pub(super) ends: Vec<End>,
     pub(super) shaded: Vec<NodeId>,
 }
@@ -65,8 +65,17 @@ impl Drawn {
         let mut drawn_rows = Vec::new();
         let mut rest = below;
         while let Some((node, at)) = rest.first().and_then(head) {
-            let length = rest.iter().take_while(|mark| (middle(mark).y - at.y).abs() < 6.0).count();
-            drawn_rows.push((node, at, &rest[1..length]));
+            let is_text = |mark: &Mark| matches!(mark.shape, Shape::Text { .. });
+            // A row may go on below its disc, but only with an indent.
+            let is_in_row =
+                |mark: &&Mark| head(mark).is_none() && (middle(mark).x > at.x - 2.0 || !is_text(mark));
+            let length = 1 + rest[1..].iter().take_while(is_in_row).count();
+            let is_name = |mark: &&Mark| is_text(mark) && mark.fill != Some(Ink::Muted);
+            let row = &rest[1 + rest[1..length].iter().take_while(is_name).count()..length];
+            // The names of the other nodes follow the rows.
+            if !row.is_empty() {
+                drawn_rows.push((node, at, row));
+            }
             rest = &rest[length..];
         }
         let mut ends = Vec::new();
@@ -87,25 +96,11 @@ impl Drawn {
         Some(Self::new(marks, &heads, requests, ends))
     }
 
-    /// The form with a column for each node; `None` if the picture does not have it.
-    pub(super) fn compact(marks: &[Mark]) -> Option<Self> {
-        let heads: Vec<(NodeId, Point)> = marks.iter().filter_map(head).collect();
-        let first = heads.first()?.1;
-        let request = |mark: &Mark| {
-            let Shape::Text { at, text, lettering } = &mark.shape else { return None };
-            let is_label = lettering.bold && lettering.anchor == Anchor::End && (first.x - at.x).abs() < 30.0;
-            let sign_at = |cell: Point| {
-                let mut near = marks.iter().filter(|mark| middle(mark).distance(cell) < 2.0);
-                near.find_map(sign).unwrap_or(Sign::Blank)
-            };
-            let signs = heads.iter().map(|(_, head)| sign_at(Point::new(head.x, at.y))).collect();
-            (is_label && (0.0..80.0).contains(&(at.y - first.y))).then(|| Request {
-                heading: text.clone(),
-                at: *at,
-                signs,
-            })
-        };
-        Some(Self::new(marks, &heads, marks.iter().filter_map(request).collect(), Vec::new()))
+    /// The node and the sign of each pair in a panel of one line, which follows the picture's last rule.
+    pub(super) fn in_line(marks: &[Mark]) -> Vec<(NodeId, Sign)> {
+        let is_rule = |mark: &Mark| mark.stroke.is_some_and(|stroke| stroke.ink == Ink::Hair);
+        let line = &marks[marks.iter().rposition(is_rule).unwrap_or(0)..];
+        line.windows(3).filter_map(|three| Some((head(&three[0])?.0, sign(&three[2])?))).collect()
     }
 
     fn new(marks: &[Mark], heads: &[(NodeId, Point)], requests: Vec<Request>, ends: Vec<End>) -> Self {
@@ -151,7 +146,6 @@ fn read_row(marks: &[Mark]) -> (Vec<(f64, Sign)>, End) {
                 });
                 plate = None;
             }
-            _ if matches!(mark.fill, Some(Ink::OnNode(_))) => {}
             _ if let Some(sign) = sign(mark) => signs.push((middle(mark).x, sign)),
             (Shape::Text { text, .. }, None) if end.chips.is_empty() => end.remark = Some(text.clone()),
             (Shape::Text { text, .. }, None) => end.decider = Some(text.clone()),

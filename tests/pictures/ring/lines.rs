@@ -13,7 +13,7 @@ const RIM: f64 = 5.0;
 /// The length of the arrowhead of a message's line. That of a client's arrow is shorter.
 const HEAD: f64 = 11.0;
 /// The width of a message's line.
-const BOLD: f64 = 2.4;
+pub(super) const BOLD: f64 = 2.4;
 /// The width and the height of the ✕ of a lost message.
 const CROSS: f64 = 12.0;
 

@@ -7,6 +7,7 @@ mod drawn_tally;
 mod lines;
 mod replies;
 pub(crate) mod siblings;
+pub(crate) mod space;
 mod tally;
 
 use std::collections::BTreeSet;
@@ -19,7 +20,7 @@ use super::reading::Reading;
 
 /// Large enough for every label.
 pub(crate) const ROOM: Size = Size { width: 1400.0, height: 900.0 };
-/// So small that most tallies are compact.
+/// So small that the panel is one line.
 const CRAMPED: Size = Size { width: 300.0, height: 230.0 };
 
 /// The result of checking some pictures.

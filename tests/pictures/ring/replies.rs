@@ -92,7 +92,7 @@ fn check_reply(
         |(words, write): (&&str, &&Op)| value(write).map_or(*words == "deleted", |it| shows(words, it));
     let has_values = match writes.len() {
         0 => words == ["nothing"],
-        1 | 2 if words.len() == writes.len() => words.iter().zip(&writes).all(is_shown),
+        _ if words.len() == writes.len() => words.iter().zip(&writes).all(is_shown),
         many => many > 1 && words == [format!("{many} siblings")],
     };
     checked.expect("a reply", has_values, detail);

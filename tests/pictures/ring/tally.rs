@@ -17,12 +17,12 @@ pub(super) fn check(picture: &Picture<'_>, op: &Op, checked: &mut Checked) {
 }
 
 pub(super) fn check_compact(picture: &Picture<'_>, op: &Op, checked: &mut Checked) {
-    // A longer name is on a tag, like those of the ring's own discs.
-    let has_letters = picture.reading.run.labels().longest_label() == 1;
-    let is_compact = has_letters && Drawn::with_rows(&picture.marks).is_none();
-    if let Some(drawn) = Drawn::compact(&picture.marks).filter(|_| is_compact) {
-        checked.cases.insert("a compact tally");
-        check_signs(picture.reading, &drawn, op, checked);
+    let signs = Drawn::in_line(&picture.marks);
+    // Too many nodes for a line are only counted.
+    if !signs.is_empty() {
+        let is_right = signs.iter().all(|(node, sign)| fits(picture.reading, op, *node, *sign))
+            && counted(picture.reading, op).iter().all(|node| signs.contains(&(*node, Sign::Counted)));
+        checked.expect("a compact tally", is_right, || format!("{signs:?}"));
     }
 }
 

@@ -29,12 +29,15 @@ pub(crate) enum Layer {
     Position,
     /// Also repainted whenever the simulated time changes.
     Moment,
+    /// The ring's panel in the column beside the stage. It is repainted with [`Layer::Position`], and not scaled.
+    Panel,
 }
 
 impl Layer {
     /// This layer's marks: for both sides of a comparison if there is one, or else for the scene.
     fn marks(self, view: StageView, scene: &Scene<'_>, pair: Option<&Pair<'_>>, size: Size) -> Vec<Mark> {
         match (self, pair) {
+            (Self::Panel, _) => view.panel(scene, size),
             (Self::Ring, Some(pair)) => pair.base(view, size),
             (Self::Position, Some(pair)) => pair.still(view, size),
             (Self::Moment, Some(pair)) => pair.moving(view, size),
@@ -107,7 +110,7 @@ impl Drawn {
                     ..self
                 }
             }
-            Layer::Position => Self {
+            Layer::Position | Layer::Panel => Self {
                 now: 0,
                 is_playing: false,
                 compared: right.map(|[revision, shape, position, _]| [revision, shape, position, 0]),
@@ -271,7 +274,7 @@ impl Stage {
                 shown.drawn.get().is_some_and(|last| (last.view, last.beat) == (view, wanted.beat));
             let waits = match shown.layer {
                 Layer::Ring => false,
-                Layer::Position => same_subject && turn.is_some_and(|turn| turn != at),
+                Layer::Position | Layer::Panel => same_subject && turn.is_some_and(|turn| turn != at),
                 // The playhead waits with the sequence diagram under it.
                 // Painting it alone would lay out the next diagram just to find the playhead's position.
                 Layer::Moment => below_waits && view == StageView::SEQUENCE,
@@ -281,7 +284,8 @@ impl Stage {
             if (shown.surface.fit() || stale) && room.width >= 1.0 && room.height >= 1.0 {
                 shown.drawn.set(Some(wanted));
                 let pair = pair.filter(|_| shown.fixed.is_none());
-                let (size, fit) = (shown.fixed.is_none() && pair.is_none()).then(|| view.fit(room)).unzip();
+                let is_scaled = shown.fixed.is_none() && pair.is_none() && shown.layer != Layer::Panel;
+                let (size, fit) = is_scaled.then(|| view.fit(room)).unzip();
                 let marks = shown.layer.marks(view, scene, pair, size.unwrap_or(room));
                 let inks = Inks::of_nodes(scene.view().recording.file(), self.palette.get());
                 shown.surface.paint(&marks, fit, &inks, self.forced.get());
@@ -295,7 +299,9 @@ impl Stage {
         if updates_panels {
             return Some(usize::MAX);
         }
-        let of_position = |(at, shown): (usize, &Rc<Shown>)| (shown.layer == Layer::Position).then_some(at);
+        let of_position = |(at, shown): (usize, &Rc<Shown>)| {
+            matches!(shown.layer, Layer::Position | Layer::Panel).then_some(at)
+        };
         let all = || pictures.iter().enumerate().filter_map(of_position);
         let last = self.turn.get();
         let next = all().find(|at| *at > last).or_else(|| all().next());

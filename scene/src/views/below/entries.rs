@@ -1,18 +1,17 @@
 //! The entries that several views offer for the table below their pictures.
 
 use super::Entry;
-use crate::draw::canvas::Canvas;
-use crate::draw::geometry::Circle;
-use crate::draw::mark::{Ink, Lettering, Point};
+use crate::View;
+use crate::draw::mark::{Ink, Lettering};
 use crate::draw::needs::Part;
 use crate::draw::parts::wrapped;
 use crate::facts::answer::{Flaw, Reply};
+use crate::facts::small;
 use crate::narration::{label, text};
-use crate::views::shared::chips::{Chips, Version};
+use crate::views::shared::chips::Chips;
 use crate::views::shared::clients::Answered;
 use crate::views::shared::labels::Row;
 use crate::views::shared::{node, verdict};
-use crate::{Size, View};
 use ringside_core::{Key, NodeId, Value};
 use ringside_sim::Op;
 use ringside_sim::trace::OpKind;
@@ -27,8 +26,9 @@ pub(in crate::views) fn names(view: &View<'_>, is_drawn: impl Fn(NodeId) -> bool
     let entry = |node: NodeId| {
         let name = view.name(node);
         let is_on_disc = view.label(node) == name;
-        let pieces =
-            [disc(view, node)].into_iter().chain((!is_on_disc).then(|| Row::text(name, PLAIN, Ink::Text)));
+        let pieces = [node::head(view, node, RADIUS)]
+            .into_iter()
+            .chain((!is_on_disc).then(|| Row::text(name, PLAIN, Ink::Text)));
         Entry {
             part: Part::Names,
             pieces: pieces.collect(),
@@ -36,6 +36,15 @@ pub(in crate::views) fn names(view: &View<'_>, is_drawn: impl Fn(NodeId) -> bool
         }
     };
     view.setup().nodes().map(entry).collect()
+}
+
+/// An entry for each node that has a short label and is not among those `named`. There are none in a large cluster.
+pub(in crate::views) fn other_names(view: &View<'_>, named: &[NodeId]) -> Vec<Entry> {
+    if view.setup().names.len() > small::MOST_NODES {
+        return Vec::new();
+    }
+    let all = names(view, |node| view.label(node) != view.name(node) && !named.contains(&node));
+    all.into_iter().filter(|entry| !entry.texts.is_empty()).collect()
 }
 
 /// An entry for each distinct holding of a key: the discs of the nodes that have it, and its chips.
@@ -49,7 +58,11 @@ pub(in crate::views) fn holdings(view: &View<'_>, held: impl Iterator<Item = (No
     }
     let entry = |(nodes, held): (Vec<NodeId>, Chips)| Entry {
         part: Part::Values,
-        pieces: nodes.iter().map(|node| disc(view, *node)).chain(chips(view, &held)).collect(),
+        pieces: nodes
+            .iter()
+            .map(|node| node::head(view, *node, RADIUS))
+            .chain(held.pieces(view, FONT - 0.5))
+            .collect(),
         texts: held.values().map(str::to_owned).collect(),
     };
     groups.into_iter().map(entry).collect()
@@ -57,8 +70,8 @@ pub(in crate::views) fn holdings(view: &View<'_>, held: impl Iterator<Item = (No
 
 /// An entry for a node that keeps a hint: its disc, its chips, and the `note` that says for whom.
 pub(in crate::views) fn hint(view: &View<'_>, node: NodeId, held: &Chips, note: &str, width: f64) -> Entry {
-    let mut pieces = vec![disc(view, node)];
-    pieces.extend(chips(view, held));
+    let mut pieces = vec![node::head(view, node, RADIUS)];
+    pieces.extend(held.pieces(view, FONT - 0.5));
     let lines = wrapped(note, PLAIN, width);
     pieces.extend(lines.iter().map(|line| Row::text(line, PLAIN, Ink::Muted)));
     Entry { part: Part::Values, pieces, texts: held.values().map(str::to_owned).chain(lines).collect() }
@@ -134,20 +147,4 @@ fn returned<'a>(view: &View<'_>, op: &'a Op) -> Vec<&'a Value> {
         Some(Reply::Written(others)) if !view.say("ok, returns {value}", &[""]).is_empty() => others,
         Some(Reply::Written(_) | Reply::Failed | Reply::TimedOut) | None => Vec::new(),
     }
-}
-
-/// A piece for each version.
-fn chips(view: &View<'_>, held: &Chips) -> Vec<Row> {
-    let alone = |version: &Version| Chips { versions: vec![version.clone()], ..*held };
-    held.versions.iter().map(|version| alone(version).whole_row(view, FONT - 0.5)).collect()
-}
-
-/// A node's disc with its label, or a tag if the label does not fit into the disc.
-fn disc(view: &View<'_>, node: NodeId) -> Row {
-    let width = node::column_width(view, [node].into_iter(), RADIUS).max(RADIUS * 2.0);
-    let size = Size::new(width, RADIUS * 2.0);
-    let draw = |canvas: &mut Canvas| {
-        node::small_disc(view, node, Circle::new(Point::default(), RADIUS), width, canvas);
-    };
-    Row::of_marks(Canvas::layer_of(size, draw).marks, size)
 }

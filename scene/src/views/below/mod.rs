@@ -1,4 +1,4 @@
-//! The table below a picture, for what fits neither beside a node nor in the middle.
+//! The table below a picture, for what does not fit beside a node. The ring has these entries in its panel instead.
 //!
 //! A view offers *entries*, each of which belongs to a [`Part`] of its story. A part goes below if the picture lacks one of the
 //! author's texts that its entries have. It then stays there for the whole story, so that the table does not come and go.
@@ -9,6 +9,7 @@ use crate::Size;
 use crate::draw::canvas::Canvas;
 use crate::draw::mark::{Ink, Mark, Point, Shape};
 use crate::draw::needs::{Part, Parts};
+use crate::draw::parts::transform;
 use crate::views::shared::labels::Row;
 
 /// The space to the left and to the right of the table.
@@ -18,13 +19,14 @@ const GAP: f64 = 5.0;
 /// The space between two entries on one line.
 const APART: f64 = 16.0;
 /// The indent of an entry's further lines.
-const INDENT: f64 = 22.0;
+pub(super) const INDENT: f64 = 22.0;
 /// The least height of a line.
-const LINE: f64 = 22.0;
+pub(super) const LINE: f64 = 22.0;
 /// The space above each section.
 const ABOVE: f64 = 7.0;
 
 /// One item of the table, such as a node with its name.
+#[derive(Clone)]
 pub(super) struct Entry {
     pub(super) part: Part,
     /// What is drawn, from left to right. A line may break between two pieces.
@@ -105,20 +107,36 @@ impl Table {
             let rule = Mark::line(Point::new(MARGIN, top + 1.0), Point::new(width - MARGIN, top + 1.0));
             canvas.draw(rule.line_of(Ink::Hair, 1.0));
             top += ABOVE;
-            let lines = lines(section, width - MARGIN * 2.0);
-            let widest = lines.iter().filter_map(|line| line.last()).map(|(left, last)| left + last.width);
-            let start = (width - widest.fold(0.0, f64::max)) / 2.0;
-            for line in lines {
-                let height = line.iter().map(|(_, piece)| piece.height + 2.0).fold(LINE, f64::max);
-                for (left, piece) in line {
-                    canvas.draw_all(piece.starting_at(Point::new(start + left, top + height / 2.0)));
-                }
-                top += height;
-            }
-            top += ABOVE / 2.0;
+            let block = self::section(&section, width - MARGIN * 2.0);
+            let centre = Point::new(width / 2.0, top + block.height / 2.0);
+            top += block.height + ABOVE / 2.0;
+            canvas.draw_all(block.at(centre));
         }
         Self { marks: canvas.into_layer().marks, height: top }
     }
+}
+
+/// Entries as one block, with lines of at most this width unless a single piece is wider. Each part begins a new line.
+pub(super) fn section(entries: &[Entry], width: f64) -> Row {
+    let mut marks = Vec::new();
+    let mut size = Size::new(0.0, 0.0);
+    for line in
+        entries.chunk_by(|one, next| one.part == next.part).flat_map(|part| lines(part.to_vec(), width))
+    {
+        let height = line.iter().map(|(_, piece)| piece.height + 2.0).fold(LINE, f64::max);
+        for (left, piece) in line {
+            size.width = size.width.max(left + piece.width);
+            marks.extend(piece.starting_at(Point::new(left, size.height + height / 2.0)));
+        }
+        size.height += height;
+    }
+    transform(&mut marks, 1.0, Point::new(-size.width / 2.0, -size.height / 2.0));
+    Row::of_marks(marks, size)
+}
+
+/// Pieces as one block, like a [`section`] with a single entry.
+pub(super) fn flowed(pieces: Vec<Row>, width: f64) -> Row {
+    section(&[Entry { part: Part::Values, pieces, texts: Vec::new() }], width)
 }
 
 /// Breaks a section into lines of at most this width, and gives each piece its left edge. Entries that are short enough share
@@ -132,7 +150,7 @@ fn lines(section: Vec<Entry>, width: f64) -> Vec<Vec<(f64, Row)>> {
         let mut left = column * (index % columns) as f64;
         let mut breaks = index % columns == 0;
         for piece in entry.pieces {
-            if left > INDENT && left + piece.width > width + 0.5 {
+            if left > 0.0 && left + piece.width > width {
                 left = INDENT.min(width - piece.width).max(0.0);
                 breaks = true;
             }

@@ -59,8 +59,7 @@ fn draw_row(trees: &Trees<'_>, difference: &Difference<'_>, at: Point, room: Rec
     // without it the values would seem to belong to another key of the leaf.
     let is_listed = extent(&name) <= trees.mirror.leaf(0).size.width;
     let width = room.size.width - if is_listed { 0.0 } else { extent(&name) };
-    let Some(words) = held(trees.view, difference, font_size, width).filter(|words| canvas.allows(words))
-    else {
+    let Some(words) = held(trees.view, difference, font_size, width, canvas) else {
         return;
     };
     let chip = Chip::new(&words, font_size);
@@ -128,11 +127,13 @@ pub(super) fn held(
     difference: &Difference<'_>,
     font_size: f64,
     width: f64,
+    canvas: &Canvas,
 ) -> Option<String> {
     let more = if difference.others > 0 { format!(" +{}", difference.others) } else { String::new() };
     let cells =
         (width - Chip::new(&more, font_size).size.width) / Lettering::plain(font_size).mono().width("0");
-    Some(value(view, &difference.held, cells as usize)? + &more)
+    let shown = value(view, &difference.held, cells as usize)?;
+    (!canvas.is_whole() || shown == value(view, &difference.held, usize::MAX)?).then(|| shown + &more)
 }
 
 /// A text such as `was milk` with the value that a node had before a repair or a write. `None` if the value is unchanged, or the

@@ -1,7 +1,7 @@
 //! The What-if view: the worst case for N, R and W, drawn on the ring inside a dashed frame that marks it as hypothetical.
 //!
-//! The layout is that of the Ring view: the verdict and a table of both quorums inside the ring, and a card for the writer and
-//! the reader outside it. When space is short, the heading and the cards use shorter wordings.
+//! The layout is that of the Ring view: the verdict and a table of both quorums in the panel, and a card for the writer and
+//! the reader outside the ring. When space is short, the heading and the cards use shorter wordings.
 
 use super::{Age, Roles, UNAVAILABLE_ADVICE, key};
 use crate::draw::canvas::Canvas;
@@ -14,14 +14,19 @@ use crate::narration::{label, text};
 use crate::story::Scene;
 use crate::views::Row;
 use crate::views::StageView;
+use crate::views::below::entries;
+use crate::views::panels::Panelled;
 use crate::views::shared::cards::{self, Client, Form, Line};
+use crate::views::shared::chips::FEWEST_LETTERS;
 use crate::views::shared::dial::Dial;
 use crate::views::shared::layout::CROWD;
-use crate::views::shared::middle::{Middle, Surroundings};
+use crate::views::shared::panel::place::Contents;
+use crate::views::shared::panel::{Heading, Panel};
 use crate::views::shared::tally::{Said, Series, Table};
 use crate::views::shared::{clients, labels, node, places, walk};
 use crate::{Selection, View};
 use ringside_core::{Level, NodeId};
+use std::collections::BTreeMap;
 
 pub(in crate::views) const ROW: Row = Row {
     name: "what-if",
@@ -32,18 +37,24 @@ pub(in crate::views) const ROW: Row = Row {
     still: |scene, canvas| {
         with_hypothetical_scene(scene, |hypothetical| draw(hypothetical, &Case::of(scene), canvas));
     },
+    panel: Some(Panelled {
+        contents: |_| Contents::Table,
+        of: |scene, _| {
+            with_hypothetical_scene(scene, |it| panel(&it.view, &Case::of(scene), &Roles::of(&it.view)))
+        },
+    }),
     caption: |scene| Some(caption(&scene.view, &Case::of(scene))),
     ..super::ROW
 };
 
 /// Calls `look` with a copy of the scene in which all N replicas of the current settings already have their data, and only the
 /// key is selected.
-fn with_hypothetical_scene(scene: &Scene<'_>, look: impl FnOnce(&Scene<'_>)) {
+fn with_hypothetical_scene<T>(scene: &Scene<'_>, look: impl FnOnce(&Scene<'_>) -> T) -> T {
     let mut snapshot = scene.view.snapshot.clone();
     // Turning gossip off in the copy makes a raised N apply at once, without waiting for the transfer of data.
     snapshot.config.gossip = None;
     let selection = Selection { key: Some(key(&scene.view)), ..Selection::default() };
-    look(&Scene { view: View { snapshot: &snapshot, selection: &selection, ..scene.view }, ..*scene });
+    look(&Scene { view: View { snapshot: &snapshot, selection: &selection, ..scene.view }, ..*scene })
 }
 
 fn draw(scene: &Scene<'_>, case: &Case, canvas: &mut Canvas) {
@@ -54,10 +65,7 @@ fn draw(scene: &Scene<'_>, case: &Case, canvas: &mut Canvas) {
     walk::pale_rest(view, &dial, canvas);
     dial.reserve(canvas.placer());
     node::badges(view, &dial).iter().for_each(|mark| canvas.placer().take_mark(mark));
-    let middle = middle(view, case, &roles);
-    let values = labels::usual_places(&dial, canvas.placer(), &case.replicas, dial.small * 4.0);
-    let around = Surroundings::at_rest(&dial, values, case.coordinators.into_iter().flatten());
-    middle.draw(view, &dial, &middle, &around, canvas);
+    labels::allot(&dial, &case.replicas, FEWEST_LETTERS + 1, &BTreeMap::new(), canvas.placer());
 
     let mut values = Vec::new();
     for node in view.snapshot.plan.ring().members().iter().copied() {
@@ -75,16 +83,15 @@ fn draw(scene: &Scene<'_>, case: &Case, canvas: &mut Canvas) {
     places::further_tokens(view, &dial, canvas);
     walk::key_and_walk(view, &dial, canvas);
     if let Some([writer, reader]) = racing_clients(view, case, &roles) {
-        let kept_free = labels::usual_places(&dial, canvas.placer(), &case.replicas, dial.small * 4.0);
-        cards::draw(&dial, &reader, Some(&writer), &kept_free, canvas);
+        cards::draw(&dial, &reader, Some(&writer), canvas);
     }
     labels::draw(&dial, &values, canvas);
     let frame = Rect::new(canvas.size().centre(), canvas.size()).grown(-1.0);
     canvas.underlay([frame.plaque().stroke(Stroke::dashed(Ink::Muted, 1.2))]);
 }
 
-/// The content inside the ring: the verdict, the table of the replicas in each quorum, and the reason.
-fn middle(view: &View<'_>, case: &Case, roles: &Roles) -> Middle {
+/// The panel: the verdict, the table of the replicas in each quorum, and the reason.
+fn panel(view: &View<'_>, case: &Case, roles: &Roles) -> Panel {
     let config = &view.snapshot.config;
     let nodes = view.snapshot.owners(&key(view));
     let series = |request: String, kind, letter: &str, level: Level, counted: &[NodeId]| Series {
@@ -109,12 +116,15 @@ fn middle(view: &View<'_>, case: &Case, roles: &Roles) -> Middle {
     };
     let is_alarm = case.result != Outcome::Fresh;
     let sign = if is_alarm { "✕ " } else { "" };
-    Middle {
-        headings: [case.headline(), short].map(|words| format!("{sign}{words}")).into(),
+    let heading = Heading {
+        wordings: [case.headline(), short].map(|words| format!("{sign}{words}")).into(),
         is_alarm,
-        table: (case.result != Outcome::Unavailable).then_some(table),
+
         cause: if super::are_counts(view) { cause } else { case.reason(view) },
-    }
+    };
+    let tables = (case.result != Outcome::Unavailable).then(|| [table.clone(), table]);
+    let notes = entries::other_names(view, tables.as_ref().map_or(&[], |[table, _]| &table.nodes));
+    Panel { heading: Some(heading), tables, notes }
 }
 
 /// The cards of the writer, at the put's coordinator, and of the reader, at the get's coordinator. `None` if the requests fail.

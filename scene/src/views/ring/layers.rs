@@ -3,24 +3,24 @@
 
 use super::lines::Lines;
 use super::messages;
-use crate::draw::advances::MONO;
+use super::panel;
+use super::routes::{Lane, Routes};
 use crate::draw::canvas::{Canvas, Pinned};
 use crate::draw::geometry::{Circle, Rect, Segment};
-use crate::draw::mark::{Ink, Lettering, Mark, Thing};
+use crate::draw::mark::{Ink, Mark, Thing};
 use crate::draw::placer::Placer;
 use crate::facts::progress;
 use crate::narration::text;
 use crate::views::callouts;
 use crate::views::shared::cards::FixedPlace;
+use crate::views::shared::chips::{FEWEST_LETTERS, USUAL_LETTERS};
 use crate::views::shared::dial::Dial;
 use crate::views::shared::layout::Layout;
-use crate::views::shared::middle::Surroundings;
+use crate::views::shared::panel::Heading;
 use crate::views::shared::partition::Partition;
-use crate::views::shared::routes::{Lane, Routes};
 use crate::views::shared::staging::Staging;
-use crate::views::shared::tally::Table;
 use crate::views::shared::values::Values;
-use crate::views::shared::{beliefs, cards, clients, labels, middle, node, part, places, reach, walk};
+use crate::views::shared::{beliefs, cards, clients, labels, node, part, places, reach, walk};
 use crate::{Size, View};
 use ringside_core::NodeId;
 use ringside_sim::trace::OpKind;
@@ -29,14 +29,6 @@ use std::collections::BTreeMap;
 
 pub use crate::draw::canvas::Layer;
 pub use crate::views::shared::layout::CROWD;
-
-/// The width of a typical value's chip including its padding, in characters.
-const USUAL_LETTERS: f64 = 6.5;
-/// A value can be truncated, so clients and bubbles make way for no more than this many of its characters.
-const LETTERS_BESIDE_CLIENTS: usize = 9;
-/// The most cut, slow or lossy links that the text in the ring's middle makes way for. Each link is routed again for every position
-/// that is tried for the text.
-const MOST_AVOIDED_FAULTS: usize = 4;
 
 /// The geometry for a view and a size.
 #[must_use]
@@ -105,12 +97,24 @@ fn gets_disc_in_crowd(view: &View<'_>, node: NodeId, parties: &[NodeId], not_up:
 #[must_use]
 pub fn still(view: &View<'_>, layout: &Layout) -> Layer {
     Canvas::layer_of(layout.size, |canvas| {
-        draw_still(view, &Dial::even(*layout), &Staging::of_view(view), canvas);
+        draw_without_panel(view, &Dial::even(*layout), canvas);
     })
 }
 
-/// Draws the still layer. Each part avoids the parts placed before it, so the parts that must not move during a request come first.
-pub(super) fn draw_still<'a>(view: &View<'a>, dial: &Dial, staging: &Staging<'a>, canvas: &mut Canvas) {
+fn draw_without_panel(view: &View<'_>, dial: &Dial, canvas: &mut Canvas) {
+    let staging = Staging::of_view(view);
+    draw_still(view, dial, &staging, panel::heading(view, &staging).as_ref(), canvas);
+}
+
+/// Draws the still layer, with any `heading` in the ring's middle. Each part avoids the parts placed before it, so the parts that must
+/// not move during a request come first.
+pub(super) fn draw_still<'a>(
+    view: &View<'a>,
+    dial: &Dial,
+    staging: &Staging<'a>,
+    heading: Option<&Heading>,
+    canvas: &mut Canvas,
+) {
     dial.reserve(canvas.placer());
     node::badges(view, dial).iter().for_each(|mark| canvas.placer().take_mark(mark));
     // Fade the ranges outside the key's walk, except with N = 1 and no request: such a picture is about the ranges themselves.
@@ -123,25 +127,7 @@ pub(super) fn draw_still<'a>(view: &View<'a>, dial: &Dial, staging: &Staging<'a>
     let walls = partition.walls(dial.picture());
     let lines = Lines::of(view, staging);
     let faulty = reach::faulty_links(view);
-    let replicas = replicas_and_fallbacks(view, staging);
-    let chip_width = value_width(view, dial, staging, LETTERS_BESIDE_CLIENTS);
-    if !dial.bare {
-        let whole_width = value_width(view, dial, staging, text::LONGEST);
-        let values = labels::usual_places(dial, canvas.placer(), &replicas, whole_width);
-        let others = lines
-            .earlier
-            .iter()
-            .copied()
-            .chain(faulty.iter().map(reach::FaultyLink::link).take(MOST_AVOIDED_FAULTS));
-        let links =
-            lines.links.iter().copied().chain(others.filter(|link| !lines.links.contains(link))).collect();
-        let asked = staging.request.into_iter().chain(staging.other_writer(view)).map(|op| op.via);
-        let around =
-            Surroundings { links, walls: walls.clone(), ..Surroundings::at_rest(dial, values, asked) };
-        middle::draw(view, dial, staging, &around, canvas);
-    }
-    let middle = canvas.kept_clear();
-    let routes = Routes::new(dial, &middle, &walls);
+    let routes = &Routes::new(view, dial);
     partition.draw_walls(dial.picture(), canvas);
     lines.reserve(routes, canvas);
     Lines::reserve_crosses(view, staging, routes, &partition, canvas);
@@ -154,17 +140,18 @@ pub(super) fn draw_still<'a>(view: &View<'a>, dial: &Dial, staging: &Staging<'a>
     let named = draw_discs(view, dial, canvas);
     places::further_tokens(view, dial, canvas);
     let further = places::further_dots(view, dial, staging.keys, canvas);
-    walk::key_and_walk_except(view, dial, &further, canvas);
-    let kept_free = space_for_labels(view, dial, staging, &replicas, chip_width, canvas.placer());
-    if !dial.bare {
-        let unplaced = staging.request.filter(|_| fixed_places.is_none());
-        let client = |canvas: &Canvas| unplaced.map(|op| staged_client(view, staging, &walls, op, canvas));
-        beliefs::draw(view, dial, staging, client, &walls, &kept_free, canvas);
+    let allotted = allot_labels(view, dial, staging, canvas.placer());
+    if let Some(heading) = heading {
+        panel::draw_in_middle(heading, dial, canvas);
     }
+    walk::key_and_walk_except(view, dial, &further, canvas);
     let drawn = match fixed_places {
         Some(places) => draw_in_fixed_places(view, dial, staging, &walls, &places, canvas),
-        None => draw_clients(view, dial, staging, &walls, &kept_free, canvas),
+        None => draw_clients(view, dial, staging, &walls, canvas),
     };
+    if !dial.bare {
+        beliefs::draw(view, dial, staging, &walls, canvas);
+    }
     let left_out = staging.other_clients(view).into_iter().filter(|op| !drawn.contains(&op.client));
     let (failed, others): (Vec<_>, Vec<_>) = left_out
         .map(|op| staged_client(view, staging, &walls, op, canvas))
@@ -172,7 +159,7 @@ pub(super) fn draw_still<'a>(view: &View<'a>, dial: &Dial, staging: &Staging<'a>
     // Other clients with a failed or wrong answer are placed before the labels. The remaining clients get the space that is left at
     // the end.
     failed.iter().for_each(|client| cards::draw_aside(dial, client, canvas));
-    draw_labels(view, dial, staging, &named, canvas);
+    draw_labels(view, dial, staging, &named, &allotted, canvas);
     places::numbers(view, dial, canvas);
     partition.name(view, dial, dial.picture(), canvas);
     faulty.iter().for_each(|faulty| faulty.draw_label(view, dial, course(faulty), canvas));
@@ -202,44 +189,31 @@ fn draw_in_fixed_places<'a>(
     places.iter().map(|(op, _)| op.client.clone()).collect()
 }
 
-/// The rectangles that the clients should leave free: for the values of the `replicas`, and for the coordinator's label.
-fn space_for_labels(
-    view: &View<'_>,
+/// Allots room for what the nodes show at any time during the scene's request: their values, their hints, and who coordinates.
+fn allot_labels<'a>(
+    view: &View<'a>,
     dial: &Dial,
-    staging: &Staging<'_>,
-    replicas: &[NodeId],
-    chip_width: f64,
-    placer: &Placer,
-) -> Vec<Rect> {
-    let mut kept_free = labels::usual_places(dial, placer, replicas, chip_width);
-    // A coordinator that is not a replica has only the label "coordinator". Without space of its own, that label could end up
-    // beside the client and seem to name the client.
-    if let Some((node, _)) =
-        staging.request.and_then(|op| op.coordinator).filter(|(node, _)| !replicas.contains(node))
-    {
-        let width = Lettering::plain(dial.small).width(&view.word("coordinator"));
-        kept_free.extend(labels::usual_places(dial, placer, &[node], width));
+    staging: &Staging<'a>,
+    placer: &mut Placer,
+) -> BTreeMap<NodeId, Rect> {
+    let Some(key) = view.key().filter(|_| staging.follows_key && dial.around) else { return BTreeMap::new() };
+    let kept =
+        view.snapshot.nodes.iter().filter_map(|node| Some((node.id, node.hints.of_key(key).next()?.0)));
+    let coming =
+        staging.request.into_iter().flat_map(|op| &op.hinted).map(|(hint, _)| (hint.holder, hint.owner));
+    let hints: BTreeMap<NodeId, NodeId> = kept.chain(coming).collect();
+    let mut holders = view.snapshot.owners(key);
+    holders.retain(|node| !hints.contains_key(node));
+    holders.splice(0..0, hints.keys().copied());
+    let note = |(node, owner)| (node, vec![view.say("hint for {node}", &[view.label(owner)])]);
+    let mut notes: BTreeMap<NodeId, Vec<String>> = hints.into_iter().map(note).collect();
+    if let Some((node, _)) = staging.request.and_then(|op| op.coordinator).filter(|_| !dial.bare) {
+        notes.entry(node).or_default().push(view.word("coordinator"));
     }
-    kept_free
-}
-
-/// The replicas and fallbacks that the scene's request uses at any time. Without a tally of responses, these are the replicas of the
-/// selected key.
-fn replicas_and_fallbacks<'a>(view: &View<'a>, staging: &Staging<'a>) -> Vec<NodeId> {
-    let last = View { position: staging.last_position(view), ..*view };
-    let owners = || {
-        view.key().filter(|_| staging.follows_key).map(|key| view.snapshot.owners(key)).unwrap_or_default()
-    };
-    Table::of(&last, staging).map_or_else(owners, |table| table.nodes)
-}
-
-/// The width to reserve beside a replica for the value of the put that the scene shows, or for its first `most` characters.
-fn value_width<'a>(view: &View<'a>, dial: &Dial, staging: &Staging<'a>, most: usize) -> f64 {
-    /// Short values get the space of this many characters, so that most values have the same layout.
-    const FEWEST_LETTERS: usize = 4;
     let letters = |op: &Op| if let OpKind::Put(value) = &op.kind { text::cells(value.as_str()) } else { 0 };
-    let letters = staging.requests(view).map(letters).max().unwrap_or(0).clamp(FEWEST_LETTERS, most);
-    (letters as f64 + 1.5) * dial.small * MONO
+    let letters = staging.requests(view).map(letters).max().unwrap_or(0).clamp(FEWEST_LETTERS, USUAL_LETTERS);
+    places::dots(view, dial).for_each(|dot| placer.take_disc(dot));
+    labels::allot(dial, &holders, letters, &notes, placer)
 }
 
 /// Finds and reserves a fixed position for each client in a figure with controls. Only the parts of the picture that no control
@@ -263,7 +237,7 @@ fn reserve_fixed_places<'a>(
         walk::key_and_walk(view, dial, &mut plan);
         view.snapshot.owners(&request.key)
     };
-    let kept_free = labels::usual_places(dial, plan.placer(), &nodes, dial.small * MONO * USUAL_LETTERS);
+    labels::allot(dial, &nodes, FEWEST_LETTERS + 1, &BTreeMap::new(), plan.placer());
     let find = |op: &'a Op| {
         let is_needed = op.request == request.request;
         let place = FixedPlace::find(
@@ -272,7 +246,6 @@ fn reserve_fixed_places<'a>(
                 walls: partition.walls(dial.picture()),
                 ..clients::with_any_answer(view, op, canvas)
             },
-            &kept_free,
             is_needed,
             plan.placer(),
         )?;
@@ -303,13 +276,13 @@ fn draw_clients<'a>(
     dial: &Dial,
     staging: &Staging<'a>,
     walls: &[Segment],
-    kept_free: &[Rect],
+
     canvas: &mut Canvas,
 ) -> Vec<String> {
     let Some(request) = staging.request.filter(|op| !op.is_preloaded()) else { return Vec::new() };
     let client = |op| staged_client(view, staging, walls, op, canvas);
     let (own, earlier) = (client(request), staging.other_writer(view).map(client));
-    cards::draw(dial, &own, earlier.as_ref(), kept_free, canvas)
+    cards::draw(dial, &own, earlier.as_ref(), canvas)
 }
 
 fn draw_labels<'a>(
@@ -317,13 +290,15 @@ fn draw_labels<'a>(
     dial: &Dial,
     staging: &Staging<'a>,
     named: &[(NodeId, f64)],
+    allotted: &BTreeMap<NodeId, Rect>,
     canvas: &mut Canvas,
 ) {
     let values = Values::of_key(view);
     let roles = if dial.bare { BTreeMap::new() } else { part::roles(view, staging) };
     let label = |(node, radius): &(NodeId, f64)| {
         let role = roles.get(node).copied().unwrap_or_default();
-        node::whole_label(view, dial, *node, *radius, values.as_ref(), role)
+        let label = node::whole_label(view, dial, *node, *radius, values.as_ref(), role);
+        labels::NodeLabel { allotted: allotted.get(node).copied(), ..label }
     };
     labels::draw(dial, &named.iter().map(label).collect::<Vec<_>>(), canvas);
 }
@@ -365,7 +340,7 @@ fn parties(view: &View<'_>) -> Vec<NodeId> {
 pub fn moving(view: &View<'_>, layout: &Layout) -> Layer {
     let dial = Dial::even(*layout);
     let staging = Staging::of_view(view);
-    let still = |canvas: &mut Canvas| draw_still(view, &dial, &staging, canvas);
+    let still = |canvas: &mut Canvas| draw_without_panel(view, &dial, canvas);
     Canvas::layer_over(layout.size, still, |canvas| messages::draw(view, &dial, &staging, canvas))
 }
 

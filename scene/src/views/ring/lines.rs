@@ -2,6 +2,7 @@
 //! the last message on that link that carried a value or was lost. An ack travels back along the line of its write, and does not
 //! turn it.
 
+use super::routes::{Lane, Routes};
 use crate::draw::canvas::Canvas;
 use crate::draw::geometry::{Circle, Rect};
 use crate::draw::label::Label;
@@ -10,12 +11,11 @@ use crate::draw::placer::Weight;
 use crate::facts::delivery::{carries_value, delivered_at, is_lost_by};
 use crate::facts::probe;
 use crate::facts::transit::part;
-use crate::views::shared::course::Course;
+use crate::views::shared::course::{Course, Link};
 use crate::views::shared::dial::Dial;
 use crate::views::shared::flights::is_blocked;
 use crate::views::shared::labels::Row;
 use crate::views::shared::partition::Partition;
-use crate::views::shared::routes::{Lane, Link, Routes};
 use crate::views::shared::staging::Staging;
 use crate::{Size, View};
 use ringside_core::Kind;
@@ -101,7 +101,7 @@ impl<'a> Lines<'a> {
     }
 
     /// Reserves the lines and the space that messages need along them, so that labels avoid both.
-    pub(super) fn reserve(&self, routes: Routes<'_>, canvas: &mut Canvas) {
+    pub(super) fn reserve(&self, routes: &Routes<'_>, canvas: &mut Canvas) {
         let own = self.links.iter().map(|link| routes.of_link(*link, Lane::First));
         for course in own.chain(self.earlier.iter().map(|link| routes.of_link(*link, self.other_lane(*link))))
         {
@@ -117,7 +117,7 @@ impl<'a> Lines<'a> {
     pub(super) fn reserve_crosses(
         view: &View<'a>,
         staging: &Staging<'a>,
-        routes: Routes<'_>,
+        routes: &Routes<'_>,
         partition: &Partition,
         canvas: &mut Canvas,
     ) {
@@ -130,7 +130,7 @@ impl<'a> Lines<'a> {
 
     /// Draws the lines of delivered messages, lost messages and probes. The lines of other messages in flight belong to the moving
     /// layer.
-    pub(super) fn draw(&self, view: &View<'_>, dial: &Dial, routes: Routes<'_>, canvas: &mut Canvas) {
+    pub(super) fn draw(&self, view: &View<'_>, dial: &Dial, routes: &Routes<'_>, canvas: &mut Canvas) {
         let partition = Partition::of(view, dial);
         for (_, message) in self.latest.values() {
             let fate = message.fate.filter(|fate| fate.position <= view.position);
@@ -190,7 +190,7 @@ fn label_repair(view: &View<'_>, dial: &Dial, course: Course, canvas: &mut Canva
 /// The curve of a message. If a partition stops the message, the curve ends at the line between the partition's sides.
 pub(super) fn course(
     view: &View<'_>,
-    routes: Routes<'_>,
+    routes: &Routes<'_>,
     partition: &Partition,
     message: &MessageRecord,
     lane: Lane,

@@ -8,6 +8,7 @@ mod strong;
 pub use crate::views::shared::course::Course;
 
 use super::lines::{self, Lines};
+use super::routes::{Lane, Routes};
 use crate::View;
 use crate::draw::canvas::Canvas;
 use crate::draw::geometry::Rect;
@@ -18,7 +19,6 @@ use crate::facts::{delivery, probe, writes};
 use crate::views::shared::dial::Dial;
 use crate::views::shared::flights::{is_blocked, is_confusing, is_selected_or_hovered};
 use crate::views::shared::partition::Partition;
-use crate::views::shared::routes::{Lane, Routes};
 use crate::views::shared::staging::Staging;
 use crate::views::shared::symbols::{bars, form};
 use bundle::bundle;
@@ -43,9 +43,7 @@ pub(super) fn draw<'a>(view: &View<'a>, dial: &Dial, staging: &Staging<'a>, canv
     }
     let lines = Lines::of(view, staging);
     let partition = Partition::of(view, dial);
-    let middle = canvas.kept_clear();
-    let walls = partition.walls(dial.picture());
-    let routes = Routes::new(dial, &middle, &walls);
+    let routes = &Routes::new(view, dial);
     let mut flights = Vec::new();
     let mut dots = Vec::new();
     for (id, stand) in all {
@@ -78,7 +76,7 @@ pub(super) fn draw<'a>(view: &View<'a>, dial: &Dial, staging: &Staging<'a>, canv
             && (stand == Stand::Held || !staging.is_stray(view, id))
             && (staging.has_specks || !is_speck(message, stand))
         {
-            let whole = Course::on(dial, message.envelope.from, message.envelope.to, None);
+            let whole = routes.straight(message.envelope.from, message.envelope.to);
             dots.push((
                 id,
                 stand,

@@ -42,8 +42,8 @@ fn a_client_and_its_tally_stay_in_their_places_until_the_answer() {
                 .filter_map(|position| run.at(position, |view| still(&story, view, op, size)));
             let mut seen: Vec<[Vec<Point>; 2]> = frames
                 .map(|marks| {
-                    let is_row = |text: &str| text.starts_with(op.kind.name()) && !text.contains("cart");
-                    [places(&marks, |text| text == op.client), places(&marks, is_row)[..1].to_vec()]
+                    let is_level = |text: &str| text.starts_with("W = ") || text.starts_with("R = ");
+                    [places(&marks, |text| text == op.client), places(&marks, is_level)]
                 })
                 .collect();
             seen.dedup();

@@ -55,6 +55,8 @@ pub(super) struct Label {
     pub(super) values: Holding,
     /// The texts of those chips if none were shortened. They are drawn instead where there is room.
     pub(super) uncut: Vec<String>,
+    /// The words of a request, if its key or its value is shortened in `words`.
+    pub(super) uncut_words: Option<String>,
     /// The timestamp of the label's only value, under last-write-wins.
     pub(super) timestamp: Option<String>,
     /// The text beside the value chips; it may be empty.
@@ -237,16 +239,12 @@ impl Label {
         Self { values: Holding::default(), timestamp: None, sibling_count: None, ..self }
     }
 
-    /// Whether a value or a key in the label is cut.
-    pub(super) fn is_cut(&self) -> bool {
-        text::is_cut(&self.words) || self.values.versions.iter().any(|(value, _)| text::is_cut(value))
-    }
-
-    /// The label with its values whole; `None` unless one of them is shortened.
+    /// The label with its key and values whole; `None` unless one of them is shortened.
     pub(super) fn whole(&self) -> Option<Self> {
         let is_shortened =
             self.values.versions.iter().zip(&self.uncut).any(|((shown, _), uncut)| shown != uncut);
-        let mut whole = is_shortened.then(|| self.clone())?;
+        let mut whole = (is_shortened || self.uncut_words.is_some()).then(|| self.clone())?;
+        whole.words = whole.uncut_words.take().unwrap_or(whole.words);
         whole
             .values
             .versions
@@ -276,19 +274,23 @@ impl<'v, 'a> Labeller<'v, 'a> {
 
     fn request(&self, op: &'a Op) -> Arrow<'a> {
         let view = self.view;
-        let max_chars = self.max_chars.clients;
-        let key = text::visible(&text::clipped(op.key.as_str(), max_chars));
-        let mut words = match &op.kind {
-            OpKind::Put(value) => {
-                view.say("put {key} = {value}", &[&key, &self.value(value.as_str(), max_chars)])
-            }
-            OpKind::Get => view.say("get {key}", &[&key]),
-            OpKind::Delete => view.say("delete {key}", &[&key]),
+        let words = |max_chars: usize| {
+            let key = text::visible(&text::clipped(op.key.as_str(), max_chars));
+            let mut words = match &op.kind {
+                OpKind::Put(value) => {
+                    view.say("put {key} = {value}", &[&key, &self.value(value.as_str(), max_chars)])
+                }
+                OpKind::Get => view.say("get {key}", &[&key]),
+                OpKind::Delete => view.say("delete {key}", &[&key]),
+            };
+            words.extend(label::own_level(view, op).map(|level| format!(" ({level})")));
+            words
         };
-        words.extend(label::own_level(view, op).map(|level| format!(" ({level})")));
+        let [words, uncut] = [self.max_chars.clients, text::LONGEST].map(words);
         let thing = Thing::Request(op.request);
         let at = Tick::at(op.start_at);
-        let label = Label::words(words, Tone::Plain);
+        let label =
+            Label { uncut_words: (uncut != words).then_some(uncut), ..Label::words(words, Tone::Plain) };
         Arrow {
             thing,
             role: Role::Request,
@@ -361,13 +363,24 @@ impl<'v, 'a> Labeller<'v, 'a> {
 
     /// A label with the value chip of one write. The chip is drawn as stale unless `is_kept`.
     fn own(&self, write: &Op, is_kept: bool) -> Label {
-        let value = if let OpKind::Put(value) = &write.kind {
-            self.value(value.as_str(), self.max_chars.nodes)
-        } else {
-            self.view.word("deleted")
+        let value = |max_chars| {
+            if let OpKind::Put(value) = &write.kind {
+                self.value(value.as_str(), max_chars)
+            } else {
+                self.view.word("deleted")
+            }
         };
-        let values = Holding { versions: vec![(value, is_kept)], behind: !is_kept, ..Holding::default() };
-        Label { values, timestamp: self.timestamp(write), ..Label::default() }
+        let values = Holding {
+            versions: vec![(value(self.max_chars.nodes), is_kept)],
+            behind: !is_kept,
+            ..Holding::default()
+        };
+        Label {
+            values,
+            uncut: vec![value(text::LONGEST)],
+            timestamp: self.timestamp(write),
+            ..Label::default()
+        }
     }
 
     /// A label with the versions that a replica returns to a get. If none of them is among the newest versions, the label adds

@@ -209,7 +209,7 @@ impl<'a> Diagram<'a> {
             && self.lanes.are_legible(view)
             && episodes.iter().all(|episode| self.topics.contains(&episode.topic))
             && bands(view).iter().filter(|band| limits.contains(&band.from)).all(is_drawn)
-            && !self.arrows.iter().any(|arrow| arrow.label.is_cut())
+            && self.arrows.iter().all(|arrow| arrow.label.whole().is_none())
     }
 
     pub(super) fn fits(&self) -> bool {

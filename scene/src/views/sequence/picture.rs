@@ -277,8 +277,7 @@ impl<'d, 'a> Picture<'d, 'a> {
     }
 
     /// Candidate centres for the main label of an arrow, the best first.
-    fn places(&self, index: usize, size: Size) -> Vec<Point> {
-        let arrow = &self.diagram.arrows[index];
+    fn places(&self, index: usize, arrow: &Arrow<'_>, size: Size) -> Vec<Point> {
         let line = self.lines[index];
         if let Some(side) = self.diagram.lanes.side(arrow) {
             self.places_at_client(arrow, line, side, size)
@@ -380,7 +379,7 @@ impl<'d, 'a> Picture<'d, 'a> {
         let whole = arrow.label.whole().map(|label| Arrow { label, ..arrow.clone() });
         let mut place = |arrow: &Arrow<'_>, limit: u32| {
             let size = style.label_size(arrow);
-            labels.take(&self.places(index, size), size, own, limit)
+            labels.take(&self.places(index, arrow, size), size, own, limit)
         };
         let placed_whole = whole.as_ref().and_then(|whole| Some((whole, place(whole, 0)?)));
         let (arrow, rect) = placed_whole.or_else(|| Some((arrow, place(arrow, limit)?)))?;
@@ -414,7 +413,7 @@ impl<'d, 'a> Picture<'d, 'a> {
         let tries = attempts(&arrow.label.words, terse);
         let (words, rect) = tries.into_iter().find_map(|(words, limit)| {
             let size = Size::new(lettering.width(words), lettering.size * LINE);
-            Some((words, labels.take(&self.places(index, size), size, own, limit)?))
+            Some((words, labels.take(&self.places(index, arrow, size), size, own, limit)?))
         })?;
         labels.marks.extend(
             self.has_reached(arrow.start).then(|| Mark::text(rect.centre, words, lettering, ink(arrow))),

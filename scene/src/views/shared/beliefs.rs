@@ -1,6 +1,5 @@
 //! The thought bubble beside a node that has left another node out of the request, because it avoids or suspects that node.
 
-use super::cards::{self, Client};
 use super::dial::Dial;
 use super::staging::Staging;
 use crate::draw::canvas::Canvas;
@@ -38,7 +37,7 @@ struct Wording {
 struct Compromise<'a> {
     /// The greatest cost of the lines that it may cover.
     lines: u32,
-    kept_free: &'a [Rect],
+
     /// The lines of a partition that it must not be beyond.
     walls: &'a [Segment],
     may_be_short: bool,
@@ -67,15 +66,12 @@ pub(crate) fn shown<'a>(view: &View<'a>, staging: &Staging<'a>) -> Vec<Beliefs> 
     }
 }
 
-/// Draws the bubbles. Each has its place from the start of the request, so that it displaces nothing when it appears. If possible,
-/// a bubble avoids `kept_free`, the space for the nodes' values, and leaves `client` in its usual place.
+/// Draws the bubbles. Each has its place from the start of the request, so that it displaces nothing when it appears.
 pub(crate) fn draw<'a>(
     view: &View<'a>,
     dial: &Dial,
     staging: &Staging<'a>,
-    client: impl Fn(&Canvas) -> Option<Client>,
     walls: &[Segment],
-    kept_free: &[Rect],
     canvas: &mut Canvas,
 ) {
     let last = shown(&View { position: staging.last_position(view), ..*view }, staging);
@@ -83,22 +79,10 @@ pub(crate) fn draw<'a>(
         return;
     }
     let so_far = shown(view, staging);
-    let (mut usual, mut least) = (Vec::new(), Vec::new());
-    if let Some(client) = client(canvas) {
-        usual = cards::usual_place(dial, &client, kept_free, canvas.placer());
-        // In a crowded picture, a bubble could take the only place that is left for the client.
-        if usual.is_empty() {
-            least = cards::least_place(dial, &client, canvas.placer());
-        }
-    }
-    let kept_free = &[kept_free, &least].concat();
-    let with_client = [&kept_free[..], &usual].concat();
     let compromises = [
-        Compromise { lines: 0, kept_free: &with_client, walls, may_be_short: false },
-        Compromise { lines: 0, kept_free, walls, may_be_short: false },
-        Compromise { lines: 0, kept_free, walls: &[], may_be_short: true },
-        Compromise { lines: ANY_LINES, kept_free, walls: &[], may_be_short: true },
-        Compromise { lines: ANY_LINES, kept_free: &least, walls: &[], may_be_short: true },
+        Compromise { lines: 0, walls, may_be_short: false },
+        Compromise { lines: 0, walls: &[], may_be_short: true },
+        Compromise { lines: ANY_LINES, walls: &[], may_be_short: true },
     ];
     for beliefs in last {
         let placer = canvas.placer();
@@ -138,7 +122,7 @@ impl Bubble {
         view: &View<'_>,
         dial: &Dial,
         beliefs: &Beliefs,
-        &Compromise { lines, kept_free, walls, may_be_short }: &Compromise<'_>,
+        &Compromise { lines, walls, may_be_short }: &Compromise<'_>,
         placer: &Placer,
     ) -> Option<Self> {
         let lengths = [false, true].into_iter().filter(|is_short| may_be_short || !is_short);
@@ -147,9 +131,8 @@ impl Bubble {
         });
         let is_free = |bubble: &Self| {
             placer.allows(bubble.rect, lines)
-                && kept_free.iter().all(|kept| !kept.grown(3.0).overlaps(bubble.rect))
                 && walls.iter().all(|wall| !wall.meets(bubble.tail))
-                && bubble.has_clear_tail(kept_free, placer)
+                && bubble.has_clear_tail(placer)
         };
         wordings.find_map(|wording| {
             Self::places(dial, beliefs.holder, wording, wording.size(view, dial, beliefs)?, placer)
@@ -193,12 +176,12 @@ impl Bubble {
         [Circle::new(near, TAIL[0]), Circle::new(far, TAIL[1])]
     }
 
-    fn has_clear_tail(&self, kept_free: &[Rect], placer: &Placer) -> bool {
+    fn has_clear_tail(&self, placer: &Placer) -> bool {
         let [near, far] = self.tail_circles();
         let between = Circle::new(near.centre.towards(far.centre, 0.5), TAIL[0]);
         [near, between, far].iter().all(|circle| {
             let rect = Rect::square(circle.centre, circle.radius * 1.4);
-            !placer.is_solid(rect) && kept_free.iter().all(|kept| !kept.overlaps(rect))
+            !placer.is_solid(rect) && !placer.is_allotted(rect)
         })
     }
 

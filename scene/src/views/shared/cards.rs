@@ -82,7 +82,6 @@ struct Place<'a> {
     figure: Rect,
     /// The space for the card, large enough for the answer that is still to come.
     card: Rect,
-    side: Side,
     /// The arrow from the client's icon to its node.
     arrow: Segment,
 }
@@ -186,17 +185,6 @@ pub(crate) fn person(square: Rect, ink: Ink) -> [Mark; 2] {
 }
 
 impl Client {
-    /// The client with only the cards that a canvas allows. If its shortest card would cut the answer, that card says `stand_in`.
-    pub(crate) fn allowed_by(mut self, canvas: &Canvas, stand_in: &str) -> Self {
-        let is_allowed = |line: &Line| canvas.allows(line.words());
-        let Some(mut shortest) = self.forms.pop() else { return self };
-        self.forms.retain(|form| [&form.first, &form.now, &form.last].into_iter().flatten().all(is_allowed));
-        let lines = shortest.now.iter_mut().chain(&mut shortest.last).chain(&mut shortest.first);
-        lines.filter(|line| !is_allowed(line)).for_each(|line| *line = Line::Answer(stand_in.to_owned()));
-        self.forms.push(shortest);
-        self
-    }
-
     fn name_lettering(dial: &Dial) -> Lettering {
         Lettering::plain(dial.small).bold()
     }
@@ -218,9 +206,19 @@ impl Client {
         })
     }
 
-    /// The position that needs the fewest compromises.
-    fn best_place(&self, dial: &Dial, placer: &Placer) -> Option<Place<'_>> {
-        Compromise::ALL.into_iter().find_map(|compromise| self.place(dial, placer, compromise))
+    /// The position that needs the fewest compromises. A client's answer comes first, so if it has no place outside the ring, it takes
+    /// the room that is allotted to the nodes' labels.
+    fn best_place(&self, dial: &Dial, placer: &mut Placer) -> Option<Place<'_>> {
+        let (outside, others) = Compromise::ALL.split_at(3);
+        let with = |compromises: &[Compromise], placer: &Placer| {
+            compromises.iter().find_map(|it| self.place(dial, placer, *it))
+        };
+        with(outside, placer).or_else(|| {
+            placer.release();
+            with(outside, placer)
+                .or_else(|| with(others, placer))
+                .or_else(|| self.place_without_card(dial, placer))
+        })
     }
 
     /// The last resort: a position for the client's icon without a card.
@@ -265,7 +263,7 @@ impl Client {
                     && !card.overlaps(figure.grown(GAP - 1.0))
                     && !arrow.crosses(card.grown(3.0))
                 {
-                    return Some(Place { form, figure, card, side, arrow });
+                    return Some(Place { form, figure, card, arrow });
                 }
             }
         }
@@ -325,7 +323,7 @@ impl Client {
         canvas.text(name, &self.label, Self::name_lettering(dial), plain);
         canvas.pin(Pinned::Client(self.name.clone()), figure);
 
-        let card = place.side.anchored(place.card, card_size(dial.small, &place.form.now));
+        let card = anchored(figure, place.card, card_size(dial.small, &place.form.now));
         draw_card(dial.small, card, &place.form.now, ink, canvas);
         if let Some(request) = self.request {
             canvas.area(Thing::Request(request), card.midline(), card.size.height / 2.0);
@@ -371,72 +369,28 @@ impl Side {
         };
         Rect::new(centre, size).kept_within(usable_area(picture))
     }
-
-    /// Aligns a card of this size within the larger `room` reserved for it, against the edge that faces the client's icon.
-    fn anchored(self, room: Rect, size: Size) -> Rect {
-        let spare = Size::new(room.size.width - size.width, room.size.height - size.height);
-        let corner = match self {
-            Self::Right => room.corner(),
-            Self::Left => room.corner().moved(spare.width, 0.0),
-            Self::Below => room.corner().moved(spare.width / 2.0, 0.0),
-            Self::Above => room.corner().moved(spare.width / 2.0, spare.height),
-        };
-        Rect::from_corner(corner, size)
-    }
 }
 
-/// The rectangles that a client would take if it were placed now, beside `kept_free`. Empty if it has no good place.
-pub(crate) fn usual_place(
-    dial: &Dial,
-    client: &Client,
-    kept_free: &[Rect],
-    placer: &mut Placer,
-) -> Vec<Rect> {
-    let place = placer.trying(|placer| {
-        kept_free.iter().for_each(|rect| placer.take(*rect));
-        client.roomy_place(dial, placer)
-    });
-    place.iter().flat_map(|it| [it.figure, it.card, Rect::between(it.arrow.from, it.arrow.to)]).collect()
-}
-
-/// The rectangles that a client needs to be drawn at all: those of its icon and its arrow.
-pub(crate) fn least_place(dial: &Dial, client: &Client, placer: &Placer) -> Vec<Rect> {
-    let place = client.place_without_card(dial, placer);
-    place.iter().flat_map(|it| [it.figure, Rect::between(it.arrow.from, it.arrow.to)]).collect()
+/// A card of this size within the larger `room` reserved for it, as near to the top of the client's icon as it can be.
+fn anchored(figure: Rect, room: Rect, size: Size) -> Rect {
+    Rect::new(Point::new(figure.centre.x, figure.top() + size.height / 2.0), size).kept_within(room)
 }
 
 /// Places and draws `client`, and returns the names of the clients that were drawn. The `earlier` client, whose write came before, is
-/// placed first so that it keeps its position; it is omitted if either client would get only its shortest card. If possible, both
-/// avoid `kept_free`, the space for the nodes' values.
+/// placed first so that it keeps its position; it is omitted if either client would get only its shortest card.
 pub(crate) fn draw(
     dial: &Dial,
     client: &Client,
     earlier: Option<&Client>,
-    kept_free: &[Rect],
     canvas: &mut Canvas,
 ) -> Vec<String> {
     let placer = canvas.placer();
-    let tidy = placer.trying(|placer| {
-        kept_free.iter().for_each(|rect| placer.take(*rect));
-        let both = placer.trying(|placer| {
-            let first = earlier?.roomy_place(dial, placer)?;
-            first.take(placer);
-            Some(vec![(earlier?, first), (client, client.roomy_place(dial, placer)?)])
-        });
-        both.or_else(|| Some(vec![(client, client.roomy_place(dial, placer)?)]))
+    let both = placer.trying(|placer| {
+        let first = earlier?.roomy_place(dial, placer)?;
+        first.take(placer);
+        Some(vec![(earlier?, first), (client, client.roomy_place(dial, placer)?)])
     });
-    // If the client gets only its shortest card anyway, it need not take the place of a value.
-    let modest = |placer: &mut Placer| {
-        kept_free.iter().for_each(|rect| placer.take(*rect));
-        client.place(dial, placer, Compromise::Clean)
-    };
-    let fallback = || {
-        let place = client.best_place(dial, placer);
-        let is_shortest = place.as_ref().is_some_and(|place| client.forms.last() == Some(place.form));
-        let place = is_shortest.then(|| placer.trying(modest)).flatten().or(place);
-        place.or_else(|| client.place_without_card(dial, placer)).map(|place| vec![(client, place)])
-    };
-    let placed = tidy.or_else(fallback).unwrap_or_default();
+    let placed = both.or_else(|| Some(vec![(client, client.best_place(dial, placer)?)])).unwrap_or_default();
     for (client, place) in &placed {
         place.take(canvas.placer());
         client.draw(dial, place, canvas);

@@ -15,6 +15,10 @@ const PADDING: f64 = 7.0;
 const GAP: f64 = 3.0;
 /// The most characters of a value that can stand whole beside a node.
 const LONGEST_AT_NODE: usize = 20;
+/// A value that is shortened to fewer characters than this could not be recognised.
+pub(crate) const FEWEST_LETTERS: usize = 4;
+/// The most characters of a value for which a node is allotted room.
+pub(crate) const USUAL_LETTERS: usize = 8;
 /// A width that no value reaches.
 pub(crate) const UNLIMITED: f64 = u16::MAX as f64;
 
@@ -94,6 +98,11 @@ impl Chips {
         self.versions.iter().filter(|it| !it.is_tombstone && !self.is_nothing).map(|it| it.words.as_str())
     }
 
+    /// The number of characters on all chips.
+    pub(crate) fn letters(&self) -> usize {
+        self.versions.iter().map(|version| text::cells(&version.words)).sum()
+    }
+
     /// The same chips, or one chip with their count if they are siblings.
     pub(crate) fn counted(&self, view: &View<'_>) -> Self {
         if self.versions.len() < 2 {
@@ -108,16 +117,22 @@ impl Chips {
         self.row(view, size, UNLIMITED)
     }
 
+    /// A whole chip for each version.
+    pub(crate) fn pieces(&self, view: &View<'_>, size: f64) -> Vec<Row> {
+        let alone = |version: &Version| Self { versions: vec![version.clone()], ..*self };
+        self.versions.iter().map(|version| alone(version).whole_row(view, size)).collect()
+    }
+
     /// Like [`row`](Self::row). In a picture that `is_whole`, siblings are counted instead of cut, and a single value that would be
     /// cut gives `None`, unless it [is long](Self::is_long). The table below the picture then has it whole.
     pub(crate) fn allowed_row(&self, view: &View<'_>, size: f64, widest: f64, is_whole: bool) -> Option<Row> {
-        let is_allowed = |row: &Row| !is_whole || self.is_long() || !row.is_cut();
+        let is_allowed = |row: &Row| !is_whole || self.is_long() || !row.is_cut;
         let counted = || Some(self.counted(view).row(view, size, widest)).filter(is_allowed);
         Some(self.row(view, size, widest)).filter(is_allowed).or_else(counted)
     }
 
     /// Whether this is one value that is too long ever to stand whole beside a node.
-    pub(crate) fn is_long(&self) -> bool {
+    fn is_long(&self) -> bool {
         matches!(&self.versions[..], [only] if text::cells(&only.words) > LONGEST_AT_NODE)
     }
 
@@ -125,12 +140,12 @@ impl Chips {
         self.versions.iter().any(|version| version.is_current)
     }
 
-    /// The substitute for chips that do not fit: a dot, hollow if no version is current.
+    /// The substitute for chips in a cluster that is too large for them: a dot, hollow if no version is current.
     pub(crate) fn dot(&self, view: &View<'_>) -> Row {
         let dot = Mark::circle(Point::default(), 3.0);
         let is_filled = self.has_current() || view.selection.quiz;
         let dot = if is_filled { dot.fill(Ink::Text) } else { dot.line_of(Ink::Muted, 1.2) };
-        Row { marks: vec![dot], width: 5.0, height: 5.0 }
+        Row { marks: vec![dot], width: 5.0, height: 5.0, is_cut: false }
     }
 
     /// The chips side by side, with letters of this size and at most `widest` pixels wide.
@@ -154,7 +169,9 @@ impl Chips {
             });
             left += chip.size.width + GAP;
         }
-        Row { marks, width: whole, height: height + 2.0 }
+        let is_cut = versions.len() == self.versions.len()
+            && versions.iter().zip(&self.versions).any(|(shown, own)| shown != own && !own.is_tombstone);
+        Row { marks, width: whole, height: height + 2.0, is_cut }
     }
 
     const fn finish(&self, view: &View<'_>, version: &Version) -> Finish {
@@ -178,8 +195,6 @@ impl Chips {
     fn fitting(&self, view: &View<'_>, size: f64, widest: f64) -> Vec<Version> {
         /// The most siblings that get a chip each.
         const MOST: usize = 2;
-        /// Siblings that are truncated to fewer characters than this could not be recognised.
-        const FEWEST_LETTERS: usize = 4;
         let count = self.versions.len();
         let letter = size * MONO;
         let each = if count > 1 { widest / count as f64 - GAP } else { widest };

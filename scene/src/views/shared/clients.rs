@@ -88,6 +88,18 @@ const VERBOSITIES: [Verbosity; 9] = [
 ];
 const TERSEST: Verbosity = Verbosity { letters: FEWEST_LETTERS, shape: Shape::Least };
 
+impl Verbosity {
+    /// Whether the card of `op` shortens a key or a value at one of these moments.
+    fn cuts(self, moments: [&View<'_>; 2], op: &Op) -> bool {
+        let lines = |view: &View<'_>, letters: usize| {
+            // The answer to a write leaves a long sibling out, rather than shorten it.
+            let lines = card(view, op, Self { letters, ..self }).into_iter();
+            lines.filter(|line| !op.kind.is_write() || matches!(line, Line::Request(_)))
+        };
+        moments.into_iter().any(|view| lines(view, self.letters).ne(lines(view, text::LONGEST)))
+    }
+}
+
 /// The client that sends `op`, with its card at each level of detail that `canvas` allows. The request need not have begun yet.
 pub(crate) fn client(view: &View<'_>, op: &Op, canvas: &Canvas) -> Client {
     // A quiz question hides whether the answer is wrong. Size the card as if it did not, so that the card stays in place when the
@@ -102,10 +114,19 @@ pub(crate) fn client(view: &View<'_>, op: &Op, canvas: &Canvas) -> Client {
         Form { first, now, last }
     };
     let mut forms: Vec<Form> = Vec::new();
-    for form in VERBOSITIES.map(form) {
+    let is_allowed = |verbosity: &Verbosity| !canvas.is_whole() || !verbosity.cuts([&earlier, &later], op);
+    for form in VERBOSITIES.into_iter().filter(is_allowed).map(form) {
         forms.extend(Some(form).filter(|form| !forms.contains(form)));
     }
-    forms.push(form(TERSEST));
+    let mut tersest = form(TERSEST);
+    // Only the answer to the picture's own request is also written whole.
+    if !is_allowed(&TERSEST) && view.op() != Some(op) {
+        let lines = [&mut tersest.first, &mut tersest.now, &mut tersest.last].into_iter().flatten();
+        lines
+            .filter(|line| matches!(line, Line::Answer(_)))
+            .for_each(|line| *line = Line::Answer(view.word("ok")));
+    }
+    forms.push(tersest);
     let answer = Answered::of(view, op, LETTERS);
     Client {
         name: op.client.clone(),
@@ -118,7 +139,6 @@ pub(crate) fn client(view: &View<'_>, op: &Op, canvas: &Canvas) -> Client {
         is_alarm: answer.is_some_and(|answer| answer.ink() == Ink::Alarm),
         is_aside: false,
     }
-    .allowed_by(canvas, &view.word("ok"))
 }
 
 /// The client that sends `op`, with cards that are large enough for the answers that it could get under other settings or faults.

@@ -6,6 +6,16 @@ use crate::views::shared::dial::Dial;
 use crate::views::shared::layout::Layout;
 use ringside_core::NodeId;
 
+/// An unordered pair of nodes: the link between them, in both directions.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) struct Link(pub(crate) [NodeId; 2]);
+
+impl Link {
+    pub(crate) fn new(one: NodeId, other: NodeId) -> Self {
+        Self([one.min(other), one.max(other)])
+    }
+}
+
 /// The path of a message: a quadratic Bézier curve.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Course {

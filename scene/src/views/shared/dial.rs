@@ -2,6 +2,7 @@
 //!
 //! A *seat* is a token at which a node's disc is drawn. A dial without seats spaces its nodes evenly, whatever their tokens.
 
+use super::chips::USUAL_LETTERS;
 use super::lesson::AtStop;
 use super::{node, places};
 use crate::draw::geometry::{Circle, Rect};
@@ -9,10 +10,13 @@ use crate::draw::mark::{Ink, Mark, Point, Shape};
 use crate::draw::needs::Parts;
 use crate::draw::placer::Placer;
 use crate::facts::walk::deciding;
+use crate::facts::{actions, small};
+use crate::narration::text;
 use crate::story::detail::Hidden;
 use crate::story::{Presentation, Scene};
 use crate::views::shared::band;
 use crate::views::shared::layout::{CROWD, LETTERED, Layout, clockwise, direction};
+use ringside_core::Value;
 
 use crate::{Size, View};
 use ringside_core::order::by_number;
@@ -90,7 +94,7 @@ impl Dial {
     pub(crate) fn circle(view: &View<'_>, size: Size) -> Circle {
         // Keys with explicit positions are labelled outside the ring, so the ring is smaller if there are any.
         let share_of_height = if places::placed(view).next().is_some() { 0.36 } else { 0.385 };
-        Circle::new(size.centre(), (size.height * share_of_height).min(size.width * 0.335))
+        Circle::new(size.centre(), (size.height * share_of_height).min(widest_radius(view, size.width)))
     }
 
     /// The layout of the Ring view: nodes at their tokens if possible, and otherwise spaced evenly inside the ownership band.
@@ -110,7 +114,7 @@ impl Dial {
     }
 
     /// Spaces the nodes evenly on a circle of about this radius, just inside the ownership band. That keeps the ring's middle free
-    /// for the table of responses and the message lines, and the picture's corners for the clients.
+    /// for the message lines, and the picture's corners for the clients.
     fn within_band(view: &View<'_>, size: Size, radius: f64) -> Self {
         let side = size.width.min(size.height).min((radius + 24.0) * 2.0 / 0.9);
         let layout = Layout::new(Size::new(side, side), view.setup().names.len() as u32);
@@ -125,7 +129,7 @@ impl Dial {
         let half = (radius * 0.026).max(3.0);
         let seats = seats(view);
         let least =
-            node::least_radius(view).filter(|least| *least <= radius * 0.16).unwrap_or(11.0).max(11.0);
+            node::least_radius(view).filter(|least| *least <= radius * 0.18).unwrap_or(11.0).max(11.0);
         let mut disc = (radius * 0.125).clamp(least, 32.0).min(radius * 2.0 / f64::from(nodes)).max(1.0);
         if view.snapshot.plan.ring().options().size().is_some() {
             // Explicit token positions are drawn to scale, so crowded discs shrink before they are moved apart.
@@ -373,6 +377,22 @@ impl Deref for Dial {
     fn deref(&self) -> &Layout {
         &self.layout
     }
+}
+
+/// The largest radius that leaves room for the nodes' labels and the clients in a picture of this width. Manual actions do not count,
+/// so that the ring keeps its size under a user's hands.
+fn widest_radius(view: &View<'_>, width: f64) -> f64 {
+    /// The room on either side of the ring, where the picture can spare it.
+    const MARGIN: f64 = 100.0;
+    /// The radius that a ring with short labels keeps on a phone.
+    const ON_A_PHONE: f64 = 117.25;
+    let is_long = |value: &Value| text::cells(value.as_str()) > USUAL_LETTERS;
+    let recording = view.recording;
+    let scripted = actions(recording).take(actions(recording).count() - recording.own_acts().len());
+    let has_long_labels =
+        recording.labels().longest_label() > 2 || scripted.filter_map(small::written).any(is_long);
+    let least = if has_long_labels { width * 0.265 } else { ON_A_PHONE };
+    (width / 2.0 - MARGIN.max(width * 0.21)).max(least).min(width * 0.335)
 }
 
 /// The tokens at which discs are drawn, in ring order. The list is empty if there are too many nodes, or if members have several

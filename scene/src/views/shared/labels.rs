@@ -1,8 +1,10 @@
 //! The labels beside nodes: each node's stored value, and notes beside the value. A label has several alternative *forms*, and gets
 //! the most detailed form that fits.
 
+use super::chips::FEWEST_LETTERS;
 use super::dial::Dial;
 use crate::Size;
+use crate::draw::advances::MONO;
 use crate::draw::canvas::Canvas;
 use crate::draw::chip::{Chip, Finish};
 use crate::draw::geometry::{Circle, Rect};
@@ -10,18 +12,25 @@ use crate::draw::mark::{Anchor, Ink, Lettering, Mark, Point, Shape};
 use crate::draw::needs::Part;
 use crate::draw::parts::transform;
 use crate::draw::placer::{ANY_LINES, Placer};
-use crate::narration::text;
 use ringside_core::NodeId;
+use std::collections::BTreeMap;
 
 /// The gap between a node's value and its notes: `width` if they are side by side, `height` if one is above the other.
 const NOTES_GAP: Size = Size::new(6.0, 2.1);
 
+/// How many forms of a value count as narrow. Without them it could not be read, while wider chips only add to it.
+const NARROW_CHIPS: usize = 2;
+/// How many forms of a node's notes have only the most important ones: its state or hint, and that it coordinates.
+const LEADING_NOTES: usize = 3;
+
 /// One row of a label, drawn around the origin.
-#[derive(Clone, PartialEq)]
+#[derive(Clone, Default, PartialEq)]
 pub(crate) struct Row {
     pub(crate) marks: Vec<Mark>,
     pub(crate) width: f64,
     pub(crate) height: f64,
+    /// Whether a value in the row is shortened.
+    pub(crate) is_cut: bool,
 }
 
 /// One alternative for a label: a stack of rows, and their total size.
@@ -36,12 +45,15 @@ pub(crate) struct NodeLabel {
     pub(crate) node: NodeId,
     /// The distance from the middle of the node to its label.
     pub(crate) radius: f64,
-    /// The alternatives for the node's value chips, with the node's name if that does not fit into its disc. The first has a dot in
-    /// place of the chips.
+    /// The alternatives for the node's value chips, with the node's name if that does not fit into its disc.
     pub(crate) values: Vec<Form>,
     pub(crate) has_value: bool,
-    /// The alternatives for the notes beside the value. The last one adds the node's role in the request.
+    /// The alternatives for the notes beside the value.
     pub(crate) notes: Vec<Form>,
+    /// The rows of the notes that give the node's role as a fallback or in a read repair.
+    pub(crate) role: Vec<Row>,
+    /// The room that was [allotted](allot) to the most important notes.
+    pub(crate) allotted: Option<Rect>,
 }
 
 /// The alternative that was chosen for a label, and its position.
@@ -56,21 +68,21 @@ impl Row {
         let words = words.into();
         let width = lettering.width(&words);
         let height = lettering.size + 2.5;
-        Self { marks: vec![Mark::text(Point::default(), words, lettering, ink)], width, height }
+        Self {
+            marks: vec![Mark::text(Point::default(), words, lettering, ink)],
+            width,
+            height,
+            is_cut: false,
+        }
     }
 
     /// Marks that are drawn around the origin, and take up this size.
     pub(crate) const fn of_marks(marks: Vec<Mark>, Size { width, height }: Size) -> Self {
-        Self { marks, width, height }
+        Self { marks, width, height, is_cut: false }
     }
 
     pub(crate) fn marks(&self) -> &[Mark] {
         &self.marks
-    }
-
-    /// Whether one of the row's texts is cut.
-    pub(crate) fn is_cut(&self) -> bool {
-        self.marks.iter().any(|mark| matches!(&mark.shape, Shape::Text { text, .. } if text::is_cut(text)))
     }
 
     /// A word in an outlined box, as drawn for a message that carries no value.
@@ -81,7 +93,22 @@ impl Row {
             marks: chip.marks(Point::default(), Finish::Outlined),
             width: chip.size.width,
             height: chip.size.height,
+            is_cut: false,
         }
+    }
+
+    /// Rows side by side, with a gap between them.
+    pub(crate) fn joined(rows: impl IntoIterator<Item = Self>, gap: f64) -> Self {
+        let mut all = Self::default();
+        for row in rows.into_iter().filter(|row| row.width > 0.0) {
+            let left = if all.width > 0.0 { all.width + gap } else { 0.0 };
+            all.width = left + row.width;
+            all.is_cut |= row.is_cut;
+            all.height = all.height.max(row.height);
+            all.marks.extend(row.starting_at(Point::new(left, 0.0)));
+        }
+        transform(&mut all.marks, 1.0, Point::new(-all.width / 2.0, 0.0));
+        all
     }
 
     /// This row, with another one below it.
@@ -89,7 +116,12 @@ impl Row {
         let width = self.width.max(lower.width);
         let height = self.height + lower.height;
         let [up, down] = [-lower.height, self.height].map(|shift| Point::new(0.0, shift / 2.0));
-        Self { marks: [self.at(up), lower.at(down)].concat(), width, height }
+        Self {
+            is_cut: self.is_cut || lower.is_cut,
+            marks: [self.at(up), lower.at(down)].concat(),
+            width,
+            height,
+        }
     }
 
     pub(crate) const fn width(&self) -> f64 {
@@ -111,16 +143,26 @@ impl Row {
         self.at(centre)
     }
 
-    /// Gives the row an anchor if it is only a text, and returns whether it is. A text is aligned by its anchor rather than by its
+    /// Gives the row an anchor if it is only a centred text, and returns whether it is. A text is aligned by its anchor rather than by its
     /// estimated width, since the real width depends on the font.
     fn anchor_text(&mut self, anchor: Anchor) -> bool {
         let [Mark { shape: Shape::Text { lettering, .. }, .. }] = &mut self.marks[..] else { return false };
-        lettering.anchor = anchor;
-        true
+        let is_centred = lettering.anchor == Anchor::Middle;
+        if is_centred {
+            lettering.anchor = anchor;
+        }
+        is_centred
     }
 }
 
 impl Form {
+    pub(crate) fn of_notes(dial: &Dial, lines: &[String]) -> Self {
+        let lines = lines.iter().filter(|words| !words.is_empty());
+        Self::of(
+            lines.map(|words| Row::text(words, Lettering::plain(dial.small - 0.5), Ink::Muted)).collect(),
+        )
+    }
+
     pub(crate) fn of(rows: Vec<Row>) -> Self {
         let width = rows.iter().map(|row| row.width).fold(0.0, f64::max);
         Self { size: Size::new(width, rows.iter().map(|row| row.height).sum()), rows }
@@ -164,6 +206,20 @@ impl Alignment {
 }
 
 impl NodeLabel {
+    /// An empty label beside a disc of this radius.
+    pub(crate) fn new(node: NodeId, disc: f64) -> Self {
+        let radius = disc + (disc * 0.2).clamp(2.5, 5.0);
+        Self {
+            node,
+            radius,
+            values: Vec::new(),
+            has_value: false,
+            notes: Vec::new(),
+            role: Vec::new(),
+            allotted: None,
+        }
+    }
+
     /// Whether a label in `rect` would be read as belonging to this node: every other node must be at least `margin` farther away.
     /// Notes use a larger margin than values, since they do not name their node.
     fn belongs_to_node(&self, dial: &Dial, rect: Rect, margin: f64) -> bool {
@@ -184,25 +240,29 @@ impl NodeLabel {
         [outside, inside].concat()
     }
 
-    /// Finds a position for the node's value. `form_index` counts its alternatives: first a dot, then chips of growing width. The
-    /// dot and the narrowest chips may cover lines, and those chips may also lie outside the ownership band.
+    /// The positions just outside the ownership band, for a node that is inside it.
+    fn beyond_band(&self, dial: &Dial, placer: &Placer, size: Size, gaps: &[f64]) -> Vec<Rect> {
+        /// How many directions, from straight outwards, are still close to the node.
+        const DIRECTIONS: usize = 9;
+        let gaps = if dial.has_nodes_at_tokens() { &[] } else { gaps };
+        let band = Circle::new(dial.node(self.node), dial.band_outer + 5.0 - dial.orbit);
+        let around =
+            |gap: &f64| placer.around(band.grown(*gap), dial.direction(self.node), size).take(DIRECTIONS);
+        gaps.iter().flat_map(around).collect()
+    }
+
+    /// Finds a position for the node's value. `form_index` counts its alternatives: chips of growing width. Only the
+    /// narrowest may cover a line.
     fn value_place(&self, dial: &Dial, placer: &Placer, size: Size, form_index: usize) -> Option<Rect> {
-        /// The number of chip widths that count as narrow. Without them a value could not be read, while wider chips only add to it.
-        const NARROW_CHIPS: usize = 2;
-        /// How many directions, from straight outwards, are tried outside the band. Only these are still close to the node.
-        const OUTSIDE_DIRECTIONS: usize = 3;
         let mut places = self.places(
             dial,
             placer,
             size,
             if dial.has_nodes_at_tokens() { &[0.0, 8.0, 15.0] } else { &[0.0, 8.0] },
         );
-        if (1..=NARROW_CHIPS).contains(&form_index) && !dial.has_nodes_at_tokens() {
-            let band = Circle::new(dial.node(self.node), dial.band_outer + 5.0 - dial.orbit);
-            places.extend(placer.around(band, dial.direction(self.node), size).take(OUTSIDE_DIRECTIONS));
-        }
+        places.extend(self.beyond_band(dial, placer, size, &[0.0]));
         places.retain(|rect| self.belongs_to_node(dial, *rect, -4.0));
-        placer.cheapest(places, None, if form_index <= NARROW_CHIPS { ANY_LINES } else { 0 })
+        placer.cheapest(places, None, if form_index == 0 { ANY_LINES } else { 0 })
     }
 
     /// Finds a position for the node's notes: next to its `value` if possible, or else next to its disc.
@@ -231,37 +291,57 @@ impl NodeLabel {
             !is_across_the_band && self.belongs_to_node(dial, *rect, 10.0)
         };
         let apart = self.places(dial, placer, size, &[0.0, 8.0, 17.0]).into_iter().filter(is_with_its_node);
-        placer.first_free(joined.chain(apart))
+        let is_off_value = |rect: &Rect| value.is_none_or(|value| !value.grown(2.0).overlaps(*rect));
+        let allotted = self.allotted.map(|room| Rect::new(dial.node(self.node), size).kept_within(room));
+        let beyond = self
+            .beyond_band(dial, placer, size, &[0.0, 14.0, 28.0])
+            .into_iter()
+            .filter(|rect| self.belongs_to_node(dial, *rect, 10.0));
+        placer.first_free(joined.chain(apart.chain(beyond).chain(allotted).filter(is_off_value)))
     }
 }
 
-/// The rectangles that the values of these nodes will probably occupy. Parts of the picture that are placed earlier try to avoid
-/// them.
-pub(crate) fn usual_places(dial: &Dial, placer: &Placer, nodes: &[NodeId], width: f64) -> Vec<Rect> {
-    let size = Size::new(width, dial.small * 1.8);
-    let place = |node: &NodeId| {
-        let label = NodeLabel {
-            node: *node,
-            radius: dial.disc + 4.0,
-            values: Vec::new(),
-            has_value: false,
-            notes: Vec::new(),
+/// Allots room for a value of this many letters beside each of the `holders`, and then for each node's most important `notes`.
+/// Returns the room of those notes.
+pub(crate) fn allot(
+    dial: &Dial,
+    holders: &[NodeId],
+    letters: usize,
+    notes: &BTreeMap<NodeId, Vec<String>>,
+    placer: &mut Placer,
+) -> BTreeMap<NodeId, Rect> {
+    let small = Lettering::plain(dial.small - 0.5);
+    let mut values = BTreeMap::new();
+    for node in holders {
+        let label = NodeLabel::new(*node, dial.disc);
+        let place = |letters: usize| {
+            let size = Size::new((letters as f64 + 1.2) * small.size * MONO, small.size + 8.0);
+            label.value_place(dial, placer, size, 0)
         };
-        placer.first_free(label.places(dial, placer, size, &[0.0, 8.0]))
-    };
-    nodes.iter().filter_map(place).collect()
+        if let Some(rect) = place(letters).or_else(|| place(FEWEST_LETTERS)) {
+            placer.allot(rect);
+            values.insert(node, rect);
+        }
+    }
+    let mut allotted = BTreeMap::new();
+    for (node, lines) in notes {
+        let size = Form::of_notes(dial, lines).size;
+        if let Some(rect) =
+            NodeLabel::new(*node, dial.disc).notes_place(dial, placer, size, values.get(node).copied())
+        {
+            placer.allot(rect);
+            allotted.insert(*node, rect);
+        }
+    }
+    allotted
 }
 
-/// Places and draws the nodes' labels. All values are placed before any note, so that a note never displaces a value.
+/// Places and draws the nodes' labels, in the room that was [allotted](allot) to them and whatever else is still free.
 pub(crate) fn draw(dial: &Dial, labels: &[NodeLabel], canvas: &mut Canvas) {
-    let forms: Vec<&[Form]> = labels.iter().map(|label| &label.values[..]).collect();
-    let values = arrange(canvas.placer(), &forms, |index, form_index, size, placer| {
-        labels[index].value_place(dial, placer, size, form_index)
-    });
-    let has_only_dot = |(label, placed): (&NodeLabel, &Option<Placed<'_>>)| {
-        label.has_value && placed.is_none_or(|placed| label.values.first() == Some(placed.form))
-    };
-    if labels.iter().zip(&values).any(has_only_dot) {
+    canvas.placer().release();
+    let values = arrange_values(dial, labels, canvas.placer());
+    let is_cut = |placed: Placed<'_>| placed.form.rows.iter().any(|row| row.is_cut);
+    if labels.iter().zip(&values).any(|(label, placed)| label.has_value && placed.is_none_or(is_cut)) {
         canvas.need_below(Part::Values);
     }
     for (label, Placed { form, rect }) in
@@ -285,6 +365,40 @@ pub(crate) fn draw(dial: &Dial, labels: &[NodeLabel], canvas: &mut Canvas) {
     }
 }
 
+/// Places the nodes' values, each as wide as it can be without taking the room of a node's most important notes.
+fn arrange_values<'a>(dial: &Dial, labels: &'a [NodeLabel], placer: &mut Placer) -> Vec<Option<Placed<'a>>> {
+    let find = |index: usize, form_index, size, placer: &Placer| {
+        labels[index].value_place(dial, placer, size, form_index)
+    };
+    let first = |forms: &'a [Form], count: usize| &forms[..forms.len().min(count)];
+    let unplaced = vec![None; labels.len()];
+    let narrow: Vec<_> = labels.iter().map(|label| first(&label.values, NARROW_CHIPS)).collect();
+    let narrow = placer.trying(|placer| {
+        labels.iter().filter_map(|label| label.allotted).for_each(|room| placer.take_line(room.midline(), 1));
+        arrange(placer, &narrow, unplaced.clone(), find)
+    });
+    let notes = placer.trying(|placer| {
+        narrow.iter().flatten().for_each(|value| placer.take(value.rect));
+        let forms: Vec<_> = labels.iter().map(|label| first(&label.notes, LEADING_NOTES)).collect();
+        arrange(placer, &forms, unplaced, |index, _, size, placer| {
+            labels[index].notes_place(dial, placer, size, narrow[index].map(|value| value.rect))
+        })
+    });
+    let wide: Vec<_> =
+        labels.iter().map(|label| label.values.get(NARROW_CHIPS..).unwrap_or_default()).collect();
+    arrange(placer, &wide, narrow, |index, _, size, placer| {
+        let rect = find(index, NARROW_CHIPS, size, placer)?;
+        let keeps_room = |(of, note): (usize, &Option<Placed<'_>>)| match note {
+            Some(note) if of == index => {
+                labels[of].notes_place(dial, placer, note.form.size, Some(rect)).is_some()
+            }
+            Some(note) => !note.rect.grown(2.0).overlaps(rect),
+            None => true,
+        };
+        notes.iter().enumerate().all(keeps_room).then_some(rect)
+    })
+}
+
 /// Places the nodes' notes. A role that several nodes share is shown at all of them or at none: a fallback without `does not count`,
 /// beside one with that note, would seem to count.
 fn arrange_notes<'a>(
@@ -293,33 +407,26 @@ fn arrange_notes<'a>(
     find: impl Fn(usize, usize, Size, &Placer) -> Option<Rect>,
 ) -> Vec<Option<Placed<'a>>> {
     let mut forms: Vec<&[Form]> = labels.iter().map(|label| &label.notes[..]).collect();
-    let role = |forms: &'a [Form]| match forms {
-        [.., without, with] => &with.rows[without.rows.len()..],
-        _ => &[],
-    };
     loop {
-        let placed = arrange(placer, &forms, &find);
-        let is_whole = |index: usize| placed[index].map(|placed| placed.form) == labels[index].notes.last();
-        let unnamed: Vec<&Row> = (0..labels.len())
-            .filter(|index| !is_whole(*index))
-            .flat_map(|index| role(&labels[index].notes))
-            .collect();
-        let stands_out = |index: &usize| {
-            is_whole(*index) && role(&labels[*index].notes).iter().any(|row| unnamed.contains(&row))
-        };
+        let placed = arrange(placer, &forms, vec![None; labels.len()], &find);
+        let has = |index: usize, row: &Row| placed[index].is_some_and(|it| it.form.rows.contains(row));
+        let is_lacking =
+            |row: &Row| (0..labels.len()).any(|other| labels[other].role.contains(row) && !has(other, row));
+        let stands_out =
+            |index: &usize| labels[*index].role.iter().any(|row| has(*index, row) && is_lacking(row));
         let Some(index) = (0..labels.len()).find(stands_out) else { return placed };
         forms[index] = &forms[index][..forms[index].len() - 1];
     }
 }
 
-/// Chooses and places one of the alternative `forms` of each label. All labels get their shortest form before any gets a more
+/// Improves the `placed` labels with their alternative `forms`. All labels get their shortest form before any gets a more
 /// detailed one. `find` looks for a position, given the label's index, the form's index and the form's size.
 fn arrange<'a>(
     placer: &mut Placer,
     forms: &[&'a [Form]],
+    mut placed: Vec<Option<Placed<'a>>>,
     find: impl Fn(usize, usize, Size, &Placer) -> Option<Rect>,
 ) -> Vec<Option<Placed<'a>>> {
-    let mut placed: Vec<Option<Placed<'a>>> = vec![None; forms.len()];
     for form_index in 0..forms.iter().map(|forms| forms.len()).max().unwrap_or(0) {
         for (index, forms) in forms.iter().enumerate() {
             let is_new =

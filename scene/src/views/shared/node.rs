@@ -9,6 +9,7 @@ pub(crate) use badges::{badge, badges};
 pub(crate) use notes::whole_label;
 pub(crate) use notes::{clock, label};
 
+use super::labels::Row;
 use crate::draw::canvas::{Canvas, Pinned};
 use crate::draw::geometry::{Circle, Rect};
 use crate::draw::mark::{Ink, Lettering, Mark, Point, Stroke};
@@ -116,6 +117,15 @@ pub(crate) fn small_disc(view: &View<'_>, node: NodeId, circle: Circle, width: f
     {
         canvas.text(circle.centre, (rank + 1).to_string(), Lettering::plain(11.0).bold(), Ink::OnNode(node));
     }
+}
+
+/// A node's [small disc](small_disc) at the start of a row, or a tag if its label does not fit into the disc.
+pub(crate) fn head(view: &View<'_>, node: NodeId, radius: f64) -> Row {
+    let size = Size::new(column_width(view, [node].into_iter(), radius).max(radius * 2.0), radius * 2.0);
+    let draw = |canvas: &mut Canvas| {
+        small_disc(view, node, Circle::new(Point::default(), radius), size.width, canvas)
+    };
+    Row::of_marks(Canvas::layer_of(size, draw).marks, size)
 }
 
 /// The column width that the name tags of these nodes need; 0 if every name fits inside a disc of this radius.

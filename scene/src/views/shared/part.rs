@@ -71,13 +71,17 @@ fn responders_except(progress: Option<&Progress>, known: &[NodeId]) -> Vec<NodeI
 /// A node's roles in a request that the table of responses does not show: coordinator, fallback, or target of a read repair.
 #[derive(Clone, Copy, Default)]
 pub(crate) struct Role {
-    coordinates: bool,
+    pub(crate) coordinates: bool,
     /// The label to show if a read repair of the request has reached the node.
     repair: Option<&'static str>,
     fallback: Option<Fallback>,
 }
 
 impl Role {
+    pub(crate) const fn without_coordinating(self) -> Self {
+        Self { coordinates: false, ..self }
+    }
+
     /// A phrase for each of the node's roles. `fallback for C` is omitted if the node `has_hint`, since the hint's note already names
     /// the owner.
     pub(crate) fn words(self, view: &View<'_>, has_hint: bool) -> Vec<String> {

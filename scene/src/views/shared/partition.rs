@@ -78,12 +78,8 @@ impl Partition {
         }
     }
 
-    /// Draws the walls. They are interrupted where the tally has found no place beside them; the tint still shows the sides there.
     pub(crate) fn draw_walls(&self, room: Rect, canvas: &mut Canvas) {
-        let around = |walls: Vec<Segment>, text: Rect| {
-            walls.into_iter().flat_map(|wall| wall.outside(text.grown(2.0))).collect()
-        };
-        let walls = canvas.kept_clear().into_iter().fold(self.walls(room), around);
+        let walls = self.walls(room);
         canvas.underlay(walls.into_iter().map(|wall| wall.mark().stroke(Stroke::dashed(Ink::Text, 2.0))));
     }
 

@@ -64,8 +64,7 @@ pub(crate) fn holders(view: &View<'_>, dial: &Dial, key: &Key) -> Vec<Row> {
     if view.selection.asked || dial.bare {
         return Vec::new();
     }
-    let forms = [listed, |view: &View<'_>, nodes: &[NodeId]| view.count(nodes.len(), label::NODES)]
-        .map(|names| whereabouts(view, key, names));
+    let forms = [listed, briefly].map(|names| whereabouts(view, key, names));
     forms.map(|words| Row::text(words, Lettering::plain(dial.small - 1.0), Ink::Muted)).into()
 }
 
@@ -76,6 +75,15 @@ fn shows_positions(view: &View<'_>, hidden: Hidden) -> bool {
 
 fn listed(view: &View<'_>, nodes: &[NodeId]) -> String {
     nodes.iter().map(|node| view.name(*node)).collect::<Vec<_>>().join(", ")
+}
+
+/// The short labels of a few nodes, or else their number.
+fn briefly(view: &View<'_>, nodes: &[NodeId]) -> String {
+    const MOST_LABELS: usize = 5;
+    if nodes.len() > MOST_LABELS {
+        return view.count(nodes.len(), label::NODES);
+    }
+    nodes.iter().map(|node| view.label(*node)).collect::<Vec<_>>().join("/")
 }
 
 /// Where a key is stored, as a phrase: `on A and B`, `a hint at D`, `maps to A`, `deleted` or `lost`. `names` formats the list of

@@ -1,8 +1,8 @@
 //! Which nodes can reach each other: the links that are cut, slow or lossy, on the ring's drawing and in words.
 
+use super::course::Link;
 use super::dial::Dial;
 use super::partition::Partition;
-use super::routes::Link;
 use crate::View;
 use crate::draw::canvas::Canvas;
 use crate::draw::geometry::{Circle, Rect};

@@ -33,7 +33,7 @@ pub(in crate::views) fn holdings_and_requests(
     let note = |node| {
         values
             .as_ref()?
-            .hint_note(view, node)
+            .hint_note(view, node, View::label)
             .filter(|note| !note.is_empty() && owners == HintOwners::Required)
     };
     let mut entries = entries::holdings(view, held().filter(|(node, _)| note(*node).is_none()));

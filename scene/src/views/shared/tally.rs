@@ -1,27 +1,20 @@
 //! The tally: a table that shows how each replica and each fallback has responded to the request. For a get, it also shows the
-//! responses to the put before it. [`rows`] draws its full form, and [`compact`] the form for a picture without room for that.
+//! responses to the put before it. The panel draws it.
 
-pub(crate) mod compact;
 mod replies;
-pub(crate) mod rows;
 
 pub(crate) use replies::Said;
 
-use super::chips::Chips;
 use super::clients;
-use super::labels::Row;
-use super::layout::LETTERED;
 use super::staging::Staging;
 use crate::View;
-use crate::draw::canvas::{Canvas, Pinned};
-use crate::draw::geometry::{Circle, Rect};
-use crate::draw::mark::{Ink, Mark, Point, Stroke, cross};
+use crate::draw::canvas::Pinned;
+use crate::draw::geometry::Circle;
+use crate::draw::mark::{Ink, Mark, Stroke, cross};
 use crate::facts::tally::{Response, Tally};
 use crate::narration::{label, text};
 use ringside_core::NodeId;
 use ringside_sim::Op;
-use rows::{Replies, Rows, Scale};
-use std::ops::Range;
 
 /// The most characters of a request in a heading: `put `, and a value of the default length. A longer request shows only its kind.
 const LONGEST_REQUEST: usize = clients::LETTERS + 4;
@@ -35,7 +28,7 @@ const RESPONSES: [Response; 6] = [
     Response::Awaited,
 ];
 
-#[derive(Clone)]
+#[derive(Clone, Default)]
 pub(crate) struct Table {
     /// The request's replicas, then its fallbacks, then the further nodes that counted for the write before it.
     pub(crate) nodes: Vec<NodeId>,
@@ -64,33 +57,9 @@ pub(crate) struct Series {
     pub(crate) pins: Vec<Pinned>,
 }
 
-/// How much the heading of a request says.
-#[derive(Clone, Copy)]
-pub(crate) enum Wording {
-    /// `put milk, W = 2`
-    Full,
-    /// `put, W = 2`
-    Level,
-    /// `put`. Only the compact form has to drop the level.
-    Kind,
-}
-
 impl Series {
-    fn name(&self, wording: Wording) -> &str {
-        match wording {
-            Wording::Full => &self.request,
-            Wording::Level | Wording::Kind => &self.kind,
-        }
-    }
-
-    /// The heading as one line.
-    fn label(&self, wording: Wording) -> String {
-        let level = (!matches!(wording, Wording::Kind)).then(|| self.level.clone());
-        label::joined([self.name(wording).to_owned()].into_iter().chain(level), ", ")
-    }
-
     /// Each kind of response that occurs, with its count.
-    fn counts(&self) -> impl Iterator<Item = (Response, usize)> {
+    pub(crate) fn counts(&self) -> impl Iterator<Item = (Response, usize)> {
         let count = |response| self.cells.iter().filter(|cell| **cell == Some(response)).count();
         RESPONSES.into_iter().map(move |response| (response, count(response))).filter(|(_, count)| *count > 0)
     }
@@ -139,69 +108,31 @@ impl Table {
         Some(Self { nodes, requests, said, note, shows_overlap: !view.selection.quiz })
     }
 
-    /// The table with rows, as one piece of at most this width. `last` is the table as it will be when its request is over.
-    pub(crate) fn as_row(&self, view: &View<'_>, last: &Self, width: f64) -> Row {
-        const PITCH: f64 = 22.0;
-        const FONT_SIZE: f64 = 11.0;
-        let layout = |table: &Self, wording: Wording, replies: Replies| {
-            Rows::of(
-                view,
-                table,
-                Scale { wording, pitch: PITCH, font_size: FONT_SIZE, is_tight: false, replies },
-            )
-        };
-        let with_clocks = Replies { widest: f64::INFINITY, has_clocks: true };
-        let plain = Replies { has_clocks: false, ..with_clocks };
-        let fits = |rows: &Rows| rows.size.width <= width;
-        let whole = [Wording::Full, Wording::Level]
-            .map(|wording| layout(last, wording, with_clocks))
-            .into_iter()
-            .find(fits);
-        let (table, rows) = if let Some(rows) = whole {
-            (self.clone(), rows)
-        } else {
-            let last = last.with_counted_siblings(view);
-            let layout = |replies| layout(&last, Wording::Level, replies);
-            let shortened = || layout(Replies { widest: width / 2.0 / FONT_SIZE, ..plain });
-            (
-                self.with_counted_siblings(view),
-                [with_clocks, plain].map(layout).into_iter().find(fits).unwrap_or_else(shortened),
-            )
-        };
-        let draw =
-            |canvas: &mut Canvas| rows.draw(view, &table, Rect::new(Point::default(), rows.size), canvas);
-        Row::of_marks(Canvas::layer_of(rows.size, draw).marks, rows.size)
-    }
-
-    /// Each node that has replied with versions, and those.
-    pub(crate) fn replies(&self) -> impl Iterator<Item = (NodeId, Chips)> {
-        self.nodes.iter().zip(&self.said).filter_map(|(node, said)| match said {
-            Said::Value(chips, _) => Some((*node, chips.clone())),
-            Said::Blank | Said::Unasked(_) | Said::Remark(_) => None,
-        })
-    }
-
-    fn with_counted_siblings(&self, view: &View<'_>) -> Self {
-        let counted = |said: &Said| match said {
-            Said::Value(chips, clock) => Said::Value(chips.counted(view), clock.clone()),
-            Said::Blank | Said::Unasked(_) | Said::Remark(_) => said.clone(),
-        };
-        Self { said: self.said.iter().map(counted).collect(), ..self.clone() }
-    }
-
-    fn index_of(&self, node: NodeId) -> Option<usize> {
+    pub(crate) fn index_of(&self, node: NodeId) -> Option<usize> {
         self.nodes.iter().position(|own| *own == node)
     }
 
-    /// The runs of adjacent `nodes` that counted towards both quorums, as ranges of indices.
-    fn overlap(&self, nodes: &[NodeId]) -> Vec<Range<usize>> {
+    /// Whether the rows end with what their nodes store, rather than with replies.
+    pub(crate) fn has_stored(&self) -> bool {
+        self.said.iter().any(|said| matches!(said, Said::Stored(..)))
+    }
+
+    /// Sets the end of a node's row, and adds that row if there is none.
+    pub(crate) fn set(&mut self, node: NodeId, said: Said) {
+        if let Some(index) = self.index_of(node) {
+            self.said[index] = said;
+        } else {
+            self.nodes.push(node);
+            self.said.push(said);
+            self.requests.iter_mut().for_each(|series| series.cells.push(None));
+        }
+    }
+
+    /// Whether a node is shaded, since it counted towards both quorums.
+    pub(crate) fn overlaps_at(&self, node: NodeId) -> bool {
         let has_counted =
             |index: usize| self.requests.iter().all(|it| it.cells[index] == Some(Response::Counted));
-        let is_shown = self.shows_overlap && self.requests.len() > 1;
-        let shared: Vec<usize> = (0..nodes.len())
-            .filter(|at| is_shown && self.index_of(nodes[*at]).is_some_and(has_counted))
-            .collect();
-        shared.chunk_by(|one, next| one + 1 == *next).map(|run| run[0]..run[run.len() - 1] + 1).collect()
+        self.shows_overlap && self.requests.len() > 1 && self.index_of(node).is_some_and(has_counted)
     }
 
     /// A sentence for each request and one for the replies, for a text alternative.
@@ -212,7 +143,8 @@ impl Table {
                 let nodes: Vec<NodeId> = cells.map(|(node, _)| *node).collect();
                 format!("{}: {}", description(response), text::nodes(view, &nodes))
             };
-            let heading = format!("Tally of {}", series.label(Wording::Full));
+            let heading =
+                format!("Tally of {}", label::joined([series.request.clone(), series.level.clone()], ", "));
             format!("{}.", label::joined([heading].into_iter().chain(series.counts().map(clause)), "; "))
         };
         let said = self.nodes.iter().zip(&self.said).filter_map(|(node, said)| {
@@ -222,16 +154,6 @@ impl Table {
         let notes = said.map(|said| format!("In the tally, {said}")).into_iter().chain(self.note.clone());
         self.requests.iter().map(sentence).chain(notes.map(|note| note + ".")).collect()
     }
-}
-
-/// The radius of a node's disc in a table whose lines are `pitch` apart.
-const fn radius(pitch: f64) -> f64 {
-    (pitch * 0.41).max(LETTERED)
-}
-
-/// The shading behind the nodes that counted towards both quorums.
-fn shading(rect: Rect) -> Mark {
-    rect.plaque().fill(Ink::Text).faded(0.16)
 }
 
 /// A request's consistency level, such as `W = 2`; empty if the figure's author has hidden the label of that level.
@@ -252,8 +174,8 @@ const fn description(response: Response) -> &'static str {
     }
 }
 
-/// The word that is drawn in place of a response's symbol where there is room; `None` if it has none.
-fn word(view: &View<'_>, response: Response) -> Option<String> {
+/// The word that is drawn in place of a response's symbol; `None` if it has none.
+pub(crate) fn word(view: &View<'_>, response: Response) -> Option<String> {
     let word = match response {
         Response::Late => view.word("late"),
         Response::Hint => view.word("hint"),

@@ -8,6 +8,9 @@ use crate::narration::{label, text};
 use ringside_core::{Key, NodeId, Siblings};
 use ringside_sim::{NodeSnapshot, Op};
 
+/// Gives a node's whole name, or its short label.
+type Naming<'a> = fn(&View<'a>, NodeId) -> &'a str;
+
 /// The selected key and its newest versions, which are the versions that its replicas would converge on.
 #[derive(Clone, Debug)]
 pub struct Values {
@@ -100,14 +103,20 @@ impl Values {
         Some(format!("@ {}", text::timestamp(view.recording, self.write_at(view, node)?)?))
     }
 
+    /// Whether the key has been written more than once so far, so that timestamps have something to decide.
+    pub(crate) fn has_rival(&self, view: &View<'_>) -> bool {
+        let recent = view.begun().iter().rev().take(View::RECENT);
+        recent.filter(|op| op.key == self.key && op.kind.is_write()).nth(1).is_some()
+    }
+
     /// The note beside a node's value: the owner of its hint, or why its version will be discarded, such as `stale`. That reason is
     /// hidden during a quiz question, whose answer it would give away.
-    pub(crate) fn word(&self, view: &View<'_>, node: NodeId) -> Option<String> {
+    pub(crate) fn word<'a>(&self, view: &View<'a>, node: NodeId, naming: Naming<'a>) -> Option<String> {
         let holding = self.at(view, node)?;
         // One of several concurrent versions is not stale.
         let is_current = holding.versions.iter().any(|(_, newest)| *newest);
         if !holding.hint_for.is_empty() || view.selection.quiz || is_current {
-            return self.hint_note(view, node);
+            return self.hint_note(view, node, naming);
         }
         // A node without a version gets no note: beside the chip "nothing", the note would read as "nothing stale".
         self.write_at(view, node)?;
@@ -121,9 +130,11 @@ impl Values {
     }
 
     /// The note on a node that keeps a hint of the key, such as `hint for C`; `None` if it keeps none.
-    pub(crate) fn hint_note(&self, view: &View<'_>, node: NodeId) -> Option<String> {
+    pub(crate) fn hint_note<'a>(&self, view: &View<'a>, node: NodeId, naming: Naming<'a>) -> Option<String> {
         let (_, owners) = self.best_hint(view, node)?;
-        Some(view.say("hint for {node}", &[&label::nodes(view, &owners)]))
+        let owners =
+            if let [only] = owners[..] { naming(view, only).to_owned() } else { label::nodes(view, &owners) };
+        Some(view.say("hint for {node}", &[&owners]))
     }
 
     /// Why the node's version loses to the newest one, if the newest does not causally supersede it.

@@ -9,6 +9,7 @@ use crate::draw::canvas::{Canvas, Pinned};
 use crate::draw::geometry::{Circle, Rect};
 use crate::draw::label::Label;
 use crate::draw::mark::{Ink, Lettering, Mark, Shape, Thing, arrowhead};
+use crate::draw::needs::Part;
 use crate::facts::walk::{Visit, visits};
 use crate::narration::text::{LONGEST, clipped};
 use crate::views::shared::layout::{Layout, clockwise, direction};
@@ -41,7 +42,9 @@ pub(crate) fn key_and_walk_except(view: &View<'_>, dial: &Dial, drawn: &[&Key], 
     for passed in named.extract_if(.., |named| dial.at_stop.passes_over(view, named.key)) {
         places::pale_dot(view, dial, passed.key, canvas);
     }
-    places::keys(view, dial, &named, canvas);
+    if !places::keys(view, dial, &named, canvas) {
+        canvas.need_below(Part::Keys);
+    }
     skipped(view, dial, canvas);
 }
 
@@ -75,7 +78,8 @@ pub(crate) fn pale_rest(view: &View<'_>, dial: &Dial, canvas: &mut Canvas) {
 pub(crate) fn draw(view: &View<'_>, dial: &Dial, canvas: &mut Canvas) {
     let Some(key) = view.key() else { return };
     let start = dial.angle(view.position_of(key));
-    let mut names = [LONGEST, 12, 8, 5].map(|letters| clipped(key.as_str(), letters));
+    let mut names = if dial.is_whole { [LONGEST; 4] } else { [LONGEST, 12, 8, 5] }
+        .map(|letters| clipped(key.as_str(), letters));
     let (hub, wanted) = if dial.has_nodes_at_tokens() {
         names = [view.say("hash({key})", &[&names[0]]), names[0].clone(), names[1].clone(), names[3].clone()];
         let dot = dial.key_dot(view, key);

@@ -1,38 +1,41 @@
 //! Beside the ring: the path of the request on the stage, and what clients saw.
 
-use crate::hooks::{Page, use_page};
+use crate::hooks::{Page, use_page, use_size};
 use ringside_player::Seek;
 use ringside_scene::{Answer, Path, Waypoint};
 use yew::prelude::*;
 
 /// The most answers that are listed.
 const ANSWERS: usize = 5;
+/// The height of an answer, and at most that of their heading, in pixels.
+const ANSWER_HEIGHT: f64 = 26.0;
 const SEEN: &str = "What clients saw";
 
+#[derive(Properties, PartialEq, Eq)]
+pub(crate) struct Props {
+    /// Whether the path shares the column beside the ring, in which the oldest answers give way.
+    #[prop_or_default]
+    pub(crate) beside: bool,
+}
+
 #[function_component]
-pub(crate) fn RequestPath() -> Html {
+pub(crate) fn RequestPath(props: &Props) -> Html {
+    let seen = use_node_ref();
+    let lines = (use_size(&seen).height / ANSWER_HEIGHT) as usize;
+    let most = if props.beside { lines.saturating_sub(1).clamp(1, ANSWERS) } else { ANSWERS };
     let page = use_page();
-    let (path, answers) = page.with_scene(|scene| (scene.path_of_subject(), scene.answers(ANSWERS)));
+    let (path, answers) = page.with_scene(|scene| (scene.path_of_subject(), scene.answers(most)));
     html! {
         <div class="trail" role="group" aria-label="Requests" tabindex="0">
             <div class="path-room">{ for path.map(|path| phases(&page, path)) }</div>
-            if !answers.is_empty() {
-                <h2>{ SEEN }</h2>
-                <ul class="answers" aria-label={SEEN}>{ for answers.into_iter().map(answer) }</ul>
-            }
+            <div class="seen" ref={seen}>
+                if !answers.is_empty() {
+                    <h2>{ SEEN }</h2>
+                    <ul class="answers" aria-label={SEEN}>{ for answers.into_iter().map(answer) }</ul>
+                }
+            </div>
         </div>
     }
-}
-
-/// The current step of the path, which a phone shows below the ring. The whole path is out of sight there, below the controls.
-#[function_component]
-pub(crate) fn CurrentStep() -> Html {
-    let step = use_page().with_scene(|scene| scene.path_of_subject()).map(
-        |Path { title, lines, current, .. }| {
-            html! { <><b>{ title }</b><span class="number">{ current + 1 }</span><span>{ &lines[current] }</span></> }
-        },
-    );
-    html! { <p class="path-step" role="note" aria-label="Current step">{ for step }</p> }
 }
 
 fn phases(page: &Page, Path { title, lines, current, steps, .. }: Path) -> Html {

@@ -8,7 +8,7 @@ use super::handles::Handles;
 use super::legend::Legend;
 use super::nodes::Nodes;
 use super::pointer::Pointer;
-use super::request_path::{CurrentStep, RequestPath};
+use super::request_path::RequestPath;
 use super::{bar, datacenters};
 use crate::components::guarantees::{self, Guarantees, Memory};
 use crate::components::inspector::charts::ChartsTab;
@@ -96,9 +96,12 @@ fn Stage() -> Html {
     let Gestures { onpointerdown, onpointermove, onpointerup, onpointercancel, line, selected, is_zoomed } =
         use_gestures(&page, &stage, size);
     let beside = use_media(ROOM_BESIDE) && !page.ui.lecture;
-    let ring_has_panel = beside && has_request_path_in(&page, StageView::RING);
+    // The workbench and a challenge have no room for a further column, so their pictures include the panel.
+    let has_column = beside && matches!(page.mode(), Mode::Playground | Mode::Topic | Mode::Lesson);
+    let has_panel = |view: StageView| has_column && page.with_staged_scene(|scene| view.has_panel(scene));
+    let ring_has_panel = has_panel(StageView::RING) || beside && has_request_path_in(&page, StageView::RING);
     let panel_share = if ring_has_panel { panel.width / whole.width } else { 0.0 };
-    page.stage.present(Presentation::default().with_ring_panel(panel_share));
+    page.stage.present(Presentation::default().with_ring_panel(panel_share).with_panel_apart(has_column));
     // The trade-off table describes the run's settings, so it is hidden while a reader tries others in a topic or figure.
     let has_trade_offs = beside
         && view == StageView::QUORUM
@@ -124,13 +127,12 @@ fn Stage() -> Html {
                 }
                 if let Some(span) = skipping { <p class="skipping">{ format!("Skipping {}", text::rounded(span)) }</p> }
             </div>
+            if has_panel(view) { <RingPanel/> }
             if has_trade_offs { <TradeOffs/> }
             if watches_beside {
                 <div class="what-if"><div class="buttons">{ bar::watch(&page) }</div><TradeOffs/></div>
             }
-            if has_request_path(&page) {
-                if beside { <RequestPath/> } else { <CurrentStep/> }
-            }
+            if beside && has_request_path(&page) { <RequestPath beside=true/> }
             if !playing {
                 { alternative(lines) }
                 { page.with_view(in_flight) }
@@ -143,6 +145,13 @@ fn Stage() -> Html {
             if view == StageView::RING && !matches!(page.mode(), Mode::Topic | Mode::Lecture) { <Legend/> }
         </section>
     }
+}
+
+/// The verdict and the table of the nodes. The picture's text alternative includes them.
+#[function_component]
+fn RingPanel() -> Html {
+    let canvas = use_picture(Layer::Panel, None);
+    html! { <div class="ring-panel"><canvas ref={canvas} aria-hidden="true"/></div> }
 }
 
 /// Whether the request's path belongs to the view on the stage.

@@ -115,6 +115,7 @@ fn among<'a>(
 ) -> Label {
     let lengths = (2..=text::cells(name).max(2)).rev();
     Label::of_forms(lengths.map(move |letters| shorten::among(all.clone(), name, letters)), lettering, ink)
+        .cut_after_first()
 }
 
 /// Writes the one-way delay into the gap between two datacenters, beside a dimension line, if the gap is large enough. Further

@@ -156,7 +156,7 @@ fn notes<'a>(
     }
     let hint = values.and_then(|values| hint(view, values, node));
     let has_hint = hint.is_some();
-    notes.extend(hint.or_else(|| Some(vec![values?.word(view, node)?])));
+    notes.extend(hint.or_else(|| Some(vec![values?.word(view, node, View::name)?])));
     notes.extend(role.words(view, has_hint).into_iter().map(|words| vec![words]));
     if view.snapshot.nodes.get(node.index()).is_some_and(|it| it.state == NodeState::Up && it.slow > 1) {
         notes.push(vec![view.word("slow")]);

@@ -1,6 +1,5 @@
 //! Bundles the messages in flight by link, when there are too many to draw individually.
 
-use super::Course;
 use crate::View;
 use crate::draw::canvas::Canvas;
 use crate::draw::geometry::Rect;
@@ -8,6 +7,7 @@ use crate::draw::label::Label;
 use crate::draw::mark::{Ink, Lettering, Mark};
 use crate::draw::placer::ANY_LINES;
 use crate::facts::transit::Stand;
+use crate::views::shared::course::Course;
 use crate::views::shared::dial::Dial;
 use ringside_core::NodeId;
 use ringside_core::order::by_number;

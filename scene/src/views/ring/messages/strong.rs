@@ -1,7 +1,6 @@
 //! The highlighted messages in flight. Each is a chip, a small box with the message's value or else its kind, that travels along a
 //! bold line.
 
-use super::{Course, bars, form};
 use crate::Size;
 use crate::View;
 use crate::draw::canvas::Canvas;
@@ -14,8 +13,10 @@ use crate::facts::transit::Stand;
 use crate::narration::text;
 use crate::views::ring::lines::{self, BOLD, HEAD};
 use crate::views::shared::chips::Chips;
+use crate::views::shared::course::Course;
 use crate::views::shared::dial::Dial;
 use crate::views::shared::labels::Row;
+use crate::views::shared::symbols::{bars, form};
 use ringside_core::{Kind, Message, Siblings};
 use ringside_sim::{MessageId, MessageRecord};
 use std::ops::Range;
@@ -111,7 +112,7 @@ impl Flight<'_> {
         }
         let chips = Chips::in_flight(view, message, versions, newest);
         // A superseded value may be on no node any more, and the table below the picture then lacks it.
-        let is_allowed = |row: &Row| !dial.is_whole || chips.has_current() || !row.is_cut();
+        let is_allowed = |row: &Row| !dial.is_whole || chips.has_current() || !row.is_cut;
         let row =
             |letters: f64| chips.allowed_row(view, size, letters * size, dial.is_whole).filter(is_allowed);
         let values: Vec<Row> = WIDTHS.into_iter().filter_map(row).collect();

@@ -1,12 +1,12 @@
 //! Tests that each dot is where its message is, at every moment.
 
-use crate::views::shared::layout::Layout;
-use crate::draw::mark::Shape;
-use ringside_core::NodeId;
 use super::*;
+use crate::draw::mark::Shape;
 use crate::testing::{Run, any, builtin, ms, put, setup, walk};
 use crate::views::ring::layers;
+use crate::views::shared::layout::Layout;
 use crate::{Selection, Size};
+use ringside_core::NodeId;
 use ringside_core::{Kind, Span, Time};
 use ringside_sim::{Act, Setup};
 

@@ -1,7 +1,7 @@
 //! Fixed positions for the clients in a figure with controls. The clients are placed first, around only the parts of the picture that
 //! no control changes, so they do not move when the reader changes a setting.
 
-use super::{Client, Form, NO_CARD, Place, Side};
+use super::{Client, Form, NO_CARD, Place, anchored};
 use crate::draw::canvas::Canvas;
 use crate::draw::geometry::{Rect, Segment};
 use crate::draw::placer::Placer;
@@ -12,28 +12,16 @@ use crate::views::shared::dial::Dial;
 pub(crate) struct FixedPlace {
     figure: Rect,
     card: Rect,
-    side: Side,
     arrow: Segment,
 }
 
 impl FixedPlace {
     /// Finds and reserves a position in `plan` for `largest`, a client with the largest cards that it may get. If no position avoids
-    /// `kept_free` and all other obstacles, a client that `is_needed` takes a worse position, and any other gets `None`.
-    pub(crate) fn find(
-        dial: &Dial,
-        largest: &Client,
-        kept_free: &[Rect],
-        is_needed: bool,
-        plan: &mut Placer,
-    ) -> Option<Self> {
-        let tidy = plan.trying(|plan| {
-            kept_free.iter().for_each(|rect| plan.take(*rect));
-            largest.roomy_place(dial, plan)
-        });
-        let fallback = || largest.best_place(dial, plan);
-        let place = if is_needed { tidy.or_else(fallback) } else { tidy }?;
+    /// all obstacles, a client that `is_needed` takes a worse position, and any other gets `None`.
+    pub(crate) fn find(dial: &Dial, largest: &Client, is_needed: bool, plan: &mut Placer) -> Option<Self> {
+        let place = if is_needed { largest.best_place(dial, plan) } else { largest.roomy_place(dial, plan) }?;
         place.take(plan);
-        Some(Self { figure: place.figure, card: place.card, side: place.side, arrow: place.arrow })
+        Some(Self { figure: place.figure, card: place.card, arrow: place.arrow })
     }
 
     /// Reserves the space that the client needs under the current settings.
@@ -52,7 +40,7 @@ impl FixedPlace {
             size.width <= self.card.size.width + 0.5 && size.height <= self.card.size.height + 0.5
         };
         let form = client.forms.iter().find(fits).unwrap_or(&NO_CARD);
-        let card = self.side.anchored(self.card, form.size(dial.small));
-        Place { form, figure: self.figure, card, side: self.side, arrow: self.arrow }
+        let card = anchored(self.figure, self.card, form.size(dial.small));
+        Place { form, figure: self.figure, card, arrow: self.arrow }
     }
 }

@@ -3,6 +3,7 @@
 use super::{MOST_TAGS, tag_ends};
 use crate::View;
 use crate::draw::geometry::Circle;
+use crate::draw::geometry::Segment;
 use crate::draw::mark::{Ink, Lettering, Mark, Point};
 use crate::views::shared::dial::Dial;
 use crate::views::shared::places;
@@ -44,7 +45,11 @@ fn badge_centre(dial: &Dial, node: NodeId, radius: f64, least: f64, taken: &[Cir
         taken.iter().all(|other| other.centre == hub || other.centre.distance(*place) > other.radius + radius)
     };
     let places = [aside(turn), aside(turn / 2.0), beyond, aside(-turn / 2.0), aside(-turn)];
-    places.into_iter().find(is_free).unwrap_or(beyond)
+    // Among name tags, a badge may find room only further out.
+    let further = [4.0, 8.0]
+        .into_iter()
+        .flat_map(|more| places.map(|at| Segment::new(hub, at).along(hub.distance(at) + more)));
+    places.into_iter().chain(further).find(is_free).unwrap_or(beyond)
 }
 
 pub(crate) fn badge(at: Point, radius: f64, number: u32) -> [Mark; 2] {

@@ -26,27 +26,18 @@ pub(crate) fn label(
     name: Option<String>,
 ) -> NodeLabel {
     /// The maximum widths that are tried for the chips, as multiples of their font size.
-    const WIDTHS: [f64; 6] = [3.8, 5.8, 8.5, 12.0, 17.0, 26.0];
+    const WIDTHS: [f64; 6] = [3.8, 5.6, 8.5, 12.0, 17.0, 26.0];
     let small = Lettering::plain(dial.small - 0.5);
     let name = name.map(|name| Row::text(name, small, Ink::Muted));
     let with_name = |row: Option<Row>| Form::of(row.into_iter().chain(name.clone()).collect());
-    let mut values = vec![with_name(chips.map(|chips| chips.dot(view)))];
-    if let Some(chips) = chips.filter(|_| dial.around) {
-        let widths = WIDTHS.into_iter().filter(|letters| *letters >= chips.least_width());
-        let row = |letters: f64| chips.allowed_row(view, small.size, letters * small.size, dial.is_whole);
-        // A form that is left out keeps its index, since narrow forms may take places that wide ones may not.
-        values
-            .extend(widths.map(|letters| {
-                row(letters).map_or_else(|| Form::of(Vec::new()), |row| with_name(Some(row)))
-            }));
-    }
-    NodeLabel {
-        node,
-        radius: radius + (radius * 0.2).clamp(2.5, 5.0),
-        values,
-        has_value: chips.is_some(),
-        notes: Vec::new(),
-    }
+    let values = match chips {
+        Some(chips) if dial.around => {
+            let row = |width: f64| chips.row(view, small.size, width.max(chips.least_width()) * small.size);
+            WIDTHS.map(|width| with_name(Some(row(width)))).into()
+        }
+        _ => vec![with_name(chips.map(|chips| chips.dot(view)))],
+    };
+    NodeLabel { values, has_value: chips.is_some(), ..NodeLabel::new(node, radius) }
 }
 
 /// A node's complete label: its versions of the selected key, its state, and its role in the request.
@@ -61,7 +52,7 @@ pub(crate) fn whole_label(
     let is_named = is_named(view, node, radius);
     let mut state = note_lines(view, dial, node, is_named);
     let name = (!is_named && !state.is_empty()).then(|| state.remove(0));
-    // A disc that has only a short label gets the whole name as its first note, unless a key below the picture has it.
+    // A disc that has only a short label gets the whole name as a note, unless the panel has it.
     let is_spelled_out = is_named
         && view.label(node) != view.name_within(node, FULL_NAME)
         && view.setup().names.len() <= MOST_TAGS
@@ -73,30 +64,40 @@ pub(crate) fn whole_label(
 
     let chips = values.and_then(|values| values.chips(view, node));
     let values = values.filter(|_| dial.around);
-    state.extend(values.and_then(|values| values.word(view, node)));
+    // A hint is the subject of its story, unlike the other notes of a node that is up.
+    let word = values.and_then(|values| values.word(view, node, View::label));
+    let lead = usize::from(view.state(node) != NodeState::Up).min(state.len());
+    state.splice(lead..lead, word);
+    let zone = view
+        .setup()
+        .zone(node)
+        .filter(|_| dial.nodes <= MOST_WITH_NOTES || view.selection.node == Some(node));
+    state.extend(zone.map(str::to_owned));
     let has_hint = chips.as_ref().is_some_and(|chips| chips.is_hint);
-    let role = if dial.around { role.words(view, has_hint) } else { Vec::new() };
+    let role = if dial.around { role } else { Role::default() };
+    let coordinator = Vec::from_iter(role.coordinates.then(|| view.word("coordinator")));
+    let role = role.without_coordinating().words(view, has_hint);
     let stamp =
         values.filter(|_| !dial.hidden.has(Detail::Timestamps)).and_then(|it| it.timestamp(view, node));
     let stamp = Vec::from_iter(stamp);
+    let deciding =
+        if !stamp.is_empty() && values.is_some_and(|it| it.has_rival(view)) { &stamp[..] } else { &[] };
 
-    let small = Lettering::plain(dial.small - 0.5);
-    let form = |groups: &[&[String]]| {
-        let lines = groups.concat().into_iter().filter(|words| !words.is_empty());
-        Form::of(lines.map(|words| Row::text(words, small, Ink::Muted)).collect())
-    };
+    let form = |groups: &[&[String]]| Form::of_notes(dial, &groups.concat());
     let first = &state[..state.len().min(1)];
     let notes = vec![
-        form(&[&stamp]),
-        form(&[&stamp, first]),
-        form(&[&whole_name, &stamp, first]),
-        form(&[&whole_name, &stamp, &state]),
-        form(&[&whole_name, &stamp, &state, &role]),
+        form(&[&coordinator]),
+        form(&[if has_hint || coordinator.is_empty() { first } else { &[] }]),
+        form(&[first, &coordinator]),
+        form(&[deciding, first, &coordinator]),
+        form(&[deciding, &state, &coordinator]),
+        form(&[deciding, &state, &coordinator, &role]),
+        form(&[&whole_name, &stamp, &state, &coordinator, &role]),
     ];
-    NodeLabel { notes, ..label(view, dial, node, radius, chips.as_ref(), name) }
+    NodeLabel { notes, role: form(&[&role]).rows, ..label(view, dial, node, radius, chips.as_ref(), name) }
 }
 
-/// The lines of text beside a node: its name unless the disc shows it (`named`), its zone, its state, its hints, and faults such as
+/// The lines of text beside a node: its name unless the disc shows it (`named`), its state, its hints, and faults such as
 /// clock skew.
 fn note_lines(view: &View<'_>, dial: &Dial, node: NodeId, named: bool) -> Vec<String> {
     let pointed = view.selection.hover == Some(Thing::Node(node)) || view.selection.node == Some(node);
@@ -115,7 +116,6 @@ fn note_lines(view: &View<'_>, dial: &Dial, node: NodeId, named: bool) -> Vec<St
     if !named {
         words.push(view.name_within(node, FULL_NAME).to_owned());
     }
-    words.extend(view.setup().zone(node).map(str::to_owned));
     let state = view.state(node);
     if state != NodeState::Up {
         words.push(view.word(view.condition(node)));

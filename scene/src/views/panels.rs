@@ -1,0 +1,103 @@
+//! Draws the panel of a view that has one: in its picture, below a figure that has grown, or apart from it on a host page.
+
+use super::StageView;
+use super::shared::panel::Panel;
+use super::shared::panel::place::{Allotment, BELOW_RULE, Contents, MARGIN, Place, USUAL_HEIGHT};
+use crate::Size;
+use crate::draw::canvas::Canvas;
+use crate::draw::geometry::Rect;
+use crate::draw::mark::{Ink, Mark};
+use crate::draw::needs::{Needs, Part, Parts};
+use crate::story::Scene;
+
+/// The definition of a view's panel.
+#[derive(Debug)]
+pub(super) struct Panelled {
+    pub(super) contents: fn(&Scene<'_>) -> Contents,
+    /// The panel of a scene, for this width.
+    pub(super) of: fn(&Scene<'_>, f64) -> Panel,
+}
+
+impl StageView {
+    /// Whether the view has a panel, with a verdict and a table of the nodes, for the story of this scene.
+    #[must_use]
+    pub fn has_panel(self, scene: &Scene<'_>) -> bool {
+        self.contents(scene) != Contents::Nothing
+    }
+
+    /// The view's panel by itself, for a host that shows it [apart](crate::Presentation::with_panel_apart) from the picture.
+    #[must_use]
+    pub fn panel(self, scene: &Scene<'_>, size: Size) -> Vec<Mark> {
+        let room = Rect::new(size.centre(), size).padded(-4.0, -1.0);
+        let mut canvas = scene.presentation.canvas(size);
+        if let Some(panel) = self.panel_of(scene, room.size.width) {
+            panel.draw(&scene.view, room, Place::Beside, &mut canvas);
+        }
+        canvas.into_layer().marks
+    }
+
+    fn contents(self, scene: &Scene<'_>) -> Contents {
+        self.0.panel.as_ref().map_or(Contents::Nothing, |panel| (panel.contents)(scene))
+    }
+
+    fn panel_of(self, scene: &Scene<'_>, width: f64) -> Option<Panel> {
+        self.0.panel.as_ref().map(|panel| (panel.of)(scene, width))
+    }
+
+    /// How a picture of this size is divided; `None` if it has no panel, or that is outside it.
+    pub(super) fn allotment(self, scene: &Scene<'_>, size: Size) -> Option<Allotment> {
+        let is_outside = scene.presentation.is_panel_apart || scene.presentation.below.has(Part::Panel);
+        Allotment::of(self.contents(scene), size).filter(|_| !is_outside)
+    }
+
+    /// Whether a panel has the nodes' whole names, so that a picture of this size need not.
+    pub(super) fn has_names_in_panel(self, scene: &Scene<'_>, size: Size) -> bool {
+        self.has_panel(scene) && self.allotment(scene, size).is_none_or(|it| it.place != Place::Line)
+    }
+
+    pub(super) fn draw_panel(self, scene: &Scene<'_>, allotted: Allotment, canvas: &mut Canvas) {
+        let Some(panel) = self.panel_of(scene, allotted.panel.size.width) else { return };
+        canvas.draw(allotted.rule.mark().line_of(Ink::Hair, 1.0));
+        panel.draw(&scene.view, allotted.panel, allotted.place, canvas);
+    }
+
+    /// What the panel in a picture of this size needs in order to be whole. Below the ring, it adds to the height rather than
+    /// shrink the ring.
+    pub(super) fn panel_needs(self, scene: &Scene<'_>, size: Size) -> Needs {
+        let allotted = self.allotment(scene, size).filter(|_| self.contents(scene) == Contents::Table);
+        let Some(Allotment { place, panel: Rect { size: room, .. }, .. }) = allotted else {
+            return Needs::NONE;
+        };
+        let panel = self.panel_of(scene, room.width).filter(|_| place == Place::Beside);
+        match panel.and_then(|panel| panel.height(&scene.view, room.width, place)) {
+            Some(height) if height <= room.height => Needs::NONE,
+            Some(height) => Needs { height: size.height * height / room.height + 1.0, ..Needs::NONE },
+            None => Needs { below: Parts::NONE.with(Part::Panel), ..Needs::NONE },
+        }
+    }
+
+    /// The panel below a picture of this width, and its height, which is `allotted` or else as much as it needs.
+    pub(super) fn panel_below(
+        self,
+        scene: &Scene<'_>,
+        width: f64,
+        allotted: Option<f64>,
+    ) -> (Vec<Mark>, f64) {
+        if !scene.presentation.below.has(Part::Panel) {
+            return (Vec::new(), 0.0);
+        }
+        let height = allotted.unwrap_or_else(|| {
+            let inside = width - MARGIN * 2.0;
+            let needed = self
+                .panel_of(scene, inside)
+                .and_then(|panel| panel.height(&scene.view, inside, Place::Below));
+            // A reader's choice may add rows.
+            let least = if scene.presentation.tune.is_empty() { 0.0 } else { USUAL_HEIGHT };
+            libm::ceil(needed.unwrap_or(USUAL_HEIGHT * 2.0) + BELOW_RULE + 1.0).max(least)
+        });
+        let size = Size::new(width, height);
+        let mut canvas = scene.presentation.canvas(size);
+        self.draw_panel(scene, Allotment::below(size, height), &mut canvas);
+        (canvas.into_layer().marks, height)
+    }
+}
