@@ -4,6 +4,7 @@
 //! A file can hold several layouts of its picture, of which a style sheet shows one. The Ring and Datacenters views have a layout
 //! for each [`Board`], a fixed size that is scaled as a whole. Every other view has a full, a medium and a narrow layout.
 
+mod compared;
 mod cuts;
 mod extent;
 mod frame;
@@ -17,6 +18,7 @@ mod tuned;
 
 #[expect(deprecated, reason = "released programs use it")]
 pub use crate::compat::documents::document;
+pub use compared::PairExtent;
 pub use cuts::Cuts;
 pub use extent::{Extent, Space};
 pub use markers::{END, marker, markers, time_named};
@@ -162,10 +164,12 @@ fn root_attributes(scene: &Scene<'_>, shown: StageView) -> String {
 fn data_attributes(scene: &Scene<'_>, shown: StageView) -> String {
     let is_left_out = shown.shows_levels() || scene.presentation.bare || !has_quorums(scene.view(), shown);
     let setting = if is_left_out { String::new() } else { setting(scene.view()) };
-    attributes(scene.view(), shown, &shown.caption(scene), &setting)
+    attributes(scene, shown, &shown.caption(scene), &setting)
 }
 
-fn attributes(view: &View<'_>, shown: StageView, caption: &narrate::Sentence, setting: &str) -> String {
+fn attributes(scene: &Scene<'_>, shown: StageView, caption: &narrate::Sentence, setting: &str) -> String {
+    let view = scene.view();
+    let [notch, notches] = [view.position, view.recording.len()].map(|position| scene.story.notch(position));
     let lead = svg::escape(&caption.lead);
     let rest = svg::escape(&caption.rest);
     let name = shown.name();
@@ -177,7 +181,8 @@ fn attributes(view: &View<'_>, shown: StageView, caption: &narrate::Sentence, se
     let more = language(view) + if is_styled { " data-styled=\"\"" } else { "" };
     format!(
         " data-view=\"{name}\" data-position=\"{position}\" data-events=\"{events}\" data-at=\"{at}\" \
-         data-setting=\"{setting}\" data-lead=\"{lead}\" data-rest=\"{rest}\"{more}"
+         data-setting=\"{setting}\" data-lead=\"{lead}\" data-rest=\"{rest}\" \
+         data-notch=\"{notch}\" data-notches=\"{notches}\"{more}"
     )
 }
 
@@ -304,21 +309,29 @@ fn name(scene: &Scene<'_>, alternative: &dyn Fn() -> String) -> String {
 /// Both sides of a comparison as a standalone file. Without a palette it is for both themes.
 #[must_use]
 pub fn of_pair(pair: &Pair<'_>, shown: StageView, room: Size, palette: Option<Palette>) -> String {
-    captioned_pair(pair, shown, room, palette, "")
+    captioned_pair(pair, shown, room, None, palette, "")
 }
 
 fn captioned_pair(
     pair: &Pair<'_>,
     shown: StageView,
     size: Size,
+    extent: Option<&PairExtent>,
     palette: Option<Palette>,
     caption: &str,
 ) -> String {
     let left = &pair.scenes()[0];
     let frame = Frame::new(left, &Styled::default(), caption, size);
-    let Ok(marks) = frame
-        .fill(size, |room| Ok::<_, std::convert::Infallible>(pair.for_still(shown, room).marks(shown, room)));
-    let attributes = attributes(left.view(), shown, &pair.caption(shown), "");
+    let (marks, size) = if let Some(extent) = extent {
+        let grown = extent.size();
+        let size = Size { height: libm::ceil(grown.height + frame.height()), ..grown };
+        (frame.around(extent.marks(pair, shown), grown.height), size)
+    } else {
+        let draw = |room| Ok::<_, std::convert::Infallible>(pair.for_still(shown, room).marks(shown, room));
+        let Ok(marks) = frame.fill(size, draw);
+        (marks, size)
+    };
+    let attributes = attributes(left, shown, &pair.caption(shown), "");
     svg::single(
         &marks,
         size,

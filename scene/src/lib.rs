@@ -40,12 +40,12 @@ pub use story::{
 };
 pub use views::StageView;
 pub use views::charts::{latency as charts, quorum_table, staleness};
+pub use views::common::grips::{Grip, Grips, Movable};
+pub use views::common::{band, layout, part, reach, values, verdict, walk};
 pub use views::datacenters::sites;
 pub use views::gossip::rumour;
 pub use views::merkle::exchange;
 pub use views::ring::{layers as ring, legend, messages, overlap, stretch};
-pub use views::shared::grips::{Grip, Grips, Movable};
-pub use views::shared::{band, layout, part, reach, values, verdict, walk};
 pub use views::versions::history as versions;
 
 use ringside_core::{Key, NodeId, RequestId, Span, Time};
@@ -233,7 +233,7 @@ impl<'a> View<'a> {
 
     /// The key to which the scenario file gives an explicit ring position, if there is exactly one such key.
     fn only_placed(&self) -> Option<&'a Key> {
-        let mut placed = views::shared::places::placed(self);
+        let mut placed = views::common::places::placed(self);
         placed.next().filter(|_| placed.next().is_none())
     }
 
@@ -269,7 +269,7 @@ impl<'a> View<'a> {
         let stop = &lesson.stops[stop];
         let quoted = || {
             let is_first = shown.is_none_or(Op::is_preloaded);
-            let mut keys = views::shared::places::placed(self).filter(|key| is_first && stop.quotes(key));
+            let mut keys = views::common::places::placed(self).filter(|key| is_first && stop.quotes(key));
             // A text about several keys singles none of them out.
             keys.next().filter(|_| keys.next().is_none())
         };

@@ -177,8 +177,8 @@ class Player extends (globalThis.HTMLElement ?? Object) {
     back.onclick = () => this.#use((live) => live.perform(["backward"]));
     on.onclick = () => this.#use((live) => live.perform(["forward"]));
     timeline.oninput = () => {
-      const position = timeline.valueAsNumber;
-      this.#use((live) => live.seek(position));
+      const notch = timeline.valueAsNumber;
+      this.#use((live) => live.scrub(notch));
     };
     // This is no form, since a sandbox may forbid submitting one.
     const ask = (/** @type {string} */ kind) =>
@@ -343,7 +343,9 @@ class Player extends (globalThis.HTMLElement ?? Object) {
     if (this.shadowRoot) this.shadowRoot.adoptedStyleSheets = [shared.style, style];
     if (shared.site && fragment) Object.assign(open, { href: shared.site + fragment, hidden: false });
     write(setting, figure.dataset.setting ?? "");
-    this.#place(Number(position), Number(events), Number(at));
+    // A figure of an earlier release has no notches.
+    const { notch = position, notches = events } = figure.dataset;
+    this.#place(Number(position), Number(events), Number(at), [Number(notch), Number(notches)]);
     this.#say(lead, rest);
     figure.setAttribute("translate", "no");
     drawing.replaceChildren(figure);
@@ -401,10 +403,11 @@ class Player extends (globalThis.HTMLElement ?? Object) {
    * @param {number} position
    * @param {number} events
    * @param {number} at
+   * @param {Iterable<number>} notches The timeline's value and its maximum.
    */
-  #place(position, events, at) {
+  #place(position, events, at, [notch = 0, last = 1]) {
     if (!this.#parts) return;
-    Object.assign(this.#parts.timeline, { max: Math.max(events, 1), value: position });
+    Object.assign(this.#parts.timeline, { max: Math.max(last, 1), value: notch });
     this.#parts.timeline.setAttribute("aria-valuetext", `event ${position} of ${events}, ${at} ms`);
   }
 
@@ -460,7 +463,7 @@ class Player extends (globalThis.HTMLElement ?? Object) {
         site: shared.site,
         signal,
         say: (...words) => this.#say(...words),
-        place: (position, events, at) => this.#place(position, events, at),
+        place: (...place) => this.#place(...place),
         tell: (name, detail) => this.#tell(name, detail),
         fail: (error) => this.#fail(error),
         makeWay: () => this.#makeWay(parts),

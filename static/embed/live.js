@@ -235,7 +235,7 @@ class Run {
     const state = this.#cluster.state();
     const { position, playing } = this.#shown;
     Object.assign(this.#shown, { position: state.position, playing: state.playing });
-    this.#host.place(state.position, state.events, state.at_ms);
+    this.#host.place(state.position, state.events, state.at_ms, this.#cluster.notches());
     if (playing !== state.playing) this.#label(state.playing);
     this.dress();
     if (!state.playing) this.#link();
@@ -342,6 +342,11 @@ class Run {
     }
   }
 
+  /** @param {number} notch A value of the timeline. */
+  scrub(notch) {
+    return this.seek(this.#cluster.positionOfNotch(notch));
+  }
+
   /** @param {number} now */
   #tick(now) {
     const speed = Number(option(this.#host.element, "speed") ?? 1);
@@ -349,6 +354,7 @@ class Run {
     const [frames, elapsed] = [Math.ceil(speed), now - (this.#last ?? now)];
     [this.#frame, this.#last] = [undefined, now];
     try {
+      this.#cluster.watch(viewOf(this.#host));
       for (let frame = 0; frame < frames; frame += 1) this.#cluster.frame((elapsed * speed) / frames);
       const { position, playing } = this.#cluster.state();
       // With reduced motion nothing moves between events.

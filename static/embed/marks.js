@@ -66,7 +66,7 @@ export class Marks {
     const earlier = Math.max(0, ...(this.#passed ?? []).map(([, to]) => to));
     while (!cluster.lookAhead() && (this.#wanted || cluster.state().events < UNASKED)) await pause();
     const { position, events, at_ms } = cluster.state();
-    this.#host.place(position, events, at_ms);
+    this.#host.place(position, events, at_ms, cluster.notches());
     if (!this.#wanted) return;
     this.#add("marker", cluster.markers(), earlier);
     do await pause();

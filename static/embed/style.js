@@ -18,7 +18,7 @@ export const NARROW = 480;
 export function usualPicture(outer, isTuned, isCompared) {
   const width = outer - 32;
   if (width >= NARROW) return [width, Math.round(isTuned ? Math.min(0.66 * width, 420) : Math.min(0.6 * width, 480)), width];
-  return [width, Math.round(isTuned ? (isCompared ? 1.5 : 1.04) * width : (isCompared ? 1.4 : 0.87) * width + 20), outer - 4];
+  return [width, Math.round(isTuned ? (isCompared ? 1.5 : 1.04) * width : (isCompared ? 1.4 : 0.94) * width + 20), outer - 4];
 }
 
 /**
@@ -34,7 +34,7 @@ export function naturalHeight(player, stage, drawing) {
   if (player.matches(".tuned")) {
     return player.clientHeight - drawing.clientHeight + (isNarrow ? (isCompared ? 1.5 : 1.04) * width : Math.min(0.66 * width, tallest));
   }
-  return player.clientHeight - stage.clientHeight + (isNarrow ? (isCompared ? 1.4 : 0.87) * width + 100 : Math.min(0.6 * width, tallest) + 48);
+  return player.clientHeight - stage.clientHeight + (isNarrow ? (isCompared ? 1.4 : 0.94) * width + 100 : Math.min(0.6 * width, tallest) + 48);
 }
 
 export const STYLE = `
@@ -244,7 +244,7 @@ input { flex: 1 1 0; width: 0; height: var(--control); margin: 0; }
 }
 @container (max-width: 479px) {
   .player > * { --control: 44px; }
-  .stage { height: calc(87cqw + 100px + var(--more)); padding-top: 12px; }
+  .stage { height: calc(94cqw + 100px + var(--more)); padding-top: 12px; }
   .compared .stage { height: calc(140cqw + 100px); }
   .nodes, .grips { top: 12px; }
   .player.tuned .drawing { height: calc(104cqw + var(--more)); }

@@ -193,6 +193,9 @@ export interface Cluster extends Record<Moving | Changing | Reading, Call> {
   lacks(width: number, height: number, view?: string): string[];
   setLoop(loops: boolean): void;
   frame(ms: number): void;
+  watch(view?: string): void;
+  notches(): Float64Array;
+  positionOfNotch(notch: number): number;
   picture(width: number, height: number, view: string | undefined, palette: string | undefined, dark: boolean): string;
   buttons(width: number, height: number, view: string | undefined, withoutNodes: boolean): string;
   nodes(width: number, height: number, view?: string): NodeButton[];
@@ -241,7 +244,7 @@ export interface Host {
   signal: AbortSignal;
   /** An element of an earlier release ignores `spans`, which are the same words with their styles. */
   say(lead: string, rest: string, spans?: [Span[], Span[]]): void;
-  place(position: number, events: number, at: number): void;
+  place(position: number, events: number, at: number, notches: Iterable<number>): void;
   tell(name: string, detail: object): void;
   fail(error: unknown): void;
   /** Removes what the last run has left on display. The new run calls it just before it draws. */

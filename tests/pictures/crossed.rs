@@ -21,7 +21,7 @@ const ROOMS: [Size; 3] = [
     Size { width: 668.0, height: 420.0 },
     Size { width: 1_000.0, height: 680.0 },
 ];
-const CASES: [&str; 2] =
+pub(super) const CASES: [&str; 2] =
     ["As it is:; Strict: quorum=strict hinted_handoff=false", "Kept: tombstones=keep; Slow: timeout=2s"];
 
 /// Stories with names as authors write them, and with a client that fails while another succeeds.

@@ -131,8 +131,8 @@ fn rebalancing_counts_the_copies_that_really_move() {
     says(options, leave, &["2 of 6 copies moved", "copies of a and b moved", "!%"]);
     assert_eq!(
         figure(options, leave).split('|').filter(|text| *text == "D").count(),
-        3,
-        "a disc at each token"
+        4,
+        "a disc at each token, and one at the bar"
     );
     let join =
         "cluster.n = 1\ndata.user = 'x'\nstep = [{ join = 'F' }, { put = { key = 'cart', value = 'milk' } }]";

@@ -5,10 +5,14 @@
 mod story;
 mod written;
 
-use ringside_scene::figure::{Extent, Space};
+use ringside_scene::compare::{Comparison, Progress};
+use ringside_scene::figure::{Extent, PairExtent, Space};
 use ringside_scene::{Mark, Presentation, Scene, Selection, Shape, Size, StageView, Story, View, svg};
+use ringside_sim::lesson::Spot;
+use ringside_sim::tuning::{Cases, Knob, Pick, Tune, Tuner};
 use ringside_sim::{Act, Op, Recording, ScenarioFile, What};
 use std::fs;
+use std::ops::Range;
 use std::path::Path;
 
 use super::layout;
@@ -17,8 +21,8 @@ use super::reading::{Reading, shows, value};
 /// The pictures of players that are 340, 358 and 688 pixels wide: the size that they have if their story fits, and their width if
 /// they grow.
 const PLAYERS: [(Size, f64); 3] = [
-    (Size { width: 308.0, height: 288.0 }, 336.0),
-    (Size { width: 326.0, height: 304.0 }, 354.0),
+    (Size { width: 308.0, height: 310.0 }, 336.0),
+    (Size { width: 326.0, height: 326.0 }, 354.0),
     (Size { width: 656.0, height: 394.0 }, 656.0),
 ];
 /// The views that write the values of a request.
@@ -111,55 +115,142 @@ fn texts(marks: &[Mark]) -> Vec<&str> {
 }
 
 /// The faults of one story in one view and one player, at each change of its caption and at its end.
-fn examine(run: &Recording, shown: StageView, (today, width): (Size, f64)) -> Vec<String> {
+fn examine(run: &Recording, shown: StageView, player: (Size, f64)) -> Vec<String> {
+    examine_all(&[(run.clone(), Presentation::default())], shown, player)
+}
+
+/// As [`examine`], for the runs of all cases of a story.
+fn examine_all(
+    runs: &[(Recording, Presentation)],
+    shown: StageView,
+    (today, width): (Size, f64),
+) -> Vec<String> {
     let usual = |shown: StageView| shown.fit(today).0;
-    let space = Space::new(&usual, Size { width, ..today });
     let extent =
-        Extent::of_story(&[(run.clone(), Presentation::default())], &|_| shown, space).expect("it is small");
+        Extent::of_story(runs, &|_| shown, Space::new(&usual, Size { width, ..today })).expect("it is small");
+    runs.iter()
+        .flat_map(|(run, presentation)| examine_run(run, *presentation, shown, &extent, usual(shown)))
+        .collect()
+}
+
+fn examine_run(
+    run: &Recording,
+    presentation: Presentation,
+    shown: StageView,
+    extent: &Extent,
+    usual: Size,
+) -> Vec<String> {
     let story = Story::of(run);
     let mut faults = Vec::new();
     for position in story.around(run.len()).0.iter().map(|beat| beat.position()).chain([run.len()]) {
         let (snapshot, selection) = (&run.snapshot(position), &Selection::default());
         let view = View { recording: run, snapshot, position, now: run.trace().time_of(position), selection };
         story.show(&view, false, |scene| {
+            let scene = &scene.presented(presentation);
             if shown.empty(scene).is_some() {
                 return;
             }
             let marks = extent
                 .marks(scene, shown)
-                .unwrap_or_else(|| shown.marks(&extent.presented(scene, shown), usual(shown)));
-            let size = extent.grown().unwrap_or(usual(shown));
-            let mut found = Drawn { scene, shown, texts: texts(&marks) }.broken_promises();
-            // `broken_promises` has already checked every text that is cut.
-            found.extend(
-                layout::faults(&marks, (size, 9.0), &[])
-                    .into_iter()
-                    .filter(|fault| !fault.starts_with("cut: ")),
-            );
-            if !found.is_empty() {
-                // The picture is kept for inspection.
-                let name = format!("whole-{}-{}-{width}-{position}.svg", run.digest(), shown.name());
-                let svg = svg::for_both_themes(&marks, size, "");
-                fs::write(Path::new(env!("CARGO_TARGET_TMPDIR")).join(name), svg).expect("it is writable");
-            }
-            faults.extend(found.into_iter().map(|fault| format!("at {}: {fault}", view.now)));
+                .unwrap_or_else(|| shown.marks(&extent.presented(scene, shown), usual));
+            let size = extent.grown().unwrap_or(usual);
+            faults.extend(faults_of(scene, shown, &marks, size));
         });
     }
     faults
 }
 
+/// The faults of a comparison in one view and one player, at each of its stops.
+fn examine_compared(run: &Recording, shown: StageView, (today, width): (Size, f64)) -> Vec<String> {
+    let mut run = run.clone();
+    let versus = if run.setup().config.hinted_handoff {
+        "quorum=strict hinted_handoff=false"
+    } else {
+        "hinted_handoff=true"
+    };
+    let comparison = Comparison::new(&mut run, 0, Some(versus)).expect("it can be compared");
+    let usual = Size { height: if width < 400.0 { today.width * 1.4 + 20.0 } else { today.height }, ..today };
+    let extent = PairExtent::of_story(&comparison, &run, Presentation::default(), Some(shown), usual, width)
+        .expect("it is small");
+    let story = Story::of(&run);
+    let mut faults = Vec::new();
+    for progress in (0..=comparison.last()).map(Progress::at) {
+        let [Spot { position, at }, _] = comparison.spots(&run, progress);
+        let view = View {
+            recording: &run,
+            snapshot: &run.snapshot(position),
+            position,
+            now: at,
+            selection: &Selection::default(),
+        };
+        comparison.show(&story, &view, progress, |pair| {
+            let marks = extent.marks(pair, shown);
+            for scene in pair.scenes().iter().filter(|scene| shown.empty(scene).is_none()) {
+                faults.extend(faults_of(scene, shown, &marks, extent.size()));
+            }
+        });
+    }
+    faults
+}
+
+fn faults_of(scene: &Scene<'_>, shown: StageView, marks: &[Mark], size: Size) -> Vec<String> {
+    let View { recording: run, position, now, .. } = *scene.view();
+    let width = size.width;
+    let mut found = Drawn { scene, shown, texts: texts(marks) }.broken_promises();
+    // `broken_promises` has already checked every text that is cut.
+    found.extend(
+        layout::faults(marks, (size, 9.0), &[]).into_iter().filter(|fault| !fault.starts_with("cut: ")),
+    );
+    if !found.is_empty() {
+        // The picture is kept for inspection.
+        let name = format!("whole-{}-{}-{width}-{position}.svg", run.digest(), shown.name());
+        let svg = svg::for_both_themes(marks, size, "");
+        fs::write(Path::new(env!("CARGO_TARGET_TMPDIR")).join(name), svg).expect("it is writable");
+    }
+    found.into_iter().map(|fault| format!("at {now}: {fault}")).collect()
+}
+
+#[test]
+fn each_case_is_drawn_whole_at_one_height() {
+    assert_whole(story::small, 0..6, |run, shown, player| {
+        let cases = Cases::parse(super::crossed::CASES[0]).expect("they are valid");
+        let tuner =
+            Tuner::new(run.clone()).and_then(|tuner| tuner.with_cases(cases, None)).expect("they apply");
+        let of_case = |index| {
+            let choices = tuner.with(&tuner.opening(), [Pick::Case(index)]).expect("it is a case");
+            let tune = Tune::from_iter([Knob::Case]).and(tuner.changed_by_cases());
+            (tuner.tell(&choices).expect("it runs").run().clone(), Presentation::default().tuned(tune, true))
+        };
+        let runs: Vec<_> = (0..tuner.cases().labels().len()).map(of_case).collect();
+        examine_all(&runs, shown, player)
+    });
+}
+
+#[test]
+fn a_comparison_is_drawn_whole() {
+    assert_whole(
+        |seed| if seed % 2 == 0 { story::small(seed) } else { story::with_long_texts(seed) },
+        0..8,
+        examine_compared,
+    );
+}
+
 #[test]
 fn a_small_story_is_drawn_whole_in_every_view() {
-    assert_whole(story::small);
+    assert_whole(story::small, 0..24, examine);
 }
 
 #[test]
 fn long_names_keys_and_values_are_drawn_whole() {
-    assert_whole(story::with_long_texts);
+    assert_whole(story::with_long_texts, 0..24, examine);
 }
 
-fn assert_whole(story: fn(u64) -> String) {
-    let seeds: Vec<u64> = super::chosen_seeds().unwrap_or(0..24).collect();
+fn assert_whole(
+    story: fn(u64) -> String,
+    seeds: Range<u64>,
+    examine: fn(&Recording, StageView, (Size, f64)) -> Vec<String>,
+) {
+    let seeds: Vec<u64> = super::chosen_seeds().unwrap_or(seeds).collect();
     let of_seed = |seed: &u64| {
         let file = story(*seed);
         let mut run = Recording::open(

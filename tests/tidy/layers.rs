@@ -190,7 +190,7 @@ fn no_other_view_imports_from_the_ring() {
     let is_other = |source: &Source| matches!(source.module()[..], ["views", view, ..] if view != "ring");
     for source in SCENE.sources().into_iter().filter(is_other) {
         let found = source.paths().into_iter().find(|(path, _)| path.join("::").starts_with("views::ring"));
-        assert_eq!(found, None, "{}: move it to `views::shared`", source.file);
+        assert_eq!(found, None, "{}: move it to `views::common`", source.file);
     }
 }
 

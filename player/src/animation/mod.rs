@@ -5,6 +5,7 @@ mod schedule;
 use crate::actions::clock;
 use crate::activity::{Activity, Mode};
 use crate::deck::Deck;
+use crate::playback::Watched;
 use crate::playback::clock::LONGEST_FRAME_MS;
 use crate::run::verdicts::Verdicts;
 use crate::run::{Driver, Run};
@@ -85,6 +86,8 @@ impl Animation {
         if let Some(recording) = run {
             deck.replace_recording(recording);
         }
+        let (view, presentation) = screen.shows();
+        deck.playback.watch(Watched { view, presentation });
         let end = simulate(deck.run.recording_mut(), request)?;
         if let Some(versus) = &request.versus {
             deck.compare(0, Some(versus))?;
@@ -280,6 +283,14 @@ mod tests {
         assert_eq!(frames.last().unwrap().until_ms, OPENING + ticks - TICK + REST);
         let first = |text: &str| frames.iter().position(|frame| frame.svg.contains(text)).expect(text);
         assert!(first("Alice puts milk.") < first("Stale read<"));
+    }
+
+    #[test]
+    fn no_time_goes_to_what_the_view_does_not_show() {
+        let bare = frames("scenario=vector-clocks view=versions bare");
+        let told = frames("scenario=vector-clocks");
+        let lasts = |frames: &[Frame]| frames.last().unwrap().until_ms;
+        assert!(lasts(&bare) * 3 < lasts(&told) * 2, "{} {}", lasts(&bare), lasts(&told));
     }
 
     #[test]

@@ -13,12 +13,14 @@ mod stretch;
 pub(crate) mod transition;
 mod transport;
 pub mod units;
+mod watched;
 
 pub(crate) use destination::To;
 pub(crate) use pace::reading;
 pub(crate) use steps::Direction;
 pub(crate) use stretch::Stretch;
 pub(crate) use transport::Advance;
+pub(crate) use watched::Watched;
 
 use crate::run::Run;
 use crate::run::verdicts::Moment;
@@ -38,6 +40,7 @@ pub(crate) struct Playback {
     /// The manual speed; `None` for the automatic pace.
     speed: Option<Speed>,
     pace: Pace,
+    watched: Watched,
     /// The simulated time that the last frame was skipping through.
     skips: Option<Span>,
     /// How the automatic pace is sped up, so that an outcome or a stop of a lesson is reached soon; `None` until it is computed.
@@ -88,6 +91,7 @@ impl Playback {
             playing: false,
             speed: None,
             pace: Pace::default(),
+            watched: Watched::default(),
             skips: None,
             hurry: Some(Hurry::NONE),
             one_caption: None,
@@ -111,6 +115,10 @@ impl Playback {
     /// `motion`, or a jump if the clock is running: pressing a button again skips the way that it has begun.
     pub(crate) const fn jumping_if_playing(&self, motion: Motion) -> Motion {
         if self.playing { Motion::Jumps } else { motion }
+    }
+
+    pub(crate) const fn watch(&mut self, watched: Watched) {
+        self.watched = watched;
     }
 
     pub(crate) const fn speed(&self) -> Option<Speed> {

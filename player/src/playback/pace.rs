@@ -4,8 +4,8 @@
 use super::Playback;
 use crate::run::{AT_ONCE, Run};
 use ringside_core::{Span, Time};
+use ringside_scene::Beat;
 use ringside_scene::text;
-use ringside_scene::{Beat, Selection};
 use ringside_sim::lesson::Spot;
 use ringside_sim::{MessageId, MessageRecord};
 use std::collections::VecDeque;
@@ -152,7 +152,7 @@ impl Playback {
     /// As [`Playback::restart_pace`], for a reader who has read the current caption already.
     pub(super) fn restart_pace_after_caption(&mut self, run: &Run) {
         self.restart_pace();
-        self.pace.read = caption_at(run, run.spot());
+        self.pace.read = self.watched.caption(run, run.spot());
     }
 
     /// The position and the time after a frame. No frame passes a beat whose caption has to be read.
@@ -230,15 +230,19 @@ impl Playback {
         let is_key = from == Spot { position: beat.position(), at: trace.time_of(beat.position()) }
             && story.is_key_moment(run.recording(), &beat);
         let has_own_captions = self.one_caption.is_none();
-        if has_own_captions && is_key && from.position < to.position && before.read != caption_at(run, from) {
+        if has_own_captions
+            && is_key
+            && from.position < to.position
+            && before.read != self.watched.caption(run, from)
+        {
             legs.insert(0, Leg { until: start, lasts: REST, skips: None });
         }
         let mut read = before.read.clone();
         let mut shown = before.shown + legs.iter().map(|leg| leg.lasts).sum::<f64>();
         let mut skimming = 0.0;
         if next.is_some_and(|next| next.position() == to.position && !beat.prepares(trace, &next))
-            && let Some(caption) =
-                Some(caption_at(run, from)).filter(|caption| *caption != caption_at(run, to))
+            && let Some(caption) = Some(self.watched.caption(run, from))
+                .filter(|caption| *caption != self.watched.caption(run, to))
         {
             let looking = if beat.compares_hashes(trace) { LEVEL } else { 0.0 };
             let reading = if has_own_captions { reading(&caption, &read) } else { 0.0 };
@@ -254,6 +258,34 @@ impl Playback {
         let lasts: f64 = legs.iter().map(|leg| leg.lasts).sum();
         let essential = (skimming / lasts.max(1.0)).clamp(ESSENTIAL, 1.0);
         Pace { from: None, legs: legs.into(), essential, to: to.position, read, shown, spent: before.spent }
+    }
+
+    /// Takes the time out of legs during which the chosen view stands still. A picture that is about to change keeps the time to be seen.
+    fn shorten_unseen(&self, run: &Run, from: Spot, to: Spot, legs: &mut Vec<Leg>) {
+        /// The most legs that are drawn to find out whether anything moves.
+        const MOST_DRAWN: usize = 8;
+        let Some(first) = self.watched.picture(run, from).filter(|_| legs.len() <= MOST_DRAWN) else {
+            return;
+        };
+        let is_same = |spot: Spot| self.watched.picture(run, spot).as_ref() == Some(&first);
+        let starts = [micros(from.at)].into_iter().chain(legs.iter().map(|leg| leg.until));
+        let mut middles = starts.zip(legs.iter()).map(|(start, leg)| {
+            let at = Time::from_micros(start.midpoint(leg.until) as u64);
+            Spot {
+                position: run
+                    .recording()
+                    .position_at(at)
+                    .min(to.position.saturating_sub(1))
+                    .max(from.position),
+                at,
+            }
+        });
+        if middles.all(is_same) {
+            // A player says how much time it skips, unless it is bare.
+            let is_told = |leg: &Leg| leg.skips.is_some() && !self.watched.presentation.bare;
+            legs.iter_mut().for_each(|leg| leg.lasts = if is_told(leg) { leg.lasts.min(SKIP) } else { 0.0 });
+            stretch(legs, micros(from.at), if is_same(to) { 0.0 } else { LEAST_READING }, |_| false);
+        }
     }
 
     /// The legs that show a beat's events, without any time for reading, and the spot at which they end.
@@ -288,6 +320,7 @@ impl Playback {
         } else {
             follow(&flights(run, beat, from, to), start, end)
         };
+        self.shorten_unseen(run, from, to, &mut legs);
         let slowness = (AT_ONCE / run.at_once()).min(MOST_SLOWNESS);
         stretch(&mut legs, start, events * EVENT * slowness as f64, |_| true);
         (to, legs)
@@ -329,12 +362,6 @@ fn follow_gossip(messages: &[&MessageRecord], start: f64, end: f64) -> Vec<Leg> 
         now = leg.until;
     }
     legs
-}
-
-fn caption_at(run: &Run, spot: Spot) -> String {
-    run.view(spot, &Selection::default(), |view| {
-        run.story().show(view, false, |scene| scene.caption().whole())
-    })
 }
 
 /// The [`hops`] from `now` to `end`, sped up if they would take longer than [`MESSAGES`] together.

@@ -2,7 +2,9 @@
 
 use super::Session;
 use crate::actions::{challenge, clock};
+use crate::playback::Watched;
 use crate::run::verdicts::{Moment, Question, Verdicts};
+use ringside_scene::{Presentation, StageView};
 use ringside_sim::{Judged, Judgement};
 
 impl Session {
@@ -11,6 +13,21 @@ impl Session {
         let has_changed = clock::frame(&mut self.deck, &mut self.activity, &self.verdicts, frame_ms);
         self.follow_up_stop();
         has_changed
+    }
+
+    /// Tells playback which view the host shows, if it keeps to one, and how. Frames then spend no time on what that leaves out.
+    pub const fn pace_for(&mut self, view: Option<StageView>, presentation: Presentation) {
+        self.deck.playback.watch(Watched { view, presentation });
+    }
+
+    /// The notch of the current position on a scrubber, and the number of notches. See [`ringside_scene::Story::notch`].
+    pub fn notches(&self) -> [u64; 2] {
+        [self.position(), self.recording().len()].map(|position| self.deck.run.story().notch(position))
+    }
+
+    /// The position of one of the [`Session::notches`].
+    pub fn position_of_notch(&self, notch: u64) -> u64 {
+        self.deck.run.story().position_of_notch(notch)
     }
 
     /// While [`Seek::NextStop`](crate::Seek::NextStop) plays outside a lesson, pauses at the first step with a text that the clock has passed since position `before`.

@@ -49,7 +49,9 @@ fn faults(scene: &Scene<'_>, size: Size) -> Vec<String> {
         let hides = |mark: &Mark| match &mark.shape {
             Shape::Circle { centre, .. } => *centre == at,
             Shape::Path { points, closed: true } => {
-                rides && points[0].towards(points[points.len() / 2], 0.5).distance(at) < 0.1
+                // The word of a tombstone stands to the right of its cross.
+                let off_centre = if text == "deleted" { lettering.size / 2.0 } else { 0.1 };
+                rides && points[0].towards(points[points.len() / 2], 0.5).distance(at) < off_centre
             }
             Shape::Path { .. } | Shape::Arc { .. } | Shape::Curve { .. } | Shape::Text { .. } => false,
         };

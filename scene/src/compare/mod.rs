@@ -16,6 +16,7 @@ pub use crate::compat::faults::is_after_fault;
 pub(crate) use extent::ran_during;
 pub use extent::{follows_fault, story_end};
 pub use hindsight::{has_trouble, hindsight};
+pub(crate) use picture::Frames;
 pub use picture::Pair;
 pub use so_far::StepsSoFar;
 

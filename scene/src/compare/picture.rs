@@ -40,6 +40,33 @@ pub struct Pair<'a> {
     pub(super) view: Option<StageView>,
 }
 
+/// The panels of a comparison that has grown. They take its whole width, since a phone has none to spare.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) struct Frames {
+    pub(crate) size: Size,
+    picture: Size,
+    panels: [Rect; 2],
+}
+
+impl Frames {
+    /// The width of each side's picture in a figure of this width. The sides are stacked unless each gets as much as on a phone.
+    pub(crate) fn picture_width(width: f64) -> f64 {
+        const LEAST: f64 = 324.0;
+        Some((width - GAP) / 2.0).filter(|half| *half >= LEAST).unwrap_or(width)
+    }
+
+    pub(crate) fn around(picture: Size, width: f64) -> Self {
+        let panel = Size::new(picture.width, picture.height + HEADING + PADDING);
+        let second = if picture.width < width {
+            Point::new(panel.width + GAP, 0.0)
+        } else {
+            Point::new(0.0, panel.height + GAP)
+        };
+        let panels = [Point::default(), second].map(|corner| Rect::from_corner(corner, panel).grown(-0.6));
+        Self { size: Size::new(width, second.y + panel.height), picture, panels }
+    }
+}
+
 impl<'a> Pair<'a> {
     /// The default size of its picture.
     pub const SIZE: Size = Size { width: 960.0, height: 440.0 };
@@ -80,7 +107,6 @@ impl<'a> Pair<'a> {
     /// The lowest layer, with the frames of the panels. See [`StageView::base`].
     #[must_use]
     pub fn base(&self, view: StageView, room: Size) -> Vec<Mark> {
-        let frame = |panel: Rect| panel.plaque().line_of(Ink::Hair, 1.2);
         filling(room, |room| {
             [self.panels(room).map(frame).to_vec(), self.both(view, room, StageView::base)].concat()
         })
@@ -103,10 +129,51 @@ impl<'a> Pair<'a> {
         })
     }
 
+    /// The frames and the headings of both sides, each around the marks that `picture` gives for its scene.
+    pub(crate) fn framed(
+        &self,
+        view: StageView,
+        frames: &Frames,
+        picture: impl Fn(&Scene<'_>) -> Option<Vec<Mark>>,
+    ) -> Vec<Mark> {
+        let mut canvas = self.scenes[0].presentation.canvas(frames.size);
+        for (side, (scene, panel)) in self.sides().iter().zip(frames.panels).enumerate() {
+            canvas.draw(frame(panel));
+            self.draw_heading(side, panel, &mut canvas);
+            if let Some(mut marks) = picture(scene) {
+                transform(
+                    &mut marks,
+                    1.0,
+                    Point::new(panel.centre.x - frames.picture.width / 2.0, panel.top() + HEADING),
+                );
+                canvas.draw_all(marks);
+            } else {
+                draw_substitute(view, scene, panel, &mut canvas);
+            }
+        }
+        canvas.into_layer().marks
+    }
+
+    /// The two scenes, each of which knows its side.
+    pub(crate) fn sides(&self) -> [Scene<'a>; 2] {
+        [0, 1].map(|side| Scene { side: Some(side), ..self.scenes[side] })
+    }
+
+    /// The size at which each side is laid out when the pair has the size `room`; `None` if it would be too small to read.
+    pub(crate) fn layout(view: StageView, room: Size) -> Option<Size> {
+        let room = inside(panels(room.before_scaling(slide_scale(room)), 0.0)[0]).size;
+        view.scale_in_panel(room).map(|scale| room.before_scaling(scale))
+    }
+
     /// The key below the panels, which have no room for long names, and its height.
     fn key(&self, room: Size) -> (Vec<Mark>, f64) {
         let key = needs::key_of_names(&self.scenes[0].view, room.width);
-        if key.1 <= room.height * MOST_FOR_KEY { key } else { (Vec::new(), 0.0) }
+        // The pictures of a figure that may grow have the names themselves.
+        if key.1 <= room.height * MOST_FOR_KEY && !self.scenes[0].presentation.is_whole() {
+            key
+        } else {
+            (Vec::new(), 0.0)
+        }
     }
 
     fn panels(&self, room: Size) -> [Rect; 2] {
@@ -214,6 +281,10 @@ impl<'a> Pair<'a> {
         }
         all
     }
+}
+
+fn frame(panel: Rect) -> Mark {
+    panel.plaque().line_of(Ink::Hair, 1.2)
 }
 
 /// Draws words in place of a picture that is empty, or would be illegible.

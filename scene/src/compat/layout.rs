@@ -1,7 +1,7 @@
 //! Deprecated: the positions of the ring's labels, and of the gauges that showed each node's part in a request.
 
 use crate::draw::mark::Point;
-use crate::views::shared::layout::{Layout, edge};
+use crate::views::common::layout::{Layout, edge};
 use ringside_core::NodeId;
 
 /// The geometry of a gauge: a ring around a node that shows its part in a request.

@@ -6,6 +6,7 @@ use super::geometry::Rect;
 use super::label::Label;
 use super::mark::{Anchor, Ink, Lettering, Mark, Point, Shape, arrowhead};
 use crate::Size;
+use crate::narration::text::cells;
 
 /// The smallest font size of any label.
 pub(crate) const SMALLEST_TEXT: f64 = 10.0;
@@ -37,6 +38,22 @@ pub(crate) fn wrapped(words: &str, lettering: Lettering, width: f64) -> Vec<Stri
             line.clear();
         }
         line += word;
+    }
+    lines.push(line);
+    lines
+}
+
+/// Breaks a name or a value into lines of at most this many cells, after a space or punctuation if that leaves a line half full.
+pub(crate) fn broken(words: &str, most: usize) -> Vec<String> {
+    let mut lines = Vec::new();
+    let mut line = String::new();
+    for letter in words.chars() {
+        if !line.is_empty() && cells(&line) + cells(letter.encode_utf8(&mut [0; 4])) > most {
+            let after = line.rfind([' ', ',', ':', ';', '.', '-', '/', '=']).map(|at| at + 1);
+            let rest = line.split_off(after.filter(|at| at * 2 >= line.len()).unwrap_or(line.len()));
+            lines.push(std::mem::replace(&mut line, rest));
+        }
+        line.push(letter);
     }
     lines.push(line);
     lines

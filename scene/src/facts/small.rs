@@ -9,7 +9,7 @@ const MOST_CLIENTS: usize = 3;
 const MOST_REQUESTS: usize = 6;
 const MOST_STEPS: usize = 12;
 const MOST_KEYS: usize = 12;
-/// The most characters of the name of a node, a client, a rack or a datacenter.
+/// The most characters of a name for which a picture keeps room. A longer one is whole only in the notes below it.
 pub(crate) const LONGEST_NAME: usize = 24;
 /// The most characters of a key or a value.
 const LONGEST_VALUE: usize = 40;
@@ -33,13 +33,10 @@ pub(crate) fn is_small(recording: &Recording) -> bool {
         .collect();
     let clients = distinct(requests.iter().map(|request| request.client.as_str()), MOST_CLIENTS);
     let keys = keys(recording);
-    let places =
-        setup.nodes().flat_map(|node| [Some(setup.name(node)), setup.zone(node), setup.centre(node)]);
     let mut texts = values(recording).map(Value::as_str).chain(keys.iter().map(|key| key.as_str()));
     requests.len() <= MOST_REQUESTS
         && clients.len() <= MOST_CLIENTS
         && keys.len() <= MOST_KEYS
-        && places.flatten().chain(clients).all(|name| name.chars().count() <= LONGEST_NAME)
         && texts.all(|text| text.chars().count() <= LONGEST_VALUE)
 }
 
@@ -97,7 +94,7 @@ mod tests {
 
     #[test]
     fn a_story_is_small_up_to_each_limit_and_not_beyond() {
-        let stories: [(usize, &dyn Fn(usize) -> String); 8] = [
+        let stories: [(usize, &dyn Fn(usize) -> String); 7] = [
             (8, &|n| format!("cluster = {{ nodes = {n} }}")),
             (3, &|n| steps(n, |at| format!("{{ get = {{ key = 'k', client = 'c{at}' }} }}"))),
             (6, &|n| steps(n, |_| "{ get = { key = 'k' } }".to_owned())),
@@ -105,7 +102,6 @@ mod tests {
             (12, &|n| {
                 (0..n).fold("filler = 50\n[data]\n".to_owned(), |all, at| format!("{all}k{at} = 'v'\n"))
             }),
-            (24, &|n| format!("cluster = {{ nodes = ['a', 'b', '{}'] }}", "c".repeat(n))),
             (40, &|n| format!("data = {{ {} = 'v' }}", "k".repeat(n))),
             (40, &|n| format!("step = [{{ put = {{ key = 'k', value = '{}' }} }}]", "é".repeat(n))),
         ];

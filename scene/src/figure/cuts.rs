@@ -26,19 +26,19 @@ impl Cuts {
         }
     }
 
-    /// Adds those among the marks of a picture of `scene`.
+    /// Adds those among the marks of a picture of `scene`. A released [`Mark`] has no field for a cut, so this reads its text.
     pub fn add_marks(&mut self, scene: &Scene<'_>, marks: Vec<Mark>) {
         let recording = scene.view.recording;
         let callouts = &recording.file().look().callouts;
         let keys = small::keys(recording).into_iter().map(Key::as_str);
         let typed: Vec<&str> =
-            small::values(recording).map(Value::as_str).chain(keys).filter(|it| text::is_cut(it)).collect();
+            small::values(recording).map(Value::as_str).chain(keys).filter(|it| it.contains('…')).collect();
         for mark in marks {
             let Shape::Text { text, .. } = mark.shape else { continue };
             // An ellipsis that the author has typed is no cut.
             let generated = typed.iter().fold(text.clone(), |rest, typed| rest.replace(typed, ""));
             let is_cut =
-                text::is_cut(&generated) && !callouts.iter().any(|callout| callout.text.contains(&text));
+                generated.contains('…') && !callouts.iter().any(|callout| callout.text.contains(&text));
             if is_cut && self.0.len() < QUOTED && !self.0.contains(&text) {
                 self.0.push(text);
             }

@@ -22,7 +22,7 @@ const TALL_ENOUGH: f64 = 330.0;
 /// How often a view may ask for more. A taller picture has another layout, which may have other needs.
 const MOST_ROUNDS: usize = 8;
 /// The most moments of one run that are laid out.
-const MOST_MOMENTS: usize = 64;
+pub(super) const MOST_MOMENTS: usize = 64;
 
 /// The size of a figure of a small story, and how each of its views uses that size.
 #[derive(Clone, Debug, PartialEq)]
@@ -36,7 +36,7 @@ pub struct Extent {
 /// The space that a host offers a figure.
 #[derive(Clone, Copy)]
 pub struct Space<'h> {
-    /// The size at which the host would lay out a view if the figure did not grow.
+    /// The size at which the host would lay out a view if the figure did not grow; empty if the view would be illegible.
     usual: &'h dyn Fn(StageView) -> Size,
     /// The width of a figure that has grown, and its least height.
     least: Size,
@@ -53,7 +53,7 @@ struct Share {
 }
 
 /// Calls its argument with the scene and the view of each moment that a figure may show.
-type Moments<'m> = &'m dyn Fn(&mut dyn FnMut(&Scene<'_>, StageView));
+pub(super) type Moments<'m> = &'m dyn Fn(&mut dyn FnMut(&Scene<'_>, StageView));
 
 /// A run with the moments at which its picture changes most.
 struct Sampled<'r> {
@@ -110,14 +110,16 @@ impl Extent {
         is_small(scene.view.recording).then(|| Self::of(&moments, Height::OfMoment, space))
     }
 
-    fn of(moments: Moments<'_>, height: Height, space: Space<'_>) -> Self {
+    pub(super) fn of(moments: Moments<'_>, height: Height, space: Space<'_>) -> Self {
         let mut views: Vec<StageView> = Vec::new();
         let mut fits = true;
         moments(&mut |scene, view| {
             if view.empty(scene).is_none() {
                 views.extend(Some(view).filter(|view| !views.contains(view)));
                 let size = (space.usual)(view);
-                fits = fits && view.needs(&whole(scene, height, Parts::NONE), size).are_met_by(size.height);
+                fits = fits
+                    && size.width > 0.0
+                    && view.needs(&whole(scene, height, Parts::NONE), size).are_met_by(size.height);
             }
         });
         if fits {

@@ -184,7 +184,7 @@ impl Request {
         self.size.map(|size| size.width).or(self.width.map(f64::from))
     }
 
-    /// The size of a picture that cannot grow, such as a comparison, and whose size is otherwise `default`.
+    /// The size of a picture that does not grow, such as a frame of a GIF, and whose size is otherwise `default`.
     #[must_use]
     pub fn size_or(&self, default: Size) -> Size {
         let of_width = |width: f64| {

@@ -83,6 +83,12 @@ impl Screen {
         })
     }
 
+    /// The view that the author has asked for, if any, and the options with which it is drawn.
+    #[must_use]
+    pub const fn shows(&self) -> (Option<StageView>, Presentation) {
+        (self.view, self.presentation)
+    }
+
     /// The size of each frame, in pixels.
     #[must_use]
     pub const fn size(&self) -> Size {

@@ -348,11 +348,6 @@ pub fn clipped(text: &str, most: usize) -> String {
     kept
 }
 
-/// Whether a text has lost characters to [`clipped`] or a similar function.
-pub(crate) fn is_cut(text: &str) -> bool {
-    text.contains('…')
-}
-
 /// The longest key or value in a caption or a label, in characters. Longer ones are shortened.
 pub(crate) const LONGEST: usize = 40;
 

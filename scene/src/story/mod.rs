@@ -13,6 +13,7 @@ mod gesture;
 mod holdings;
 mod landmark;
 pub(crate) mod member;
+mod notches;
 pub(crate) mod opening;
 pub(crate) mod path;
 mod point;

@@ -2,7 +2,7 @@
 //!
 //! A *beat* is an event at which the caption changes. A `say` text is a caption that the scenario's author wrote for a step.
 
-use super::shared::places;
+use super::common::places;
 use super::{gossip, merkle, rebalancing};
 use crate::View;
 use crate::facts::belief::Beliefs;

@@ -8,6 +8,7 @@ mod best;
 mod callouts;
 mod captions;
 pub(crate) mod charts;
+pub(crate) mod common;
 pub(crate) mod datacenters;
 pub(crate) mod gossip;
 pub(crate) mod highlight;
@@ -21,7 +22,6 @@ mod rail;
 mod rebalancing;
 pub(crate) mod ring;
 pub(crate) mod sequence;
-pub(crate) mod shared;
 mod split;
 #[cfg(test)]
 mod tests;
@@ -36,10 +36,10 @@ use crate::draw::parts::is_narrow;
 use crate::narration::narrate::Sentence;
 use crate::narration::text;
 use crate::story::{Experiment, Scene};
+use common::grips::Grips;
 use highlight::Highlight;
 use ringside_core::NodeId;
 use ringside_sim::Setup;
-use shared::grips::Grips;
 
 /// The smallest legible scale: it shrinks the smallest font from 10 to 9 pixels.
 const LEGIBLE_SCALE: f64 = 0.9;

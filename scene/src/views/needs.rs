@@ -88,7 +88,7 @@ impl StageView {
 /// The marks of a key with the whole name for each short label, and the key's height. It is empty if the cluster is too large for
 /// a key.
 pub(crate) fn key_of_names(view: &View<'_>, width: f64) -> (Vec<Mark>, f64) {
-    let entries = entries::other_names(view, &[]);
+    let entries = entries::other_names(view, |_| false, Parts::NONE);
     let Table { marks, height } = Table::of(entries, Parts::NONE.with(Part::Names), width);
     (marks, height)
 }

@@ -1,8 +1,8 @@
 //! Draws the panel of a view that has one: in its picture, below a figure that has grown, or apart from it on a host page.
 
 use super::StageView;
-use super::shared::panel::Panel;
-use super::shared::panel::place::{Allotment, BELOW_RULE, Contents, MARGIN, Place, USUAL_HEIGHT};
+use super::common::panel::Panel;
+use super::common::panel::place::{Allotment, BELOW_RULE, Contents, MARGIN, Place, USUAL_HEIGHT};
 use crate::Size;
 use crate::draw::canvas::Canvas;
 use crate::draw::geometry::Rect;

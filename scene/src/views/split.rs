@@ -2,7 +2,7 @@
 //!
 //! A [`Dial`] is the geometry of a ring with the places of its nodes, and a *disc* is the circle that represents a node.
 
-use super::shared::dial::Dial;
+use super::common::dial::Dial;
 use crate::draw::board::Fit;
 use crate::draw::canvas::Canvas;
 use crate::draw::geometry::{Circle, Rect};
@@ -10,8 +10,8 @@ use crate::draw::label::Label;
 use crate::draw::mark::{Ink, Lettering, Point};
 use crate::draw::parts::{is_narrow, left};
 use crate::story::Scene;
-use crate::views::shared::layout::LETTERED;
-use crate::views::shared::node;
+use crate::views::common::layout::LETTERED;
+use crate::views::common::node;
 use crate::{Size, View};
 use ringside_core::NodeId;
 

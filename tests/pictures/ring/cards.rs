@@ -55,9 +55,14 @@ pub(super) fn check(picture: &Picture<'_>, own: Option<&Op>, checked: &mut Check
             [only] => shows(shown, only),
             _ => shown == format!("{} siblings", others.len()),
         };
-        let mut shown = picture.texts().filter_map(|text| match reading.last_write_wins() {
-            true => text.strip_prefix("ok, but ")?.strip_suffix(" wins"),
-            false => text.strip_prefix("ok, kept beside "),
+        // A narrow card has the answer on two lines.
+        let texts: Vec<&str> = picture.texts().collect();
+        let joined: Vec<String> = texts.windows(2).map(|lines| lines.join(" ")).collect();
+        let mut shown = picture.texts().chain(joined.iter().map(String::as_str)).filter_map(|text| {
+            match reading.last_write_wins() {
+                true => text.strip_prefix("ok, but ")?.strip_suffix(" wins"),
+                false => text.strip_prefix("ok, kept beside "),
+            }
         });
         if !others.is_empty() && own == Some(*put) {
             // A card without room for a long value leaves it to the nodes.

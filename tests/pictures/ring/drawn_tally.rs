@@ -63,7 +63,8 @@ impl Drawn {
         let mut requests: Vec<Request> = marks.windows(2).filter_map(heading).collect();
         let below = &marks[marks.windows(2).rposition(|pair| heading(pair).is_some())? + 2..];
         let mut drawn_rows = Vec::new();
-        let mut rest = below;
+        // A thin rule divides the rows from the notes.
+        let mut rest = below.split(|mark| mark.stroke.is_some_and(|it| it.width == 0.8)).next()?;
         while let Some((node, at)) = rest.first().and_then(head) {
             let is_text = |mark: &Mark| matches!(mark.shape, Shape::Text { .. });
             // A row may go on below its disc, but only with an indent.
@@ -72,10 +73,7 @@ impl Drawn {
             let length = 1 + rest[1..].iter().take_while(is_in_row).count();
             let is_name = |mark: &&Mark| is_text(mark) && mark.fill != Some(Ink::Muted);
             let row = &rest[1 + rest[1..length].iter().take_while(is_name).count()..length];
-            // The names of the other nodes follow the rows.
-            if !row.is_empty() {
-                drawn_rows.push((node, at, row));
-            }
+            drawn_rows.push((node, at, row));
             rest = &rest[length..];
         }
         let mut ends = Vec::new();

@@ -19,7 +19,7 @@ use ringside_sim::Op;
 use super::reading::Reading;
 
 /// Large enough for every label.
-pub(crate) const ROOM: Size = Size { width: 1400.0, height: 900.0 };
+pub(crate) const ROOM: Size = Size { width: 1780.0, height: 900.0 };
 /// So small that the panel is one line.
 const CRAMPED: Size = Size { width: 300.0, height: 230.0 };
 

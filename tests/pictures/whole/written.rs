@@ -189,3 +189,111 @@ fn a_new_write_is_current_before_any_replica_has_stored_it() {
         "the letters of a filled chip have the ground's colour"
     );
 }
+
+/// The texts of a figure in a view at a width, in the order in which they are drawn.
+fn drawn((mut request, mut run): (Request, Recording), view: &str, width: &str) -> Vec<String> {
+    request.set("view", view).and_then(|()| request.set("size", width)).expect("they are valid");
+    let svg = request.svg(&mut run).expect("there is a figure");
+    svg.split("</text>")
+        .filter_map(|part| Some(part.rsplit_once("<text")?.1.split_once('>')?.1.to_owned()))
+        .collect()
+}
+
+fn typed(file: &str) -> (Request, Recording) {
+    let (request, _) = Request::of_file(file.as_bytes()).expect("its options are valid");
+    (request, Recording::open(ScenarioFile::parse(file).expect("it is valid"), Vec::new()))
+}
+
+#[test]
+fn the_hint_the_coordinator_and_each_value_stand_at_their_nodes() {
+    for width in ["358", "688"] {
+        for (name, value, count, notes) in [
+            ("long-hint", "expi", 3, &["hint for c03", "coordinator"][..]),
+            ("quorum-write", "stat", 2, &["coordinator"]),
+        ] {
+            let texts = drawn(open(name), "ring", width);
+            let ring: Vec<&str> =
+                texts.iter().map(String::as_str).take_while(|text| !text.ends_with("acks")).collect();
+            assert!(notes.iter().all(|note| ring.contains(note)), "{name}, {width}: {ring:?}");
+            assert!(ring.iter().filter(|text| text.starts_with(value)).count() >= count, "{name}, {width}");
+        }
+    }
+}
+
+#[test]
+fn a_row_of_the_panel_has_the_whole_name_and_the_whole_value() {
+    let texts = drawn(open("long-hint"), "ring", "358").join("|");
+    for row in [
+        "c02|cass-prod-02|expires=18:30",
+        "c03|cass-prod-03|nothing",
+        "c05|cass-prod-05|expires=18:30|hint for c03",
+    ] {
+        assert!(texts.contains(row), "{row}: {texts}");
+    }
+    let (mut request, run) = open("long-hint");
+    request.set("hide", "tally").expect("it can be hidden");
+    let texts = drawn((request, run), "ring", "358").join("|");
+    assert!(
+        !texts.contains("|put|") && texts.contains("cass-prod-02") && texts.contains("expires=18:30"),
+        "{texts}"
+    );
+}
+
+#[test]
+fn an_ellipsis_that_an_author_has_typed_is_no_cut() {
+    let file = include_str!("written/ellipsis.toml");
+    for view in ["ring", "cluster", "sequence", "overlap", "versions"] {
+        let [with, without] =
+            [file, &file.replace('…', "_")].map(|file| drawn(typed(file), view, "688").join(" "));
+        assert_eq!(with.replace('…', "_"), without, "{view}");
+    }
+}
+
+#[test]
+fn each_key_names_its_replicas() {
+    for width in ["358", "688"] {
+        let texts =
+            drawn(open("two-keys"), "ring", width).join(" ").replace("cass-prod-", "c").replace(", ", "/");
+        assert!(texts.contains("on c02/c03/c04") && texts.contains("on c04/c05/c01"), "{texts}");
+    }
+}
+
+#[test]
+fn a_joiner_is_named_on_the_ring_and_placed_tokens_keep_the_bars() {
+    let texts = drawn(open("smaller-joiner"), "rebalancing", "880");
+    assert_eq!(texts.iter().filter(|text| *text == "small").count(), 2, "{texts:?}");
+    let texts = drawn(open("placed-join"), "rebalancing", "688");
+    assert!(texts.iter().any(|text| text == "0 → 2"), "{texts:?}");
+}
+
+#[test]
+fn long_siblings_stand_side_by_side_on_a_phone() {
+    let (_, mut run) = open("long-siblings");
+    run.run_story(20_000);
+    at_each(&run, [run.len()].into_iter(), |scene| {
+        let marks = StageView::VERSIONS.marks(scene, Size { width: 358.0, height: 600.0 });
+        let find = |item: &str| {
+            crate::pictures::drawn::texts(&marks).find(|(text, _)| text.contains(item)).expect(item).1
+        };
+        let [lamp, mug] = ["lamp", "mug"].map(find);
+        assert!((lamp.y - mug.y).abs() < 20.0 && (lamp.x - mug.x).abs() > 100.0, "{lamp:?} {mug:?}");
+    });
+}
+
+#[test]
+fn a_partition_has_one_word_in_a_sequence_diagram() {
+    let texts = drawn(open("split-fallbacks"), "sequence", "688").join("|");
+    assert_ne!(texts.contains("split"), texts.contains("partitioned"), "{texts}");
+}
+
+#[test]
+fn a_name_of_any_length_lets_a_figure_grow() {
+    let names =
+        ["1", "2", "3"].map(|number| format!("cassandra-{number}.cassandra.payments.svc.cluster.local"));
+    let file =
+        format!("ringside = 2\ncluster.nodes = {names:?}\nstep = [{{ put = {{ key = 'k', value = 'v' }} }}]");
+    for view in ["ring", "cluster", "sequence"] {
+        let texts = drawn(typed(&file), view, "358").concat();
+        assert!(names.iter().all(|name| texts.contains(name)), "{view}: {texts}");
+    }
+}

@@ -26,17 +26,13 @@ export function lacking(cluster, attribute) {
     const [width, usual, widest] = usualPicture(outer, Boolean(attribute("tune") ?? attribute("cases")), isCompared);
     if (!given && !attribute("figure")) cluster.chooseHeight(width, usual, widest, view);
     const lacks = cluster.lacks(width, given ? Math.max(given - AROUND_THE_PICTURE, 1) : usual, view);
-    return lacks.length > 0 ? [`at a width of ${outer} pixels, this figure ${lacks.join(", and ")}; ${remedy(Boolean(given), isCompared)}`] : [];
+    return lacks.length > 0 ? [`at a width of ${outer} pixels, this figure ${lacks.join(", and ")}; ${remedy(Boolean(given))}`] : [];
   });
   return warnings.slice(-1);
 }
 
-/**
- * @param {boolean} hasHeight
- * @param {boolean} isCompared
- */
-function remedy(hasHeight, isCompared) {
+/** @param {boolean} hasHeight */
+function remedy(hasHeight) {
   if (hasHeight) return "remove `height`, so that the story decides it";
-  if (isCompared) return "use `cases` instead of `versus`, or shorter texts";
-  return "it can grow only with up to 8 nodes, 3 clients, 6 requests and 12 steps, names of 24 characters, and keys and values of 40";
+  return "it can grow only with up to 8 nodes, 3 clients, 6 requests and 12 steps, and keys and values of 40 characters";
 }

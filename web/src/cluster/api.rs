@@ -232,6 +232,27 @@ impl Class {
         self.0.frame(ms);
     }
 
+    /// Tells playback which view the player shows, if it keeps to one.
+    ///
+    /// # Errors
+    /// There is no such view.
+    pub fn watch(&mut self, view: Option<String>) -> Thrown<()> {
+        self.0.watch(view.as_deref()).map_err(thrown)
+    }
+
+    /// The scrubber's value and its maximum.
+    #[must_use]
+    pub fn notches(&self) -> Vec<f64> {
+        self.0.session.notches().map(|notch| notch as f64).into()
+    }
+
+    /// The position for a value of the scrubber.
+    #[wasm_bindgen(js_name = positionOfNotch)]
+    #[must_use]
+    pub fn position_of_notch(&self, notch: u32) -> f64 {
+        self.0.session.position_of_notch(notch.into()) as f64
+    }
+
     /// Simulates a little more of the run. Returns whether all of it is simulated.
     #[wasm_bindgen(js_name = lookAhead)]
     pub fn look_ahead(&mut self) -> bool {

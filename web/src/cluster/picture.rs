@@ -32,6 +32,12 @@ impl Cluster {
         self.session.presentation(self.presentation)
     }
 
+    /// Tells playback what the player shows. Of `both`, the sequence diagram shows more.
+    pub(super) fn watch(&mut self, asked: Option<&str>) -> Result<(), String> {
+        self.session.pace_for(Self::views(asked)?.pop().flatten(), self.presented());
+        Ok(())
+    }
+
     /// The requested view of each pane, if there is one.
     pub(super) fn views(asked: Option<&str>) -> Result<Vec<Option<StageView>>, String> {
         Ok(match asked {
@@ -71,7 +77,12 @@ impl Cluster {
         };
         let compared = self.pair(|pair| {
             (
-                svg::themed_element(&pair.marks(shown, room), room, "board comparison", inks.clone()),
+                svg::themed_element(
+                    &self.pair_marks(pair, shown, room),
+                    self.laid_out(room),
+                    "board comparison",
+                    inks.clone(),
+                ),
                 pair.describe(shown),
             )
         });

@@ -1,7 +1,9 @@
 //! The size of an embedded player's picture: either set by the host page, or as tall as the scenario's story needs.
 
 use super::Cluster;
-use ringside_scene::figure::{Cuts, Extent, Space};
+use ringside_scene::Mark;
+use ringside_scene::compare::Pair;
+use ringside_scene::figure::{Cuts, Extent, PairExtent, Space};
 use ringside_scene::narrate::Sentence;
 use ringside_scene::{Beat, Fit, Point, Presentation, Scene, Selection, Size, StageView, Story, View};
 use ringside_sim::Recording;
@@ -20,6 +22,7 @@ pub(super) struct Chosen {
     size: Size,
     /// The pictures from the top down: two for the view `both`, and otherwise one.
     panes: Vec<Pane>,
+    compared: Option<PairExtent>,
 }
 
 /// The part of a player's room in which one view is drawn.
@@ -69,8 +72,22 @@ impl Cluster {
     ) -> Result<Option<f64>, String> {
         self.give_height();
         self.shown(view)?;
-        if self.session.comparison().is_some() || !Extent::suits(self.session.recording()) {
+        if !Extent::suits(self.session.recording()) {
             return Ok(None);
+        }
+        if let Some(comparison) = self.session.comparison() {
+            let asked = Self::views(view)?[0];
+            let compared = PairExtent::of_story(
+                comparison,
+                self.session.recording(),
+                self.presented(),
+                asked,
+                usual,
+                width,
+            );
+            let size = compared.as_ref().map_or(usual, PairExtent::size);
+            self.chosen = Some(Chosen { size, panes: self.panes(size, view), compared });
+            return Ok((size != usual).then_some(size.height));
         }
         let runs = self.runs()?;
         let mut panes = self.panes(usual, view);
@@ -94,7 +111,7 @@ impl Cluster {
         }
         let has_grown = panes.iter().any(|pane| pane.extent.as_ref().is_some_and(|it| it.grown().is_some()));
         let size = if has_grown { Size { width, height: top } } else { usual };
-        self.chosen = Some(Chosen { size, panes });
+        self.chosen = Some(Chosen { size, panes, compared: None });
         Ok(has_grown.then_some(top))
     }
 
@@ -152,6 +169,16 @@ impl Cluster {
         self.chosen.as_ref().map_or(room, |chosen| chosen.size)
     }
 
+    fn pair_extent(&self) -> Option<&PairExtent> {
+        self.chosen.as_ref()?.compared.as_ref()
+    }
+
+    /// Both sides of a comparison, at the size that is [laid out](Self::laid_out) for this room.
+    pub(super) fn pair_marks(&self, pair: &Pair<'_>, shown: StageView, room: Size) -> Vec<Mark> {
+        self.pair_extent()
+            .map_or_else(|| pair.marks(shown, self.laid_out(room)), |extent| extent.marks(pair, shown))
+    }
+
     /// The panes of a picture that has this room.
     pub(super) fn panes(&self, room: Size, view: Option<&str>) -> Vec<Pane> {
         if let Some(chosen) = &self.chosen {
@@ -187,7 +214,9 @@ impl Cluster {
         let shown = self.shown(view)?;
         let mut requests = 0;
         let mut cuts = Cuts::default();
-        if let Some(marks) = self.pair(|pair| pair.marks(shown, room)) {
+        if let Some(marks) =
+            self.pair(|pair| pair.marks(shown, room)).filter(|_| self.pair_extent().is_none())
+        {
             self.scene(|scene| cuts.add_marks(scene, marks));
         }
         for (pane, asked) in self

@@ -2,6 +2,7 @@
 
 use super::Request;
 use crate::compare::{Comparison, Pair, Progress};
+use crate::figure::PairExtent;
 use crate::figure::offer::Offer;
 use crate::figure::still::Framed;
 use crate::figure::{
@@ -73,7 +74,9 @@ impl Request {
     pub fn svg(&self, recording: &mut Recording) -> Result<String, String> {
         self.show(recording, |drawn, shown| match drawn {
             Drawn::Pair(pair) => {
-                Ok(captioned_pair(pair, shown, self.size_or(Pair::SIZE), self.palette, &self.caption))
+                let size = self.size_or(Pair::SIZE);
+                let extent = self.size.is_none().then(|| PairExtent::of_moment(pair, shown, size)).flatten();
+                Ok(captioned_pair(pair, shown, size, extent.as_ref(), self.palette, &self.caption))
             }
             Drawn::One(scene) if self.fits_any_size() => {
                 for_any_size(scene, shown, &scene.view.recording.scenario().title, &self.caption)

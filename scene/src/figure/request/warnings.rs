@@ -4,9 +4,9 @@ use super::Request;
 use super::drawing::Drawn;
 use crate::Size;
 use crate::compare::Pair;
-use crate::figure::Cuts;
 use crate::figure::frame::Frame;
 use crate::figure::still::{Framed, Sizing};
+use crate::figure::{Cuts, Extent};
 use crate::narration::markdown::Styled;
 use crate::narration::text;
 use crate::views::StageView;
@@ -30,7 +30,7 @@ impl Request {
         self.show(recording, |drawn, shown| {
             let sizing = match drawn {
                 Drawn::One(_) => self.sizing(shown),
-                Drawn::Pair(_) => Sizing::Given(self.size_or(Pair::SIZE)),
+                Drawn::Pair(_) => self.size.map_or(Sizing::Usual(self.size_or(Pair::SIZE)), Sizing::Given),
             };
             let lacks = drawn.lacks(shown, sizing, &self.caption);
             let omission = (!lacks.is_empty())
@@ -47,7 +47,9 @@ impl Request {
 
     /// The advice for a figure that lacks something. A size is tried before it is suggested, the author's own width first.
     fn remedy(&self, drawn: Drawn<'_, '_>, shown: StageView) -> String {
-        let own = self.size.filter(|_| matches!(drawn, Drawn::One(_)));
+        let own = self
+            .size
+            .filter(|_| Extent::suits(drawn.scene().view.recording) || matches!(drawn, Drawn::One(_)));
         let growing = own.map(|Size { width, .. }| (Sizing::Width(width), (width as u32).to_string()));
         let wider = SUGGESTED_SIZES.map(|(width, height)| {
             (Sizing::Given(Size { width, height }), format!("{}x{}", width as u32, height as u32))
@@ -107,8 +109,14 @@ impl Drawn<'_, '_> {
                 cuts.add_view(&still.scene, shown, still.layout());
                 shown.omitted(&still.scene, still.layout())
             }
+            Self::Pair(_)
+                if !matches!(sizing, Sizing::Given(_)) && Extent::suits(self.scene().view.recording) =>
+            {
+                Vec::new()
+            }
             Self::Pair(pair) => {
-                let size = if let Sizing::Given(size) = sizing { size } else { Pair::SIZE };
+                let size =
+                    if let Sizing::Given(size) | Sizing::Usual(size) = sizing { size } else { Pair::SIZE };
                 let (room, _) = Frame::new(self.scene(), &Styled::default(), caption, size).room(size);
                 let pair = pair.for_still(shown, room);
                 cuts.add_marks(self.scene(), pair.marks(shown, room));

@@ -3,15 +3,15 @@
 use super::Entry;
 use crate::View;
 use crate::draw::mark::{Ink, Lettering};
-use crate::draw::needs::Part;
-use crate::draw::parts::wrapped;
+use crate::draw::needs::{Part, Parts};
+use crate::draw::parts::{broken, wrapped};
 use crate::facts::answer::{Flaw, Reply};
 use crate::facts::small;
 use crate::narration::{label, text};
-use crate::views::shared::chips::Chips;
-use crate::views::shared::clients::Answered;
-use crate::views::shared::labels::Row;
-use crate::views::shared::{node, verdict};
+use crate::views::common::chips::Chips;
+use crate::views::common::clients::Answered;
+use crate::views::common::labels::Row;
+use crate::views::common::{node, verdict};
 use ringside_core::{Key, NodeId, Value};
 use ringside_sim::Op;
 use ringside_sim::trace::OpKind;
@@ -19,32 +19,43 @@ use ringside_sim::trace::OpKind;
 /// The font size of the table.
 pub(in crate::views) const FONT: f64 = 11.5;
 const PLAIN: Lettering = Lettering::plain(FONT);
+/// The widest name that fits on one line of a phone, after its disc.
+const WIDEST_NAME: f64 = 290.0;
 const RADIUS: f64 = 10.0;
 
 /// An entry for each node: its disc and its whole name. Only the names of the nodes that are `drawn` have to be found.
 pub(in crate::views) fn names(view: &View<'_>, is_drawn: impl Fn(NodeId) -> bool) -> Vec<Entry> {
     let entry = |node: NodeId| {
         let name = view.name(node);
-        let is_on_disc = view.label(node) == name;
-        let pieces = [node::head(view, node, RADIUS)]
-            .into_iter()
-            .chain((!is_on_disc).then(|| Row::text(name, PLAIN, Ink::Text)));
-        Entry {
-            part: Part::Names,
-            pieces: pieces.collect(),
-            texts: Vec::from_iter(is_drawn(node).then(|| name.to_owned())),
-        }
+        let lines = broken(name, if PLAIN.width(name) <= WIDEST_NAME { usize::MAX } else { text::LONGEST });
+        let written =
+            lines.iter().filter(|_| view.label(node) != name).map(|line| Row::text(line, PLAIN, Ink::Text));
+        let pieces = [node::head(view, node, RADIUS)].into_iter().chain(written.reduce(Row::above)).collect();
+        Entry { part: Part::Names, pieces, texts: if is_drawn(node) { lines } else { Vec::new() } }
     };
     view.setup().nodes().map(entry).collect()
 }
 
-/// An entry for each node that has a short label and is not among those `named`. There are none in a large cluster.
-pub(in crate::views) fn other_names(view: &View<'_>, named: &[NodeId]) -> Vec<Entry> {
+/// An entry for each node whose name is neither in a row of the ring's panel nor on its disc. If the picture has been found `lacking`
+/// names, no disc is relied on. There are none in a large cluster.
+pub(in crate::views) fn other_names(
+    view: &View<'_>,
+    has_row: impl Fn(NodeId) -> bool,
+    lacking: Parts,
+) -> Vec<Entry> {
     if view.setup().names.len() > small::MOST_NODES {
         return Vec::new();
     }
-    let all = names(view, |node| view.label(node) != view.name(node) && !named.contains(&node));
+    let all = names(view, |node| {
+        (view.label(node) != view.name(node) || lacking.has(Part::Names))
+            && !(has_row(node) && fits_a_row(view, node))
+    });
     all.into_iter().filter(|entry| !entry.texts.is_empty()).collect()
+}
+
+/// Whether a node's name is short enough for its row of the ring's panel.
+pub(in crate::views) fn fits_a_row(view: &View<'_>, node: NodeId) -> bool {
+    text::cells(view.name(node)) <= small::LONGEST_NAME
 }
 
 /// An entry for each distinct holding of a key: the discs of the nodes that have it, and its chips.

@@ -14,7 +14,7 @@ use crate::draw::board::Board;
 use crate::draw::needs::Part;
 use crate::narration::text;
 use crate::story::{Scene, Subject};
-use crate::views::shared::staging::Staging;
+use crate::views::common::staging::Staging;
 use ringside_core::NodeId;
 use ringside_sim::availability::{Availability, Share};
 use sites::Floor;
@@ -48,7 +48,7 @@ pub(super) const ROW: Row = Row {
         Vec::from_iter((clients > 0).then(|| text::counted(clients, "client")))
     },
     omitted_requests: omitted_clients,
-    caption: crate::views::shared::summary::caption,
+    caption: crate::views::common::summary::caption,
     describe,
     below,
     roomy: |scene, size, _| sites::roomy_height(&scene.view, &Floor::new(&scene.view, size)),
@@ -65,10 +65,10 @@ fn omitted_clients(scene: &Scene<'_>, size: Size) -> usize {
 }
 
 fn below(scene: &Scene<'_>, width: f64) -> Vec<Entry> {
-    let mut entries = crate::views::shared::summary::holdings_and_requests(
+    let mut entries = crate::views::common::summary::holdings_and_requests(
         scene,
         width,
-        crate::views::shared::summary::HintOwners::Optional,
+        crate::views::common::summary::HintOwners::Optional,
     );
     // Only a card names the key here. The scene's own request is the last entry.
     if let Some((entry, op)) = entries.last_mut().zip(Staging::of(scene).request) {
@@ -99,7 +99,7 @@ fn ownership(scene: &Scene<'_>) -> Rc<Vec<(NodeId, Share)>> {
 }
 
 fn describe(scene: &Scene<'_>) -> Vec<String> {
-    let mut lines = crate::views::shared::summary::describe(scene);
+    let mut lines = crate::views::common::summary::describe(scene);
     let shares: Vec<String> = ownership(scene)
         .iter()
         .map(|(node, share)| format!("{} {}", scene.view.name(*node), share.marked()))

@@ -21,7 +21,7 @@ pub use handles::{Does, Handle, handles, of_node};
 
 use crate::draw::canvas::{Canvas, Layer};
 use crate::draw::mark::{Mark, Point};
-use crate::views::shared::staging::Staging;
+use crate::views::common::staging::Staging;
 use crate::{Size, View};
 use ringside_core::NodeId;
 use ringside_sim::availability::Share;

@@ -14,7 +14,7 @@ use crate::facts::delivery::is_lost_by;
 use crate::facts::news::{News, Report, is_digest, sent_by};
 use crate::facts::swap::Swap;
 use crate::facts::transit::Stand;
-use crate::views::shared::course::Course;
+use crate::views::common::course::Course;
 use crate::{Size, View};
 use ringside_sim::MessageRecord;
 

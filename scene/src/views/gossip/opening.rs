@@ -10,7 +10,7 @@ use crate::draw::parts::headline;
 use crate::facts::swap::Swap;
 use crate::narration::text;
 use crate::story::Scene;
-use crate::views::shared::node;
+use crate::views::common::node;
 use crate::{Size, View};
 
 /// The most characters of a node's name in the headline. If a name is longer, the headline says "Two nodes".

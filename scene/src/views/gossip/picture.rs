@@ -16,7 +16,7 @@ use crate::draw::parts::{SMALLEST_TEXT, headline, left};
 use crate::facts::news::{Report, counter_at, is_digest};
 use crate::narration::label;
 use crate::story::Scene;
-use crate::views::shared::reach;
+use crate::views::common::reach;
 use crate::views::split;
 use crate::{Size, View};
 use ringside_core::NodeId;

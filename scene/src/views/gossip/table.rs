@@ -8,7 +8,7 @@ use crate::draw::mark::{Ink, Lettering, Mark, Point, arrowhead};
 use crate::draw::parts::SMALLEST_TEXT;
 use crate::facts::news::counter_at;
 use crate::facts::swap::Swap;
-use crate::views::shared::node;
+use crate::views::common::node;
 use crate::{Size, View};
 use ringside_core::NodeId;
 

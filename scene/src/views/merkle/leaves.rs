@@ -13,7 +13,7 @@ use crate::facts::exchange::range_of;
 use crate::facts::replicas::Hash;
 use crate::narration::{label, text};
 use crate::story::detail::Detail;
-use crate::views::shared::places;
+use crate::views::common::places;
 use ringside_core::Key;
 use ringside_core::order::by_number;
 

@@ -21,7 +21,7 @@ mod small_trees;
 mod values;
 mod write;
 
-use super::shared::grips::Grips;
+use super::common::grips::Grips;
 use super::{Experiment, Row};
 use crate::draw::canvas::Canvas;
 use crate::facts::exchange::{Exchange, range_of};

@@ -11,7 +11,7 @@ use crate::draw::parts::{SMALLEST_TEXT, arrow, is_narrow, left, right};
 use crate::facts::exchange::Exchange;
 use crate::facts::replicas::{Hash, Replicas};
 use crate::narration::text::{counted, few, grouped};
-use crate::views::shared::node;
+use crate::views::common::node;
 
 /// The text shown in place of the hash of a subtree without keys.
 const EMPTY: &str = "–";

@@ -13,7 +13,7 @@ use crate::facts::exchange::Exchange;
 use crate::facts::replicas::{Hash, Replicas};
 use crate::narration::text::counted;
 use crate::story::Presentation;
-use crate::views::shared::node;
+use crate::views::common::node;
 
 /// The space between a hash's box and the text beside it, in pixels.
 const GAP: f64 = 6.0;

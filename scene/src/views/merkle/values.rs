@@ -15,7 +15,7 @@ use crate::facts::replicas::Replicas;
 use crate::facts::small;
 use crate::narration::{shorten, text};
 use crate::views::below::{Entry, entries};
-use crate::views::shared::chips::Chips;
+use crate::views::common::chips::Chips;
 use ringside_core::{Content, NodeId, Siblings};
 
 /// The space between a value chip and the text beside it, in pixels.

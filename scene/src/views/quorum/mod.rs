@@ -24,7 +24,7 @@ use crate::facts::race::{Case, Outcome, Participants, operations};
 use crate::narration::narrate::Sentence;
 use crate::narration::{label, shorten, text};
 use crate::story::{Experiment, Scene};
-use crate::views::shared::chips::Chips;
+use crate::views::common::chips::Chips;
 use crate::{Size, View};
 use caveat::Caveat;
 use picture::{Discs, Quorums, Replica};

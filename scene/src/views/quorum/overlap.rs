@@ -14,11 +14,11 @@ use crate::narration::{label, text};
 use crate::story::{Experiment, Scene};
 use crate::views::Row;
 use crate::views::below::{Entry, entries};
+use crate::views::common::chips::Chips;
+use crate::views::common::clients::Answered;
+use crate::views::common::part::Part;
+use crate::views::common::verdict::{self, Verdict};
 use crate::views::highlight::Highlight;
-use crate::views::shared::chips::Chips;
-use crate::views::shared::clients::Answered;
-use crate::views::shared::part::Part;
-use crate::views::shared::verdict::{self, Verdict};
 use crate::{Size, View};
 use ringside_core::{NodeId, Rules, Siblings};
 use ringside_sim::trace::OpKind;
@@ -210,7 +210,7 @@ fn describe(scene: &Scene<'_>) -> Vec<String> {
     for op in requests(view).into_iter().flatten() {
         let nodes = counted(Some(&Tracked { op, progress: Progress::outline(view, op) }));
         let nodes = if nodes.is_empty() { "no node".to_owned() } else { text::nodes(view, &nodes) };
-        lines.push(crate::views::shared::summary::told(view, op));
+        lines.push(crate::views::common::summary::told(view, op));
         lines.push(format!("{}: {nodes}.", if op.kind.is_write() { "Written" } else { "Read" }));
     }
     lines

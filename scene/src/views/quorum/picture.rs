@@ -10,7 +10,7 @@ use crate::draw::parts::{SMALLEST_TEXT, is_narrow, wrapped};
 use crate::narration::label;
 use crate::views::LEGIBLE_SCALE;
 use crate::views::below::{Entry, entries};
-use crate::views::shared::chips::Chips;
+use crate::views::common::chips::Chips;
 use crate::{Size, View};
 use ringside_core::NodeId;
 

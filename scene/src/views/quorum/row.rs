@@ -3,15 +3,18 @@
 
 use super::picture::{Discs, Quorums, Replica};
 use super::request::Request;
+use crate::Size;
 use crate::View;
 use crate::draw::canvas::{Canvas, Pinned};
 use crate::draw::geometry::{Circle, Rect};
 use crate::draw::label::Label;
 use crate::draw::mark::{Anchor, Ink, Lettering, Point, Stroke};
 use crate::draw::needs::Part;
+use crate::draw::parts::SMALLEST_TEXT;
 use crate::draw::parts::{arrow, wrapped};
 use crate::narration::label;
-use crate::views::shared::node;
+use crate::views::common::layout::LETTERED;
+use crate::views::common::node;
 use std::ops::Range;
 
 /// The font size of a replica's value, unless the value must shrink to fit.
@@ -83,7 +86,7 @@ enum Quorum {
 }
 
 /// How far a chip may reach beyond its column, rather than cut its value.
-const MOST_OVERHANG: f64 = 16.0;
+const MOST_OVERHANG: f64 = 36.0;
 
 pub(super) struct Row<'a> {
     pub(super) view: &'a View<'a>,
@@ -116,7 +119,7 @@ impl Row<'_> {
         }
         for (column, replica) in self.quorums.replicas.iter().enumerate() {
             let at = Point::new(self.left_of(column) + self.pitch / 2.0, self.heights.discs);
-            self.replica(replica, at, self.chip_width(column), canvas);
+            self.replica(replica, at, self.chip_room(column), canvas);
         }
     }
 
@@ -124,17 +127,20 @@ impl Row<'_> {
         (self.width - self.pitch * self.quorums.replicas.len() as f64) / 2.0 + self.pitch * column as f64
     }
 
-    /// The most width for the chips in a column. They also use what their neighbours leave free, if that makes them whole.
-    fn chip_width(&self, column: usize) -> f64 {
+    /// The room for the chips in a column. They also use what their neighbours leave free, if that makes them whole.
+    fn chip_room(&self, column: usize) -> Rect {
         let whole = |replica: &Replica| replica.chips.whole_row(self.view, self.chip_size).width();
         let spare = |neighbour: Option<usize>| match neighbour.and_then(|at| self.quorums.replicas.get(at)) {
-            Some(replica) => (self.pitch - whole(replica)) / 2.0 - 8.0,
+            Some(replica) => (self.pitch - whole(replica)) / 2.0 - 2.0,
             None => self.left_of(0),
         };
-        let spare = spare(column.checked_sub(1)).min(spare(Some(column + 1)));
-        let own = self.pitch - 4.0;
-        let wider = own + spare.clamp(0.0, MOST_OVERHANG) * 2.0;
-        if whole(&self.quorums.replicas[column]) <= wider { wider } else { own }
+        let [left, right] =
+            [column.checked_sub(1), Some(column + 1)].map(|it| spare(it).clamp(0.0, MOST_OVERHANG));
+        let centre =
+            Point::new(self.left_of(column) + self.pitch / 2.0, self.heights.discs + self.heights.chip);
+        let own = Rect::new(centre, Size::new(self.pitch - 4.0, 0.0));
+        let wider = Rect::between(own.corner().moved(-left, 0.0), Point::new(own.right() + right, centre.y));
+        if whole(&self.quorums.replicas[column]) <= wider.size.width { wider } else { own }
     }
 
     /// The frame around a request's quorum; `None` if no response has counted towards the quorum.
@@ -203,20 +209,27 @@ impl Row<'_> {
         canvas.draw_all(label.whole_within(frame.size.width - 8.0).map(|text| text.at(at)));
     }
 
-    fn replica(&self, replica: &Replica, at: Point, chip_width: f64, canvas: &mut Canvas) {
-        let circle = Circle::new(at, (self.pitch * 0.38).min(self.heights.largest_radius));
-        let width = self.pitch - 1.0;
+    fn replica(&self, replica: &Replica, at: Point, room: Rect, canvas: &mut Canvas) {
+        // In a row that is scaled down, a name keeps the smallest legible size.
+        let scale = (self.smallest_text / SMALLEST_TEXT).max(1.0);
+        let radius = (self.pitch * 0.38).min(self.heights.largest_radius);
+        let circle = Circle::new(Point::default(), (radius / scale).max(radius.min(LETTERED)));
+        let width = (self.pitch - 1.0) / scale;
+        let mut disc = canvas.part(canvas.size());
         match self.quorums.discs {
-            Discs::AllUp => node::running_disc(self.view, replica.node, circle, width, canvas),
-            Discs::AsInTheRun => node::labelled_disc(self.view, replica.node, circle, width, canvas),
+            Discs::AllUp => node::running_disc(self.view, replica.node, circle, width, &mut disc),
+            Discs::AsInTheRun => node::labelled_disc(self.view, replica.node, circle, width, &mut disc),
         }
+        canvas.paste(disc, scale, at);
         let below = at.moved(0.0, self.heights.chip);
         let has_texts = self.pitch >= LEAST_PITCH_FOR_TEXT;
-        let chips = replica.chips.allowed_row(self.view, self.chip_size, chip_width, canvas.is_whole());
+        let chips = replica.chips.allowed_row(self.view, self.chip_size, room.size.width, canvas.is_whole());
         let chips = chips.filter(|_| has_texts).unwrap_or_else(|| {
             canvas.need_below(Part::Values);
             replica.chips.dot(self.view)
         });
+        let below =
+            Rect::new(below, Size::new(chips.width.min(room.size.width), 0.0)).kept_within(room).centre;
         canvas.draw_all(chips.at(below));
         if !self.heights.has_notes || !has_texts {
             return;

@@ -7,7 +7,7 @@ use crate::draw::mark::{Ink, Lettering, Mark, Point, arrowhead};
 use crate::draw::parts::{SMALLEST_TEXT, wrapped};
 use crate::narration::text;
 use crate::story::Scene;
-use crate::views::shared::node;
+use crate::views::common::node;
 use crate::{Size, View};
 use ringside_core::{Key, NodeId};
 use std::f64::consts::TAU;

@@ -7,6 +7,7 @@ use super::{Age, Roles, UNAVAILABLE_ADVICE, key};
 use crate::draw::canvas::Canvas;
 use crate::draw::geometry::{Circle, Rect};
 use crate::draw::mark::{Ink, Stroke};
+use crate::draw::needs::Parts;
 use crate::facts::race::{Case, Outcome};
 use crate::facts::tally::Response;
 use crate::narration::narrate::Sentence;
@@ -15,15 +16,15 @@ use crate::story::Scene;
 use crate::views::Row;
 use crate::views::StageView;
 use crate::views::below::entries;
+use crate::views::common::cards::{self, Client, Form, Line};
+use crate::views::common::chips::FEWEST_LETTERS;
+use crate::views::common::dial::Dial;
+use crate::views::common::layout::CROWD;
+use crate::views::common::panel::place::Contents;
+use crate::views::common::panel::{Heading, Panel};
+use crate::views::common::tally::{Said, Series, Table};
+use crate::views::common::{clients, labels, node, places, walk};
 use crate::views::panels::Panelled;
-use crate::views::shared::cards::{self, Client, Form, Line};
-use crate::views::shared::chips::FEWEST_LETTERS;
-use crate::views::shared::dial::Dial;
-use crate::views::shared::layout::CROWD;
-use crate::views::shared::panel::place::Contents;
-use crate::views::shared::panel::{Heading, Panel};
-use crate::views::shared::tally::{Said, Series, Table};
-use crate::views::shared::{clients, labels, node, places, walk};
 use crate::{Selection, View};
 use ringside_core::{Level, NodeId};
 use std::collections::BTreeMap;
@@ -123,7 +124,8 @@ fn panel(view: &View<'_>, case: &Case, roles: &Roles) -> Panel {
         cause: if super::are_counts(view) { cause } else { case.reason(view) },
     };
     let tables = (case.result != Outcome::Unavailable).then(|| [table.clone(), table]);
-    let notes = entries::other_names(view, tables.as_ref().map_or(&[], |[table, _]| &table.nodes));
+    let notes =
+        entries::other_names(view, |node| tables.is_some() && case.replicas.contains(&node), Parts::NONE);
     Panel { heading: Some(heading), tables, notes }
 }
 

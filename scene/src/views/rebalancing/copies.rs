@@ -9,7 +9,7 @@ use crate::draw::parts::headline;
 use crate::facts::movement::{Movement, Phase, Sample, holds};
 use crate::facts::walk::Strategy;
 use crate::narration::text::capital;
-use crate::views::shared::dial::Dial;
+use crate::views::common::dial::Dial;
 use crate::{Size, View};
 use ringside_core::{Change, NodeId};
 

@@ -8,9 +8,10 @@ use crate::draw::parts::is_narrow;
 use crate::facts::balance::Balance;
 use crate::facts::movement::{Movement, Phase};
 use crate::story::Scene;
-use crate::views::shared::dial::Dial;
-use crate::views::shared::lesson::AtStop;
-use crate::views::shared::places;
+use crate::views::common::dial::Dial;
+use crate::views::common::lesson::AtStop;
+use crate::views::common::node;
+use crate::views::common::places;
 use crate::views::split::{self, Split};
 use crate::{Size, View};
 
@@ -55,7 +56,12 @@ impl Layout {
     fn without_table(scene: &Scene<'_>, size: Size) -> Self {
         let view = &scene.view;
         let shows_tokens = tunes_tokens(scene) || is_about_shares(scene);
-        let has_bars = places::placed(view).next().is_none() || has_many_keys(view) || shows_tokens;
+        // With several tokens for each node, its load cannot be seen on the ring.
+        let has_several_tokens = view.recording.ring().tokens().len() > view.recording.ring().members().len();
+        let has_bars = places::placed(view).next().is_none()
+            || has_several_tokens
+            || has_many_keys(view)
+            || shows_tokens;
         let layout = match (size.height < HEADLINE_BESIDE_BELOW, has_bars) {
             (true, true) => Self::low_with_bars(view, size),
             (true, false) => Self::low(view, size),
@@ -65,7 +71,10 @@ impl Layout {
         let dial = if shows_tokens { layout.dial.with_every_token(view) } else { layout.dial };
         let mut dial = dial.inset();
         // A long name would cover the neighbouring circles, or the dots of the keys. The bars then say which colour is which node.
-        let is_crowded = dial.further().next().is_some() || layout.bars.is_some() && has_many_keys(view);
+        let is_narrow_tag = |node| node::tag_width(view, node) / 2.0 <= dial.band_inner - dial.orbit;
+        let has_room_inside = view.setup().nodes().all(is_narrow_tag);
+        let is_crowded = dial.further().next().is_some()
+            || layout.bars.is_some() && has_many_keys(view) && !has_room_inside;
         dial.has_long_tags = !is_crowded;
         Self { dial, ..layout }
     }

@@ -18,8 +18,8 @@ mod picture;
 mod table;
 
 use super::below::{Entry, entries};
-use super::shared::grips::Grips;
-use super::shared::places;
+use super::common::grips::Grips;
+use super::common::places;
 use super::{Experiment, Row};
 use crate::View;
 use crate::draw::needs::Part;

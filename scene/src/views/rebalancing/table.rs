@@ -10,8 +10,8 @@ use crate::facts::modulo::Reassignment;
 use crate::facts::movement::{Movement, Phase};
 use crate::story::Scene;
 use crate::story::detail::Detail;
-use crate::views::shared::layout::LETTERED;
-use crate::views::shared::node;
+use crate::views::common::layout::LETTERED;
+use crate::views::common::node;
 use crate::{Size, View};
 use ringside_core::NodeId;
 

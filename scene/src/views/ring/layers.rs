@@ -12,15 +12,15 @@ use crate::draw::placer::Placer;
 use crate::facts::progress;
 use crate::narration::text;
 use crate::views::callouts;
-use crate::views::shared::cards::FixedPlace;
-use crate::views::shared::chips::{FEWEST_LETTERS, USUAL_LETTERS};
-use crate::views::shared::dial::Dial;
-use crate::views::shared::layout::Layout;
-use crate::views::shared::panel::Heading;
-use crate::views::shared::partition::Partition;
-use crate::views::shared::staging::Staging;
-use crate::views::shared::values::Values;
-use crate::views::shared::{beliefs, cards, clients, labels, node, part, places, reach, walk};
+use crate::views::common::cards::FixedPlace;
+use crate::views::common::chips::{FEWEST_LETTERS, USUAL_LETTERS};
+use crate::views::common::dial::Dial;
+use crate::views::common::layout::Layout;
+use crate::views::common::panel::Heading;
+use crate::views::common::partition::Partition;
+use crate::views::common::staging::Staging;
+use crate::views::common::values::Values;
+use crate::views::common::{beliefs, cards, clients, labels, node, part, places, reach, walk};
 use crate::{Size, View};
 use ringside_core::NodeId;
 use ringside_sim::trace::OpKind;
@@ -28,7 +28,7 @@ use ringside_sim::{NodeState, Op};
 use std::collections::BTreeMap;
 
 pub use crate::draw::canvas::Layer;
-pub use crate::views::shared::layout::CROWD;
+pub use crate::views::common::layout::CROWD;
 
 /// The geometry for a view and a size.
 #[must_use]
@@ -40,7 +40,7 @@ pub fn layout(view: &View<'_>, size: Size) -> Layout {
 #[must_use]
 pub fn band(view: &View<'_>, layout: &Layout) -> Layer {
     let plan = &view.snapshot.plan;
-    Layer { marks: crate::views::shared::band::marks(plan, view.setup(), layout), areas: Vec::new() }
+    Layer { marks: crate::views::common::band::marks(plan, view.setup(), layout), areas: Vec::new() }
 }
 
 /// The layer with a dot for each node if there are too many nodes for discs; otherwise it is empty. It changes with the nodes'

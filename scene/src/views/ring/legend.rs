@@ -5,8 +5,8 @@ use crate::draw::chip::{Chip, Finish};
 use crate::draw::geometry::Circle;
 use crate::draw::mark::{Ink, Lettering, Mark, Point, cross};
 use crate::facts::tally::Response;
-use crate::views::shared::symbols;
-use crate::views::shared::{node, tally};
+use crate::views::common::symbols;
+use crate::views::common::{node, tally};
 use ringside_core::{Kind, NodeId};
 use std::f64::consts::FRAC_PI_2;
 

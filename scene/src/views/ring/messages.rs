@@ -5,7 +5,7 @@
 mod bundle;
 mod strong;
 
-pub use crate::views::shared::course::Course;
+pub use crate::views::common::course::Course;
 
 use super::lines::{self, Lines};
 use super::routes::{Lane, Routes};
@@ -16,11 +16,11 @@ use crate::draw::mark::{Ink, Mark, Thing, cross};
 use crate::draw::placer::Weight;
 use crate::facts::transit::is_speck;
 use crate::facts::{delivery, probe, writes};
-use crate::views::shared::dial::Dial;
-use crate::views::shared::flights::{is_blocked, is_confusing, is_selected_or_hovered};
-use crate::views::shared::partition::Partition;
-use crate::views::shared::staging::Staging;
-use crate::views::shared::symbols::{bars, form};
+use crate::views::common::dial::Dial;
+use crate::views::common::flights::{is_blocked, is_confusing, is_selected_or_hovered};
+use crate::views::common::partition::Partition;
+use crate::views::common::staging::Staging;
+use crate::views::common::symbols::{bars, form};
 use bundle::bundle;
 use ringside_sim::{MessageId, MessageRecord};
 use strong::Flight;

@@ -48,11 +48,11 @@ use crate::draw::canvas::Canvas;
 use crate::draw::needs::Part;
 use crate::draw::parts::is_narrow;
 use crate::story::Scene;
-use crate::views::shared::dial::Dial;
-use crate::views::shared::partition::Partition;
-use crate::views::shared::staging::Staging;
-use crate::views::shared::summary::{HintOwners, caption, describe, holdings_and_requests};
-use crate::views::shared::{grips, places};
+use crate::views::common::dial::Dial;
+use crate::views::common::partition::Partition;
+use crate::views::common::staging::Staging;
+use crate::views::common::summary::{HintOwners, caption, describe, holdings_and_requests};
+use crate::views::common::{grips, places};
 
 pub(super) const ROW: Row = Row {
     name: "ring",

@@ -11,15 +11,15 @@ use crate::narration::text;
 use crate::story::Scene;
 use crate::story::detail::Detail;
 use crate::views::below::{Entry, entries};
-use crate::views::shared::chips::{Chips, USUAL_LETTERS};
-use crate::views::shared::dial::Dial;
-use crate::views::shared::labels::Row;
-use crate::views::shared::panel::place::Contents;
-use crate::views::shared::panel::{Heading, Panel};
-use crate::views::shared::staging::Staging;
-use crate::views::shared::tally::{Said, Table};
-use crate::views::shared::values::Values;
-use crate::views::shared::verdict::{self, Verdict};
+use crate::views::common::chips::{Chips, USUAL_LETTERS};
+use crate::views::common::dial::Dial;
+use crate::views::common::labels::Row;
+use crate::views::common::panel::place::Contents;
+use crate::views::common::panel::{Heading, Panel};
+use crate::views::common::staging::Staging;
+use crate::views::common::tally::{Said, Table};
+use crate::views::common::values::Values;
+use crate::views::common::verdict::{self, Verdict};
 use crate::{Selection, Size, View};
 use ringside_sim::trace::OpKind;
 use ringside_sim::{Act, Op};
@@ -88,7 +88,8 @@ pub(super) fn of(scene: &Scene<'_>, width: f64) -> Panel {
     for note in notes.iter_mut().filter(|note| note.part == Part::Values) {
         note.pieces.insert(0, Row::text(view.word("stored"), Lettering::plain(entries::FONT), Ink::Muted));
     }
-    notes.extend(entries::other_names(view, table.map_or(&[], |table| &table.nodes)));
+    let has_row = |node| table.is_some_and(|it| it.index_of(node).is_some());
+    notes.extend(entries::other_names(view, has_row, below));
     Panel { heading, tables, notes }
 }
 

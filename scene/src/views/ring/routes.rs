@@ -2,10 +2,10 @@
 
 use crate::draw::geometry::{Circle, Segment};
 use crate::draw::mark::Point;
-use crate::views::shared::course::{Course, Link};
-use crate::views::shared::dial::Dial;
-use crate::views::shared::layout::CROWD;
-use crate::views::shared::node;
+use crate::views::common::course::{Course, Link};
+use crate::views::common::dial::Dial;
+use crate::views::common::layout::CROWD;
+use crate::views::common::node;
 use crate::{Size, View};
 use ringside_core::NodeId;
 
@@ -18,7 +18,7 @@ const LANES_APART: f64 = 26.0;
 /// The distance between a disc and the ends of its lines.
 const RIM: f64 = 5.0;
 /// The distance that a line keeps from the disc of another node.
-const CLEARANCE: f64 = 4.0;
+const CLEARANCE: f64 = 8.0;
 /// The least length of a line. Between two discs that nearly touch, a straight one would not even have room for its arrowhead.
 const SHORTEST: f64 = 30.0;
 

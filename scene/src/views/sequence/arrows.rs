@@ -11,7 +11,7 @@ use crate::facts::probe;
 use crate::facts::writes::Defeat;
 use crate::narration::{label, shorten, text};
 use crate::story::detail::{Detail, Hidden};
-use crate::views::shared::values::Holding;
+use crate::views::common::values::Holding;
 use ringside_core::node::anti_entropy::Comparison;
 use ringside_core::order::by_number;
 use ringside_core::version::Rules;

@@ -8,8 +8,9 @@ use crate::draw::geometry::{Circle, Segment};
 use crate::draw::label::Label;
 use crate::draw::mark::{Anchor, Ink, Lettering, Point, Thing};
 use crate::draw::parts::left;
+use crate::facts::small::LONGEST_NAME;
 use crate::narration::{label, text};
-use crate::views::shared::node;
+use crate::views::common::node;
 use crate::{Size, View};
 use ringside_core::NodeId;
 use ringside_sim::Act;
@@ -192,7 +193,7 @@ impl<'a> Lanes<'a> {
             Party::Client(WORKLOAD) => view.word(WORKLOAD),
             Party::Client(name) => label::client(view, name),
             Party::Node(node) if self.shortened => view.label(node).to_owned(),
-            Party::Node(node) => view.name(node).to_owned(),
+            Party::Node(node) => view.name_within(node, LONGEST_NAME).to_owned(),
         }
     }
 

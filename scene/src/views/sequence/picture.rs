@@ -22,8 +22,8 @@ use crate::facts::delivery::was_lost;
 use crate::facts::probe::is_probe;
 use crate::narration::label;
 use crate::views::callouts;
-use crate::views::shared::symbols::bars;
-use crate::views::shared::verdict;
+use crate::views::common::symbols::bars;
+use crate::views::common::verdict;
 use crate::{Size, View};
 use playhead::Playhead;
 use ringside_core::Kind;
@@ -288,6 +288,17 @@ impl<'d, 'a> Picture<'d, 'a> {
         }
     }
 
+    /// Whether a label plainly belongs to its arrow: a client's is next to its lane, and a message's is nearer to its line than to any other.
+    fn is_plainly_of(&self, index: usize, at: Point, size: Size) -> bool {
+        let own = self.lines[index];
+        match self.diagram.arrows[index].role {
+            Role::Request => (at.y - own.from.y).abs() < size.height * 1.2,
+            Role::Answer(_) => (at.y - own.to.y).abs() < size.height * 1.2,
+            Role::Message(_) => self.lines.iter().all(|other| own.distance(at) <= other.distance(at)),
+            Role::Local | Role::Counted => true,
+        }
+    }
+
     /// Candidate centres for the label of a request or an answer. `side` is -1 for a client above the nodes, and 1 for one below.
     fn places_at_client(&self, arrow: &Arrow<'_>, line: Segment, side: f64, size: Size) -> Vec<Point> {
         let style = self.diagram.style;
@@ -376,13 +387,29 @@ impl<'d, 'a> Picture<'d, 'a> {
         if let Some(terse) = arrow.label.terse.as_ref().filter(|_| !has_chips) {
             return self.label_tersely(index, terse, own, labels);
         }
+        let is_optional = limit == LANE;
         let whole = arrow.label.whole().map(|label| Arrow { label, ..arrow.clone() });
         let mut place = |arrow: &Arrow<'_>, limit: u32| {
             let size = style.label_size(arrow);
-            labels.take(&self.places(index, arrow, size), size, own, limit)
+            let places = self.places(index, arrow, size);
+            let plain: Vec<Point> =
+                places.iter().copied().filter(|at| self.is_plainly_of(index, *at, size)).collect();
+            // Two words side by side would read as one label, and a word that may be left out needs no doubtful place.
+            if is_optional {
+                return labels.take(
+                    &plain,
+                    Size { width: size.width + style.size * 0.6, ..size },
+                    own,
+                    limit,
+                );
+            }
+            labels.take(&plain, size, own, limit.min(LANE)).or_else(|| labels.take(&places, size, own, limit))
         };
-        let placed_whole = whole.as_ref().and_then(|whole| Some((whole, place(whole, 0)?)));
-        let (arrow, rect) = placed_whole.or_else(|| Some((arrow, place(arrow, limit)?)))?;
+        // A label is shortened only if that covers fewer arrows.
+        let limits = [LANE, LANE + ARROW, LANE + ARROW * 2].into_iter().filter(|_| whole.is_some());
+        let tries = limits.flat_map(|most| whole.iter().chain([arrow]).map(move |it| (it, most.min(limit))));
+        let (arrow, rect) =
+            tries.chain([(arrow, limit)]).find_map(|(it, limit)| Some((it, place(it, limit)?)))?;
         if self.has_reached(arrow.start) && has_chips {
             labels.marks.extend(style.chip_marks(self.view, arrow, rect, self.flaws[index]));
         } else if self.has_reached(arrow.start) {

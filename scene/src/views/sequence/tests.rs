@@ -8,7 +8,7 @@ use crate::facts::delivery::counts;
 use crate::story::{Presentation, Scene, Story};
 use crate::testing::{Run, builtin, extent, ms, overlap, random, stale_read};
 use crate::views::StageView;
-use crate::views::shared::verdict::flaw;
+use crate::views::common::verdict::flaw;
 use crate::{Selection, Size};
 use ringside_core::NodeId;
 use ringside_sim::tuning::Tune;

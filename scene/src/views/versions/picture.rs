@@ -52,6 +52,7 @@ struct Picture<'a> {
 pub(super) fn draw(scene: &Scene<'_>, canvas: &mut Canvas) {
     let Some((versions, writes)) = history(scene) else { return };
     let size = canvas.size();
+    canvas.need_height(LOW);
     let compare = || {
         let cards = Card::all(&scene.view, &versions, &writes, size.width, scene.presentation.hidden);
         Comparison::of(&scene.view, &versions, &writes, &cards)

@@ -10,7 +10,7 @@ use crate::draw::parts::SMALLEST_TEXT;
 use crate::facts::fork::Fork;
 use crate::facts::writes::Write;
 use crate::narration::{label, text, wording};
-use crate::views::shared::cards::person;
+use crate::views::common::cards::person;
 use crate::{Size, View};
 
 const NAME: Lettering = Lettering::plain(12.5).bold();

@@ -13,10 +13,10 @@ use crate::facts::delivery::carried;
 use crate::facts::transit::Stand;
 use crate::facts::transit::is_speck;
 use crate::facts::writes::newest;
-use crate::views::shared::chips::Chips;
-use crate::views::shared::flights;
-use crate::views::shared::flights::is_blocked;
-use crate::views::shared::staging::Staging;
+use crate::views::common::chips::Chips;
+use crate::views::common::flights;
+use crate::views::common::flights::is_blocked;
+use crate::views::common::staging::Staging;
 use ringside_core::Message;
 use ringside_sim::MessageId;
 

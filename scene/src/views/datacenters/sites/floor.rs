@@ -10,7 +10,7 @@ use super::stack::{self, Stack};
 use crate::draw::geometry::{Circle, Rect};
 use crate::draw::mark::{Lettering, Point};
 use crate::draw::parts::SMALLEST_TEXT;
-use crate::views::shared::node;
+use crate::views::common::node;
 use crate::{Size, View};
 use groups::{Grid, datacenters, involved_nodes, place_racks};
 use ringside_core::NodeId;
@@ -347,14 +347,16 @@ impl<'a> Floor<'a> {
         self.rack(node).map_or(0.0, |rack| rack.grid(self.small, self.least_cell).cell.width - 6.0)
     }
 
-    /// The width available for a node's value chip. The chip may extend to the edge of the rack, and half way to a
-    /// neighbour that also has a chip.
-    pub(super) fn chip_room(&self, node: NodeId, has_chip: impl Fn(NodeId) -> bool) -> f64 {
+    /// The width available for a node's value chip. The chip may extend to the edge of the rack, and half way to a neighbour that
+    /// also has a chip, or further if that one is narrow. `whole` gives the width of a node's uncut chip.
+    pub(super) fn chip_room(&self, node: NodeId, whole: impl Fn(NodeId) -> Option<f64>) -> f64 {
         let Some((rack, at)) = self.rack(node).zip(self.node(node)) else { return 0.0 };
-        let others = rack.drawn.iter().filter(|other| **other != node && has_chip(**other));
-        let in_row =
-            others.filter_map(|other| self.node(*other)).filter(|other| (other.y - at.y).abs() < 1.0);
-        let to_edge = (at.x - rack.frame.left).min(rack.frame.right - at.x);
-        in_row.map(|other| (other.x - at.x).abs()).fold(to_edge * 2.0, f64::min) - 3.0
+        let within_rack = |at: Point| (at.x - rack.frame.left).min(rack.frame.right - at.x) * 2.0;
+        let beside = |other: &NodeId| {
+            let place = self.node(*other).filter(|place| *other != node && (place.y - at.y).abs() < 1.0)?;
+            let apart = (place.x - at.x).abs();
+            Some(apart * 2.0 - (whole(*other)? + 3.0).min(within_rack(place)).min(apart))
+        };
+        rack.drawn.iter().filter_map(beside).fold(within_rack(at), f64::min) - 3.0
     }
 }

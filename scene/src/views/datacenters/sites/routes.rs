@@ -4,7 +4,7 @@
 use super::floor::Floor;
 use crate::draw::geometry::{Circle, Rect, Segment};
 use crate::draw::mark::{Ink, Mark, Point, arrowhead};
-use crate::views::shared::course::Course;
+use crate::views::common::course::Course;
 use ringside_core::NodeId;
 
 /// The space between a node's disc and the end of a line, in pixels.

@@ -9,7 +9,7 @@ use crate::draw::mark::{Ink, Lettering, Point};
 use crate::draw::parts::left;
 use crate::facts::tally::{Response, Tally};
 use crate::narration::label;
-use crate::views::shared::tally::{level, sign};
+use crate::views::common::tally::{level, sign};
 use crate::{Size, View};
 use ringside_core::{Level, NodeId};
 use ringside_sim::Op;

@@ -3,8 +3,8 @@
 use super::*;
 use crate::draw::mark::Shape;
 use crate::testing::{Run, any, builtin, ms, put, setup, walk};
+use crate::views::common::layout::Layout;
 use crate::views::ring::layers;
-use crate::views::shared::layout::Layout;
 use crate::{Selection, Size};
 use ringside_core::NodeId;
 use ringside_core::{Kind, Span, Time};

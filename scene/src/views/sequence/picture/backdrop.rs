@@ -4,6 +4,7 @@ use super::{ARROW, Labels, Picture};
 use crate::Size;
 use crate::draw::canvas::Canvas;
 use crate::draw::geometry::{Rect, Segment};
+use crate::draw::mark::Shape;
 use crate::draw::mark::{Ink, Lettering, Mark, Point, Stroke};
 use crate::draw::placer::ANY_LINES;
 use crate::narration::text;
@@ -16,6 +17,7 @@ use crate::views::sequence::labels::{LINE, Style};
 use ringside_core::order::by_number;
 use ringside_core::{NodeId, Span};
 use ringside_sim::Loss;
+use std::collections::BTreeMap;
 
 impl Picture<'_, '_> {
     /// Half the height of a fault's band on a lane, in pixels.
@@ -103,11 +105,16 @@ impl Picture<'_, '_> {
 
     pub(super) fn label_bands(&self, labels: &mut Labels<'_>) {
         let lettering = Lettering::plain((self.half_band_height() * 2.0 - 5.2).clamp(10.0, 12.0));
+        // One partition has one word for all its lanes: that which its first lane has room for.
+        let mut chosen: BTreeMap<u64, bool> = BTreeMap::new();
         for (band, rect) in self.bands() {
+            let is_shortest = |words: &String| band.words.last() == Some(words);
+            let agrees = |words: &&String| chosen.get(&band.from).is_none_or(|it| *it == is_shortest(words));
+            let wordings: Vec<&String> = band.words.iter().filter(agrees).collect();
             // A shorter label is better than one that interrupts an arrow.
             let mut tries = [ARROW, ANY_LINES]
                 .into_iter()
-                .flat_map(|limit| band.words.iter().map(move |words| (limit, words)));
+                .flat_map(|limit| wordings.iter().map(move |words| (limit, words)));
             let text = tries.find_map(|(limit, words)| {
                 // Try places from the right, since most messages are lost near the start of a fault. For a slow node or a clock
                 // skew, try from the left, since messages to a slow node arrive late.
@@ -130,12 +137,15 @@ impl Picture<'_, '_> {
                 let edges = edges.into_iter().filter(|_| band.fault == Fault::Partition);
                 labels.write(
                     &[-beside, beside].into_iter().chain(edges).flat_map(along).collect::<Vec<_>>(),
-                    band.words.last()?,
+                    wordings.last()?,
                     lettering,
                     Ink::Muted,
                     ANY_LINES,
                 )
             });
+            if let Some(Mark { shape: Shape::Text { text, .. }, .. }) = &text {
+                chosen.insert(band.from, is_shortest(text));
+            }
             labels.marks.extend(text.filter(|_| band.from <= self.view.position));
         }
     }

@@ -6,6 +6,7 @@ use crate::View;
 use crate::draw::canvas::{Canvas, Pinned};
 use crate::draw::geometry::Rect;
 use crate::draw::mark::{Ink, Lettering, Mark, Point, Stroke};
+use crate::draw::parts::broken;
 use crate::draw::parts::left;
 use crate::facts::versions::{Version, Versions};
 use crate::facts::writes::{Fate, Write};
@@ -55,13 +56,24 @@ pub(crate) enum BoxStyle {
     OneLine,
     /// The vector is on a second line, below the value.
     Stacked,
+    /// As `Stacked`, with the value on this many `lines` of at most `letters` cells, so that siblings fit side by side.
+    Wrapped { letters: usize, lines: usize },
 }
 
 impl BoxStyle {
+    /// The style in which each of these cards is at most `width` wide, as far as its value decides; `None` if too few letters fit.
+    pub(super) fn wrapped<'c>(cards: impl Iterator<Item = &'c Card>, width: f64) -> Option<Self> {
+        const FEWEST_LETTERS: usize = 7;
+        let letters = ((width - GAP - LEFT_PADDING - RIGHT_PADDING) / VALUE.width("m")) as usize;
+        let lines = cards.map(|card| broken(&card.value, letters).len()).max()?;
+        (letters >= FEWEST_LETTERS).then_some(Self::Wrapped { letters, lines })
+    }
+
     pub(super) const fn height(self) -> f64 {
         match self {
             Self::OneLine => BOX_HEIGHT,
             Self::Stacked => BOX_HEIGHT + LINE,
+            Self::Wrapped { lines, .. } => BOX_HEIGHT + LINE * lines as f64,
         }
     }
 }
@@ -80,11 +92,9 @@ impl Card {
         if vectors.iter().any(|vector| vector.width() > width * WIDEST_VECTOR) {
             vectors = Vector::all(view, &versions.shown, text::dot_label);
         }
-        let letters = (((width - GAP - LEFT_PADDING - RIGHT_PADDING) / VALUE.width("m")) as usize)
-            .clamp(2, text::LONGEST);
         let card = |((version, write), vector): ((&Version, &Write<'_>), Vector)| {
             let value = match &version.value {
-                Some(value) => text::visible(&shorten::value(view.trace(), value, letters)),
+                Some(value) => text::visible(&shorten::value(view.trace(), value, text::LONGEST)),
                 None => view.word("deleted"),
             };
             // A box does not name its writer. But a wrong wall clock explains the version's fate, so the caption then names the
@@ -97,7 +107,12 @@ impl Card {
                 |fate: Option<String>| label::joined(clock.clone().into_iter().chain(fate), "; ");
             let shortest = write.caption(view, node_count);
             let forms = [with_clock(write.caption(view, label::nodes)), with_clock(shortest.clone())];
-            let fitting = forms.into_iter().find(|words| HOLDERS.width(words) <= width * WIDEST_CAPTION);
+            let siblings =
+                versions.shown.iter().filter(|other| other.generation == version.generation).count();
+            let within = |share: f64| {
+                forms.iter().find(|words| HOLDERS.width(words) <= width * WIDEST_CAPTION / share)
+            };
+            let fitting = within(siblings as f64).or_else(|| within(1.0)).cloned();
             let holders = fitting.or(shortest).filter(|words| !words.is_empty());
             Self {
                 value_width: VALUE.width(&value),
@@ -125,6 +140,9 @@ impl Card {
         let words = match style {
             BoxStyle::OneLine => self.value_width + VECTOR_GAP + self.vector_width,
             BoxStyle::Stacked => self.value_width.max(self.vector_width),
+            BoxStyle::Wrapped { letters, .. } => {
+                self.value_width.min(VALUE.width("m") * letters as f64).max(self.vector_width)
+            }
         };
         LEFT_PADDING + RIGHT_PADDING + words
     }
@@ -158,13 +176,14 @@ impl Card {
         let end = start.moved(self.value_width, 0.0);
         let dot = Mark::circle(start.moved(-9.5, 0.0), 4.5);
         canvas.draw(dot.fill(Ink::Node(self.coordinator)).line_of(Ink::Rim, 1.0));
-        canvas.text(start, &self.value, VALUE, ink);
-        if self.is_struck_out() {
-            canvas.draw(Mark::line(start, end).line_of(Ink::Muted, 1.4));
+        let letters = if let BoxStyle::Wrapped { letters, .. } = style { letters } else { usize::MAX };
+        for (row, line) in (0..).zip(broken(&self.value, letters)) {
+            let rect = canvas.text(start.moved(0.0, LINE * f64::from(row)), line, VALUE, ink);
+            canvas.draw_all(self.is_struck_out().then(|| rect.midline().mark().line_of(Ink::Muted, 1.4)));
         }
         let vector = match style {
             BoxStyle::OneLine => end.moved(VECTOR_GAP, 0.0),
-            BoxStyle::Stacked => start.moved(0.0, LINE),
+            BoxStyle::Stacked | BoxStyle::Wrapped { .. } => start.moved(0.0, style.height() - BOX_HEIGHT),
         };
         self.vector.draw(vector, ink, rect.size.width - LEFT_PADDING - RIGHT_PADDING, canvas);
 

@@ -73,11 +73,15 @@ impl<'a> Graph<'a> {
         for generation in 0..=versions.iter().map(|version| version.generation).max().unwrap_or(0) {
             let members: Vec<usize> =
                 (0..versions.len()).filter(|at| versions[*at].generation == generation).collect();
-            let style = if graph.span(&members, BoxStyle::OneLine) > width {
-                BoxStyle::Stacked
-            } else {
-                BoxStyle::OneLine
+            let wrapped = |in_a_row: usize| {
+                BoxStyle::wrapped(members.iter().map(|at| &cards[*at]), width / in_a_row as f64)
             };
+            let is_one_row = |style: &BoxStyle| graph.span(&members, *style) <= width;
+            let style = [BoxStyle::OneLine, BoxStyle::Stacked].into_iter().find(is_one_row);
+            let style = style
+                .or_else(|| wrapped(members.len()).filter(is_one_row))
+                .or_else(|| wrapped(1))
+                .unwrap_or(BoxStyle::Stacked);
             let fits = |rows: &usize| {
                 members.chunks(members.len().div_ceil(*rows)).all(|row| graph.span(row, style) <= width)
             };
@@ -151,6 +155,7 @@ impl<'a> Graph<'a> {
     }
 
     pub(crate) fn draw(&self, spacing: f64, canvas: &mut Canvas) {
+        self.shade_generations(spacing, canvas);
         let places = self.places(spacing);
         for (version, place) in self.versions.iter().zip(&places) {
             let route = |parent: &usize| self.route(&self.cards[*parent], places[*parent], *place, spacing);
@@ -162,6 +167,18 @@ impl<'a> Graph<'a> {
             if let Some(holders) = &card.holders {
                 self.caption(holders, row, place.rect, canvas);
             }
+        }
+    }
+
+    /// Shades each generation that needs several rows. Its versions are concurrent, but would otherwise look like a chain.
+    fn shade_generations(&self, spacing: f64, canvas: &mut Canvas) {
+        let generation = |row: &Row| self.versions[row.cells[0].version].generation;
+        let mut first = 0;
+        for rows in self.rows.chunk_by(|one, next| generation(one) == generation(next)) {
+            let top = Point::new(0.0, self.top(first, spacing));
+            first += rows.len();
+            let rect = Rect::between(top, Point::new(self.width, self.top(first, spacing) - spacing));
+            canvas.draw_all((rows.len() > 1).then(|| rect.padded(-2.0, 4.0).plaque().fill(Ink::Shade)));
         }
     }
 

@@ -5,7 +5,7 @@ use super::{Client, Form, NO_CARD, Place, anchored};
 use crate::draw::canvas::Canvas;
 use crate::draw::geometry::{Rect, Segment};
 use crate::draw::placer::Placer;
-use crate::views::shared::dial::Dial;
+use crate::views::common::dial::Dial;
 
 /// The fixed position of a client, with space for its card under any setting of the figure's controls.
 #[derive(Clone, Copy)]

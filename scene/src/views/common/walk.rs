@@ -12,7 +12,7 @@ use crate::draw::mark::{Ink, Lettering, Mark, Shape, Thing, arrowhead};
 use crate::draw::needs::Part;
 use crate::facts::walk::{Visit, visits};
 use crate::narration::text::{LONGEST, clipped};
-use crate::views::shared::layout::{Layout, clockwise, direction};
+use crate::views::common::layout::{Layout, clockwise, direction};
 use ringside_core::order::by_number;
 use ringside_core::ring::Token;
 use ringside_core::{Key, NodeId};
@@ -198,17 +198,22 @@ fn draw_tick_and_badges(view: &View<'_>, layout: &Layout, key: &Key, marks: &mut
     let below = marks.len();
     let room = Rect::new(layout.size.centre(), layout.size).grown(-1.0);
     let lettering = Lettering::plain(11.0).bold();
-    // Unless all names fit into the badges, the badges show the replicas' numbers in the preference list.
+    // Unless all names fit into the badges, the badges are dots. A number would seem to belong to the nearest disc.
     let names_fit = tokens.iter().all(|token| lettering.width(view.label(token.node)) <= BADGE * 2.0);
-    for (at, (token, place)) in tokens.iter().zip(&places).enumerate() {
+    for (token, place) in tokens.iter().zip(&places) {
         let badge =
             Rect::square(layout.centre.polar(path, start + place), BADGE * 2.0).kept_within(room).centre;
         let tip = layout.centre.polar(layout.band_outer - 1.0, direction(token.position));
         // The leader line goes below all badges, since it may pass under another badge.
         marks.insert(below, Mark::line(badge, tip).line_of(Ink::Text, 1.2));
-        marks.push(Mark::circle(badge, BADGE).fill(Ink::Node(token.node)).line_of(Ink::Text, 1.2));
-        let name = if names_fit { view.label(token.node).to_owned() } else { (at + 1).to_string() };
-        marks.push(Mark::text(badge, name, lettering, Ink::OnNode(token.node)));
+        marks.push(
+            Mark::circle(badge, if names_fit { BADGE } else { BADGE * 0.55 })
+                .fill(Ink::Node(token.node))
+                .line_of(Ink::Text, 1.2),
+        );
+        marks.extend(
+            names_fit.then(|| Mark::text(badge, view.label(token.node), lettering, Ink::OnNode(token.node))),
+        );
     }
 }
 

@@ -18,7 +18,7 @@ const LEAST_HEIGHT: f64 = 100.0;
 const SHARE: f64 = 0.37;
 const WIDTHS: [f64; 2] = [215.0, 380.0];
 /// The least room that the ring keeps beside or above a table.
-const LEAST_RING: Size = Size::new(340.0, 245.0);
+const LEAST_RING: Size = Size::new(340.0, 238.0);
 /// The height at the top that a player's labels need.
 const TOP: f64 = 24.0;
 

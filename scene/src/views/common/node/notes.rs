@@ -6,13 +6,13 @@ use crate::draw::mark::{Ink, Lettering, Thing};
 use crate::draw::needs::Part;
 use crate::narration::{label, text};
 use crate::story::detail::Detail;
-use crate::views::shared::chips::Chips;
-use crate::views::shared::dial::Dial;
-use crate::views::shared::labels::{Form, NodeLabel, Row};
-use crate::views::shared::layout::CROWD;
-use crate::views::shared::part::Role;
-use crate::views::shared::reach;
-use crate::views::shared::values::Values;
+use crate::views::common::chips::{Chips, FEWEST_LETTERS};
+use crate::views::common::dial::Dial;
+use crate::views::common::labels::{Form, NodeLabel, Row};
+use crate::views::common::layout::CROWD;
+use crate::views::common::part::Role;
+use crate::views::common::reach;
+use crate::views::common::values::Values;
 use ringside_core::NodeId;
 use ringside_sim::NodeState;
 
@@ -32,7 +32,13 @@ pub(crate) fn label(
     let with_name = |row: Option<Row>| Form::of(row.into_iter().chain(name.clone()).collect());
     let values = match chips {
         Some(chips) if dial.around => {
-            let row = |width: f64| chips.row(view, small.size, width.max(chips.least_width()) * small.size);
+            // An ellipsis would save a short value next to nothing.
+            let least = if chips.letters() <= FEWEST_LETTERS + 2 && chips.versions.len() == 1 {
+                WIDTHS[1]
+            } else {
+                chips.least_width()
+            };
+            let row = |width: f64| chips.row(view, small.size, width.max(least) * small.size);
             WIDTHS.map(|width| with_name(Some(row(width)))).into()
         }
         _ => vec![with_name(chips.map(|chips| chips.dot(view)))],

@@ -14,8 +14,8 @@ use crate::facts::{actions, small};
 use crate::narration::text;
 use crate::story::detail::Hidden;
 use crate::story::{Presentation, Scene};
-use crate::views::shared::band;
-use crate::views::shared::layout::{CROWD, LETTERED, Layout, clockwise, direction};
+use crate::views::common::band;
+use crate::views::common::layout::{CROWD, LETTERED, Layout, clockwise, direction};
 use ringside_core::Value;
 
 use crate::{Size, View};
@@ -27,6 +27,8 @@ use std::ops::Deref;
 
 /// The most nodes that are drawn at their tokens. More would leave no space for their labels.
 const MOST_SEATED: usize = 12;
+/// The radius to which a disc may grow for its name, as a share of the ring's radius.
+const LARGEST_DISC: f64 = 0.19;
 /// The most tokens that are drawn for a node that is not a member.
 const MOST_NON_MEMBER_TOKENS: usize = 8;
 
@@ -118,6 +120,15 @@ impl Dial {
     fn within_band(view: &View<'_>, size: Size, radius: f64) -> Self {
         let side = size.width.min(size.height).min((radius + 24.0) * 2.0 / 0.9);
         let layout = Layout::new(Size::new(side, side), view.setup().names.len() as u32);
+        // A name beside a disc could be taken for that of its neighbour, so the discs grow for their names if they can.
+        let named = Layout { disc: layout.disc.max(node::radius_for_tags(view)), around: true, ..layout };
+        let fits =
+            f64::from(named.nodes) * (named.edge() * 2.0 + 8.0) <= (named.band_inner - named.edge()) * TAU;
+        let layout = if named.disc > layout.disc && named.disc <= radius * LARGEST_DISC && fits {
+            Layout { orbit: 0.0, ..named }
+        } else {
+            layout
+        };
         let orbit = layout.orbit.max(layout.band_inner - layout.edge() - 1.0);
         Self::even(Layout { size, centre: size.centre(), orbit, ..layout })
     }
@@ -128,8 +139,9 @@ impl Dial {
         let nodes = view.setup().names.len() as u32;
         let half = (radius * 0.026).max(3.0);
         let seats = seats(view);
+        let mut for_names = node::least_radius(view).into_iter().chain([node::radius_for_tags(view)]);
         let least =
-            node::least_radius(view).filter(|least| *least <= radius * 0.18).unwrap_or(11.0).max(11.0);
+            for_names.find(|least| *least <= (radius * LARGEST_DISC).min(20.0)).unwrap_or(11.0).max(11.0);
         let mut disc = (radius * 0.125).clamp(least, 32.0).min(radius * 2.0 / f64::from(nodes)).max(1.0);
         if view.snapshot.plan.ring().options().size().is_some() {
             // Explicit token positions are drawn to scale, so crowded discs shrink before they are moved apart.
@@ -441,11 +453,17 @@ fn token_positions(view: &View<'_>, node: NodeId) -> Vec<u64> {
 /// for that.
 fn spaced(mut seats: Vec<Seat>, apart: f64) -> Vec<Seat> {
     let count = seats.len();
-    let apart = apart.min(TAU / count as f64);
+    // On a crowded ring, the small discs of further tokens give way to the large ones, but only a little.
+    let even = apart.min(TAU / count as f64);
+    let mains = seats.iter().filter(|seat| seat.is_main).count() as f64;
+    let others = count as f64 - mains;
+    let small = ((TAU - mains * apart) / others.max(1.0)).clamp(even * 0.8, even);
+    let large = apart.min((TAU - others * small) / mains);
+    let room = |seat: Seat| if seat.is_main { large } else { small };
     for at in (0..count).cycle().take(count * count * 2) {
         let next = (at + 1) % count;
         let gap = seats[next].angle - seats[at].angle + if next == 0 { TAU } else { 0.0 };
-        let push = (apart - gap).max(0.0) / 2.0;
+        let push = (room(seats[at]).midpoint(room(seats[next])) - gap).max(0.0) / 2.0;
         seats[at].angle -= push;
         seats[next].angle += push;
     }

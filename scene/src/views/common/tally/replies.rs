@@ -5,7 +5,7 @@ use crate::facts::tally::{ReadReply, Tally};
 use crate::facts::writes::{made, newest};
 use crate::narration::{label, text, wording};
 use crate::story::detail::{Detail, Hidden};
-use crate::views::shared::chips::Chips;
+use crate::views::common::chips::Chips;
 use ringside_core::{Actor, NodeId, Siblings};
 use ringside_sim::Op;
 

@@ -14,7 +14,7 @@ use super::labels::Row;
 use super::tally::Table;
 use crate::draw::canvas::Canvas;
 use crate::draw::geometry::Rect;
-use crate::draw::mark::{Anchor, Point};
+use crate::draw::mark::{Anchor, Ink, Mark, Point};
 use crate::views::below::{self, Entry};
 use crate::{Size, View};
 use heading::Lines;
@@ -30,7 +30,7 @@ const VERDICT_SHARE: f64 = 0.38;
 const ROOMY: f64 = 235.0;
 
 /// The height that larger letters must leave for a cause, which is not known until the request ends.
-const ROOM_FOR_CAUSE: f64 = 42.0;
+const ROOM_FOR_CAUSE: f64 = 32.0;
 
 /// What a panel says.
 pub(in crate::views) struct Panel {
@@ -68,7 +68,8 @@ impl Panel {
             .filter(|(_, density)| *density == Density::Usual)
             .find_map(|(flow, density)| self.measured(view, room, *flow, *density))?;
         let notes = below::section(&self.notes, width);
-        (notes.width <= width).then(|| whole.notes_top() + notes.height)
+        (notes.width <= width)
+            .then(|| if self.notes.is_empty() { whole.height() } else { whole.notes_top() + notes.height })
     }
 
     /// Draws the fullest form that fits. The notes are left out first, then the cause, then the ends of long texts.
@@ -77,9 +78,10 @@ impl Panel {
         let notes = |count: usize| below::section(&self.notes[..count], width);
         let form = forms(place).iter().find_map(|(flow, density)| {
             let form = self.measured(view, room.size, *flow, *density)?;
+            let for_cause = if *flow == Flow::Down { ROOM_FOR_CAUSE } else { 0.0 };
             let is_roomy = || {
                 width >= ROOMY
-                    && form.least_height + ROOM_FOR_CAUSE + notes(self.notes.len()).height <= height
+                    && form.least_height + for_cause + GAP * 2.0 + notes(self.notes.len()).height <= height
             };
             (*density != Density::Roomy || is_roomy()).then_some(form)
         });
@@ -99,6 +101,11 @@ impl Panel {
         if let Some(notes) = (1..=self.notes.len()).rev().map(notes).find(fits) {
             bottom = form.notes_top() + notes.height;
             let start = corner.moved(0.0, bottom - notes.height / 2.0);
+            // Without a rule, the notes would read as further rows.
+            let rule = corner.moved(0.0, form.notes_top() - GAP);
+            canvas.draw_all(
+                form.rows.is_some().then(|| Mark::line(rule, rule.moved(width, 0.0)).line_of(Ink::Hair, 0.8)),
+            );
             canvas.draw_all(notes.starting_at(start));
         }
         canvas.placer().take(Rect::from_corner(corner, Size::new(width, bottom)));
@@ -156,7 +163,7 @@ impl Measured {
     }
 
     fn notes_top(&self) -> f64 {
-        self.height() + GAP
+        self.height() + GAP * 2.0
     }
 }
 
@@ -166,7 +173,7 @@ const fn forms(place: Place) -> &'static [(Flow, Density)] {
     use Flow::{Across, Down};
     match place {
         Place::Beside => &[(Down, Roomy), (Down, Usual), (Down, Tight)],
-        Place::Below => &[(Across, Usual), (Down, Usual), (Down, Tight), (Across, Tight)],
+        Place::Below => &[(Across, Roomy), (Across, Usual), (Down, Usual), (Down, Tight), (Across, Tight)],
         Place::Line => &[],
     }
 }

@@ -8,11 +8,11 @@ use crate::draw::geometry::{Circle, Rect};
 use crate::draw::mark::{Anchor, Ink, Lettering, Point};
 use crate::draw::parts::{SMALLEST_TEXT, wrapped};
 use crate::views::below;
-use crate::views::shared::chips::Chips;
-use crate::views::shared::labels::Row;
-use crate::views::shared::layout::LETTERED;
-use crate::views::shared::node;
-use crate::views::shared::tally::{Said, Series, Table, sign, word};
+use crate::views::common::chips::Chips;
+use crate::views::common::labels::Row;
+use crate::views::common::layout::LETTERED;
+use crate::views::common::node;
+use crate::views::common::tally::{Said, Series, Table, sign, word};
 use ringside_core::NodeId;
 
 /// The space between two columns.
@@ -100,8 +100,9 @@ impl Rows {
         density: Density,
         heading: fn(&Series) -> &String,
     ) -> Option<Self> {
-        let mut left =
-            table.nodes.iter().map(|node| head(view, *node, density).width).fold(0.0, f64::max) + GAP;
+        let mut left = table.nodes.iter().map(|node| head(view, *node, density).width).fold(0.0, f64::max)
+            + GAP
+            + density.gap();
         let mut headings_right = 0.0_f64;
         let mut columns = Vec::new();
         for series in &table.requests {
@@ -235,7 +236,9 @@ impl Rows {
 
 /// A node's disc, and its whole name if the disc has only a short label.
 fn head(view: &View<'_>, node: NodeId, density: Density) -> Row {
-    let has_name = view.label(node) != view.name(node) && density != Density::Tight;
+    let has_name = view.label(node) != view.name(node)
+        && below::entries::fits_a_row(view, node)
+        && density != Density::Tight;
     let name =
         has_name.then(|| Row::text(view.name(node), Lettering::plain(density.font_size() - 0.5), Ink::Text));
     Row::joined([node::head(view, node, density.radius())].into_iter().chain(name), GAP - 1.0)

@@ -2,8 +2,11 @@
 
 use super::cards::{Client, Form, Line};
 use super::verdict;
+use crate::draw::advances::MONO;
 use crate::draw::canvas::Canvas;
 use crate::draw::mark::Ink;
+use crate::draw::mark::Lettering;
+use crate::draw::parts::wrapped;
 use crate::facts::answer::{self, Flaw, Reply};
 use crate::facts::small::LONGEST_NAME;
 use crate::narration::{label, shorten, text};
@@ -226,6 +229,11 @@ fn answer_lines(
     let has_succeeded = op.end.as_ref().is_some_and(|end| end.outcome == OpOutcome::Ok);
     match flaw {
         None if is_least && op.kind.is_write() && has_succeeded => vec![Line::Answer(view.word("ok"))],
+        // A write that has met another must not lose that part of its answer for lack of width.
+        None if op.kind.is_write() && verbosity.letters == FEWEST_LETTERS => {
+            let lines = wrapped(&words, Lettering::plain(1.0).mono(), LETTERS as f64 * MONO);
+            lines.into_iter().map(Line::Answer).collect()
+        }
         None => vec![Line::Answer(words)],
         Some(flaw) if !flaw.is_alarm() => {
             let remark = (!is_least).then(|| Line::Remark(view.word(flaw.word())));

@@ -5,10 +5,10 @@ use crate::draw::canvas::Canvas;
 use crate::draw::geometry::{Circle, Rect};
 use crate::draw::mark::{Anchor, Ink, Lettering, Point};
 use crate::facts::tally::Response;
-use crate::views::shared::labels::Row;
-use crate::views::shared::layout::LETTERED;
-use crate::views::shared::node;
-use crate::views::shared::tally::{Table, sign};
+use crate::views::common::labels::Row;
+use crate::views::common::layout::LETTERED;
+use crate::views::common::node;
+use crate::views::common::tally::{Table, sign};
 use crate::{Size, View};
 
 pub(super) const HEIGHT: f64 = 22.0;

@@ -1,4 +1,4 @@
-//! The text in the middle of the ring: the progress of the current request, then its outcome and the cause.
+//! The verdict of the ring's panel: the progress of the current request, then its outcome and the cause.
 
 use crate::View;
 use crate::facts::answer::{Failure, Flaw, reflects};
@@ -10,13 +10,13 @@ use crate::facts::progress::Progress;
 use crate::facts::succeeded;
 use crate::narration::{text, wording};
 use crate::story::requests::discards;
-use crate::views::shared::part::Part;
+use crate::views::common::part::Part;
 use ringside_core::NodeId;
 use ringside_sim::check::Staleness;
 use ringside_sim::vocabulary::level_name;
 use ringside_sim::{Op, OpEnd};
 
-/// The text in the middle of the ring: the progress or the outcome of a request.
+/// The verdict of the ring's panel: the progress or the outcome of a request.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Verdict {
     /// The heading, followed by shorter alternatives for narrow spaces.

@@ -9,7 +9,7 @@ use crate::draw::geometry::{Circle, Rect};
 use crate::draw::label::Label;
 use crate::draw::mark::{self, Ink, Lettering, Stroke};
 use crate::narration::{label, text};
-use crate::views::shared::course::Course;
+use crate::views::common::course::Course;
 use ringside_core::NodeId;
 use ringside_sim::look::Words;
 use ringside_sim::{LinkState, NodeSnapshot, NodeState};
@@ -142,7 +142,7 @@ mod tests {
     use crate::Size;
     use crate::draw::mark::{Mark, Shape};
     use crate::testing::{Run, setup};
-    use crate::views::shared::layout::Layout;
+    use crate::views::common::layout::Layout;
     use ringside_sim::{Act, LinkChange, Ratio};
 
     const SIZE: Size = Size { width: 600.0, height: 600.0 };

@@ -254,6 +254,14 @@ impl NodeLabel {
     /// Finds a position for the node's value. `form_index` counts its alternatives: chips of growing width. Only the
     /// narrowest may cover a line.
     fn value_place(&self, dial: &Dial, placer: &Placer, size: Size, form_index: usize) -> Option<Rect> {
+        placer.cheapest(
+            self.value_places(dial, placer, size),
+            None,
+            if form_index == 0 { ANY_LINES } else { 0 },
+        )
+    }
+
+    fn value_places(&self, dial: &Dial, placer: &Placer, size: Size) -> Vec<Rect> {
         let mut places = self.places(
             dial,
             placer,
@@ -262,7 +270,7 @@ impl NodeLabel {
         );
         places.extend(self.beyond_band(dial, placer, size, &[0.0]));
         places.retain(|rect| self.belongs_to_node(dial, *rect, -4.0));
-        placer.cheapest(places, None, if form_index == 0 { ANY_LINES } else { 0 })
+        places
     }
 
     /// Finds a position for the node's notes: next to its `value` if possible, or else next to its disc.
@@ -276,6 +284,9 @@ impl NodeLabel {
             let offsets = [
                 (side * flush, down * over),
                 (outwards * beside, 0.0),
+                // Below the value but further out, a note is clear of the band, and leaves the room above to the client.
+                (side * flush + outwards * dial.small, down * over),
+                (side * flush + outwards * dial.small * 2.0, down * over),
                 (side * flush, -down * over),
                 (0.0, down * over),
                 (-flush, down * over),
@@ -386,16 +397,27 @@ fn arrange_values<'a>(dial: &Dial, labels: &'a [NodeLabel], placer: &mut Placer)
     });
     let wide: Vec<_> =
         labels.iter().map(|label| label.values.get(NARROW_CHIPS..).unwrap_or_default()).collect();
-    arrange(placer, &wide, narrow, |index, _, size, placer| {
-        let rect = find(index, NARROW_CHIPS, size, placer)?;
-        let keeps_room = |(of, note): (usize, &Option<Placed<'_>>)| match note {
+    arrange(placer, &wide, narrow.clone(), |index, _, size, placer| {
+        let keeps_room = |rect: Rect, of: usize| match notes[of] {
             Some(note) if of == index => {
                 labels[of].notes_place(dial, placer, note.form.size, Some(rect)).is_some()
             }
             Some(note) => !note.rect.grown(2.0).overlaps(rect),
             None => true,
         };
-        notes.iter().enumerate().all(keeps_room).then_some(rect)
+        let in_place = narrow[index].map(|it| Rect::new(it.rect.centre, size));
+        let mut places = labels[index].value_places(dial, placer, size).into_iter().chain(in_place);
+        // Outside the ring, the only lines are the walk and a partition, which a value may interrupt.
+        let limit = |rect: &Rect| {
+            if Some(*rect) == in_place && rect.distance(dial.centre) > dial.band_outer {
+                ANY_LINES
+            } else {
+                0
+            }
+        };
+        places.find(|rect| {
+            placer.allows(*rect, limit(rect)) && (0..notes.len()).all(|of| keeps_room(*rect, of))
+        })
     })
 }
 

@@ -7,7 +7,7 @@ use crate::draw::canvas::Canvas;
 use crate::draw::geometry::{Circle, Rect, Segment};
 use crate::draw::label::Label;
 use crate::draw::mark::{Ink, Lettering, Mark, Point, Stroke};
-use crate::views::shared::course::Course;
+use crate::views::common::course::Course;
 use ringside_core::NodeId;
 use std::f64::consts::{FRAC_PI_2, PI};
 

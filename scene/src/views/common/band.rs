@@ -3,7 +3,7 @@
 
 use crate::draw::mark::{Ink, Mark, Shape};
 use crate::draw::palette::{Pattern, pattern};
-use crate::views::shared::layout::{Layout, clockwise, direction};
+use crate::views::common::layout::{Layout, clockwise, direction};
 use ringside_core::node::plan::{Move, Plan};
 use ringside_core::{NodeId, Ring};
 use ringside_sim::Setup;

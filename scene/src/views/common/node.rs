@@ -14,9 +14,9 @@ use crate::draw::canvas::{Canvas, Pinned};
 use crate::draw::geometry::{Circle, Rect};
 use crate::draw::mark::{Ink, Lettering, Mark, Point, Stroke};
 use crate::draw::palette::{Pattern, pattern};
-use crate::views::shared::dial::Dial;
-use crate::views::shared::layout::LETTERED;
-use crate::views::shared::reach;
+use crate::views::common::dial::Dial;
+use crate::views::common::layout::LETTERED;
+use crate::views::common::reach;
 use crate::{Size, View};
 use ringside_core::{Key, NodeId};
 use ringside_sim::{NodeSnapshot, NodeState};
@@ -25,6 +25,8 @@ use ringside_sim::{NodeSnapshot, NodeState};
 const MOST_WITH_NOTES: u32 = 24;
 /// The largest cluster in which long names are drawn on tags across the discs.
 const MOST_TAGS: usize = 12;
+/// How far a name tag may stick out beyond its disc. Message lines end about that far from the disc.
+const OVERHANG: f64 = 6.5;
 /// The smallest font size of a shortened name.
 const SMALLEST_LABEL: f64 = 10.0;
 /// The width that an unabbreviated name is scaled down to inside a disc, as a multiple of the disc's radius.
@@ -63,6 +65,14 @@ impl Condition {
 /// Draws a node's disc, with its name if that [fits](is_named).
 pub(crate) fn disc(view: &View<'_>, node: NodeId, circle: Circle, canvas: &mut Canvas) {
     disc_as(view, node, circle, Condition::of(view, node), Naming::of(view, node, circle.radius), canvas);
+}
+
+/// Draws a further token of a node as one shape. A tag would hide most of so small a disc, so it stands alone.
+pub(crate) fn token(view: &View<'_>, node: NodeId, circle: Circle, canvas: &mut Canvas) {
+    match Naming::of(view, node, circle.radius) {
+        Naming::Across => draw_tag(view, node, circle.centre, Condition::of(view, node), canvas),
+        Naming::Inside(_) | Naming::Elsewhere => disc(view, node, circle, canvas),
+    }
 }
 
 /// Draws a node's disc without its name, for a caller that writes the name itself.
@@ -123,7 +133,7 @@ pub(crate) fn small_disc(view: &View<'_>, node: NodeId, circle: Circle, width: f
 pub(crate) fn head(view: &View<'_>, node: NodeId, radius: f64) -> Row {
     let size = Size::new(column_width(view, [node].into_iter(), radius).max(radius * 2.0), radius * 2.0);
     let draw = |canvas: &mut Canvas| {
-        small_disc(view, node, Circle::new(Point::default(), radius), size.width, canvas)
+        small_disc(view, node, Circle::new(Point::default(), radius), size.width, canvas);
     };
     Row::of_marks(Canvas::layer_of(size, draw).marks, size)
 }
@@ -146,8 +156,6 @@ enum Naming {
 
 impl Naming {
     fn of(view: &View<'_>, node: NodeId, radius: f64) -> Self {
-        /// How far a name tag may stick out beyond its disc. Message lines end about that far from the disc.
-        const OVERHANG: f64 = 6.5;
         let fits = || {
             view.setup().names.len() <= MOST_TAGS
                 && view.setup().nodes().all(|node| tag_width(view, node) / 2.0 <= radius + OVERHANG)
@@ -173,6 +181,12 @@ pub(crate) fn least_radius(view: &View<'_>) -> Option<f64> {
     let widest = nodes.map(|node| TAG.width(view.label(node))).fold(0.0, f64::max);
     Some(widest / NAME_IN_A_DISC + 0.05)
         .filter(|radius| *radius <= LARGEST && view.setup().names.len() <= MOST_TAGS)
+}
+
+/// The least radius at which every disc of a small cluster has its name on a tag; 0 in a large cluster.
+pub(crate) fn radius_for_tags(view: &View<'_>) -> f64 {
+    let nodes = view.setup().nodes().filter(|_| view.setup().names.len() <= MOST_TAGS);
+    nodes.map(|node| tag_width(view, node) / 2.0 - OVERHANG + 0.05).fold(0.0, f64::max)
 }
 
 /// Whether [`disc`] draws the node's name on a disc of this radius.

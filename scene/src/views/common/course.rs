@@ -2,8 +2,8 @@
 
 use crate::draw::geometry::Segment;
 use crate::draw::mark::{Mark, Point, Shape};
-use crate::views::shared::dial::Dial;
-use crate::views::shared::layout::Layout;
+use crate::views::common::dial::Dial;
+use crate::views::common::layout::Layout;
 use ringside_core::NodeId;
 
 /// An unordered pair of nodes: the link between them, in both directions.

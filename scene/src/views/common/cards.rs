@@ -280,7 +280,13 @@ impl Client {
         node: Circle,
         compromise: Compromise,
     ) -> Option<Segment> {
-        let start = figure.grown(3.0).nearest(node.centre);
+        // Beside the icon, the box of a long name is empty.
+        let icon = Rect::new(
+            figure.centre,
+            Size { width: figure.size.width.min(person_height(dial) * 2.0), ..figure.size },
+        );
+        let is_above_name = node.centre.y < figure.bottom() - dial.small - 3.0;
+        let start = if is_above_name { icon } else { figure }.grown(3.0).nearest(node.centre);
         let arrow = Segment::new(start, Segment::new(node.centre, start).along(node.radius));
         let is_beyond_a_wall =
             self.walls.iter().any(|wall| wall.meets(Segment::new(node.centre, figure.centre)));

@@ -15,7 +15,7 @@ use crate::narration::{label, text};
 use crate::story::Scene;
 use crate::story::detail::{Detail, Hidden};
 use crate::views::below::{Entry, entries};
-use crate::views::shared::node;
+use crate::views::common::node;
 use ringside_core::{Key, NodeId};
 use ringside_sim::import::has_assumed_tokens;
 use std::f64::consts::PI;
@@ -143,7 +143,7 @@ pub(crate) fn describe(view: &View<'_>) -> Vec<String> {
 /// Draws a small disc at each token other than a node's main token.
 pub(crate) fn further_tokens(view: &View<'_>, dial: &Dial, canvas: &mut Canvas) {
     for token in dial.further() {
-        node::disc(view, token.node, Circle::new(token.at, token.radius), canvas);
+        node::token(view, token.node, Circle::new(token.at, token.radius), canvas);
     }
 }
 

@@ -8,8 +8,8 @@ use crate::narration::narrate::Sentence;
 use crate::narration::{label, text};
 use crate::story::Scene;
 use crate::views::below::{Entry, entries};
-use crate::views::shared::staging::Staging;
-use crate::views::shared::tally::Table;
+use crate::views::common::staging::Staging;
+use crate::views::common::tally::Table;
 use ringside_sim::Op;
 
 /// Whether a picture has to say for whom a node keeps a hint.

@@ -5,8 +5,8 @@ use crate::View;
 use crate::draw::geometry::Circle;
 use crate::draw::geometry::Segment;
 use crate::draw::mark::{Ink, Lettering, Mark, Point};
-use crate::views::shared::dial::Dial;
-use crate::views::shared::places;
+use crate::views::common::dial::Dial;
+use crate::views::common::places;
 use ringside_core::NodeId;
 
 /// The badges that number the selected key's replicas in the order of its preference list. A badge is a small circle at the edge of a
@@ -25,16 +25,17 @@ pub(crate) fn badges(view: &View<'_>, dial: &Dial) -> Vec<Mark> {
     let replicas = key.into_iter().flat_map(|key| view.snapshot.owners(key));
     let mut marks = Vec::new();
     for (node, number) in replicas.zip(1..) {
-        let centre = badge_centre(dial, node, radius, least, &taken);
+        // Numbers at only some replicas would mislead. The rows of the panel have the same order.
+        let Some(centre) = badge_centre(dial, node, radius, least, &taken) else { return Vec::new() };
         taken.push(Circle::new(centre, radius));
         marks.extend(badge(centre, radius, number));
     }
     marks
 }
 
-/// The centre of a badge of this radius at the edge of a node's disc: at least `least` pixels from the disc's centre and, if
-/// possible, clear of the circles in `taken`. Badges go on the outer side of the ring, since messages use the inner side.
-fn badge_centre(dial: &Dial, node: NodeId, radius: f64, least: f64, taken: &[Circle]) -> Point {
+/// The centre of a badge of this radius at the edge of a node's disc: at least `least` pixels from the disc's centre and
+/// clear of the circles in `taken`. Badges go on the outer side of the ring, since messages use the inner side.
+fn badge_centre(dial: &Dial, node: NodeId, radius: f64, least: f64, taken: &[Circle]) -> Option<Point> {
     let hub = dial.node(node);
     let outwards = dial.direction(node);
     // A badge prefers the side of the disc that is away from the node's label.
@@ -49,7 +50,7 @@ fn badge_centre(dial: &Dial, node: NodeId, radius: f64, least: f64, taken: &[Cir
     let further = [4.0, 8.0]
         .into_iter()
         .flat_map(|more| places.map(|at| Segment::new(hub, at).along(hub.distance(at) + more)));
-    places.into_iter().chain(further).find(is_free).unwrap_or(beyond)
+    places.into_iter().chain(further).find(is_free)
 }
 
 pub(crate) fn badge(at: Point, radius: f64, number: u32) -> [Mark; 2] {

@@ -1,0 +1,82 @@
+//! The height of a comparison. Both sides share one [`Extent`], so that their pictures have the same layout.
+
+use super::extent::{Extent, MOST_MOMENTS, Moments, Space};
+use crate::compare::{Comparison, Frames, Pair, Progress};
+use crate::draw::mark::Mark;
+use crate::story::presentation::Height;
+use crate::story::{Presentation, Scene, Story};
+use crate::views::StageView;
+use crate::{Selection, Size, View};
+use ringside_sim::Recording;
+use ringside_sim::lesson::Spot;
+
+/// The size of a comparison of a small story, and how its sides use that size.
+#[derive(Clone, Debug, PartialEq)]
+pub struct PairExtent {
+    usual: Size,
+    of_side: Extent,
+    /// `None` if both sides fit the usual size.
+    frames: Option<Frames>,
+}
+
+impl PairExtent {
+    /// The extent for every stop of a comparison with the run `left`, in the view `asked` or else the best one. A figure that does not
+    /// fit its `usual` size grows, and is then `width` wide. `None` if the story is not small.
+    #[must_use]
+    pub fn of_story(
+        comparison: &Comparison,
+        left: &Recording,
+        presentation: Presentation,
+        asked: Option<StageView>,
+        usual: Size,
+        width: f64,
+    ) -> Option<Self> {
+        let story = Extent::suits(left).then(|| Story::of(left))?;
+        let moments = |look: &mut dyn FnMut(&Scene<'_>, StageView)| {
+            for progress in (0..=comparison.last().min(MOST_MOMENTS)).map(Progress::at) {
+                let [Spot { position, at }, _] = comparison.spots(left, progress);
+                let snapshot = &left.snapshot(position);
+                let view =
+                    View { recording: left, snapshot, position, now: at, selection: &Selection::default() };
+                comparison.show(&story, &view, progress, |pair| {
+                    let shown = asked.unwrap_or_else(|| pair.best_view());
+                    pair.presented(presentation).sides().iter().for_each(|scene| look(scene, shown));
+                });
+            }
+        };
+        Some(Self::of(&moments, Height::OfStory, usual, width))
+    }
+
+    /// The extent for one moment in one view; `None` if the story is not small.
+    pub(super) fn of_moment(pair: &Pair<'_>, shown: StageView, usual: Size) -> Option<Self> {
+        let moments = |look: &mut dyn FnMut(&Scene<'_>, StageView)| {
+            pair.sides().iter().for_each(|scene| look(scene, shown));
+        };
+        Extent::suits(pair.scenes()[0].view.recording)
+            .then(|| Self::of(&moments, Height::OfMoment, usual, usual.width))
+    }
+
+    fn of(moments: Moments<'_>, height: Height, usual: Size, width: f64) -> Self {
+        let layout = |shown: StageView| Pair::layout(shown, usual).unwrap_or(Size::new(0.0, 0.0));
+        let of_side =
+            Extent::of(moments, height, Space::new(&layout, Size::new(Frames::picture_width(width), 0.0)));
+        Self { usual, frames: of_side.grown().map(|picture| Frames::around(picture, width)), of_side }
+    }
+
+    /// The size of the figure.
+    #[must_use]
+    pub fn size(&self) -> Size {
+        self.frames.as_ref().map_or(self.usual, |frames| frames.size)
+    }
+
+    /// Both sides of a moment, with nothing cut that is not also written whole.
+    #[must_use]
+    pub fn marks(&self, pair: &Pair<'_>, shown: StageView) -> Vec<Mark> {
+        match &self.frames {
+            Some(frames) => pair.framed(shown, frames, |scene| self.of_side.marks(scene, shown)),
+            None => pair
+                .presented(self.of_side.presented(&pair.scenes()[0], shown).presentation)
+                .marks(shown, self.usual),
+        }
+    }
+}
