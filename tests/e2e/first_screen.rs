@@ -73,7 +73,11 @@ fn next_steps_through_stills_and_the_live_run_takes_over_at_that_step() {
         captions[5].starts_with("Bob gets cart.") && page.status().text() == captions[5],
         "{captions:#?}"
     );
-    assert_eq!(page.execute("return [...document.querySelectorAll('.board')].filter((it) => getComputedStyle(it).display !== 'none').length", &[]), 1);
+    assert_eq!(page.execute("return [...document.querySelectorAll('.stage > .figure')].filter((it) => getComputedStyle(it).display !== 'none').length", &[]), 1);
+    assert_eq!(
+        page.execute("return document.querySelector('.ring-panel').textContent.length > 0", &[]),
+        true
+    );
     assert!(!page.get("progressbar", "Loading").exists());
     page.button("Legend").click();
     page.get("progressbar", "Loading").wait();

@@ -104,8 +104,9 @@ fn the_table_for_five_replicas_is_whole() {
     let visit = Visit::to("#s=five-nodes");
     visit.page.resize(1366, 768);
     visit.page.slider("N").set_value("5");
-    let is_whole = "[...document.querySelectorAll('.cells[data-columns=\"5\"], .what-if')]
-        .filter((it) => it.scrollWidth <= it.clientWidth && it.scrollHeight <= it.clientHeight).length === 2";
+    let is_whole = "[...document.querySelectorAll('.what-if .cells[data-columns=\"5\"]')].some((it) => {
+        const column = it.closest('.what-if');
+        return it.scrollWidth <= it.clientWidth && it.scrollHeight <= column.clientHeight && column.scrollWidth <= column.clientWidth })";
     visit.page.wait_until("nothing of the table is cut", is_whole);
 }
 

@@ -31,6 +31,7 @@ fn next_alone_leads_through_every_topic_on_a_phone_and_the_cluster_is_kept() {
     let before = visit.ask("Put");
     let topics = page.get("list", "Topics");
     assert_eq!(topics.all("link").names(), TOPICS);
+    topics.eval("this.scrollIntoView()");
     assert_in_sight(&topics.get("link", TOPICS[0]));
     topics.get("link", TOPICS[0]).click();
     for (index, topic) in TOPICS.into_iter().enumerate() {
@@ -160,24 +161,26 @@ fn a_key_is_selected_on_the_ring_and_a_node_lists_what_it_holds() {
 
 #[test]
 #[ignore = "needs dist/ and Chromium: cargo xtask test"]
-fn a_phone_shows_the_step_of_the_path_a_menu_below_the_ring_and_the_way_to_the_first_topic() {
+fn a_phone_shows_the_panel_with_the_controls_a_menu_below_the_ring_and_the_way_to_the_first_topic() {
     let visit = Visit::to("");
     let page = &visit.page;
     page.resize(390, 844);
     visit.ask("Get");
-    let step = page.get("note", "Current step");
-    step.wait_text("No read repair took place");
-    assert_in_sight(&step);
-    let overlap = |upper: &str, lower: &str| {
-        let script = format!(
-            "const box = (part) => document.querySelector(`#app ${{part}}`).getBoundingClientRect();
-             return box('{upper}').bottom - box('{lower}').top"
-        );
-        page.execute(&script, &[]).as_f64().unwrap()
-    };
-    assert!(overlap(".stage", ".path-step") <= 0.0, "the step covers the picture");
-    assert!(overlap(".meaning", ".transport") <= 0.0, "the meaning of R + W is cut");
-    // The other steps are below the controls.
+    for control in [page.button("Put"), page.button("Get"), page.slider("N"), page.slider("W")] {
+        assert_in_sight(&control);
+    }
+    let stage = page.execute("const { width, height } = document.querySelector('#app .stage').getBoundingClientRect(); return [width, height]", &[]);
+    let [width, height] = [0, 1].map(|side| stage[side].as_f64().unwrap());
+    let (_, fit) = ringside_scene::StageView::RING.fit(ringside_scene::Size { width, height });
+    assert!(fit.board.name == "tall" && fit.scale > 0.97, "the ring has no room for its panel: {fit:?}");
+    let top = || page.slider("N").eval("return this.getBoundingClientRect().top");
+    let before = top();
+    for tab in ["Sequence", "Ring"] {
+        page.get("tab", tab).click();
+        visit.picture(tab);
+        assert_eq!(top(), before, "{tab} moves the sliders");
+    }
+    // The path is below the controls.
     assert_eq!(page.get("list", "Read path").all("button").names().len(), 4);
     visit.select_node("B", "up");
     let is_below =

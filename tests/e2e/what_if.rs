@@ -141,7 +141,7 @@ fn the_stale_read_and_its_comparison_fit_a_phone_and_have_no_accessibility_viola
             visit.picture(stage);
             assert_in_sight(&page.slider("W"));
             let clear = "const box = (part) => document.querySelector(part).getBoundingClientRect(), words = document.querySelector('.narration');
-                return words.scrollHeight <= words.clientHeight && (innerWidth > 899 || box('.meaning').bottom <= box('.transport').top)";
+                return words.scrollHeight <= words.clientHeight && (innerWidth > 899 || box(document.querySelector('.compared') ? '.meaning' : '.playground .quorum').bottom <= box('.transport').top)";
             assert_eq!(page.execute(clear, &[]), true, "{stage}, {size:?}: a text is cut");
             assert_eq!(page.accessibility_violations(), Vec::<String>::new(), "{stage}, {size:?}");
             if !page.button("Compare").exists() {

@@ -43,7 +43,7 @@ fn a_pasted_figure_fits_its_own_box_and_leaves_the_document_alone() {
         let expected = json!([
             [400, dark, "framed"],
             [200, dark, "board stamp"],
-            [350, dark, "board frame"],
+            [350, dark, "board wide"],
             [350, dark, "board wide"],
             [200, dark, "layout-full"],
         ]);

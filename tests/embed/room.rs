@@ -94,7 +94,9 @@ fn a_story_that_fits_and_a_given_height_do_not_grow() {
         new MutationObserver(() => players[0] && watcher.observe(players[0])).observe(document, { subtree: true, childList: true })</script>";
     let given = TALL.replace("at=end", "at=end height=500");
     let styled = "<style>ringside-player { height: 520px }</style>";
-    for (style, figure, wanted) in [("", SHORT, None), ("", &given, Some(500)), (styled, TALL, Some(520))] {
+    // On a phone, a ring grows by its panel.
+    let wide = "<style>main { min-width: 688px }</style>";
+    for (style, figure, wanted) in [(wide, SHORT, None), ("", &given, Some(500)), (styled, TALL, Some(520))] {
         let host =
             Host::with_script(&format!("{watch}{style}<main style='width: 358px'>{}</main>", fence(figure)));
         host.wait_ready(1);

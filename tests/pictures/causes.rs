@@ -159,10 +159,10 @@ fn check_layout(run: &Recording, story: &Story, op: &Op, checked: &mut Checked) 
 /// At the start, and at the end of each request, the lines are clear and the panel is in the same place.
 fn check_space(run: &Recording, story: &Story, checked: &mut Checked) {
     let ends = run.trace().requests().iter().filter_map(|op| moments(run, op).pop_last());
-    let rules = |position| at(run, story, position, |scene, _| ring::space::check(scene, checked));
-    let mut rules: Vec<_> = [0].into_iter().chain(ends).map(rules).collect();
-    rules.dedup();
-    checked.faults.extend((rules.len() > 1).then(|| format!("the panel moves: {rules:?}")));
+    let rooms = |position| at(run, story, position, |scene, _| ring::space::check(scene, checked));
+    let mut rooms: Vec<_> = [0].into_iter().chain(ends).map(rooms).collect();
+    rooms.dedup();
+    checked.faults.extend((rooms.len() > 1).then(|| format!("the panel moves: {rooms:?}")));
 }
 
 #[test]

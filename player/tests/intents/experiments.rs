@@ -73,9 +73,7 @@ fn check_picture(session: &Session) -> TestCaseResult {
         prop_assert!(owners.iter().all(names_hint), "{said} {texts:?}");
         chips += usize::from(holds_value(session, node.id)) + owners.len();
     }
-    // The panel repeats what the nodes store.
-    let on_the_ring = texts.iter().take_while(|text| *text != "stored");
-    prop_assert!(on_the_ring.filter(|text| *text == VALUE).count() <= chips, "{said} {texts:?}");
+    prop_assert!(texts.iter().filter(|text| *text == VALUE).count() <= chips, "{said} {texts:?}");
     let has_hint = now.nodes.iter().any(|node| !node.hints.is_empty());
     prop_assert_eq!(
         texts.iter().any(|text| text.contains("hint for") || text.contains("hints for")),

@@ -71,10 +71,8 @@ fn the_opening_shows_the_copies_before_the_put_and_steps_back_to_them() {
     let mut session = opening();
     let copies = |session: &Session| {
         let size = Size { width: 720.0, height: 450.0 };
-        let marks = session.scene(&session.selection(&Selection::default()), |scene| {
-            StageView::RING
-                .marks(&scene.presented(ringside_scene::Presentation::default().with_panel_apart(true)), size)
-        });
+        let marks = session
+            .scene(&session.selection(&Selection::default()), |scene| StageView::RING.marks(scene, size));
         marks.iter().filter(|mark| matches!(&mark.shape, Shape::Text { text, .. } if text == "milk")).count()
     };
     let first = said(&session);

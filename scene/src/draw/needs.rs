@@ -7,6 +7,8 @@ pub(crate) enum Part {
     Panel,
     /// What each node holds.
     Values,
+    /// Why a node has left another out of a request.
+    Beliefs,
     /// The clients' requests and answers.
     Requests,
     /// The keys that have a place on the ring.
@@ -28,7 +30,8 @@ pub(crate) struct Needs {
 }
 
 impl Part {
-    pub(crate) const ALL: [Self; 5] = [Self::Panel, Self::Values, Self::Requests, Self::Keys, Self::Names];
+    pub(crate) const ALL: [Self; 6] =
+        [Self::Panel, Self::Values, Self::Beliefs, Self::Requests, Self::Keys, Self::Names];
 }
 
 impl Parts {

@@ -8,6 +8,7 @@ use crate::draw::canvas::Canvas;
 use crate::draw::geometry::Rect;
 use crate::draw::mark::{Ink, Mark};
 use crate::draw::needs::{Needs, Part, Parts};
+use crate::draw::parts::enlarge;
 use crate::story::Scene;
 
 /// The definition of a view's panel.
@@ -28,12 +29,18 @@ impl StageView {
     /// The view's panel by itself, for a host that shows it [apart](crate::Presentation::with_panel_apart) from the picture.
     #[must_use]
     pub fn panel(self, scene: &Scene<'_>, size: Size) -> Vec<Mark> {
+        /// A column of at least this size is the panel's alone, and shows it as large as the ring beside it.
+        const COLUMN: Size = Size::new(250.0, 260.0);
+        let scale = (size.width / COLUMN.width).min(size.height / COLUMN.height).max(1.0);
+        let size = size.before_scaling(scale);
         let room = Rect::new(size.centre(), size).padded(-4.0, -1.0);
         let mut canvas = scene.presentation.canvas(size);
         if let Some(panel) = self.panel_of(scene, room.size.width) {
             panel.draw(&scene.view, room, Place::Beside, &mut canvas);
         }
-        canvas.into_layer().marks
+        let mut marks = canvas.into_layer().marks;
+        enlarge(&mut marks, scale);
+        marks
     }
 
     fn contents(self, scene: &Scene<'_>) -> Contents {
@@ -47,7 +54,7 @@ impl StageView {
     /// How a picture of this size is divided; `None` if it has no panel, or that is outside it.
     pub(super) fn allotment(self, scene: &Scene<'_>, size: Size) -> Option<Allotment> {
         let is_outside = scene.presentation.is_panel_apart || scene.presentation.below.has(Part::Panel);
-        Allotment::of(self.contents(scene), size).filter(|_| !is_outside)
+        Allotment::of(&scene.view, self.contents(scene), size).filter(|_| !is_outside)
     }
 
     /// Whether a panel has the nodes' whole names, so that a picture of this size need not.
@@ -57,6 +64,9 @@ impl StageView {
 
     pub(super) fn draw_panel(self, scene: &Scene<'_>, allotted: Allotment, canvas: &mut Canvas) {
         let Some(panel) = self.panel_of(scene, allotted.panel.size.width) else { return };
+        if panel.is_empty() {
+            return;
+        }
         canvas.draw(allotted.rule.mark().line_of(Ink::Hair, 1.0));
         panel.draw(&scene.view, allotted.panel, allotted.place, canvas);
     }
@@ -71,7 +81,8 @@ impl StageView {
         let panel = self.panel_of(scene, room.width).filter(|_| place == Place::Beside);
         match panel.and_then(|panel| panel.height(&scene.view, room.width, place)) {
             Some(height) if height <= room.height => Needs::NONE,
-            Some(height) => Needs { height: size.height * height / room.height + 1.0, ..Needs::NONE },
+            // The margin above the panel takes up to half of any further height.
+            Some(height) => Needs { height: size.height + (height - room.height) * 2.0, ..Needs::NONE },
             None => Needs { below: Parts::NONE.with(Part::Panel), ..Needs::NONE },
         }
     }

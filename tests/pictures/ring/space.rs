@@ -12,8 +12,8 @@ const ROOMS: [Size; 3] = [
     Size { width: 320.0, height: 270.0 },
 ];
 
-/// Checks the lines of a scene, and returns the rule between the ring and its panel at each size.
-pub(crate) fn check(scene: &Scene<'_>, checked: &mut Checked) -> [Option<Mark>; 3] {
+/// Checks the lines of a scene, and returns the room that the panel leaves the ring at each size.
+pub(crate) fn check(scene: &Scene<'_>, checked: &mut Checked) -> [Size; 3] {
     ROOMS.map(|room| {
         let mut marks = StageView::RING.still(scene, room).marks;
         let ring = StageView::RING.inner(scene, room);
@@ -26,7 +26,7 @@ pub(crate) fn check(scene: &Scene<'_>, checked: &mut Checked) -> [Option<Mark>; 
         let are_apart =
             texts(&marks).all(|(at, ..)| is_in_ring(at)) && !texts(&panel).any(|(at, ..)| is_in_ring(at));
         checked.expect("the ring and its panel", are_apart, || format!("they mix in {room:?}"));
-        panel.into_iter().next()
+        ring
     })
 }
 

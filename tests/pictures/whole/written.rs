@@ -297,3 +297,20 @@ fn a_name_of_any_length_lets_a_figure_grow() {
         assert!(names.iter().all(|name| texts.contains(name)), "{view}: {texts}");
     }
 }
+
+#[test]
+fn a_bare_diagram_has_one_pause_around_a_step_that_it_does_not_name() {
+    let file = "#:player at=end bare
+        ringside = 2
+        cluster = { nodes = 3, gossip = 'off', anti_entropy = 'off', hinted_handoff = false, quorum = 'strict' }
+        step = [{ crash = 'C' }, { put = { key = 'k', value = 'a rather long value', via = 'A' } }, { plus = '3h', restart = 'C' },
+            { plus = '1h', get = { key = 'k', via = 'A' } }, { get = { key = 'k', via = 'B' } }]";
+    let texts = drawn(typed(file), "sequence", "358");
+    assert_eq!(texts.iter().filter(|text| text.ends_with("h later")).collect::<Vec<_>>(), ["4 h later"]);
+}
+
+#[test]
+fn a_repaired_coordinator_says_so() {
+    let texts = drawn(open("repaired-coordinator"), "ring", "688");
+    assert!(texts.iter().any(|text| text == "repaired"), "{texts:?}");
+}

@@ -10,7 +10,7 @@ use crate::facts::small;
 use crate::narration::{label, text};
 use crate::views::common::chips::Chips;
 use crate::views::common::clients::Answered;
-use crate::views::common::labels::Row;
+use crate::views::common::row::Row;
 use crate::views::common::{node, verdict};
 use ringside_core::{Key, NodeId, Value};
 use ringside_sim::Op;
@@ -86,6 +86,15 @@ pub(in crate::views) fn hint(view: &View<'_>, node: NodeId, held: &Chips, note: 
     let lines = wrapped(note, PLAIN, width);
     pieces.extend(lines.iter().map(|line| Row::text(line, PLAIN, Ink::Muted)));
     Entry { part: Part::Values, pieces, texts: held.values().map(str::to_owned).chain(lines).collect() }
+}
+
+/// An entry with a node's disc, and words about it.
+pub(in crate::views) fn of_node(view: &View<'_>, part: Part, node: NodeId, words: &str, width: f64) -> Entry {
+    let head = node::head(view, node, RADIUS);
+    let lines = wrapped(words, PLAIN, width - head.width - super::GAP)
+        .into_iter()
+        .map(|line| Row::text(line, PLAIN, Ink::Text));
+    Entry { part, pieces: [head].into_iter().chain(lines).collect(), texts: Vec::new() }
 }
 
 /// An entry for a key, followed by `notes` such as its position.

@@ -10,7 +10,7 @@ use crate::draw::canvas::Canvas;
 use crate::draw::mark::{Ink, Mark, Point, Shape};
 use crate::draw::needs::{Part, Parts};
 use crate::draw::parts::transform;
-use crate::views::common::labels::Row;
+use crate::views::common::row::Row;
 
 /// The space to the left and to the right of the table.
 pub(super) const MARGIN: f64 = 10.0;

@@ -5,9 +5,11 @@ use super::staging::Staging;
 use crate::draw::canvas::Canvas;
 use crate::draw::geometry::{Circle, Rect, Segment};
 use crate::draw::mark::{Ink, Lettering, Mark, Point};
+use crate::draw::needs::Part;
 use crate::draw::parts::wrapped;
 use crate::draw::placer::{ANY_LINES, Placer};
 use crate::facts::belief::Beliefs;
+use crate::views::below::{Entry, entries};
 use crate::{Size, View};
 use ringside_core::{Kind, NodeId};
 
@@ -16,7 +18,7 @@ const PADDING: Size = Size::new(8.0, 4.0);
 /// The height of a line, as a multiple of its font size.
 const LINE: f64 = 1.25;
 /// The distances from a node's disc at which a bubble is tried, in pixels. The least leaves room for the bubble's tail.
-const GAPS: [f64; 4] = [14.0, 22.0, 34.0, 50.0];
+const GAPS: [f64; 5] = [14.0, 22.0, 34.0, 50.0, 70.0];
 /// The greatest widths of a line that are tried, as multiples of its font size.
 const WIDTHS: [f64; 4] = [24.0, 12.0, 8.0, 4.5];
 /// The radii of the two small circles that lead from a node to its bubble.
@@ -87,13 +89,24 @@ pub(crate) fn draw<'a>(
     for beliefs in last {
         let placer = canvas.placer();
         let found = compromises.iter().find_map(|it| Bubble::find(view, dial, &beliefs, it, placer));
-        let Some(bubble) = found else { continue };
+        let Some(bubble) = found else {
+            canvas.need_below(Part::Beliefs);
+            continue;
+        };
         canvas.placer().take(bubble.rect);
         bubble.tail_circles().into_iter().for_each(|circle| canvas.placer().take_disc(circle));
         if let Some(beliefs) = so_far.iter().find(|now| now.holder == beliefs.holder) {
             bubble.draw(&bubble.wording.lines(view, dial, beliefs), dial, canvas);
         }
     }
+}
+
+/// The beliefs as entries for the panel, with lines of at most this width.
+pub(in crate::views) fn entries<'a>(view: &View<'a>, staging: &Staging<'a>, width: f64) -> Vec<Entry> {
+    let entry = |beliefs: &Beliefs| {
+        entries::of_node(view, Part::Beliefs, beliefs.holder, &beliefs.labels(view).join("; "), width)
+    };
+    shown(view, staging).iter().map(entry).collect()
 }
 
 fn lettering(dial: &Dial) -> Lettering {
@@ -130,8 +143,11 @@ impl Bubble {
             WIDTHS.map(|width| Wording { is_short, width: width * lettering(dial).size })
         });
         let is_free = |bubble: &Self| {
-            placer.allows(bubble.rect, lines)
-                && walls.iter().all(|wall| !wall.meets(bubble.tail))
+            // The lines inside the ring are messages. A figure that may grow has the belief in its panel, rather than cover them.
+            placer.allows(
+                bubble.rect,
+                if dial.is_whole && bubble.rect.distance(dial.centre) < dial.band_inner { 0 } else { lines },
+            ) && walls.iter().all(|wall| !wall.meets(bubble.tail))
                 && bubble.has_clear_tail(placer)
         };
         wordings.find_map(|wording| {

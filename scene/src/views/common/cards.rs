@@ -10,6 +10,7 @@ use crate::Size;
 use crate::draw::canvas::{Canvas, Pinned};
 use crate::draw::geometry::{Circle, Rect, Segment};
 use crate::draw::mark::{Anchor, Ink, Lettering, Mark, Point, Thing, arrowhead};
+use crate::draw::needs::Part;
 use crate::draw::placer::{ANY_LINES, Placer};
 use ringside_core::{NodeId, RequestId};
 use std::f64::consts::PI;
@@ -291,8 +292,11 @@ impl Client {
         let is_beyond_a_wall =
             self.walls.iter().any(|wall| wall.meets(Segment::new(node.centre, figure.centre)));
         let is_nearer = |other: NodeId| figure.distance(dial.node(other)) < figure.distance(node.centre);
+        let is_along_the_band =
+            dial.has_nodes_at_tokens() && arrow.at(0.5).distance(dial.centre) < dial.band_outer + 3.0;
         let is_clean = || {
-            !(dial.has_nodes_at_tokens() && (0..dial.nodes).map(NodeId).any(is_nearer))
+            !is_along_the_band
+                && !(dial.has_nodes_at_tokens() && (0..dial.nodes).map(NodeId).any(is_nearer))
                 && placer.is_open(Segment::new(arrow.from, arrow.reversed().along(2.0)))
         };
         // An answer whose head is behind a badge would seem to end at that badge's node.
@@ -397,6 +401,13 @@ pub(crate) fn draw(
         Some(vec![(earlier?, first), (client, client.roomy_place(dial, placer)?)])
     });
     let placed = both.or_else(|| Some(vec![(client, client.best_place(dial, placer)?)])).unwrap_or_default();
+    if placed
+        .last()
+        .is_none_or(|(_, place)| !place.form.last.iter().any(|line| matches!(line, Line::Request(_))))
+        && client.request.is_some()
+    {
+        canvas.need_below(Part::Requests);
+    }
     for (client, place) in &placed {
         place.take(canvas.placer());
         client.draw(dial, place, canvas);

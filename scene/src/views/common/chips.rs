@@ -1,7 +1,7 @@
 //! Versions drawn as chips, which are small boxes with the value inside. A current version is filled, a superseded one is hollow and
 //! dashed, a hint is hatched, and a tombstone has a cross.
 
-use super::labels::Row;
+use super::row::Row;
 use crate::draw::advances::MONO;
 use crate::draw::chip::{Chip, Finish};
 use crate::draw::mark::{Ink, Lettering, Mark, Point};

@@ -391,20 +391,28 @@ impl Deref for Dial {
     }
 }
 
-/// The largest radius that leaves room for the nodes' labels and the clients in a picture of this width. Manual actions do not count,
-/// so that the ring keeps its size under a user's hands.
-fn widest_radius(view: &View<'_>, width: f64) -> f64 {
-    /// The room on either side of the ring, where the picture can spare it.
-    const MARGIN: f64 = 100.0;
-    /// The radius that a ring with short labels keeps on a phone.
-    const ON_A_PHONE: f64 = 117.25;
+/// Whether a story has long names or values, for which its ring leaves more room. Actions after its steps do not count, so that the ring keeps
+/// its size under a user's hands.
+pub(crate) fn has_long_labels(view: &View<'_>) -> bool {
     let is_long = |value: &Value| text::cells(value.as_str()) > USUAL_LETTERS;
     let recording = view.recording;
-    let scripted = actions(recording).take(actions(recording).count() - recording.own_acts().len());
-    let has_long_labels =
-        recording.labels().longest_label() > 2 || scripted.filter_map(small::written).any(is_long);
-    let least = if has_long_labels { width * 0.265 } else { ON_A_PHONE };
-    (width / 2.0 - MARGIN.max(width * 0.21)).max(least).min(width * 0.335)
+    // A rerun under other settings has no steps, and repeats them as actions.
+    let steps = Some(recording.scenario().steps.len()).filter(|steps| *steps > 0);
+    let scripted = actions(recording).take(steps.unwrap_or(usize::MAX));
+    let is_long_name = |name: &String| text::cells(name) > 3;
+    view.setup().names.iter().take(MOST_SEATED).any(is_long_name)
+        || scripted.filter_map(small::written).any(is_long)
+}
+
+/// The largest radius that leaves room for the nodes' labels and the clients in a picture of this width.
+fn widest_radius(view: &View<'_>, width: f64) -> f64 {
+    /// The radius that a ring with short labels keeps on a phone, although that leaves little room.
+    const ON_A_PHONE: f64 = 117.25;
+    if has_long_labels(view) {
+        (width / 2.0 - 100.0).clamp(width * 0.265, width * 0.29)
+    } else {
+        (width * 0.31).max(ON_A_PHONE).min(width * 0.335)
+    }
 }
 
 /// The tokens at which discs are drawn, in ring order. The list is empty if there are too many nodes, or if members have several

@@ -3,14 +3,14 @@
 
 use super::chips::FEWEST_LETTERS;
 use super::dial::Dial;
+use super::row::Row;
 use crate::Size;
 use crate::draw::advances::MONO;
 use crate::draw::canvas::Canvas;
-use crate::draw::chip::{Chip, Finish};
+use crate::draw::geometry::Segment;
 use crate::draw::geometry::{Circle, Rect};
-use crate::draw::mark::{Anchor, Ink, Lettering, Mark, Point, Shape};
+use crate::draw::mark::{Anchor, Ink, Lettering, Mark, Point};
 use crate::draw::needs::Part;
-use crate::draw::parts::transform;
 use crate::draw::placer::{ANY_LINES, Placer};
 use ringside_core::NodeId;
 use std::collections::BTreeMap;
@@ -22,16 +22,6 @@ const NOTES_GAP: Size = Size::new(6.0, 2.1);
 const NARROW_CHIPS: usize = 2;
 /// How many forms of a node's notes have only the most important ones: its state or hint, and that it coordinates.
 const LEADING_NOTES: usize = 3;
-
-/// One row of a label, drawn around the origin.
-#[derive(Clone, Default, PartialEq)]
-pub(crate) struct Row {
-    pub(crate) marks: Vec<Mark>,
-    pub(crate) width: f64,
-    pub(crate) height: f64,
-    /// Whether a value in the row is shortened.
-    pub(crate) is_cut: bool,
-}
 
 /// One alternative for a label: a stack of rows, and their total size.
 #[derive(Clone, PartialEq)]
@@ -52,8 +42,15 @@ pub(crate) struct NodeLabel {
     pub(crate) notes: Vec<Form>,
     /// The rows of the notes that give the node's role as a fallback or in a read repair.
     pub(crate) role: Vec<Row>,
-    /// The room that was [allotted](allot) to the most important notes.
+    /// The room that was [allotted](Allotted) to the most important notes.
     pub(crate) allotted: Option<Rect>,
+}
+
+/// The room that is kept for the nodes' labels while other parts are placed.
+#[derive(Default)]
+pub(crate) struct Allotted {
+    values: BTreeMap<NodeId, Rect>,
+    notes: BTreeMap<NodeId, Rect>,
 }
 
 /// The alternative that was chosen for a label, and its position.
@@ -61,98 +58,6 @@ pub(crate) struct NodeLabel {
 struct Placed<'a> {
     form: &'a Form,
     rect: Rect,
-}
-
-impl Row {
-    pub(crate) fn text(words: impl Into<String>, lettering: Lettering, ink: Ink) -> Self {
-        let words = words.into();
-        let width = lettering.width(&words);
-        let height = lettering.size + 2.5;
-        Self {
-            marks: vec![Mark::text(Point::default(), words, lettering, ink)],
-            width,
-            height,
-            is_cut: false,
-        }
-    }
-
-    /// Marks that are drawn around the origin, and take up this size.
-    pub(crate) const fn of_marks(marks: Vec<Mark>, Size { width, height }: Size) -> Self {
-        Self { marks, width, height, is_cut: false }
-    }
-
-    pub(crate) fn marks(&self) -> &[Mark] {
-        &self.marks
-    }
-
-    /// A word in an outlined box, as drawn for a message that carries no value.
-    pub(crate) fn word(word: &str, size: f64) -> Self {
-        let lettering = Lettering::plain(size).bold();
-        let chip = Chip { text: word, lettering, size: Size::new(lettering.width(word) + 12.0, size + 6.0) };
-        Self {
-            marks: chip.marks(Point::default(), Finish::Outlined),
-            width: chip.size.width,
-            height: chip.size.height,
-            is_cut: false,
-        }
-    }
-
-    /// Rows side by side, with a gap between them.
-    pub(crate) fn joined(rows: impl IntoIterator<Item = Self>, gap: f64) -> Self {
-        let mut all = Self::default();
-        for row in rows.into_iter().filter(|row| row.width > 0.0) {
-            let left = if all.width > 0.0 { all.width + gap } else { 0.0 };
-            all.width = left + row.width;
-            all.is_cut |= row.is_cut;
-            all.height = all.height.max(row.height);
-            all.marks.extend(row.starting_at(Point::new(left, 0.0)));
-        }
-        transform(&mut all.marks, 1.0, Point::new(-all.width / 2.0, 0.0));
-        all
-    }
-
-    /// This row, with another one below it.
-    pub(crate) fn above(self, lower: Self) -> Self {
-        let width = self.width.max(lower.width);
-        let height = self.height + lower.height;
-        let [up, down] = [-lower.height, self.height].map(|shift| Point::new(0.0, shift / 2.0));
-        Self {
-            is_cut: self.is_cut || lower.is_cut,
-            marks: [self.at(up), lower.at(down)].concat(),
-            width,
-            height,
-        }
-    }
-
-    pub(crate) const fn width(&self) -> f64 {
-        self.width
-    }
-
-    /// The row's marks, centred on `at`.
-    pub(crate) fn at(mut self, at: Point) -> Vec<Mark> {
-        transform(&mut self.marks, 1.0, at);
-        self.marks
-    }
-
-    /// The row's marks, with the middle of its left edge at `start`.
-    pub(crate) fn starting_at(mut self, start: Point) -> Vec<Mark> {
-        if self.anchor_text(Anchor::Start) {
-            return self.at(start);
-        }
-        let centre = start.moved(self.width / 2.0, 0.0);
-        self.at(centre)
-    }
-
-    /// Gives the row an anchor if it is only a centred text, and returns whether it is. A text is aligned by its anchor rather than by its
-    /// estimated width, since the real width depends on the font.
-    fn anchor_text(&mut self, anchor: Anchor) -> bool {
-        let [Mark { shape: Shape::Text { lettering, .. }, .. }] = &mut self.marks[..] else { return false };
-        let is_centred = lettering.anchor == Anchor::Middle;
-        if is_centred {
-            lettering.anchor = anchor;
-        }
-        is_centred
-    }
 }
 
 impl Form {
@@ -301,7 +206,8 @@ impl NodeLabel {
                 !dial.has_nodes_at_tokens() && rect.centre.distance(dial.centre) > dial.band_outer;
             !is_across_the_band && self.belongs_to_node(dial, *rect, 10.0)
         };
-        let apart = self.places(dial, placer, size, &[0.0, 8.0, 17.0]).into_iter().filter(is_with_its_node);
+        let apart =
+            self.places(dial, placer, size, &[0.0, 8.0, 17.0, 27.0]).into_iter().filter(is_with_its_node);
         let is_off_value = |rect: &Rect| value.is_none_or(|value| !value.grown(2.0).overlaps(*rect));
         let allotted = self.allotted.map(|room| Rect::new(dial.node(self.node), size).kept_within(room));
         let beyond = self
@@ -312,42 +218,41 @@ impl NodeLabel {
     }
 }
 
-/// Allots room for a value of this many letters beside each of the `holders`, and then for each node's most important `notes`.
-/// Returns the room of those notes.
-pub(crate) fn allot(
-    dial: &Dial,
-    holders: &[NodeId],
-    letters: usize,
-    notes: &BTreeMap<NodeId, Vec<String>>,
-    placer: &mut Placer,
-) -> BTreeMap<NodeId, Rect> {
-    let small = Lettering::plain(dial.small - 0.5);
-    let mut values = BTreeMap::new();
-    for node in holders {
-        let label = NodeLabel::new(*node, dial.disc);
-        let place = |letters: usize| {
-            let size = Size::new((letters as f64 + 1.2) * small.size * MONO, small.size + 8.0);
-            label.value_place(dial, placer, size, 0)
-        };
-        if let Some(rect) = place(letters).or_else(|| place(FEWEST_LETTERS)) {
-            placer.allot(rect);
-            values.insert(node, rect);
+impl Allotted {
+    /// Allots room for a value of this many letters beside each of the `holders`.
+    pub(crate) fn values(dial: &Dial, holders: &[NodeId], letters: usize, placer: &mut Placer) -> Self {
+        let font_size = dial.small - 0.5;
+        let mut allotted = Self::default();
+        for node in holders {
+            let place = |letters: usize| {
+                let size = Size::new((letters as f64 + 1.2) * font_size * MONO, font_size + 8.0);
+                NodeLabel::new(*node, dial.disc).value_place(dial, placer, size, 0)
+            };
+            if let Some(rect) = place(letters).or_else(|| place(FEWEST_LETTERS)) {
+                placer.allot(rect);
+                allotted.values.insert(*node, rect);
+            }
         }
+        allotted
     }
-    let mut allotted = BTreeMap::new();
-    for (node, lines) in notes {
+
+    /// Allots room for a node's most important notes, unless they have some.
+    pub(crate) fn add_notes(&mut self, dial: &Dial, node: NodeId, lines: &[String], placer: &mut Placer) {
         let size = Form::of_notes(dial, lines).size;
-        if let Some(rect) =
-            NodeLabel::new(*node, dial.disc).notes_place(dial, placer, size, values.get(node).copied())
-        {
+        let place =
+            NodeLabel::new(node, dial.disc).notes_place(dial, placer, size, self.values.get(&node).copied());
+        if let Some(rect) = place.filter(|_| !self.notes.contains_key(&node)) {
             placer.allot(rect);
-            allotted.insert(*node, rect);
+            self.notes.insert(node, rect);
         }
     }
-    allotted
+
+    pub(crate) fn notes_of(&self, node: NodeId) -> Option<Rect> {
+        self.notes.get(&node).copied()
+    }
 }
 
-/// Places and draws the nodes' labels, in the room that was [allotted](allot) to them and whatever else is still free.
+/// Places and draws the nodes' labels, in the room that was [allotted](Allotted) to them and whatever else is still free.
 pub(crate) fn draw(dial: &Dial, labels: &[NodeLabel], canvas: &mut Canvas) {
     canvas.placer().release();
     let values = arrange_values(dial, labels, canvas.placer());
@@ -361,6 +266,12 @@ pub(crate) fn draw(dial: &Dial, labels: &[NodeLabel], canvas: &mut Canvas) {
         // The rows stack away from the node, so that its chips stay next to it.
         form.draw(rect.centre, Alignment::facing(dial.node(label.node), rect), canvas);
         canvas.mask(rect);
+        // Across the band, a value needs a line to its node.
+        if !dial.has_nodes_at_tokens() && dial.around && rect.distance(dial.centre) > dial.band_outer {
+            let leader = Segment::new(dial.node(label.node), rect.grown(-2.0).nearest(dial.node(label.node)));
+            canvas
+                .underlay([Mark::line(leader.along(label.radius - 2.0), leader.to).line_of(Ink::Muted, 0.9)]);
+        }
     }
     let notes = arrange_notes(canvas.placer(), labels, |index, _, size, placer| {
         labels[index].notes_place(dial, placer, size, values[index].map(|value| value.rect))

@@ -18,6 +18,7 @@ pub mod part;
 pub(crate) mod partition;
 pub(crate) mod places;
 pub mod reach;
+pub(crate) mod row;
 pub(crate) mod staging;
 pub(crate) mod summary;
 pub(crate) mod symbols;

@@ -9,7 +9,7 @@ pub(crate) use badges::{badge, badges};
 pub(crate) use notes::whole_label;
 pub(crate) use notes::{clock, label};
 
-use super::labels::Row;
+use super::row::Row;
 use crate::draw::canvas::{Canvas, Pinned};
 use crate::draw::geometry::{Circle, Rect};
 use crate::draw::mark::{Ink, Lettering, Mark, Point, Stroke};

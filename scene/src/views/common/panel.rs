@@ -10,7 +10,7 @@ mod rows;
 
 pub(crate) use heading::Heading;
 
-use super::labels::Row;
+use super::row::Row;
 use super::tally::Table;
 use crate::draw::canvas::Canvas;
 use crate::draw::geometry::Rect;
@@ -26,9 +26,6 @@ const GAP: f64 = 5.0;
 const LARGEST_CAUSE: f64 = 12.5;
 /// The share of the width that a verdict to the left of the table takes.
 const VERDICT_SHARE: f64 = 0.38;
-/// A panel of this width can afford larger letters.
-const ROOMY: f64 = 235.0;
-
 /// The height that larger letters must leave for a cause, which is not known until the request ends.
 const ROOM_FOR_CAUSE: f64 = 32.0;
 
@@ -60,6 +57,10 @@ struct Measured {
 }
 
 impl Panel {
+    pub(in crate::views) const fn is_empty(&self) -> bool {
+        self.heading.is_none() && self.tables.is_none() && self.notes.is_empty()
+    }
+
     /// The height that shows everything whole at this width; `None` if no height does.
     pub(in crate::views) fn height(&self, view: &View<'_>, width: f64, place: Place) -> Option<f64> {
         let room = Size::new(width, f64::INFINITY);
@@ -79,10 +80,8 @@ impl Panel {
         let form = forms(place).iter().find_map(|(flow, density)| {
             let form = self.measured(view, room.size, *flow, *density)?;
             let for_cause = if *flow == Flow::Down { ROOM_FOR_CAUSE } else { 0.0 };
-            let is_roomy = || {
-                width >= ROOMY
-                    && form.least_height + for_cause + GAP * 2.0 + notes(self.notes.len()).height <= height
-            };
+            let is_roomy =
+                || form.least_height + for_cause + GAP * 2.0 + notes(self.notes.len()).height <= height;
             (*density != Density::Roomy || is_roomy()).then_some(form)
         });
         let Some(form) = form else { return self.draw_line(view, room, canvas) };
@@ -125,7 +124,11 @@ impl Panel {
             // Above a table, a second line would push the rows down when the verdict changes.
             let verdict = if is_across || table.is_none() { Heading::wrapped } else { Heading::in_one_line };
             (
-                verdict(heading, size * heading::SCALE, text_width),
+                verdict(
+                    heading,
+                    if is_across { Density::Usual.font_size() } else { size } * heading::SCALE,
+                    text_width,
+                ),
                 heading.cause(size.min(LARGEST_CAUSE), text_width),
             )
         };

@@ -1,7 +1,8 @@
 //! The tokens and keys to which a scenario gives explicit ring positions: a position number at each token, and a label for each key.
 
 use super::dial::Dial;
-use super::labels::{Alignment, Form, Row};
+use super::labels::{Alignment, Form};
+use super::row::Row;
 use crate::View;
 use crate::draw::canvas::{Canvas, Pinned};
 use crate::draw::geometry::{Circle, Rect, Segment};
@@ -9,6 +10,7 @@ use crate::draw::label::Label;
 use crate::draw::mark::{Ink, Lettering, Mark, Thing};
 use crate::draw::needs::Part;
 use crate::draw::parts::SMALLEST_TEXT;
+use crate::draw::parts::broken;
 use crate::draw::placer::Placer;
 use crate::facts::movement::Whereabouts;
 use crate::narration::{label, text};
@@ -296,8 +298,13 @@ impl Named<'_> {
             Notes::Important | Notes::Short | Notes::None => &[],
         };
         let with_notes = notes.iter().map(|note| vec![full.clone(), note.clone()]);
-        let short = if dial.is_whole { &name } else { &short };
-        with_notes.chain([full.clone(), row(&name), row(short)].map(|row| vec![row])).map(Form::of).collect()
+        let halves = broken(&name, (text::cells(&name) * 2 / 3).max(SHORT_NAME / 2));
+        let least = if dial.is_whole {
+            halves.iter().map(|half| row(half)).reduce(Row::above).unwrap_or_default()
+        } else {
+            row(&short)
+        };
+        with_notes.chain([full.clone(), row(&name), least].map(|row| vec![row])).map(Form::of).collect()
     }
 }
 
@@ -369,7 +376,7 @@ fn place_of<'f>(
 ) -> Option<(Rect, &'f Form)> {
     let dot = dial.key_dot(view, key);
     let outwards = dial.angle(view.position_of(key));
-    let find = |form: &'f Form, least: f64| {
+    let find = |form: &'f Form, least: f64, gaps: &[f64]| {
         let around = |gap| placer.around(Circle::new(dot, gap), outwards, form.size);
         let fits = |rect: &Rect| {
             let leader = Segment::new(dot, rect.nearest(dot));
@@ -378,8 +385,13 @@ fn place_of<'f>(
                 && placer.is_free(*rect)
                 && placer.is_open(Segment::new(leader.along(10.0), leader.to))
         };
-        Some(([11.0, 20.0, 32.0, 48.0].into_iter().flat_map(around).find(fits)?, form))
+        Some((gaps.iter().copied().flat_map(around).find(fits)?, form))
     };
     // A label inside the ring stays in the outer half of the radius, since the headline needs the middle.
-    forms.iter().find_map(|form| find(form, dial.band_outer).or_else(|| find(form, dial.orbit * 0.5)))
+    let near = |form| {
+        [dial.band_outer, dial.orbit * 0.5]
+            .into_iter()
+            .find_map(|least| find(form, least, &[11.0, 20.0, 32.0, 48.0]))
+    };
+    forms.iter().find_map(near).or_else(|| forms.iter().find_map(|form| find(form, dial.band_outer, &[66.0])))
 }

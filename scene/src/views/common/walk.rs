@@ -188,32 +188,26 @@ fn draw_tick_and_badges(view: &View<'_>, layout: &Layout, key: &Key, marks: &mut
     let path = layout.band_outer + 11.0;
     let tick = |radius: f64| layout.centre.polar(radius, start);
     marks.push(Mark::line(tick(layout.band_inner - 3.0), tick(path)).line_of(Ink::Text, 2.0));
-    if view.selection.asked || !has_badges(layout) {
+    let tokens = deciding(view, key);
+    let lettering = Lettering::plain(11.0).bold();
+    // A badge without its node's name would seem to belong to the nearest disc.
+    let names_fit = tokens.iter().all(|token| lettering.width(view.label(token.node)) <= BADGE * 2.0);
+    if view.selection.asked || !has_badges(layout) || !names_fit {
         return draw_direction(layout, start, path, marks);
     }
-    let tokens = deciding(view, key);
     let places = badge_angles(layout, start, &tokens);
     let sweep = places.iter().copied().fold(0.0, f64::max).min(TAU);
     marks.push(Mark::arc(layout.centre, path, start, sweep).line_of(Ink::Text, 1.5));
     let below = marks.len();
     let room = Rect::new(layout.size.centre(), layout.size).grown(-1.0);
-    let lettering = Lettering::plain(11.0).bold();
-    // Unless all names fit into the badges, the badges are dots. A number would seem to belong to the nearest disc.
-    let names_fit = tokens.iter().all(|token| lettering.width(view.label(token.node)) <= BADGE * 2.0);
     for (token, place) in tokens.iter().zip(&places) {
         let badge =
             Rect::square(layout.centre.polar(path, start + place), BADGE * 2.0).kept_within(room).centre;
         let tip = layout.centre.polar(layout.band_outer - 1.0, direction(token.position));
         // The leader line goes below all badges, since it may pass under another badge.
         marks.insert(below, Mark::line(badge, tip).line_of(Ink::Text, 1.2));
-        marks.push(
-            Mark::circle(badge, if names_fit { BADGE } else { BADGE * 0.55 })
-                .fill(Ink::Node(token.node))
-                .line_of(Ink::Text, 1.2),
-        );
-        marks.extend(
-            names_fit.then(|| Mark::text(badge, view.label(token.node), lettering, Ink::OnNode(token.node))),
-        );
+        marks.push(Mark::circle(badge, BADGE).fill(Ink::Node(token.node)).line_of(Ink::Text, 1.2));
+        marks.push(Mark::text(badge, view.label(token.node), lettering, Ink::OnNode(token.node)));
     }
 }
 

@@ -27,7 +27,6 @@ use crate::views::common::{clients, labels, node, places, walk};
 use crate::views::panels::Panelled;
 use crate::{Selection, View};
 use ringside_core::{Level, NodeId};
-use std::collections::BTreeMap;
 
 pub(in crate::views) const ROW: Row = Row {
     name: "what-if",
@@ -66,7 +65,7 @@ fn draw(scene: &Scene<'_>, case: &Case, canvas: &mut Canvas) {
     walk::pale_rest(view, &dial, canvas);
     dial.reserve(canvas.placer());
     node::badges(view, &dial).iter().for_each(|mark| canvas.placer().take_mark(mark));
-    labels::allot(&dial, &case.replicas, FEWEST_LETTERS + 1, &BTreeMap::new(), canvas.placer());
+    labels::Allotted::values(&dial, &case.replicas, FEWEST_LETTERS + 1, canvas.placer());
 
     let mut values = Vec::new();
     for node in view.snapshot.plan.ring().members().iter().copied() {

@@ -11,6 +11,7 @@ use crate::draw::mark::{Ink, Mark, Thing};
 use crate::draw::placer::Placer;
 use crate::facts::progress;
 use crate::narration::text;
+use crate::story::requests;
 use crate::views::callouts;
 use crate::views::common::cards::FixedPlace;
 use crate::views::common::chips::{FEWEST_LETTERS, USUAL_LETTERS};
@@ -140,7 +141,7 @@ pub(super) fn draw_still<'a>(
     let named = draw_discs(view, dial, canvas);
     places::further_tokens(view, dial, canvas);
     let further = places::further_dots(view, dial, staging.keys, canvas);
-    let allotted = allot_labels(view, dial, staging, canvas.placer());
+    let mut allotted = allot_labels(view, dial, staging, canvas.placer());
     if let Some(heading) = heading {
         panel::draw_in_middle(heading, dial, canvas);
     }
@@ -149,6 +150,9 @@ pub(super) fn draw_still<'a>(
         Some(places) => draw_in_fixed_places(view, dial, staging, &walls, &places, canvas),
         None => draw_clients(view, dial, staging, &walls, canvas),
     };
+    if let Some((node, lines)) = coordinator_notes(view, dial, staging) {
+        allotted.add_notes(dial, node, &lines, canvas.placer());
+    }
     if !dial.bare {
         beliefs::draw(view, dial, staging, &walls, canvas);
     }
@@ -195,8 +199,10 @@ fn allot_labels<'a>(
     dial: &Dial,
     staging: &Staging<'a>,
     placer: &mut Placer,
-) -> BTreeMap<NodeId, Rect> {
-    let Some(key) = view.key().filter(|_| staging.follows_key && dial.around) else { return BTreeMap::new() };
+) -> labels::Allotted {
+    let Some(key) = view.key().filter(|_| staging.follows_key && dial.around) else {
+        return labels::Allotted::default();
+    };
     let kept =
         view.snapshot.nodes.iter().filter_map(|node| Some((node.id, node.hints.of_key(key).next()?.0)));
     let coming =
@@ -205,15 +211,38 @@ fn allot_labels<'a>(
     let mut holders = view.snapshot.owners(key);
     holders.retain(|node| !hints.contains_key(node));
     holders.splice(0..0, hints.keys().copied());
-    let note = |(node, owner)| (node, vec![view.say("hint for {node}", &[view.label(owner)])]);
-    let mut notes: BTreeMap<NodeId, Vec<String>> = hints.into_iter().map(note).collect();
-    if let Some((node, _)) = staging.request.and_then(|op| op.coordinator).filter(|_| !dial.bare) {
-        notes.entry(node).or_default().push(view.word("coordinator"));
-    }
     let letters = |op: &Op| if let OpKind::Put(value) = &op.kind { text::cells(value.as_str()) } else { 0 };
     let letters = staging.requests(view).map(letters).max().unwrap_or(0).clamp(FEWEST_LETTERS, USUAL_LETTERS);
     places::dots(view, dial).for_each(|dot| placer.take_disc(dot));
-    labels::allot(dial, &holders, letters, &notes, placer)
+    let mut allotted = labels::Allotted::values(dial, &holders, letters, placer);
+    let coordinator = coordinator_notes(view, dial, staging);
+    for (node, owner) in hints {
+        let mut lines = vec![view.say("hint for {node}", &[view.label(owner)])];
+        lines.extend(coordinator.iter().filter(|(it, _)| *it == node).flat_map(|(_, lines)| lines.clone()));
+        allotted.add_notes(dial, node, &lines, placer);
+    }
+    // Beside a replica's value, the single word "coordinator" waits for the client, whose answer comes first.
+    if let Some((node, lines)) =
+        coordinator.filter(|(node, lines)| !holders.contains(node) || lines.len() > 1)
+    {
+        allotted.add_notes(dial, node, &lines, placer);
+    }
+    allotted
+}
+
+/// The coordinator of the scene's request, with the words for its roles once that request is over.
+fn coordinator_notes<'a>(
+    view: &View<'a>,
+    dial: &Dial,
+    staging: &Staging<'a>,
+) -> Option<(NodeId, Vec<String>)> {
+    let (node, _) = staging.request?.coordinator.filter(|_| !dial.bare && dial.around)?;
+    let last = View { position: staging.last_position(view), ..*view };
+    let is_repaired = staging.request.is_some_and(|op| requests::repaired(&last, op).contains(&node));
+    Some((
+        node,
+        [view.word("coordinator")].into_iter().chain(is_repaired.then(|| view.word("repaired"))).collect(),
+    ))
 }
 
 /// Finds and reserves a fixed position for each client in a figure with controls. Only the parts of the picture that no control
@@ -237,7 +266,7 @@ fn reserve_fixed_places<'a>(
         walk::key_and_walk(view, dial, &mut plan);
         view.snapshot.owners(&request.key)
     };
-    labels::allot(dial, &nodes, FEWEST_LETTERS + 1, &BTreeMap::new(), plan.placer());
+    labels::Allotted::values(dial, &nodes, FEWEST_LETTERS + 1, plan.placer());
     let find = |op: &'a Op| {
         let is_needed = op.request == request.request;
         let place = FixedPlace::find(
@@ -290,7 +319,7 @@ fn draw_labels<'a>(
     dial: &Dial,
     staging: &Staging<'a>,
     named: &[(NodeId, f64)],
-    allotted: &BTreeMap<NodeId, Rect>,
+    allotted: &labels::Allotted,
     canvas: &mut Canvas,
 ) {
     let values = Values::of_key(view);
@@ -298,7 +327,7 @@ fn draw_labels<'a>(
     let label = |(node, radius): &(NodeId, f64)| {
         let role = roles.get(node).copied().unwrap_or_default();
         let label = node::whole_label(view, dial, *node, *radius, values.as_ref(), role);
-        labels::NodeLabel { allotted: allotted.get(node).copied(), ..label }
+        labels::NodeLabel { allotted: allotted.notes_of(*node), ..label }
     };
     labels::draw(dial, &named.iter().map(label).collect::<Vec<_>>(), canvas);
 }

@@ -52,7 +52,7 @@ use crate::views::common::dial::Dial;
 use crate::views::common::partition::Partition;
 use crate::views::common::staging::Staging;
 use crate::views::common::summary::{HintOwners, caption, describe, holdings_and_requests};
-use crate::views::common::{grips, places};
+use crate::views::common::{beliefs, grips, places};
 
 pub(super) const ROW: Row = Row {
     name: "ring",
@@ -106,10 +106,11 @@ fn draw_moving(scene: &Scene<'_>, canvas: &mut Canvas) {
     messages::draw(&scene.view, &Dial::of(scene, canvas.size()), &Staging::of(scene), canvas);
 }
 
-/// What the panel has to add if the ring lacks it: the nodes' values, the clients' requests, and the keys.
+/// What the panel has to add if the ring lacks it: the nodes' values, the clients' requests, the beliefs and the keys.
 fn entries(scene: &Scene<'_>, width: f64) -> Vec<Entry> {
     let view = &scene.view;
     let mut entries = holdings_and_requests(scene, width, HintOwners::Required);
+    entries.extend(beliefs::entries(view, &Staging::of(scene), width));
     let others = places::placed(view).filter(|key| Some(*key) != view.key());
     entries.extend(places::entries(scene, view.key().into_iter().chain(others)));
     entries

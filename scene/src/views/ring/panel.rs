@@ -10,12 +10,13 @@ use crate::facts::answer::Flaw;
 use crate::narration::text;
 use crate::story::Scene;
 use crate::story::detail::Detail;
+use crate::story::presentation::Height;
 use crate::views::below::{Entry, entries};
 use crate::views::common::chips::{Chips, USUAL_LETTERS};
 use crate::views::common::dial::Dial;
-use crate::views::common::labels::Row;
 use crate::views::common::panel::place::Contents;
 use crate::views::common::panel::{Heading, Panel};
+use crate::views::common::row::Row;
 use crate::views::common::staging::Staging;
 use crate::views::common::tally::{Said, Table};
 use crate::views::common::values::Values;
@@ -33,24 +34,32 @@ pub(super) fn contents(scene: &Scene<'_>) -> Contents {
             || !presentation.tune.is_empty()
             || acts().any(|act| matches!(act, Act::Set(change) if change.n.is_some()))
     };
+    // The story of a static figure is its one moment.
+    let moment = (presentation.height == Height::OfMoment).then(|| Staging::of(scene));
     if presentation.below != Parts::NONE {
         Contents::Table
-    } else if presentation.bare || !acts().any(|act| matches!(act, Act::Operation(_) | Act::Workload(_))) {
+    } else if presentation.bare
+        || moment.as_ref().is_some_and(|it| is_calm(scene, it))
+        || !acts().any(|act| matches!(act, Act::Operation(_) | Act::Workload(_)))
+    {
         Contents::Nothing
-    } else if presentation.hidden.has(Detail::Tally) || !has_quorums() {
+    } else if presentation.hidden.has(Detail::Tally)
+        || !has_quorums()
+        || moment.is_some_and(|it| it.request.is_none())
+    {
         Contents::Verdict
     } else {
         Contents::Table
     }
 }
 
-/// Whether the heading stands in the ring's middle. It does in a story without a panel and, where the host page has a column for the
-/// panel, in a picture without messages.
+/// Whether the heading stands in the ring's middle: in a picture without messages, and in a story without a panel.
 pub(super) fn is_heading_in_middle<'a>(scene: &Scene<'a>, staging: &Staging<'a>) -> bool {
-    let is_calm = || staging.request.is_none() && staging.messages(&scene.view).next().is_none();
-    let has_requests = || actions(scene.view.recording).any(|act| matches!(act, Act::Operation(_)));
-    contents(scene) == Contents::Nothing
-        || is_calm() && (scene.presentation.is_panel_apart || !has_requests())
+    contents(scene) == Contents::Nothing || is_calm(scene, staging)
+}
+
+fn is_calm<'a>(scene: &Scene<'a>, staging: &Staging<'a>) -> bool {
+    staging.request.is_none() && staging.messages(&scene.view).next().is_none() && !scene.beat.is_workload()
 }
 
 /// The panel of a scene, with notes of at most this width.
@@ -67,8 +76,8 @@ pub(super) fn of(scene: &Scene<'_>, width: f64) -> Panel {
         if is_repeated { Heading { cause: String::new(), ..heading } } else { heading }
     });
     let has_replies = tables.is_some() && staging.request.is_some_and(|op| !op.kind.is_write());
-    let is_about_copies = has_table && staging.follows_key && staging.request.is_none();
-    if !has_replies && (is_about_copies || below.has(Part::Values)) {
+
+    if !has_replies && below.has(Part::Values) {
         tables = with_stored(view, &staging, tables.unwrap_or_default());
     }
 
@@ -133,7 +142,9 @@ fn with_stored(
         for node in replicas.into_iter().chain(view.setup().nodes()) {
             let Some(chips) = values.chips(view, node) else { continue };
             let widest = coming.iter().chain([&chips]).max_by_key(|it| it.letters()).unwrap_or(&chips);
-            let note = values.hint_note(view, node, View::label);
+            let state = (!view.is_up(node)).then(|| view.word(view.condition(node)));
+            let state = state.filter(|word| !word.is_empty()).map(|word| format!("({word})"));
+            let note = values.hint_note(view, node, View::label).or(state);
             last.set(node, Said::Stored(widest.clone(), note.clone()));
             now.set(node, Said::Stored(chips, note));
         }

@@ -109,7 +109,7 @@ fn score<'a>(scene: &Scene<'a>, diagram: &Diagram<'a>) -> Option<Score<'a>> {
         limits.contains(&episode.start)
             && !(presentation.hidden.has(Detail::Background) && episode.is_background(view))
     });
-    let score = |limits| Score::new(view, &episodes, limits, diagram.size.width, presentation.hidden);
+    let score = |limits| Score::new(view, &episodes, limits, diagram.size.width, *presentation);
     if episodes.is_empty() {
         return None;
     }

@@ -20,7 +20,7 @@ use crate::draw::canvas::Canvas;
 use crate::draw::mark::Point;
 use crate::draw::parts::is_narrow;
 use crate::narration::text;
-use crate::story::detail::Hidden;
+use crate::story::Presentation;
 use crate::views::callouts;
 use crate::{Size, View};
 use fold::Fold;
@@ -59,6 +59,7 @@ struct Source<'v, 'a> {
     bands: Vec<Band>,
     settings: History,
     wording: Wording,
+    is_bare: bool,
     callouts: Vec<(Time, f64)>,
 }
 
@@ -69,9 +70,11 @@ impl<'a> Score<'a> {
         episodes: &[Episode<'a>],
         limits: Range<u64>,
         width: f64,
-        hidden: Hidden,
+        presentation: Presentation,
     ) -> Self {
+        let hidden = presentation.hidden;
         let source = Source {
+            is_bare: presentation.bare,
             view,
             width,
             episodes,
@@ -207,6 +210,9 @@ impl<'a> Source<'_, 'a> {
 
         let mut heading = Heading::of_steps(view, since..self.end_of(row.clone()) + 1, start, self.width);
         if let Some(before) = row.start.checked_sub(1).map(|before| &self.episodes[before]) {
+            if self.is_bare {
+                heading.remove_comments();
+            }
             heading.add_pauses(view, since - 1, start);
             heading.add_change(self.settings.between(view, before.start, start));
         }

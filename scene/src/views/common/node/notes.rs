@@ -8,10 +8,11 @@ use crate::narration::{label, text};
 use crate::story::detail::Detail;
 use crate::views::common::chips::{Chips, FEWEST_LETTERS};
 use crate::views::common::dial::Dial;
-use crate::views::common::labels::{Form, NodeLabel, Row};
+use crate::views::common::labels::{Form, NodeLabel};
 use crate::views::common::layout::CROWD;
 use crate::views::common::part::Role;
 use crate::views::common::reach;
+use crate::views::common::row::Row;
 use crate::views::common::values::Values;
 use ringside_core::NodeId;
 use ringside_sim::NodeState;
@@ -97,6 +98,7 @@ pub(crate) fn whole_label(
         form(&[first, &coordinator]),
         form(&[deciding, first, &coordinator]),
         form(&[deciding, &state, &coordinator]),
+        if role.is_empty() { form(&[]) } else { form(&[first, &coordinator, &role]) },
         form(&[deciding, &state, &coordinator, &role]),
         form(&[&whole_name, &stamp, &state, &coordinator, &role]),
     ];

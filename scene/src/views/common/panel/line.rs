@@ -5,9 +5,9 @@ use crate::draw::canvas::Canvas;
 use crate::draw::geometry::{Circle, Rect};
 use crate::draw::mark::{Anchor, Ink, Lettering, Point};
 use crate::facts::tally::Response;
-use crate::views::common::labels::Row;
 use crate::views::common::layout::LETTERED;
 use crate::views::common::node;
+use crate::views::common::row::Row;
 use crate::views::common::tally::{Table, sign};
 use crate::{Size, View};
 

@@ -2,9 +2,10 @@
 //! never on the moment, so the panel keeps its place.
 
 use super::line;
-use crate::Size;
 use crate::draw::geometry::{Rect, Segment};
 use crate::draw::mark::Point;
+use crate::views::common::dial::has_long_labels;
+use crate::{Size, View};
 
 /// The space between the panel's rule and its content, and at the picture's edges.
 pub(crate) const MARGIN: f64 = 10.0;
@@ -15,12 +16,16 @@ pub(crate) const USUAL_HEIGHT: f64 = 138.0;
 /// The height of a panel below the ring with room for three rows.
 const LEAST_HEIGHT: f64 = 100.0;
 /// The share of the width that a panel beside the ring takes, within [`WIDTHS`].
-const SHARE: f64 = 0.37;
-const WIDTHS: [f64; 2] = [215.0, 380.0];
+const SHARE: f64 = 0.32;
+/// That share in a story with long names or values.
+const WIDE_SHARE: f64 = 0.38;
+const WIDTHS: [f64; 2] = [205.0, 380.0];
 /// The least room that the ring keeps beside or above a table.
 const LEAST_RING: Size = Size::new(340.0, 238.0);
 /// The height at the top that a player's labels need.
 const TOP: f64 = 24.0;
+/// How far above the ring's centre a panel beside it begins, so that a usual table is level with the messages.
+const ABOVE_CENTRE: f64 = 125.0;
 
 /// The most that a story has for its panel.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -51,9 +56,10 @@ pub(crate) struct Allotment {
 
 impl Allotment {
     /// `None` if the story has nothing for a panel.
-    pub(crate) fn of(contents: Contents, size: Size) -> Option<Self> {
+    pub(crate) fn of(view: &View<'_>, contents: Contents, size: Size) -> Option<Self> {
         let Size { width, height } = size;
-        let column = (width * SHARE).clamp(WIDTHS[0], WIDTHS[1]);
+        let column =
+            (width * if has_long_labels(view) { WIDE_SHARE } else { SHARE }).clamp(WIDTHS[0], WIDTHS[1]);
         match contents {
             Contents::Nothing => None,
             Contents::Table if width - column >= LEAST_RING.width => Some(Self::beside(size, column)),
@@ -70,7 +76,7 @@ impl Allotment {
 
     fn beside(size: Size, width: f64) -> Self {
         let left = size.width - width;
-        let top = (size.height * 0.13).max(TOP);
+        let top = (size.height / 2.0 - ABOVE_CENTRE).min(size.height * 0.22).max(TOP);
         Self {
             place: Place::Beside,
             ring: Size::new(left, size.height),

@@ -9,9 +9,9 @@ use crate::draw::mark::{Anchor, Ink, Lettering, Point};
 use crate::draw::parts::{SMALLEST_TEXT, wrapped};
 use crate::views::below;
 use crate::views::common::chips::Chips;
-use crate::views::common::labels::Row;
 use crate::views::common::layout::LETTERED;
 use crate::views::common::node;
+use crate::views::common::row::Row;
 use crate::views::common::tally::{Said, Series, Table, sign, word};
 use ringside_core::NodeId;
 
@@ -182,9 +182,14 @@ impl Rows {
                 None => sign(response, Circle::new(at(*centre), density.radius() - 1.0)),
             });
         }
+        if let (Said::Unasked(words), Some((_, centre))) = (&table.said[index], self.columns.last()) {
+            let words = Row::text(words, density.small(), Ink::Muted);
+            let left = (centre - density.pitch() / 2.0).min(self.width - words.width);
+            canvas.draw_all(words.starting_at(at(left)));
+        }
         let (after, under) = self.placed_end(view, &table.said[index]);
         canvas.draw_all(after.starting_at(at(self.ends_left)));
-        // A replica that is asked later may have no line for the words "not asked".
+        // A row has only the lines that it needs in the end.
         if density.pitch() + under.height <= rect.size.height + 0.5 {
             let indent = below::INDENT.min(self.width - under.width);
             let start = at(indent).moved(0.0, density.pitch().midpoint(under.height) - 1.5);
@@ -194,9 +199,13 @@ impl Rows {
 
     /// The end of a row: what follows its signs, and what stands under them. One of the two is empty.
     fn placed_end(&self, view: &View<'_>, said: &Said) -> (Row, Row) {
-        let pieces = self.end(view, said);
+        let mut pieces = self.end(view, said);
         let line = Row::joined(pieces.clone(), GAP);
         let is_under = self.wraps && said.chips().is_some() || self.ends_left + line.width > self.width;
+        // Under its signs, a value has no column whose heading could say that it is no reply.
+        if is_under && matches!(said, Said::Stored(..)) {
+            pieces.insert(0, Row::text(view.word("stored"), self.density.small(), Ink::Muted));
+        }
         if is_under { (Row::default(), below::flowed(pieces, self.width)) } else { (line, Row::default()) }
     }
 
@@ -207,10 +216,11 @@ impl Rows {
             wrapped(words, small, self.width).into_iter().map(|line| Row::text(line, small, ink)).collect()
         };
         match said {
-            Said::Blank => Vec::new(),
+            Said::Blank | Said::Unasked(_) => Vec::new(),
             Said::Remark(remark) => words(remark, Ink::Muted),
             Said::Value(chips, note) | Said::Stored(chips, note) => {
-                let ink = if chips.is_pale || chips.is_hint { Ink::Muted } else { Ink::Text };
+                let ink =
+                    if chips.is_pale || matches!(said, Said::Stored(..)) { Ink::Muted } else { Ink::Text };
                 self.value(view, chips, note.iter().flat_map(|note| words(note, ink)).collect())
             }
         }

@@ -14,11 +14,13 @@ use ringside_sim::Op;
 pub(crate) enum Said {
     #[default]
     Blank,
-    /// A few words in place of a reply, such as `not asked` or `no copy`.
+    /// The words for a replica that was not asked. They take the place of its sign.
+    Unasked(String),
+    /// A few words for an empty reply that is not stale, such as `no copy`.
     Remark(String),
     /// A reply, with its clock or timestamp if it has to be compared with another reply.
     Value(Chips, Option<String>),
-    /// What the node stores, with the owners of a hint.
+    /// What the node stores, with the owners of a hint, or else the state of a node that is not up.
     Stored(Chips, Option<String>),
 }
 
@@ -33,7 +35,7 @@ impl Said {
     ) -> Vec<Self> {
         let newest = if tally.replies.is_empty() { Siblings::new() } else { newest(view.snapshot, &op.key) };
         let said = |node: &NodeId| match tally.reply(*node) {
-            None if tally.is_unasked(*node) => Self::Remark(view.word("not asked")),
+            None if tally.is_unasked(*node) => Self::Unasked(view.word("not asked")),
             None => Self::Blank,
             Some(reply) if reply.is_late && hidden.has(Detail::Late) => Self::Blank,
             Some(reply) if reply.is_without_copy() => Self::Remark(view.word("no copy")),
@@ -52,7 +54,7 @@ impl Said {
     pub(crate) const fn chips(&self) -> Option<&Chips> {
         match self {
             Self::Value(chips, _) | Self::Stored(chips, _) => Some(chips),
-            Self::Blank | Self::Remark(_) => None,
+            Self::Blank | Self::Unasked(_) | Self::Remark(_) => None,
         }
     }
 
@@ -60,7 +62,7 @@ impl Said {
     pub(super) fn describe(&self) -> Option<String> {
         match self {
             Self::Blank | Self::Stored(..) => None,
-            Self::Remark(words) => Some(words.clone()),
+            Self::Unasked(words) | Self::Remark(words) => Some(words.clone()),
             Self::Value(chips, decider) => {
                 let values = text::list(chips.versions.iter().map(|it| text::typed(&it.words)).collect());
                 Some(decider.iter().fold(values, |values, decider| format!("{values} {decider}")))
@@ -91,7 +93,7 @@ pub(super) fn restart_note(
 ) -> Option<String> {
     let shown = nodes.iter().zip(said).filter_map(|(node, said)| match said {
         Said::Value(_, Some(decider)) => Some((tally.reply(*node)?, decider)),
-        Said::Value(_, None) | Said::Stored(..) | Said::Remark(_) | Said::Blank => None,
+        Said::Value(_, None) | Said::Stored(..) | Said::Unasked(_) | Said::Remark(_) | Said::Blank => None,
     });
     let mut actors = shown.flat_map(|(reply, decider)| {
         let is_named = move |actor: &Actor| decider.contains(&text::actor_label(view, *actor));

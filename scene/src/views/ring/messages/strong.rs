@@ -14,7 +14,7 @@ use crate::narration::text;
 use crate::views::common::chips::Chips;
 use crate::views::common::course::Course;
 use crate::views::common::dial::Dial;
-use crate::views::common::labels::Row;
+use crate::views::common::row::Row;
 use crate::views::common::symbols::{bars, form};
 use crate::views::ring::lines::{self, BOLD, HEAD};
 use ringside_core::{Kind, Message, Siblings};

@@ -9,7 +9,7 @@ use crate::facts::delivery::was_lost;
 use crate::narration::{label, text};
 use crate::views::below::entries::{self, FONT};
 use crate::views::common::chips::Chips;
-use crate::views::common::labels::Row;
+use crate::views::common::row::Row;
 use crate::views::sequence::arrows::{Arrow, Role};
 use crate::views::sequence::changes::Change;
 use crate::views::sequence::episodes::Party;
@@ -63,6 +63,11 @@ impl Heading {
 
     pub(super) fn is_empty(&self) -> bool {
         self.paragraphs.iter().all(Vec::is_empty)
+    }
+
+    /// Leaves out the steps, which a bare figure does not name. The pauses around them then become one.
+    pub(super) fn remove_comments(&mut self) {
+        self.paragraphs[0].retain(|piece| !piece.is_comment);
     }
 
     /// Adds each long pause between two trace positions. It begins a line, with the steps that follow it.
