@@ -74,12 +74,20 @@ impl StageView {
     /// What the panel in a picture of this size needs in order to be whole. Below the ring, it adds to the height rather than
     /// shrink the ring.
     pub(super) fn panel_needs(self, scene: &Scene<'_>, size: Size) -> Needs {
-        let allotted = self.allotment(scene, size).filter(|_| self.contents(scene) == Contents::Table);
-        let Some(Allotment { place, panel: Rect { size: room, .. }, .. }) = allotted else {
+        let Some(Allotment { place, panel: Rect { size: room, .. }, .. }) = self.allotment(scene, size)
+        else {
             return Needs::NONE;
         };
-        let panel = self.panel_of(scene, room.width).filter(|_| place == Place::Beside);
-        match panel.and_then(|panel| panel.height(&scene.view, room.width, place)) {
+        let panel = self.panel_of(scene, room.width);
+        if self.contents(scene) == Contents::Verdict
+            && panel.as_ref().is_some_and(|it| it.fits_a_line(room.width))
+        {
+            return Needs::NONE;
+        }
+        match panel
+            .filter(|_| place == Place::Beside)
+            .and_then(|panel| panel.height(&scene.view, room.width, place))
+        {
             Some(height) if height <= room.height => Needs::NONE,
             // The margin above the panel takes up to half of any further height.
             Some(height) => Needs { height: size.height + (height - room.height) * 2.0, ..Needs::NONE },

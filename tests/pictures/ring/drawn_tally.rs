@@ -144,6 +144,7 @@ fn read_row(marks: &[Mark]) -> (Vec<(f64, Sign)>, End) {
                 });
                 plate = None;
             }
+            (Shape::Text { text, .. }, None) if text == "reply" => {}
             _ if let Some(sign) = sign(mark) => signs.push((middle(mark).x, sign)),
             (Shape::Text { text, .. }, None) if end.chips.is_empty() => end.remark = Some(text.clone()),
             (Shape::Text { text, .. }, None) => end.decider = Some(text.clone()),

@@ -314,3 +314,16 @@ fn a_repaired_coordinator_says_so() {
     let texts = drawn(open("repaired-coordinator"), "ring", "688");
     assert!(texts.iter().any(|text| text == "repaired"), "{texts:?}");
 }
+
+#[test]
+fn a_handoff_names_its_line_and_a_verdict_without_its_tally_keeps_its_cause() {
+    let (mut request, run) = open("long-hint");
+    request.set("at", "end").expect("it is a moment");
+    assert!(drawn((request, run), "ring", "688").iter().any(|text| text == "hinted handoff"));
+    let file = "#:player hide=tally
+        ringside = 2
+        cluster = { nodes = 3, r = 1, w = 3 }
+        step = [{ put = { key = 'k', value = 'v' } }, { wipe = 'B' }, { get = { key = 'k', via = 'B' } }]";
+    let texts = drawn(typed(file), "ring", "300").join(" ");
+    assert!(texts.contains("Stale") && texts.contains("then lost its disk"), "{texts}");
+}

@@ -131,8 +131,17 @@ pub(in crate::views) fn asked(view: &View<'_>, op: &Op, lettering: Lettering, wi
     // A break inside the key or the value would hide where they end.
     let lines: Vec<&str> =
         if lettering.width(&words) <= width { vec![&words] } else { words.split_inclusive(" = ").collect() };
+    let fitting = |line| match str::split_once(line, ' ') {
+        Some((verb, key)) if lettering.width(line) > width => vec![verb, key],
+        _ => vec![line],
+    };
     let level = label::own_level(view, op).map(|level| Row::text(format!("({level})"), PLAIN, Ink::Muted));
-    lines.into_iter().map(|line| Row::text(line.trim_end(), lettering, Ink::Text)).chain(level).collect()
+    lines
+        .into_iter()
+        .flat_map(fitting)
+        .map(|line| Row::text(line.trim_end(), lettering, Ink::Text))
+        .chain(level)
+        .collect()
 }
 
 /// The answer to a request, with each returned value in a chip. Empty while the request is pending.

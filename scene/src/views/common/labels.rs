@@ -317,7 +317,14 @@ fn arrange_values<'a>(dial: &Dial, labels: &'a [NodeLabel], placer: &mut Placer)
             None => true,
         };
         let in_place = narrow[index].map(|it| Rect::new(it.rect.centre, size));
-        let mut places = labels[index].value_places(dial, placer, size).into_iter().chain(in_place);
+        // A value does not grow into the ring's middle, and inside the ring its far end must not seem to belong to another node.
+        let is_outside = |rect: Rect| rect.centre.distance(dial.centre) > dial.band_outer;
+        let may_be_inside = !dial.has_nodes_at_tokens() || !in_place.is_some_and(is_outside);
+        let is_plain = |rect: &Rect| {
+            is_outside(*rect) || may_be_inside && labels[index].belongs_to_node(dial, *rect, dial.small * 2.5)
+        };
+        let mut places =
+            labels[index].value_places(dial, placer, size).into_iter().chain(in_place).filter(is_plain);
         // Outside the ring, the only lines are the walk and a partition, which a value may interrupt.
         let limit = |rect: &Rect| {
             if Some(*rect) == in_place && rect.distance(dial.centre) > dial.band_outer {

@@ -69,19 +69,23 @@ impl Panel {
             .filter(|(_, density)| *density == Density::Usual)
             .find_map(|(flow, density)| self.measured(view, room, *flow, *density))?;
         let notes = below::section(&self.notes, width);
-        (notes.width <= width)
+        (notes.width <= width + 0.5)
             .then(|| if self.notes.is_empty() { whole.height() } else { whole.notes_top() + notes.height })
     }
 
     /// Draws the fullest form that fits. The notes are left out first, then the cause, then the ends of long texts.
     pub(in crate::views) fn draw(&self, view: &View<'_>, room: Rect, place: Place, canvas: &mut Canvas) {
         let Size { width, height } = room.size;
-        let notes = |count: usize| below::section(&self.notes[..count], width);
+        let mut narrow = self.notes.clone();
+        narrow.retain(|note| note.pieces.iter().all(|piece| piece.width <= width));
+        let notes = |count: usize| below::section(&narrow[..count], width);
         let form = forms(place).iter().find_map(|(flow, density)| {
             let form = self.measured(view, room.size, *flow, *density)?;
             let for_cause = if *flow == Flow::Down { ROOM_FOR_CAUSE } else { 0.0 };
-            let is_roomy =
-                || form.least_height + for_cause + GAP * 2.0 + notes(self.notes.len()).height <= height;
+            let is_roomy = || {
+                (form.least_height + for_cause).max(form.height()) + GAP * 2.0 + notes(narrow.len()).height
+                    <= height
+            };
             (*density != Density::Roomy || is_roomy()).then_some(form)
         });
         let Some(form) = form else { return self.draw_line(view, room, canvas) };
@@ -96,8 +100,8 @@ impl Panel {
             form.cause.draw(corner.moved(0.0, form.cause_top), Anchor::Start, canvas);
             bottom = form.height();
         }
-        let fits = |notes: &Row| form.notes_top() + notes.height <= height && notes.width <= width;
-        if let Some(notes) = (1..=self.notes.len()).rev().map(notes).find(fits) {
+        let fits = |notes: &Row| form.notes_top() + notes.height <= height;
+        if let Some(notes) = (1..=narrow.len()).rev().map(notes).find(fits) {
             bottom = form.notes_top() + notes.height;
             let start = corner.moved(0.0, bottom - notes.height / 2.0);
             // Without a rule, the notes would read as further rows.
@@ -123,12 +127,9 @@ impl Panel {
         let lines = |heading: &Heading| {
             // Above a table, a second line would push the rows down when the verdict changes.
             let verdict = if is_across || table.is_none() { Heading::wrapped } else { Heading::in_one_line };
+            let base = if is_across { Density::Usual.font_size() } else { size };
             (
-                verdict(
-                    heading,
-                    if is_across { Density::Usual.font_size() } else { size } * heading::SCALE,
-                    text_width,
-                ),
+                verdict(heading, base * heading::SCALE, text_width),
                 heading.cause(size.min(LARGEST_CAUSE), text_width),
             )
         };

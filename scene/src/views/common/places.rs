@@ -3,6 +3,7 @@
 use super::dial::Dial;
 use super::labels::{Alignment, Form};
 use super::row::Row;
+use crate::Size;
 use crate::View;
 use crate::draw::canvas::{Canvas, Pinned};
 use crate::draw::geometry::{Circle, Rect, Segment};
@@ -145,7 +146,16 @@ pub(crate) fn describe(view: &View<'_>) -> Vec<String> {
 /// Draws a small disc at each token other than a node's main token.
 pub(crate) fn further_tokens(view: &View<'_>, dial: &Dial, canvas: &mut Canvas) {
     for token in dial.further() {
-        node::token(view, token.node, Circle::new(token.at, token.radius), canvas);
+        let circle = Circle::new(token.at, token.radius);
+        let width = node::half_width(view, token.node, token.radius) * 2.0;
+        let reach = Rect::new(token.at, Size::new(width * 2.0, node::TAG_HEIGHT * 2.0)).grown(-2.0);
+        let is_squeezed =
+            width > token.radius * 2.0 && dial.tokens().any(|it| it.at != token.at && reach.contains(it.at));
+        if is_squeezed {
+            node::unnamed_disc(view, token.node, circle, canvas);
+        } else {
+            node::token(view, token.node, circle, canvas);
+        }
     }
 }
 

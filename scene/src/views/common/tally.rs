@@ -9,7 +9,7 @@ use super::clients;
 use super::staging::Staging;
 use crate::View;
 use crate::draw::canvas::Pinned;
-use crate::draw::geometry::Circle;
+use crate::draw::geometry::{Circle, Rect};
 use crate::draw::mark::{Ink, Mark, Stroke, cross};
 use crate::facts::tally::{Response, Tally};
 use crate::narration::{label, text};
@@ -154,6 +154,11 @@ impl Table {
         let notes = said.map(|said| format!("In the tally, {said}")).into_iter().chain(self.note.clone());
         self.requests.iter().map(sentence).chain(notes.map(|note| note + ".")).collect()
     }
+}
+
+/// The shading behind a node that counted towards both quorums.
+pub(crate) fn shading(rect: Rect) -> Mark {
+    rect.plaque().fill(Ink::Text).faded(0.16)
 }
 
 /// A request's consistency level, such as `W = 2`; empty if the figure's author has hidden the label of that level.

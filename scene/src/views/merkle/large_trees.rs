@@ -140,7 +140,7 @@ impl Tree<'_> {
 
         let at = at.moved(0.0, grid.values);
         let font_size = grid.mono().size;
-        if let Some(words) = values::held(view, difference, font_size, width - 4.0, canvas) {
+        if let Some(words) = values::held(view, difference, font_size, width - 14.0, canvas) {
             canvas.draw_all(Chip::new(&words, font_size).marks(at, Finish::current(difference.is_current)));
         }
         let was = values::replaced(view, difference, grid.small(), width - 4.0);

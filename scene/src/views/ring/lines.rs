@@ -142,8 +142,8 @@ impl<'a> Lines<'a> {
                     canvas.underlay([course.mark().line_of(ink, width)]);
                 } else if fate.is_some() {
                     canvas.underlay(arrow(course));
-                    if message.envelope.message.kind() == Kind::Repair && !view.selection.quiz && !dial.bare {
-                        label_repair(view, dial, course, canvas);
+                    if !view.selection.quiz && !dial.bare {
+                        label_line(view, dial, message.envelope.message.kind(), course, canvas);
                     }
                 }
                 continue;
@@ -172,17 +172,20 @@ fn draw_on_line(chip: Row, course: Course, canvas: &mut Canvas) {
     }
 }
 
-/// Writes "repair" beside or on the line of a read repair, which would otherwise look like that of a write.
-fn label_repair(view: &View<'_>, dial: &Dial, course: Course, canvas: &mut Canvas) {
-    let word = view.word("repair");
+/// Names the line of a read repair or a hinted handoff, which would otherwise look like that of a write.
+fn label_line(view: &View<'_>, dial: &Dial, kind: Kind, course: Course, canvas: &mut Canvas) {
+    let named = [(Kind::Repair, "repair"), (Kind::Hint, "hinted handoff")];
+    let Some((_, word)) = named.into_iter().find(|(of, _)| *of == kind) else { return };
+    let word = view.word(word);
     let size = dial.small - 0.5;
     let label = Label::new(word.clone(), Lettering::plain(size).bold(), Ink::Text);
     let placed = canvas.place(&label, |placer, size| {
         let beside = |(gap, part)| placer.around(Circle::new(course.at(part), gap), 0.0, size);
-        let places = [6.0, 12.0, 18.0].into_iter().flat_map(|gap| [0.5, 0.65, 0.35].map(|part| (gap, part)));
+        let places =
+            [6.0, 12.0, 18.0, 28.0].into_iter().flat_map(|gap| [0.5, 0.65, 0.35].map(|part| (gap, part)));
         placer.first_free(places.flat_map(beside))
     });
-    if placed.is_none() && !word.is_empty() {
+    if placed.is_none() && kind == Kind::Repair && !word.is_empty() {
         draw_on_line(Row::word(&word, size), course, canvas);
     }
 }

@@ -1,4 +1,4 @@
-//! What the Ring view says in its panel, or in the ring's middle if a story has no panel.
+//! What the Ring view says in its panel, or in the ring's middle while no message needs that.
 
 use crate::draw::canvas::Canvas;
 use crate::draw::geometry::{Circle, Rect};

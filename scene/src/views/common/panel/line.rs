@@ -8,8 +8,9 @@ use crate::facts::tally::Response;
 use crate::views::common::layout::LETTERED;
 use crate::views::common::node;
 use crate::views::common::row::Row;
-use crate::views::common::tally::{Table, sign};
+use crate::views::common::tally::{Table, shading, sign};
 use crate::{Size, View};
+use ringside_core::NodeId;
 
 pub(super) const HEIGHT: f64 = 22.0;
 const VERDICT_SIZE: f64 = 15.0;
@@ -20,6 +21,14 @@ const SIGN: f64 = 7.0;
 const APART: f64 = 9.0;
 
 impl Panel {
+    /// Whether the verdict and its cause fit on one line of this width.
+    pub(in crate::views) fn fits_a_line(&self, width: f64) -> bool {
+        self.heading.as_ref().is_none_or(|heading| {
+            let cause = Lettering::plain(FONT_SIZE).width(&heading.cause);
+            heading.label(VERDICT_SIZE).whole_within(width - cause - APART).is_some()
+        })
+    }
+
     /// Draws the line at the top of `room`. Where the nodes are too many, it counts the responses of each kind.
     pub(super) fn draw_line(&self, view: &View<'_>, room: Rect, canvas: &mut Canvas) {
         let Some(heading) = &self.heading else { return };
@@ -49,8 +58,14 @@ impl Panel {
 
 fn by_node(view: &View<'_>, table: &Table) -> Row {
     let cells = table.nodes.iter().zip(table.requests.last().into_iter().flat_map(|own| &own.cells));
-    let pairs = cells.filter_map(|(node, cell)| Some([node::head(view, *node, LETTERED), symbol((*cell)?)]));
-    Row::joined(pairs.map(|pair| Row::joined(pair, 2.0)), APART)
+    let pair = |node: NodeId, response: Response| {
+        let mut pair = Row::joined([node::head(view, node, LETTERED), symbol(response)], 2.0);
+        if table.overlaps_at(node) {
+            pair.marks.insert(0, shading(Rect::new(Point::default(), Size::new(pair.width + 6.0, HEIGHT))));
+        }
+        pair
+    };
+    Row::joined(cells.filter_map(|(node, cell)| Some(pair(*node, (*cell)?))), APART)
 }
 
 fn by_kind(table: &Table) -> Row {

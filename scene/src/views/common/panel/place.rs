@@ -1,5 +1,5 @@
 //! The one rule that divides a picture between the ring and its panel. It depends on the picture's size and on the whole story, but
-//! never on the moment, so the panel keeps its place.
+//! never on the moment of playback, so the panel keeps its place.
 
 use super::line;
 use crate::draw::geometry::{Rect, Segment};

@@ -12,7 +12,7 @@ use crate::views::common::chips::Chips;
 use crate::views::common::layout::LETTERED;
 use crate::views::common::node;
 use crate::views::common::row::Row;
-use crate::views::common::tally::{Said, Series, Table, sign, word};
+use crate::views::common::tally::{Said, Series, Table, shading, sign, word};
 use ringside_core::NodeId;
 
 /// The space between two columns.
@@ -150,7 +150,7 @@ impl Rows {
             .iter()
             .map(|(node, it)| (*node, Rect::new(corner.moved(it.centre.x, it.centre.y), it.size)));
         for (_, rect) in boxes.clone().filter(|(node, _)| table.overlaps_at(*node)) {
-            canvas.draw(rect.padded(MARGIN, -0.5).plaque().fill(Ink::Text).faded(0.16));
+            canvas.draw(shading(rect.padded(MARGIN, -0.5)));
         }
         let line = |x: f64, line: f64| corner.moved(x, density.font_size() * LINE * (line + 0.5) - 1.0);
         let stored = Row::text(view.word("stored"), density.bold(), Ink::Text);
@@ -202,9 +202,10 @@ impl Rows {
         let mut pieces = self.end(view, said);
         let line = Row::joined(pieces.clone(), GAP);
         let is_under = self.wraps && said.chips().is_some() || self.ends_left + line.width > self.width;
-        // Under its signs, a value has no column whose heading could say that it is no reply.
-        if is_under && matches!(said, Said::Stored(..)) {
-            pieces.insert(0, Row::text(view.word("stored"), self.density.small(), Ink::Muted));
+        // Under its signs, a value has no column whose heading could say what it is.
+        if is_under && said.chips().is_some() {
+            let word = view.word(if matches!(said, Said::Stored(..)) { "stored" } else { "reply" });
+            pieces.insert(0, Row::text(word, self.density.small(), Ink::Muted));
         }
         if is_under { (Row::default(), below::flowed(pieces, self.width)) } else { (line, Row::default()) }
     }
