@@ -291,9 +291,10 @@ impl Canvas {
     }
 
     /// A placer whose obstacles are only the marks of this canvas and of the layers below, and not the space that is reserved. All
-    /// filled boxes are solid in it.
+    /// filled or masked boxes are solid in it.
     pub(crate) fn visible(&self) -> Placer {
         let mut placer = self.below.as_ref().map_or_else(|| Placer::new(self.size), |below| below.visible());
+        self.masks.iter().for_each(|rect| placer.take(*rect));
         for mark in &self.marks {
             placer.take_mark(mark);
             if let (Shape::Path { points, .. }, Some(Ink::Ground)) = (&mark.shape, mark.fill) {

@@ -28,6 +28,8 @@ pub struct Presentation {
     /// Whether the picture omits the strip that is otherwise reserved for callouts. Only a static figure can, since an animation
     /// may need the strip for a later callout.
     pub(crate) is_tight: bool,
+    /// Whether the figure shows only this moment, and so keeps no room for the panel of another.
+    pub(crate) is_static: bool,
     /// The share of the width that a panel beside the Ring view takes, in thousandths. See [`Presentation::with_ring_panel`].
     pub(crate) ring_panel: u16,
     /// Whether the host shows the ring's panel outside the picture.

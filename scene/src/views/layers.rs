@@ -105,6 +105,7 @@ impl StageView {
     /// strip.
     pub(crate) fn for_still<'a>(self, scene: &Scene<'a>, room: Size) -> Scene<'a> {
         let (size, _) = self.laid_out(room);
+        let scene = &scene.presented(Presentation { is_static: true, ..scene.presentation });
         scene.presented(Presentation { is_tight: !self.needs_strip(scene, size), ..scene.presentation })
     }
 

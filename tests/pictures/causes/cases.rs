@@ -201,3 +201,15 @@ fn another_clients_answer_goes_once_too_few_replicas_are_left_to_give_it() {
     assert!(has_card(1, "{ crash = 'B' }, { crash = 'C' }"));
     assert!(!has_card(3, "{ crash = 'B' }"));
 }
+
+#[test]
+fn the_panel_has_a_long_value_whole_between_requests_too() {
+    let value = "status = away since noon on Monday";
+    after(
+        &format!("step = [{{ put = {{ key = 'cart', value = '{value}' }} }}, {{ crash = 'D' }}]"),
+        |scene| {
+            let marks = StageView::RING.panel(scene, Size { width: 276.0, height: 200.0 });
+            assert!(texts(&marks).any(|(text, _)| text == value));
+        },
+    );
+}

@@ -116,6 +116,7 @@ pub(in crate::views) fn place(scene: &Scene<'_>, canvas: &mut Canvas, size: Size
         placed = place_with_notice(&scene.view, &mut placer, &wanted, &texts);
     }
     placed.boxes.iter().for_each(|rect| canvas.placer().take(*rect));
+    placed.boxes.iter().for_each(|rect| canvas.mask(*rect));
     Placed { lacks_room: placed.drawn.len() < wanted.len(), ..placed }
 }
 

@@ -292,11 +292,9 @@ impl Client {
         let is_beyond_a_wall =
             self.walls.iter().any(|wall| wall.meets(Segment::new(node.centre, figure.centre)));
         let is_nearer = |other: NodeId| figure.distance(dial.node(other)) < figure.distance(node.centre);
-        let is_along_the_band =
-            dial.has_nodes_at_tokens() && arrow.at(0.5).distance(dial.centre) < dial.band_outer + 3.0;
+        let is_along_the_band = arrow.at(0.5).distance(dial.centre) < dial.band_outer + 3.0;
         let is_clean = || {
-            !is_along_the_band
-                && !(dial.has_nodes_at_tokens() && (0..dial.nodes).map(NodeId).any(is_nearer))
+            !(dial.has_nodes_at_tokens() && (is_along_the_band || (0..dial.nodes).map(NodeId).any(is_nearer)))
                 && placer.is_open(Segment::new(arrow.from, arrow.reversed().along(2.0)))
         };
         // An answer whose head is behind a badge would seem to end at that badge's node.

@@ -399,9 +399,10 @@ pub(crate) fn has_long_labels(view: &View<'_>) -> bool {
     // A rerun under other settings has no steps, and repeats them as actions.
     let steps = Some(recording.scenario().steps.len()).filter(|steps| *steps > 0);
     let scripted = actions(recording).take(steps.unwrap_or(usize::MAX));
+    let preloaded = recording.file().data().iter().map(|(_, value)| value);
     let is_long_name = |name: &String| text::cells(name) > 3;
     view.setup().names.iter().take(MOST_SEATED).any(is_long_name)
-        || scripted.filter_map(small::written).any(is_long)
+        || scripted.filter_map(small::written).chain(preloaded).any(is_long)
 }
 
 /// The largest radius that leaves room for the nodes' labels and the clients in a picture of this width.

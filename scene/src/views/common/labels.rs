@@ -323,8 +323,11 @@ fn arrange_values<'a>(dial: &Dial, labels: &'a [NodeLabel], placer: &mut Placer)
         let is_plain = |rect: &Rect| {
             is_outside(*rect) || may_be_inside && labels[index].belongs_to_node(dial, *rect, dial.small * 2.5)
         };
-        let mut places =
-            labels[index].value_places(dial, placer, size).into_iter().chain(in_place).filter(is_plain);
+        let mut places = labels[index]
+            .value_places(dial, placer, size)
+            .into_iter()
+            .filter(is_plain)
+            .chain(in_place.filter(|rect| labels[index].belongs_to_node(dial, *rect, 0.0)));
         // Outside the ring, the only lines are the walk and a partition, which a value may interrupt.
         let limit = |rect: &Rect| {
             if Some(*rect) == in_place && rect.distance(dial.centre) > dial.band_outer {

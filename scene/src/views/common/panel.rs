@@ -10,6 +10,7 @@ mod rows;
 
 pub(crate) use heading::Heading;
 
+use super::dial::has_long_labels;
 use super::row::Row;
 use super::tally::Table;
 use crate::draw::canvas::Canvas;
@@ -28,6 +29,8 @@ const LARGEST_CAUSE: f64 = 12.5;
 const VERDICT_SHARE: f64 = 0.38;
 /// The height that larger letters must leave for a cause, which is not known until the request ends.
 const ROOM_FOR_CAUSE: f64 = 32.0;
+/// The height that they must leave for notes in a story with long labels, where notes come and go.
+const ROOM_FOR_NOTES: f64 = 130.0;
 
 /// What a panel says.
 pub(in crate::views) struct Panel {
@@ -79,13 +82,13 @@ impl Panel {
         let mut narrow = self.notes.clone();
         narrow.retain(|note| note.pieces.iter().all(|piece| piece.width <= width));
         let notes = |count: usize| below::section(&narrow[..count], width);
+        let for_notes =
+            notes(narrow.len()).height.max(if has_long_labels(view) { ROOM_FOR_NOTES } else { 0.0 });
         let form = forms(place).iter().find_map(|(flow, density)| {
             let form = self.measured(view, room.size, *flow, *density)?;
             let for_cause = if *flow == Flow::Down { ROOM_FOR_CAUSE } else { 0.0 };
-            let is_roomy = || {
-                (form.least_height + for_cause).max(form.height()) + GAP * 2.0 + notes(narrow.len()).height
-                    <= height
-            };
+            let is_roomy =
+                || (form.least_height + for_cause).max(form.height()) + GAP * 2.0 + for_notes <= height;
             (*density != Density::Roomy || is_roomy()).then_some(form)
         });
         let Some(form) = form else { return self.draw_line(view, room, canvas) };

@@ -140,7 +140,9 @@ impl Tree<'_> {
 
         let at = at.moved(0.0, grid.values);
         let font_size = grid.mono().size;
-        if let Some(words) = values::held(view, difference, font_size, width - 14.0, canvas) {
+        // A figure that may grow has a value in its table, rather than under a passing message.
+        let margin = if canvas.is_whole() { 14.0 } else { 4.0 };
+        if let Some(words) = values::held(view, difference, font_size, width - margin, canvas) {
             canvas.draw_all(Chip::new(&words, font_size).marks(at, Finish::current(difference.is_current)));
         }
         let was = values::replaced(view, difference, grid.small(), width - 4.0);

@@ -10,7 +10,6 @@ use crate::facts::answer::Flaw;
 use crate::narration::text;
 use crate::story::Scene;
 use crate::story::detail::Detail;
-use crate::story::presentation::Height;
 use crate::views::below::{Entry, entries};
 use crate::views::common::chips::{Chips, USUAL_LETTERS};
 use crate::views::common::dial::Dial;
@@ -22,6 +21,7 @@ use crate::views::common::tally::{Said, Table};
 use crate::views::common::values::Values;
 use crate::views::common::verdict::{self, Verdict};
 use crate::{Selection, Size, View};
+use ringside_core::{Siblings, Value};
 use ringside_sim::trace::OpKind;
 use ringside_sim::{Act, Op};
 
@@ -35,7 +35,7 @@ pub(super) fn contents(scene: &Scene<'_>) -> Contents {
             || acts().any(|act| matches!(act, Act::Set(change) if change.n.is_some()))
     };
     // The story of a static figure is its one moment.
-    let moment = (presentation.height == Height::OfMoment).then(|| Staging::of(scene));
+    let moment = presentation.is_static.then(|| Staging::of(scene));
     if presentation.below != Parts::NONE {
         Contents::Table
     } else if presentation.bare
@@ -87,8 +87,8 @@ pub(super) fn of(scene: &Scene<'_>, width: f64) -> Panel {
         ends.filter_map(Said::chips).flat_map(Chips::values).any(|value| value == text)
     };
     // A figure that chooses its height finds out whether the ring has to shorten a value. Any other has to expect it.
-    let is_long = |op: &Op| written(op).is_some_and(|value| text::cells(value) > USUAL_LETTERS);
-    let expects_cuts = !scene.presentation.is_whole() && staging.requests(view).any(is_long);
+    let expects_cuts =
+        !scene.presentation.is_whole() && staging.follows_key && has_long_value(view, &staging);
     let lacking = if expects_cuts { below.with(Part::Values) } else { below };
     let is_new =
         |entry: &Entry| !table.is_some_and(Table::has_stored) && !entry.texts.iter().all(is_in_table);
@@ -119,6 +119,18 @@ fn tallies<'a>(view: &View<'a>, staging: &Staging<'a>) -> Option<[Table; 2]> {
     let selection = Selection { request: Some(staging.request?.request), ..view.selection.clone() };
     let later = View { position: staging.last_position(view), selection: &selection, ..*view };
     Some([now, Table::of(&later, staging)?])
+}
+
+/// Whether the scene's requests put a long value, or a replica holds one.
+fn has_long_value<'a>(view: &View<'a>, staging: &Staging<'a>) -> bool {
+    let held = |key| {
+        view.snapshot
+            .owners(key)
+            .into_iter()
+            .filter_map(move |node| view.snapshot.nodes[node.index()].store.get(key))
+    };
+    let stored = view.key().into_iter().flat_map(held).flat_map(Siblings::values).map(Value::as_str);
+    staging.requests(view).filter_map(written).chain(stored).any(|value| text::cells(value) > USUAL_LETTERS)
 }
 
 /// The value that a request puts.
