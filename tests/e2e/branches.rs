@@ -36,7 +36,7 @@ fn what_was_done_outlasts_a_look_at_another_scenario() {
     visit.type_request("basket", "bread");
     visit.ask("Put");
     let done = visit.to_end();
-    page.combobox("Scenario").choose("Quorum overlap");
+    page.combobox("Scenario").choose("Quorums");
     visit.wait_moment("another scenario", |now| now.event == 0 && now.of > done.of);
     page.combobox("Scenario").choose("Sandbox");
     visit.wait_moment("the sandbox is empty", |now| now.of == 0);

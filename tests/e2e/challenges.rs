@@ -130,7 +130,7 @@ fn the_last_challenge_leads_to_the_recap_which_prints_on_two_sheets() {
         page.region("All terms").wait_text(term);
     }
     page.press(keys::ESCAPE);
-    page.get("link", "Quorum overlap").click();
+    page.get("link", "Quorums").click();
     page.region("Lesson").wait_text("Lesson 4 of 10");
     page.assert_no_errors();
 }

@@ -6,14 +6,14 @@ use ringside_tests::browser::keys;
 const TITLES: [&str; 10] = [
     "Consistent hashing",
     "Virtual nodes",
-    "Replication and the write path",
-    "Quorum overlap",
-    "The read path and read repair",
-    "Sloppy quorums and hinted handoff",
-    "The CAP theorem",
+    "Replication",
+    "Quorums",
+    "Read repair",
+    "Hinted handoff",
+    "CAP",
     "Vector clocks",
-    "Anti-entropy with Merkle trees",
-    "Gossip and failure detection",
+    "Merkle trees",
+    "Gossip",
 ];
 
 fn cards(visit: &Visit) -> Vec<String> {
@@ -67,8 +67,8 @@ fn progress_outlasts_the_page_until_it_is_reset() {
     page.region("Lesson").get("heading", TITLES[3]).wait();
     (1..=2).for_each(|step| next(&visit, step));
     visit.reload_at("#lessons");
-    assert_eq!(cards(&visit)[3], "Quorum overlap step 2 of 5");
-    page.get("link", "Continue: Quorum overlap").click();
+    assert_eq!(cards(&visit)[3], "Quorums step 2 of 5");
+    page.get("link", "Continue: Quorums").click();
     page.region("Lesson").wait_text("step 2 of 5");
     (3..=4).for_each(|step| next(&visit, step));
     page.region("Comparison").wait();
@@ -77,11 +77,11 @@ fn progress_outlasts_the_page_until_it_is_reset() {
     page.slider("R").press(keys::RIGHT);
     page.region("Quorum").wait_text("The read is fresh");
     page.button("Lessons").click();
-    page.get("link", "Continue: The read path and read repair").wait();
+    page.get("link", "Continue: Read repair").wait();
     page.button("Reset progress").click();
     page.get("link", "Start: Consistent hashing").wait();
     visit.reload_at("#lessons");
-    assert_eq!(cards(&visit)[3], "Quorum overlap 5 steps");
+    assert_eq!(cards(&visit)[3], "Quorums 5 steps");
     page.assert_no_errors();
 }
 

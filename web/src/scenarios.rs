@@ -160,6 +160,13 @@ mod tests {
     }
 
     #[test]
+    fn a_topic_and_its_lesson_have_the_same_name() {
+        for (name, label) in TOPICS {
+            assert_eq!(title(name), label);
+        }
+    }
+
+    #[test]
     fn every_lesson_is_in_the_index_once_or_has_a_successor_there() {
         assert!(lessons().all(|name| stops(name) > 0));
         for (name, _) in scenario::builtins().filter(|(name, _)| stops(name) > 0) {
