@@ -208,3 +208,21 @@ fn a_key_of_a_merkle_tree_is_dragged_by_its_word() {
     page.status().wait_text("The hashes led to cart");
     page.assert_no_errors();
 }
+
+#[test]
+#[ignore = "needs dist/ and Chromium: cargo xtask test"]
+fn the_panel_heads_the_column_of_the_path_and_the_answers_give_way() {
+    let visit = Visit::to("");
+    let page = &visit.page;
+    page.resize(1366, 768);
+    for _ in 0..5 {
+        visit.ask("Get");
+    }
+    let is_laid_out = "(() => {
+        const [canvas, trail] = ['.ring-panel canvas', '.trail'].map((part) => document.querySelector(`#app ${part}`));
+        const isPainted = canvas.getContext('2d').getImageData(0, 0, canvas.width, canvas.height).data.some(Boolean);
+        return isPainted && canvas.getBoundingClientRect().bottom <= trail.getBoundingClientRect().top
+            && trail.querySelector('.answers li') && trail.scrollHeight <= trail.clientHeight })()";
+    page.wait_until("the panel is above the path, and the answers fit", is_laid_out);
+    page.assert_no_errors();
+}

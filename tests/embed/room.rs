@@ -187,3 +187,13 @@ fn a_player_follows_a_theme_that_a_style_sheet_switches() {
     host.value("dark.media = 'all'");
     host.page.wait_until("it is dark", "part(0, 'player').matches('.dark')");
 }
+
+#[test]
+#[ignore = "needs dist/ and Chromium: cargo xtask test"]
+fn a_comparison_grows_on_a_phone() {
+    let host = column(358, include_str!("../pictures/whole/written/repaired-coordinator.toml"));
+    host.page.wait_until(
+        "each side has its rows",
+        &format!("{TEXTS}.includes('not asked') && players[0].offsetHeight > 1000"),
+    );
+}

@@ -91,6 +91,10 @@ impl Placer {
         self.allotted.iter().any(|it| it.grown(self.clearance.around).overlaps(rect))
     }
 
+    pub(crate) fn release_one(&mut self, rect: Rect) {
+        self.allotted.retain(|it| *it != rect);
+    }
+
     pub(crate) fn release(&mut self) {
         self.allotted.clear();
     }

@@ -213,3 +213,12 @@ fn the_panel_has_a_long_value_whole_between_requests_too() {
         },
     );
 }
+
+#[test]
+fn a_panel_that_is_too_low_for_its_rows_still_has_both_requests() {
+    after(&MISSED_PUT.replace("r = 3", "n = 5, r = 3"), |scene| {
+        let marks = StageView::RING.marks(scene, Size { width: 350.0, height: 350.0 });
+        let all: String = texts(&marks).map(|(text, _)| format!("{text}|")).collect();
+        assert!(all.contains("put, W = 2|A|B|C|D|E|get, R = 3|A|B|C|D|E|"), "{all}");
+    });
+}

@@ -292,16 +292,17 @@ impl Client {
         let is_beyond_a_wall =
             self.walls.iter().any(|wall| wall.meets(Segment::new(node.centre, figure.centre)));
         let is_nearer = |other: NodeId| figure.distance(dial.node(other)) < figure.distance(node.centre);
-        let is_along_the_band = arrow.at(0.5).distance(dial.centre) < dial.band_outer + 3.0;
+        let is_inside_the_band = arrow.at(0.5).distance(dial.centre) < dial.band_outer + 3.0;
         let is_clean = || {
-            !(dial.has_nodes_at_tokens() && (is_along_the_band || (0..dial.nodes).map(NodeId).any(is_nearer)))
+            !(dial.has_nodes_at_tokens()
+                && (is_inside_the_band || (0..dial.nodes).map(NodeId).any(is_nearer)))
                 && placer.is_open(Segment::new(arrow.from, arrow.reversed().along(2.0)))
         };
         // An answer whose head is behind a badge would seem to end at that badge's node.
         let has_hidden_head = || !placer.is_open(Segment::new(arrow.from, arrow.along(SHORTEST_ARROW)));
         // An arrow across the ring would look like a message between nodes.
         let crosses_the_ring =
-            arrow.at(0.5).distance(dial.centre) < dial.orbit && compromise != Compromise::Inside;
+            arrow.distance(dial.centre) < dial.orbit - 3.0 && compromise != Compromise::Inside;
         if arrow.length() < SHORTEST_ARROW
             || crosses_the_ring
             || has_hidden_head() && compromise != Compromise::Anywhere

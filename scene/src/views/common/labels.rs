@@ -159,11 +159,25 @@ impl NodeLabel {
     /// Finds a position for the node's value. `form_index` counts its alternatives: chips of growing width. Only the
     /// narrowest may cover a line.
     fn value_place(&self, dial: &Dial, placer: &Placer, size: Size, form_index: usize) -> Option<Rect> {
-        placer.cheapest(
-            self.value_places(dial, placer, size),
-            None,
-            if form_index == 0 { ANY_LINES } else { 0 },
-        )
+        let places = self.value_places(dial, placer, size);
+        if form_index > 0 {
+            return placer.first_free(places);
+        }
+        // A node without its value would seem to hold none, so the narrowest form may also stand further off.
+        let further = || {
+            [
+                self.beyond_band(dial, placer, size, &[12.0, 24.0]),
+                self.places(dial, placer, size, &[18.0, 26.0]),
+            ]
+            .concat()
+        };
+        placer.cheapest(places, None, ANY_LINES).or_else(|| {
+            placer.cheapest(
+                further().into_iter().filter(|rect| self.belongs_to_node(dial, *rect, 0.0)),
+                None,
+                ANY_LINES,
+            )
+        })
     }
 
     fn value_places(&self, dial: &Dial, placer: &Placer, size: Size) -> Vec<Rect> {

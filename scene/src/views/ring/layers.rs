@@ -145,7 +145,10 @@ pub(super) fn draw_still<'a>(
     if let Some(heading) = heading {
         panel::draw_in_middle(heading, dial, canvas);
     }
+    let way_out = way_to_client(dial, staging);
+    way_out.into_iter().for_each(|rect| canvas.placer().allot(rect));
     walk::key_and_walk_except(view, dial, &further, canvas);
+    way_out.into_iter().for_each(|rect| canvas.placer().release_one(rect));
     let drawn = match fixed_places {
         Some(places) => draw_in_fixed_places(view, dial, staging, &walls, &places, canvas),
         None => draw_clients(view, dial, staging, &walls, canvas),
@@ -228,6 +231,14 @@ fn allot_labels<'a>(
         allotted.add_notes(dial, node, &lines, placer);
     }
     allotted
+}
+
+/// The room above or below a node for its client's arrow, if the key's label is long enough to lie across it.
+fn way_to_client(dial: &Dial, staging: &Staging<'_>) -> Option<Rect> {
+    const LENGTH: f64 = 60.0;
+    let node = dial.node(staging.request.filter(|op| text::cells(op.key.as_str()) > USUAL_LETTERS)?.via);
+    let end = node.moved(0.0, (dial.disc + LENGTH).copysign(node.y - dial.centre.y));
+    Some(Rect::between(node, end).padded(4.0, 0.0))
 }
 
 /// The coordinator of the scene's request, with the words for its roles once that request is over.

@@ -58,7 +58,10 @@ impl Heading {
     }
 
     pub(crate) fn cause(&self, size: f64, width: f64) -> Lines {
-        Lines::of(&self.cause, Lettering::plain(size), Ink::Muted, width)
+        let within = |share: f64| Lines::of(&self.cause, Lettering::plain(size), Ink::Muted, width * share);
+        let full = within(1.0);
+        // Lines of about equal length look better than a full one above a single word.
+        [0.65, 0.85].into_iter().map(within).find(|it| it.lines.len() == full.lines.len()).unwrap_or(full)
     }
 }
 

@@ -3,12 +3,14 @@
 use super::Panel;
 use crate::draw::canvas::Canvas;
 use crate::draw::geometry::{Circle, Rect};
+use crate::draw::label::Label;
 use crate::draw::mark::{Anchor, Ink, Lettering, Point};
 use crate::facts::tally::Response;
+use crate::narration::label;
 use crate::views::common::layout::LETTERED;
 use crate::views::common::node;
 use crate::views::common::row::Row;
-use crate::views::common::tally::{Table, shading, sign};
+use crate::views::common::tally::{Series, Table, shading, sign};
 use crate::{Size, View};
 use ringside_core::NodeId;
 
@@ -29,35 +31,54 @@ impl Panel {
         })
     }
 
-    /// Draws the line at the top of `room`. Where the nodes are too many, it counts the responses of each kind.
+    /// Draws the line at the top of `room`. In a room that is only too low for the rows, each request gets a line of its own.
     pub(super) fn draw_line(&self, view: &View<'_>, room: Rect, canvas: &mut Canvas) {
         let Some(heading) = &self.heading else { return };
-        let width = room.size.width;
-        let label = heading.label(VERDICT_SIZE);
-        let cause = Row::text(&heading.cause, Lettering::plain(FONT_SIZE), Ink::Muted);
-        let tally = self.tables.as_ref().map(|[now, _]| now).filter(|table| !table.requests.is_empty());
-        let ends = tally.map_or_else(|| vec![cause], |table| vec![by_node(view, table), by_kind(table)]);
-        let fitting = |end: Row| Some((label.whole_within(width - end.width - APART)?, Some(end)));
-        let (mut verdict, end) =
-            ends.into_iter().find_map(fitting).unwrap_or_else(|| (canvas.fitted(&label, width), None));
-
-        let start = room.corner().moved(0.0, HEIGHT / 2.0);
-        verdict.lettering.anchor = Anchor::Start;
-        canvas.draw(verdict.at(start));
-        if let Some(end) = end {
-            let left = width - end.width;
-            canvas.draw_all(end.starting_at(start.moved(left, 0.0)));
+        let verdict = heading.label(VERDICT_SIZE);
+        let cause = heading.cause(FONT_SIZE, room.size.width);
+        let signs = |table: &Table, series: &Series| vec![by_node(view, table, series), by_kind(series)];
+        let tally = self.tables.as_ref().and_then(|[now, _]| Some((now, now.requests.last()?)));
+        let lines = match tally {
+            Some((table, _)) if HEIGHT * (table.requests.len() + 1) as f64 <= room.size.height => {
+                let request = |series: &Series| {
+                    let words = label::joined([series.kind.clone(), series.level.clone()], ", ");
+                    (
+                        Label::new(words, Lettering::plain(FONT_SIZE).bold(), Ink::Text).or(&series.kind),
+                        signs(table, series),
+                    )
+                };
+                [(verdict, Vec::new())].into_iter().chain(table.requests.iter().map(request)).collect()
+            }
+            Some((table, own)) => vec![(verdict, signs(table, own))],
+            None => vec![(verdict, vec![Row::text(&heading.cause, Lettering::plain(FONT_SIZE), Ink::Muted)])],
+        };
+        let mut top = room.corner();
+        for (label, ends) in lines {
+            write(&label, ends, top.moved(0.0, HEIGHT / 2.0), room.size.width, canvas);
+            top.y += HEIGHT;
         }
-        let cause = heading.cause(FONT_SIZE, width);
-        if tally.is_some() && HEIGHT + cause.size().height <= room.size.height && cause.size().width <= width
+        if tally.is_some()
+            && top.y + cause.size().height <= room.bottom()
+            && cause.size().width <= room.size.width
         {
-            cause.draw(room.corner().moved(0.0, HEIGHT), Anchor::Start, canvas);
+            cause.draw(top, Anchor::Start, canvas);
         }
     }
 }
 
-fn by_node(view: &View<'_>, table: &Table) -> Row {
-    let cells = table.nodes.iter().zip(table.requests.last().into_iter().flat_map(|own| &own.cells));
+/// Writes a label at the left of a line, and the first of the `ends` that fits at its right.
+fn write(label: &Label, ends: Vec<Row>, start: Point, width: f64, canvas: &mut Canvas) {
+    let fitting = |end: Row| Some((label.whole_within(width - end.width - APART)?, end));
+    let (mut text, end) =
+        ends.into_iter().find_map(fitting).unwrap_or_else(|| (canvas.fitted(label, width), Row::default()));
+    text.lettering.anchor = Anchor::Start;
+    canvas.draw(text.at(start));
+    let left = width - end.width;
+    canvas.draw_all(end.starting_at(start.moved(left, 0.0)));
+}
+
+fn by_node(view: &View<'_>, table: &Table, series: &Series) -> Row {
+    let cells = table.nodes.iter().zip(&series.cells);
     let pair = |node: NodeId, response: Response| {
         let mut pair = Row::joined([node::head(view, node, LETTERED), symbol(response)], 2.0);
         if table.overlaps_at(node) {
@@ -68,9 +89,10 @@ fn by_node(view: &View<'_>, table: &Table) -> Row {
     Row::joined(cells.filter_map(|(node, cell)| Some(pair(*node, (*cell)?))), APART)
 }
 
-fn by_kind(table: &Table) -> Row {
+/// The number of responses of each kind, where the nodes are too many.
+fn by_kind(series: &Series) -> Row {
     let number = |count: usize| Row::text(count.to_string(), Lettering::plain(FONT_SIZE).bold(), Ink::Text);
-    let counts = table.requests.last().into_iter().flat_map(|own| own.counts());
+    let counts = series.counts();
     Row::joined(counts.map(|(response, count)| Row::joined([symbol(response), number(count)], 3.0)), APART)
 }
 
