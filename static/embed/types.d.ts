@@ -254,6 +254,7 @@ export interface Host {
 }
 
 export interface Live extends Record<Method, Call> {
+  scrub(notch: number): unknown;
   toggle(): void;
   perform(gesture: Gesture): void;
   dress(): void;
