@@ -245,14 +245,14 @@ input { flex: 1 1 0; width: 0; height: var(--control); margin: 0; }
 @container (max-width: 479px) {
   .player > * { --control: 44px; }
   .stage { height: calc(94cqw + 100px + var(--more)); padding-top: 12px; }
-  .compared .stage { height: calc(140cqw + 100px); }
+  .compared .stage { height: calc(140cqw + 100px + var(--more)); }
   .nodes, .grips { top: 12px; }
   .player.tuned .drawing { height: calc(104cqw + var(--more)); }
   /* A picture that has had to grow needs the padding too. */
   .player.grown .drawing, .player.grown :is(.nodes:not(.listed), .grips) { margin-inline: -14px; }
   .player.grown .grips { width: calc(100% + 28px); }
   .player.grown.looping.bare[data-controls="none"] :is(.drawing, .nodes, .grips) { margin-inline: 0; }
-  .player.tuned.compared .drawing { height: 150cqw; }
+  .player.tuned.compared .drawing { height: calc(150cqw + var(--more)); }
   .player.tuned:not(.bare) .words { min-height: max(80px, var(--longest, 0px)); }
   /* A loop beside a text is narrow, and needs the padding for its labels. */
   .looping.bare[data-controls="none"] .stage { margin: -16px -16px -8px; }
