@@ -25,8 +25,24 @@ pub(crate) fn play(deck: &mut Deck, activity: &mut Activity) {
     let end = running_experiment(deck).map(|running| running.ends());
     if let Some(end) = end.filter(|end| *end > deck.run.position() && !deck.run.is_scripted()) {
         deck.playback.play_to(&mut deck.run, Outcome::Reached(end), Motion::Plays);
+    } else if rests_when_settled(deck, activity)
+        && let Some(end) = deck.run.last_consequence()
+    {
+        return deck.playback.play_until_settled(&deck.run, end);
     }
     deck.playback.play(&mut deck.run);
+}
+
+/// Whether playback ends with the last consequence of the visitor's actions. Routine work is worth watching only at a manual speed,
+/// or in another view than the ring. An untouched file ends where its author ends it, and a workload or a stalled run has no such end.
+fn rests_when_settled(deck: &Deck, activity: &Activity) -> bool {
+    let Deck { run, playback, stage, .. } = deck;
+    activity.keeps_tab(run)
+        && stage.view().is_none_or(|view| view == StageView::RING)
+        && playback.speed().is_none()
+        && (run.is_preloaded() || !run.recording().acts().is_empty())
+        && run.recording().finished()
+        && !run.story().at(u64::MAX).is_workload()
 }
 
 /// Stops the clock and the guide's tour.

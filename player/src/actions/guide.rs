@@ -52,8 +52,29 @@ pub(crate) fn next(deck: &mut Deck, activity: &mut Activity, origin: u64, motion
     }
     match experiment_stops(deck).into_iter().find(|stop| *stop > deck.run.position()) {
         Some(stop) => play_to_stop(deck, stop, deck.playback.jumping_if_playing(motion)),
+        None if let Some(noticed) = next_detection(deck) => {
+            let motion = deck.playback.jumping_if_playing(motion);
+            deck.playback.say("");
+            deck.playback.play_to(&mut deck.run, Outcome::Noticed(noticed), motion);
+        }
         None => clock::step_story(deck, activity, Direction::Forward, origin),
     }
+}
+
+/// The position at which nodes next notice a fault or its end, unless another step of the story comes first.
+fn next_detection(deck: &mut Deck) -> Option<u64> {
+    let Deck { run, playback, stage, .. } = deck;
+    if stage.comparison().is_some() || !run.has_unnoticed_change() {
+        return None;
+    }
+    let last = run.last_consequence().unwrap_or_else(|| run.recording().len());
+    let story = run.story();
+    let Some(step) = story.step(run.recording(), playback.waypoint(run), true, &[]) else {
+        return Some(last);
+    };
+    let [next, after, ..] = story.around(run.position()).1 else { return None };
+    (next.position() == step.spot().position && next.awaits_suspicion(run.recording().trace()))
+        .then_some(after.position())
 }
 
 /// Plays to the stop of an experiment at this position.

@@ -86,6 +86,8 @@ pub enum Action {
     TuneAll(String),
     /// Takes the author's solution of the challenge.
     ShowSolution,
+    /// Sends a put with hints off, and drops its write to the second replica. The settings are then restored.
+    MissWrite(Request),
 }
 
 /// Carries out an action. If the last action was a move of the same control, `continued` is the state from before that move.
@@ -125,6 +127,7 @@ pub(crate) fn carry_out(
         Action::Experiment(experiment, key, until) => {
             experiments::run(deck, activity, experiment, &key, until, motion)?;
         }
+        Action::MissWrite(request) => experiments::missed_write::run(deck, activity, &request, motion)?,
         Action::Ring(change) => {
             views::following_key(deck, activity, |deck, activity| {
                 rings::change(deck, activity, &change, continued)

@@ -118,11 +118,19 @@ pub(super) fn send(deck: &mut Deck, activity: &Activity, request: &Request) -> R
     if addressed.is_picked {
         deck.run.mark_last_picked();
     }
-    let hides_requests = is_playground && deck.stage.view().is_some_and(|view| !view.shows_requests());
+    let hides_requests = is_playground
+        && !activity.keeps_tab(&deck.run)
+        && deck.stage.view().is_some_and(|view| !view.shows_requests());
     if hides_requests || deck.stage.shows_guarantees() {
         deck.stage.pick_tab(None);
     }
     Ok(())
+}
+
+/// The operation that a request would be where the clock stands.
+pub(super) fn operation_of(run: &Run, sender: Sender, request: &Request) -> Result<Operation, Refusal> {
+    request.check()?;
+    address(run, sender, request).map(|addressed| addressed.operation)
 }
 
 /// Adds the coordinator, client, context and level that a request has where the clock stands.

@@ -28,9 +28,12 @@ enum Response {
 impl Response {
     fn of(deck: &Deck, activity: &Activity) -> Self {
         let Deck { run, stage, .. } = deck;
-        // Under a fault, or after a request that failed or was stale, the playground goes on showing the run. A visitor who is looking
-        // at the worst case already asks about the settings, and not about that run.
         let keeps_run = || {
+            if activity.keeps_tab(run) {
+                return stage.view().is_some_and(|view| view != StageView::RING);
+            }
+            // The worst case would replace a picture with a fault, or with a request that failed or was stale. A visitor who is looking at the
+            // worst case already asks about the settings, and not about that run.
             activity.is_playground(run)
                 && !Scenes::of(deck, activity).shows_worst_case()
                 && has_trouble(run.recording(), run.position())
@@ -91,13 +94,30 @@ pub(super) fn change_setting(
         if change.change.apply(&now) == now {
             deck.playback.say(change.sentence());
         } else {
+            let before = deck.run.position();
+            let replicas = deck.run.snapshot().replicas();
             turn::act_and_play(deck, activity, motion, |deck, _| change.make(deck))?;
+            if response == Response::WorstCase
+                && activity.keeps_tab(&deck.run)
+                && deck.run.snapshot().replicas() > replicas
+                && deck.run.position() > before + 1
+            {
+                replay_transfer(deck, before + 1, motion);
+                return Ok(());
+            }
         }
     }
     if response == Response::WorstCase {
         views::show_worst_case(deck, activity);
     }
     Ok(())
+}
+
+/// Plays the transfer for a higher N, which the clock has skipped since position `from`, so that the new copies are seen to travel.
+fn replay_transfer(deck: &mut Deck, from: u64, motion: Motion) {
+    let to = deck.run.position();
+    deck.playback.go_to(&mut deck.run, from);
+    guide::play_to_stop(deck, to, motion);
 }
 
 /// Ends a comparison before an action. The controls show the right side's settings, so the run takes those.

@@ -10,6 +10,7 @@ use crate::refusal::Refusal;
 use crate::stage::sketch::{name_of, with_moved};
 use crate::status::{Status, StatusKind};
 use ringside_core::ring::Placement;
+use ringside_core::{Config, Key, NodeId};
 use ringside_scene::{Experiment, Movable, Performed, instructive_salt, text};
 use ringside_sim::{Act, Recording, ScenarioFile, Setup, plural};
 
@@ -86,7 +87,12 @@ pub(super) fn change(
     let is_move = matches!(change, RingChange::Move(..));
     let recording = deck.run.recording();
     let has_own_story = activity.is_playground(&deck.run) && !recording.acts().is_empty();
-    let keeps = |position, act: &Act| !(is_move && is_of_experiment(recording, position, act));
+    let changed = Recording::open(file.clone(), Vec::new());
+    let keeps = |position, act: &Act| match key_of_missed_write(recording, position) {
+        // With other replicas, the drop might wait for a later put.
+        Some(key) => matches!(act, Act::Operation(_)) || walk(recording, key) == walk(&changed, key),
+        None => !(is_move && is_of_experiment(recording, position, act)),
+    };
     let repeated = recording
         .repeated_on(file, u64::MAX, &keeps)
         .map_err(|why| Refusal::because("The ring stays as it is", format!("on the other one, {why}")))?;
@@ -97,6 +103,23 @@ pub(super) fn change(
     Ok(())
 }
 
+/// The key of the [`Experiment::MissWrite`] that the action at a position belongs to, if there is one.
+fn key_of_missed_write(recording: &Recording, position: u64) -> Option<&Key> {
+    let latest = Performed::latest(recording, position)
+        .filter(|it| it.kind() == Experiment::MissWrite && position <= it.ends())?;
+    recording
+        .trace()
+        .requests()
+        .iter()
+        .find(|op| op.start_at > latest.begins() && !op.is_of_workload())
+        .map(|op| &op.key)
+}
+
+/// The founding nodes in the order in which they become replicas of a key.
+fn walk(recording: &Recording, key: &Key) -> Vec<NodeId> {
+    recording.ring().preference(key, Config::MAX_N)
+}
+
 /// Whether the action at a position only serves an experiment: a note that marks one, or a link that a race has slowed or healed.
 /// Outside the race, such a link would read as a fault of the story.
 fn is_of_experiment(recording: &Recording, position: u64, act: &Act) -> bool {
@@ -104,11 +127,13 @@ fn is_of_experiment(recording: &Recording, position: u64, act: &Act) -> bool {
         || matches!(act, Act::Link(_) | Act::Heal) && Performed::race_until(recording, position).is_some()
 }
 
-/// Repeats the scenario as it was opened, with one hashed token per node. A file without filler keys gets some. The error says why its
+/// Repeats the scenario as it was opened, with one hashed token per node. The playground and a file without filler get enough keys.
+/// The error says why its
 /// ring has no balance to show.
 pub(super) fn repeat_unbalanced(deck: &mut Deck) -> Result<(), String> {
     let file = deck.run.file().with_vnodes(1);
-    let file = if file.filler() == 0 { file.with_filler(KEYS_TO_BALANCE) } else { file };
+    let file =
+        if file.filler() == 0 || deck.run.is_preloaded() { file.with_filler(KEYS_TO_BALANCE) } else { file };
     let setup = file.setup();
     let founders = setup.names.len() - setup.joiners as usize;
     let members: Vec<_> = setup.nodes().take(founders).map(|node| (node, setup.name(node))).collect();

@@ -65,6 +65,8 @@ pub(super) fn add_to_story(
     wait_for(deck, activity, turn);
     act_and_play(deck, activity, motion, act)?;
     if has_left_balance {
+        // The tab was that of the experiment, and not the visitor's pick.
+        deck.stage.set_view(deck.stage.view().filter(|view| *view != StageView::REBALANCING));
         let begins = deck.run.recording().acts().last().map_or(0, |last| last.after + 1);
         activity.set_prelude(deck, begins..=u64::MAX, guide::TOKENS_ARE_BACK);
     }
@@ -93,12 +95,13 @@ pub(super) fn act_and_play(
     Ok(())
 }
 
-/// Ends a comparison and the opening, and jumps to the awaited outcome. It also completes a race, whose slow links would otherwise stay.
+/// Ends a comparison and the opening, and jumps to the awaited outcome. It also completes an experiment whose slow links or
+/// changed settings would otherwise stay.
 pub(crate) fn finish_last_action(deck: &mut Deck, activity: &mut Activity) {
     deck.end_comparison();
     guide::end_opening(deck, activity);
     deck.skip_to_outcome();
-    if let Some(end) = Performed::race_until(deck.run.recording(), deck.run.position()) {
+    if let Some(end) = Performed::restores_at(deck.run.recording(), deck.run.position()) {
         deck.playback.go_to(&mut deck.run, end);
     }
 }

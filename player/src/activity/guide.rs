@@ -137,6 +137,7 @@ impl Activity {
         self.next_step(deck).is_some()
             || experiment_stops(deck).last().is_some_and(|last| *last > run.position())
             || !run.is_complete()
+            || run.has_unnoticed_change()
             || run.story().step(run.recording(), deck.playback.waypoint(run), true, &[]).is_some()
     }
 

@@ -74,6 +74,14 @@ impl Activity {
         matches!(self.mode, Mode::Free(_)) && !self.is_workbench() && !run.is_scripted()
     }
 
+    /// Whether the stage keeps its tab instead of following the story. The ring's panel then shows what the cluster does. The
+    /// Datacenters view has no panel, and a counterexample may need the Versions view to show its violation.
+    pub(crate) fn keeps_tab(&self, run: &Run) -> bool {
+        self.is_playground(run)
+            && run.recording().setup().centres.is_empty()
+            && run.story().violation().is_none()
+    }
+
     /// Whether an action plays to its end. The workbench and lessons pause at the answer.
     pub(crate) const fn plays_out(&self, run: &Run) -> bool {
         self.is_playground(run) || run.is_scripted()

@@ -40,7 +40,10 @@ impl Deck {
     /// Jumps to the awaited outcome, before another control takes effect. A workload keeps playing, so that the next action happens during
     /// it. While nodes catch up or keys move, the clock pauses where it is, so that a get can still find a stale replica.
     pub(crate) fn skip_to_outcome(&mut self) {
-        if matches!(self.playback.aim(), Some(Outcome::CaughtUp { .. } | Outcome::Rebalanced(_))) {
+        if matches!(
+            self.playback.aim(),
+            Some(Outcome::CaughtUp { .. } | Outcome::Rebalanced(_) | Outcome::Noticed(_))
+        ) {
             self.playback.give_up_aim();
         }
         while self.playback.playing() && !matches!(self.playback.aim(), None | Some(Outcome::Served { .. })) {

@@ -37,7 +37,7 @@ pub struct Bookmark {
     pub versus: Option<String>,
     /// The reader's settings in a challenge. `link` then has the challenge's own file.
     pub tune: Option<String>,
-    /// See [`Session::picked_view`](crate::Session::picked_view).
+    /// See [`Session::chosen_view`](crate::Session::chosen_view).
     pub view: Option<StageView>,
     /// Whether the Guarantees view covers the stage.
     pub shows_guarantees: bool,

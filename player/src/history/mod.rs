@@ -17,7 +17,7 @@ use crate::stage::sliders::Quorum;
 use crate::status::{Status, StatusKind};
 use bookmark::Bookmark;
 use replaced::AtStake;
-use ringside_scene::{Movable, StageView};
+use ringside_scene::{Experiment, Movable, StageView};
 use ringside_sim::Recording;
 use ringside_sim::challenge::Tunable;
 use std::mem::{Discriminant, discriminant};
@@ -285,6 +285,7 @@ fn fixed_label(recording: &Recording, action: &Action) -> Option<String> {
         Action::Set(Setting::Quorum(which, to)) => format!("{} = {to}", which.name()),
         Action::Set(Setting::ReadAndWrite(r, w)) => format!("R = {r}, W = {w}"),
         Action::Set(Setting::Named(name, word, _)) => format!("{name} = {word}"),
+        Action::MissWrite(_) => Experiment::MissWrite.label().to_owned(),
         Action::Compare(_) => "Compare".to_owned(),
         Action::EndComparison => "the end of the comparison".to_owned(),
         Action::StartOver => "Start over".to_owned(),

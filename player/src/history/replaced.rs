@@ -27,6 +27,7 @@ impl AtStake {
             | Action::Act(_)
             | Action::ActAll(..)
             | Action::Cut
+            | Action::MissWrite(_)
             | Action::Join(..)
             | Action::Experiment(..) => Self::FutureAndSettings,
             _ => Self::Nothing,

@@ -38,6 +38,8 @@ pub(crate) enum Outcome {
     Rebalanced(u64),
     /// The clock has reached this position, such as a stop of an experiment or the failure of a requirement.
     Reached(u64),
+    /// At this position, nodes have noticed a change, or the cluster has nothing more to do by itself.
+    Noticed(u64),
     /// It is time for the next action of a task.
     Due(Time),
 }
@@ -92,6 +94,7 @@ impl Outcome {
             | Self::HandedOff(to)
             | Self::CaughtUp { to, .. }
             | Self::Rebalanced(to)
+            | Self::Noticed(to)
             | Self::Reached(to) => Some(*to),
             Self::Due(at) => (recording.ended() >= *at).then(|| recording.position_at(*at)),
         };
@@ -119,9 +122,12 @@ impl Outcome {
                 "Catching up took {}.",
                 text::rounded(trace.time_of(to).since(trace.time_of(*from)))
             )),
-            Self::Arrived(_) | Self::HandedOff(_) | Self::Due(_) | Self::Rebalanced(_) | Self::Reached(_) => {
-                None
-            }
+            Self::Arrived(_)
+            | Self::HandedOff(_)
+            | Self::Due(_)
+            | Self::Rebalanced(_)
+            | Self::Noticed(_)
+            | Self::Reached(_) => None,
         }
     }
 
@@ -136,7 +142,7 @@ impl Outcome {
             Self::HandedOff(_) => "Playing until the hints are delivered.",
             Self::CaughtUp { .. } => "Playing until the replicas have caught up.",
             Self::Rebalanced(_) => "Playing until the keys have moved.",
-            Self::Due(_) | Self::Reached(_) => "Playing.",
+            Self::Due(_) | Self::Noticed(_) | Self::Reached(_) => "Playing.",
         }
     }
 }

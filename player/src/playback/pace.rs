@@ -32,6 +32,8 @@ const WORKLOAD_EVENT: f64 = 25.0;
 const LONGEST_WORKLOAD: f64 = 3_000.0;
 /// The least time for comparing one level of two Merkle trees. Its caption hardly differs from the last, but its hashes have to be read.
 const LEVEL: f64 = 3_000.0;
+/// The share of that time which a level keeps when playback hurries.
+const LEVEL_IN_A_HURRY: f64 = 0.6;
 /// How many times faster than real time a failure detector's suspicion rises, and the longest that the rise takes.
 /// The second also limits the idle time between two beats of gossip.
 const SUSPICION_SPEED: f64 = 4.5;
@@ -239,7 +241,7 @@ impl Playback {
         }
         let mut read = before.read.clone();
         let mut shown = before.shown + legs.iter().map(|leg| leg.lasts).sum::<f64>();
-        let mut skimming = 0.0;
+        let mut skimming: f64 = 0.0;
         if next.is_some_and(|next| next.position() == to.position && !beat.prepares(trace, &next))
             && let Some(caption) = Some(self.watched.caption(run, from))
                 .filter(|caption| *caption != self.watched.caption(run, to))
@@ -252,6 +254,7 @@ impl Playback {
                 skimming =
                     ((reading - NOTICE) / WORD * SKIMMED_WORD).max(LEAST_SKIMMING) - before.shown * ESSENTIAL;
             }
+            skimming = skimming.max(looking * LEVEL_IN_A_HURRY - before.shown);
             read = caption;
             shown = 0.0;
         }

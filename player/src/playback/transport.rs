@@ -10,6 +10,8 @@ use crate::status::Status;
 use ringside_core::{RequestId, Time};
 use ringside_sim::{OpOutcome, Standstill, What};
 
+pub(super) const NOTICED: &str = "The nodes have now noticed the change.";
+
 /// The result of a frame of playback.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[must_use]
@@ -44,6 +46,17 @@ impl Playback {
         }
     }
 
+    /// Plays to a position after which only routine work follows, and rests there.
+    pub(crate) fn play_until_settled(&mut self, run: &Run, end: u64) {
+        if end <= run.position() {
+            return self.notify("Nothing more will happen by itself.");
+        }
+        self.say("");
+        self.aim_at(Outcome::Noticed(end), Vec::new());
+        self.use_normal_pace();
+        self.restart_pace_after_caption(run);
+    }
+
     /// Stops the clock where it stands.
     pub(crate) fn pause(&mut self, run: &Run) {
         if self.playing {
@@ -68,7 +81,7 @@ impl Playback {
         let had_yet_to_notice = self.beyond && reached > before && run.has_unnoticed_change();
         run.move_to(reached.max(before), now);
         if had_yet_to_notice && run.has_noticed_everything() {
-            self.notify("The nodes have now noticed the change.");
+            self.notify(NOTICED);
         }
         let violation = verdicts.violation_between(run, before, run.position());
         let said = violation.or_else(|| answer_between(run, before, run.position()).map(Status::plain));

@@ -1,11 +1,11 @@
 //! What the controls need to know about a run and the clock's place in it.
 
 use super::Run;
-use ringside_core::{Detector, NodeId, RequestId};
-use ringside_scene::{Selection, Thing};
+use ringside_core::{Config, Detector, NodeId, RequestId};
+use ringside_scene::{Performed, Selection, Thing};
 use ringside_sim::names::node_name;
 use ringside_sim::share::link::Place;
-use ringside_sim::{Act, Deed, MessageId, NodeSnapshot, NodeState, What};
+use ringside_sim::{Act, Deed, MessageId, NodeSnapshot, NodeState, Snapshot, What};
 
 /// Simulating more events than this takes noticeably long.
 const NOTICED: u64 = 2_000;
@@ -65,6 +65,14 @@ impl Run {
         selection
     }
 
+    /// The settings that the next action meets: those in force, unless an experiment is about to restore others.
+    pub(crate) fn next_config(&self) -> Config {
+        let now = &self.snapshot().config;
+        let last =
+            Performed::restores_at(self.recording(), self.position()).and_then(|end| self.action_at(end - 1));
+        if let Some(Act::Set(restoring)) = last { restoring.apply(now) } else { now.clone() }
+    }
+
     pub(crate) fn has_node(&self, node: NodeId) -> bool {
         node.index() < self.recording().setup().names.len()
     }
@@ -105,19 +113,7 @@ impl Run {
 
     /// Whether gossip has yet to show a node that another one is gone, or is back, where the clock stands.
     pub(crate) fn has_unnoticed_change(&self) -> bool {
-        let now = self.snapshot();
-        let detects = now.config.failure_detector != Detector::Off;
-        let members = || now.nodes.iter().filter(|node| now.plan.has(node.id));
-        let has_yet_to_notice = |observer: &NodeSnapshot| {
-            let Some(mind) = &observer.mind else { return false };
-            members().filter(|peer| peer.id != observer.id).any(|peer| {
-                let is_used = mind.detector.believes_up(now.at, peer.id) && !mind.detector.avoids(peer.id);
-                let is_gone = !peer.runs() || now.side(peer.id) != now.side(observer.id);
-                if is_gone { is_used && detects } else { !is_used && now.reachable(observer.id, peer.id) }
-            })
-        };
-        now.config.gossip.is_some()
-            && members().filter(|node| node.runs()).take(MOST_OBSERVERS).any(has_yet_to_notice)
+        has_unnoticed_change(&self.snapshot())
     }
 
     /// Whether every node is known to have noticed the faults and their ends. A cluster may be too large to tell.
@@ -129,4 +125,19 @@ impl Run {
     pub(crate) fn has_left(&self, node: NodeId) -> bool {
         self.snapshot().nodes.get(node.index()).is_some_and(|node| node.state == NodeState::Left)
     }
+}
+
+pub(super) fn has_unnoticed_change(now: &Snapshot) -> bool {
+    let detects = now.config.failure_detector != Detector::Off;
+    let members = || now.nodes.iter().filter(|node| now.plan.has(node.id));
+    let has_yet_to_notice = |observer: &NodeSnapshot| {
+        let Some(mind) = &observer.mind else { return false };
+        members().filter(|peer| peer.id != observer.id).any(|peer| {
+            let is_used = mind.detector.believes_up(now.at, peer.id) && !mind.detector.avoids(peer.id);
+            let is_gone = !peer.runs() || now.side(peer.id) != now.side(observer.id);
+            if is_gone { is_used && detects } else { !is_used && now.reachable(observer.id, peer.id) }
+        })
+    };
+    now.config.gossip.is_some()
+        && members().filter(|node| node.runs()).take(MOST_OBSERVERS).any(has_yet_to_notice)
 }

@@ -2,6 +2,7 @@
 
 mod branch;
 mod branches;
+mod consequences;
 mod facts;
 mod mark;
 mod scenes;

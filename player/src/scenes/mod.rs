@@ -7,7 +7,7 @@ use crate::activity::lesson_step::complete_selection;
 use crate::deck::Deck;
 use crate::playback::transition;
 use crate::stage::Picture;
-use ringside_core::Key;
+use ringside_core::{Key, NodeId};
 use ringside_scene::compare::Pair;
 use ringside_scene::narrate::Sentence;
 use ringside_scene::{Opening, Scene, Selection, StageView, View};
@@ -65,6 +65,7 @@ impl<'a> Scenes<'a> {
             } else {
                 self.of_stop(&scene)
             };
+            let scene = if self.has_worst_case_in_panel() { scene.with_worst_case() } else { scene };
             let scene = if playback.playing() { scene.in_motion() } else { scene };
             look(&if self.activity.is_workbench() { scene.with_every_message() } else { scene });
         };
@@ -143,7 +144,19 @@ impl<'a> Scenes<'a> {
         self.activity.is_topic().then(|| self.deck.playback.stop_ahead(&self.deck.run))?
     }
 
-    /// The view that a tab, a slider, a figure's controls or a topic ask for; `None` while the stage follows the story.
+    fn has_worst_case_in_panel(self) -> bool {
+        self.deck.stage.shows_worst_case() && self.is_playground()
+    }
+
+    /// The view that the stage keeps to; `None` while it follows the story.
+    pub(crate) fn kept_view(self) -> Option<StageView> {
+        if self.has_worst_case_in_panel() {
+            return Some(StageView::RING);
+        }
+        self.picked_view().or_else(|| self.activity.keeps_tab(&self.deck.run).then_some(StageView::RING))
+    }
+
+    /// The view that a tab, a slider, a figure's controls or a topic ask for.
     pub(crate) fn picked_view(self) -> Option<StageView> {
         let Deck { run, stage, .. } = self.deck;
         if stage.shows_worst_case() {
@@ -171,7 +184,15 @@ impl<'a> Scenes<'a> {
     /// The view on the stage: the picked one, or else that of the story.
     pub(crate) fn staged_view(self, selection: &Selection) -> StageView {
         let compared = || self.pair(|pair| pair.best_view());
-        self.picked_view().or_else(compared).unwrap_or_else(|| self.now(selection, |scene| scene.best_view()))
+        self.kept_view().or_else(compared).unwrap_or_else(|| self.now(selection, |scene| scene.best_view()))
+    }
+
+    /// The stale replica whose repair the playground's caption offers.
+    pub(crate) fn offered_repair(self, selection: &Selection) -> Option<NodeId> {
+        let is_offered = self.is_playground()
+            && self.staged_view(selection) == StageView::RING
+            && playground::is_settled(self.deck);
+        is_offered.then(|| self.now(selection, |scene| scene.repairable()))?
     }
 
     /// The caption of [`Scenes::staged_view`].
@@ -184,6 +205,8 @@ impl<'a> Scenes<'a> {
         self.now(selection, |scene| {
             if is_playgrounds_run {
                 playground::caption(self.deck, self.activity, scene, view)
+            } else if self.has_worst_case_in_panel() && self.deck.stage.slider().is_none() {
+                self.deck.run.hindsight(scene.beat().position()).unwrap_or_else(|| view.caption(scene))
             } else {
                 view.caption(scene)
             }

@@ -3,6 +3,7 @@
 use crate::activity::Activity;
 use crate::activity::guide::running_experiment;
 use crate::deck::Deck;
+use crate::playback::Direction;
 use crate::run::{CLIENT, Run};
 use ringside_core::Key;
 use ringside_scene::narrate::Sentence;
@@ -30,7 +31,8 @@ pub(super) fn keys_put(run: &Run, position: u64) -> Vec<Key> {
     keys
 }
 
-/// The caption of a view of the run. In a view of the nodes' doings, it ends by saying that the cluster waits for the clock.
+/// The caption of a view of the run. In a view of the nodes' doings, it ends by saying that the cluster waits for the clock,
+/// or else what would mend a stale copy.
 pub(super) fn caption(deck: &Deck, activity: &Activity, scene: &Scene<'_>, view: StageView) -> Sentence {
     let is_home = view == StageView::home(deck.run.recording().setup());
     let caption = if is_home { home_caption(deck, activity, scene, view) } else { view.caption(scene) };
@@ -38,7 +40,24 @@ pub(super) fn caption(deck: &Deck, activity: &Activity, scene: &Scene<'_>, view:
     if follows_nodes && scene.step().is_none() && waits_for_play(deck) {
         return caption.and("Time stands still; Play lets it go on.");
     }
-    caption
+    let advice = if !view.shows_requests() && deck.playback.playing() && scene.path_of_subject().is_some() {
+        activity.keeps_tab(&deck.run).then(|| "The Ring tab shows your request.".to_owned())
+    } else if view == StageView::RING && is_settled(deck) {
+        let found_nothing = deck.run.is_preloaded() && scene.has_equal_roots();
+        scene.cures().or_else(|| found_nothing.then(|| "Try “Miss a write” before a repair.".to_owned()))
+    } else {
+        None
+    };
+    caption.and(&advice.unwrap_or_default())
+}
+
+/// Whether the clock rests where the cluster will do nothing more by itself.
+pub(super) fn is_settled(deck: &Deck) -> bool {
+    let Deck { run, playback, stage, .. } = deck;
+    stage.shows_run()
+        && !playback.playing()
+        && !playback.has_step(run, Direction::Forward, run.origin())
+        && !run.has_unnoticed_change()
 }
 
 /// Whether the clock rests after the visitor's last action, while the cluster has yet to notice something.
@@ -56,7 +75,8 @@ fn home_caption(deck: &Deck, activity: &Activity, scene: &Scene<'_>, view: Stage
     activity.invitation(deck).or_else(introduction).or_else(explanation).or_else(hindsight).unwrap_or_else(
         || {
             let Sentence { lead, rest } = view.caption(scene);
-            Sentence { lead, rest: new_client(deck, scene).unwrap_or_default() }.and(&rest)
+            Sentence { lead, rest: new_client(deck, scene).or_else(|| other_side(scene)).unwrap_or_default() }
+                .and(&rest)
         },
     )
 }
@@ -77,5 +97,15 @@ fn new_client(deck: &Deck, scene: &Scene<'_>) -> Option<String> {
             text::client_first(&op.client),
             view.name(op.via)
         )
+    })
+}
+
+/// Says why the visitor's client turns to another node than last time, if a partition has come between the two.
+fn other_side(scene: &Scene<'_>) -> Option<String> {
+    let view = scene.view();
+    let op = view.op().filter(|op| op.client == CLIENT && scene.path_of_subject().is_some())?;
+    let last = view.trace().requests().iter().rfind(|it| it.client == CLIENT && it.start_at < op.start_at)?;
+    (view.snapshot.side(last.via) != view.snapshot.side(op.via)).then(|| {
+        format!("The client cannot reach {}, so it asks {}.", view.name(last.via), view.name(op.via))
     })
 }

@@ -1,10 +1,11 @@
 //! What a host reads of the stage and the controls beside it.
 
 use super::Session;
+use crate::actions::experiments::missed_write;
 use crate::scenes::Scenes;
 use crate::stage::sliders::Quorum;
 use crate::stage::tuning::Tuning;
-use ringside_core::Config;
+use ringside_core::{Config, NodeId};
 use ringside_scene::compare::{Comparison, Pair};
 use ringside_scene::narrate::Sentence;
 use ringside_scene::{Presentation, Scene, Selection, StageView, Timeline, View};
@@ -47,12 +48,17 @@ impl Session {
         self.scenes().caption(selection)
     }
 
-    /// The view on the stage: the visitor's pick, or else that of the story.
+    /// The view on the stage: [`Session::kept_view`], or else that of the story.
     pub fn staged_view(&self, selection: &Selection) -> StageView {
         self.scenes().staged_view(selection)
     }
 
-    /// The view that the visitor has asked for, with a tab or a slider; `None` while the stage follows the story.
+    /// The view to draw, unless the stage follows the story. In the playground, this is the ring until another tab is picked.
+    pub fn kept_view(&self) -> Option<StageView> {
+        self.scenes().kept_view()
+    }
+
+    /// The view that the visitor has asked for, with a tab or a slider; `None` if there is none.
     pub fn picked_view(&self) -> Option<StageView> {
         self.scenes().picked_view()
     }
@@ -60,6 +66,21 @@ impl Session {
     /// As [`Session::picked_view`], without the views that a lesson's stops bring: a link must not keep those.
     pub fn chosen_view(&self) -> Option<StageView> {
         self.scenes().chosen_view()
+    }
+
+    /// Whether the stage stays on its tab whatever happens, as in the playground, and never follows the story.
+    pub fn keeps_tab(&self) -> bool {
+        self.activity.keeps_tab(&self.deck.run)
+    }
+
+    /// The stale replica whose repair the playground's caption offers.
+    pub fn offered_repair(&self, selection: &Selection) -> Option<NodeId> {
+        self.scenes().offered_repair(selection)
+    }
+
+    /// Why [`Action::MissWrite`](crate::Action::MissWrite) is not possible with [`Session::key`] now, as a sentence; `None` if it is.
+    pub fn obstacle_to_missed_write(&self) -> Option<String> {
+        missed_write::obstacle(&self.deck.run, self.key())
     }
 
     /// The chapters from position `origin` on, or those of the comparison.

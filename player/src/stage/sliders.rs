@@ -96,7 +96,7 @@ impl Stage {
 
     /// The settings that the controls change: those where the clock stands, or those of the right side of a comparison.
     pub(crate) fn tuned_config(&self, run: &Run) -> Config {
-        self.comparison().map_or_else(|| run.snapshot().config.clone(), Comparison::config)
+        self.comparison().map_or_else(|| run.next_config(), Comparison::config)
     }
 
     /// [`Stage::tuned_config`], with the value of the slider that is being dragged.

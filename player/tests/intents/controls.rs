@@ -1,14 +1,15 @@
 //! The playground's controls, on random sequences: which of them are off, what a slider shows, and where an added node goes.
 
-use crate::moves::{self, Move, caption};
+use crate::experiments::written;
+use crate::moves::{self, Move};
 use crate::{for_any, open, short_playground};
 use proptest::collection::vec;
 use proptest::prelude::*;
 use proptest::test_runner::TestCaseResult;
-use ringside_core::Key;
-use ringside_player::{Action, Intent, Past, Quorum, Seek, Session, Setting, Until};
-use ringside_scene::Experiment;
-use ringside_sim::{NodeState, OpOutcome};
+use ringside_core::{Key, Value};
+use ringside_player::{Action, Intent, Past, Quorum, Seek, Session, Until};
+use ringside_scene::{Experiment, Selection, StageView};
+use ringside_sim::NodeState;
 
 /// Checks a property at the end of random sequences in the playground, which is then paused.
 pub(crate) fn after_any_moves(cases: u32, property: impl Fn(Session) -> TestCaseResult) {
@@ -74,25 +75,43 @@ fn start_over_is_off_only_at_the_first_picture() {
 }
 
 #[test]
-fn without_a_fault_a_slider_shows_the_worst_case_unless_the_last_request_failed_or_was_stale() {
+fn a_slider_shows_the_worst_case_in_the_panel_and_leaves_the_rings_values_and_faults() {
     after_any_moves(400, |mut session| {
-        let now = session.snapshot();
-        let has_fault = now.needs_healing() || now.nodes.iter().any(|node| node.state == NodeState::Down);
-        if has_fault
-            || session.comparison().is_some()
-            || session.shows_guarantees()
-            || session.shows_worst_case()
-        {
+        let view = |session: &Session| session.staged_view(&Selection::default());
+        if view(&session) != StageView::RING || session.comparison().is_some() || session.shows_guarantees() {
             return Ok(());
         }
-        let run = session.recording();
-        let last = run.trace().requests().iter().rfind(|op| op.start_at <= session.position());
-        let is_flawed = last.is_some_and(|op| {
-            op.end.as_ref().is_some_and(|end| end.outcome != OpOutcome::Ok) || run.missed_write(op).is_some()
-        });
-        let other = if now.config.r == 1 { 2 } else { 1 };
-        session.handle(Action::Set(Setting::Quorum(Quorum::R, other))).expect("it is never refused");
-        prop_assert_eq!(session.shows_worst_case(), !is_flawed, "{}", caption(&session));
+        let other = if session.tuned_config().r == 1 { 2 } else { 1 };
+        for intent in Move::Slide(Quorum::R, other).intents(&session) {
+            session.handle(intent).expect("it is never refused");
+            prop_assert!(session.shows_worst_case() && view(&session) == StageView::RING);
+            let texts = written(&session);
+            let now = session.snapshot();
+            let key = moves::shown_key(&session).expect("the playground has a key");
+            let held: Vec<_> = now
+                .copies(&key)
+                .filter(|(.., it)| it.versions().len() <= 2)
+                .flat_map(|(.., it)| it.values())
+                .map(Value::as_str)
+                .collect();
+            for value in ["milk", "eggs", "tea", "jam", "oats", "honey"] {
+                prop_assert_eq!(
+                    texts.iter().any(|text| text == value),
+                    held.contains(&value),
+                    "{}: {:?}",
+                    value,
+                    texts
+                );
+            }
+            let down = now.nodes.iter().filter(|node| node.state == NodeState::Down).count();
+            prop_assert_eq!(texts.iter().filter(|text| *text == "down").count(), down);
+            prop_assert_eq!(
+                texts.join(" ").contains("no faults"),
+                down > 0 || now.needs_healing(),
+                "{:?}",
+                texts
+            );
+        }
         Ok(())
     });
 }

@@ -4,7 +4,9 @@ use proptest::prelude::*;
 use proptest::test_runner::TestCaseResult;
 use ringside_core::Kind;
 use ringside_player::{Action, Session};
+use ringside_scene::Performed;
 use ringside_scene::{Selection, Size, StageView, Thing};
+use ringside_sim::Placed;
 use ringside_sim::{Act, NodeState, Op, Recording, Snapshot};
 
 pub(crate) const ROOM: Size = Size { width: 1060.0, height: 530.0 };
@@ -29,6 +31,7 @@ impl Before {
             compares,
             is_playground: session.is_playground(),
             shows_fault: has_fault(&session.snapshot())
+                && !session.keeps_tab()
                 && !session.shows_worst_case()
                 && !session.shows_guarantees(),
         }
@@ -128,7 +131,18 @@ fn check_drag(session: &Session, before: &Before) -> TestCaseResult {
     // A drag ends an experiment, and leaves out its notes, its timing and its actions on messages that are no longer sent.
     let is_kept = |act: &&Act| !matches!(act, Act::Note | Act::Link(_) | Act::Heal | Act::ToMessage { .. });
     let names = |run: &Recording| -> Vec<&'static str> {
-        run.acts().iter().map(|placed| &placed.act).filter(is_kept).map(Act::name).collect()
+        // With other replicas, a missed write becomes an ordinary put.
+        let arranges = |it: &Placed| {
+            matches!(it.act, Act::Set(_) | Act::Drop { .. })
+                && Performed::restores_at(run, it.after).is_some()
+        };
+        run.acts()
+            .iter()
+            .filter(|it| !arranges(it))
+            .map(|placed| &placed.act)
+            .filter(is_kept)
+            .map(Act::name)
+            .collect()
     };
     prop_assert_eq!(names(session.recording()), names(&before.run), "a drag repeats the whole run");
     let last_settings = |run: &Recording| {

@@ -10,7 +10,7 @@ use crate::moves::caption;
 use crate::sequences::{BACK, after, assert_says, chapters};
 use proptest::prelude::*;
 use ringside_core::{Kind, NodeId};
-use ringside_player::Quorum::{N, R, W};
+use ringside_player::Quorum::{N, R};
 use ringside_player::{Action, Intent, Request, Seek};
 use ringside_scene::{Experiment, Selection, Shape, Size, StageView};
 use ringside_sim::Act;
@@ -27,7 +27,8 @@ fn an_action_says_so_exactly_if_it_drops_later_actions_or_takes_other_settings()
     for action in [Action::Ask(Request::get("cart")), Action::Act(Act::Crash(NodeId(3)))] {
         after_any_moves(250, |mut session| {
             let earlier = session.recording().acts().to_vec();
-            let is_other = session.tuned_config() != session.own_snapshot().config;
+            let is_other =
+                session.comparison().is_some() && session.tuned_config() != session.own_snapshot().config;
             if session.handle(action.clone()).is_err() {
                 return Ok(());
             }
@@ -64,7 +65,7 @@ fn a_drag_says_that_the_story_is_the_same_on_another_ring() {
     assert_eq!(notice(&[Put("tea"), Move::Tokens(4)]).as_deref(), Some("Replayed on the changed ring."));
     let session = after(&[Try(Experiment::AddNode), Go(Seek::End), DragKey(25)]);
     assert!(!session.warns() && session.notice().is_some_and(|said| said.starts_with("Replayed")));
-    assert!(caption(&session).starts_with("F has joined, and a copy of cart moved"), "{}", caption(&session));
+    assert!(caption(&session).contains("F took over cart from D."), "{}", caption(&session));
 }
 
 #[test]
@@ -100,8 +101,9 @@ fn time_stands_still_until_play_has_let_the_cluster_notice() {
             session.look_ahead(400);
             session.frame(100.0);
         }
-        assert_eq!(session.status(), "The nodes have now noticed the change.", "{moves:?}");
-        session.handle(Seek::Pause).unwrap();
+        let is_told = session.status() == "The nodes have now noticed the change."
+            || caption(&session).starts_with("All running nodes now consider");
+        assert!(is_told && !session.playing(), "{moves:?}: {}", caption(&session));
         assert!(!caption(&session).contains(STANDS_STILL), "{moves:?}: {}", caption(&session));
     }
     for moves in [&[Put("jam")][..], &[Crash(1), Restart(1)], &[Crash(1), Put("jam"), BACK, BACK]] {
@@ -160,7 +162,11 @@ fn playback_rests_only_once_a_delivered_hint_is_deleted() {
 
 #[test]
 fn a_repair_between_nodes_without_a_shared_key_says_so() {
-    assert_says(&[Repair(3)], " share no key. There is nothing to repair between them.");
+    let mut empty = crate::short_playground();
+    empty.link.file = empty.link.file.with_filler(0);
+    let mut session = crate::open(&empty, Default::default());
+    session.handle(Action::Act(Act::Repair(NodeId(3)))).unwrap();
+    assert!(caption(&session).contains(" share no key. There is nothing to repair between them."));
     assert_says(&[Repair(0)], "The root hashes of A and ");
 }
 
@@ -178,9 +184,9 @@ fn a_comparison_without_room_for_its_trees_gives_their_result() {
 #[test]
 fn the_worst_case_of_a_key_without_a_put_calls_its_values_an_example() {
     const EXAMPLE: &str = "The values are an example.";
-    assert_says(&[Type("user:42"), Slide(W, 1)], EXAMPLE);
+
     assert_says(&[Get, Type("user:42"), Move::Tab("quorum")], EXAMPLE);
-    assert!(!caption(&after(&[Slide(W, 1)])).contains(EXAMPLE));
+    assert!(!caption(&after(&[Move::Tab("quorum")])).contains(EXAMPLE));
 }
 
 #[test]

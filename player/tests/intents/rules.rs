@@ -170,6 +170,7 @@ impl Visitor {
         }
         let now = Made::of(&self.session);
         if let Intent::Do(action) = intent {
+            self.check_tab(action, &before.seen)?;
             self.check_action(action, &before.seen)?;
             ends::check_action(&self.session, action, &earlier)?;
             if now != made || generation != self.session.generation() {
@@ -275,6 +276,20 @@ impl Visitor {
                 prop_assert_eq!((session.key(), session.answers().all().count()), (key, 0));
             }
             _ => {}
+        }
+        Ok(())
+    }
+
+    /// No action changes the playground's tab, unless that tab does not show the run.
+    fn check_tab(&self, action: &Action, before: &Seen) -> TestCaseResult {
+        let leads_to_run =
+            before.view == "quorum" && matches!(action, Action::Experiment(..) | Action::Compare(_));
+        if self.session.keeps_tab()
+            && self.session.set_aside().is_none()
+            && !leads_to_run
+            && !matches!(action, Action::StartOver)
+        {
+            prop_assert_eq!(Seen::of(&self.session).view, before.view, "no action changes the tab");
         }
         Ok(())
     }

@@ -329,7 +329,7 @@ fn an_added_node_has_a_whole_position_and_takes_a_copy_of_the_key() {
         let session = after(&[before, &add].concat());
         let mut tokens = session.recording().file().ring_options().tokens();
         assert_eq!(tokens.find(|(name, _)| *name == "F"), Some(("F", 40)));
-        assert!(caption(&session).contains("a copy of cart moved, from C to F"), "{}", caption(&session));
+        assert!(caption(&session).contains("F took over cart from C."), "{}", caption(&session));
         let timeline = session.timeline(session.origin());
         let passed = &chapters(&session)[..=timeline.current()];
         assert!(!passed.contains(&"gossip".to_owned()), "{passed:?}");

@@ -117,7 +117,7 @@ fn a_repair_rests_on_each_level_of_a_tree_that_is_drawn_whole() {
         );
     }
     let said = described(&session, StageView::MERKLE);
-    assert!(said.contains("Leaf 8 has") && said.contains("7 hashes compared and 2 keys sent"), "{said}");
+    assert!(said.contains("Leaf 8 has") && said.contains("7 hashes compared and 1 key sent"), "{said}");
 }
 
 #[test]

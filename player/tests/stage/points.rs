@@ -88,7 +88,7 @@ fn each_point_is_true_of_its_settings() {
         ("quorum = 'strict'\nw = 3", &[Split], "Neither side"),
         ("", &[Split, Heal], "Vector clocks detect the conflict"),
         ("versions = 'last-write-wins'", &[Split, Heal], "Last write wins"),
-        ("", &[Repair], "Merkle trees"),
+        ("", &[Repair], "B sent C the 2 keys that differed."),
         ("", &[AddNode], "Consistent hashing"),
         ("", &[Race, Fallback], "Sloppy quorum: Bob read an old value, although R + W > N."),
     ] {

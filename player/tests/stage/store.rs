@@ -65,9 +65,9 @@ fn a_node_lists_its_copies_and_hints_and_says_which_are_stale() {
             holdings.listed.iter().map(|held| format!("; {} {} {}", held.key, held.value, held.note));
         holdings.title.clone() + listed.collect::<String>().trim_end()
     };
-    assert_eq!(list(0), "A holds 1 of 1 key; cart tea");
-    assert_eq!(list(2), "C holds 1 of 1 key; cart eggs stale");
-    assert_eq!(list(3), "D holds 0 of 1 key; cart tea hint for C");
+    assert_eq!(list(0), "A holds 35 of 48 keys; cart tea");
+    assert_eq!(list(2), "C holds 24 of 48 keys; cart eggs stale");
+    assert_eq!(list(3), "D holds 25 of 48 keys; cart tea hint for C");
     assert_eq!(look(&session, |scene| scene.holdings(NodeId(9))), None);
 }
 

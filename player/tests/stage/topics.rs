@@ -101,7 +101,7 @@ fn the_pictures_have_the_words_that_their_topics_turn_on() {
         ("hash-ring", 0, "hash(team) = 56"),
         ("hash-ring", 1, "hash(cart) = 99"),
         ("read-path", 2, "repair"),
-        ("read-path", 3, "read repair"),
+        ("read-path", 3, "repaired"),
     ] {
         for width in [390.0, 1040.0] {
             let texts = written(&topic(name, stop), width);

@@ -300,7 +300,8 @@ impl Comparison {
                 let caption = self.caption(left.view.recording, progress);
                 let scenes = [(left, 0), (right, 1)]
                     .map(|(scene, side)| Scene { periods: &self.periods[side], ..*scene });
-                look(&Pair { scenes, names: &self.point.names, caption, view: None })
+                let has_authors_titles = !compares_at_a_stop(left.view.recording);
+                look(&Pair { scenes, names: &self.point.names, caption, view: None, has_authors_titles })
             })
         })
     }
@@ -388,4 +389,10 @@ fn stops(left: &Recording, twin: &Twin, extent: &Extent) -> Vec<Stop> {
         }
     }
     stops
+}
+
+/// Whether a lesson has a comparison of its own. The headings of its file are then meant for that, and need not be true of another.
+fn compares_at_a_stop(run: &Recording) -> bool {
+    let stops = run.scenario().lesson.as_ref().map_or(0, |lesson| lesson.stops.len());
+    (0..stops).any(|stop| run.file().versus_at(stop).is_some())
 }

@@ -38,6 +38,8 @@ pub struct Pair<'a> {
     pub(super) caption: Sentence,
     /// The view that a lesson asks for.
     pub(super) view: Option<StageView>,
+    /// Whether the headings of the file's `[words]` apply to this comparison.
+    pub(super) has_authors_titles: bool,
 }
 
 /// The panels of a comparison that has grown. They take its whole width, since a phone has none to spare.
@@ -81,7 +83,7 @@ impl<'a> Pair<'a> {
     #[must_use]
     pub fn presented(&self, presentation: Presentation) -> Self {
         let scenes = self.scenes.map(|scene| scene.presented(presentation));
-        Self { scenes, names: self.names, caption: self.caption.clone(), view: self.view }
+        Self { scenes, caption: self.caption.clone(), ..*self }
     }
 
     /// The caption for both sides in a view. The Quorum view has its own, since it shows their settings rather than their story.
@@ -258,7 +260,8 @@ impl<'a> Pair<'a> {
     fn title(&self, side: usize) -> String {
         let scene = &self.scenes[side];
         let label = ["{left}", "{right}"][side];
-        scene.view.say(label, &[&self.names[side].title(scene.presentation.bare)])
+        let settings = self.names[side].title(scene.presentation.bare);
+        if self.has_authors_titles { scene.view.say(label, &[&settings]) } else { settings }
     }
 
     /// One layer of a view, in both panels.

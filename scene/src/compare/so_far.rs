@@ -57,7 +57,11 @@ impl StepsSoFar {
         let view =
             View { recording, snapshot: &self.snapshot, position: spot.position, now: spot.at, selection };
         self.comparison.show(&self.story, &view, progress, |pair| {
-            look(&Pair { view: self.view, ..pair.presented(Presentation::default()) })
+            look(&Pair {
+                view: self.view,
+                has_authors_titles: true,
+                ..pair.presented(Presentation::default())
+            })
         })
     }
 }

@@ -6,6 +6,7 @@ use ringside_core::{Envelope, Key, Message, NodeId, Note, Ring};
 use ringside_sim::warnings::IncompleteRepair;
 use ringside_sim::{Event, MessageId, Trace};
 use std::collections::{BTreeMap, BTreeSet};
+use std::ops::Range;
 
 /// An exchange up to a position, found by following its messages.
 #[derive(Debug)]
@@ -40,13 +41,13 @@ pub(crate) struct Level {
     pub(crate) places: BTreeSet<u32>,
 }
 
-/// The first and the last ring position that a Merkle leaf covers, numbered as in the scenario file. `None` unless the file sets
-/// both the ring's size and the tree's shape, or if the leaf covers no position.
-pub(crate) fn range_of(ring: &Ring, leaf: u32) -> Option<[String; 2]> {
+/// The first and the last ring position that these Merkle leaves cover, numbered as in the scenario file. `None` unless the file sets
+/// both the ring's size and the tree's shape, or if the leaves cover no position.
+pub(crate) fn range_of(ring: &Ring, covered: Range<u32>) -> Option<[String; 2]> {
     let options = ring.options();
     let leaves = u64::from(options.merkle()?.leaves());
     let size = options.size()?;
-    let [first, next] = [leaf, leaf + 1].map(|leaf| (u64::from(leaf) * size).div_ceil(leaves));
+    let [first, next] = [covered.start, covered.end].map(|leaf| (u64::from(leaf) * size).div_ceil(leaves));
     (first < next).then(|| [first, next - 1].map(|position| options.number(position)))
 }
 
@@ -138,6 +139,28 @@ impl Exchange {
     /// The position at which the exchange's last message arrives or is lost; `None` while a message is in flight.
     pub(crate) fn end(&self, trace: &Trace) -> Option<u64> {
         self.messages.iter().try_fold(0, |last, id| Some(trace.message(*id).fate?.position.max(last)))
+    }
+
+    /// The number of pairs of hashes that have been compared.
+    pub(crate) fn hashes(&self) -> usize {
+        self.levels.iter().map(|level| level.compared).sum()
+    }
+
+    pub(crate) fn have_equal_roots(&self) -> bool {
+        self.levels.first().is_some_and(|root| root.different == 0)
+    }
+
+    /// The other exchanges of the same repair, each with all its messages that have been simulated.
+    pub(crate) fn companions(&self, trace: &Trace) -> Vec<Self> {
+        let begun = trace.event(trace.message(self.root).sent_at).into_iter();
+        begun.flat_map(|event| Self::begun_by(trace, event)).filter(|other| other.root != self.root).collect()
+    }
+
+    /// Whether a client has written since the exchange ended, so that its trees may no longer be those of the nodes.
+    pub(crate) fn is_past(&self, view: &View<'_>) -> bool {
+        let since = view.begun().iter().rev().take_while(|op| op.start_at > self.latest);
+        self.in_flight.is_empty()
+            && since.take(super::SEARCHED).any(|op| op.kind.is_write() && !op.is_of_workload())
     }
 
     /// The side that has sent keys, if exactly one has.

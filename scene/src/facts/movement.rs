@@ -38,7 +38,7 @@ pub(crate) struct Movement {
     /// Each copy that moves, with its new owner.
     pub(crate) copies: Vec<(Key, NodeId)>,
     /// Each copy that a node which stays in the cluster gives away, and deletes some time after the change.
-    released: Vec<(Key, NodeId)>,
+    pub(crate) released: Vec<(Key, NodeId)>,
     /// The keys of which only removed nodes have copies.
     pub(crate) stranded: Vec<Key>,
     /// The number of copies of all keys after the change.
@@ -189,6 +189,7 @@ impl Movement {
 
     /// Adds up the copies of these keys, each given with its moves, and picks the `samples` from among them.
     fn count(&mut self, keys: Vec<(&Key, &[Move])>, [old, new]: [&Ring; 2], n: u32) {
+        let next_n = if let Some(Change::Replicas(next)) = self.change { next } else { n };
         let slot = u64::MAX / SAMPLES + 1;
         // The ring is divided into equal slots. Each slot's sample is the key nearest to its middle, kept with that distance.
         let mut nearest: Vec<Option<(u64, Sample)>> = (0..SAMPLES).map(|_| None).collect();
@@ -196,7 +197,7 @@ impl Movement {
             let position = old.position(key);
             self.copies.extend(moves.iter().map(|moved| (key.clone(), moved.to)));
             let previous = old.preference_at(position, n);
-            let replicas = new.preference_at(position, n);
+            let replicas = new.preference_at(position, next_n);
             let ring: Vec<_> =
                 replicas.iter().map(|node| (!previous.contains(node)).then_some(*node)).collect();
             self.reassigned += ring.iter().flatten().count();
@@ -223,6 +224,11 @@ impl Movement {
         } else {
             Phase::Aborted
         }
+    }
+
+    /// How many copies keep their node.
+    pub(crate) const fn staying(&self) -> usize {
+        self.total - self.reassigned
     }
 
     /// How many of the moving copies are at their new owners.

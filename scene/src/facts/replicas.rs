@@ -162,6 +162,16 @@ impl Replicas {
         )
     }
 
+    /// The indices of a level's hashes whose children have been compared, or whose keys if they are leaves.
+    pub(crate) fn opened_at(&self, depth: u32) -> impl Iterator<Item = u32> {
+        self.opened.keys().filter(move |(of, _)| *of == depth).map(|(_, index)| *index)
+    }
+
+    /// Whether the exchange has handled fewer hashes and keys than the two nodes share keys.
+    pub(crate) fn has_saving(&self, exchange: &Exchange) -> bool {
+        exchange.hashes() + exchange.sent.len() < self.shared.len()
+    }
+
     pub(crate) fn root(&self, side: usize) -> u128 {
         self.first[side].tree.root()
     }

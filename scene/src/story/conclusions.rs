@@ -6,6 +6,7 @@ use crate::View;
 use crate::facts::answer::{self, Flaw, Reply, writers};
 use crate::facts::cause::{self, Reach, fallbacks};
 use crate::facts::delivery;
+use crate::facts::exchange::Exchange;
 use crate::facts::harm::Harm;
 use crate::narration::narrate::Sentence;
 use crate::narration::text::{self, few};
@@ -45,8 +46,11 @@ pub(crate) fn caption(scene: &Scene<'_>, usual: &Sentence) -> Option<Sentence> {
         (Experiment::Split, [one, other], _) => split(view, [one, other]),
         (Experiment::Split, [one, other, get], _) => cap(view, [one, other], get),
         (Experiment::Heal, [.., get], _) => healed(view, get),
-        (Experiment::Repair, _, Subject::Exchange(_)) => {
+        (Experiment::MissWrite, [put], Subject::Request(_)) => missed_write(view, put),
+        (Experiment::Repair, _, Subject::Exchange(root)) => {
+            let exchange = Exchange::of(view.trace(), root, view.position);
             leading("Merkle trees find the differences cheaply.")
+                .filter(|_| scene.replicas(&exchange).has_saving(&exchange))
         }
         (Experiment::AddNode, _, Subject::Rebalance(_))
             if view.snapshot.plan.ring().placement() != Placement::Even =>
@@ -195,6 +199,19 @@ fn crashed(view: &View<'_>, put: &Op, usual: &Sentence) -> Option<Sentence> {
         OpOutcome::Failed | OpOutcome::Unknown => "Too few nodes are left to meet W.",
     };
     Some(Sentence::new(lead, usual.whole()))
+}
+
+/// The conclusion for a put that succeeded although one of its writes was dropped.
+fn missed_write(view: &View<'_>, put: &Op) -> Option<Sentence> {
+    succeeded(view, put)?;
+    let lost = delivery::receivers(
+        delivery::sent(view, put, Kind::Write).filter(|it| delivery::is_lost_by(it, view.position)),
+    );
+    lost.first()?;
+    Some(Sentence::new(
+        format!("The put succeeded, but {} missed it.", few(view, &lost)),
+        "Hints were off for this put.",
+    ))
 }
 
 /// The conclusion after a restart: which nodes replayed hints to which. `None` if no hint changed a replica.

@@ -29,6 +29,8 @@ pub enum Experiment {
     ReadRepair,
     /// Repeats the scenario on hashed rings with more and more tokens per node.
     Balance,
+    /// Puts a value with hints off, and drops its write to the second replica.
+    MissWrite,
 }
 
 impl Experiment {
@@ -47,6 +49,7 @@ impl Experiment {
             Self::Fallback => "Show a fallback",
             Self::ReadRepair => "Read after a lost write",
             Self::Balance => "Even out the load",
+            Self::MissWrite => "Miss a write",
         }
     }
 
@@ -65,6 +68,7 @@ impl Experiment {
             Self::ReadRepair => "read repair",
             Self::Fallback => "sloppy quorum",
             Self::Balance => "virtual nodes",
+            Self::MissWrite => "stale replicas",
         }
     }
 }
@@ -122,6 +126,14 @@ impl Performed {
         Self::latest(recording, position).filter(races).map(|race| race.ends)
     }
 
+    /// The end of the experiment in progress at a position, if it has changed links or settings that it will restore. Only the
+    /// requests of such an experiment belong to the story.
+    #[must_use]
+    pub fn restores_at(recording: &Recording, position: u64) -> Option<u64> {
+        let restores = |latest: &Self| matches!(latest.kind, Experiment::Race | Experiment::MissWrite);
+        Self::latest(recording, position).filter(restores).map(|it| it.ends).filter(|end| position < *end)
+    }
+
     /// The requests that were sent during the experiment, without those of workloads.
     pub(crate) fn ops(self, recording: &Recording) -> Vec<&Op> {
         let ops = &recording.trace().ops;
@@ -145,6 +157,8 @@ fn kind(placed: &[Placed]) -> Option<Experiment> {
         [Act::Partition(_), Act::Operation(_), Act::Operation(_), ..] => Experiment::Split,
         [Act::Heal, ..] => Experiment::Heal,
         [Act::Operation(_), .., Act::Repair(_)] => Experiment::Repair,
+        [Act::Set(_), Act::Drop { .. }, Act::Operation(_), Act::Set(_)]
+        | [Act::Drop { .. }, Act::Operation(_)] => Experiment::MissWrite,
         [Act::Join(_)] => Experiment::AddNode,
         _ => return None,
     })

@@ -1,6 +1,7 @@
 //! What one node holds, as a list.
 
 use super::Scene;
+use crate::facts::filler;
 use crate::facts::writes::newest;
 use crate::narration::{text, wording};
 use ringside_core::order::inserted;
@@ -16,7 +17,7 @@ const MOST: usize = 50;
 pub struct Holdings {
     /// A heading such as `B holds 3 of 4 keys`. The total counts the keys that any node holds, in its store or as a hint.
     pub title: String,
-    /// The node's hints, then its keys in order.
+    /// The node's hints, then its keys in order. Filler is not listed.
     pub listed: Vec<Held>,
     /// The number of further hints and keys, which are not listed.
     pub more: usize,
@@ -43,7 +44,11 @@ impl Scene<'_> {
         let view = &self.view;
         let own = view.snapshot.nodes.get(node.index())?;
         let hints = own.hints.iter().map(|(owner, key, hint)| (key, &hint.versions, Some(owner)));
-        let copies = own.store.iter().map(|(key, versions)| (key, versions, None));
+        let copies = own
+            .store
+            .iter()
+            .filter(|(_, copy)| !filler::is_untouched(view.recording, copy))
+            .map(|(key, copy)| (key, copy, None));
         let listed: Vec<Held> = hints
             .chain(copies)
             .take(MOST)

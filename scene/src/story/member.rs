@@ -45,11 +45,7 @@ impl Member {
         let noted = |wanted: fn(&Note) -> bool| event.notes.iter().any(wanted);
         let act = if let What::Act { act, .. } = &event.what { Some(act) } else { None };
         if let Subject::Suspicion(node) = beat.subject {
-            // A beat that only waits for the node to be suspected does not count. It counts once an action or an actual
-            // suspicion happens.
-            let is_news =
-                !beat.watches || act.is_some() || noted(|note| matches!(note, Note::Suspects { .. }));
-            return is_news.then_some(Self { node, news: None });
+            return (!beat.awaits_suspicion(trace)).then_some(Self { node, news: None });
         }
         let act = act.filter(|_| !noted(|note| matches!(note, Note::Refused { .. })))?;
         let joins = matches!(act, Act::Join(_)).then_some(News::Join(beat.position));

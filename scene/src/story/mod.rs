@@ -5,6 +5,7 @@
 //! agree with each other however a position was reached: by playing, scrubbing, a link or `ringside render`.
 
 pub(crate) mod answers;
+pub(crate) mod background;
 pub(crate) mod chapters;
 pub(crate) mod conclusions;
 pub(crate) mod detail;
@@ -246,6 +247,15 @@ impl Beat {
         self.watches
     }
 
+    /// Whether the beat only begins the wait for the first suspicion of a silent node.
+    #[must_use]
+    pub fn awaits_suspicion(&self, trace: &Trace) -> bool {
+        let suspects = |note: &Note| matches!(note, Note::Suspects { .. });
+        let is_routine =
+            |event: &Event| !matches!(event.what, What::Act { .. }) && !event.notes.iter().any(suspects);
+        self.watches && trace.event(self.position).is_some_and(is_routine)
+    }
+
     /// Whether the beat's subject is a workload as a whole, rather than one of its requests.
     #[must_use]
     pub fn is_workload(&self) -> bool {
@@ -292,8 +302,11 @@ impl Subject {
                         && (envelope.from, envelope.to) == (sent.to, sent.from)
             }
             Self::Exchange(root) => exchange_of(trace, id) == exchange_of(trace, root),
-            Self::Rebalance(_) => envelope.message.kind() == Kind::Transfer && keys_in(&envelope.message) > 0,
-            Self::Cluster | Self::Workload | Self::Suspicion(_) => false,
+            // A higher N moves keys too, and its subject is the cluster.
+            Self::Rebalance(_) | Self::Cluster => {
+                envelope.message.kind() == Kind::Transfer && keys_in(&envelope.message) > 0
+            }
+            Self::Workload | Self::Suspicion(_) => false,
         }
     }
 }

@@ -110,9 +110,9 @@ impl Reader {
                 is_step && self.steps == actions(recording).count() - recording.own_acts().len();
             let recovers = step.is_none() && matches!(act, Act::Restart(_) | Act::Heal);
             self.awaits_handoff = recovers && holds_hints(trace, self.position);
-            let sets_up_race = matches!(act, Act::Link(_) | Act::Heal)
-                && Performed::race_until(recording, self.position).is_some();
-            let subject = if sets_up_race { None } else { self.action(trace, event, act, *request) };
+            let is_scaffolding = matches!(act, Act::Link(_) | Act::Heal | Act::Set(_) | Act::Drop { .. })
+                && Performed::restores_at(recording, self.position).is_some();
+            let subject = if is_scaffolding { None } else { self.action(trace, event, act, *request) };
             change.or(subject).or(say.map(|_| self.last.subject))
         } else {
             self.subject_of_other_event(recording, event, change, suspicion)

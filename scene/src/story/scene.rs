@@ -41,6 +41,8 @@ pub struct Scene<'a> {
     pub(crate) has_earlier_answers: bool,
     /// Whether the scene is the first step of the page's opening. See [`Opening::present`](super::Opening::present).
     pub(crate) is_introduction: bool,
+    /// Whether the ring's panel shows the worst case for the settings. See [`Scene::with_worst_case`].
+    pub(crate) has_worst_case: bool,
     /// The index of the lesson's stop that the scene belongs to. See [`Scene::of_stop`].
     pub(crate) stop: Option<usize>,
 }
@@ -134,6 +136,7 @@ impl<'a> Scene<'a> {
             is_in_motion: false,
             has_earlier_answers: true,
             is_introduction: false,
+            has_worst_case: false,
             stop: None,
         }
     }
@@ -168,6 +171,18 @@ impl<'a> Scene<'a> {
     #[must_use]
     pub const fn without_earlier_answers(&self) -> Self {
         Self { has_earlier_answers: false, ..*self }
+    }
+
+    /// The same moment, with the worst case for N, R and W in the ring's panel. The ring keeps the run's values and faults.
+    #[must_use]
+    pub const fn with_worst_case(&self) -> Self {
+        Self {
+            has_worst_case: true,
+            beat: Beat::about(Subject::Cluster, self.beat.position),
+            phase: None,
+            is_introduction: false,
+            ..*self
+        }
     }
 
     /// The same scene for a reader at the lesson's stop with this index, or on the way there. The ring leaves out nodes that have

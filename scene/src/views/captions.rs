@@ -2,7 +2,7 @@
 //!
 //! A *beat* is an event at which the caption changes. A `say` text is a caption that the scenario's author wrote for a step.
 
-use super::common::places;
+use super::common::{places, worst_case};
 use super::{gossip, merkle, rebalancing};
 use crate::View;
 use crate::facts::belief::Beliefs;
@@ -28,6 +28,9 @@ impl Scene<'_> {
     pub fn caption(&self) -> Sentence {
         if let Some(gesture) = self.gesture {
             return gesture.caption(&self.view);
+        }
+        if self.has_worst_case {
+            return worst_case::caption(self);
         }
         if self.presentation.bare {
             return Sentence::new("", self.said().unwrap_or_default());

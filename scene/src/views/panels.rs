@@ -15,8 +15,8 @@ use crate::story::Scene;
 #[derive(Debug)]
 pub(super) struct Panelled {
     pub(super) contents: fn(&Scene<'_>) -> Contents,
-    /// The panel of a scene, for this width.
-    pub(super) of: fn(&Scene<'_>, f64) -> Panel,
+    /// The panel of a scene, for this width and place.
+    pub(super) of: fn(&Scene<'_>, f64, Place) -> Panel,
 }
 
 impl StageView {
@@ -35,7 +35,7 @@ impl StageView {
         let size = size.before_scaling(scale);
         let room = Rect::new(size.centre(), size).padded(-4.0, -1.0);
         let mut canvas = scene.presentation.canvas(size);
-        if let Some(panel) = self.panel_of(scene, room.size.width) {
+        if let Some(panel) = self.panel_of(scene, room.size.width, Place::Beside) {
             panel.draw(&scene.view, room, Place::Beside, &mut canvas);
         }
         let mut marks = canvas.into_layer().marks;
@@ -47,8 +47,8 @@ impl StageView {
         self.0.panel.as_ref().map_or(Contents::Nothing, |panel| (panel.contents)(scene))
     }
 
-    fn panel_of(self, scene: &Scene<'_>, width: f64) -> Option<Panel> {
-        self.0.panel.as_ref().map(|panel| (panel.of)(scene, width))
+    fn panel_of(self, scene: &Scene<'_>, width: f64, place: Place) -> Option<Panel> {
+        self.0.panel.as_ref().map(|panel| (panel.of)(scene, width, place))
     }
 
     /// How a picture of this size is divided; `None` if it has no panel, or that is outside it.
@@ -63,7 +63,7 @@ impl StageView {
     }
 
     pub(super) fn draw_panel(self, scene: &Scene<'_>, allotted: Allotment, canvas: &mut Canvas) {
-        let Some(panel) = self.panel_of(scene, allotted.panel.size.width) else { return };
+        let Some(panel) = self.panel_of(scene, allotted.panel.size.width, allotted.place) else { return };
         if panel.is_empty() {
             return;
         }
@@ -78,7 +78,7 @@ impl StageView {
         else {
             return Needs::NONE;
         };
-        let panel = self.panel_of(scene, room.width);
+        let panel = self.panel_of(scene, room.width, place);
         if self.contents(scene) == Contents::Verdict
             && panel.as_ref().is_some_and(|it| it.fits_a_line(room.width))
         {
@@ -108,7 +108,7 @@ impl StageView {
         let height = allotted.unwrap_or_else(|| {
             let inside = width - MARGIN * 2.0;
             let needed = self
-                .panel_of(scene, inside)
+                .panel_of(scene, inside, Place::Below)
                 .and_then(|panel| panel.height(&scene.view, inside, Place::Below));
             // A reader's choice may add rows.
             let least = if scene.presentation.tune.is_empty() { 0.0 } else { USUAL_HEIGHT };

@@ -98,6 +98,7 @@ const EARLIER: &[(&str, &str)] = scenarios![
     "merkle-repair" in "earlier/1a4e93e2",
     "read-path" in "earlier/a533a42d",
     "merkle-repair" in "earlier/a533a42d",
+    "five-nodes" in "earlier/505f03a6",
 ];
 
 /// The earlier editions of the built-in scenario of that name.
@@ -144,6 +145,7 @@ mod tests {
             "#v1.d.Lc6xDoIwEIBhTstiQnwDdwcHfAMVfQEn3Q44oKHlSKlBR3dfyLfxUfSKQ_M1Tf7eQWLJtYY2jnrU7vV-fpIoiuB3ohJgtwDYrwAOW4DsBHC8zlWBzmdqNo_DTVlt2lh1aAnSWBndtWKh_UOsmEsxN1yLFrURPd29WDI7seGpz5mnHl3oRt1qsWcTuooovN8GCl2O07yBu_B_R-MQ-gb9NAetWP_367EODg33kC4v-fr8BQ",
             "#v1.p.AQlyZWFkLXBhdGjrvuu6BwAAAAEAAAAAZAEBQQoBAUIeAQFDMgEBREYBAUVaAwRjYXJ0YwUEY2FydARtaWxrD_sMHlE",
             "#v1.d.LY7LDcIwEESzxLkgBTqgAw7QAd8i4OTYG8eKnY0cI8GdiigCUQwlcCC2c1i9_WhmFkqLrjW4dthz7b6f92uRZRmMlUmA3RxgvwI4bAGOZ4DTJWeCOy_YLC9ix6w2bcE6bhE2BTO6awOF9o_AmkgGVoZUoOdDvHu8-0BJ5AIbSvqKKOm5i7qeBp9oTPRDjHvJ_ZSX7hKTr9J1nEXDIy12t5ink7-a_uy5Grl8_q7lHw",
+            "#v1.p.AQpmaXZlLW5vZGVzuJrm2wYAAAABAAAAAGQBAUEKAQFCHgEBQzIBAURGAQFFWgMEY2FydGMEAgMFBGNhcnQEbWlsaw_tt3qb",
         ];
         assert_eq!(links.len(), super::EARLIER.len());
         for (link, (name, file)) in links.into_iter().zip(super::EARLIER) {

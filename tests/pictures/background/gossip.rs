@@ -95,12 +95,17 @@ const CARDS: &[Rule] = &[
     }),
     // A counter on a card, or on a message.
     ("{}: {}", |s, said| {
-        let name = said[0].trim_end_matches('′');
-        let shown = (name != said[0], number(said[1])?);
+        let shown = number(said[1])?;
+        let says_restarted = s.texts.iter().any(|(text, _)| text.ends_with("restarted"));
         let mut pulses = on_card(s).map(|belief| belief.pulse).into_iter().chain(carried(s));
         Some(
-            s.node(name) == s.member
-                && pulses.any(|pulse| (pulse.boot > 0, pulse.heartbeat as usize) == shown),
+            s.node(said[0]) == s.member
+                && pulses.any(|pulse| {
+                    pulse.heartbeat as usize == shown
+                        && (pulse.boot == 0
+                            || says_restarted
+                            || s.member.is_some_and(|it| s.state(it).state != NodeState::Up))
+                }),
         )
     }),
     // A counter on a small card. In a table, it must be one that the text alternative has.
@@ -118,6 +123,7 @@ const CARDS: &[Rule] = &[
 ];
 
 const CONDITIONS: &[Rule] = &[
+    ("its counter began again", |s, _| is_in_condition(s, s.member?, "restarted")),
     ("It owns no part of the ring", |s, _| Some(!s.reading().now.plan.has(s.member?))),
     ("{} has {}", |s, said| is_in_condition(s, s.node(said[0])?, said[1].trim_start_matches("been "))),
     ("{} is {}", |s, said| is_in_condition(s, s.node(said[0])?, said[1])),
@@ -128,6 +134,7 @@ pub(super) fn is_in_condition(s: &Shown<'_>, node: NodeId, words: &str) -> Optio
     let state = s.state(node).state;
     let log = s.reading().now.plan.log();
     Some(match words {
+        "restarted" => s.state(node).mind.as_ref()?.membership.pulse(node).boot > 0,
         "crashed" => state == NodeState::Down,
         "removed" => state == NodeState::Left && log.iter().any(|change| change.dead().contains(&node)),
         "not joined yet" => {

@@ -73,6 +73,7 @@ const PROGRESS: &[Rule] = &[
         Some(exchange.moments.values().any(|then| roots(then) != roots(exchange.last())))
     }),
     ("The repair missed {}", missed),
+    ("{} past exchange, before the latest write", |s, _| is_past(s)),
 ];
 
 const KEYS: &[Rule] = &[
@@ -192,7 +193,7 @@ const HASHES: &[Rule] =
                 Some((s.exchange?.level(level_at(s)?)[0] == 1) == (said[0] == "s"))
             }
         }),
-        ("match now", |s, _| is_verdict(s, "match now")),
+        ("match{}", |s, said| is_verdict(s, &format!("match{}", said[0]))),
     ];
 
 const LABELS: &[Rule] = &[
@@ -292,6 +293,13 @@ fn is_over(s: &Shown<'_>) -> Option<bool> {
     Some(s.exchange?.in_flight().next().is_none() && s.exchange?.lost().is_none())
 }
 
+fn is_past(s: &Shown<'_>) -> Option<bool> {
+    let since = s.exchange?.last().position + 1..=s.reading().now.position;
+    let has_write =
+        s.reading().run.trace().ops.iter().any(|op| op.kind.is_write() && since.contains(&op.start_at));
+    Some(has_write && s.exchange?.in_flight().next().is_none())
+}
+
 fn sent(s: &Shown<'_>) -> Option<usize> {
     Some(s.exchange?.sent_by(&s.exchange?.between).len())
 }
@@ -356,7 +364,8 @@ fn is_verdict(s: &Shown<'_>, verdict: &str) -> Option<bool> {
         "match" => Some(exchange.matches((0, 0))),
         "differ" => Some(exchange.level(0) == [1, 1] && !exchange.has_repaired()),
         "differed" => Some(exchange.level(0) == [1, 1]),
-        "match now" => Some(exchange.has_repaired() && one == other),
+        "matched" => Some(exchange.matches((0, 0)) && is_past(s)?),
+        "match now" => Some(exchange.has_repaired() && one == other && (s.at.is_none() || !is_past(s)?)),
         _ => None,
     }
 }

@@ -6,6 +6,7 @@ mod gossip;
 mod hashes;
 mod merkle;
 mod rebalancing;
+mod ring;
 mod stories;
 
 use std::collections::{BTreeMap, BTreeSet};

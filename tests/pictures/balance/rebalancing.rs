@@ -15,9 +15,18 @@ pub(super) const CHANGES: &[Rule] = &[
     ("{}, and no key moved.", |s, said| Some(is_done(s, said[0])? && latest(s)?.moving().is_empty())),
     ("{}, and {} moved{}.", |s, said| {
         let names = said[1].trim_start_matches("copies of ").trim_start_matches("a copy of ");
-        let is_counted = names.contains(" of ");
+        let is_counted = [" copies", " copy", " keys", " key"].iter().any(|noun| names.ends_with(noun));
         let what = if is_counted { counts_moved(s, said[1])? } else { names_moved(s, names, said[2])? };
         Some(is_done(s, said[0])? && what)
+    }),
+    ("The other {} stayed.", |s, said| {
+        let change = latest(s)?;
+        Some(number(said[0])? == change.total() - change.reassigned().len())
+    }),
+    ("{} took over {} from {}.", |s, said| {
+        let change = latest(s)?;
+        let [old, new] = change.replicas(change.old.position(&Key::new(said[1].trim_start_matches("key "))));
+        Some((&new - &old).contains(&s.node(said[0])?) && (&old - &new).contains(&s.node(said[2])?))
     }),
     ("{}: {} moved.", |s, said| {
         if is_done(s, said[0])? { counts_moved(s, said[1]) } else { counts_arrived(s, said[1]) }

@@ -93,7 +93,7 @@ impl Page {
         self.with_scene(|scene| look(&scene.presented(presentation)))
     }
 
-    /// Whether the ring shows the worst case for the settings instead of the run.
+    /// Whether the ring's panel shows the worst case for the settings.
     pub(crate) fn shows_what_if(&self) -> bool {
         self.session().picked_view() == Some(StageView::WHAT_IF)
     }
@@ -101,11 +101,6 @@ impl Page {
     /// The view on the stage.
     pub(crate) fn view(&self) -> StageView {
         self.session().staged_view(&self.selection())
-    }
-
-    /// The view whose tab is open, and whose nodes take pointer input. While the worst-case view is shown, this is the ring.
-    pub(crate) fn tab_view(&self) -> StageView {
-        if self.shows_what_if() { StageView::RING } else { self.view() }
     }
 
     /// Whether the stage shows a comparison.

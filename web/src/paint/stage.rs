@@ -225,7 +225,7 @@ impl Stage {
         session.show(Spot { position, at: Time::from_micros(now as u64) }, &selection, |scene| {
             let drawn = Drawn {
                 generation: session.generation(),
-                view: session.picked_view().unwrap_or_else(|| scene.best_view()),
+                view: session.kept_view().unwrap_or_else(|| scene.best_view()),
                 beat: Some(scene.beat()),
                 step: scene.step(),
                 shape: ringside_scene::ring::shape(scene.view()),
@@ -245,7 +245,7 @@ impl Stage {
                 let [left, right] = pair.scenes().each_ref().map(Scene::view);
                 let revision = session.comparison_revision().unwrap_or(0);
                 let drawn = Drawn {
-                    view: session.picked_view().unwrap_or_else(|| pair.best_view()),
+                    view: session.kept_view().unwrap_or_else(|| pair.best_view()),
                     beat: Some(pair.scenes()[0].beat()),
                     position: left.position,
                     compared: Some([

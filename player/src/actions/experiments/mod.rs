@@ -3,6 +3,7 @@
 //! An experiment is simulated in full before it is played. It is then part of the run like any manual action: it can be scrubbed, shared
 //! and undone. An `Act::Note` at each end marks it as one story. An impossible experiment changes nothing.
 
+pub(crate) mod missed_write;
 mod reads;
 mod recipes;
 mod rehearsal;
@@ -47,15 +48,20 @@ pub(super) fn run(
 ) -> Result<(), Refusal> {
     let key = checked_key(key)?;
     response::adopt_right_side(deck, activity)?;
+    // These pictures are not of the visitor's run, so no experiment could be watched in them.
+    let hides_run = deck.stage.shows_guarantees()
+        || deck.stage.view() == Some(StageView::QUORUM)
+        || activity.tokens_stop(deck).is_some();
     if activity.is_playground(&deck.run) || until == Until::Outcome {
         run_after_remedy(deck, activity, experiment, &key, until, motion)
     } else {
         run_as_things_are(deck, activity, experiment, &key, motion)
     }
     .map_err(Refusal::new)?;
-    // Most experiments pass through several views, so the stage follows the story again.
-    if experiment != Experiment::Put {
-        deck.stage.pick_tab((experiment == Experiment::Balance).then_some(StageView::REBALANCING));
+    if experiment == Experiment::Balance {
+        deck.stage.pick_tab(Some(StageView::REBALANCING));
+    } else if experiment != Experiment::Put && (hides_run || !activity.keeps_tab(&deck.run)) {
+        deck.stage.pick_tab(None);
     }
     Ok(())
 }
@@ -149,8 +155,7 @@ fn add_to_run(
     } else {
         (run.recording().clone(), None)
     };
-    let mut rehearsal =
-        Rehearsal::new(recording, run.spot(), run.at_once() * MOST_SLICES, sender::client_of_group(run, 1));
+    let mut rehearsal = rehearsal_of(run, recording);
     if let Some(remedy) = remedy {
         perform(&mut rehearsal, remedy, key, None)?;
         rehearsal.postpone(Span::from_millis(1))?;
@@ -161,6 +166,10 @@ fn add_to_run(
     let (recording, begun, end) = rehearsal.finish();
     deck.take(recording, experiment.label(), begun - deck.run.position());
     Ok(stale.unwrap_or(end))
+}
+
+fn rehearsal_of(run: &Run, recording: Recording) -> Rehearsal {
+    Rehearsal::new(recording, run.spot(), run.at_once() * MOST_SLICES, sender::client_of_group(run, 1))
 }
 
 /// The next node to join, and the run up to the clock's position on a cluster that has a machine for that node.
@@ -209,6 +218,9 @@ fn perform(
 ) -> Result<(), String> {
     if experiment == Experiment::Put {
         return recipes::put(rehearsal, key).map(drop);
+    }
+    if experiment == Experiment::MissWrite {
+        return missed_write::perform_with_any_value(rehearsal, key);
     }
     rehearsal.begin()?;
     match (experiment, joiner) {

@@ -32,7 +32,7 @@ pub(super) fn connected_replicas(snapshot: &Snapshot, key: &Key) -> Vec<NodeId> 
     replicas.iter().map(group).find(|group| group.len() > 1).unwrap_or_default()
 }
 
-fn coordinator(snapshot: &Snapshot, key: &Key) -> Result<NodeId, String> {
+pub(super) fn coordinator(snapshot: &Snapshot, key: &Key) -> Result<NodeId, String> {
     snapshot.first_up(key, |_| true).ok_or_else(|| "No node is running. Restart one first.".to_owned())
 }
 
@@ -93,7 +93,7 @@ pub(super) fn restart(rehearsal: &mut Rehearsal) -> Result<(), String> {
 }
 
 /// Waits until nodes that reach each other have replayed their hints, and trust each other again.
-fn recover(rehearsal: &mut Rehearsal) -> Result<(), String> {
+pub(super) fn recover(rehearsal: &mut Rehearsal) -> Result<(), String> {
     rehearsal.wait_for(|now, _| {
         running(now).all(|node| node.hints.owners().all(|owner| !now.reachable(node.id, owner)))
     })?;
@@ -193,6 +193,8 @@ fn miss_writes(
     let mut others =
         KEYS.into_iter().map(Key::new).chain((1..1_000).map(|number| Key::new(&format!("item{number}"))));
     let other = others.find(|other| other != key && snapshot.owners(other) == snapshot.owners(key));
+    // Filler already gives the trees other keys, and a second path through them would leave few to skip.
+    let other = other.filter(|_| !rehearsal.has_filler());
     let mut requests = Vec::new();
     for key in other.iter().chain([key]) {
         requests.push(rehearsal.put(CLIENT, via, key, rehearsal.context(key, via, &snapshot))?);

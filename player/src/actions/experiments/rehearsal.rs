@@ -61,6 +61,10 @@ impl Rehearsal {
         self.recording.setup()
     }
 
+    pub(super) fn has_filler(&self) -> bool {
+        self.recording.file().filler() > 0
+    }
+
     /// Marks the beginning of an experiment. If the previous experiment was cut short, marks its end first.
     pub(super) fn begin(&mut self) -> Result<(), String> {
         let acts = self.recording.acts();
@@ -174,27 +178,28 @@ impl Rehearsal {
         key: &Key,
         context: Carried,
     ) -> Result<RequestId, String> {
+        self.send(self.next_put(client, via, key, context))
+    }
+
+    pub(super) fn next_put(&self, client: &str, via: NodeId, key: &Key, context: Carried) -> Operation {
         let mut begun = self.trace().ops.iter().rev().filter(|op| op.start_at <= self.here.position);
         let last = begun.find_map(|op| {
             VALUES.iter().position(|known| matches!(&op.kind, OpKind::Put(value) if value.as_str() == *known))
         });
         let value = Value::new(VALUES[last.map_or(0, |last| last + 1) % VALUES.len()]);
-        self.ask(client, via, key, OperationKind::Put { value, context })
+        self.operation(client, via, key, OperationKind::Put { value, context })
     }
 
     pub(super) fn get(&mut self, client: &str, via: NodeId, key: &Key) -> Result<RequestId, String> {
-        self.ask(client, via, key, OperationKind::Get)
+        self.send(self.operation(client, via, key, OperationKind::Get))
     }
 
-    fn ask(
-        &mut self,
-        client: &str,
-        via: NodeId,
-        key: &Key,
-        kind: OperationKind,
-    ) -> Result<RequestId, String> {
-        let id = self.recording.next_op_id();
-        self.act(Act::Operation(Operation { id, client: client.to_owned(), via, key: key.clone(), kind }))?;
+    fn operation(&self, client: &str, via: NodeId, key: &Key, kind: OperationKind) -> Operation {
+        Operation { id: self.recording.next_op_id(), client: client.to_owned(), via, key: key.clone(), kind }
+    }
+
+    pub(super) fn send(&mut self, operation: Operation) -> Result<RequestId, String> {
+        self.act(Act::Operation(operation))?;
         self.recording.mark_picked([self.recording.acts().len() - 1]);
         Ok(self.trace().ops.last().expect("it was just asked").request)
     }

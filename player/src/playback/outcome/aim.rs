@@ -1,6 +1,7 @@
 //! Choosing the outcome of an action, playing to it, and arriving there.
 
 use super::{Outcome, recovers};
+use crate::playback::transport::NOTICED;
 use crate::playback::{Motion, Playback, To};
 use crate::run::{AT_ONCE, FARTHEST, Run};
 use crate::status::Status;
@@ -172,6 +173,10 @@ impl Playback {
         }
         self.halt();
         self.status = Status::plain(report.unwrap_or_default()).followed_by(said);
+        // Nodes come to trust a peer again without a caption.
+        if matches!(outcome, Outcome::Noticed(_)) && run.is_noticed_since_last_beat() {
+            self.notify(NOTICED);
+        }
         true
     }
 }

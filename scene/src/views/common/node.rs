@@ -138,6 +138,14 @@ pub(crate) fn head(view: &View<'_>, node: NodeId, radius: f64) -> Row {
     Row::of_marks(Canvas::layer_of(size, draw).marks, size)
 }
 
+/// As [`head`], for a picture in which every node is running.
+pub(crate) fn running_head(view: &View<'_>, node: NodeId, radius: f64) -> Row {
+    let size = Size::new(column_width(view, [node].into_iter(), radius).max(radius * 2.0), radius * 2.0);
+    Row::drawn(size, |canvas| {
+        running_disc(view, node, Circle::new(size.centre(), radius), size.width, canvas)
+    })
+}
+
 /// The column width that the name tags of these nodes need; 0 if every name fits inside a disc of this radius.
 pub(crate) fn column_width(view: &View<'_>, nodes: impl Iterator<Item = NodeId>, radius: f64) -> f64 {
     let tagged = nodes.filter(|node| name_inside(view, *node, radius).is_none());

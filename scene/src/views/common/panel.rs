@@ -1,5 +1,5 @@
-//! The ring's *panel*: a verdict, one table with a row for each node that takes part, and notes with whatever else the ring has no
-//! room for.
+//! The ring's *panel*: a verdict, one table with a row for each node that takes part or else a diagram, and notes with whatever
+//! else the ring has no room for.
 //!
 //! [`place`] allots its room before the ring is laid out. The panel measures its forms, and paints the fullest one that fits.
 
@@ -37,6 +37,8 @@ pub(in crate::views) struct Panel {
     pub(in crate::views) heading: Option<Heading>,
     /// The table as it is now, and as it will be when its request is over. The latter decides the layout, so that nothing moves.
     pub(in crate::views) tables: Option<[Table; 2]>,
+    /// The forms of a diagram that takes the place of the table, the fullest first.
+    pub(in crate::views) diagrams: Vec<Row>,
     pub(in crate::views) notes: Vec<Entry>,
 }
 
@@ -55,6 +57,7 @@ struct Measured {
     cause: Lines,
     cause_top: f64,
     rows: Option<(Point, Rows)>,
+    diagram: Option<(Point, Row)>,
     /// The height without the cause.
     least_height: f64,
 }
@@ -86,7 +89,7 @@ impl Panel {
             notes(narrow.len()).height.max(if has_long_labels(view) { ROOM_FOR_NOTES } else { 0.0 });
         let form = forms(place).iter().find_map(|(flow, density)| {
             let form = self.measured(view, room.size, *flow, *density)?;
-            let for_cause = if *flow == Flow::Down { ROOM_FOR_CAUSE } else { 0.0 };
+            let for_cause = if *flow == Flow::Down && form.diagram.is_none() { ROOM_FOR_CAUSE } else { 0.0 };
             let is_roomy =
                 || (form.least_height + for_cause).max(form.height()) + GAP * 2.0 + for_notes <= height;
             (*density != Density::Roomy || is_roomy()).then_some(form)
@@ -99,6 +102,9 @@ impl Panel {
         if let Some(((at, rows), [table, _])) = form.rows.as_ref().zip(self.tables.as_ref()) {
             rows.draw(view, table, corner.moved(at.x, at.y), canvas);
         }
+        if let Some((start, diagram)) = form.diagram.clone() {
+            canvas.draw_all(diagram.starting_at(corner.moved(start.x, start.y)));
+        }
         if form.height() <= height {
             form.cause.draw(corner.moved(0.0, form.cause_top), Anchor::Start, canvas);
             bottom = form.height();
@@ -110,7 +116,8 @@ impl Panel {
             // Without a rule, the notes would read as further rows.
             let rule = corner.moved(0.0, form.notes_top() - GAP);
             canvas.draw_all(
-                form.rows.is_some().then(|| Mark::line(rule, rule.moved(width, 0.0)).line_of(Ink::Hair, 0.8)),
+                (form.rows.is_some() || form.diagram.is_some())
+                    .then(|| Mark::line(rule, rule.moved(width, 0.0)).line_of(Ink::Hair, 0.8)),
             );
             canvas.draw_all(notes.starting_at(start));
         }
@@ -129,7 +136,11 @@ impl Panel {
         let size = density.font_size();
         let lines = |heading: &Heading| {
             // Above a table, a second line would push the rows down when the verdict changes.
-            let verdict = if is_across || table.is_none() { Heading::wrapped } else { Heading::in_one_line };
+            let verdict = if is_across || table.is_none() && self.diagrams.is_empty() {
+                Heading::wrapped
+            } else {
+                Heading::in_one_line
+            };
             let base = if is_across { Density::Usual.font_size() } else { size };
             (
                 verdict(heading, base * heading::SCALE, text_width),
@@ -143,8 +154,17 @@ impl Panel {
             heading,
             cause,
             rows: None,
+            diagram: None,
         };
-        if let Some(table) = table {
+        if !self.diagrams.is_empty() {
+            let top = form.height() + density.gap();
+            // Larger letters are not worth a poorer diagram.
+            let tried = if density == Density::Roomy { &self.diagrams[..1] } else { &self.diagrams };
+            let diagram =
+                tried.iter().find(|it| top + it.height <= room.height && it.width <= room.width + 0.5)?;
+            form.least_height = top + diagram.height;
+            form.diagram = Some((Point::new(0.0, top + diagram.height / 2.0), diagram.clone()));
+        } else if let Some(table) = table {
             let rows = Rows::of(view, table, room.width - left, density)?;
             if rows.wraps && (is_across || density == Density::Roomy) {
                 return None;

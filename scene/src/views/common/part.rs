@@ -75,6 +75,8 @@ pub(crate) struct Role {
     /// The label to show if a read repair of the request has reached the node.
     repair: Option<&'static str>,
     fallback: Option<Fallback>,
+    /// The node that this one suspects, in a scene about failure detection.
+    pub(crate) suspects: Option<NodeId>,
 }
 
 impl Role {
@@ -92,6 +94,7 @@ impl Role {
         }
         words.extend(self.coordinates.then(|| view.word("coordinator")));
         words.extend(self.repair.map(|label| view.word(label)));
+        words.extend(self.suspects.map(|node| view.say("suspects {node}", &[view.label(node)])));
         words
     }
 }

@@ -1,9 +1,10 @@
 //! A measured piece of a label or a table: a text, some chips, or several such pieces together.
 
 use crate::Size;
+use crate::draw::canvas::Canvas;
 use crate::draw::chip::{Chip, Finish};
 use crate::draw::mark::{Anchor, Ink, Lettering, Mark, Point, Shape};
-use crate::draw::parts::transform;
+use crate::draw::parts::{transform, wrapped};
 
 /// One row of a label, drawn around the origin.
 #[derive(Clone, Default, PartialEq)]
@@ -31,6 +32,33 @@ impl Row {
     /// Marks that are drawn around the origin, and take up this size.
     pub(crate) const fn of_marks(marks: Vec<Mark>, Size { width, height }: Size) -> Self {
         Self { marks, width, height, is_cut: false }
+    }
+
+    /// What `draw` puts on a canvas of this size.
+    pub(crate) fn drawn(size: Size, draw: impl FnOnce(&mut Canvas)) -> Self {
+        let mut marks = Canvas::layer_of(size, draw).marks;
+        transform(&mut marks, 1.0, Point::new(-size.width / 2.0, -size.height / 2.0));
+        Self::of_marks(marks, size)
+    }
+
+    /// Rows below one another and flush left, with a gap between them.
+    pub(crate) fn stacked(rows: Vec<Self>, gap: f64) -> Self {
+        let width = rows.iter().map(Self::width).fold(0.0, f64::max);
+        let height = (rows.iter().map(|row| row.height + gap).sum::<f64>() - gap).max(0.0);
+        let mut all = Self::of_marks(Vec::new(), Size::new(width, height));
+        let mut top = -height / 2.0;
+        for row in rows {
+            let start = Point::new(-width / 2.0, top + row.height / 2.0);
+            top += row.height + gap;
+            all.marks.extend(row.starting_at(start));
+        }
+        all
+    }
+
+    /// A text on as many lines of this width as it needs.
+    pub(crate) fn paragraph(words: &str, lettering: Lettering, ink: Ink, width: f64) -> Self {
+        let lines = wrapped(words, lettering, width).into_iter();
+        Self::stacked(lines.map(|line| Self::text(line, lettering, ink)).collect(), 1.0)
     }
 
     pub(crate) fn marks(&self) -> &[Mark] {

@@ -3,7 +3,7 @@
 use crate::View;
 use crate::facts::answer::counterpart;
 use crate::facts::delivery::{carried, carries_value, delivered_at};
-use crate::facts::exchange::Exchange;
+use crate::facts::exchange::{Exchange, exchange_of};
 use crate::facts::transit::Stand;
 use crate::facts::{before, client};
 use crate::story::detail::Hidden;
@@ -106,6 +106,11 @@ impl<'a> Staging<'a> {
         Self { request: Some(request), headline: None, background: Vec::new(), ..*self }
     }
 
+    /// A copy that shows these messages of the cluster's own work.
+    pub(crate) fn with_background(self, background: Vec<MessageId>) -> Self {
+        Self { background, ..self }
+    }
+
     /// Whether a message is an ack or a repair message that the story does not mention. Drawing it would only puzzle the reader.
     pub(crate) fn is_stray(&self, view: &View<'a>, id: MessageId) -> bool {
         let message = &view.trace().message(id).envelope.message;
@@ -120,6 +125,13 @@ impl<'a> Staging<'a> {
             Kind::Write | Kind::Read | Kind::ReadReply | Kind::Forward => false,
             Kind::Gossip | Kind::Transfer | Kind::Collect => false,
         })
+    }
+
+    /// Whether the scene is about an exchange, and a message belongs to another one.
+    pub(crate) fn is_of_other_exchange(&self, view: &View<'a>, id: MessageId) -> bool {
+        matches!(self.only_of, Some(Subject::Exchange(_)))
+            && exchange_of(view.trace(), id).is_some()
+            && self.is_stray(view, id)
     }
 
     /// If the scene's request is a get, the earlier write that its result is compared with. Preloaded data does not count as a write.

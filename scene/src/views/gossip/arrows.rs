@@ -4,7 +4,6 @@
 //! A message takes about a thousandth of the time between gossip rounds, so its arrow stays after it has arrived.
 
 use super::layout::Layout;
-use super::suspicion::Suspicion;
 use super::{MOST_LISTED, words};
 use crate::draw::canvas::Canvas;
 use crate::draw::chip::{Chip, Finish};
@@ -15,6 +14,7 @@ use crate::facts::news::{News, Report, is_digest, sent_by};
 use crate::facts::swap::Swap;
 use crate::facts::transit::Stand;
 use crate::views::common::course::Course;
+use crate::views::common::suspicion::Suspicion;
 use crate::{Size, View};
 use ringside_sim::MessageRecord;
 

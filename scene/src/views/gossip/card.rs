@@ -2,15 +2,16 @@
 //! since the counter last rose, and the node's suspicion: as a bar, or in words once the node considers the member down. A last
 //! line may give the usual time between two rises, which is why nodes differ after the same silence.
 
-use super::suspicion::{Observer, Suspicion};
 use super::words;
 use crate::draw::canvas::Canvas;
 use crate::draw::geometry::Rect;
 use crate::draw::label::Label;
 use crate::draw::mark::{Ink, Lettering, Point};
-use crate::draw::parts::{SMALLEST_TEXT, bar, left, right};
+use crate::draw::parts::{SMALLEST_TEXT, left, right};
 use crate::narration::{label, text};
 use crate::story::Scene;
+use crate::views::common::suspicion::draw_bar;
+use crate::views::common::suspicion::{Observer, Suspicion};
 use crate::{Size, View};
 use ringside_core::{Detector, Span};
 
@@ -217,11 +218,4 @@ fn tenths(span: Span) -> String {
     } else {
         text::rounded(span)
     }
-}
-
-/// Draws a progress bar of which the fraction `share` is filled. `from` is the middle of the bar's left end.
-pub(super) fn draw_bar(from: Point, size: Size, share: f64, canvas: &mut Canvas) {
-    canvas.draw(bar(from, size.width, size.height).fill(Ink::Hair));
-    let ink = if share < 1.0 { Ink::Muted } else { Ink::Text };
-    canvas.draw(bar(from, size.width * share, size.height).fill(ink));
 }

@@ -14,7 +14,6 @@ mod card;
 mod layout;
 mod opening;
 mod picture;
-mod suspicion;
 mod table;
 #[cfg(test)]
 mod tests;
@@ -24,11 +23,11 @@ use super::{Disc, Experiment, Row};
 use crate::Size;
 use crate::draw::canvas::Canvas;
 use crate::story::Scene;
+use crate::views::common::suspicion::Suspicion;
 use crate::views::highlight::Highlight;
 use layout::Layout;
 use opening::Opening;
 use picture::Picture;
-use suspicion::Suspicion;
 pub(super) use words::{caption, headline};
 
 /// Why the Gossip and Members views are empty in a cluster without gossip.

@@ -4,9 +4,8 @@
 //! layer, which is drawn in every frame.
 
 use super::arrows::Arrows;
-use super::card::{Card, CardStyle, draw_bar};
+use super::card::{Card, CardStyle};
 use super::layout::Layout;
-use super::suspicion::{Observer, Suspicion};
 use super::words::threshold;
 use crate::draw::canvas::Canvas;
 use crate::draw::chip::{Chip, Finish};
@@ -17,6 +16,8 @@ use crate::facts::news::{Report, counter_at, is_digest};
 use crate::narration::label;
 use crate::story::Scene;
 use crate::views::common::reach;
+use crate::views::common::suspicion::draw_bar;
+use crate::views::common::suspicion::{Observer, Suspicion};
 use crate::views::split;
 use crate::{Size, View};
 use ringside_core::NodeId;
@@ -110,8 +111,9 @@ impl<'a> Picture<'a> {
         let counter = counter.map(|number| {
             Label::new(view.say("heartbeat {n}", &[&number]), lettering.bold(), Ink::Text).or(number)
         });
-        let condition = (view.state(node) != NodeState::Up)
-            .then(|| Label::new(view.word(view.condition(node)), lettering, Ink::Muted));
+        let restarted = (is_watched && self.beliefs.has_restarted(view)).then_some("restarted");
+        let condition = (view.state(node) != NodeState::Up).then(|| view.condition(node)).or(restarted);
+        let condition = condition.map(|word| Label::new(view.word(word), lettering, Ink::Muted));
         let width = style.size(view).width;
         let labels = counter.into_iter().chain(condition);
         let lines: Vec<_> =

@@ -2,13 +2,13 @@
 
 use super::MOST_LISTED;
 use super::opening::Opening;
-use super::suspicion::{Observer, Suspicion};
 use crate::View;
 use crate::facts::news::{Fanout, News, out_of_reach};
 use crate::narration::narrate::Sentence;
 use crate::narration::text;
 use crate::story::Scene;
-use ringside_core::{Actor, Detector, NodeId, Pulse};
+use crate::views::common::suspicion::{Observer, Suspicion};
+use ringside_core::{Detector, NodeId, Pulse};
 use ringside_sim::NodeState;
 
 impl Suspicion {
@@ -53,8 +53,10 @@ impl Suspicion {
         if self.news.is_some() || view.state(self.member) == NodeState::Left {
             return [count, truth];
         }
+        let has_restarted = self.has_restarted(view);
         let (heading, below) = match (self.suspects, view.runs(self.member)) {
             _ if self.observers.is_empty() => (truth, "no other node is running"),
+            (0, true) if has_restarted => (format!("{name} has restarted"), "its counter began again"),
             (0, true) => (format!("{name}’s heartbeat counter"), "each rise is a sign of life"),
             (0, false) => (format!("{name}’s counter has stopped"), "no node suspects it yet"),
             (_, true) => (count, "although it is running"),
@@ -65,9 +67,9 @@ impl Suspicion {
     }
 }
 
-/// A heartbeat counter, such as `C: 43`. After a restart the counter begins at 0 again, and the node's name gets a prime mark.
+/// A heartbeat counter, such as `C: 43`.
 pub(super) fn counter(view: &View<'_>, member: NodeId, pulse: Pulse) -> String {
-    format!("{}: {}", text::actor_label(view, Actor { node: member, boot: pulse.boot }), pulse.heartbeat)
+    format!("{}: {}", view.label(member), pulse.heartbeat)
 }
 
 pub(crate) fn headline(scene: &Scene<'_>) -> Option<[String; 2]> {

@@ -3,7 +3,6 @@
 
 use super::grid::Grid;
 use super::mirror::Mirror;
-use super::picture::short;
 use crate::draw::canvas::Canvas;
 use crate::draw::chip::{Chip, Finish};
 use crate::draw::geometry::{Rect, Segment};
@@ -12,7 +11,8 @@ use crate::draw::parts::arrow;
 use crate::facts::exchange::Exchange;
 use crate::facts::replicas::Hash;
 use crate::facts::transit::Stand;
-use crate::narration::{label, text};
+use crate::narration::text;
+use crate::views::common::hashes;
 use crate::{Size, View};
 use ringside_core::Message;
 use ringside_core::node::anti_entropy::Comparison;
@@ -45,17 +45,13 @@ struct Oldest {
 
 impl Oldest {
     fn of(view: &View<'_>, exchange: &Exchange) -> Option<Self> {
-        let width = view.snapshot.plan.ring().merkle().width() as usize;
         let message = view.trace().message(*exchange.in_flight.first()?);
         let Message::Merkle { comparison, .. } = &message.envelope.message else { return None };
-        let (depth, words) = match comparison {
-            Comparison::Root(hash) => (Some(0), short(*hash)),
-            Comparison::Children { level, nodes } => {
-                (Some(level + 1), view.say_number("{n} hashes", nodes.len() * width))
-            }
-            Comparison::Keys { .. } => (None, view.word("key list")),
-            Comparison::Versions { versions, .. } if versions.is_empty() => (None, view.word("request")),
-            Comparison::Versions { versions, .. } => (None, view.count(versions.len(), label::KEYS)),
+        let words = hashes::carried(view, comparison);
+        let depth = match comparison {
+            Comparison::Root(_) => Some(0),
+            Comparison::Children { level, .. } => Some(level + 1),
+            Comparison::Keys { .. } | Comparison::Versions { .. } => None,
         };
         let sender = usize::from(message.envelope.from != exchange.between[0]);
         let part = if let Stand::Moving(part) = Stand::of(view, message) { part } else { 0.0 };

@@ -1,6 +1,6 @@
 //! Two large Merkle trees side by side. Whenever hashes arrive, each tree expands one more level below the hashes that differ.
 
-use super::picture::{Picture, digits_or_empty, short};
+use super::picture::{Picture, digits_or_empty};
 use super::values;
 use crate::Size;
 use crate::draw::canvas::{Canvas, Pinned};
@@ -12,6 +12,7 @@ use crate::draw::parts::{SMALLEST_TEXT, bar};
 use crate::facts::difference::Difference;
 use crate::facts::replicas::Hash;
 use crate::narration::text;
+use crate::views::common::hashes::short;
 
 /// The width in pixels that one expanded path from the root to a leaf needs. It limits how many paths a tree expands.
 const PATH: f64 = 90.0;

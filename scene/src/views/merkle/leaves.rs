@@ -10,6 +10,7 @@ use crate::draw::label::Label;
 use crate::draw::mark::{Ink, Lettering, Point};
 use crate::draw::parts::SMALLEST_TEXT;
 use crate::facts::exchange::range_of;
+use crate::facts::filler;
 use crate::facts::replicas::Hash;
 use crate::narration::{label, text};
 use crate::story::detail::Detail;
@@ -61,7 +62,7 @@ fn range_lettering(mirror: &Mirror) -> Lettering {
 /// The text for each leaf's range of ring positions; `None` unless every leaf has a range and its text fits.
 fn ranges(trees: &Trees<'_>) -> Option<Vec<String>> {
     let words = |leaf: u32| {
-        let [first, last] = range_of(trees.view.snapshot.plan.ring(), leaf)?;
+        let [first, last] = range_of(trees.view.snapshot.plan.ring(), leaf..leaf + 1)?;
         let words = if first == last { first } else { format!("{first}–{last}") };
         (range_lettering(trees.mirror).width(&words) <= trees.mirror.leaf(leaf).size.width - 2.0)
             .then_some(words)
@@ -86,7 +87,9 @@ fn draw_keys(trees: &Trees<'_>, mut keys: Vec<&Key>, first: Point, leaf: Rect, c
     let all = keys.clone();
     // In a crowded leaf a few arbitrary names would tell the reader nothing, so only the keys that differ are named.
     let is_crowded = all.len() > mirror.lines * CROWDED;
-    keys.retain(|key| (!is_crowded || replicas.differs(key)) && name(key).is_some());
+    let is_filler =
+        |key: &Key| replicas.versions(0, key).is_some_and(|it| filler::is_untouched(view.recording, it));
+    keys.retain(|key| (!is_crowded && !is_filler(key) || replicas.differs(key)) && name(key).is_some());
     let pitch = keys.iter().map(|key| lettering.width(key.as_str())).fold(lettering.width("+99"), f64::max)
         + mirror.font_size * 0.6;
     let columns = all.len().div_ceil(mirror.lines).min((width / pitch) as usize).max(1);

@@ -22,13 +22,16 @@ mod values;
 mod write;
 
 use super::common::grips::Grips;
+use super::common::hashes;
 use super::{Experiment, Row};
 use crate::draw::canvas::Canvas;
 use crate::facts::exchange::{Exchange, range_of};
+use crate::facts::filler;
 use crate::facts::harm::Harm;
 use crate::facts::replicas::{Hash, Replicas};
 use crate::narration::narrate::Sentence;
 use crate::narration::text::{self, counted};
+use crate::story::background::Forerunner;
 use crate::story::{Presentation, Scene, Subject};
 use crate::views::highlight::Highlight;
 use crate::{Size, View};
@@ -109,7 +112,7 @@ fn flight(scene: &Scene<'_>, exchange: &Exchange, size: Size) -> Option<Flight> 
         Flight::in_mirror(
             view,
             exchange,
-            &Mirror::new(view, &replicas(scene, exchange), size, scene.presentation),
+            &Mirror::new(view, &scene.replicas(exchange), size, scene.presentation),
         )
     } else {
         Flight::on_grid(view, exchange, &Grid::new(rule::room(scene, size), shape))
@@ -135,7 +138,7 @@ fn narrated(scene: &Scene<'_>) -> Option<ringside_sim::MessageId> {
 fn shown(scene: &Scene<'_>) -> Option<(Exchange, Rc<Replicas>)> {
     write::before_exchange(scene).or_else(|| {
         let exchange = latest(scene)?;
-        let replicas = replicas(scene, &exchange);
+        let replicas = scene.replicas(&exchange);
         Some((exchange, replicas))
     })
 }
@@ -146,11 +149,6 @@ fn latest(scene: &Scene<'_>) -> Option<Exchange> {
     const RECENT: usize = 5_000;
     let root = narrated(scene).or_else(|| Exchange::last_root(&scene.view, RECENT, |_| true))?;
     Some(Exchange::of(scene.view.trace(), root, scene.view.position))
-}
-
-fn replicas(scene: &Scene<'_>, exchange: &Exchange) -> Rc<Replicas> {
-    let key = [exchange.root.0.into(), exchange.latest];
-    scene.story.replicas.get(key, || Replicas::of(scene.view.recording, exchange))
 }
 
 pub(super) fn caption(scene: &Scene<'_>) -> Option<Sentence> {
@@ -166,7 +164,17 @@ pub(super) fn caption(scene: &Scene<'_>) -> Option<Sentence> {
     if !faults.is_empty() {
         return Some(Sentence::new(lead, faults.join(" ")));
     }
-    Some(Sentence::new(lead, path(view, &exchange).unwrap_or_else(|| rest.to_owned())))
+    if exchange.is_past(view) {
+        return Some(Sentence::new("This is a past exchange, before the latest write.", lead));
+    }
+    let earlier = scene.forerunner(&exchange).map(|forerunner| {
+        let (how, node) = match forerunner {
+            Forerunner::Hint(node) => ("A hint", node),
+            Forerunner::ReadRepair(node) => ("Read repair", node),
+        };
+        format!("{how} had already brought {} the write that it missed.", view.name(node))
+    });
+    Some(Sentence::new(lead, earlier.or_else(|| path(view, &exchange)).unwrap_or_else(|| rest.to_owned())))
 }
 
 fn missed_peers(view: &View<'_>, exchange: &Exchange) -> Option<String> {
@@ -195,7 +203,7 @@ fn progress(scene: &Scene<'_>, exchange: &Exchange) -> (String, &'static str) {
         (None, _) => (format!("Anti-entropy: {one} sends {other} its root hash."), ""),
         (_, Some(side)) => {
             let (from, to) = if side == 0 { (one, other) } else { (other, one) };
-            let replicas = replicas(scene, exchange);
+            let replicas = scene.replicas(exchange);
             let skips = (1..exchange.levels.len()).any(|depth| replicas.skipped(exchange, depth) > 0);
             let only =
                 if !is_partial && exchange.sent.len() < replicas.latest_keys[side] { "only " } else { "" };
@@ -210,7 +218,7 @@ fn progress(scene: &Scene<'_>, exchange: &Exchange) -> (String, &'static str) {
         }
         _ if !exchange.sent.is_empty() => (format!("{one} and {other} exchange {sent} that differed."), ""),
         (Some(level), _) if level.different == 0 && exchange.levels.len() == 1 => {
-            if replicas(scene, exchange).shared.is_empty() {
+            if scene.replicas(exchange).shared.is_empty() {
                 let lead = format!("Nodes {one} and {other} share no key.");
                 return (lead, "There is nothing to repair between them.");
             }
@@ -250,7 +258,8 @@ fn path(view: &View<'_>, exchange: &Exchange) -> Option<String> {
     let ring = view.snapshot.plan.ring();
     let is_one = exchange.sent.len() == 1 && exchange.in_flight.is_empty() && !exchange.lost;
     let key = exchange.sent.keys().next().filter(|_| is_one)?;
-    let [first, last] = range_of(ring, ring.leaf(key).into()).filter(|[first, last]| first != last)?;
+    let leaf = u32::from(ring.leaf(key));
+    let [first, last] = range_of(ring, leaf..leaf + 1).filter(|[first, last]| first != last)?;
     Some(format!("The hashes led to {}, in the leaf from {first} to {last}.", text::brief(key.as_str())))
 }
 
@@ -263,7 +272,7 @@ fn describe(scene: &Scene<'_>, exchange: &Exchange, replicas: &Replicas) -> Vec<
         let keys = counted(replicas.keys[side], "shared key");
         let root = Hash { side, depth: 0, index: 0 };
         let root = if replicas.written.is_some() { replicas.latest(root) } else { replicas.hash(root) };
-        format!("The tree of {name} covers {keys} and has the root hash {}.", picture::short(root))
+        format!("The tree of {name} covers {keys} and has the root hash {}.", hashes::short(root))
     };
     let mut lines = vec![tree(0), tree(1), rule::sentence(replicas)];
     for (depth, level) in exchange.levels.iter().enumerate().skip(1) {
@@ -277,7 +286,9 @@ fn describe(scene: &Scene<'_>, exchange: &Exchange, replicas: &Replicas) -> Vec<
     }
     for leaf in (0..replicas.shape.leaves()).take_while(|_| is_small(replicas.shape)) {
         let keys: Vec<String> = replicas.keys_of(leaf).map(|key| text::brief(key.as_str())).collect();
-        let keys = if (1..=MOST_NAMED).contains(&keys.len()) {
+        let mut copies = replicas.keys_of(leaf).filter_map(|key| replicas.versions(0, key));
+        let has_filler = copies.any(|copy| filler::is_untouched(view.recording, copy));
+        let keys = if (1..=MOST_NAMED).contains(&keys.len()) && !has_filler {
             text::list(keys)
         } else {
             counted(keys.len(), "key")

@@ -11,6 +11,7 @@ use crate::draw::parts::{SMALLEST_TEXT, arrow, is_narrow, left, right};
 use crate::facts::exchange::Exchange;
 use crate::facts::replicas::{Hash, Replicas};
 use crate::narration::text::{counted, few, grouped};
+use crate::views::common::hashes::short;
 use crate::views::common::node;
 
 /// The text shown in place of the hash of a subtree without keys.
@@ -28,11 +29,6 @@ pub(super) struct Picture<'a> {
     pub(super) grid: Grid,
 }
 
-/// The first four hex digits of a hash.
-pub(super) fn short(hash: u128) -> String {
-    format!("{:04x}", (hash >> 112) as u16)
-}
-
 /// The first `digits` hex digits of a hash, at most [`SHORT_DIGITS`], or a dash for the hash of a subtree without keys.
 pub(super) fn digits_or_empty(hash: u128, digits: usize) -> String {
     if hash == 0 { EMPTY.to_owned() } else { short(hash)[..digits].to_owned() }
@@ -41,7 +37,7 @@ pub(super) fn digits_or_empty(hash: u128, digits: usize) -> String {
 /// The cost summary in two parts: how many hashes were compared and keys sent and, once the exchange is over, how that compares with
 /// checking every key. The second part may be empty.
 fn cost(exchange: &Exchange, replicas: &Replicas) -> [String; 2] {
-    let compared: usize = exchange.levels.iter().map(|level| level.compared).sum();
+    let compared = exchange.hashes();
     let hashes = counted(compared, "hash");
     let sent = exchange.sent.len();
     let shared = replicas.shared.len();
@@ -59,7 +55,7 @@ fn cost(exchange: &Exchange, replicas: &Replicas) -> [String; 2] {
         [format!("{spent}:"), format!("no saving, as {} of {all} differed", grouped(differing))]
     } else if saves_nothing && are_few {
         [format!("{spent}:"), format!("no saving with only {all}")]
-    } else if compared + sent < shared {
+    } else if replicas.has_saving(exchange) {
         [format!("{spent},"), format!("instead of {all}")]
     } else {
         [spent, String::new()]
@@ -76,7 +72,8 @@ pub(super) fn cost_in_one_line(exchange: &Exchange, replicas: &Replicas) -> [Str
 pub(super) fn caveat(view: &View<'_>, exchange: &Exchange) -> Option<Vec<String>> {
     let changed =
         exchange.has_lost_its_difference().then(|| vec!["Their data changed during the exchange".to_owned()]);
-    missed_peers(view, exchange).map(Vec::from).or(changed)
+    let past = exchange.is_past(view).then(|| vec!["A past exchange, before the latest write".to_owned()]);
+    missed_peers(view, exchange).map(Vec::from).or(past).or(changed)
 }
 
 /// The wordings for the peers that the exchange's repair has missed, the longest first.

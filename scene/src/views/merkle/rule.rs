@@ -1,7 +1,7 @@
 //! A strip below two large trees that explains the rule of a Merkle tree: a parent's hash is computed from its children's hashes.
 //! The example is the first tree's root.
 
-use super::picture::{SHORT_DIGITS, digits_or_empty, short};
+use super::picture::{SHORT_DIGITS, digits_or_empty};
 use crate::draw::canvas::Canvas;
 use crate::draw::geometry::Rect;
 use crate::draw::mark::{Ink, Lettering, Point};
@@ -9,6 +9,7 @@ use crate::draw::parts::{arrow, is_narrow};
 use crate::facts::exchange::Exchange;
 use crate::facts::replicas::Replicas;
 use crate::story::Scene;
+use crate::views::common::hashes::short;
 use crate::{Size, View};
 
 /// The height of the strip with the explanation, in pixels.

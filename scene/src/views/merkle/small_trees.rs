@@ -202,6 +202,8 @@ impl Trees<'_> {
         let root = Hash { side: 0, depth: 0, index: 0 };
         let verb = match self.finding(root) {
             Finding::Changed | Finding::NotCompared => return,
+            Finding::Matches if self.exchange.is_past(self.view) => "matched",
+            Finding::Differs if self.exchange.is_past(self.view) => "differed",
             Finding::Matches => "match",
             Finding::Differs if self.replicas.have_converged() => "match now",
             Finding::Differs if !self.exchange.has_outdated_roots() => "differ",

@@ -37,9 +37,6 @@ use ringside_sim::vocabulary::level_name;
 use std::rc::Rc;
 use successors::Successors;
 
-/// The caption's advice if R or W exceeds the number of replicas.
-const UNAVAILABLE_ADVICE: &str = "Add a node, or lower R and W.";
-
 pub(super) const ROW: Row = Row {
     name: "quorum",
     title: "Quorum",
@@ -143,7 +140,10 @@ fn are_counts(view: &View<'_>) -> bool {
 }
 
 impl Case {
-    fn of(scene: &Scene<'_>) -> Rc<Self> {
+    /// The caption's advice if R or W exceeds the number of replicas.
+    pub(super) const UNAVAILABLE_ADVICE: &str = "Add a node, or lower R and W.";
+
+    pub(super) fn of(scene: &Scene<'_>) -> Rc<Self> {
         let View { snapshot, .. } = scene.view;
         let ring = snapshot.plan.ring();
         let replicas = ring.preference(&key(&scene.view), ring.replicas(snapshot.config.n));
@@ -228,7 +228,7 @@ impl Case {
         }
     }
 
-    const fn headline(&self) -> &'static str {
+    pub(super) const fn headline(&self) -> &'static str {
         match self.result {
             Outcome::Fresh => "The read is fresh",
             Outcome::Stale => "A read can be stale",
@@ -237,7 +237,7 @@ impl Case {
     }
 
     /// The reason for the outcome, as a clause.
-    fn reason(&self, view: &View<'_>) -> String {
+    pub(super) fn reason(&self, view: &View<'_>) -> String {
         let n = self.replicas.len();
         let r = level_name(view.snapshot.config.reads());
         let w = level_name(view.snapshot.config.writes());
@@ -303,7 +303,7 @@ impl Case {
                     text::few(view, &self.in_both())
                 )
             }
-            Outcome::Unavailable => UNAVAILABLE_ADVICE.to_owned(),
+            Outcome::Unavailable => Self::UNAVAILABLE_ADVICE.to_owned(),
         };
         self.with_caveats(view, Sentence::new("This is the worst case while no node fails.", happens))
     }
@@ -311,7 +311,10 @@ impl Case {
     /// Appends the caveats to a caption, and says so if the values are not those of a put in the run.
     fn with_caveats(&self, view: &View<'_>, sentence: Sentence) -> Sentence {
         let is_example = Participants::of(view.recording, &key(view)).new.is_none();
-        let sentence = if is_example { sentence.and("The values are an example.") } else { sentence };
+        self.and_caveats(view, if is_example { sentence.and("The values are an example.") } else { sentence })
+    }
+
+    pub(super) fn and_caveats(&self, view: &View<'_>, sentence: Sentence) -> Sentence {
         // The exceptions of the guarantee are left out of the caption, since the picture lists them.
         self.caveats(view)
             .iter()

@@ -3,7 +3,7 @@
 //! The layout is that of the Ring view: the verdict and a table of both quorums in the panel, and a card for the writer and
 //! the reader outside the ring. When space is short, the heading and the cards use shorter wordings.
 
-use super::{Age, Roles, UNAVAILABLE_ADVICE, key};
+use super::{Age, Roles, key};
 use crate::draw::canvas::Canvas;
 use crate::draw::geometry::{Circle, Rect};
 use crate::draw::mark::{Ink, Stroke};
@@ -39,7 +39,7 @@ pub(in crate::views) const ROW: Row = Row {
     },
     panel: Some(Panelled {
         contents: |_| Contents::Table,
-        of: |scene, _| {
+        of: |scene, _, _| {
             with_hypothetical_scene(scene, |it| panel(&it.view, &Case::of(scene), &Roles::of(&it.view)))
         },
     }),
@@ -125,7 +125,7 @@ fn panel(view: &View<'_>, case: &Case, roles: &Roles) -> Panel {
     let tables = (case.result != Outcome::Unavailable).then(|| [table.clone(), table]);
     let notes =
         entries::other_names(view, |node| tables.is_some() && case.replicas.contains(&node), Parts::NONE);
-    Panel { heading: Some(heading), tables, notes }
+    Panel { heading: Some(heading), tables, diagrams: Vec::new(), notes }
 }
 
 /// The cards of the writer, at the put's coordinator, and of the reader, at the get's coordinator. `None` if the requests fail.
@@ -173,7 +173,7 @@ fn caption(view: &View<'_>, case: &Case) -> Sentence {
     let lacking: Vec<NodeId> =
         case.replicas.iter().copied().filter(|node| !case.reached.contains(node)).collect();
     let happens = match case.result {
-        Outcome::Unavailable => UNAVAILABLE_ADVICE.to_owned(),
+        Outcome::Unavailable => Case::UNAVAILABLE_ADVICE.to_owned(),
         Outcome::Fresh | Outcome::Stale if lacking.is_empty() => {
             "The put has reached every replica.".to_owned()
         }

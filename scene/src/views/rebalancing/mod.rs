@@ -27,10 +27,9 @@ use crate::draw::parts::{SMALLEST_HEADING, is_narrow};
 use crate::facts::actions;
 use crate::facts::balance::{Balance, percent};
 use crate::facts::modulo::Reassignment;
-use crate::facts::movement::{Baseline, Movement, NAMED, Phase, Shares, ranges_in};
+use crate::facts::movement::{Movement, NAMED, Phase, Shares, ranges_in};
 use crate::narration::narrate::Sentence;
 use crate::narration::text::{self, counted, few, grouped};
-use crate::story::detail::Detail;
 use crate::story::{Scene, Subject};
 use crate::views::highlight::Highlight;
 use layout::Layout;
@@ -79,14 +78,7 @@ fn keys_below(scene: &Scene<'_>) -> Vec<Entry> {
 fn movement(scene: &Scene<'_>) -> Option<Rc<Movement>> {
     let begun =
         scene.latest(|subject| if let Subject::Rebalance(begun) = subject { Some(begun) } else { None })?;
-    let baseline =
-        if scene.presentation.hidden.has(Detail::Baseline) { Baseline::Hidden } else { Baseline::Shown };
-    Some(
-        scene
-            .story
-            .movement
-            .get([begun, baseline as u64], || Movement::of(scene.view.recording, begun, baseline)),
-    )
+    Some(scene.movement(begun))
 }
 
 /// Whether the scenario has filler keys or a workload, so that the view counts keys instead of following single ones.
@@ -288,7 +280,10 @@ pub(super) fn caption(scene: &Scene<'_>) -> Option<Sentence> {
         Phase::Done if let Some(why) = why_nothing_moved(view, &movement) => {
             Sentence::new(format!("{heading}, and no key moved."), why)
         }
-        Phase::Done => outcome(&movement, &heading, named),
+        Phase::Done => {
+            let own = own_move(view, &movement).filter(|_| named.is_none() && movement.shares().is_none());
+            outcome(&movement, &heading, named).and(&own.unwrap_or_default())
+        }
         Phase::Pending
             if scene.beat.position == movement.begun || movement.copies.is_empty() || !movement.has_data =>
         {
@@ -319,6 +314,13 @@ pub(super) fn caption(scene: &Scene<'_>) -> Option<Sentence> {
     })
 }
 
+/// A sentence on the one copy of the selected key that has changed its node, if there is one.
+fn own_move(view: &View<'_>, movement: &Movement) -> Option<String> {
+    let (key, moves) = movement.named.iter().find(|(key, _)| Some(key) == view.key())?;
+    let [only] = &moves[..] else { return None };
+    Some(format!("{} took over {} from {}.", view.name(only.to), key_name(key), view.name(only.from?)))
+}
+
 /// Why a node that has joined got no copy of the selected key. `None` if any copy moved, or if the picture is not about that
 /// one key.
 fn why_nothing_moved(view: &View<'_>, movement: &Movement) -> Option<String> {
@@ -334,6 +336,7 @@ fn why_nothing_moved(view: &View<'_>, movement: &Movement) -> Option<String> {
 
 /// The caption of a membership change that has taken effect. `named` is the result of [`moved_keys`].
 fn outcome(movement: &Movement, heading: &str, named: Option<(String, String)>) -> Sentence {
+    let is_counted = named.is_none() && !movement.copies.is_empty();
     let moved = match (named, movement.shares()) {
         (Some((keys, way)), _) if movement.total <= movement.keys => format!("{keys} moved{way}"),
         (Some((keys, way)), _) => {
@@ -344,7 +347,7 @@ fn outcome(movement: &Movement, heading: &str, named: Option<(String, String)>) 
         }
         (None, _) if movement.copies.is_empty() => "no key moved".to_owned(),
         (None, _) => {
-            format!("{} of {} moved", grouped(movement.copies.len()), copies(movement, movement.total))
+            format!("{} moved", copies(movement, movement.copies.len()))
         }
     };
     let rest = match (&movement.stranded[..], movement.shares()) {
@@ -361,6 +364,7 @@ fn outcome(movement: &Movement, heading: &str, named: Option<(String, String)>) 
                 movement.keys
             )
         }
+        _ if is_counted => format!("The other {} stayed.", grouped(movement.staying())),
         _ if (1..movement.keys).contains(&movement.moved().len()) => {
             "All other keys stay where they are.".to_owned()
         }

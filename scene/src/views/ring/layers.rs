@@ -1,10 +1,12 @@
 //! The ring's picture, in layers by how often they change. From the bottom up: [`band`] (ring, size, palette), [`crowd`]
 //! (condition of the nodes), [`still`] (position, selection) and [`moving`] (every frame).
 
+use super::belt::Belt;
 use super::lines::Lines;
 use super::messages;
 use super::panel;
 use super::routes::{Lane, Routes};
+use super::work::Work;
 use crate::draw::canvas::{Canvas, Pinned};
 use crate::draw::geometry::{Circle, Rect, Segment};
 use crate::draw::mark::{Ink, Mark, Thing};
@@ -104,7 +106,7 @@ pub fn still(view: &View<'_>, layout: &Layout) -> Layer {
 
 fn draw_without_panel(view: &View<'_>, dial: &Dial, canvas: &mut Canvas) {
     let staging = Staging::of_view(view);
-    draw_still(view, dial, &staging, panel::heading(view, &staging).as_ref(), canvas);
+    draw_still(view, dial, &staging, None, panel::heading(view, &staging).as_ref(), canvas);
 }
 
 /// Draws the still layer, with any `heading` in the ring's middle. Each part avoids the parts placed before it, so the parts that must
@@ -113,15 +115,14 @@ pub(super) fn draw_still<'a>(
     view: &View<'a>,
     dial: &Dial,
     staging: &Staging<'a>,
+    work: Option<&Work>,
     heading: Option<&Heading>,
     canvas: &mut Canvas,
 ) {
     dial.reserve(canvas.placer());
     node::badges(view, dial).iter().for_each(|mark| canvas.placer().take_mark(mark));
-    // Fade the ranges outside the key's walk, except with N = 1 and no request: such a picture is about the ranges themselves.
-    if staging.follows_key && (staging.request.is_some() || !view.has_single_copies()) {
-        walk::pale_rest(view, dial, canvas);
-    }
+    let belt = work.map_or_else(|| Belt::of_filler(view), |work| work.belt(view));
+    mark_ranges(view, dial, staging, &belt, canvas);
     let partition = Partition::of(view, dial);
     let fixed_places =
         (!staging.tune.is_empty()).then(|| reserve_fixed_places(view, dial, staging, &partition, canvas));
@@ -166,7 +167,9 @@ pub(super) fn draw_still<'a>(
     // Other clients with a failed or wrong answer are placed before the labels. The remaining clients get the space that is left at
     // the end.
     failed.iter().for_each(|client| cards::draw_aside(dial, client, canvas));
-    draw_labels(view, dial, staging, &named, &allotted, canvas);
+    draw_labels(view, dial, &roles(view, staging, work), &named, &allotted, canvas);
+    belt.reserve(dial, canvas);
+    belt.draw_words(dial, canvas);
     places::numbers(view, dial, canvas);
     partition.name(view, dial, dial.picture(), canvas);
     faulty.iter().for_each(|faulty| faulty.draw_label(view, dial, course(faulty), canvas));
@@ -177,8 +180,21 @@ pub(super) fn draw_still<'a>(
     for (node, radius) in named {
         canvas.underlay(node::halo(view, dial, node, radius));
     }
+    belt.draw_dots(dial, canvas);
+    lines.draw_pale(&work.map(Work::pale_links).unwrap_or_default(), routes, canvas);
     lines.draw(view, dial, routes, canvas);
     walk::spokes(view, dial, canvas);
+}
+
+/// Fades the ranges outside the cluster's work, or else outside the key's walk. With N = 1 and no request, none fades: such a picture
+/// is about the ranges themselves.
+fn mark_ranges(view: &View<'_>, dial: &Dial, staging: &Staging<'_>, belt: &Belt, canvas: &mut Canvas) {
+    if !belt.concerned.is_empty() {
+        belt.draw_ranges(dial, canvas);
+        belt.reserve(dial, canvas);
+    } else if staging.follows_key && (staging.request.is_some() || !view.has_single_copies()) {
+        walk::pale_rest(view, dial, canvas);
+    }
 }
 
 /// Draws the clients of a figure with controls, and returns their names.
@@ -325,18 +341,26 @@ fn draw_clients<'a>(
     cards::draw(dial, &own, earlier.as_ref(), canvas)
 }
 
-fn draw_labels<'a>(
-    view: &View<'a>,
+fn roles<'a>(view: &View<'a>, staging: &Staging<'a>, work: Option<&Work>) -> BTreeMap<NodeId, part::Role> {
+    let mut roles = part::roles(view, staging);
+    for (observer, member) in work.map(Work::suspicions).unwrap_or_default() {
+        roles.entry(observer).or_default().suspects = Some(member);
+    }
+    roles
+}
+
+fn draw_labels(
+    view: &View<'_>,
     dial: &Dial,
-    staging: &Staging<'a>,
+    roles: &BTreeMap<NodeId, part::Role>,
     named: &[(NodeId, f64)],
     allotted: &labels::Allotted,
     canvas: &mut Canvas,
 ) {
     let values = Values::of_key(view);
-    let roles = if dial.bare { BTreeMap::new() } else { part::roles(view, staging) };
+
     let label = |(node, radius): &(NodeId, f64)| {
-        let role = roles.get(node).copied().unwrap_or_default();
+        let role = roles.get(node).filter(|_| !dial.bare).copied().unwrap_or_default();
         let label = node::whole_label(view, dial, *node, *radius, values.as_ref(), role);
         labels::NodeLabel { allotted: allotted.notes_of(*node), ..label }
     };

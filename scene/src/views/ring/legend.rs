@@ -50,6 +50,10 @@ fn of_nodes() -> Vec<Entry> {
         (vec![disc(5.0)], "Small: has no copy of the key."),
         (down, "Down."),
         (
+            [-9.0, 0.0, 6.0].map(|x| Mark::circle(MIDDLE.moved(x, 0.0), 2.0).fill(Ink::Muted)).into(),
+            "Other keys that the cluster stores, at their places on the ring.",
+        ),
+        (
             vec![Mark::text(MIDDLE, "✕", Lettering::plain(16.0).bold(), Ink::Alarm)],
             "A stale answer, or a request that failed or timed out.",
         ),

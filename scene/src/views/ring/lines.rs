@@ -78,7 +78,11 @@ impl<'a> Lines<'a> {
         let is_ack = matches!(content.kind(), Kind::WriteAck | Kind::RepairAck | Kind::HintAck);
         let has_arrived = delivered_at(message).is_some_and(|position| position <= view.position);
         is_lost_by(message, view.position)
-            || !is_ack && (carries_value(content) || !has_arrived || !self.is_drawn(link(message)))
+            || !is_ack
+                && (carries_value(content)
+                    || content.kind() == Kind::Merkle
+                    || !has_arrived
+                    || !self.is_drawn(link(message)))
     }
 
     /// Whether a message is an ack that travels along the line of its write.
@@ -126,6 +130,13 @@ impl<'a> Lines<'a> {
             let place = point_of_loss(view, message).map(|part| Rect::square(course.at(part), CROSS * 2.0));
             place.into_iter().for_each(|place| canvas.placer().take(place));
         }
+    }
+
+    /// Draws a pale line for each of these links that has no line of its own.
+    pub(super) fn draw_pale(&self, links: &[Link], routes: &Routes<'_>, canvas: &mut Canvas) {
+        let courses =
+            links.iter().filter(|link| !self.is_drawn(**link)).map(|link| routes.of_link(*link, Lane::First));
+        canvas.underlay(courses.map(|course| course.mark().line_of(Ink::Hair, 1.3)));
     }
 
     /// Draws the lines of delivered messages, lost messages and probes. The lines of other messages in flight belong to the moving

@@ -65,7 +65,11 @@ pub(super) fn draw<'a>(view: &View<'a>, dial: &Dial, staging: &Staging<'a>, canv
         if has_line
             || is_carried
             || is_selected_or_hovered(view, id)
-            || staging.follows_key && !is_crowded && arrives && carries_key(view, message)
+            || staging.follows_key
+                && !is_crowded
+                && arrives
+                && carries_key(view, message)
+                && !staging.is_of_other_exchange(view, id)
         {
             let lane =
                 if has_line || is_carried { Lane::First } else { lines.other_lane(lines::link(message)) };

@@ -6,6 +6,8 @@
 //! - A *disc* for each node. Beside a disc, *chips* (small boxes) show the node's versions of the selected key.
 //! - The key's *walk*: the clockwise path from the key's position to its replicas.
 //! - The *panel*: a verdict, the *tally* (a table of the replicas' responses and replies), and the cause of the request's outcome.
+//!   In place of the tally, it may have a diagram of the cluster's own [`work`], or of the [`worst_case`] for N, R and W.
+//! - The [`belt`] inside the band, with the unnamed keys and the ranges that such work concerns.
 //! - A *bubble* beside a node that has left a replica out of the request, with the belief that made it do so.
 //! - The clients, outside the ring. Each has a *card* with its request and the answer.
 //! - A line for each link that the request uses, the messages in flight, and the *walls* between the sides of a partition.
@@ -28,6 +30,7 @@
 //!
 //! A figure that chooses its own height shows every name and value whole at least once: what the ring lacks is in the panel.
 
+mod belt;
 pub mod layers;
 pub mod legend;
 mod lines;
@@ -38,6 +41,7 @@ mod routes;
 pub mod stretch;
 #[cfg(test)]
 mod tests;
+mod work;
 
 use super::below::Entry;
 use super::panels::Panelled;
@@ -51,8 +55,9 @@ use crate::story::Scene;
 use crate::views::common::dial::Dial;
 use crate::views::common::partition::Partition;
 use crate::views::common::staging::Staging;
-use crate::views::common::summary::{HintOwners, caption, describe, holdings_and_requests};
-use crate::views::common::{beliefs, grips, places};
+use crate::views::common::summary::{self, HintOwners, caption, holdings_and_requests};
+use crate::views::common::{beliefs, grips, places, worst_case};
+use work::Work;
 
 pub(super) const ROW: Row = Row {
     name: "ring",
@@ -92,10 +97,11 @@ fn draw_base(scene: &Scene<'_>, canvas: &mut Canvas) {
 /// Draws what changes only from one event to the next, and marks where a drag began.
 fn draw_still(scene: &Scene<'_>, canvas: &mut Canvas) {
     let dial = Dial::of(scene, canvas.size());
-    let staging = Staging::of(scene);
+    let work = Work::of(scene);
+    let staging = staging(scene, work.as_ref());
     let has_heading = !dial.bare && panel::is_heading_in_middle(scene, &staging);
     let heading = has_heading.then(|| panel::heading(&scene.view, &staging)).flatten();
-    layers::draw_still(&scene.view, &dial, &staging, heading.as_ref(), canvas);
+    layers::draw_still(&scene.view, &dial, &staging, work.as_ref(), heading.as_ref(), canvas);
     if let Some(gesture) = scene.gesture {
         grips::draw_trace(&scene.view, &dial, gesture, canvas);
     }
@@ -103,7 +109,30 @@ fn draw_still(scene: &Scene<'_>, canvas: &mut Canvas) {
 
 /// Draws the messages in flight.
 fn draw_moving(scene: &Scene<'_>, canvas: &mut Canvas) {
-    messages::draw(&scene.view, &Dial::of(scene, canvas.size()), &Staging::of(scene), canvas);
+    messages::draw(
+        &scene.view,
+        &Dial::of(scene, canvas.size()),
+        &staging(scene, Work::of(scene).as_ref()),
+        canvas,
+    );
+}
+
+fn staging<'a>(scene: &Scene<'a>, work: Option<&Work>) -> Staging<'a> {
+    let staging = Staging::of(scene);
+    match work {
+        Some(work) => staging.with_background(work.messages(&scene.view)),
+        None => staging,
+    }
+}
+
+fn describe(scene: &Scene<'_>) -> Vec<String> {
+    let mut lines = summary::describe(scene);
+    if scene.has_worst_case {
+        lines.splice(..1, worst_case::describe(scene));
+    } else if let Some(work) = Work::of(scene) {
+        lines.splice(1..1, work.describe(&scene.view));
+    }
+    lines
 }
 
 /// What the panel has to add if the ring lacks it: the nodes' values, the clients' requests, the beliefs and the keys.

@@ -1,5 +1,6 @@
 //! What the Ring view says in its panel, or in the ring's middle while no message needs that.
 
+use super::work::Work;
 use crate::draw::canvas::Canvas;
 use crate::draw::geometry::{Circle, Rect};
 use crate::draw::mark::{Anchor, Ink, Lettering, Point};
@@ -8,18 +9,19 @@ use crate::draw::placer::ANY_LINES;
 use crate::facts::actions;
 use crate::facts::answer::Flaw;
 use crate::narration::text;
-use crate::story::Scene;
 use crate::story::detail::Detail;
+use crate::story::{Scene, Subject};
 use crate::views::below::{Entry, entries};
 use crate::views::common::chips::{Chips, USUAL_LETTERS};
 use crate::views::common::dial::Dial;
-use crate::views::common::panel::place::Contents;
+use crate::views::common::panel::place::{Contents, Place};
 use crate::views::common::panel::{Heading, Panel};
 use crate::views::common::row::Row;
 use crate::views::common::staging::Staging;
 use crate::views::common::tally::{Said, Table};
 use crate::views::common::values::Values;
 use crate::views::common::verdict::{self, Verdict};
+use crate::views::common::worst_case;
 use crate::{Selection, Size, View};
 use ringside_core::{Siblings, Value};
 use ringside_sim::trace::OpKind;
@@ -36,7 +38,7 @@ pub(super) fn contents(scene: &Scene<'_>) -> Contents {
     };
     // The story of a static figure is its one moment.
     let moment = presentation.is_static.then(|| Staging::of(scene));
-    if presentation.below != Parts::NONE {
+    if presentation.below != Parts::NONE || scene.has_worst_case || has_work(scene) {
         Contents::Table
     } else if presentation.bare
         || moment.as_ref().is_some_and(|it| is_calm(scene, it))
@@ -53,31 +55,65 @@ pub(super) fn contents(scene: &Scene<'_>) -> Contents {
     }
 }
 
+/// Whether a story has [`Work`] for the panel at any time.
+fn has_work(scene: &Scene<'_>) -> bool {
+    let presentation = scene.presentation;
+    if presentation.bare || presentation.hidden.has(Detail::Background) {
+        return false;
+    }
+    if presentation.is_static {
+        return Work::of(scene).is_some();
+    }
+    // The steps are known before they are simulated, and the beats only afterwards.
+    let has_data = !scene.view.trace().ops.is_empty();
+    let moves_keys = |act: &Act| {
+        matches!(act, Act::Join(_) | Act::Leave(_) | Act::Remove(_) | Act::Replace { .. })
+            || matches!(act, Act::Set(change) if change.n.is_some())
+    };
+    actions(scene.view.recording).any(|act| matches!(act, Act::Repair(_)) || has_data && moves_keys(act))
+        || scene
+            .story
+            .beats()
+            .iter()
+            .any(|beat| matches!(beat.subject, Subject::Exchange(_) | Subject::Suspicion(_)))
+}
+
 /// Whether the heading stands in the ring's middle: in a picture without messages, and in a story without a panel.
 pub(super) fn is_heading_in_middle<'a>(scene: &Scene<'a>, staging: &Staging<'a>) -> bool {
     contents(scene) == Contents::Nothing || is_calm(scene, staging)
 }
 
 fn is_calm<'a>(scene: &Scene<'a>, staging: &Staging<'a>) -> bool {
-    staging.request.is_none() && staging.messages(&scene.view).next().is_none() && !scene.beat.is_workload()
+    staging.request.is_none()
+        && staging.messages(&scene.view).next().is_none()
+        && !scene.beat.is_workload()
+        && !scene.has_worst_case
+        && Work::of(scene).is_none()
 }
 
 /// The panel of a scene, with notes of at most this width.
-pub(super) fn of(scene: &Scene<'_>, width: f64) -> Panel {
+pub(super) fn of(scene: &Scene<'_>, width: f64, place: Place) -> Panel {
+    if scene.has_worst_case {
+        return worst_case::panel(scene, width);
+    }
     let view = &scene.view;
     let staging = Staging::of(scene);
     let below = scene.presentation.below;
     let has_heading = !scene.presentation.bare && !is_heading_in_middle(scene, &staging);
     let has_table = has_heading && !staging.hidden.has(Detail::Tally);
-    let mut tables = tallies(view, &staging).filter(|_| has_table);
+    let work = Work::of(scene).filter(|_| has_heading && place != Place::Line);
+    let mut tables = tallies(view, &staging).filter(|_| has_table && work.is_none());
     let heading = heading(view, &staging).filter(|_| has_heading).map(|heading| {
+        if let Some(work) = &work {
+            return work.heading(view, heading);
+        }
         // The line below a headline names the replicas, as the rows do.
         let is_repeated = tables.is_some() && staging.headline.is_some() && !staging.is_violation;
         if is_repeated { Heading { cause: String::new(), ..heading } } else { heading }
     });
     let has_replies = tables.is_some() && staging.request.is_some_and(|op| !op.kind.is_write());
 
-    if !has_replies && below.has(Part::Values) {
+    if !has_replies && work.is_none() && below.has(Part::Values) {
         tables = with_stored(view, &staging, tables.unwrap_or_default());
     }
 
@@ -99,7 +135,8 @@ pub(super) fn of(scene: &Scene<'_>, width: f64) -> Panel {
     }
     let has_row = |node| table.is_some_and(|it| it.index_of(node).is_some());
     notes.extend(entries::other_names(view, has_row, below));
-    Panel { heading, tables, notes }
+    let diagrams = work.map(|work| work.diagrams(view, width, place)).unwrap_or_default();
+    Panel { heading, tables, diagrams, notes }
 }
 
 /// The scene's headline if it has one, and otherwise the progress or the outcome of its request.

@@ -58,7 +58,7 @@ const LABELS: &[&str] = &[
     "now {hash}", "was {value}", "had none",
     "Suspicion of {node}", "Suspicion of {node} (phi)", "was {hash}", "missing", "{n} hashes", "key list", "request",
     // The Gossip and Members views.
-    "{node} is down", "knows", "threshold {phi}", "timeout {time}", "actual",
+    "{node} is down", "restarted", "knows", "threshold {phi}", "timeout {time}", "actual",
     "heartbeat {n}", "phi {phi}", "usual gap {time}", "suspects {node}", "suspects", "{node}’s table",
     "{first} to {last}; rows: observers, columns: observed",
     // The Datacenters view.

@@ -18,7 +18,7 @@ use yew::prelude::*;
 #[function_component]
 pub(crate) fn SavePicture() -> Html {
     let page = use_page();
-    let picture = use_state_eq(|| page.view());
+    let picture = use_state_eq(|| if page.shows_what_if() { StageView::WHAT_IF } else { page.view() });
     let failed = use_state_eq(|| false);
     {
         // Pause, so that the picture shows the moment at which the dialog opened.

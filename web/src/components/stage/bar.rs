@@ -3,19 +3,21 @@
 use crate::components::playground::experiments;
 use crate::components::widgets::controls::Slider;
 use crate::components::workbench::node_actions::NodeActions;
+use crate::components::workbench::request;
 use crate::components::workbench::settings::VNODES;
 use crate::handle::busy;
 use crate::hooks::Page;
 use crate::scenarios;
-use crate::state::Mode;
+use crate::state::{Mode, UiAction};
 use ringside_core::Config;
-use ringside_player::{Action, Intent, RingChange};
+use ringside_player::{Action, Intent, Request, RingChange};
 use ringside_scene::{Experiment, StageView};
 use ringside_sim::scenario::PLAYGROUND;
 use ringside_sim::{Act, ConfigChange};
 use yew::prelude::*;
 
-pub(super) fn controls(page: &Page, view: StageView, empty: bool) -> Html {
+/// The controls of a view. If the stage `has_column` beside it, the buttons of the worst case are there.
+pub(super) fn controls(page: &Page, view: StageView, empty: bool, has_column: bool) -> Html {
     match page.mode() {
         Mode::Workbench => html! { <NodeActions/> },
         Mode::Topic | Mode::Lesson | Mode::Lecture => super::knobs::knobs(page),
@@ -27,10 +29,12 @@ pub(super) fn controls(page: &Page, view: StageView, empty: bool) -> Html {
         }
         Mode::Playground if view == StageView::RING => html! {
             <>
-                <p class="quiet hint">{ hint(page) }</p>
-                // Only the playground's own scenario needs this button: an opened file lists the same action
-                // among its experiments.
+                <div class="offers">
+                    if page.shows_what_if() && !has_column { { watch(page) } } else { <p class="quiet hint">{ hint(page) }</p> }
+                </div>
+                // Only the playground's own scenario needs these buttons: an opened file has its list of experiments.
                 if page.session().is_preloaded() {
+                    { miss_write(page) }
                     <button type="button" class="add" onclick={experiments::run(page, Experiment::AddNode)}>{ Experiment::AddNode.label() }</button>
                 }
             </>
@@ -39,15 +43,27 @@ pub(super) fn controls(page: &Page, view: StageView, empty: bool) -> Html {
     }
 }
 
-/// A hint that names the gestures that the ring currently accepts.
+/// While it is off, the button keeps the focus and still takes a press, which the session answers with the reason.
+fn miss_write(page: &Page) -> Html {
+    let obstacle = page.session().obstacle_to_missed_write();
+    let is_off = obstacle.is_some();
+    let page = page.clone();
+    let onclick = Callback::from(move |_: MouseEvent| {
+        page.dispatch(UiAction::Clear);
+        let put = if is_off { Request::put(&page.key(), &page.ui.value) } else { request::put(&page) };
+        page.send(Action::MissWrite(put));
+    });
+    html! {
+        <button type="button" class="miss" aria-disabled={is_off.then_some("true")} title={obstacle} {onclick}>{ Experiment::MissWrite.label() }</button>
+    }
+}
+
+/// A hint that names the faults that the ring currently accepts.
 fn hint(page: &Page) -> &'static str {
-    let snapshot = page.session().snapshot();
-    if snapshot.is_split() {
+    if page.session().snapshot().is_split() {
         "Select the line to heal the network."
-    } else if snapshot.plan.ring().options().size().is_some() {
-        "Drag or select keys and nodes, or draw a line across."
     } else {
-        "Select a key or a node, or draw a line across the ring."
+        "Select a node to crash it. Draw a line across to partition."
     }
 }
 

@@ -27,7 +27,7 @@ pub(super) struct Gestures {
 
 /// The grips (draggable keys and nodes) on the stage; `None` if the current view is not interactive.
 pub(super) fn grips(page: &Page, room: Size) -> Option<Grips> {
-    let view = page.tab_view();
+    let view = page.view();
     let size = view.fit(room).0;
     if let Some(tuning) = page.session().tuning() {
         let movable: Vec<Movable> = tuning.movable().into_iter().map(|(what, _)| what).collect();
@@ -97,7 +97,7 @@ pub(super) fn use_gestures(page: &Page, stage: &NodeRef, room: Size) -> Gestures
                 .is_some_and(|it| matches!(it.closest("button, .actions"), Ok(Some(_))));
             let pans = is_zoomed && event.pointer_type() == "touch";
             if event.is_primary() && event.button() == 0 && !is_on_a_card && !pans {
-                let fit = page.tab_view().fit(room).1;
+                let fit = page.view().fit(room).1;
                 let pressed = place(&event).zip(grips(&page, room));
                 press.replace(pressed.map(|(at, grips)| (event.pointer_id(), Press::new(at, grips, fit))));
             }

@@ -28,10 +28,10 @@ pub(super) struct HandlesProps {
 pub(super) fn Handles(&HandlesProps { room, line, ref selected }: &HandlesProps) -> Html {
     let page = use_page();
     let Some(grips) = gestures::grips(&page, room) else { return Html::default() };
-    let size = page.tab_view().fit(room).0;
+    let size = page.view().fit(room).0;
     let is_playground = page.mode() == Mode::Playground;
     let slider = |grip| slider(&page, room, grips.last(), grip, selected.as_ref());
-    let shows_run = !page.session().is_sketching() && !page.shows_what_if();
+    let shows_run = !page.session().is_sketching();
     html! {
         <svg class={classes!("nodes", "handles", (!is_playground).then_some("tuned"))} viewBox={format!("0 0 {} {}", size.width, size.height)} role="group" aria-label="Handles">
             if !grips.walls().is_empty() && shows_run { { wall(&page, grips.walls()) } }
@@ -82,7 +82,7 @@ fn wall(page: &Page, walls: &[[Point; 2]]) -> Html {
 
 /// The slider handle that moves a key or a node along the ring. `last` is the highest position of the ring.
 fn slider(page: &Page, room: Size, last: u64, grip: &Grip, selected: Option<&Movable>) -> Html {
-    let reach = Press::REACH / page.tab_view().fit(room).1.scale;
+    let reach = Press::REACH / page.view().fit(room).1.scale;
     let onkeydown = {
         let (page, what) = (page.clone(), grip.of.clone());
         Callback::from(move |event: KeyboardEvent| {
@@ -111,7 +111,7 @@ fn slider(page: &Page, room: Size, last: u64, grip: &Grip, selected: Option<&Mov
 
 /// Whether the playground shows its run, and nothing in it moves.
 fn shows_still_run(page: &Page) -> bool {
-    page.mode() == Mode::Playground && !page.session().playing() && !page.shows_what_if()
+    page.mode() == Mode::Playground && !page.session().playing()
 }
 
 /// The keys on the ring that have no slider, each with its dot.

@@ -5,10 +5,11 @@ use super::why::{Of, Why};
 use crate::components::dialogs::help;
 use crate::components::header::lecture;
 use crate::components::widgets::markdown;
-use crate::hooks::use_page;
-use crate::state::Mode;
-use ringside_player::StatusKind;
+use crate::hooks::{Page, use_page};
+use crate::state::{Mode, UiAction};
+use ringside_player::{Action, StatusKind};
 use ringside_scene::{Opening, StageView, absence};
+use ringside_sim::Act;
 use ringside_sim::warnings::{differences, obstacles};
 use yew::prelude::*;
 
@@ -100,6 +101,7 @@ pub(crate) fn Narration() -> Html {
             </p>
             if !playing && !yields && is_about_run {
                 <div class="asides" key={page.scenario().unwrap_or_default()}>
+                    { for repair(&page) }
                     if *differs { <Why of={Of::Differences}/> }
                     // The Rebalancing view is about the ring, and not about the last event.
                     if view != StageView::REBALANCING { <Why of={Of::Event}/> }
@@ -111,4 +113,16 @@ pub(crate) fn Narration() -> Html {
 
 fn warning(told: String) -> Html {
     html! { <>{ " " }<span class="said warning">{ told }</span></> }
+}
+
+/// The button for the repair that the caption offers.
+fn repair(page: &Page) -> Option<Html> {
+    let node = page.session().offered_repair(&page.selection())?;
+    let label = format!("Repair {}", page.session().recording().labels().get(node));
+    let page = page.clone();
+    let onclick = Callback::from(move |_: MouseEvent| {
+        page.dispatch(UiAction::Clear);
+        page.send(Action::Act(Act::Repair(node)));
+    });
+    Some(html! { <button type="button" class="primary cure" {onclick}>{ label }</button> })
 }

@@ -40,7 +40,7 @@ struct Disc {
 pub(crate) fn Nodes(props: &NodesProps) -> Html {
     let page = use_page();
     let group = use_node_ref();
-    let shown = page.tab_view();
+    let shown = page.view();
     let (size, fit) = shown.fit(props.size);
     let places = page.with_staged_scene(|scene| {
         if shown.empty(scene).is_some() { Vec::new() } else { shown.discs(scene, size) }

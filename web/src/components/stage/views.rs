@@ -45,7 +45,7 @@ pub(crate) fn StageViews() -> Html {
     {
         return html! { <div class="theatre">{ stage }</div> };
     }
-    let shown = page.tab_view();
+    let shown = page.view();
     let is_folded = page.mode() == Mode::Playground && !*shows_more;
     let offered = |view: &StageView| {
         let is_common = [StageView::RING, StageView::QUORUM, StageView::SEQUENCE].contains(view);
@@ -75,11 +75,9 @@ pub(crate) fn StageViews() -> Html {
             }
             if page.session().set_aside().is_some() {
                 <button type="button" class="follow primary" onclick={choose.reform(move |_| last)}>{ "Back to your run" }</button>
-            } else if page.shows_what_if() {
-                <button type="button" class="follow back" onclick={page.on(Intent::Touch(None))}>{ "Back to your run" }</button>
             } else if page.compares() && page.mode() == Mode::Playground {
                 <button type="button" class="follow back" onclick={page.on(Action::EndComparison)}>{ "Back to your run" }</button>
-            } else if page.session().chosen_view().is_some() {
+            } else if page.session().chosen_view().is_some() && !page.session().keeps_tab() {
                 <button type="button" class="follow" title="Let the stage follow what is being narrated"
                     onclick={page.on(Intent::View(None))}>{ "Follow" }</button>
             }
@@ -107,12 +105,12 @@ fn Stage() -> Html {
         && view == StageView::QUORUM
         && page.mode() != Mode::Topic
         && page.session().tuning().is_none();
-    let watches_beside = beside && view == StageView::WHAT_IF;
+    let is_worst_case = view == StageView::QUORUM || page.shows_what_if();
     let (playing, skipping) = (page.session().playing(), page.session().skipping());
     let (empty, lines) =
         page.with_scene(|scene| (view.empty(scene), if playing { Vec::new() } else { view.describe(scene) }));
     html! {
-        <section class={classes!("ring", (view.shared() == StageView::QUORUM).then_some("worst-case"))} ref={section}
+        <section class={classes!("ring", is_worst_case.then_some("worst-case"))} ref={section}
             aria-label={view.title()} tabindex="0" onkeydown={keys::listener(&page)}>
             <div class="panel-gauge" ref={gauge}/>
             <div class={classes!("stage", is_zoomed.then_some("zoomed"))} ref={stage}
@@ -129,8 +127,7 @@ fn Stage() -> Html {
             </div>
             if has_panel(view) { <RingPanel/> }
             if has_trade_offs { <TradeOffs/> }
-            if watches_beside {
-                <div class="what-if"><div class="buttons">{ bar::watch(&page) }</div><TradeOffs/></div>
+            if beside && page.shows_what_if() { <div class="what-if"><div class="buttons">{ bar::watch(&page) }</div><TradeOffs folded=true/></div>
             }
             if beside && has_request_path(&page) { <RequestPath beside=true/> }
             if !playing {
@@ -139,7 +136,7 @@ fn Stage() -> Html {
             }
             <div class="stage-bar">
                 <Nodes {size} beside=true/>
-                if !watches_beside { { bar::controls(&page, view, empty.is_some()) } }
+                { bar::controls(&page, view, empty.is_some(), beside) }
                 if view == StageView::DATACENTERS && matches!(page.mode(), Mode::Playground | Mode::Workbench) { <Survival/> }
             </div>
             if view == StageView::RING && !matches!(page.mode(), Mode::Topic | Mode::Lecture) { <Legend/> }
@@ -156,7 +153,7 @@ fn RingPanel() -> Html {
 
 /// Whether the request's path belongs to the view on the stage.
 pub(crate) fn has_request_path(page: &Page) -> bool {
-    has_request_path_in(page, page.view())
+    has_request_path_in(page, page.view()) && !page.shows_what_if()
 }
 
 fn has_request_path_in(page: &Page, view: StageView) -> bool {

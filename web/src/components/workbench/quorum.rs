@@ -64,7 +64,7 @@ pub(crate) fn QuorumControls() -> Html {
             // The workbench has this switch among its mechanisms.
             if page.mode() == Mode::Playground { { sloppy(&page, config) } }
             <p id={MEANING} class="meaning">{ meaning }</p>
-            if !wide && shows_worst_case { <TradeOffs/> }
+            if !wide && shows_worst_case { <TradeOffs folded={page.shows_what_if()}/> }
         </>
     }
 }

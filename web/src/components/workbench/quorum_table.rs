@@ -25,8 +25,15 @@ const FEW: u32 = 5;
 const TITLE: &str = "quorum-table-title";
 const CONDITIONS: &str = "quorum-table-conditions";
 
+#[derive(Properties, PartialEq, Eq)]
+pub(crate) struct TradeOffsProps {
+    /// Whether all but the three main figures are folded away.
+    #[prop_or_default]
+    pub(crate) folded: bool,
+}
+
 #[function_component]
-pub(crate) fn TradeOffs() -> Html {
+pub(crate) fn TradeOffs(&TradeOffsProps { folded }: &TradeOffsProps) -> Html {
     let page = use_page();
     // The WARS model behind the table covers neither consistency levels nor datacenters.
     if levels::are_in_use(&page) {
@@ -49,7 +56,7 @@ pub(crate) fn TradeOffs() -> Html {
     let explained = help::explained(&failures.join(" "));
     html! {
         <div class="trade-offs" role="group" aria-label="Trade-offs" tabindex="0">
-            <QuorumTable handle={page.handle.clone()} {config} {members} {reads_only_needed} {has_slow_replicas} delays={snapshot.network.delay}/>
+            <QuorumTable handle={page.handle.clone()} {config} {members} {reads_only_needed} {has_slow_replicas} {folded} delays={snapshot.network.delay}/>
             <Disclosure title="When nodes fail" class="failures"><p>{ explained }</p></Disclosure>
         </div>
     }
@@ -67,6 +74,7 @@ struct QuorumTableProps {
     reads_only_needed: bool,
     /// Whether a fallback can count in place of a replica that is only slow.
     has_slow_replicas: bool,
+    folded: bool,
     /// The delays in force.
     delays: Delays,
 }
@@ -99,9 +107,11 @@ fn QuorumTable(props: &QuorumTableProps) -> Html {
         let pane = pane.clone();
         Callback::from(move |event| rove(&pane, &event))
     };
-    html! {
-        <div class="quorum-table">
-            if config.r.max(config.w) <= replicas { { costs(&table, config) } }
+    let [main, spares] =
+        if config.r.max(config.w) <= replicas { costs(&table, config) } else { Default::default() };
+    let further = html! {
+        <>
+            { spares }
             <h2 id={TITLE}>{ "How often is a get stale?" }</h2>
             <div class={if replicas <= FEW { "cells" } else { "cells many" }} ref={pane} data-columns={replicas.to_string()} {onkeydown}>
                 <table aria-labelledby={TITLE} aria-describedby={CONDITIONS}>
@@ -114,6 +124,12 @@ fn QuorumTable(props: &QuorumTableProps) -> Html {
                 if props.has_slow_replicas { { " The model has no fallbacks; here one can stand in for a slow replica." } }
                 if props.reads_only_needed { { " The model’s gets ask all replicas; here they ask only R, and can be slower." } }
             </p>
+        </>
+    };
+    html! {
+        <div class="quorum-table">
+            { main }
+            if props.folded { <Disclosure title="More figures" class="further">{ further }</Disclosure> } else { { further } }
         </div>
     }
 }
@@ -136,22 +152,28 @@ fn use_figures(delays: Delays, replicas: u32) -> Option<Figures> {
     known.as_ref().filter(|(asked, _)| *asked == (delays, replicas)).map(|(_, figures)| figures.clone())
 }
 
-fn costs(table: &Table<'_>, &Config { r, w, .. }: &Config) -> Html {
+/// The staleness and the latencies, and then the failures that requests survive.
+fn costs(table: &Table<'_>, &Config { r, w, .. }: &Config) -> [Html; 2] {
     let line = |name: &'static str, value: String, alarm: bool| {
         html! { <div><dt>{ name }</dt><dd class={alarm.then_some("misses")}>{ value }</dd></div> }
     };
-    html! {
+    let main = html! {
         <>
             <h2>{ "What you get" }</h2>
             <dl class="costs">
                 { line("Stale, without faults", table.misses(r, w), table.may_miss(r, w)) }
                 { line("A put answers", table.put_takes(w), false) }
                 { line("A get answers", table.get_takes(r), false) }
-                { line("Nodes, for a put", table.put_spares(w), false) }
-                { line("Replicas, for a get", table.get_spares(r), false) }
             </dl>
         </>
-    }
+    };
+    let spares = html! {
+        <dl class="costs">
+            { line("Nodes, for a put", table.put_spares(w), false) }
+            { line("Replicas, for a get", table.get_spares(r), false) }
+        </dl>
+    };
+    [main, spares]
 }
 
 fn cell(handle: &Handle, config: &Config, table: &Table<'_>, (r, w): (u32, u32)) -> Html {

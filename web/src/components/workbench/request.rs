@@ -77,7 +77,7 @@ pub(crate) fn sentence(why: &str) -> String {
 }
 
 /// The put that is about to be sent. In the playground, this uses up a suggested value.
-fn put(page: &Page) -> Request {
+pub(crate) fn put(page: &Page) -> Request {
     let request = Request::put(&page.key(), &page.ui.value);
     if page.mode() == Mode::Playground && request.check().is_ok() {
         page.dispatch(UiAction::SuggestValue);

@@ -9,11 +9,13 @@ use crate::draw::label::Label;
 use crate::draw::mark::{Ink, Lettering, Mark, Point, Stroke, Thing, arrowhead, cross};
 use crate::draw::placer::Placer;
 use crate::facts::delivery;
+use crate::facts::movement::keys_in;
 use crate::facts::transit::Stand;
-use crate::narration::text;
+use crate::narration::{label, text};
 use crate::views::common::chips::Chips;
 use crate::views::common::course::Course;
 use crate::views::common::dial::Dial;
+use crate::views::common::hashes;
 use crate::views::common::row::Row;
 use crate::views::common::symbols::{bars, form};
 use crate::views::ring::lines::{self, BOLD, HEAD};
@@ -102,10 +104,9 @@ impl Flight<'_> {
             .and_then(|request| view.trace().op(request))
             .is_some_and(|op| Some(&op.key) == view.key());
         let versions = replied.filter(|_| is_of_key).or_else(|| delivery::carried(message, view.key()?));
-        let word =
-            view.word(if message.kind() == Kind::Forward { "forward" } else { text::kind(message.kind()) });
+        let word = word(view, message);
         let word = (!word.is_empty()).then(|| Row::word(&word, size));
-        let Some(versions) = versions else { return Vec::from_iter(word) };
+        let Some(versions) = versions.filter(|_| keys_in(message) <= 1) else { return Vec::from_iter(word) };
         if replied.is_some() && self.is_of_fallback(view) && versions.versions().is_empty() {
             let words = Some(view.word("no copy")).filter(|words| !words.is_empty());
             return words.map(|words| Row::word(&words, size)).or(word).into_iter().collect();
@@ -258,6 +259,17 @@ impl Flight<'_> {
         let ahead = Segment::new(chip.centre, chip.centre.polar(chip.size.width, self.course.heading(part)));
         let edge = ahead.within(chip).map_or(0.0, Segment::length);
         arrowhead(chip.centre, ahead.along(edge + HEAD + 2.0), HEAD, Ink::Ground).line_of(Ink::Text, 1.2)
+    }
+}
+
+/// What a message is, or what it carries if that is hashes or a batch of keys.
+fn word(view: &View<'_>, message: &Message) -> String {
+    if let Message::Merkle { comparison, .. } = message {
+        hashes::carried(view, comparison)
+    } else if keys_in(message) > 0 {
+        view.count(keys_in(message), label::KEYS)
+    } else {
+        view.word(if message.kind() == Kind::Forward { "forward" } else { text::kind(message.kind()) })
     }
 }
 

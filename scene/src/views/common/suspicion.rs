@@ -1,6 +1,10 @@
 //! What the running nodes know and believe about one member.
 
+use crate::Size;
 use crate::View;
+use crate::draw::canvas::Canvas;
+use crate::draw::mark::{Ink, Point};
+use crate::draw::parts::bar;
 use crate::facts::news::{News, Report, counter_at, first_fault};
 use crate::story::member::Member;
 use crate::story::{Scene, Subject};
@@ -8,35 +12,35 @@ use ringside_core::{Detector, NodeId, Pulse, Span};
 use ringside_sim::NodeSnapshot;
 
 /// The member that the Gossip view watches, and what each other running node (an observer) believes about it.
-pub(super) struct Suspicion {
-    pub(super) member: NodeId,
-    pub(super) observers: Vec<Observer>,
+pub(in crate::views) struct Suspicion {
+    pub(in crate::views) member: NodeId,
+    pub(in crate::views) observers: Vec<Observer>,
     /// How many observers consider the member down.
-    pub(super) suspects: usize,
+    pub(in crate::views) suspects: usize,
     /// The member's request to join or leave, if the view follows that request instead of the member's heartbeats.
-    pub(super) news: Option<News>,
+    pub(in crate::views) news: Option<News>,
     /// Whether the view shows failure detection. A scenario that is only about gossip shows just the counters until its first
     /// fault.
-    pub(super) shows_suspicion: bool,
+    pub(in crate::views) shows_suspicion: bool,
 }
 
 /// What one node knows and believes about the watched member.
-pub(super) struct Observer {
-    pub(super) node: NodeId,
+pub(in crate::views) struct Observer {
+    pub(in crate::views) node: NodeId,
     /// Whether the node has heard of the member at all. If not, the node has no belief about the member.
-    pub(super) is_aware: bool,
+    pub(in crate::views) is_aware: bool,
     /// Whether the node considers the member up.
-    pub(super) up: bool,
+    pub(in crate::views) up: bool,
     /// Whether the node knows of the member's request to join or leave.
-    pub(super) knows_request: bool,
+    pub(in crate::views) knows_request: bool,
     /// The member's highest heartbeat counter that has reached the node.
-    pub(super) counter: Pulse,
+    pub(in crate::views) counter: Pulse,
     /// The time since the node last saw the member's counter rise, and the time after which the node suspects the member.
-    pub(super) silence: Option<(Span, Span)>,
+    pub(in crate::views) silence: Option<(Span, Span)>,
     /// The suspicion level phi, in thousandths; `None` unless the detector is phi accrual.
     phi: Option<u64>,
     /// The mean time between two rises of the counter at this node, by which phi measures a silence; `None` like `phi`.
-    pub(super) usual_gap: Option<Span>,
+    pub(in crate::views) usual_gap: Option<Span>,
 }
 
 impl Suspicion {
@@ -45,7 +49,7 @@ impl Suspicion {
     /// The member is the first of these that exists: the node that the author names, the node whose suspicion is the current
     /// subject, the selected node, the node that the story last mentioned or will mention first, and the cluster's first
     /// member.
-    pub(super) fn of(scene: &Scene<'_>) -> Option<Self> {
+    pub(in crate::views) fn of(scene: &Scene<'_>) -> Option<Self> {
         let view = &scene.view;
         let snapshot = view.snapshot;
         snapshot.config.gossip?;
@@ -67,9 +71,14 @@ impl Suspicion {
         Some(Self { member, observers, suspects, news, shows_suspicion })
     }
 
+    /// Whether the member runs after a restart, with which its heartbeat counter began again.
+    pub(in crate::views) fn has_restarted(&self, view: &View<'_>) -> bool {
+        counter_at(&view.snapshot.nodes[self.member.index()], self.member).is_some_and(|own| own.boot > 0)
+    }
+
     /// The messages about the member that may be drawn as arrows, in order: those that spread its request to join or leave, or
     /// else those that carried its counter in the last round.
-    pub(super) fn reports<'a>(&self, view: &View<'a>) -> Vec<Report<'a>> {
+    pub(in crate::views) fn reports<'a>(&self, view: &View<'a>) -> Vec<Report<'a>> {
         match self.news {
             Some(news) => Report::of_news(view, self.member, news),
             None => Report::of_last_round(view, self.member),
@@ -95,13 +104,13 @@ impl Observer {
     }
 
     /// Phi with one decimal. It is rounded down, so that it never shows the threshold too early.
-    pub(super) fn phi(&self) -> Option<String> {
+    pub(in crate::views) fn phi(&self) -> Option<String> {
         self.phi.map(|phi| format!("{}.{}", phi / 1_000, phi % 1_000 / 100))
     }
 
     /// The node's suspicion as a fraction of the threshold: 0 just after a heartbeat, and 1 once the node considers the member
     /// down.
-    pub(super) fn share(&self) -> Option<f64> {
+    pub(in crate::views) fn share(&self) -> Option<f64> {
         let (silent, limit) = self.silence?;
         Some(if self.up {
             (silent.as_micros() as f64 / limit.as_micros().max(1) as f64).min(1.0)
@@ -111,9 +120,16 @@ impl Observer {
     }
 
     /// All members that the node considers down.
-    pub(super) fn suspected(&self, view: &View<'_>) -> Vec<NodeId> {
+    pub(in crate::views) fn suspected(&self, view: &View<'_>) -> Vec<NodeId> {
         let minds = view.snapshot.nodes[self.node.index()].mind.iter();
         let suspected = minds.flat_map(|mind| mind.detector.suspected(view.now));
         suspected.filter(|node| *node != self.node && view.snapshot.plan.has(*node)).collect()
     }
+}
+
+/// Draws a progress bar of which the fraction `share` is filled. `from` is the middle of the bar's left end.
+pub(in crate::views) fn draw_bar(from: Point, size: Size, share: f64, canvas: &mut Canvas) {
+    canvas.draw(bar(from, size.width, size.height).fill(Ink::Hair));
+    let ink = if share < 1.0 { Ink::Muted } else { Ink::Text };
+    canvas.draw(bar(from, size.width * share, size.height).fill(ink));
 }

@@ -1,0 +1,124 @@
+//! What the cluster does by itself in a scene, and what it leaves undone.
+
+use super::{Beat, Scene, Subject, requests};
+use crate::View;
+use crate::facts::delivery;
+use crate::facts::exchange::Exchange;
+use crate::facts::movement::{Baseline, Movement};
+use crate::facts::replicas::Replicas;
+use crate::facts::stale::{Cure, StaleCopies};
+use crate::narration::text;
+use crate::story::detail::Detail;
+use ringside_core::{Change, NodeId, Note};
+use std::rc::Rc;
+
+/// The mechanism that mended a replica before an exchange could.
+pub(crate) enum Forerunner {
+    Hint(NodeId),
+    ReadRepair(NodeId),
+}
+
+impl Scene<'_> {
+    pub(crate) fn replicas(&self, exchange: &Exchange) -> Rc<Replicas> {
+        let key = [exchange.root.0.into(), exchange.latest];
+        self.story.replicas.get(key, || Replicas::of(self.view.recording, exchange))
+    }
+
+    /// The keys that the change which begins at this position moves.
+    pub(crate) fn movement(&self, begun: u64) -> Rc<Movement> {
+        let baseline =
+            if self.presentation.hidden.has(Detail::Baseline) { Baseline::Hidden } else { Baseline::Shown };
+        self.story
+            .movement
+            .get([begun, baseline as u64], || Movement::of(self.view.recording, begun, baseline))
+    }
+
+    /// The position at which the change of the members or of N began, if that change is the scene's subject.
+    pub(crate) fn change_begun(&self) -> Option<u64> {
+        if let Subject::Rebalance(begun) = self.beat.subject {
+            return Some(begun);
+        }
+        let notes =
+            |beat: &Beat| self.view.trace().event(beat.position).into_iter().flat_map(|event| &event.notes);
+        let begins = |note: &Note| matches!(note, Note::ChangeBegun { change: Change::Replicas(_), .. });
+        let ends = |note: &Note| matches!(note, Note::Switched { change: Change::Replicas(_), .. });
+        notes(&self.beat)
+            .find(|note| self.beat.subject == Subject::Cluster && (begins(note) || ends(note)))?;
+        self.story
+            .around(self.beat.position)
+            .0
+            .iter()
+            .rfind(|beat| notes(beat).any(begins))
+            .map(Beat::position)
+    }
+
+    /// What brought one of two nodes with equal roots the latest write of the scene's key, since the exchange before this one.
+    pub(crate) fn forerunner(&self, exchange: &Exchange) -> Option<Forerunner> {
+        let trace = self.view.trace();
+        let key = self.view.key().filter(|_| exchange.have_equal_roots())?;
+        self.replicas(exchange).shared.iter().find(|(_, shared)| shared == key)?;
+        let then = View { position: trace.message(exchange.root).sent_at - 1, ..self.view };
+        let is_party = |node: &NodeId| exchange.between.contains(node);
+        for beat in self.story.around(then.position).0.iter().rev() {
+            match beat.subject {
+                Subject::Handoff(id) => {
+                    let hint = trace.message(id);
+                    let is_in_time = delivery::delivered_at(hint).is_some_and(|at| at <= then.position);
+                    if is_in_time
+                        && is_party(&hint.envelope.to)
+                        && delivery::hint_changed(trace, hint, key) == Some(true)
+                    {
+                        return Some(Forerunner::Hint(hint.envelope.to));
+                    }
+                }
+                Subject::Request(request) if let Some(op) = trace.op(request).filter(|op| op.key == *key) => {
+                    if op.kind.is_write() {
+                        return None;
+                    }
+                    if let Some(node) = requests::repaired(&then, op).into_iter().find(is_party) {
+                        return Some(Forerunner::ReadRepair(node));
+                    }
+                }
+                Subject::Exchange(_) | Subject::Workload | Subject::Rebalance(_) => return None,
+                Subject::Cluster | Subject::Request(_) | Subject::Suspicion(_) => {}
+            }
+        }
+        None
+    }
+
+    /// Whether the scene's subject is an exchange that found nothing to repair, since the roots were equal.
+    #[must_use]
+    pub fn has_equal_roots(&self) -> bool {
+        let Subject::Exchange(root) = self.beat.subject else { return false };
+        Exchange::of(self.view.trace(), root, self.view.position).have_equal_roots()
+    }
+
+    /// A stale replica of the scene's key that a repair would mend.
+    #[must_use]
+    pub fn repairable(&self) -> Option<NodeId> {
+        let stale = StaleCopies::of(&self.view, self.view.key()?)?;
+        stale.cures.contains(&Cure::Repair).then_some(stale.nodes[0])
+    }
+
+    /// A sentence that says what would mend the stale replicas of the scene's key; `None` if there are none, or no single action would.
+    #[must_use]
+    pub fn cures(&self) -> Option<String> {
+        let view = &self.view;
+        let StaleCopies { nodes, cures } = StaleCopies::of(view, view.key()?)?;
+        let words = cures.iter().map(|cure| match cure {
+            Cure::Get => "a get".to_owned(),
+            Cure::Repair => "a repair".to_owned(),
+            Cure::Return(holder) => format!("{}’s return", view.name(*holder)),
+            Cure::Heal => "healing the network".to_owned(),
+        });
+        let words: Vec<String> = words.collect();
+        let (last, others) = words.split_last()?;
+        let any = if others.is_empty() { last.clone() } else { format!("{} or {last}", others.join(", ")) };
+        let copies = if nodes.len() == 1 { "copy" } else { "copies" };
+        Some(format!(
+            "{} can mend the stale {copies} on {}.",
+            text::opening(view, &any),
+            text::few(view, &nodes)
+        ))
+    }
+}

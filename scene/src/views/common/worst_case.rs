@@ -1,0 +1,137 @@
+//! The worst case for N, R and W in the ring's panel: the replicas in a row, with a box around each quorum. Its values are only "new"
+//! and "old", so that none can be taken for a value of the ring beside it.
+
+use crate::draw::canvas::Canvas;
+use crate::draw::geometry::Rect;
+use crate::draw::label::Label;
+use crate::draw::mark::{Ink, Lettering, Point, Stroke};
+use crate::draw::parts::SMALLEST_TEXT;
+use crate::facts::race::{Case, Outcome};
+use crate::narration::narrate::Sentence;
+use crate::narration::{label, text};
+use crate::story::Scene;
+use crate::views::common::chips::Chips;
+use crate::views::common::layout::LETTERED;
+use crate::views::common::node;
+use crate::views::common::panel::{Heading, Panel};
+use crate::views::common::row::Row;
+use crate::{Size, View};
+use ringside_core::NodeId;
+
+/// The strip at the top of the put's box and at the bottom of the get's, which has the box's label.
+const STRIP: f64 = 17.0;
+/// The space between two replicas.
+const GAP: f64 = 10.0;
+
+pub(in crate::views) fn panel(scene: &Scene<'_>, width: f64) -> Panel {
+    let view = &scene.view;
+    let case = Case::of(scene);
+    let chips = |node: NodeId| {
+        let is_reached = case.reached.contains(&node);
+        Chips::of_value(if is_reached { "new" } else { "old" }.to_owned(), is_reached)
+    };
+    let pair = |node, radius| [node::running_head(view, node, radius), chips(node).whole_row(view, 11.0)];
+    let above = |[head, value]: [Row; 2]| Row { height: head.height + 6.0, ..head }.above(value);
+    let forms: [&dyn Fn(NodeId) -> Row; 4] = [
+        &|node| above(pair(node, 14.0)),
+        &|node| Row::joined(pair(node, LETTERED), 4.0),
+        &|node| above(pair(node, LETTERED)),
+        &|node| chips(node).dot(view),
+    ];
+    let diagrams = forms.iter().filter(|_| case.result != Outcome::Unavailable).filter_map(|replica| {
+        boxes(view, &case, case.replicas.iter().map(|node| replica(*node)).collect(), width)
+    });
+    Panel {
+        heading: Some(heading(view, &case)),
+        tables: None,
+        diagrams: diagrams.collect(),
+        notes: Vec::new(),
+    }
+}
+
+fn heading(view: &View<'_>, case: &Case) -> Heading {
+    let has_fault =
+        view.snapshot.needs_healing() || view.snapshot.plan.members().iter().any(|node| !view.runs(*node));
+    let cause = match case.result {
+        Outcome::Unavailable => case.reason(view),
+        Outcome::Fresh | Outcome::Stale if has_fault => "This worst case assumes no faults".to_owned(),
+        Outcome::Fresh | Outcome::Stale => "Worst case: a get right after a put".to_owned(),
+    };
+    let is_alarm = case.result != Outcome::Fresh;
+    let verdict =
+        if is_alarm { format!("✕ {}", case.headline()) } else { "The quorums overlap".to_owned() };
+    Heading { wordings: vec![verdict], is_alarm, cause }
+}
+
+/// `None` if the `replicas` do not fit side by side.
+fn boxes(view: &View<'_>, case: &Case, replicas: Vec<Row>, width: f64) -> Option<Row> {
+    let pitch = Some(width / replicas.len() as f64)
+        .filter(|pitch| replicas.iter().all(|it| it.width + GAP <= *pitch))?;
+    let size = Size::new(width, replicas.first()?.height + STRIP * 2.0 + GAP);
+    let frame = |nodes: &[NodeId], top: f64| {
+        let first = case.replicas.iter().position(|node| nodes.contains(node))? as f64;
+        let columns = Size::new(pitch * nodes.len() as f64, size.height - STRIP);
+        Some(Rect::from_corner(Point::new(pitch * first, top), columns).padded(-2.0, -1.0))
+    };
+    let [written, read] = [frame(&case.written, 0.0)?, frame(&case.read, STRIP)?];
+    let [r, w] = levels(view);
+    Some(Row::drawn(size, |canvas| {
+        draw_box(
+            written,
+            Stroke::solid(Ink::Text, 1.3),
+            [format!("put: {w}"), w],
+            written.top() + STRIP / 2.0,
+            canvas,
+        );
+        draw_box(
+            read,
+            Stroke::dashed(Ink::Text, 1.3),
+            [format!("get: {r}"), r],
+            read.bottom() - STRIP / 2.0,
+            canvas,
+        );
+        for (column, replica) in (0..).zip(replicas) {
+            canvas.draw_all(replica.at(Point::new(pitch * (f64::from(column) + 0.5), size.height / 2.0)));
+        }
+    }))
+}
+
+/// Draws a quorum's box, with its label at the height `y`. The fill is translucent, so the overlap of two boxes is darker.
+fn draw_box(frame: Rect, rim: Stroke, wordings: [String; 2], y: f64, canvas: &mut Canvas) {
+    canvas.draw(frame.plaque().fill(Ink::Text).faded(0.06));
+    canvas.draw(frame.plaque().stroke(rim));
+    let label = Label::of_forms(wordings, Lettering::plain(11.0).bold(), Ink::Text).down_to(SMALLEST_TEXT);
+    canvas.draw_all(
+        label.whole_within(frame.size.width - 4.0).map(|text| text.at(Point::new(frame.centre.x, y))),
+    );
+}
+
+fn levels(view: &View<'_>) -> [String; 2] {
+    let config = &view.snapshot.config;
+    [("R", config.reads()), ("W", config.writes())]
+        .map(|(letter, it)| format!("{letter} = {}", label::level(view, it)))
+}
+
+pub(in crate::views) fn caption(scene: &Scene<'_>) -> Sentence {
+    let view = &scene.view;
+    let case = Case::of(scene);
+    let [r, w] = levels(view);
+    let (result, rest) = match case.result {
+        Outcome::Stale => {
+            ("a get can miss the latest put", "The boxes show how. The ring is still your cluster.")
+        }
+        Outcome::Fresh => ("a get sees the latest put while no node fails", ""),
+        Outcome::Unavailable => ("requests fail", Case::UNAVAILABLE_ADVICE),
+    };
+    case.and_caveats(view, Sentence::new(format!("With {r} and {w}, {result}."), rest))
+}
+
+pub(in crate::views) fn describe(scene: &Scene<'_>) -> Vec<String> {
+    let view = &scene.view;
+    let case = Case::of(scene);
+    let Heading { wordings, cause, .. } = heading(view, &case);
+    let quorums =
+        [("Written", &case.written), ("Read", &case.read)].into_iter().filter(|(_, it)| !it.is_empty());
+    let quorums = quorums.map(|(name, nodes)| format!("{name}: {}", text::nodes(view, nodes)));
+    wordings.into_iter().chain([text::capital(&cause)]).chain(quorums).map(|line| line + ".").collect()
+}

@@ -1,0 +1,170 @@
+//! An anti-entropy exchange on the ring: the ranges that its two nodes share, narrowed level by level.
+
+use super::tree::Tree;
+use super::{MOST_ROWS, PLAIN, SMALL};
+use crate::View;
+use crate::draw::mark::Ink;
+use crate::facts::delivery::{carried, was_lost};
+use crate::facts::descent::{Descent, complement, intersection, shared_spans};
+use crate::facts::exchange::Exchange;
+use crate::facts::replicas::Replicas;
+use crate::narration::text::{self, counted, grouped};
+use crate::story::Scene;
+use crate::story::detail::Detail;
+use crate::views::common::course::Link;
+use crate::views::common::panel::Heading;
+use crate::views::common::panel::place::Place;
+use crate::views::common::row::Row;
+use crate::views::ring::belt::{Belt, Dot, FAINT, STRONG, Tint};
+use ringside_core::{Key, NodeId};
+use ringside_sim::MessageId;
+use std::rc::Rc;
+
+/// On a ring with more tokens, a range is thinner than a pixel.
+const MOST_TOKENS: usize = 4_096;
+
+pub(in crate::views::ring) struct Repair {
+    exchange: Exchange,
+    replicas: Rc<Replicas>,
+    /// The exchanges that the same repair has begun with other peers.
+    others: Vec<Exchange>,
+    /// Whether the exchange has discarded or resurrected a write.
+    does_harm: bool,
+    has_positions: bool,
+}
+
+impl Repair {
+    pub(super) fn of(scene: &Scene<'_>, exchange: Exchange) -> Self {
+        Self {
+            replicas: scene.replicas(&exchange),
+            others: exchange.companions(scene.view.trace()),
+            exchange,
+            does_harm: scene.harm().is_some(),
+            has_positions: !scene.presentation.hidden.has(Detail::Positions),
+        }
+    }
+
+    /// The exchange's messages. Of the other exchanges, only a loss or a change of the scene's key is worth a bold line.
+    pub(super) fn messages(&self, view: &View<'_>) -> Vec<MessageId> {
+        let mut messages = self.exchange.messages.clone();
+        for other in &self.others {
+            let mended = view.key().filter(|key| other.repaired.iter().any(|(_, own)| own == *key));
+            messages.extend(other.messages.iter().filter(|id| {
+                let message = view.trace().message(**id);
+                was_lost(message)
+                    || mended.is_some_and(|key| carried(&message.envelope.message, key).is_some())
+            }));
+        }
+        messages
+    }
+
+    pub(super) fn other_links(&self) -> Vec<Link> {
+        self.others.iter().take(MOST_ROWS).map(|it| Link::new(it.between[0], it.between[1])).collect()
+    }
+
+    pub(super) fn belt(&self, view: &View<'_>) -> Belt {
+        let Self { exchange, replicas, .. } = self;
+        let descent = Descent::of(exchange, replicas);
+        let ring = view.snapshot.plan.ring();
+        let keys: Vec<&Key> = replicas.shared.iter().map(|(_, key)| key).collect();
+        let dot = |key: &Key| if descent.skips(ring.leaf(key).into()) { Dot::Faded } else { Dot::Strong };
+        let belt = Belt::of_filler(view).with_keys(view, &keys, dot);
+        if ring.tokens().len() > MOST_TOKENS {
+            return belt;
+        }
+        let shared = shared_spans(ring, view.snapshot.replicas(), exchange.between);
+        let tint =
+            |spans, opacity, word: &str| Tint { spans, ink: Ink::Text, opacity, word: word.to_owned() };
+        // The leaves of the default trees are not ranges of the ring, so their descent rules out only keys.
+        let tints = if ring.options().merkle().is_none() || exchange.levels.is_empty() {
+            vec![tint(shared.clone(), STRONG / 2.0, "shared")]
+        } else {
+            let open = descent.open_spans();
+            let word = if exchange.has_outdated_roots() { "differed" } else { "differs" };
+            vec![
+                tint(intersection(&shared, &open), STRONG, word),
+                tint(intersection(&shared, &complement(open.iter().cloned())), FAINT, "matches"),
+            ]
+        };
+        Belt { concerned: shared, tints, ..belt }
+    }
+
+    pub(super) fn heading(&self, view: &View<'_>, usual: Heading) -> Heading {
+        /// Longer names would not fit on the heading's line.
+        const LONGEST_NAME: usize = 3;
+        let [one, other] = self.exchange.between.map(|it| view.name(it));
+        if self.does_harm || text::cells(one).max(text::cells(other)) > LONGEST_NAME {
+            return usual;
+        }
+        Heading {
+            wordings: vec![format!("Anti-entropy: {one} and {other}")],
+            is_alarm: false,
+            cause: String::new(),
+        }
+    }
+
+    pub(super) fn diagrams(&self, view: &View<'_>, width: f64, place: Place) -> Vec<Row> {
+        let Self { exchange, replicas, has_positions, .. } = self;
+        let descent = &Descent::of(exchange, replicas);
+        let tree = Tree { view, exchange, replicas, descent, has_positions: *has_positions, width };
+        let line = |words: &str| Row::paragraph(words, PLAIN.bold(), Ink::Text, width);
+        let note = |words: &str| Row::paragraph(words, SMALL, Ink::Muted, width);
+        let count = line(&self.count(descent));
+        let faults: Vec<Row> = self.fault(view).iter().map(|fault| line(fault)).collect();
+        let rule = (!exchange.have_equal_roots()).then(|| "Each parent is a hash of its children".to_owned());
+        let notes = self.keys(view).into_iter().chain(rule).chain(self.other_peers(view));
+        let notes: Vec<Row> = notes.map(|words| note(&words)).collect();
+        let with = |levels: Row, notes: &[Row], gap| {
+            Row::stacked([&[levels, count.clone()], &faults[..], notes].concat(), gap)
+        };
+        let mut forms = Vec::new();
+        if place == Place::Beside {
+            forms.extend([&notes[..], &[]].map(|notes| with(tree.branching(), notes, 5.0)));
+        }
+        forms.extend([with(tree.in_lines(), &[], 2.0), with(Row::default(), &[], 2.0)]);
+        forms
+    }
+
+    /// The keys that have been skipped and sent.
+    fn count(&self, descent: &Descent) -> String {
+        let shared = counted(self.replicas.shared.len(), "key");
+        let skipped = format!("{} of {shared} skipped", grouped(descent.skipped_keys()));
+        match self.exchange.sent.len() {
+            0 if descent.skipped_keys() == 0 => format!("They share {shared}"),
+            0 => skipped,
+            sent => format!("{skipped}, {} sent", grouped(sent)),
+        }
+    }
+
+    /// The keys that have been compared one by one, with the one that differed if it is the scene's key.
+    fn keys(&self, view: &View<'_>) -> Option<String> {
+        let Self { exchange, replicas, .. } = self;
+        let leaves: Vec<u32> = replicas.opened_at(replicas.shape.depth()).collect();
+        let compared = replicas.shared.iter().filter(|(leaf, _)| leaves.binary_search(leaf).is_ok()).count();
+        let named = view.key().filter(|key| exchange.differing == 1 && exchange.sent.contains_key(*key));
+        let differing = named.map_or_else(|| grouped(exchange.differing), |key| text::brief(key.as_str()));
+        (compared > 0).then(|| format!("{} compared: {differing} differed", counted(compared, "key")))
+    }
+
+    /// What would make the tree alone mislead.
+    fn fault(&self, view: &View<'_>) -> Option<String> {
+        let missed = self.exchange.incomplete_repair(view);
+        let missed = missed.map(|repair| format!("The repair missed {}", text::few(view, &repair.peers())));
+        missed.or_else(|| self.exchange.lost.then(|| "The exchange broke off".to_owned()))
+    }
+
+    fn other_peers(&self, view: &View<'_>) -> Option<String> {
+        let peers: Vec<NodeId> = self.others.iter().filter(|it| !it.lost).map(|it| it.between[1]).collect();
+        let node = view.name(self.exchange.between[0]);
+        (!peers.is_empty()).then(|| format!("{node} also compares with {}", text::few(view, &peers)))
+    }
+
+    pub(super) fn describe(&self, view: &View<'_>) -> Vec<String> {
+        let levels = self.exchange.levels.iter().enumerate().skip(1).map(|(depth, level)| {
+            format!("Level {depth}: {} of {} hashes {}", level.different, level.compared, level.verb())
+        });
+        let count = self.count(&Descent::of(&self.exchange, &self.replicas));
+        let lines = levels.chain([count]).chain(self.keys(view)).chain(self.fault(view));
+        lines.map(|line| line + ".").collect()
+    }
+}

@@ -1,0 +1,150 @@
+//! A change of the members or of N on the ring: the ranges that get a new replica, and the copies that move and that stay.
+
+use super::{MOST_ROWS, PLAIN, SMALL};
+use crate::draw::mark::{Ink, Point};
+use crate::draw::parts::{bar, left};
+use crate::facts::descent::spans;
+use crate::facts::movement::{Movement, Phase, holds, keys_in};
+use crate::facts::news::sent_by;
+use crate::narration::text::{self, grouped};
+use crate::views::common::layout::LETTERED;
+use crate::views::common::node;
+use crate::views::common::panel::Heading;
+use crate::views::common::panel::place::Place;
+use crate::views::common::row::Row;
+use crate::views::ring::belt::{Belt, Dot, STRONG, Tint};
+use crate::{Size, View};
+use ringside_core::{Change, NodeId};
+use ringside_sim::MessageId;
+
+/// The height of a bar.
+const BAR: f64 = 10.0;
+
+/// The batches of keys since the change began. A long transfer shows only its latest.
+pub(super) fn batches(view: &View<'_>, movement: &Movement) -> Vec<MessageId> {
+    /// How many of the latest messages are searched, which bounds the work of a frame.
+    const SEARCHED: usize = 2_000;
+    const MOST: usize = 24;
+    let trace = view.trace();
+    let [first, next] =
+        [movement.begun - 1, view.position].map(|position| sent_by(trace, position).len() as u32);
+    let latest = (first..next).rev().take(SEARCHED).map(MessageId);
+    let mut batches: Vec<_> =
+        latest.filter(|id| keys_in(&trace.message(*id).envelope.message) > 0).take(MOST).collect();
+    batches.reverse();
+    batches
+}
+
+pub(super) fn belt(view: &View<'_>, movement: &Movement) -> Belt {
+    let concerned = spans(movement.ranges.iter().map(|range| (range.start, range.end)));
+    let (ink, word) = match movement.receivers[..] {
+        [only] => (Ink::Node(only), format!("new for {}", view.label(only))),
+        _ => (Ink::Text, "new replicas".to_owned()),
+    };
+    let tints = vec![Tint { spans: concerned.clone(), ink, opacity: STRONG, word }];
+    Belt { concerned, tints, ..Belt::of_filler(view).with_keys(view, &movement.moved(), |_| Dot::Strong) }
+}
+
+pub(super) fn heading(view: &View<'_>, movement: &Movement, usual: Heading) -> Heading {
+    let wordings = match movement.change {
+        Some(Change::Replicas(n)) if movement.phase(view) == Phase::Done => vec![format!("N is now {n}")],
+        Some(Change::Replicas(n)) => vec![format!("N is rising to {n}")],
+        _ => usual.wordings,
+    };
+    Heading { wordings, cause: String::new(), ..usual }
+}
+
+/// The copies of one node, or of all.
+#[derive(Clone, Copy)]
+struct Copies {
+    staying: usize,
+    arrived: usize,
+    awaited: usize,
+}
+
+impl Copies {
+    fn of(view: &View<'_>, movement: &Movement, staying: usize, is_counted: impl Fn(NodeId) -> bool) -> Self {
+        let is_done = movement.phase(view) == Phase::Done;
+        let moving = || movement.copies.iter().filter(|(_, to)| is_counted(*to));
+        let arrived = moving().filter(|(key, to)| is_done || holds(view, *to, key)).count();
+        Self { staying, arrived, awaited: moving().count() - arrived }
+    }
+
+    const fn total(self) -> usize {
+        self.staying + self.arrived + self.awaited
+    }
+
+    /// A bar with this many pixels for each copy: grey for those that stay, filled for those that have arrived, and then hollow.
+    fn bar(self, scale: f64, ink: Ink) -> Row {
+        Row::drawn(Size::new(self.total() as f64 * scale, BAR), |canvas| {
+            let part = |from: usize, count: usize| {
+                (count > 0)
+                    .then(|| bar(Point::new(from as f64 * scale, BAR / 2.0), count as f64 * scale, BAR))
+            };
+            canvas.draw_all(part(0, self.staying).map(|it| it.fill(Ink::Muted).faded(0.35)));
+            canvas.draw_all(part(self.staying, self.arrived).map(|it| it.fill(ink)));
+            canvas.draw_all(
+                part(self.staying, self.arrived + self.awaited).map(|it| it.line_of(Ink::Text, 0.8)),
+            );
+        })
+    }
+}
+
+/// The one count of the change, such as `117 copies stayed, 27 moved`.
+pub(super) fn count(view: &View<'_>, movement: &Movement) -> String {
+    let Copies { staying, arrived, awaited } = Copies::of(view, movement, movement.staying(), |_| true);
+    let staying = format!("{} {}", grouped(staying), if staying == 1 { "copy" } else { "copies" });
+    let verb = if matches!(movement.change, Some(Change::Replicas(_))) { "added" } else { "moved" };
+    match (arrived, awaited) {
+        (_, 0) => format!("{staying} stayed, {} {verb}", grouped(arrived)),
+        (0, _) => format!("{staying} staying, {} to be {verb}", grouped(awaited)),
+        _ => format!("{staying} staying, {} {verb}, {} to go", grouped(arrived), grouped(awaited)),
+    }
+}
+
+pub(super) fn diagrams(view: &View<'_>, movement: &Movement, width: f64, place: Place) -> Vec<Row> {
+    let mut lines = vec![Row::paragraph(&count(view, movement), PLAIN.bold(), Ink::Text, width)];
+    if !movement.stranded.is_empty() {
+        let lost = format!("No other node had a copy of {}", text::counted(movement.stranded.len(), "key"));
+        lines.push(Row::paragraph(&lost, PLAIN, Ink::Text, width));
+    }
+    let all = Copies::of(view, movement, movement.staying(), |_| true);
+    let ink = if let [only] = movement.receivers[..] { Ink::Node(only) } else { Ink::Text };
+    let whole = all.bar((width - 1.0) / all.total().max(1) as f64, ink);
+    let by_node = (place == Place::Beside).then(|| by_node(view, movement, width)).flatten();
+    by_node.into_iter().chain([whole]).map(|bars| Row::stacked([&lines[..], &[bars]].concat(), 8.0)).collect()
+}
+
+/// A bar for each node that is a member after the change; `None` if they are too many.
+fn by_node(view: &View<'_>, movement: &Movement, width: f64) -> Option<Row> {
+    const PITCH: f64 = 24.0;
+    const GAP: f64 = 6.0;
+    let plan = &view.snapshot.plan;
+    let next = plan.next_ring().filter(|_| movement.phase(view) == Phase::Pending).unwrap_or(plan.ring());
+    let members = Some(next.members()).filter(|members| members.len() <= MOST_ROWS)?;
+    let row = |node: &NodeId| {
+        let given = movement.released.iter().filter(|(_, from)| from == node).count();
+        let copies =
+            Copies::of(view, movement, movement.before[node.index()].saturating_sub(given), |to| to == *node);
+        let parts = [("keeps", copies.staying), ("gives", given), ("gets", copies.arrived + copies.awaited)];
+        let words: Vec<_> = parts
+            .iter()
+            .filter(|(_, it)| *it > 0)
+            .map(|(verb, it)| format!("{verb} {}", grouped(*it)))
+            .collect();
+        (node::head(view, *node, LETTERED), copies, words.join(", "))
+    };
+    let rows: Vec<_> = members.iter().map(row).collect();
+    let start = rows.iter().map(|(head, ..)| head.width).fold(0.0, f64::max) + GAP;
+    let end = width - rows.iter().map(|(.., words)| SMALL.width(words)).fold(0.0, f64::max);
+    let most = rows.iter().map(|(_, copies, _)| copies.total()).max()?.max(1);
+    let scale = Some(end - GAP - start).filter(|length| *length >= BAR * 3.0)? / most as f64;
+    Some(Row::drawn(Size::new(width, PITCH * rows.len() as f64), |canvas| {
+        for (index, (node, (head, copies, words))) in (0..).zip(members.iter().zip(rows)) {
+            let at = |x: f64| Point::new(x, PITCH * (f64::from(index) + 0.5));
+            canvas.draw_all(head.starting_at(at(0.0)));
+            canvas.draw_all(copies.bar(scale, Ink::Node(*node)).starting_at(at(start)));
+            canvas.text(at(end), words, left(SMALL.size), Ink::Muted);
+        }
+    }))
+}
