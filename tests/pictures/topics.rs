@@ -28,6 +28,12 @@ pub(super) const RULES: &[Rule] = &[
         let is_stale = |node| reading.stored(node, &get.key).iter().all(|write| !returned.contains(write));
         Some(reading.now.config.read_repair == ReadRepair::Off && s.all(said[0], is_stale)?)
     }),
+    ("Read repair updated {} before the answer.", |s, said| {
+        let get = s.op?;
+        let answered = Reading::at(s.reading.run, get.end.as_ref()?.position);
+        let returned = answered.returned(get);
+        s.all(said[0], |node| returned.iter().all(|write| answered.stored(node, &get.key).contains(write)))
+    }),
 ];
 
 /// Each built-in lesson that ends with something to try, as a topic at its first stop.

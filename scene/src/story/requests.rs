@@ -378,6 +378,15 @@ pub(crate) fn unrepaired(view: &View<'_>, get: &Op) -> Option<String> {
         .then(|| format!("Read repair is off, which leaves {} stale.", text::few(view, &stale)))
 }
 
+/// A sentence that names the replicas that a get's read repair updated before the get was answered. `None` if there are none.
+pub(crate) fn repaired_first(view: &View<'_>, get: &Op) -> Option<String> {
+    let end = get.end_by(view.position).filter(|end| end.outcome == OpOutcome::Ok)?;
+    let waits = view.snapshot.config.read_repair == ReadRepair::Blocking;
+    let nodes = repaired(&View { position: end.position, ..*view }, get);
+    (waits && !nodes.is_empty() && Flaw::of(view.recording, get).is_none())
+        .then(|| format!("Read repair updated {} before the answer.", text::few(view, &nodes)))
+}
+
 /// The replicas that a get's read repair has updated so far.
 pub(crate) fn repaired(view: &View<'_>, op: &Op) -> Vec<NodeId> {
     let mut nodes: Vec<NodeId> = delivery::repairs(view.trace(), op)

@@ -186,14 +186,13 @@ impl Scene<'_> {
     }
 
     /// The caption of a request, as seen at the beat's position (`then`). If the reader can change the versioning or read
-    /// repair, the second sentence names the cost of the chosen setting: an overwritten write, or a replica left stale.
+    /// repair, the second sentence names the cost of the chosen setting: an overwritten write, a replica left stale, or a wait.
     fn request_caption(&self, then: &View<'_>, op: &Op) -> Sentence {
         let usual = requests::caption(then, op, self.presentation.latencies);
         let is_chosen = |tunable| self.presentation.tune.has(Knob::Setting(tunable));
         let overwritten = is_chosen(Tunable::Versions).then(|| requests::overwritten(then, op)).flatten();
-        let unrepaired =
-            || is_chosen(Tunable::ReadRepair).then(|| requests::unrepaired(&self.view, op)).flatten();
-        match overwritten.or_else(unrepaired) {
+        let repair = || requests::unrepaired(&self.view, op).or_else(|| requests::repaired_first(then, op));
+        match overwritten.or_else(|| is_chosen(Tunable::ReadRepair).then(repair).flatten()) {
             Some(cost) => Sentence::new(usual.lead, cost),
             None => usual,
         }

@@ -142,7 +142,7 @@ pub(crate) fn head(view: &View<'_>, node: NodeId, radius: f64) -> Row {
 pub(crate) fn running_head(view: &View<'_>, node: NodeId, radius: f64) -> Row {
     let size = Size::new(column_width(view, [node].into_iter(), radius).max(radius * 2.0), radius * 2.0);
     Row::drawn(size, |canvas| {
-        running_disc(view, node, Circle::new(size.centre(), radius), size.width, canvas)
+        running_disc(view, node, Circle::new(size.centre(), radius), size.width, canvas);
     })
 }
 
