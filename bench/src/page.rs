@@ -177,7 +177,7 @@ pub(crate) fn sliders(table: &mut Table) {
     const QUORUMS: &[(&str, u64)] = &[("N", 5), ("R", 3), ("W", 3)];
     let site = Site::start(&dist(), &[]);
     for (fragment, sliders, region, answer) in [
-        ("", QUORUMS, "What if", "the worst case"),
+        ("", QUORUMS, "Ring", "the worst case"),
         (
             &format!("{}&view=rebalancing", own_cluster()),
             &[("Virtual nodes", 6)],

@@ -45,6 +45,7 @@ impl Lab {
     }
 
     fn run(&mut self, experiment: &str) {
+        self.visit.pick("Ring");
         self.visit.ask(experiment);
         self.before = std::mem::replace(&mut self.after, report(&self.visit));
         self.visit.page.assert_no_errors();
@@ -110,6 +111,7 @@ impl Lab {
         }
         let siblings = list(&self.after["keys"]["cart"][word(&get["coordinator"])]);
         assert_eq!(siblings.len(), 2);
+        self.visit.pick("Versions");
         for sibling in siblings {
             self.visit.picture("Versions").wait_text(&format!(
                 "{} ({})",
@@ -124,7 +126,7 @@ impl Lab {
         self.run("Repair a stale replica");
         // Each exchange with a replica that is not stale ends at the root hash.
         let hashes = self.rise("merkle", "hashes") - (self.rise("merkle", "exchanges") - 1);
-        let (picture, sent) = (self.visit.picture("Merkle trees"), self.rise("merkle", "keys_sent"));
+        let (picture, sent) = (self.visit.pick("Merkle trees"), self.rise("merkle", "keys_sent"));
         picture.wait_text(&format!("{hashes} hashes compared and {sent} keys sent, instead of"));
         assert_eq!(sent, self.requests().len() as u64, "only the missed writes are sent");
         for put in self.requests() {
@@ -146,7 +148,7 @@ impl Lab {
     }
 
     fn shows_the_join(&self) {
-        let (picture, nodes) = (self.visit.picture("Rebalancing"), list(&self.after["nodes"]));
+        let (picture, nodes) = (self.visit.pick("Rebalancing"), list(&self.after["nodes"]));
         for node in nodes {
             picture.wait_text(&format!("{} holds {} keys", word(&node["name"]), node["keys"]));
         }
@@ -193,6 +195,7 @@ fn virtual_nodes_repeat_the_join_on_a_more_even_ring() {
     };
     let mut lab = Lab::new();
     lab.run("Add a node");
+    lab.visit.pick("Rebalancing");
     let (uneven, before) = (spread(&lab.after), lab.visit.moment());
     lab.visit.page.region("Rebalancing").get("slider", "Virtual nodes").set_value("6");
     lab.visit.wait_moment("another run", |now| *now != before);

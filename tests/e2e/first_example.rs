@@ -24,7 +24,7 @@ fn a_put_leaves_a_hint_for_a_crashed_replica_and_its_restart_delivers_it() {
     assert!(ring.contains("C holds jam") && !ring.contains("keeps jam"), "{ring}");
 
     page.slider("R").set_value("1");
-    visit.picture("What if").wait_text("can be stale");
+    visit.picture("Ring").wait_text("can be stale");
     page.button("Undo").click();
     page.status().wait_text("Undone: R = 1. In force again: R = 2. D replayed its hint");
     page.assert_no_errors();

@@ -108,7 +108,7 @@ fn the_worst_case_on_the_ring_is_saved_and_embedded_as_that_picture() {
     let visit = Visit::to("");
     let page = &visit.page;
     page.slider("R").set_value("1");
-    visit.picture("What if").wait_text("can be stale");
+    visit.picture("Ring").wait_text("can be stale");
     page.button("More").click();
     page.button("Save picture").click();
     page.get("dialog", "Save picture").get("combobox", "View").wait_chosen("What if");

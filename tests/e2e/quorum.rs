@@ -1,4 +1,4 @@
-//! The worst case, which answers the playground's sliders on the ring or in the Quorum view.
+//! The worst case, which answers the playground's sliders in the ring's panel or in the Quorum view.
 
 use super::visit::{Visit, assert_in_sight};
 use ringside_tests::browser::keys;
@@ -19,24 +19,26 @@ fn a_slider_is_answered_while_it_is_dragged_and_the_run_changes_when_it_is_relea
     };
     let before = visit.moment();
     drag(1);
-    visit.picture("What if").wait_text("can be stale: 1 + 2 is not more than 3");
+    visit.picture("Ring").wait_text("A read can be stale");
     assert_eq!(open_tab(&visit), "Ring");
     drag(2);
-    visit.picture("What if").wait_text("a fallback can still break this");
+    visit.picture("Ring").wait_text("The quorums overlap");
+    page.status().wait_text("fallback");
     assert_eq!(visit.moment(), before);
     // The picture has the one verdict.
     assert!(!page.slider("R").description().contains("stale"), "{}", page.slider("R").description());
 
     page.get("checkbox", "Sloppy quorum").click();
-    let picture = visit.picture("What if");
-    page.poll(|| Some(()).filter(|()| !picture.text().contains("fallback")).ok_or_else(|| picture.text()));
+    let caption = page.status();
+    page.poll(|| Some(()).filter(|()| !caption.text().contains("fallback")).ok_or_else(|| caption.text()));
     page.slider("W").set_value("1");
-    picture.wait_text("Bob gets milk");
+    for part in ["A read can be stale", "C holds eggs"] {
+        visit.picture("Ring").wait_text(part);
+    }
     for (size, theme) in [((1366, 768), "light"), ((390, 844), "dark")] {
         page.resize(size.0, size.1);
         page.emulate_media(&[("prefers-color-scheme", theme), ("prefers-reduced-motion", "reduce")]);
         page.next_frame();
-        page.get("button", "R = 2, W = 2: gets are never stale").wait();
         assert_in_sight(&page.slider("W"));
         assert_in_sight(&page.button("Watch it happen"));
         assert_eq!(page.accessibility_violations(), Vec::<String>::new(), "{size:?}");
@@ -51,18 +53,19 @@ fn a_slider_is_answered_while_it_is_dragged_and_the_run_changes_when_it_is_relea
 fn every_way_back_leads_from_the_worst_case_to_the_run() {
     let visit = Visit::to("");
     let page = &visit.page;
-    let ways: [&dyn Fn(); 4] = [
-        &|| page.get("tab", "Ring").click(),
-        &|| page.button("Back to your run").click(),
-        &|| page.region("What if").press(keys::ESCAPE),
-        &|| page.slider("Position of cart").press(keys::RIGHT),
-    ];
+    let ways: [&dyn Fn(); 3] =
+        [&|| page.get("tab", "Ring").click(), &|| page.region("Ring").press(keys::ESCAPE), &|| {
+            page.slider("Position of cart").press(keys::RIGHT)
+        }];
     for way in ways {
         let key = if page.slider("W").value() == "1" { keys::RIGHT } else { keys::LEFT };
         page.slider("W").press(key);
-        visit.picture("What if");
+        let picture = visit.picture("Ring");
+        picture.wait_text("Written: ");
         way();
-        visit.picture("Ring");
+        page.poll(|| {
+            Some(()).filter(|()| !picture.text().contains("Written: ")).ok_or_else(|| picture.text())
+        });
     }
     page.assert_no_errors();
 }
@@ -73,8 +76,8 @@ fn a_link_an_embed_and_a_picture_have_the_worst_case() {
     let visit = Visit::to("");
     let page = &visit.page;
     page.slider("R").set_value("1");
+    visit.pop_up("More figures");
     page.get("button", "R = 2, W = 2: gets are never stale").wait();
-    visit.picture("What if");
     page.button("Embed").click();
     let embed = page.get("dialog", "Embed");
     embed.get("combobox", "View").wait_chosen("What if");
@@ -89,7 +92,7 @@ fn a_link_an_embed_and_a_picture_have_the_worst_case() {
 
     let link = visit.link();
     visit.reload_at(&link[link.find('#').expect("a link has a fragment")..]);
-    visit.picture("What if").wait_text("can be stale");
+    visit.picture("Ring").wait_text("can be stale");
     visit.pick("Quorum");
     visit.picture("Quorum").wait_text("A read can be stale");
     page.slider("R").set_value("2");
@@ -104,6 +107,8 @@ fn the_table_for_five_replicas_is_whole() {
     let visit = Visit::to("#s=five-nodes");
     visit.page.resize(1366, 768);
     visit.page.slider("N").set_value("5");
+    visit.page.slider("R").set_value("1");
+    visit.pop_up("More figures");
     let is_whole = "[...document.querySelectorAll('.what-if .cells[data-columns=\"5\"]')].some((it) => {
         const column = it.closest('.what-if');
         return it.scrollWidth <= it.clientWidth && it.scrollHeight <= column.clientHeight && column.scrollWidth <= column.clientWidth })";

@@ -147,15 +147,14 @@ fn a_key_is_selected_on_the_ring_and_a_node_lists_what_it_holds() {
     page.textbox("Key").wait_value("apple");
     visit.select_node("B", "up");
     let card = page.get("group", "Actions of B");
-    card.wait_text("of 3 keys");
+    card.wait_text("of 50 keys");
     card.all("list").wait_text("eggs");
     assert_eq!(page.accessibility_violations(), Vec::<String>::new());
     visit.ask("Repair B");
-    visit.picture("Merkle trees");
-    visit.pick("Ring");
+    page.status().wait_text("Miss a write");
     page.button("Add a node").click();
     page.status().wait_text("F");
-    visit.picture("Rebalancing").wait_text("F has joined");
+    visit.picture("Ring").wait_text("F has joined");
     page.assert_no_errors();
 }
 

@@ -1,12 +1,12 @@
-//! Which view is on the stage: that of the story, until the visitor picks one.
+//! Which view is on the stage: the one that the visitor has picked, or else the playground's ring or that of the story.
 
-use super::visit::Visit;
+use super::visit::{Visit, assert_in_sight};
 use ringside_tests::own_cluster;
 use serde_json::json;
 
 #[test]
 #[ignore = "needs dist/ and Chromium: cargo xtask test"]
-fn the_stage_follows_the_story_until_a_view_is_picked() {
+fn the_playground_keeps_its_tab() {
     let visit = Visit::to(&own_cluster());
     let page = &visit.page;
     assert_eq!(page.get("tablist", "View").all("tab").names(), ["Ring", "Quorum", "Sequence"]);
@@ -15,10 +15,9 @@ fn the_stage_follows_the_story_until_a_view_is_picked() {
         page.get("tablist", "View").all("tab").names(),
         ["Ring", "Quorum", "Sequence", "Versions", "Merkle trees", "Gossip", "Rebalancing", "Guarantees"]
     );
-    for (button, view) in [("Repair a stale replica", "Merkle trees"), ("Get", "Ring")] {
+    for button in ["Repair a stale replica", "Get"] {
         visit.ask(button);
-        visit.picture(view);
-        assert_eq!(page.tab(view).attribute("aria-selected").as_deref(), Some("true"));
+        assert_eq!(page.tab("Ring").attribute("aria-selected").as_deref(), Some("true"));
     }
     assert!(!page.button("Follow").exists() && !page.url().contains("view="));
 
@@ -32,8 +31,10 @@ fn the_stage_follows_the_story_until_a_view_is_picked() {
     page.open(&link);
     visit.picture("Versions").wait_text("rye");
 
+    assert!(!page.button("Follow").exists());
+    visit.reload_at("#s=stale-read&view=versions");
     page.button("Follow").click();
-    visit.picture("Ring").wait_text("holds rye");
+    visit.picture("Ring");
     assert!(!page.button("Follow").exists() && !page.url().contains("view="));
     visit.reload_at("#s=playground&view=nothing");
     page.status().wait_text("There is no view “nothing”. The views are: ring, ");
@@ -56,7 +57,7 @@ fn an_empty_view_offers_the_action_that_fills_it() {
 
 #[test]
 #[ignore = "needs dist/ and Chromium: cargo xtask test"]
-fn playback_passes_through_the_views_and_shows_that_it_skips() {
+fn playback_stays_on_the_ring_and_shows_that_it_skips() {
     const WATCH: &str = "window.views = []; window.skipped = false;
         new MutationObserver(() => {
             const view = document.querySelector('.ring').ariaLabel;
@@ -69,14 +70,10 @@ fn playback_passes_through_the_views_and_shows_that_it_skips() {
     page.button("Crash a replica").click();
     page.status().wait_text("C crashes.");
     page.button("Play").click();
-    page.wait_until("suspicion is shown", "views.includes('Gossip')");
-    page.wait_until("the put is shown", "views.at(-1) === 'Ring'");
+    page.status().wait_text("suspect");
     page.status().wait_text("as a hint for");
     visit.at_rest();
-    assert_eq!(
-        page.execute("return [skipped, views.slice(views.indexOf('Gossip'))]", &[]),
-        json!([true, ["Gossip", "Ring"]])
-    );
+    assert_eq!(page.execute("return [skipped, views]", &[]), json!([true, ["Ring"]]));
     assert!(!page.region("Ring").text().contains("Skipping"));
     page.assert_no_errors();
 }
@@ -124,14 +121,37 @@ fn the_ring_stays_in_place_between_its_views_and_under_the_legend() {
 
 #[test]
 #[ignore = "needs dist/ and Chromium: cargo xtask test"]
-fn on_a_phone_the_word_legend_is_below_the_picture() {
-    const BELOW: &str = "const word = new Range();
+fn on_a_phone_the_word_legend_is_clear_of_the_picture() {
+    const IS_CLEAR: &str = "const word = new Range();
         word.selectNodeContents(this);
-        return word.getBoundingClientRect().top >= document.querySelector('.stage').getBoundingClientRect().bottom";
+        const [own, stage] = [word, document.querySelector('.stage')].map((it) => it.getBoundingClientRect());
+        return own.top >= stage.bottom || own.bottom <= stage.top";
     for fragment in ["", "#s=sandbox", "#s=write-path&stage=story"] {
         let visit = Visit::to(fragment);
         visit.page.resize(390, 844);
         visit.page.next_frame();
-        assert_eq!(visit.page.button("Legend").eval(BELOW), true, "{fragment}");
+        assert_eq!(visit.page.button("Legend").eval(IS_CLEAR), true, "{fragment}");
+    }
+}
+
+#[test]
+#[ignore = "needs dist/ and Chromium: cargo xtask test"]
+fn two_clicks_from_the_first_screen_show_a_descent_that_skips_most_keys_and_mends_cart() {
+    for (width, height) in [(1366, 768), (390, 844)] {
+        let visit = Visit::moving("");
+        let page = &visit.page;
+        page.resize(width, height);
+        page.next_frame();
+        assert_in_sight(&page.button("Miss a write"));
+        page.button("Miss a write").click();
+        page.button("Repair B").wait();
+        visit.picture("Ring").wait_text("B holds eggs");
+        assert_in_sight(&page.button("Repair B"));
+        page.button("Repair B").click();
+        page.status().wait_text("only the 1 key that differed");
+        for part in ["17 of 23 keys skipped, 1 sent", "B holds tea"] {
+            visit.picture("Ring").wait_text(part);
+        }
+        page.assert_no_errors();
     }
 }

@@ -15,7 +15,7 @@ const PAINTED: &str = "[0, 1].every((half) => {
 /// The playground, paused at the stale answer of the race.
 fn stale_read(visit: Visit) -> Visit {
     visit.page.slider("R").set_value("1");
-    visit.picture("What if").wait_text("can be stale");
+    visit.picture("Ring").wait_text("can be stale");
     visit.page.button("Watch it happen").click();
     visit.page.status().wait_text("Eventual consistency: Bob read an old value");
     visit
@@ -99,19 +99,19 @@ fn after_a_fault_a_setting_applies_and_the_ring_stays_until_compare_is_pressed()
     visit.ask("Split the network");
 
     page.slider("W").eval("this.value = 3; this.dispatchEvent(new Event('input', {bubbles: true}))");
-    page.next_frame();
-    visit.picture("Ring").wait_text("Stale read");
+    visit.picture("Ring").wait_text("This worst case assumes no faults.");
     page.slider("W").eval("this.dispatchEvent(new Event('change', {bubbles: true}))");
     page.status().wait_text("The settings change: W = 3. The last put would ");
     visit.picture("Ring");
     page.slider("W").set_value("2");
-    visit.picture("Ring").wait_text("Stale read");
+    visit.picture("Ring").wait_text("A holds tea");
 
     sloppy.click();
     page.status().wait_text("The last get would instead have failed.");
     assert_eq!(sloppy.eval("return this.checked"), false);
     page.button("Undo").click();
-    visit.picture("Ring").wait_text("Stale read");
+    page.status().wait_text("Undone");
+    visit.picture("Ring").wait_text("A holds tea");
     assert_eq!(sloppy.eval("return this.checked"), true);
 
     page.resize(390, 844);

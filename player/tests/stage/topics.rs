@@ -165,9 +165,10 @@ fn the_visitors_cluster_is_kept_with_its_undo() {
 #[test]
 fn each_invitation_leads_to_what_its_topic_is_about() {
     type Picks<'a> = &'a [(Tunable, &'a str)];
-    let cases: [(&str, Picks<'_>, &str); 6] = [
+    let cases: [(&str, Picks<'_>, &str); 7] = [
         ("quorum-overlap", &[(Tunable::R, "2")], "Bob reads Alice’s put from B."),
         ("read-path", &[(Tunable::ReadRepair, "off")], "Read repair is off, which leaves C stale."),
+        ("read-path", &[(Tunable::ReadRepair, "blocking")], "Read repair updated C before the answer."),
         ("sloppy-quorum", &[(Tunable::Quorum, "strict")], "The put timed out."),
         ("cap", &[(Tunable::R, "1")], "Stale read: the get returned milk."),
         ("cap", &[(Tunable::R, "3")], "The get failed."),
