@@ -2,16 +2,11 @@
 // for the live run. `start(host, base, release)` of player.js is the interface between releases: see `Host` and `Live` in
 // embed/types.d.ts.
 import { define } from "./embed/element.js";
-import { fetched } from "./embed/files.js";
+import { starter, stillFinder } from "./embed/site.js";
 
-const base = new URL("./", import.meta.url).href;
+// `ringside-player copy` rewrites the next line, so that a player asks only for a still that exists.
+const STILLS = {"release":"","keys":[]};
 
-define({
-  site: base,
-  start: async (host) => {
-    // A click may come long after the page was loaded, so this asks for the current release.
-    const release = await (await fetched(new URL("release.json", base), { cache: "no-cache" })).json();
-    const { start } = await import(new URL(release.player, base));
-    return start(host, base, release);
-  },
-});
+const site = new URL("./", import.meta.url).href;
+
+define({ site, start: starter(site), still: stillFinder(site, STILLS) });

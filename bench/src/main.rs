@@ -12,6 +12,7 @@ mod native;
 mod page;
 mod runs;
 mod search;
+mod stills;
 mod table;
 mod topics;
 mod wasm;
@@ -78,6 +79,9 @@ fn main() -> ExitCode {
     }
     if wanted("manual") {
         manual::article(&mut table);
+    }
+    if wanted("stills") {
+        stills::measure(&mut table);
     }
     if wanted("editor") {
         page::keystrokes(&mut table);

@@ -1,5 +1,7 @@
 // The attributes of <ringside-player>, and the mistakes in them that can be found without the simulator.
 
+/** @import { Attributed } from "./types.js" */
+
 /** A change of one of these opens another run. */
 export const RUN = ["scenario", "src", "at", "from", "step", "seed", "versus", "figure", "hide", "node", "tune", "cases"];
 export const ATTRIBUTES = [...RUN, "view", "controls", "theme", "palette", "caption", "speed", "autoplay", "height", "bare", "heading", "duration", "loop"];
@@ -62,7 +64,7 @@ export function mistakes(element) {
 
 /**
  * An attribute's value, unless it is missing or wrong.
- * @param {Element} element
+ * @param {Attributed} element
  * @param {string} name
  */
 export function option(element, name) {
@@ -72,7 +74,7 @@ export function option(element, name) {
 
 /**
  * Whether one of the `FLAGS` is set. Frameworks write `false` as a text into an element that is not defined yet.
- * @param {Element} element
+ * @param {Attributed} element
  * @param {string} name
  */
 export function flag(element, name) {
@@ -82,19 +84,19 @@ export function flag(element, name) {
 
 /**
  * What the reader may change: by the attribute, or else by the link in `src`. There, a `tune` with "=" has chosen values instead.
- * @param {Element} element
+ * @param {Attributed} element
  */
 export const tuneOf = (element) =>
   option(element, "tune") ?? /#.*&tune=((?:[a-z_,+-]|%2C|%20)+)(?:&|$)/i.exec(option(element, "src") ?? "")?.[1].replace(/%2C|%20/gi, ",");
 
 /**
  * Whether a player is a figure whose reader has a choice, through `tune` or `cases`.
- * @param {Element} element
+ * @param {Attributed} element
  */
 export const isTuned = (element) => Boolean(tuneOf(element) ?? option(element, "cases"));
 
 /**
  * A player's `controls`. One with `tune` or `cases` has no others, unless the attribute names them.
- * @param {Element} element
+ * @param {Attributed} element
  */
 export const controlsOf = (element) => option(element, "controls") ?? (isTuned(element) ? "none" : "transport");

@@ -3,15 +3,17 @@
 import { ATTRIBUTES, FLAGS, RUN, choosesMoments, controlsOf, flag, isTuned, mistakes, option, tuneOf } from "./attributes.js";
 import { watchFences } from "./fences.js";
 import { figureUrl, loadFigure } from "./figures.js";
-import { messageOf } from "./files.js";
+import { isLoadFailure, messageOf } from "./files.js";
 import { fillsFrame, offerFullScreen } from "./fullscreen.js";
-import { directionOf, make, styled, write } from "./markup.js";
-import { build, reserveKnobs } from "./shell.js";
+import { directionOf, make, write } from "./markup.js";
+import { build, fitWords, place, reserveKnobs, say } from "./shell.js";
 import { STYLE, naturalHeight } from "./style.js";
 import { letSlidersScroll } from "./sliders.js";
-import { aheadOfPrint, fitSlide, isDark, isOnSlide, keepColours, keepInput, prefersStill, watchTheme } from "./surroundings.js";
+import { fitSlide, isDark, isInvisible, isOnSlide, keepColours, keepInput, prefersStill, watchTheme } from "./surroundings.js";
+import { endWaiting, untilNeeded } from "./waiting.js";
 
-/** @import { Gesture, Given, Live, Method, Options, Parts, Span } from "./types.js" */
+/** @import { Display } from "./display.js" */
+/** @import { Board, Gesture, Given, Host, Live, Method, Options, Parts } from "./types.js" */
 
 /**
  * All methods but `step`, which is an attribute too.
@@ -22,11 +24,11 @@ const METHODS = [
   "exportSvg", "link", "choose",
 ];
 
+/** Below this width, in pixels, the text of a still would shrink too far. */
+const NARROWEST_STILL = 280;
+
 /** @type {Options & { style: CSSStyleSheet }} */
 let shared;
-/** Players whose still waits for the viewport. Once the simulator is loaded they all draw, so that they can be printed. */
-const waiting = /** @type {Set<() => void>} */ (new Set());
-let hasSimulator = false;
 
 // A server that renders pages has no HTMLElement.
 class Player extends (globalThis.HTMLElement ?? Object) {
@@ -53,7 +55,11 @@ class Player extends (globalThis.HTMLElement ?? Object) {
   #starting;
   /** @type {Live | undefined} */
   #live;
-  /** @type {Live | undefined} A closed run that is on display until the next one is drawn. */
+  /** @type {Display | undefined} The still from the site's build, until the run is live. */
+  #still;
+  /** @type {Board[] | undefined} Its boards, which the live run keeps. */
+  #boards;
+  /** @type {Live | Display | undefined} A closed run or still that is on display until the next one is drawn. */
   #outgoing;
   /** @type {string | undefined} */
   #text;
@@ -65,6 +71,8 @@ class Player extends (globalThis.HTMLElement ?? Object) {
   #problems = [];
   #seen = false;
   #autoplayed = false;
+  /** The timer that waits for an invisible player to appear. */
+  #unveiling = 0;
   /** Aborts when another run is to be shown. */
   #shown = new AbortController();
   #connected = new AbortController();
@@ -136,7 +144,9 @@ class Player extends (globalThis.HTMLElement ?? Object) {
    */
   attributeChangedCallback(name, before, after) {
     if (!this.#parts || before === after) return;
-    const otherStill = !this.#starting && ["view", "palette", "controls", "bare", "caption", "heading"].includes(name);
+    const otherPicture = ["view", "palette", "controls", "bare", "caption", "heading"].includes(name);
+    const otherStill = otherPicture && !this.#starting;
+    if (otherPicture || name === "height") this.#boards = undefined;
     const otherRun = RUN.includes(name) || (name === "controls" && [before, after].some(choosesMoments));
     if (otherRun || otherStill) return this.#restart();
     this.#report("");
@@ -171,8 +181,14 @@ class Player extends (globalThis.HTMLElement ?? Object) {
   #listen({ player, retry, play, drawing, back, on, timeline, asks, key, value }) {
     keepInput(player);
     letSlidersScroll(player);
-    retry.onclick = () => this.#restart();
-    play.onclick = () => this.#use((live) => live.toggle());
+    retry.onclick = () => (this.#still ? this.#use((live) => live.dress()) : this.#restart());
+    // A second click during the download is impatience, and no wish to pause.
+    play.onclick = () => this.#use(this.#live ? (live) => live.toggle() : (live) => live.play());
+    // The reader has asked for nothing yet. A click tries again, and shows any failure.
+    const prepare = () => this.#still && this.#wake(false).catch((error) => isLoadFailure(error) || this.#fail(error));
+    for (const kind of ["pointerup", "focusin"]) player.addEventListener(kind, prepare);
+    // Neither a finger that scrolls nor a resting mouse that a figure passes under is a hover.
+    player.addEventListener("pointerenter", ({ pointerType }) => pointerType === "touch" || player.addEventListener("pointermove", prepare, { once: true }));
     drawing.onclick = () => this.#isInteractive() || player.matches(".failed") || play.click();
     back.onclick = () => this.#use((live) => live.perform(["backward"]));
     on.onclick = () => this.#use((live) => live.perform(["forward"]));
@@ -213,7 +229,7 @@ class Player extends (globalThis.HTMLElement ?? Object) {
       const isFull = player.matches(".full");
       if (!isFull) fitSlide(this, player);
       words.style.removeProperty("--longest");
-      this.#fitWords(words);
+      fitWords(words);
       if (isFull) return;
       const cut = [panels.lesson.lastElementChild, panels.challenge].reduce((sum, part) => sum + (part ? part.scrollHeight - part.clientHeight : 0), 0);
       const natural = Math.round(naturalHeight(player, stage, drawing) + cut);
@@ -229,6 +245,12 @@ class Player extends (globalThis.HTMLElement ?? Object) {
 
   #autoplay() {
     if (!this.#seen || !flag(this, "autoplay") || this.#autoplayed || prefersStill()) return;
+    clearTimeout(this.#unveiling);
+    // No event tells that a style sheet has made an element visible.
+    if (isInvisible(this)) {
+      if (this.isConnected) this.#unveiling = window.setTimeout(() => this.#autoplay(), 200);
+      return;
+    }
     this.#autoplayed = true;
     this.#wake().then((live) => live.play()).catch((error) => this.#fail(error));
   }
@@ -252,6 +274,7 @@ class Player extends (globalThis.HTMLElement ?? Object) {
     caption.dir = directionOf(caption.textContent ?? "");
     try {
       this.#live?.dress();
+      this.#still?.show();
     } catch (error) {
       this.#fail(error);
     }
@@ -287,6 +310,8 @@ class Player extends (globalThis.HTMLElement ?? Object) {
 
   /** @param {Parts} parts */
   #makeWay(parts) {
+    this.#still?.handOver();
+    this.#setStill(undefined);
     if (!this.#outgoing) return;
     this.#outgoing.clear();
     this.#outgoing = undefined;
@@ -299,11 +324,11 @@ class Player extends (globalThis.HTMLElement ?? Object) {
     parts.drawing.replaceChildren(make("slot"));
     write(parts.setting, "");
     parts.open.hidden = true;
-    this.#say("", flag(this, "bare") ? "" : "Loading …");
+    say(parts.words, "", flag(this, "bare") ? "" : "Loading …");
   }
 
   /**
-   * Shows the still: a ready-made figure, or else one that the simulator draws.
+   * Shows the still: a ready-made figure, one from the site's build, or else one that the simulator draws.
    * @param {Parts} parts
    * @param {AbortSignal} signal
    */
@@ -313,6 +338,7 @@ class Player extends (globalThis.HTMLElement ?? Object) {
     this.#report("");
     this.#autoplay();
     const url = figureUrl(this, name, shared.site);
+    if (!url && (await this.#showBuilt(parts, signal))) return;
     const file = url && (await loadFigure(url, signal).catch((error) => {
       // Without a hosted figure, the simulator draws one or says why it cannot.
       if (option(this, "figure")) this.#fail(error);
@@ -325,7 +351,7 @@ class Player extends (globalThis.HTMLElement ?? Object) {
     // Only the simulator reads Markdown, the title, and the author's words and colours.
     const isStyled = /[*_`]/.test(option(this, "caption") ?? "") || flag(this, "heading") || (file && "styled" in file.figure.dataset);
     if (!file || this.#isInteractive() || isStyled) {
-      await this.#untilNeeded(signal, Boolean(file));
+      await untilNeeded(this, signal, Boolean(file));
       signal.throwIfAborted();
       await this.#wake();
     }
@@ -333,11 +359,49 @@ class Player extends (globalThis.HTMLElement ?? Object) {
   }
 
   /**
+   * Shows the still from the site's build. Returns whether there is one.
+   * @param {Parts} parts
+   * @param {AbortSignal} signal
+   */
+  async #showBuilt(parts, signal) {
+    const still = await shared.still?.(this, this.#given()).catch((error) => {
+      console.warn(`<ringside-player>: the simulator draws this figure, since its still did not load: ${messageOf(error)}`);
+    });
+    signal.throwIfAborted();
+    if (!still || this.#live) return false;
+    this.#makeWay(parts);
+    this.#boards = still.boards;
+    parts.player.classList.remove("failed");
+    this.#setStill(still.show(this.#host(parts, signal), (gesture) => this.#use((live) => live.perform(gesture))));
+    this.#tell("ready", {});
+    if (this.#isInteractive() || flag(this, "autoplay") || this.#isTooNarrow()) {
+      await untilNeeded(this, signal, true);
+      signal.throwIfAborted();
+      await this.#wake();
+    }
+    return true;
+  }
+
+  /** @param {Display | undefined} still */
+  #setStill(still) {
+    this.#still = still;
+    if (!this.#parts) return;
+    const { player, panels, tuning } = this.#parts;
+    player.classList.toggle("still", Boolean(still));
+    // The live run replaces these controls, which would end a drag and lose the focus.
+    for (const part of [panels.quorum, panels.nodes, tuning.knobs]) part.inert = Boolean(still);
+  }
+
+  #isTooNarrow() {
+    return this.offsetWidth > 0 && this.offsetWidth < NARROWEST_STILL;
+  }
+
+  /**
    * @param {Parts} parts
    * @param {Awaited<ReturnType<typeof loadFigure>>} file
    * @param {string | undefined} name
    */
-  #showFigure({ drawing, setting, open }, { figure, style }, name) {
+  #showFigure({ drawing, setting, open, timeline, words }, { figure, style }, name) {
     const { lead = "", rest = figure.querySelector("title")?.textContent ?? "", position = 0, events = 1, at = 0 } = figure.dataset;
     const fragment = name ? `#s=${name}&at=${option(this, "at")?.replace(/end/i, `${at}ms`) ?? `${at}ms`}` : /#.*/.exec(option(this, "src") ?? "")?.[0];
     if (this.shadowRoot) this.shadowRoot.adoptedStyleSheets = [shared.style, style];
@@ -345,70 +409,10 @@ class Player extends (globalThis.HTMLElement ?? Object) {
     write(setting, figure.dataset.setting ?? "");
     // A figure of an earlier release has no notches.
     const { notch = position, notches = events } = figure.dataset;
-    this.#place(Number(position), Number(events), Number(at), [Number(notch), Number(notches)]);
-    this.#say(lead, rest);
+    place(timeline, Number(position), Number(events), Number(at), [Number(notch), Number(notches)]);
+    say(words, lead, rest);
     figure.setAttribute("translate", "no");
     drawing.replaceChildren(figure);
-  }
-
-  /**
-   * Waits until the player nears the viewport, or may be printed.
-   * @param {AbortSignal} signal
-   * @param {boolean} hasFigure
-   * @returns {Promise<void>}
-   */
-  #untilNeeded(signal, hasFigure) {
-    return new Promise((resolve) => {
-      // Browsers ignore the margin in a frame of another origin, and its host waits for `ready`. It has loading="lazy".
-      if (hasSimulator || fillsFrame(this)) return resolve();
-      const near = new IntersectionObserver((entries) => entries.some((entry) => entry.isIntersecting) && done(), { rootMargin: "600px" });
-      const done = () => {
-        near.disconnect();
-        waiting.delete(done);
-        resolve();
-      };
-      near.observe(this);
-      waiting.add(done);
-      signal.addEventListener("abort", done);
-      if (!hasFigure) aheadOfPrint(done, signal);
-    });
-  }
-
-  /**
-   * @param {string} lead
-   * @param {string} rest
-   * @param {[Span[], Span[]]} spans
-   */
-  #say(lead, rest, [first, second] = [[[lead, []]], [[rest, []]]]) {
-    if (!this.#parts) return;
-    this.#parts.words.replaceChildren(make("b", {}, styled(first)), " ", styled(second));
-    this.#parts.words.dir = directionOf(lead + rest);
-    this.#fitWords(this.#parts.words);
-  }
-
-  /**
-   * The narration keeps the room of its longest text, so that the picture does not jump back and forth.
-   * @param {HTMLElement} words
-   */
-  #fitWords(words) {
-    words.style.setProperty("--longest", `${words.clientHeight}px`);
-    // Where its height is fixed, a text that is too long gets a smaller font before it has to be scrolled.
-    words.classList.remove("long");
-    words.classList.toggle("long", words.scrollHeight > words.clientHeight + 1);
-    if (words.scrollHeight > words.clientHeight + 1) words.tabIndex = 0;
-    else words.removeAttribute("tabindex");
-  }
-
-  /**
-   * @param {number} position
-   * @param {number} events
-   * @param {number} at
-   * @param {Iterable<number>} notches The timeline's value and its maximum.
-   */
-  #place(position, events, at, [notch = 0, last = 1]) {
-    if (!this.#parts) return;
-    Object.assign(this.#parts.timeline, { max: Math.max(last, 1), value: notch });
-    this.#parts.timeline.setAttribute("aria-valuetext", `event ${position} of ${events}, ${at} ms`);
   }
 
   /**
@@ -441,8 +445,12 @@ class Player extends (globalThis.HTMLElement ?? Object) {
     }
   }
 
-  /** Starts the live run when it is first needed; after a failure, when it is needed again. */
-  #wake() {
+  /**
+   * Starts the live run when it is first needed; after a failure, when it is needed again.
+   * @param {boolean} isAwaited Whether to show the progress.
+   */
+  #wake(isAwaited = true) {
+    if (isAwaited && !this.#live) this.#showProgress(true);
     this.#starting ??= this.#start();
     const starting = this.#starting;
     starting.catch(() => {
@@ -454,35 +462,54 @@ class Player extends (globalThis.HTMLElement ?? Object) {
   async #start() {
     const [parts, { signal }] = [this.#parts, this.#shown];
     if (!parts) throw new Error("this player is not in a document");
-    parts.play.setAttribute("aria-busy", "true");
     try {
-      const live = await shared.start({
-        element: this,
-        parts,
-        given: this.#given(),
-        site: shared.site,
-        signal,
-        say: (...words) => this.#say(...words),
-        place: (...place) => this.#place(...place),
-        tell: (name, detail) => this.#tell(name, detail),
-        fail: (error) => this.#fail(error),
-        makeWay: () => this.#makeWay(parts),
-        mayGrow: () => this.#mayGrow(parts),
-      });
+      const live = await shared.start(this.#host(parts, signal));
       if (signal.aborted) live.close();
       signal.throwIfAborted();
       this.#live = live;
       this.#report();
-      hasSimulator = true;
-      for (const draw of waiting) draw();
+      endWaiting();
       return live;
     } catch (cause) {
-      if (cause instanceof TypeError || /could not be fetched/.test(messageOf(cause))) this.#failedLoad = messageOf(cause);
+      if (isLoadFailure(cause)) this.#failedLoad = messageOf(cause);
       if (!(cause instanceof WebAssembly.CompileError && /security|CSP|unsafe-eval/i.test(cause.message))) throw cause;
       throw new Error("This page's Content-Security-Policy must list 'wasm-unsafe-eval' under script-src.", { cause });
     } finally {
-      parts.play.removeAttribute("aria-busy");
+      if (!signal.aborted) this.#showProgress(false);
     }
+  }
+
+  /** @param {boolean} isLoading */
+  #showProgress(isLoading) {
+    if (!this.#parts) return;
+    const { play, progress } = this.#parts;
+    progress.hidden = !isLoading;
+    if (isLoading) return play.setAttribute("aria-busy", "true");
+    play.removeAttribute("aria-busy");
+    progress.removeAttribute("value");
+  }
+
+  /**
+   * @param {Parts} parts
+   * @param {AbortSignal} signal
+   * @returns {Host}
+   */
+  #host(parts, signal) {
+    return {
+      element: this,
+      parts,
+      given: this.#given(),
+      site: shared.site,
+      signal,
+      say: (...words) => say(parts.words, ...words),
+      place: (...moment) => place(parts.timeline, ...moment),
+      tell: (name, detail) => this.#tell(name, detail),
+      fail: (error) => this.#fail(error),
+      makeWay: () => this.#makeWay(parts),
+      mayGrow: () => this.#mayGrow(parts),
+      boards: () => (parts.player.matches(".full") || this.#isTooNarrow() ? undefined : this.#boards),
+      progress: (share) => parts.progress.setAttribute("value", String(share)),
+    };
   }
 
   /**
@@ -499,8 +526,10 @@ class Player extends (globalThis.HTMLElement ?? Object) {
     this.#shown.abort();
     this.#shown = new AbortController();
     this.#live?.close();
-    this.#outgoing = this.#live ?? this.#outgoing;
-    this.#live = this.#starting = undefined;
+    this.#outgoing = this.#live ?? this.#still ?? this.#outgoing;
+    this.#live = this.#starting = this.#boards = undefined;
+    this.#setStill(undefined);
+    this.#showProgress(false);
     this.#autoplayed = false;
   }
 }

@@ -136,8 +136,35 @@ function update() {
   for (const element of document.querySelectorAll(`[${ADDED}]`)) if (!current.has(element)) element.remove();
 
   for (const [block, text] of blocks) {
+    const isNew = !shown.has(block);
     const { element } = shown.get(block) ?? show(block, text);
     if (block.nextElementSibling !== element) block.after(element);
+    followFragment(block, element);
+    if (isNew && isLinkTarget(block)) scrollToTarget();
+  }
+}
+
+/**
+ * A block that is a fragment of a reveal.js slide appears at its turn, and so does its player.
+ *
+ * @param {HTMLElement} block
+ * @param {HTMLElement} element
+ */
+function followFragment(block, element) {
+  if (!block.matches(".fragment")) return;
+  const { opacity } = getComputedStyle(block);
+  Object.assign(element.style, { opacity, visibility: opacity === "0" ? "hidden" : "" });
+}
+
+/** @param {HTMLElement} block */
+const isLinkTarget = (block) => [block, ...block.querySelectorAll("[id]")].some(({ id }) => id && new URL(`#${id}`, "about:blank").hash === location.hash);
+
+/** A browser does not scroll to a hidden block, so a link to one leads to its player. */
+function scrollToTarget() {
+  for (const [block, { element }] of shown) {
+    if (!isLinkTarget(block)) continue;
+    element.style.scrollMarginTop = getComputedStyle(block).scrollMarginTop;
+    element.scrollIntoView();
   }
 }
 
@@ -166,4 +193,10 @@ export function watchFences() {
   update();
   const changes = { subtree: true, childList: true, characterData: true, attributeFilter: ["class"] };
   new MutationObserver(update).observe(document, changes);
+  addEventListener("hashchange", scrollToTarget);
+  // Neither a second click on a link nor a router fires that event.
+  addEventListener("click", ({ target }) => {
+    const link = target instanceof Element ? target.closest("a") : null;
+    if (link?.hash) setTimeout(() => link.href === location.href && scrollToTarget());
+  }, true);
 }

@@ -19,6 +19,16 @@ function sheet() {
 }
 
 /**
+ * Whether a player's attributes leave a built-in scenario as its ready-made figure shows it.
+ * @param {import("./types.js").Attributed} element
+ */
+export function suitsFigure(element) {
+  const differs = ["at", "from", "step", "seed", "view", "versus", "hide", "node", "tune", "cases"].some((key) => option(element, key)) || option(element, "palette") === "tol";
+  // A lesson's figure would give away its answers, and sliders have another view.
+  return !differs && !flag(element, "bare") && !["lesson", "challenge", "sliders"].includes(option(element, "controls") ?? "");
+}
+
+/**
  * The URL of the figure that shows exactly what a player asks for, if there is one.
  * @param {Element} element
  * @param {string | undefined} name Its built-in scenario.
@@ -27,10 +37,7 @@ function sheet() {
 export function figureUrl(element, name, site) {
   const own = option(element, "figure");
   if (own) return new URL(own, document.baseURI);
-  const differs = ["at", "from", "step", "seed", "view", "versus", "hide", "node", "tune", "cases"].some((key) => option(element, key)) || option(element, "palette") === "tol";
-  // A lesson's figure would give away its answers, and sliders have another view.
-  if (!name || !site || differs || flag(element, "bare") || ["lesson", "challenge", "sliders"].includes(option(element, "controls") ?? "")) return undefined;
-  return new URL(`figures/${encodeURIComponent(name)}.svg`, site);
+  return name && site && suitsFigure(element) ? new URL(`figures/${encodeURIComponent(name)}.svg`, site) : undefined;
 }
 
 /**

@@ -35,3 +35,10 @@ export async function scenarioAt(url) {
 
 /** @param {unknown} error */
 export const messageOf = (error) => (error instanceof Error ? error.message : String(error));
+
+/**
+ * Whether a file has failed to arrive, which may pass. Many hosts answer a request for a missing wasm with their start page.
+ * @param {unknown} error
+ */
+export const isLoadFailure = (error) =>
+  error instanceof TypeError || error instanceof WebAssembly.CompileError || /could not be fetched/.test(messageOf(error));

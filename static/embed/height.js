@@ -1,75 +1,131 @@
 // The height of a player: as its host gives it, or as its story needs. It is chosen once for each width.
 
+import { boardForRoom, boardForWidth, grownHeight, layOut } from "./boards.js";
 import { make } from "./markup.js";
-import { GROWN, MOST_HEIGHT, NARROW } from "./style.js";
+import { GROWN, NARROW } from "./style.js";
 
-/** @import { Cluster, Host } from "./types.js" */
+/** @import { Board, Host, Moment } from "./types.js" */
+
+/** More pixels than any picture needs, or any text beside a player has. */
+const PROBE = 100_000;
+/** The class of a player that would be taller if its host allowed that. */
+const CAPPED = "capped";
 
 export class Height {
   #element;
   #parts;
-  #cluster;
+  #moment;
   /** What the height was last chosen for. */
   #chosenFor = "";
+  /** Whether the host decides the height. */
+  #isGiven = true;
+  /** @type {Board | undefined} */
+  #board;
 
   /**
    * @param {HTMLElement} element
    * @param {Host["parts"]} parts
-   * @param {Cluster} cluster
+   * @param {Moment} moment
    */
-  constructor(element, parts, cluster) {
+  constructor(element, parts, moment) {
     this.#element = element;
     this.#parts = parts;
-    this.#cluster = cluster;
+    this.#moment = moment;
   }
 
   /**
    * Chooses the height, unless nothing that it depends on has changed.
    * @param {string | undefined} view
    * @param {boolean} mayGrow Whether nothing but the host's style sheet could give the height.
+   * @param {Board[]} [boards] Those of the player's still. One of them is scaled, in place of a layout for the room.
    */
-  choose(view, mayGrow) {
-    const { player, stage, drawing, gap, words } = this.#parts;
-    const chosenFor = JSON.stringify([stage.clientWidth, view, mayGrow, player.dataset.controls, player.matches(".bare")]);
+  choose(view, mayGrow, boards) {
+    const { player, stage, drawing, words } = this.#parts;
+    const chosenFor = JSON.stringify([stage.clientWidth, view, mayGrow, player.dataset.controls, player.matches(".bare"), !boards]);
     if (chosenFor !== this.#chosenFor) {
       this.#chosenFor = chosenFor;
-      // The gap tests whether the element's height follows its content. It also keeps the document from scrolling meanwhile.
-      const [gapStyle, before] = [gap.style.cssText, this.#element.offsetHeight];
-      gap.style.cssText = `display: block; height: ${MOST_HEIGHT}px`;
-      const isOurs = mayGrow && this.#element.offsetHeight >= before + MOST_HEIGHT - 1;
-      this.clear();
-      this.#cluster.giveHeight();
-      try {
-        if (isOurs) this.#grow(view);
-      } finally {
-        gap.style.cssText = gapStyle;
-      }
+      this.#measure(view, mayGrow, boards);
       // A reader's choice may have a longer sentence, which must move nothing.
       if (player.matches(".tuned:not(.bare, .full)")) words.style.height = `${words.offsetHeight}px`;
     }
+    if (boards && this.#isGiven) this.#adopt(boardForRoom(boards, [drawing.clientWidth, drawing.clientHeight]), view);
     this.#keepInView(drawing.offsetHeight);
   }
 
   /** Returns to the height that the style sheet gives. */
   clear() {
     const { player, stage, words } = this.#parts;
-    player.classList.remove(GROWN, "tall");
+    player.classList.remove(GROWN, CAPPED, "tall");
     stage.style.removeProperty("--more");
     words.style.removeProperty("height");
     words.style.removeProperty("min-height");
   }
 
-  /** @param {string | undefined} view */
-  #grow(view) {
+  /**
+   * @param {string | undefined} view
+   * @param {boolean} mayGrow
+   * @param {Board[]} [boards]
+   */
+  #measure(view, mayGrow, boards) {
+    const { player, stage, gap } = this.#parts;
+    // The gap tests how far the element's height follows its content. It also keeps the document from scrolling meanwhile.
+    const [gapStyle, height, before] = [gap.style.cssText, player.style.height, this.#element.offsetHeight];
+    gap.style.cssText = `display: block; height: ${PROBE}px`;
+    const most = this.#element.offsetHeight;
+    this.#isGiven = !mayGrow || !(most > before || player.matches(`.${CAPPED}`));
+    this.clear();
+    this.#release();
+    try {
+      if (this.#isGiven) return;
+      // A grid or a flex row would stretch the player over the gap.
+      player.style.height = "auto";
+      const more = this.#grow(view, boards);
+      const excess = player.offsetHeight - most;
+      if (excess <= 0) return;
+      stage.style.setProperty("--more", `${more - excess}px`);
+      player.classList.add(CAPPED);
+      this.#isGiven = true;
+      this.#release();
+    } finally {
+      gap.style.cssText = gapStyle;
+      player.style.height = height;
+    }
+  }
+
+  /**
+   * Returns the height that it adds.
+   * @param {string | undefined} view
+   * @param {Board[]} [boards]
+   */
+  #grow(view, boards) {
     const { player, stage, drawing } = this.#parts;
     const forCaption = this.#reserveCaption(view);
     stage.style.setProperty("--more", `${forCaption}px`);
     const { clientWidth: width, clientHeight: height } = drawing;
-    if (!width || !height) return;
+    if (!width || !height) return forCaption;
     player.classList.add(GROWN);
-    const needed = this.#cluster.chooseHeight(width, height, width < NARROW ? drawing.clientWidth : width, view);
+    const [widest, board] = [width < NARROW ? drawing.clientWidth : width, boards && boardForWidth(boards, stage.clientWidth)];
+    if (board) this.#adopt(board, view);
+    const needed = board ? grownHeight(board, widest) : this.#moment.chooseHeight(width, height, widest, view);
     player.classList.toggle(GROWN, needed !== undefined);
-    if (needed !== undefined) stage.style.setProperty("--more", `${forCaption + needed - height}px`);
+    const more = forCaption + (needed ?? height) - height;
+    stage.style.setProperty("--more", `${more}px`);
+    return more;
+  }
+
+  /**
+   * @param {Board} board
+   * @param {string | undefined} view
+   */
+  #adopt(board, view) {
+    if (board !== this.#board) layOut(this.#moment, board, view);
+    this.#board = board;
+  }
+
+  /** From now on, the picture is laid out for the room that it has. */
+  #release() {
+    this.#moment.giveHeight();
+    this.#board = undefined;
   }
 
   /**
@@ -83,7 +139,7 @@ export class Height {
     words.style.removeProperty("--longest");
     words.replaceChildren();
     const usual = words.offsetHeight;
-    const [lead, rest] = this.#cluster.longestCaption(view);
+    const [lead, rest] = this.#moment.longestCaption(view);
     words.replaceChildren(make("b", {}, lead), " ", rest);
     const longest = words.offsetHeight;
     words.replaceChildren(...said);

@@ -1,47 +1,31 @@
 // The live run of a <ringside-player>: connects the wasm's class `Cluster` to the element and to animation frames.
 
-import { controlsOf, flag, isTuned, option, tuneOf } from "./attributes.js";
-import { begin, viewFor } from "./begin.js";
+import { flag, option, tuneOf } from "./attributes.js";
+import { begin } from "./begin.js";
+import { Display, viewOf } from "./display.js";
 import { messageOf, scenarioAt } from "./files.js";
-import { Height } from "./height.js";
-import { PLAIN, applyLook, relabel, wordFor } from "./look.js";
+import { relabel } from "./look.js";
 import { Marks, breath } from "./marks.js";
-import { directionOf, draw, make, styled, write } from "./markup.js";
-import { keepNames, namesPattern } from "./names.js";
-import { Panels } from "./panels.js";
+import { draw, make } from "./markup.js";
 import { prefersStill } from "./surroundings.js";
-import { TuningPanel } from "./tuning.js";
 
-/** @import { Changing, Cluster, Code, Gesture, Given, Hand, Host, Live, Moving, Reading, Texts } from "./types.js" */
-
-/** @param {Host} host */
-const viewOf = ({ element, given }) => viewFor((name) => option(element, name), given.source);
+/** @import { Changing, Cluster, Code, Gesture, Given, Hand, Host, Live, Moving, Reading } from "./types.js" */
 
 /** @implements {Live} */
 class Run {
   #cluster;
   #host;
-  #height;
-  #look;
+  #display;
   #marks;
-  #panels;
-  #tuning;
   /** @type {number | undefined} The next animation frame. */
   #frame;
   /** @type {number | undefined} The time of the last one. */
   #last;
   #seen = true;
   /** What is on display. */
-  #shown = { position: 0, playing: false, picture: "", buttons: "", caption: "" };
-  // The buttons of datacenters are a layer of their own, since a press takes longer than a frame.
-  #layers = { picture: make("div", { translate: "no" }), buttons: make("div", { class: "buttons", translate: "no" }) };
-  /** @type {Texts} */
-  #texts = {
-    markdown: (text) => this.#keepNames(styled(this.#cluster.styled(text))),
-    plain: (text) => this.#keepNames(make("span", {}, text)),
-  };
-  /** Whether the name of a built-in scenario no longer describes the run. */
-  #touched;
+  #shown = { position: 0, playing: false };
+  /** Whether the reader or a script has changed the run. */
+  #touched = false;
 
   /**
    * @param {Cluster} cluster
@@ -51,20 +35,14 @@ class Run {
     const { element, parts, signal } = host;
     this.#cluster = cluster;
     this.#host = host;
-    this.#touched = Boolean(option(element, "seed") ?? option(element, "versus") ?? option(element, "cases")) || !host.given.name;
     this.#shown.position = cluster.state().position;
-    this.#look = cluster.look();
-    applyLook(parts.player, this.#look);
-    parts.value.defaultValue = wordFor(this.#look, "bread");
-    this.#panels = parts.panels && new Panels(parts.panels, this.#look, (gesture) => this.perform(gesture), this.#texts);
-    const hasChoices = isTuned(element) || controlsOf(element) === "lesson";
-    this.#tuning = parts.tuning && hasChoices ? new TuningPanel(parts.tuning, this.#look, (gesture) => this.perform(gesture), this.#hand()) : undefined;
+    // The focus on a button of the still's picture may be what has started this run.
+    const focused = parts.drawing.querySelector(":focus")?.getAttribute("data-name");
+    this.#display = new Display(cluster, host, (gesture) => this.perform(gesture), this.#hand());
     this.#marks = new Marks(cluster, host);
-    // The element of an earlier release lacks the styles for growing.
-    this.#height = host.mayGrow && new Height(element, parts, cluster);
-    parts.key.defaultValue = cluster.controls().key;
-    this.#mount(parts.drawing);
     this.#show();
+    const button = focused && parts.drawing.querySelector(`[data-name="${CSS.escape(focused)}"]`);
+    if (button instanceof SVGElement) button.focus({ preventScroll: true });
     // From now on, a screen reader hears the sentence that answers a choice or a step. It need not hear the first one.
     parts.words.setAttribute("aria-atomic", "true");
     parts.words.setAttribute("aria-live", this.#shown.playing ? "off" : "polite");
@@ -73,15 +51,10 @@ class Run {
       this.#seen = Boolean(entries.at(-1)?.isIntersecting);
       this.#schedule();
     });
-    // A new width may change the height, which an observer's callback must not do.
-    const sized = new ResizeObserver(() => requestAnimationFrame(() => signal.aborted || this.#draw()));
     seen.observe(element);
-    sized.observe(parts.drawing);
-    signal.addEventListener("abort", () => {
-      for (const observer of [seen, sized]) observer.disconnect();
-    });
+    signal.addEventListener("abort", () => seen.disconnect());
     // During playback, the link is updated only when somebody is about to follow it.
-    for (const kind of ["pointerenter", "focus"]) parts.open.addEventListener(kind, () => this.#link(), { signal });
+    for (const kind of ["pointerenter", "focus"]) parts.open.addEventListener(kind, () => this.#display.link(this.#touched), { signal });
   }
 
   play = this.#moving("play");
@@ -152,32 +125,24 @@ class Run {
       else this.#show();
       if (this.#cluster.isSearching()) this.#search().catch((error) => this.#host.fail(error));
     } catch (error) {
-      // The reader's mistake, such as an empty key, stays until the next caption.
       this.#show();
-      this.#shown.caption = "";
-      this.#host.say(wordFor(this.#look, "That did not work:"), messageOf(error));
+      this.#display.refuse(messageOf(error));
       this.#host.tell("error", { message: messageOf(error) });
     }
   }
 
   /** Draws again, after a change of theme, view, controls or presentation. */
   dress() {
-    const { element, parts } = this.#host;
+    const { element } = this.#host;
     for (const name of ["bare", "heading"]) this.#cluster.present(name, flag(element, name));
-    if (parts.title && flag(element, "heading") !== parts.title.hasChildNodes()) {
-      parts.title.replaceChildren(...(flag(element, "heading") && this.#look.title ? [this.#texts.markdown(this.#look.title)] : []));
-      parts.title.dir = directionOf(this.#look.title);
-    }
     this.#cluster.setLoop(flag(element, "loop") && !prefersStill());
-    this.#narrate();
-    this.#panels?.show(this.#cluster.controls());
-    this.#draw();
+    this.#display.show();
   }
 
   close() {
     if (this.#frame) cancelAnimationFrame(this.#frame);
     this.#marks.stop();
-    this.#tuning?.close();
+    this.#display.close();
     this.#label(false);
     if (!this.#host.makeWay) this.clear();
     // A listener may have closed it in the middle of a call.
@@ -185,13 +150,7 @@ class Run {
   }
 
   clear() {
-    const { player, title, drawing, setting } = this.#host.parts;
-    this.#panels?.close();
-    this.#tuning?.clear();
-    this.#height?.clear();
-    applyLook(player, PLAIN);
-    title?.replaceChildren();
-    for (const part of [drawing, setting]) part.style.cssText = "";
+    this.#display.clear();
   }
 
   /** @param {Reading} name */
@@ -238,7 +197,7 @@ class Run {
     this.#host.place(state.position, state.events, state.at_ms, this.#cluster.notches());
     if (playing !== state.playing) this.#label(state.playing);
     this.dress();
-    if (!state.playing) this.#link();
+    if (!state.playing) this.#display.link(this.#touched);
     this.#schedule();
     if (position !== state.position) {
       this.#host.tell("step", state);
@@ -250,86 +209,10 @@ class Run {
   /** @param {boolean} playing */
   #label(playing) {
     const { play, words } = this.#host.parts;
-    relabel(play, this.#look, playing ? "Pause" : "Play");
+    relabel(play, this.#display.look, playing ? "Pause" : "Play");
     play.classList.toggle("playing", playing);
     // A screen reader cannot keep up with playback.
     words.setAttribute("aria-live", playing ? "off" : "polite");
-  }
-
-  #narrate() {
-    const { lead, rest, spans, setting, skipping, own } = this.#cluster.words(viewOf(this.#host));
-    this.#host.parts.words.lang = own ? this.#look.lang || document.documentElement.lang : "en";
-    write(this.#host.parts.setting, setting);
-    this.#host.parts.setting.classList.toggle("skipping", skipping);
-    if (`${lead} ${rest}` !== this.#shown.caption) {
-      this.#host.say(lead, rest, spans);
-      this.#keepNames(this.#host.parts.words);
-    }
-    this.#shown.caption = `${lead} ${rest}`;
-    // The element writes the author's caption as it is.
-    const { caption } = this.#host.parts;
-    if (caption.hasChildNodes() && !caption.querySelector(":scope > span")) {
-      caption.replaceChildren(this.#texts.markdown(this.#host.element.getAttribute("caption") ?? ""));
-    }
-  }
-
-  /** @param {HTMLElement} element */
-  #keepNames(element) {
-    return keepNames(element, namesPattern(this.#cluster.names()));
-  }
-
-  #draw() {
-    const { element, parts } = this.#host;
-    const [view, controls] = [viewOf(this.#host), controlsOf(element)];
-    this.#height?.choose(view, Boolean(this.#host.mayGrow?.()));
-    const { clientWidth: width, clientHeight: height } = parts.drawing;
-    if (!width || !height) return;
-    const tuned = this.#tuning && this.#cluster.tuned(width, height, view);
-    const hasNodes = Boolean(this.#panels) && (controls === "full" || controls === "lesson" || tuned?.down);
-    const nodes = hasNodes ? this.#cluster.nodes(width, height, view) : [];
-    if (tuned) this.#tuning?.show(tuned);
-    else this.#tuning?.hide();
-    this.#paint("picture", this.#cluster.picture(width, height, view, option(element, "palette"), parts.player.matches(".dark")));
-    this.#paint("buttons", controls === "none" ? "" : this.#cluster.buttons(width, height, view, nodes.length > 0));
-    this.#panels?.showNodes(nodes);
-    // The figure of an earlier release's element may arrive late.
-    if (!this.#layers.picture.isConnected) parts.drawing.replaceChildren(...Object.values(this.#layers));
-    // The Datacenters view has its clients in that corner.
-    parts.setting.style.visibility = this.#layers.picture.querySelector(".sites") ? "hidden" : "";
-  }
-
-  /**
-   * @param {"picture" | "buttons"} layer
-   * @param {string} svg
-   */
-  #paint(layer, svg) {
-    if (svg !== this.#shown[layer]) draw(this.#layers[layer], svg);
-    this.#shown[layer] = svg;
-  }
-
-  /** @param {HTMLElement} drawing */
-  #mount(drawing) {
-    const { picture, buttons } = this.#layers;
-    for (const layer of [picture, buttons]) layer.style.cssText = "display: grid; grid-area: 1 / 1; min-width: 0; min-height: 0;";
-    buttons.style.pointerEvents = "none";
-    drawing.style.cssText = "display: grid; grid-template: 100% / 100%;";
-    drawing.replaceChildren(picture, buttons);
-    const pressed = (/** @type {Event} */ event) => {
-      const label = event.target instanceof Element && event.target.closest("[role=button]")?.getAttribute("data-name");
-      if (!label || (event instanceof KeyboardEvent && !["Enter", " "].includes(event.key))) return;
-      event.preventDefault();
-      event.stopPropagation();
-      this.perform(["button", label]);
-    };
-    for (const kind of ["click", "keydown"]) buttons.addEventListener(kind, pressed);
-  }
-
-  #link() {
-    const { site, given, parts } = this.#host;
-    if (!site) return;
-    const view = viewOf(this.#host);
-    const run = this.#touched ? this.#cluster.link() : `#s=${given.name}&at=${this.#cluster.state().at_ms}ms`;
-    Object.assign(parts.open, { href: site + run + (view && view !== "both" ? `&view=${view}` : ""), hidden: false });
   }
 
   /** Asks for frames while it plays and somebody can see it. */

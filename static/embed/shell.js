@@ -1,6 +1,8 @@
 // The elements inside a player. `data-label` is the English label by which `[words]` replaces an element's text.
 
-import { icon, make } from "./markup.js";
+import { directionOf, icon, make, styled } from "./markup.js";
+
+/** @import { Span } from "./types.js" */
 
 /** @param {string} label */
 const named = (label) => ({ "aria-label": label, "data-label": label });
@@ -57,10 +59,12 @@ export function build() {
   const open = make("a", link, make("span", {}, "Open in Ringside "), "↗");
   const controls = make("div", { class: "row controls" }, play, back, on, timeline, enlarge, open);
 
-  const player = make("div", { class: "player" }, problem, retry, title, panels.quorum, stage, panels.lesson, request, controls, panels.challenge, caption);
+  const progress = make("progress", { class: "progress", "aria-label": "Loading the simulator", hidden: "" });
+  const player = make("div", { class: "player" }, progress, problem, retry, title, panels.quorum, stage, panels.lesson, request, controls, panels.challenge, caption);
   const gap = make("div", { class: "gap" });
   return {
     player, gap, stage, drawing, setting, words, problem, retry, title, caption, key, value, asks, request, panels, tuning, play, back, on, timeline, enlarge, open,
+    progress,
   };
 }
 
@@ -78,4 +82,41 @@ export function reserveKnobs(knobs, tune, cases) {
   const row = make("span", { class: "row pending" }, ...labels.map((label) => make("button", { type: "button" }, label)));
   const ofCases = labels.length > 0 ? [make("div", { class: "knob", "data-knob": "case" }, row)] : [];
   knobs.replaceChildren(...ofCases, ...below.map((name) => make("div", { class: "knob", "data-knob": name })));
+}
+
+/**
+ * @param {HTMLElement} words
+ * @param {string} lead
+ * @param {string} rest
+ * @param {[Span[], Span[]]} spans
+ */
+export function say(words, lead, rest, [first, second] = [[[lead, []]], [[rest, []]]]) {
+  words.replaceChildren(make("b", {}, styled(first)), " ", styled(second));
+  words.dir = directionOf(lead + rest);
+  fitWords(words);
+}
+
+/**
+ * The narration keeps the room of its longest text, so that the picture does not jump back and forth.
+ * @param {HTMLElement} words
+ */
+export function fitWords(words) {
+  words.style.setProperty("--longest", `${words.clientHeight}px`);
+  // Where its height is fixed, a text that is too long gets a smaller font before it has to be scrolled.
+  words.classList.remove("long");
+  words.classList.toggle("long", words.scrollHeight > words.clientHeight + 1);
+  if (words.scrollHeight > words.clientHeight + 1) words.tabIndex = 0;
+  else words.removeAttribute("tabindex");
+}
+
+/**
+ * @param {HTMLInputElement} timeline
+ * @param {number} position
+ * @param {number} events
+ * @param {number} at
+ * @param {Iterable<number>} notches The timeline's value and its maximum.
+ */
+export function place(timeline, position, events, at, [notch = 0, last = 1]) {
+  Object.assign(timeline, { max: Math.max(last, 1), value: notch });
+  timeline.setAttribute("aria-valuetext", `event ${position} of ${events}, ${at} ms`);
 }

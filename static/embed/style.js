@@ -3,8 +3,6 @@
 
 /** The class of a player whose picture is taller than usual. */
 export const GROWN = "grown";
-/** The greatest height of a picture, in pixels. */
-export const MOST_HEIGHT = 2400;
 /** The least width of the stage at which a player has its wide layout. */
 export const NARROW = 480;
 
@@ -19,6 +17,19 @@ export function usualPicture(outer, isTuned, isCompared) {
   const width = outer - 32;
   if (width >= NARROW) return [width, Math.round(isTuned ? Math.min(0.66 * width, 420) : Math.min(0.6 * width, 480)), width];
   return [width, Math.round(isTuned ? (isCompared ? 1.5 : 1.04) * width : (isCompared ? 1.4 : 0.94) * width + 20), outer - 4];
+}
+
+/**
+ * About how high the picture is in a player of a given height.
+ * @param {number} given
+ * @param {number} width Of the picture.
+ * @param {string} controls
+ * @param {boolean} isTuned
+ */
+export function givenPicture(given, width, controls, isTuned) {
+  const [around, row] = width < NARROW ? [112, 52] : [80, 40];
+  const rows = (controls === "full" ? 3 : controls === "none" ? 0 : 1) + (isTuned ? 1.5 : 0);
+  return Math.max(given - around - rows * row, 40);
 }
 
 /**
@@ -206,8 +217,21 @@ input { flex: 1 1 0; width: 0; height: var(--control); margin: 0; }
 @media screen {
   [data-controls="full"] .setting:not(.skipping) { display: none; }
 }
-.player:not(.failed) .retry { display: none; }
+.player:not(.failed, .still) .retry { display: none; }
 .retry { align-self: start; }
+/* A message about the simulator lies over a still, which keeps its place. */
+.still :is(.problem, .retry) { position: absolute; z-index: 4; }
+.still .problem { inset: 0 0 auto; }
+.still .problem:has(+ .retry:not([hidden])) { min-height: 52px; padding-right: 100px; }
+.still .retry { top: 4px; right: 4px; background: var(--ground); }
+/* The live picture may arrive in the middle of a click. */
+.still .drawing > :first-child { pointer-events: none; }
+@media screen {
+  .still [inert] { opacity: 0.45; }
+}
+/* A simulator that is already there starts before the bar appears. */
+.progress { position: absolute; inset: auto 16px 2px; z-index: 4; width: calc(100% - 32px); height: 12px; accent-color: var(--ink); animation: appear 0.3s step-end; }
+@keyframes appear { from { opacity: 0; } }
 .bare :is(.setting, .hint, .rule, .open span) { display: none; }
 .bare .open { min-width: 24px; font-size: 16px; text-align: center; }
 .player.bare .words { min-height: var(--longest, 0px); }
@@ -292,6 +316,9 @@ input { flex: 1 1 0; width: 0; height: var(--control); margin: 0; }
   }
 }
 @media (forced-colors: active) {
+  /* A picture keeps its colours, so it needs its own ground. */
+  .drawing { forced-color-adjust: none; background: var(--ground); color: var(--ink); }
+  .tuned .stage :is(.grips, .nodes) { z-index: 2; }
   :is(.knob, .design, .step) :is([aria-pressed="true"], [aria-checked="true"]) {
     forced-color-adjust: none; border-color: Highlight !important; background: Highlight !important; color: HighlightText !important;
   }
@@ -306,6 +333,6 @@ input { flex: 1 1 0; width: 0; height: var(--control); margin: 0; }
   .drawing:has(slot) ~ .words:not(.failed *) { display: none; }
   .player:not(.failed) .drawing:has(slot)::after { content: "This figure was still loading. Print again to include it."; display: block; }
   .player { --ground: #fff; break-inside: avoid; }
-  .row.quorum, .request, .controls, .nodes, .grips, .reset, .buttons, .lesson > .row button, .actions { display: none !important; }
+  .row.quorum, .request, .controls, .nodes, .grips, .reset, .progress, .still .problem, .retry, .buttons, .lesson > .row button, .actions { display: none !important; }
 }
 `;

@@ -33,14 +33,15 @@ export function isDark(element) {
   if (words.some((word = "") => DARK.test(word))) return true;
   if (words.some((word = "") => LIGHT.test(word))) return false;
   const { colorScheme } = getComputedStyle(element);
-  if (colorScheme === "dark" || colorScheme === "light") return colorScheme === "dark";
+  const only = /^(?:only )?(dark|light)(?: only)?$/.exec(colorScheme)?.[1];
+  if (only) return only === "dark";
   for (const root of roots) {
     const [red = 0, green = 0, blue = 0, alpha = 0] = channels(getComputedStyle(root).backgroundColor);
     if (alpha > 127) return 0.3 * red + 0.6 * green + 0.1 * blue < 128;
   }
   // A document that declares no colour scheme is white, whatever the system prefers.
   const scheme = document.querySelector("meta[name=color-scheme]")?.getAttribute("content") ?? colorScheme;
-  return scheme.includes("dark") && matchMedia(PREFERS_DARK).matches;
+  return scheme.includes("dark") && (!scheme.includes("light") || matchMedia(PREFERS_DARK).matches);
 }
 
 /**
@@ -113,9 +114,15 @@ export function keepInput(player) {
     player.addEventListener(kind, (event) => isUsed(event) && event.stopPropagation());
   }
   for (const kind of ["pointerdown", "pointermove", "touchstart", "touchmove"]) {
-    player.addEventListener(kind, (event) => event.target instanceof Element && event.target.matches("input, .grip") && event.stopPropagation(), { passive: true });
+    player.addEventListener(kind, (event) => event.target instanceof Element && event.target.closest("input, .grip") && event.stopPropagation(), { passive: true });
   }
 }
+
+/**
+ * Whether an element has its place but cannot be seen, as a fragment of a slide before its turn.
+ * @param {Element} element
+ */
+export const isInvisible = (element) => getComputedStyle(element).visibility !== "visible" || element.checkVisibility?.({ checkOpacity: true }) === false;
 
 const SLIDE = ".reveal .slides section";
 

@@ -21,13 +21,13 @@ export class TuningPanel {
    * @param {TuningParts} parts
    * @param {Look} look
    * @param {(gesture: Gesture) => void} perform
-   * @param {Hand} hand
+   * @param {Hand} [hand] Without it, there are no grips.
    */
   constructor(parts, look, perform, hand) {
     this.#parts = parts;
     this.#look = look;
     this.#perform = perform;
-    this.#grips = new Grips(parts.grips, hand);
+    this.#grips = hand && new Grips(parts.grips, hand);
     relabel(parts.reset, look, "Reset");
     parts.reset.onclick = () => {
       // The button is about to go, and would take the focus with it.
@@ -45,7 +45,7 @@ export class TuningPanel {
     if (key !== this.#built) this.#build(tuned, sliders);
     this.#built = key;
     for (const update of this.#updates) update(tuned);
-    this.#grips.show(tuned.positions.filter(({ disc }) => disc), tuned.down ? (name) => this.#perform(["node", name]) : undefined);
+    this.#grips?.show(tuned.positions.filter(({ disc }) => disc), tuned.down ? (name) => this.#perform(["node", name]) : undefined);
     this.#parts.reset.hidden = !tuned.differs;
   }
 
@@ -59,7 +59,7 @@ export class TuningPanel {
 
   /** Stops listening. Its elements stay until the next run replaces them. */
   close() {
-    this.#grips.close();
+    this.#grips?.close();
   }
 
   clear() {

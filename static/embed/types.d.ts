@@ -189,6 +189,7 @@ export interface Cluster extends Record<Moving | Changing | Reading, Call> {
   moveTo(index: number, x: number, y: number, width: number, height: number, view?: string): boolean | undefined;
   chooseHeight(width: number, height: number, widest: number, view?: string): number | undefined;
   giveHeight(): void;
+  keepSize(width: number, height: number, view?: string): void;
   longestCaption(view?: string): [lead: string, rest: string];
   lacks(width: number, height: number, view?: string): string[];
   setLoop(loops: boolean): void;
@@ -218,6 +219,45 @@ export interface Cluster extends Record<Moving | Changing | Reading, Call> {
   free(): void;
 }
 
+/** What a display asks about the moment that it shows. A cluster can answer, and so can a still. */
+export type Moment = Pick<
+  Cluster,
+  | "state" | "link" | "look" | "names" | "words" | "controls" | "longestCaption" | "styled"
+  | "picture" | "buttons" | "nodes" | "tuned" | "giveHeight" | "chooseHeight" | "keepSize"
+>;
+
+/** In pixels. */
+export type Size = [width: number, height: number];
+
+/** A size at which a still is laid out. */
+export interface Board {
+  /** The arguments of `chooseHeight`. */
+  usual: [width: number, height: number, widest: number];
+  /** False if the fence has a `height`. */
+  mayGrow: boolean;
+  hasGrown: boolean;
+  size: Size;
+}
+
+/** A file of `stills/`. Only the release that has written it reads it. */
+export interface Still {
+  /** From narrow to wide. */
+  boards: (Board & { picture: string; buttons: string; nodes: NodeButton[]; tuned: Tuned | null })[];
+  state: State;
+  notches: number[];
+  link: string;
+  look: Look;
+  names: string;
+  words: ReturnType<Cluster["words"]>;
+  controls: Controls;
+  longestCaption: Paragraph;
+  /** The title and the author's caption. */
+  styled: [markdown: string, spans: Span[]][];
+}
+
+/** A player, or the options of a fence. */
+export type Attributed = Pick<Element, "getAttribute">;
+
 /** The glue of the wasm, initialised. */
 export interface Code {
   Cluster: { open(text: string, seed?: string): Cluster };
@@ -236,7 +276,7 @@ export type TuningParts = Parts["tuning"];
 /** The element, as its live run sees it. An element of an earlier release lacks what is optional. */
 export interface Host {
   element: HTMLElement;
-  parts: Omit<Parts, "panels" | "retry" | "title" | "tuning"> & Partial<Pick<Parts, "panels" | "title" | "tuning">>;
+  parts: Omit<Parts, "panels" | "progress" | "retry" | "title" | "tuning"> & Partial<Pick<Parts, "panels" | "title" | "tuning">>;
   given: Given;
   /** The URL of the hosted page. */
   site?: string;
@@ -251,6 +291,10 @@ export interface Host {
   makeWay?(): void;
   /** Whether the story may decide the height, unless a style sheet gives it. The element of an earlier release lacks this. */
   mayGrow?(): boolean;
+  /** The boards of its still, for as long as the picture is to keep to them. */
+  boards?(): Board[] | undefined;
+  /** Reports how much of the wasm has arrived, from 0 to 1. */
+  progress?(share: number): void;
 }
 
 export interface Live extends Record<Method, Call> {
@@ -269,4 +313,11 @@ export interface Options {
   /** `false` leaves the document's code blocks alone. */
   fences?: boolean;
   start(host: Host): Promise<Live>;
+  /** Loads the still that the site's build has drawn for a player, if there is one. */
+  still?(element: Attributed, given: Given): Promise<LoadedStill | undefined>;
+}
+
+export interface LoadedStill {
+  boards: Board[];
+  show(host: Host, perform: (gesture: Gesture) => void): import("./display.js").Display;
 }

@@ -2,6 +2,7 @@
 //! different origins.
 
 mod authored;
+mod built;
 mod crossed;
 mod elements;
 mod frames;
@@ -11,6 +12,7 @@ mod pasted;
 mod policy;
 mod readers;
 mod room;
+mod slides;
 mod stills;
 mod translation;
 mod tuned;
@@ -22,8 +24,8 @@ use std::path::PathBuf;
 /// A document that embeds, and the page that it embeds.
 struct Host {
     ringside: Site,
-    /// Serves the document.
-    _site: Site,
+    /// Serves the document, unless the player is a part of its site.
+    _site: Option<Site>,
     page: Browser,
 }
 
@@ -76,7 +78,7 @@ impl Host {
         let site = Site::start(&dist(), &[("document.html", &document)]);
         let page = Browser::start();
         page.open_raw(&site.url("document.html"));
-        Self { ringside, _site: site, page }
+        Self { ringside, _site: Some(site), page }
     }
 
     /// Opens a document with the script and this in its body.

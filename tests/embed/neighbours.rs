@@ -82,3 +82,56 @@ fn the_manuals_call_to_a_frame_is_answered() {
     host.page.wait_until("the answer comes", "unasked.id === 7 && unasked.value === 'op1'");
     host.page.assert_no_errors();
 }
+
+const FENCE: &str = "<pre id='größe' class='ringside'>ringside = 2\nstep = [{ put = { key = 'seat', value = 'taken' } }]</pre>";
+
+#[test]
+#[ignore = "needs dist/ and Chromium: cargo xtask test"]
+fn a_link_to_a_fence_leads_to_its_figure() {
+    let host = Host::with_script(&format!(
+        "<p style='height: 2000px'><a href='#größe'>See</a></p>{FENCE}<p style='height: 2000px'>"
+    ));
+    host.page.wait_until("there is a player", "players.length");
+    let at_the_top = "Math.abs(box(players[0])[1]) < 1";
+    for _ in 0..2 {
+        host.page.get("link", "See").click();
+        host.page.wait_until("it is in view", at_the_top);
+    }
+    host.page.open_raw(&host.page.url().replace('#', "?from-elsewhere#"));
+    host.page.wait_until("it is in view", at_the_top);
+}
+
+#[test]
+#[ignore = "needs dist/ and Chromium: cargo xtask test"]
+fn a_page_that_is_only_dark_gets_a_dark_player() {
+    for scheme in
+        ["<meta name='color-scheme' content='dark'>", "<style>html { color-scheme: only dark }</style>"]
+    {
+        let host = Host::with_script(&format!("{scheme}{FENCE}"));
+        host.page.wait_until("it is dark", "part(0, 'dark')");
+    }
+}
+
+#[test]
+#[ignore = "needs dist/ and Chromium: cargo xtask test"]
+fn in_dark_forced_colours_a_light_picture_keeps_its_ground() {
+    let host = Host::with_script(&format!(
+        "<script>document.documentElement.dataset.theme = 'light'</script>{FENCE}"
+    ));
+    host.wait_ready(1);
+    let ground = host.value("getComputedStyle(part(0, 'player')).backgroundColor");
+    host.page.emulate_media(&[("prefers-color-scheme", "dark"), ("forced-colors", "active")]);
+    assert_eq!(host.value("getComputedStyle(part(0, 'drawing')).backgroundColor"), ground);
+}
+
+#[test]
+#[ignore = "needs dist/ and Chromium: cargo xtask test"]
+fn a_touch_on_a_draggable_name_is_no_swipe_for_the_host() {
+    let host = Host::with_script(
+        "<ringside-player scenario='merkle-repair' view='merkle' tune='keys'></ringside-player>",
+    );
+    host.page.wait_until("a name can be dragged", "part(0, 'grip .word')");
+    host.value("addEventListener('touchmove', (event) => event.preventDefault(), { passive: false })");
+    let touch = "new Event('touchmove', { bubbles: true, composed: true, cancelable: true })";
+    assert_eq!(host.value(&format!("part(0, 'grip .word').dispatchEvent({touch})")), true);
+}

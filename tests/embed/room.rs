@@ -197,3 +197,37 @@ fn a_comparison_grows_on_a_phone() {
         &format!("{TEXTS}.includes('not asked') && players[0].offsetHeight > 1000"),
     );
 }
+
+#[test]
+#[ignore = "needs dist/ and Chromium: cargo xtask test"]
+fn a_player_grows_as_far_as_its_host_allows() {
+    let styles = ["", "min-height: 800px", "max-height: 2000px", "grid-area: 1 / 1", "max-height: 800px"];
+    let hosted = |(index, style): (usize, &&str)| {
+        let display = if style.starts_with("grid") { "grid" } else { "block" };
+        format!(
+            "<style>#c{index} ringside-player {{ {style} }}</style><div id='c{index}' style='width: 358px; display: {display}'>\
+             {}<p style='grid-area: 1 / 1; width: 0; height: 800px'></p></div>",
+            fence(TALL)
+        )
+    };
+    let host = Host::with_script(&styles.iter().enumerate().map(hosted).collect::<String>());
+    host.wait_ready(styles.len());
+    let free = host.value(HEIGHT);
+    assert!(free.as_u64() > Some(900), "{free}");
+    let heights = "[...players].map((_, of) => part(of, 'player').offsetHeight)";
+    assert_eq!(host.value(heights), json!([free, free, free, free, 800]));
+    host.value("c4.style.width = '350px'");
+    (0..4).for_each(|_| host.page.next_frame());
+    assert_eq!(host.value(heights)[4], 800);
+}
+
+#[test]
+#[ignore = "needs dist/ and Chromium: cargo xtask test"]
+fn the_controls_stick_for_as_long_as_the_window_is_too_low() {
+    let host = column(358, TALL);
+    for (height, sticks) in [(2000, false), (700, true), (2000, false)] {
+        host.page.resize(1440, height);
+        host.page
+            .wait_until("it follows the window", &format!("part(0, 'player').matches('.tall') === {sticks}"));
+    }
+}

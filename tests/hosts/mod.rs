@@ -17,6 +17,7 @@ use std::process::Command;
 use project::Project;
 use reader::Reader;
 use ringside_tests::browser::keys;
+pub(crate) use tools::reveal_js;
 
 #[test]
 #[ignore = "needs dist/, Chromium, npm and Python: see docs/contributing/testing.md"]
@@ -24,7 +25,7 @@ fn mkdocs() {
     let bin = tools::python("mkdocs", &["mkdocs==1.6.1", "mkdocs-material==9.8.2"]);
     let book = Project::new("mkdocs", "MkDocs with Material").with_fence("docs/page.md").with_package();
     book.run(Command::new(bin.join("mkdocs")).args(["build", "--strict", "--site-dir"]).arg(&book.out));
-    Reader::at(&book.site.url("page.html")).reads(&book, &["[for=__palette_1]"]);
+    Reader::of(&book, "page.html").reads(&book, &["[for=__palette_1]"]);
 }
 
 #[test]
@@ -33,17 +34,17 @@ fn sphinx() {
     let bin = tools::python("sphinx", &["sphinx==9.0.4", "furo==2025.12.19"]);
     let book = Project::new("sphinx", "Sphinx").with_package();
     book.run(Command::new(bin.join("sphinx-build")).args(["--fail-on-warning", "."]).arg(&book.out));
-    Reader::at(&book.site.url("page.html")).reads(&book, &[".theme-toggle"]);
+    Reader::of(&book, "page.html").reads(&book, &[".theme-toggle"]);
 }
 
 #[test]
 #[ignore = "needs dist/, Chromium and npm: see docs/contributing/testing.md"]
 fn vitepress() {
     let program = tools::npm_program(&tools::npm("vitepress", &["vitepress@1.6.4"]), "vitepress");
-    for heading in ["VitePress", "VitePress with a hosted site"] {
+    for heading in ["VitePress", "VitePress with the bundled element", "VitePress with a hosted site"] {
         let book = Project::new("vitepress", heading).with_fence("page.md").with_package();
         book.run(Command::new(&program).args(["build", "--base", "/some/where/", "--outDir"]).arg(&book.out));
-        Reader::at(&book.site.url("page.html")).reads(&book, &[".VPSwitchAppearance"]);
+        Reader::of(&book, "page.html").reads(&book, &[".VPSwitchAppearance"]);
     }
 }
 
@@ -53,12 +54,12 @@ fn docusaurus() {
     let packages =
         ["@docusaurus/core@3.10.2", "@docusaurus/preset-classic@3.10.2", "react@19.3.1", "react-dom@19.3.1"];
     let program = tools::npm_program(&tools::npm("docusaurus", &packages), "docusaurus");
-    for heading in ["Docusaurus", "Docusaurus with a hosted site"] {
+    for heading in ["Docusaurus", "Docusaurus with the bundled element", "Docusaurus with a hosted site"] {
         let book = Project::new("docusaurus", heading).with_fence("docs/page.md").with_package();
         book.run(
             Command::new(&program).args(["build", "--config", "site.config.js", "--out-dir"]).arg(&book.out),
         );
-        Reader::at(&book.site.url("page.html")).reads(&book, &["[class*=colorModeToggle] button"]);
+        Reader::of(&book, "page.html").reads(&book, &["[class*=colorModeToggle] button"]);
     }
 }
 
@@ -86,17 +87,17 @@ fn mdbook() {
     let book = Project::new("mdbook", "mdBook").with_fence("src/page.md").with_package();
     // xtask puts the mdBook that builds the manual on the search path.
     book.run(Command::new("mdbook").args(["build", "--dest-dir"]).arg(&book.out));
-    Reader::at(&book.site.url("page.html")).reads(&book, &["#mdbook-theme-toggle", "#mdbook-theme-navy"]);
+    Reader::of(&book, "page.html").reads(&book, &["#mdbook-theme-toggle", "#mdbook-theme-navy"]);
 }
 
 #[test]
 #[ignore = "needs dist/, Chromium and npm: see docs/contributing/testing.md"]
 fn reveal() {
-    let library = tools::npm("reveal", &["reveal.js@6.0.2"]).join("node_modules/reveal.js/dist");
+    let library = reveal_js();
     let deck = Project::new("reveal", "reveal.js").with_fence("slides.md").with_package();
     deck.run(Command::new("cp").arg("-R").arg(library).arg("reveal"));
     deck.as_it_is();
-    let reader = Reader::at(&deck.site.url(""));
+    let reader = Reader::of(&deck, "");
     let page = &reader.page;
     page.wait_until("the deck is ready", "Reveal.isReady()");
     page.press(keys::RIGHT);

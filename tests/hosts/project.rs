@@ -13,6 +13,9 @@ const PLAYER: &str = "https://example.org/ringside/";
 /// The projects' placeholder for the URL of the handbook.
 const HANDBOOK: &str = "https://example.org/handbook/";
 
+/// The snippets' example of a base path.
+const BASE: &str = "\"/handbook/\"";
+
 /// A handbook and two servers: one for it, and one for the player.
 pub(crate) struct Project {
     /// Where the tool finds its input.
@@ -65,6 +68,12 @@ impl Project {
         self
     }
 
+    /// Whether the manual's recipe for this tool copies the site, which it always does with stills.
+    pub(crate) fn has_stills(&self) -> bool {
+        section(&manual("guides/embedding.md"), self.heading)
+            .any(|line| line.contains("ringside-player copy"))
+    }
+
     /// Serves the source itself: pages that no tool has to build.
     pub(crate) fn as_it_is(&self) {
         fs::rename(&self.source, &self.out).expect("both lie in one folder");
@@ -92,6 +101,7 @@ impl Project {
         let file = self.source.join(file);
         let before = fs::read_to_string(&file).unwrap_or_default();
         let text = text.replace(PLAYER, &self.player.url("")).replace(HANDBOOK, &self.site.url(""));
+        let text = text.replace(BASE, "\"/some/where/\"");
         fs::create_dir_all(file.parent().expect("a file lies in a folder")).expect("a folder to write to");
         fs::write(&file, before + &text).unwrap_or_else(|error| panic!("{}: {error}", file.display()));
     }

@@ -20,6 +20,18 @@ impl Reader {
         Self { page }
     }
 
+    /// Opens a page of a handbook. If its recipe draws stills, the figure must first appear without the wasm.
+    pub(crate) fn of(book: &Project, page: &str) -> Self {
+        if book.has_stills() {
+            book.site.withhold(".wasm", usize::MAX);
+            let reader = Self::at(&book.site.url(page));
+            reader
+                .waits_for(0, "player.shadowRoot.querySelector('.still .words').textContent.includes('put')");
+        }
+        book.site.withhold(".wasm", 0);
+        Self::at(&book.site.url(page))
+    }
+
     /// Plays the fence, follows a link and comes back, plays again, and makes the page dark by clicking `switches`.
     pub(crate) fn reads(&self, book: &Project, switches: &[&str]) {
         let page = &self.page;

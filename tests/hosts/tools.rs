@@ -33,6 +33,12 @@ pub(crate) fn npm(name: &str, packages: &[&str]) -> PathBuf {
     })
 }
 
+/// The folder with the files of reveal.js. Several tests may ask at once.
+pub(crate) fn reveal_js() -> PathBuf {
+    static INSTALLED: LazyLock<PathBuf> = LazyLock::new(|| npm("reveal", &["reveal.js@6.0.2"]));
+    INSTALLED.join("node_modules/reveal.js/dist")
+}
+
 /// The program `name` of a package that npm has installed in `folder`.
 pub(crate) fn npm_program(folder: &Path, name: &str) -> PathBuf {
     folder.join("node_modules").join(".bin").join(script(name))

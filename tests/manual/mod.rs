@@ -157,3 +157,31 @@ fn the_page_links_to_the_manual_and_its_search_finds_a_setting() {
         "document.querySelector('#mdbook-searchresults a[href*=scenario-format]')",
     );
 }
+
+#[test]
+#[ignore = "needs dist/ and Chromium: cargo xtask test"]
+fn a_fence_shows_without_the_wasm_and_the_controls_of_a_tall_one_stay_in_view() {
+    let site = Site::start(&dist(), &[]);
+    site.withhold(".wasm", usize::MAX);
+    let page = open(&site, "manual/guides/examples.html");
+    page.resize(390, 500);
+    let parts = "[...document.querySelectorAll('ringside-player')].map((it) => it.shadowRoot.querySelector('.still.tall'))";
+    page.wait_until("a still is taller than the window", &format!("(window.tall = {parts}.find(Boolean))"));
+    page.wait_until(
+        "its caption is in view",
+        "(tall.scrollIntoView(), scrollBy(0, -150), tall.querySelector('.words').getBoundingClientRect().bottom <= innerHeight)",
+    );
+}
+
+#[test]
+#[ignore = "needs dist/ and Chromium: cargo xtask test"]
+fn the_article_prints_in_light_colours_whatever_its_theme() {
+    let site = Site::start(&dist(), &[]);
+    let page = open(&site, "manual/how-it-works.html");
+    let ink = || page.execute("return getComputedStyle(document.body).color", &[]);
+    let light = ink();
+    page.execute("document.documentElement.dataset.theme = 'dark'", &[]);
+    assert_ne!(ink(), light);
+    page.cdp("Emulation.setEmulatedMedia", &serde_json::json!({ "media": "print" }));
+    assert_eq!(ink(), light);
+}

@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
-import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname } from "node:path";
 import { test } from "node:test";
 import init, { Cluster } from "ringside-player";
@@ -76,6 +76,7 @@ test("check warns of what a figure leaves out, with a remedy, and still passes",
   const given = run("check", write("given.md", `Text.\n\n${figure("height=300")}`));
   assert.match(given.stderr, /^warning: given.md:3:1: at a width of \d+ pixels, this figure leaves out \d requests?; remove `height`/);
   assert.equal(given.status, 0);
+  assert.match(run("check", write("fixed.md", figure("figure=a.svg"))).stderr, /`figure` fixes its height.*--stills/);
   assert.equal(run("check", write("grown.md", figure(""))).stderr, "");
 });
 
@@ -85,6 +86,7 @@ test("check reports each mistake at its position in the file", () => {
     ["file.toml", TYPO, "3:1", "nodse"],
     ["second.md", `${fence(SCENARIO)}\n${fence(`\n${TYPO}`)}`, "12:1", "nodse"],
     ["admonition.md", `!!! note\n\n${indent(fence(TYPO), "    ")}`, "6:5", "nodse"],
+    ["pandoc.md", fence(TYPO).replace("ringside", "{#fig .ringside}"), "4:1", "nodse"],
     ["quote.md", indent(fence(TYPO), "> "), "4:3", "nodse"],
     ["tabs.md", `-\tText.\n\n${indent(fence(TYPO), "\t")}`, "6:2", "nodse"],
     ["after-quote.md", `> \`\`\`text\n> a\n\n${indent(fence(TYPO), "> ")}`, "7:3", "nodse"],
@@ -172,6 +174,7 @@ test("copy replaces an earlier release and keeps the author's files", () => {
 test("a copy has no manual, and links to none", () => {
   assert.equal(run("copy", "plain/ringside").status, 0);
   assert.equal(existsSync("plain/ringside/manual"), false);
+  assert.equal(existsSync("plain/ringside/stills"), false);
   assert.doesNotMatch(readFileSync("plain/ringside/index.html", "utf8"), /manual\//);
 });
 
@@ -191,5 +194,50 @@ test("bad usage is one line and status 2", () => {
     const { status, stderr } = run(...args);
     assert.match(stderr, new RegExp(`^error: .*${message}.*\n$`));
     assert.equal(status, 2);
+  }
+});
+
+const stillsIn = (site) => readdirSync(`${site}/stills`).sort();
+const listedIn = (site) => JSON.parse(/STILLS = (.*);/.exec(readFileSync(`${site}/ringside.js`, "utf8"))[1]).keys;
+
+test("a second copy keeps the stills that are needed, and the author's files", () => {
+  const draw = () => run("copy", "book/ringside", "--stills", "book", "--stills", "apart.md");
+  write("apart.md", fence("#:player scenario=stale-read view=ring\n"));
+  write("book/none.md", ["controls=lesson", "", "figure=a.svg"].map((option) => fence(`#:player scenario=stale-read ${option}\n`)).join(""));
+  write("book/page.md", fence(SCENARIO));
+  assert.match(draw().stdout, /Drew 2 figures: 0 errors/);
+  const [files, keys] = [stillsIn("book/ringside"), listedIn("book/ringside")];
+  assert.equal(keys.length, 2);
+
+  write(`book/ringside/stills/0123456789abcdef-${keys[0]}.json`, "of an earlier release");
+  write("book/ringside/stills/own.json", "");
+  assert.equal(run("copy", "book/ringside").status, 0);
+  assert.deepEqual([stillsIn("book/ringside"), listedIn("book/ringside")], [[...files, "own.json"], keys]);
+
+  write("book/page.md", fence(SCENARIO.replace("milk", "eggs")));
+  assert.match(draw().stdout, /Drew 1 figure, and kept 1/);
+  assert.equal(stillsIn("book/ringside").length, 3);
+  assert.equal(listedIn("book/ringside").filter((key) => keys.includes(key)).length, 1);
+});
+
+test("a fence has one still, however its document was saved", () => {
+  const text = `# It's a put.\n${SCENARIO}say = """\nTwo\n  lines"""\n`;
+  write("same/plain.md", fence(text));
+  write("same/windows.md", Buffer.from(`\ufeff${fence(text).replaceAll("\n", "\r\n")}`, "utf16le"));
+  write("same/list.md", `- An item:\n\n${indent(fence(text.replaceAll(" = ", "=")), "\t")}`);
+  write("same/page.rst", `.. code-block:: ringside\n\n${indent(text, "   ")}`);
+  write("same/page.html", `<pre class="ringside">${text}</pre>`);
+  assert.match(run("copy", "same/ringside", "--stills", "same").stdout, /Drew 1 figure: 0 errors/);
+  write("same/other.md", fence(text.replace("  lines", "lines")) + fence(text.replace('"milk"', '"milk "')));
+  assert.match(run("copy", "same/ringside", "--stills", "same").stdout, /Drew 2 figures, and kept 1/);
+});
+
+test("copy reports a mistake as check does, and draws the other fences", () => {
+  const unmet = `${SCENARIO}[[expect]]\nkey = "cart"\nnode = "cart#1"\nvalues = ["eggs"]\n`;
+  for (const [mistake, status] of [[TYPO, 2], [`#:player veiw=ring\n${SCENARIO}`, 2], [unmet, 1]]) {
+    const file = write("wrong/page.md", fence(mistake) + fence(SCENARIO));
+    const copied = run("copy", "wrong/ringside", "--stills", file);
+    assert.deepEqual([copied.status, copied.stderr], [status, run("check", file).stderr]);
+    assert.equal(listedIn("wrong/ringside").length, 1);
   }
 });

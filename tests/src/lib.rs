@@ -4,6 +4,8 @@
 
 #[cfg(not(target_arch = "wasm32"))]
 pub mod browser;
+#[cfg(not(target_arch = "wasm32"))]
+pub mod handbook;
 
 /// The fragment of a visitor's own file, which has the experiments: the playground's cluster with 1,000 keys, after its put.
 #[cfg(all(feature = "own-cluster", not(target_arch = "wasm32")))]

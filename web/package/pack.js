@@ -3,6 +3,7 @@
 
 import { cpSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { basename, join, relative } from "node:path";
+import { listStills } from "./cli/site.js";
 
 const SOURCES = [
   "README.md", "index.js", "node.js", "element.js", "cli", "types",
@@ -34,8 +35,9 @@ const lock = JSON.parse(readFileSync(new URL("package-lock.json", import.meta.ur
 for (const [path, { inBundle }] of Object.entries(lock.packages)) {
   if (inBundle) cpSync(new URL(path, import.meta.url), join(folder, path), { recursive: true });
 }
-// The package is for other people's documentation, so it has no manual, and its page links to none.
-cpSync(dist, join(folder, "site"), { recursive: true, filter: (source) => relative(dist, source) !== "manual" });
+// The package is for other people's documentation, so it has neither the manual, nor its stills, nor links to it.
+cpSync(dist, join(folder, "site"), { recursive: true, filter: (source) => !["manual", "stills"].includes(relative(dist, source)) });
+listStills(join(folder, "site"), []);
 const page = readFileSync(join(dist, "index.html"), "utf8").split("\n");
 writeFileSync(join(folder, "site", "index.html"), page.filter((line) => !line.includes('href="manual/')).join("\n"));
 

@@ -11,8 +11,8 @@ use crate::tools::Toolbox;
 /// The benchmarks that measure the simulator alone.
 const WITHOUT_PAGE: [&str; 4] = ["peers", "growth", "native", "search"];
 /// Those that need the page and a browser.
-const WITH_PAGE: [&str; 9] =
-    ["editor", "guarantees", "load", "manual", "small", "large", "seeks", "topics", "wasm"];
+const WITH_PAGE: [&str; 10] =
+    ["editor", "guarantees", "load", "manual", "small", "large", "seeks", "stills", "topics", "wasm"];
 /// The end of a table in the document. `<!-- bench NAME -->` is its beginning.
 const END: &str = "<!-- end -->";
 

@@ -30,7 +30,9 @@ pub(crate) fn stamp(folder: &Path) -> Result<(), Failure> {
     let page = folder.join("index.html");
     let page = fs::read_to_string(&page).map_err(|error| Failure::at(&page, &error))?;
     let path = folder.join("release.json");
-    fs::write(&path, release(&page, &names, &version)?).map_err(|error| Failure::at(&path, &error))
+    let wasm = folder.join(hashed_name(&names, ".wasm")?);
+    let bytes = fs::metadata(&wasm).map_err(|error| Failure::at(&wasm, &error))?.len();
+    fs::write(&path, release(&page, &names, &version, bytes)?).map_err(|error| Failure::at(&path, &error))
 }
 
 /// Puts the version into the imports of the modules in folders, so that a cache never mixes those of two releases.
@@ -73,12 +75,14 @@ fn with_version(page: &str, scripts: &[&str], version: &str) -> String {
     page
 }
 
-/// The text of `release.json`: the style sheets in the order of the page, since later ones win.
-fn release(page: &str, names: &[&str], version: &str) -> Result<String, Failure> {
-    let hashed = |end: &str| {
-        let found = names.iter().find(|name| name.starts_with(HASHED) && name.ends_with(end));
-        found.ok_or_else(|| Failure::failed(format!("the page has no {HASHED}*{end}")))
-    };
+/// The name of the glue or the wasm, by its `end`.
+fn hashed_name<'a>(names: &[&'a str], end: &str) -> Result<&'a str, Failure> {
+    let found = names.iter().copied().find(|name| name.starts_with(HASHED) && name.ends_with(end));
+    found.ok_or_else(|| Failure::failed(format!("the page has no {HASHED}*{end}")))
+}
+
+/// The text of `release.json`: the style sheets in the order of the page, since later ones win. `bytes` is the size of the wasm.
+fn release(page: &str, names: &[&str], version: &str, bytes: u64) -> Result<String, Failure> {
     let mut styles: Vec<(usize, String)> = names
         .iter()
         .filter(|name| name.ends_with(".css"))
@@ -88,8 +92,9 @@ fn release(page: &str, names: &[&str], version: &str) -> Result<String, Failure>
     let styles: Vec<String> = styles.into_iter().map(|(_, name)| name).collect();
     let mut lines = vec![
         format!("\"version\": \"{version}\""),
-        format!("\"glue\": \"{}\"", hashed(".js")?),
-        format!("\"wasm\": \"{}\"", hashed(".wasm")?),
+        format!("\"glue\": \"{}\"", hashed_name(names, ".js")?),
+        format!("\"wasm\": \"{}\"", hashed_name(names, ".wasm")?),
+        format!("\"bytes\": {bytes}"),
         format!("\"styles\": [{}]", styles.join(", ")),
     ];
     if names.contains(&"player.js") {
@@ -142,10 +147,10 @@ mod tests {
         let page = "<link href=\"./time-3.css\"><link href=\"./style-2.css\">";
         let names = ["boot.js", "ringside-web-1.js", "ringside-web-1_bg.wasm", "style-2.css", "time-3.css"];
         let expected = "{\n  \"version\": \"7\",\n  \"glue\": \"ringside-web-1.js\",\n  \"wasm\": \"ringside-web-1_bg.wasm\",\n  \
-                        \"styles\": [\"time-3.css\", \"style-2.css\"]\n}\n";
-        assert_eq!(release(page, &names, "7"), Ok(expected.to_owned()));
-        let with_player = release(page, &[&names[..], &["player.js"]].concat(), "7").expect("it is whole");
+                        \"bytes\": 9,\n  \"styles\": [\"time-3.css\", \"style-2.css\"]\n}\n";
+        assert_eq!(release(page, &names, "7", 9), Ok(expected.to_owned()));
+        let with_player = release(page, &[&names[..], &["player.js"]].concat(), "7", 9).expect("it is whole");
         assert!(with_player.contains("\"player\": \"player.js?v=7\""), "{with_player}");
-        assert!(release(page, &names[..2], "7").is_err(), "a page without its wasm is none");
+        assert!(release(page, &names[..2], "7", 9).is_err(), "a page without its wasm is none");
     }
 }

@@ -23,8 +23,8 @@ const ADMONITION = /^( *)(?:!!!|\?\?\?\+?|===[+!]*) +\S/;
 const RULE = /^ *([-*_])(?: *\1){2,} *$/;
 /** Indentation with the markers of quotes and lists. */
 const MARGIN = /^(?:[\s>]|(?:[-+*]|\d+[.)])(?=\s))*/;
-/** `ringside`, `{ .ringside }` of MkDocs, or `{code-block} ringside` of MyST. */
-const LANGUAGE = /^(?:\{\s*\.|\{code(?:-block)?\}\s*)?ringside(?![\w-])/;
+/** `ringside`, `{#id .ringside}` of MkDocs and Pandoc, or `{code-block} ringside` of MyST. */
+const LANGUAGE = /^(?:\{(?:[^}]*\s)?\.|\{code(?:-block)?\}\s*)?ringside(?![\w-])/;
 /** A MyST directive whose content is Markdown, such as `{note}`. */
 const CONTAINER = /^\{(?!code|sourcecode|raw|eval-rst)[a-z-]+\}/;
 /** An option of a Sphinx directive, such as `:linenos:`. */

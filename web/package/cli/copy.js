@@ -3,19 +3,18 @@
 import { cpSync, existsSync, readdirSync, rmSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { readArguments } from "./input.js";
+import { isCopiedSite } from "./site.js";
+import { drawStills, keepStills } from "./stills.js";
 
 const SITE = new URL("../site", import.meta.url);
 /** The files whose names change with each release. */
 const HASHED = /^(ringside-web|page|icon)-[0-9a-f]{12,16}(_bg)?\.(js|wasm|css|svg)$/;
 
-/** @param {string} directory */
-export const isCopiedSite = (directory) => ["ringside.js", "release.json"].every((name) => existsSync(join(directory, name)));
-
 /** @param {string[]} args */
 export async function copy(args) {
-  const { paths } = readArguments(args);
+  const { paths, repeated } = readArguments(args, ["stills"]);
   const [directory] = paths;
-  if (!directory || paths.length > 1) throw new Error("copy needs one DIR, such as static/ringside");
+  if (!directory || paths.length > 1) throw new Error("copy needs one DIR, such as static/ringside, and --stills before each PATH");
   if (statSync(directory, { throwIfNoEntry: false })?.isFile()) throw new Error(`${directory}: this is a file; give a directory`);
   const names = readdirSync(SITE);
   const taken = !isCopiedSite(directory) && names.find((name) => existsSync(join(directory, name)));
@@ -27,5 +26,7 @@ export async function copy(args) {
   // Documentation tools would make a page of a Markdown file.
   cpSync(SITE, directory, { recursive: true, filter: (source) => !source.endsWith(".md") });
   for (const name of outdated) rmSync(join(directory, name));
+  keepStills(directory, () => true);
   console.log(`Copied the site. Load ${join(directory, "ringside.js")} as a module script.`);
+  if (repeated.stills) await drawStills(directory, repeated.stills);
 }

@@ -19,14 +19,17 @@ export function readArguments(args, names = [], flags = []) {
   const { tokens, positionals } = parseArgs({ args, options: known, strict: false, tokens: true });
   /** @type {Partial<Record<string, string>>} */
   const options = {};
+  /** @type {Partial<Record<string, string[]>>} All values of each option, of which `options` has the last. */
+  const repeated = {};
   for (const token of tokens) {
     if (token.kind !== "option") continue;
     const isFlag = flags.includes(token.name);
     if (!isFlag && !names.includes(token.name)) throw new Error(`unknown option ${token.rawName}; see: ringside-player --help`);
     if (!isFlag && !token.value) throw new Error(`${token.rawName} needs a value; see: ringside-player --help`);
     options[token.name] = token.value ?? "";
+    repeated[token.name] = [...(repeated[token.name] ?? []), token.value ?? ""];
   }
-  return { options, paths: positionals };
+  return { options, repeated, paths: positionals };
 }
 
 /** @param {string} file `-` is standard input. */

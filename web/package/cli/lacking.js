@@ -2,12 +2,10 @@
 
 import { choosesMoments } from "../embed/attributes.js";
 import { viewFor } from "../embed/begin.js";
-import { usualPicture } from "../embed/style.js";
+import { givenPicture, usualPicture } from "../embed/style.js";
 
 /** The widths of a column of text on a phone and on a desktop, in pixels. */
 const WIDTHS = [358, 688];
-/** About how much of a player's height is not its picture, in pixels. */
-const AROUND_THE_PICTURE = 130;
 
 /**
  * A warning for the widest player in which the picture of this moment lacks something.
@@ -22,17 +20,20 @@ export function lacking(cluster, attribute) {
   const view = viewFor(attribute);
   const given = parseInt(attribute("height") ?? "", 10);
   const isCompared = Boolean(attribute("versus"));
+  const isTuned = Boolean(attribute("tune") ?? attribute("cases"));
+  const controls = attribute("controls") ?? (isTuned ? "none" : "transport");
   const warnings = WIDTHS.flatMap((outer) => {
-    const [width, usual, widest] = usualPicture(outer, Boolean(attribute("tune") ?? attribute("cases")), isCompared);
+    const [width, usual, widest] = usualPicture(outer, isTuned, isCompared);
     if (!given && !attribute("figure")) cluster.chooseHeight(width, usual, widest, view);
-    const lacks = cluster.lacks(width, given ? Math.max(given - AROUND_THE_PICTURE, 1) : usual, view);
-    return lacks.length > 0 ? [`at a width of ${outer} pixels, this figure ${lacks.join(", and ")}; ${remedy(Boolean(given))}`] : [];
+    const lacks = cluster.lacks(width, given ? givenPicture(given, width, controls, isTuned) : usual, view);
+    return lacks.length > 0 ? [`at a width of ${outer} pixels, this figure ${lacks.join(", and ")}; ${remedy(attribute)}`] : [];
   });
   return warnings.slice(-1);
 }
 
-/** @param {boolean} hasHeight */
-function remedy(hasHeight) {
-  if (hasHeight) return "remove `height`, so that the story decides it";
+/** @param {import("../embed/begin.js").Attributes} attribute */
+function remedy(attribute) {
+  if (attribute("figure")) return "`figure` fixes its height; remove it, and draw its still with `copy --stills`";
+  if (attribute("height")) return "remove `height`, so that the story decides it";
   return "it can grow only with up to 8 nodes, 3 clients, 6 requests and 12 steps, and keys and values of 40 characters";
 }

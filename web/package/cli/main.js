@@ -12,6 +12,7 @@ const HELP = `Ringside's figures for documentation builds.
 Usage: ringside-player COMMAND
 
   copy DIR       copies the site into DIR: ringside.js, embed.html, the page and the simulator
+    --stills PATH  also draws the ringside blocks of a document or directory, so that they show at once; may be repeated
   check FILE...  checks scenario files, and ringside blocks in Markdown and reStructuredText; searches directories
   render FILE    draws a moment of a scenario as an SVG; its #:player lines give the defaults
     --at TIME      the moment, such as 120ms or end; by default one that suits the view

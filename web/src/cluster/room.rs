@@ -147,6 +147,13 @@ impl Cluster {
         self.chosen = None;
     }
 
+    /// Lays the picture out at `size`, whatever its room, unless a size has been chosen already.
+    pub(crate) fn keep_size(&mut self, size: Size, view: Option<&str>) {
+        if self.chosen.is_none() {
+            self.chosen = Some(Chosen { size, panes: self.panes(size, view), compared: None });
+        }
+    }
+
     /// The story in each of its cases, simulated to its end.
     fn runs(&self) -> Result<Vec<(Recording, Presentation)>, String> {
         let Some(tuning) = self.session.tuning() else {

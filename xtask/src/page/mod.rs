@@ -6,6 +6,7 @@ mod article;
 mod editor;
 mod manual;
 mod serve;
+mod stills;
 mod template;
 mod wasm;
 
@@ -49,12 +50,12 @@ impl Profile {
 pub(crate) fn build(tools: &mut Toolbox) -> Result<(), Failure> {
     let (profile, dist) = (Profile::ready(tools, true)?, tools.root().join("dist"));
     assemble(tools, profile, &dist)?;
-    manual::write(tools, &dist.join("manual"))?;
+    build_manual(tools)?;
     println!("the page is in {}", dist.display());
     Ok(())
 }
 
-/// Builds only the manual again, beside the page in `dist/`.
+/// Builds only the manual and its stills, beside the page in `dist/`.
 ///
 /// # Errors
 /// When there is no page, or the manual does not build.
@@ -63,7 +64,8 @@ pub(crate) fn build_manual(tools: &mut Toolbox) -> Result<(), Failure> {
     if !dist.join("index.html").is_file() {
         return Err(Failure::unusable("the manual needs the page; first run: cargo xtask build"));
     }
-    manual::write(tools, &dist.join("manual"))
+    manual::write(tools, &dist.join("manual"))?;
+    stills::write(tools, &dist)
 }
 
 /// Builds the page where trunk expects it, without the manual; see `Trunk.toml`.

@@ -39,6 +39,16 @@ impl Class {
         self.0.give_height();
     }
 
+    /// Lays the picture out at this size and scales it to its room, unless `chooseHeight` has chosen a size.
+    ///
+    /// # Errors
+    /// `view` cannot be converted to text.
+    #[wasm_bindgen(js_name = keepSize)]
+    pub fn keep_size(&mut self, width: f64, height: f64, view: JsValue) -> Thrown<()> {
+        self.0.keep_size(Size { width, height }, word(&view)?.as_deref());
+        Ok(())
+    }
+
     /// What the picture of this size lacks, as phrases such as `leaves out 2 requests`.
     ///
     /// # Errors

@@ -1,0 +1,75 @@
+// Opens a scenario as a player would, and throws the first mistake that a reader would see.
+
+import { mistakeIn } from "../embed/attributes.js";
+import { AttributeError, applying, begin, viewFor } from "../embed/begin.js";
+import { fenceOptions } from "../embed/fences.js";
+import { Cluster, ScenarioFile } from "../glue.js";
+
+/**
+ * Looks at the first moment of a run.
+ * @template T
+ * @typedef {(cluster: import("../embed/types.js").Cluster, attribute: import("../embed/begin.js").Attributes) => T} Look
+ */
+
+/** A valid scenario whose run is incomplete or misses an expectation. */
+export class FailedRun extends Error {}
+
+/** @param {Uint8Array} bytes */
+export function checkScenario(bytes) {
+  const scenario = new ScenarioFile(bytes);
+  const incomplete = scenario.incomplete();
+  const failed = incomplete ? undefined : scenario.failedExpectation();
+  const mistake = incomplete ? undefined : scenario.challengeMistake();
+  scenario.free();
+  if (incomplete) throw new FailedRun(incomplete);
+  if (failed) throw new FailedRun(`an expectation does not hold: ${failed}`);
+  if (mistake) throw new FailedRun(`the challenge is wrong: ${mistake}`);
+}
+
+/**
+ * @template T
+ * @param {string} text
+ * @param {Look<T>} look
+ */
+export async function checkBlock(text, look) {
+  const options = fenceOptions(text);
+  const named = (/** @type {string} */ wanted) => options.findLast(({ name }) => name === wanted);
+  const builtIn = named("scenario");
+  const source = builtIn ? `#s=${builtIn.value}` : text;
+  // First without the seed, so that a mistake in the scenario is not taken for one in that option.
+  Cluster.open(source).free();
+  for (const option of options) {
+    const mistake = mistakeIn(option.name, option.value);
+    if (mistake) throw errorAt(option, mistake);
+  }
+  const seen = await play(source, (name) => named(name)?.value, look).catch((error) => {
+    const option = error instanceof AttributeError && named(error.attribute);
+    throw option ? errorAt(option, error.message) : error;
+  });
+  if (!ScenarioFile.isLink(source)) checkScenario(new TextEncoder().encode(text));
+  return seen;
+}
+
+/** @type {(option: import("../embed/fences.js").Option, message: string) => Error} */
+const errorAt = ({ line, column }, message) => new Error(`${line}:${column}: ${message}`);
+
+/**
+ * Starts a run as the player does, and simulates it to its end.
+ *
+ * @template T
+ * @param {string} source
+ * @param {import("../embed/begin.js").Attributes} attribute
+ * @param {Look<T>} look
+ */
+async function play(source, attribute, look) {
+  const cluster = applying("seed", () => Cluster.open(source, attribute("seed")));
+  try {
+    await begin(cluster, attribute, viewFor(attribute), () => {});
+    while (!cluster.lookAhead());
+    const incomplete = cluster.incomplete();
+    if (incomplete) throw new FailedRun(incomplete);
+    return look(cluster, attribute);
+  } finally {
+    cluster.free();
+  }
+}
