@@ -4,22 +4,26 @@
 
 /** The greatest factor by which a tall picture is enlarged in a wide player. */
 const MOST_SCALE = 1.2;
+/** The least factor at which a picture is still easy to read. */
+const LEAST_SCALE = 0.75;
 
 /**
  * The board for a player that takes the height it needs: the widest that need not shrink.
  * @param {Board[]} boards From narrow to wide.
  * @param {number} width Of the stage.
  */
-export const boardForWidth = (boards, width) => boards.findLast(({ usual }) => usual[0] <= width) ?? boards[0];
+export const boardForWidth = (boards, width) => boards.findLast(({ usual, mayGrow }) => mayGrow && usual[0] <= width) ?? boards[0];
 
 /**
- * The board for a given room: the widest that need not shrink, or else the one that shrinks least.
+ * The board for a given room: the widest that need not shrink, or else the one that shrinks least. One that could not grow may
+ * leave something out, so it is the last resort.
  * @param {Board[]} boards From narrow to wide.
  * @param {Size} room
  */
 export function boardForRoom(boards, [width, height]) {
   const scale = (/** @type {Board} */ { size }) => Math.min(width / size[0], height / size[1], 1);
-  return boards.reduce((best, board) => (scale(board) >= scale(best) ? board : best));
+  const whole = boards.filter((board) => board.mayGrow && scale(board) >= LEAST_SCALE);
+  return (whole.length > 0 ? whole : boards).reduce((best, board) => (scale(board) >= scale(best) ? board : best));
 }
 
 /**

@@ -353,7 +353,7 @@ class Player extends (globalThis.HTMLElement ?? Object) {
     if (!file || this.#isInteractive() || isStyled) {
       await untilNeeded(this, signal, Boolean(file));
       signal.throwIfAborted();
-      await this.#wake();
+      await this.#wake(!file);
     }
     this.#tell("ready", {});
   }

@@ -125,6 +125,8 @@ export function keepInput(player) {
 export const isInvisible = (element) => getComputedStyle(element).visibility !== "visible" || element.checkVisibility?.({ checkOpacity: true }) === false;
 
 const SLIDE = ".reveal .slides section";
+/** The share of a sheet that lies inside the default margins of reveal.js. */
+const PRINTABLE = 0.96;
 
 /** @param {Element} element */
 export const isOnSlide = (element) => Boolean(element.closest(SLIDE));
@@ -137,10 +139,14 @@ export const isOnSlide = (element) => Boolean(element.closest(SLIDE));
 export function fitSlide(element, player) {
   const slide = element.closest(SLIDE);
   const deck = slide?.closest(".slides");
-  if (!slide?.clientHeight || !deck) return;
-  const height = `${Math.max(300, deck.clientHeight - (slide.scrollHeight - element.offsetHeight))}px`;
-  if (player.style.maxHeight === height) return;
+  if (!(slide instanceof HTMLElement) || !slide.clientHeight || !deck) return;
+  // In the export to PDF, the deck is as high as all its sheets, and the body as high as one.
+  const sheet = slide.closest(".pdf-page") && document.body.offsetHeight;
+  const room = sheet ? sheet * PRINTABLE : deck.clientHeight;
+  const height = `${Math.round(Math.max(300, room - (slide.scrollHeight - element.offsetHeight)))}px`;
+  const hasChanged = player.style.maxHeight !== height;
   player.style.maxHeight = height;
-  // The deck centres its slides when the window is resized.
-  dispatchEvent(new Event("resize"));
+  // The deck centres its slides when the window is resized, but a sheet only once.
+  if (sheet) slide.style.top = `${Math.max(0, Math.min(slide.offsetTop, (sheet - slide.scrollHeight) / 2))}px`;
+  else if (hasChanged) dispatchEvent(new Event("resize"));
 }

@@ -233,7 +233,7 @@ export type Size = [width: number, height: number];
 export interface Board {
   /** The arguments of `chooseHeight`. */
   usual: [width: number, height: number, widest: number];
-  /** False if the fence has a `height`. */
+  /** False for a given height. */
   mayGrow: boolean;
   hasGrown: boolean;
   size: Size;

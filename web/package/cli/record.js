@@ -9,6 +9,8 @@ import { NARROW, givenPicture, usualPicture } from "../embed/style.js";
 
 /** The least width of a player for each board, in pixels. The third is the first with the wide layout. */
 const WIDTHS = [340, 400, NARROW + 32, 680];
+/** The width of one more board, of the usual height, for a figure that may be too tall for a slide. */
+const SLIDE = 900;
 
 /**
  * @param {Cluster} cluster
@@ -19,8 +21,10 @@ export function record(cluster, player) {
   const view = viewFor((name) => option(player, name));
   for (const name of ["bare", "heading"]) cluster.present(name, flag(player, name));
   const look = cluster.look();
+  const boards = WIDTHS.map((width) => drawBoard(cluster, player, view, width, !option(player, "height")));
+  if (boards.at(-1)?.hasGrown) boards.push(drawBoard(cluster, player, view, SLIDE, false));
   return {
-    boards: WIDTHS.map((width) => drawBoard(cluster, player, view, width)),
+    boards,
     state: cluster.state(),
     notches: [...cluster.notches()],
     link: cluster.link(),
@@ -38,13 +42,14 @@ export function record(cluster, player) {
  * @param {Attributed} player
  * @param {string | undefined} view
  * @param {number} outer The player's width.
+ * @param {boolean} mayGrow
  * @returns {Still["boards"][number]}
  */
-function drawBoard(cluster, player, view, outer) {
+function drawBoard(cluster, player, view, outer, mayGrow) {
   const given = parseInt(option(player, "height") ?? "", 10);
   const [width, height, widest] = usualPicture(outer, isTuned(player), Boolean(option(player, "versus")));
   /** @type {Pick<Board, "usual" | "mayGrow">} */
-  const board = { usual: [width, given ? givenPicture(given, width, controlsOf(player), isTuned(player)) : height, widest], mayGrow: !given };
+  const board = { usual: [width, given ? givenPicture(given, width, controlsOf(player), isTuned(player)) : height, widest], mayGrow };
   const grown = layOut(cluster, board, view);
   /** @type {Size} */
   const size = grown ? [widest, grown] : [width, board.usual[1]];

@@ -23,6 +23,7 @@ impl Cluster {
         if self.shown(view) != Ok(StageView::DATACENTERS) || self.session.comparison().is_some() {
             return String::new();
         }
+        let room = self.laid_out(room);
         let (size, fit) = self.placement(StageView::DATACENTERS, room, view);
         let buttons: String = self.scene(|scene| {
             let (view, size) = (scene.view(), StageView::DATACENTERS.inner(scene, size));
