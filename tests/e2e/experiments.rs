@@ -127,7 +127,8 @@ impl Lab {
         // Each exchange with a replica that is not stale ends at the root hash.
         let hashes = self.rise("merkle", "hashes") - (self.rise("merkle", "exchanges") - 1);
         let (picture, sent) = (self.visit.pick("Merkle trees"), self.rise("merkle", "keys_sent"));
-        picture.wait_text(&format!("{hashes} hashes compared and {sent} keys sent, instead of"));
+        let plural = if sent == 1 { "" } else { "s" };
+        picture.wait_text(&format!("{hashes} hashes compared and {sent} key{plural} sent, instead of"));
         assert_eq!(sent, self.requests().len() as u64, "only the missed writes are sent");
         for put in self.requests() {
             picture.wait_text(&format!("sent {}.", word(&put["key"])));

@@ -190,3 +190,17 @@ fn a_long_value_breaks_no_answer_and_many_chapters_keep_three_labels_apart() {
     assert_eq!(page.execute(labels_are_apart, &[]), json!([true, true, true]));
     page.assert_no_errors();
 }
+
+#[test]
+#[ignore = "needs dist/ and Chromium: cargo xtask test"]
+fn on_a_phone_a_card_is_whole_and_frees_the_requests_after_a_crash() {
+    let visit = Visit::to("");
+    visit.page.resize(390, 844);
+    visit.type_request("shoes", "red");
+    visit.ask("Put");
+    visit.select_node("C", "up");
+    assert_in_sight(&visit.page.button("Repair C"));
+    visit.page.button("Crash C").click();
+    visit.page.get("group", "Actions of C").wait_gone();
+    assert_in_sight(&visit.page.button("Get"));
+}

@@ -55,7 +55,7 @@ fn every_way_back_leads_from_the_worst_case_to_the_run() {
     let page = &visit.page;
     let ways: [&dyn Fn(); 3] =
         [&|| page.get("tab", "Ring").click(), &|| page.region("Ring").press(keys::ESCAPE), &|| {
-            page.slider("Position of cart").press(keys::RIGHT)
+            page.slider("Position of cart").press(keys::RIGHT);
         }];
     for way in ways {
         let key = if page.slider("W").value() == "1" { keys::RIGHT } else { keys::LEFT };

@@ -70,7 +70,10 @@ fn playback_stays_on_the_ring_and_shows_that_it_skips() {
     page.button("Crash a replica").click();
     page.status().wait_text("C crashes.");
     page.button("Play").click();
-    page.status().wait_text("suspect");
+    page.wait_until(
+        "suspicion is shown",
+        "document.querySelector('#app .sentence').textContent.includes('suspect')",
+    );
     page.status().wait_text("as a hint for");
     visit.at_rest();
     assert_eq!(page.execute("return [skipped, views]", &[]), json!([true, ["Ring"]]));
@@ -149,7 +152,7 @@ fn two_clicks_from_the_first_screen_show_a_descent_that_skips_most_keys_and_mend
         assert_in_sight(&page.button("Repair B"));
         page.button("Repair B").click();
         page.status().wait_text("only the 1 key that differed");
-        for part in ["17 of 23 keys skipped, 1 sent", "B holds tea"] {
+        for part in ["17 of 23 keys skipped, 1 sent", "B holds honey"] {
             visit.picture("Ring").wait_text(part);
         }
         page.assert_no_errors();

@@ -28,7 +28,7 @@ pub(super) const RULES: &[Rule] = &[
         let is_stale = |node| reading.stored(node, &get.key).iter().all(|write| !returned.contains(write));
         Some(reading.now.config.read_repair == ReadRepair::Off && s.all(said[0], is_stale)?)
     }),
-    ("Read repair updated {} before the answer.", |s, said| {
+    ("The answer came after the repair of {}.", |s, said| {
         let get = s.op?;
         let answered = Reading::at(s.reading.run, get.end.as_ref()?.position);
         let returned = answered.returned(get);

@@ -175,3 +175,32 @@ fn a_client_that_turns_to_another_side_says_why() {
     assert_says(&[Cut(1), Put("tea")], "The client cannot reach A, so it asks C.");
     assert!(!caption(&after(&[Cut(1), Put("tea"), Put("jam")])).contains("cannot reach A"));
 }
+
+#[test]
+fn of_two_exchanges_that_mend_a_key_the_one_for_the_key_on_the_ring_is_shown() {
+    for keys in [["cart", "shoes"], ["shoes", "cart"]] {
+        let mut session = after(&[]);
+        for key in keys {
+            session.handle(Action::MissWrite(Request::put(key, "rice"))).unwrap();
+        }
+        // C is a replica of both keys, and has missed neither.
+        session.handle(Action::Act(Act::Repair(NodeId(2)))).unwrap();
+        assert!(
+            caption(&session).contains(&format!("The hashes led to {}", keys[1])),
+            "{}",
+            caption(&session)
+        );
+    }
+}
+
+#[test]
+fn a_crash_while_a_repair_plays_does_not_seem_to_mend_the_copy() {
+    let mut session = after(&[]);
+    session.handle(miss()).unwrap();
+    session.reduce_motion(false);
+    for act in [Act::Repair(B), Act::Crash(NodeId(0))] {
+        session.handle(Action::Act(act)).unwrap();
+    }
+    assert!(!is_stale(&session, B));
+    assert_eq!(session.notice(), Some("The repair ended first."));
+}

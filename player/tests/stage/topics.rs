@@ -168,7 +168,7 @@ fn each_invitation_leads_to_what_its_topic_is_about() {
     let cases: [(&str, Picks<'_>, &str); 7] = [
         ("quorum-overlap", &[(Tunable::R, "2")], "Bob reads Alice’s put from B."),
         ("read-path", &[(Tunable::ReadRepair, "off")], "Read repair is off, which leaves C stale."),
-        ("read-path", &[(Tunable::ReadRepair, "blocking")], "Read repair updated C before the answer."),
+        ("read-path", &[(Tunable::ReadRepair, "blocking")], "The answer came after the repair of C."),
         ("sloppy-quorum", &[(Tunable::Quorum, "strict")], "The put timed out."),
         ("cap", &[(Tunable::R, "1")], "Stale read: the get returned milk."),
         ("cap", &[(Tunable::R, "3")], "The get failed."),
@@ -338,4 +338,19 @@ fn a_client_whose_node_the_reader_has_crashed_asks_another() {
     assert!(with_down(&[0, 1, 2]).contains("A is down, so Alice asks D."), "{}", with_down(&[0, 1, 2]));
     assert!(with_down(&[0, 1, 2, 3, 4]).contains("sent only to A, which is down"));
     assert!(!with_down(&[1]).contains("asks"));
+}
+
+#[test]
+fn the_titles_of_the_cap_topic_stand_only_over_its_own_comparison() {
+    let is_titled = |session: &Session| {
+        let marks = session.pair(|pair| pair.marks(StageView::RING, Size { width: 900.0, height: 500.0 }));
+        marks
+            .unwrap()
+            .iter()
+            .any(|mark| matches!(&mark.shape, Shape::Text { text, .. } if text == "Answers, perhaps stale"))
+    };
+    assert!(is_titled(&topic("cap", 2)));
+    let mut session = Session::open(file("cap"), Vec::new());
+    session.handle(Action::Compare(Some("r=3".to_owned()))).unwrap();
+    assert!(!is_titled(&session));
 }

@@ -162,9 +162,15 @@ pub(crate) fn nested(marks: &[Mark], size: Size, class: &str, paint: &Paint, vis
     let mut svg = Writer { out: String::with_capacity(marks.len() * 120), paint: paint.clone() };
     let display = if visible { "" } else { " display=\"none\"" };
     svg.raw(&format!("<svg class=\"{class}\" width=\"100%\" height=\"100%\"{}{display}>", view_box(size)));
-    marks.iter().for_each(|mark| svg.mark(mark));
+    marks.chunk_by(are_like_dots).for_each(|alike| svg.group(alike));
     svg.raw("</svg>");
     svg.out
+}
+
+/// Whether both marks are circles with the same fill, and no outline.
+fn are_like_dots(one: &Mark, other: &Mark) -> bool {
+    let is_dot = |mark: &Mark| matches!(mark.shape, Shape::Circle { .. }) && mark.stroke.is_none();
+    is_dot(one) && is_dot(other) && (one.fill, one.opacity) == (other.fill, other.opacity)
 }
 
 pub(crate) fn view_box(size: Size) -> String {
@@ -266,14 +272,35 @@ impl Writer {
         }
     }
 
+    /// Writes one mark, or dots that [are alike](are_like_dots). Many dots share their paint, which is most of a dot's markup.
+    fn group(&mut self, marks: &[Mark]) {
+        const MANY: usize = 8;
+        if marks.len() < MANY {
+            return marks.iter().for_each(|mark| self.mark(mark));
+        }
+        self.raw("<g");
+        self.painted(marks[0].fill, None, 1.0);
+        self.attribute("fill-opacity", marks[0].opacity);
+        self.raw(">");
+        for mark in marks {
+            if let Shape::Circle { centre, radius } = mark.shape {
+                self.circle(centre, radius);
+                self.raw("/>");
+            }
+        }
+        self.raw("</g>");
+    }
+
+    fn circle(&mut self, centre: Point, radius: f64) {
+        self.raw("<circle");
+        self.attribute("cx", centre.x);
+        self.attribute("cy", centre.y);
+        self.attribute("r", radius);
+    }
+
     fn mark(&mut self, mark: &Mark) {
         match &mark.shape {
-            Shape::Circle { centre, radius } => {
-                self.raw("<circle");
-                self.attribute("cx", centre.x);
-                self.attribute("cy", centre.y);
-                self.attribute("r", *radius);
-            }
+            Shape::Circle { centre, radius } => self.circle(*centre, *radius),
             Shape::Path { points, closed } => {
                 self.raw("<path d=\"");
                 for (at, point) in points.iter().enumerate() {

@@ -337,10 +337,18 @@ impl Reader {
         Some(found)
     }
 
-    /// Picks as the subject the anti-entropy exchange that repairs the most keys among those that an event begins. `None` if it
-    /// repairs fewer than `least`.
+    /// Picks as the subject the anti-entropy exchange among those that an event begins: one that repairs the key of the latest
+    /// request, which the ring shows, and then the most keys. `None` if it repairs fewer than `least`.
     fn exchange(&mut self, trace: &Trace, event: &Event, least: usize) -> Option<Subject> {
-        let rank = |exchange: &Exchange| (exchange.repaired.len(), exchange.levels.len());
+        let latest = trace.ops[..trace.ops.partition_point(|op| op.start_at <= self.position)].last();
+        let shown = latest.filter(|op| !op.is_of_workload() && !op.is_preloaded()).map(|op| &op.key);
+        let rank = |exchange: &Exchange| {
+            (
+                exchange.repaired.iter().any(|(_, key)| Some(key) == shown),
+                exchange.repaired.len(),
+                exchange.levels.len(),
+            )
+        };
         let best = Exchange::begun_by(trace, event)
             .min_by_key(|exchange| std::cmp::Reverse(rank(exchange)))
             .filter(|best| best.repaired.len() >= least)?;

@@ -384,7 +384,7 @@ pub(crate) fn repaired_first(view: &View<'_>, get: &Op) -> Option<String> {
     let waits = view.snapshot.config.read_repair == ReadRepair::Blocking;
     let nodes = repaired(&View { position: end.position, ..*view }, get);
     (waits && !nodes.is_empty() && Flaw::of(view.recording, get).is_none())
-        .then(|| format!("Read repair updated {} before the answer.", text::few(view, &nodes)))
+        .then(|| format!("The answer came after the repair of {}.", text::few(view, &nodes)))
 }
 
 /// The replicas that a get's read repair has updated so far.

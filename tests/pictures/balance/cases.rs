@@ -40,9 +40,11 @@ const FORK: &str = "cluster.gossip = 'off'
             { put = { key = 'k', value = 'tea', client = 'Ann' } }, { put = { key = 'k', value = 'jam', client = 'Bob' } }]";
 
 /// Stories for sentences that generated ones hardly ever have.
-pub(super) const RARE: [&str; 19] = [
+pub(super) const RARE: [&str; 20] = [
     SWAP,
     FORK,
+    "data.k = 'v'\nfiller = 47\ncluster = { n = 2, gossip = '200ms' }\nstep = [{ get = { key = 'k' } }, { join = 'D' }]
+    ring = { tokens = { A = 10, B = 45, C = 70, D = 30 }, keys = { k = 1 } }",
     "data.k = 'v'\ncluster = { n = 2, gossip = '200ms' }\nstep = [{ get = { key = 'k' } }, { join = 'D' }]
     ring = { tokens = { A = 10, B = 45, C = 70, D = 60 }, keys = { k = 1 } }",
     "data = { a = 1, b = 1, c = 1, d = 1, e = 1, f = 1, g = 1, h = 1 }\ncluster = { n = 1, gossip = '200ms' }

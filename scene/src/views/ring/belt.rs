@@ -10,6 +10,7 @@ use crate::facts::descent::complement;
 use crate::facts::filler;
 use crate::views::common::dial::Dial;
 use ringside_core::Key;
+use std::collections::BTreeMap;
 use std::f64::consts::PI;
 use std::ops::Range;
 
@@ -25,7 +26,8 @@ pub(super) struct Belt {
     /// The ranges that the work concerns. If there are any, the rest of the band is pale.
     pub(super) concerned: Vec<Range<u128>>,
     pub(super) tints: Vec<Tint>,
-    pub(super) dots: Vec<(u64, Dot)>,
+    /// By position and key. On a ring with few positions, several keys share one.
+    pub(super) dots: BTreeMap<(u64, Key), Dot>,
 }
 
 pub(super) struct Tint {
@@ -49,16 +51,14 @@ impl Belt {
     /// The belt at rest: the filler keys, if each can have a dot.
     pub(super) fn of_filler(view: &View<'_>) -> Self {
         let keys = Some(filler::keys(view.recording)).filter(|keys| keys.len() <= MOST_DOTS);
-        let dots = keys.into_iter().flatten().map(|key| (view.position_of(key), Dot::Quiet));
+        let dots = keys.into_iter().flatten().map(|key| ((view.position_of(key), key.clone()), Dot::Quiet));
         Self { dots: dots.collect(), ..Self::default() }
     }
 
     /// Gives these keys a dot, or a sample of them if they are many.
     pub(super) fn with_keys(mut self, view: &View<'_>, keys: &[&Key], dot: impl Fn(&Key) -> Dot) -> Self {
         for key in keys.iter().step_by(keys.len().div_ceil(MOST_DOTS).max(1)) {
-            let position = view.position_of(key);
-            self.dots.retain(|(other, _)| *other != position);
-            self.dots.push((position, dot(key)));
+            self.dots.insert((view.position_of(key), (*key).clone()), dot(key));
         }
         self
     }
@@ -115,8 +115,13 @@ impl Belt {
         }
         let visible = canvas.visible();
         let radius = (dial.band_outer * 0.011).clamp(1.4, 2.2);
-        for (position, dot) in &self.dots {
-            let at = dial.centre.polar(dial.band_inner - depth(dial) / 2.0, dial.angle(*position));
+        let dots: Vec<(u64, Dot)> = self.dots.iter().map(|((position, _), dot)| (*position, *dot)).collect();
+        // The dots of one position share the belt's depth, so that they can be counted.
+        let spread = dots.chunk_by(|one, other| one.0 == other.0).flat_map(|same| {
+            same.iter().enumerate().map(|(index, dot)| (dot, (index as f64 + 0.5) / same.len() as f64))
+        });
+        for ((position, dot), share) in spread {
+            let at = dial.centre.polar(dial.band_inner - depth(dial) * share, dial.angle(*position));
             let mark = match dot {
                 Dot::Quiet => Mark::circle(at, radius).fill(Ink::Muted).faded(0.5),
                 Dot::Strong => Mark::circle(at, radius * 1.35).fill(Ink::Text),

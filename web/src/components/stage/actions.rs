@@ -129,8 +129,17 @@ fn of_node(page: &Page, node: NodeId, name: &str) -> Html {
             let repairs = closing(page, format!("Repair {name}"), move |page| {
                 page.send(Action::Act(Act::Repair(node)));
             });
-            // A crash has no animation that the card could cover, so the card stays open and then offers Restart.
-            let onclick = page.on(Action::Act(Act::Crash(node)));
+            // A crash has no animation that the card could cover, so the card stays open and then offers Restart. On a phone it
+            // would cover Put and Get.
+            let onclick = {
+                let page = page.clone();
+                Callback::from(move |_: MouseEvent| {
+                    if crate::hooks::media("(max-width: 34.99em)") {
+                        page.dispatch(UiAction::Deselect);
+                    }
+                    page.send(Action::Act(Act::Crash(node)));
+                })
+            };
             let crashes = html! { <button type="button" {onclick}>{ format!("Crash {name}") }</button> };
             html! {
                 <>
