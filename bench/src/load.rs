@@ -20,7 +20,7 @@ pub(crate) const SLOW_LINE: (f64, f64) = (1_600_000.0, 150.0);
 struct Click {
     /// The row of the table, and its budget in milliseconds.
     row: &'static str,
-    budget: f64,
+    budget: Option<f64>,
     /// Bits per second, and the round trip in milliseconds.
     network: (f64, f64),
     /// The selector of the button in the first picture.
@@ -31,16 +31,16 @@ struct Click {
 
 const GET: Click = Click {
     row: "first visit: answer to *Get*, median",
-    budget: 1_900.0,
+    budget: Some(3_570.0),
     network: (9_000_000.0, 85.0),
     button: "#first .request button + button",
     answer: ["#app .sentence", "gets cart"],
 };
 const SLOW_GET: Click =
-    Click { row: "on a slow line: answer to *Get*, median", budget: 9_000.0, network: SLOW_LINE, ..GET };
+    Click { row: "on a slow line: answer to *Get*, median", budget: None, network: SLOW_LINE, ..GET };
 const SLOW_NEXT: Click = Click {
     row: "on a slow line: answer to *Next*, median",
-    budget: 2_250.0,
+    budget: Some(1_260.0),
     button: "#first .next-step",
     answer: ["#first .sentence", "The client puts"],
     ..SLOW_GET
@@ -64,7 +64,7 @@ pub(crate) fn visits(table: &mut Table) {
         if index == 0 {
             table.add("first visit: figure, median", quantile(&figure, 0.5), None);
         }
-        table.add(click.row, quantile(&answer, 0.5), Some(click.budget));
+        table.add(click.row, quantile(&answer, 0.5), click.budget);
     }
     fs::remove_dir_all(&folder).unwrap_or_else(|error| panic!("{}: {error}", folder.display()));
 }

@@ -40,7 +40,7 @@ fn a_link_that_cannot_be_opened_leaves_a_page_that_works() {
         format!("#s=sandbox&at={long}"),
         format!("#v1.{long}"),
     ];
-    let visit = Visit::to(&fragments[0]);
+    let visit = Visit::uncached(&fragments[0]);
     is_usable(&visit, &fragments[0]);
     for fragment in &fragments[1..] {
         // Followed in a page that is there …

@@ -37,18 +37,23 @@ impl Visit {
     /// Opens the page at a fragment with reduced motion, so that every action jumps to its outcome.
     #[track_caller]
     pub(crate) fn to(fragment: &str) -> Self {
-        Self::with_motion(fragment, "reduce")
+        Self::of(Site::cached(), fragment, "reduce")
+    }
+
+    /// As [`Visit::to`], from a server that sees each request.
+    #[track_caller]
+    pub(crate) fn uncached(fragment: &str) -> Self {
+        Self::of(Site::start(&dist(), &[]), fragment, "reduce")
     }
 
     /// Opens the page at a fragment, for a test of playback.
     #[track_caller]
     pub(crate) fn moving(fragment: &str) -> Self {
-        Self::with_motion(fragment, "no-preference")
+        Self::of(Site::cached(), fragment, "no-preference")
     }
 
     #[track_caller]
-    fn with_motion(fragment: &str, motion: &str) -> Self {
-        let site = Site::start(&dist(), &[]);
+    fn of(site: Site, fragment: &str, motion: &str) -> Self {
         let page = Browser::start();
         page.emulate_media(&[("prefers-color-scheme", "light"), ("prefers-reduced-motion", motion)]);
         page.open(&site.url(fragment));

@@ -48,7 +48,7 @@ fn a_figure_with_a_text_below_it_shows_that_text_once_in_a_player() {
     let (request, _) = Request::of_file(fence.as_bytes()).unwrap();
     let svg = request.svg(&mut Recording::open(ScenarioFile::parse(fence).unwrap(), Vec::new())).unwrap();
     assert!(svg.contains(">Geschrieben.</text>"));
-    let host = Host::with_script("");
+    let host = Host::uncached(&super::scripted(""));
     let url = format!("URL.createObjectURL(new Blob([{}], {{ type: 'image/svg+xml' }}))", json!(svg));
     host.value(&format!("document.body.append(Object.assign(document.createElement('ringside-player'), {{ bare: true, figure: {url} }}))"));
     host.wait_text(0, "words", "Geschrieben.");

@@ -20,7 +20,7 @@ put = { id = "w1", key = "cart", value = "bread" }
 #[test]
 #[ignore = "needs dist/ and Chromium: cargo xtask test"]
 fn players_play_to_their_end_and_share_nothing_but_the_wasm() {
-    let host = Host::open(DOCUMENT);
+    let host = Host::uncached(DOCUMENT);
     host.page.resize(700, 1800);
     host.wait_ready(3);
 
@@ -170,7 +170,7 @@ fn a_player_is_dark_where_its_document_is() {
 fn autoplay_is_opt_in_and_off_with_reduced_motion() {
     let body = r#"<script type="module" src="RINGSIDE/ringside.js"></script>
         <ringside-player scenario="stale-read"></ringside-player><div></div>"#;
-    let host = Host::open(body);
+    let host = Host::uncached(body);
     host.page.resize(700, 1200);
     host.wait_ready(1);
     let add = "document.querySelector('div').innerHTML = '<ringside-player autoplay></ringside-player>'";

@@ -39,7 +39,7 @@ impl Host {
 #[test]
 #[ignore = "needs dist/ and Chromium: cargo xtask test"]
 fn frames_of_every_size_play_to_their_end() {
-    let host = Host::open(FRAMES);
+    let host = Host::uncached(FRAMES);
     host.page.resize(840, 1400);
     host.page.wait_until("figures stand", "[0, 1, 2].every((of) => heard(of, 'ready').length)");
     assert_eq!(

@@ -55,6 +55,11 @@ const part = (of, name) => players[of].shadowRoot.querySelector('.' + name);
 const box = (element) => { const { x, y, width, height } = element.getBoundingClientRect(); return [x, y, width, height]; };
 ";
 
+/// A body that begins with the player's script.
+fn scripted(body: &str) -> String {
+    format!(r#"<script type="module" src="RINGSIDE/ringside.js"></script>{body}"#)
+}
+
 impl Host {
     /// Waits until a player pauses. Reading the captions of a whole run takes longer than one wait, so each step has its own.
     fn wait_pause(&self, of: usize) {
@@ -69,7 +74,15 @@ impl Host {
 
     /// Opens a document with this body. `RINGSIDE/` in it stands for the page's URL.
     fn open(body: &str) -> Self {
-        let ringside = Site::start(&dist(), &[]);
+        Self::of(Site::cached(), body)
+    }
+
+    /// The same with a server of the page that sees each request, and can withhold files.
+    fn uncached(body: &str) -> Self {
+        Self::of(Site::start(&dist(), &[]), body)
+    }
+
+    fn of(ringside: Site, body: &str) -> Self {
         let document = format!(
             "<!doctype html><html lang=\"en\"><head><meta charset=\"utf-8\"><title>A document</title>\
              <link rel=\"icon\" href=\"data:,\"><script>{LISTEN}</script></head><body>{body}</body></html>"
@@ -83,7 +96,7 @@ impl Host {
 
     /// Opens a document with the script and this in its body.
     fn with_script(body: &str) -> Self {
-        Self::open(&format!(r#"<script type="module" src="RINGSIDE/ringside.js"></script>{body}"#))
+        Self::open(&scripted(body))
     }
 
     /// Waits until a part of a player shows this text.

@@ -167,7 +167,7 @@ fn the_chosen_case_stands_out_in_print_and_in_forced_colours() {
 #[test]
 #[ignore = "needs dist/ and Chromium: cargo xtask test"]
 fn a_figure_without_a_play_button_can_try_again_to_load() {
-    let host = Host::with_script("<main style='width: 640px'></main>");
+    let host = Host::uncached(&super::scripted("<main style='width: 640px'></main>"));
     host.ringside.withhold(".wasm", 100);
     host.value(&format!("document.querySelector('main').innerHTML = {}", json!(fence(SHORT))));
     host.page.button("Try again").wait();

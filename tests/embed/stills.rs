@@ -6,14 +6,14 @@ use serde_json::json;
 #[test]
 #[ignore = "needs dist/ and Chromium: cargo xtask test"]
 fn for_a_reader_who_saves_data_an_own_scenario_is_drawn_when_it_nears_the_viewport() {
-    let host = Host::with_script(
+    let host = Host::uncached(&super::scripted(
         r#"<script>Object.defineProperty(navigator, "connection", { value: { saveData: true } })</script>
            <ringside-player scenario="stale-read"></ringside-player><div style="height: 9000px"></div>
            <ringside-player at="3ms" view="versions"><script type="application/toml">
            ringside = 1
            step = [{ at = "1ms", put = { key = "shelf", value = "quince" } }]
            </script></ringside-player>"#,
-    );
+    ));
     host.wait_ready(1);
     (0..5).for_each(|_| host.page.next_frame());
     assert_eq!(host.wasm(), 0);

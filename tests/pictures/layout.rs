@@ -2,9 +2,7 @@
 
 use ringside_scene::mark::{Anchor, Lettering};
 use ringside_scene::{Ink, Mark, Point, Shape, Size};
-use skrifa::charmap::Charmap;
 use skrifa::instance::{LocationRef, Size as FontSize};
-use skrifa::metrics::GlyphMetrics;
 use skrifa::{FontRef, MetadataProvider};
 use std::sync::LazyLock;
 
@@ -17,10 +15,16 @@ pub(crate) const ROOMS: [(Size, f64); 3] = [
     (Size { width: 1920.0, height: 1080.0 }, 20.0),
 ];
 
-static FONTS: LazyLock<[(Charmap<'static>, GlyphMetrics<'static>); 3]> = LazyLock::new(|| {
+/// The width of each letter at a size of 1, by its code point. The font's own tables are slow to search.
+static ADVANCES: LazyLock<[Vec<f32>; 3]> = LazyLock::new(|| {
     [dejavu::sans_mono::regular(), dejavu::sans::bold(), dejavu::sans::regular()].map(|data| {
         let font = FontRef::new(data).expect("it is a font");
-        (font.charmap(), font.glyph_metrics(FontSize::new(1.0), LocationRef::default()))
+        let metrics = font.glyph_metrics(FontSize::new(1.0), LocationRef::default());
+        let mut advances = vec![1.0; char::MAX as usize + 1];
+        for (letter, glyph) in font.charmap().mappings() {
+            advances[letter as usize] = metrics.advance_width(glyph).unwrap_or(1.0);
+        }
+        advances
     })
 });
 
@@ -34,14 +38,13 @@ struct Letters {
 impl Letters {
     /// In DejaVu, the font of PNG figures. It is wider than the usual fonts of browsers.
     fn of(at: Point, text: &str, lettering: Lettering) -> Self {
-        let [mono, bold, regular] = &*FONTS;
-        let (glyphs, metrics) = match (lettering.mono, lettering.bold) {
+        let [mono, bold, regular] = &*ADVANCES;
+        let advances = match (lettering.mono, lettering.bold) {
             (true, _) => mono,
             (false, true) => bold,
             (false, false) => regular,
         };
-        let advance =
-            |letter| glyphs.map(letter).and_then(|glyph| metrics.advance_width(glyph)).unwrap_or(1.0);
+        let advance = |letter: char| advances[letter as usize];
         let half = f64::from(text.chars().map(advance).sum::<f32>()) * lettering.size / 2.0;
         let shift = match lettering.anchor {
             Anchor::Start => half,
@@ -81,6 +84,8 @@ pub(crate) fn faults(marks: &[Mark], (room, least): (Size, f64), values: &[&str]
         .collect();
     let boxes: Vec<Letters> =
         texts.iter().map(|(text, at, lettering)| Letters::of(*at, text, *lettering)).collect();
+    let solids: Vec<(usize, Letters)> =
+        marks.iter().enumerate().filter_map(|(index, mark)| Some((index, solid(mark)?))).collect();
     let mut faults = Vec::new();
     for (index, ((text, at, lettering), own)) in texts.iter().zip(&boxes).enumerate() {
         let covered = |letters: Letters| {
@@ -97,10 +102,9 @@ pub(crate) fn faults(marks: &[Mark], (room, least): (Size, f64), values: &[&str]
         };
         // A badge has a disc of its own, and may lie on that of its node.
         let is_backing = |mark: &Mark| matches!(mark.shape, Shape::Circle { centre, .. } if centre == *at);
-        let solids: Vec<Letters> =
-            marks[marks.iter().rposition(is_backing).unwrap_or(0)..].iter().filter_map(solid).collect();
-        faults
-            .extend(solids.iter().find(is_other).map(|_| format!("collision: {text:?} and a disc or chip")));
+        let backing = marks.iter().rposition(is_backing).unwrap_or(0);
+        let mut above = solids.iter().filter(|(index, _)| *index >= backing).map(|(_, solid)| solid);
+        faults.extend(above.find(is_other).map(|_| format!("collision: {text:?} and a disc or chip")));
         faults.extend((!own.is_within(room)).then(|| format!("outside: {text:?}")));
         faults.extend(
             (lettering.size < least - 0.01).then(|| format!("small: {text:?} has {:.1} px", lettering.size)),

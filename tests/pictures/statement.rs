@@ -21,9 +21,10 @@ pub(crate) type Rule = (&'static str, fn(&Subject<'_>, &[&str]) -> Option<bool>)
 /// The variable parts of a sentence, each as short as possible; `None` if it is of another kind.
 pub(crate) fn parts<'s>(pattern: &str, sentence: &'s str) -> Option<Vec<&'s str>> {
     // Nearly every pattern fails here, before the costly split.
-    let fits = |own: Option<char>, other: Option<char>| matches!(own, Some('{' | '}')) || own == other;
-    if !fits(pattern.chars().next(), sentence.chars().next())
-        || !fits(pattern.chars().last(), sentence.chars().last())
+    let mismatches = |(own, other): &(u8, u8)| own != other || matches!(own, b'{' | b'}');
+    let fits = |mismatch| matches!(mismatch, None | Some((b'{' | b'}', _)));
+    if !fits(pattern.bytes().zip(sentence.bytes()).find(mismatches))
+        || !fits(pattern.bytes().rev().zip(sentence.bytes().rev()).find(mismatches))
     {
         return None;
     }

@@ -11,6 +11,7 @@ use ringside_scene::{Mark, Presentation, Scene, Selection, Shape, Size, StageVie
 use ringside_sim::lesson::Spot;
 use ringside_sim::tuning::{Cases, Knob, Pick, Tune, Tuner};
 use ringside_sim::{Act, Op, Recording, ScenarioFile, What};
+use std::collections::BTreeSet;
 use std::fs;
 use std::ops::Range;
 use std::path::Path;
@@ -142,7 +143,8 @@ fn examine_run(
 ) -> Vec<String> {
     let story = Story::of(run);
     let mut faults = Vec::new();
-    for position in story.around(run.len()).0.iter().map(|beat| beat.position()).chain([run.len()]) {
+    let beats = story.around(run.len()).0.iter().map(|beat| beat.position());
+    for position in beats.chain([run.len()]).collect::<BTreeSet<u64>>() {
         let (snapshot, selection) = (&run.snapshot(position), &Selection::default());
         let view = View { recording: run, snapshot, position, now: run.trace().time_of(position), selection };
         story.show(&view, false, |scene| {

@@ -205,6 +205,11 @@ fn scripts(Run { tools, .. }: &mut Run<'_>) -> Result<(), Failure> {
 fn wasm(Run { tools, .. }: &mut Run<'_>) -> Result<(), Failure> {
     tools.for_browser()?;
     let mut cargo = tools.cargo(["test", "--locked", "--target", WASM]);
+    // These tests are short, so optimising them would take longer than running them.
+    cargo.args(
+        ["core", "sim", "scene", "tests"]
+            .map(|name| format!("--config=profile.test.package.ringside-{name}.opt-level=0")),
+    );
     run(cargo.args(WASM_TESTS).env("WASM_BINDGEN_TEST_TIMEOUT", WASM_TEST_SECONDS))
 }
 
@@ -258,5 +263,16 @@ mod tests {
     fn an_unknown_step_is_an_error_and_so_are_tests_for_a_step_without_any() {
         assert!(only("browsr", &[]).steps().unwrap_err().message.contains("wasm, browser"));
         assert_eq!(only("clippy", &["x"]).steps().unwrap_err().status, 2);
+    }
+
+    #[test]
+    fn the_jobs_of_the_workflow_run_each_step_once() {
+        let lines = include_str!("../../.github/workflows/test.yml").lines();
+        let lists = lines.filter_map(|line| line.split_once(", only: ")?.1.strip_suffix(" }"));
+        let mut listed: Vec<&str> = lists.flat_map(str::split_whitespace).collect();
+        let mut all = STEPS.map(|step| step.name);
+        listed.sort_unstable();
+        all.sort_unstable();
+        assert_eq!(listed, all);
     }
 }

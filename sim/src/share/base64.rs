@@ -1,37 +1,19 @@
 //! Base64url without padding (RFC 4648, §5), for bytes in links. Only one text is accepted for the same bytes.
 
-const LETTERS: &[u8; 64] = b"ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";
+use base64::prelude::{BASE64_URL_SAFE_NO_PAD as BASE64, Engine};
 
-/// Six bits per letter, the highest first; the last letter's unused bits are zero.
 pub(super) fn encode(bytes: &[u8]) -> String {
-    let mut out = String::with_capacity(bytes.len().div_ceil(3) * 4);
-    for chunk in bytes.chunks(3) {
-        let padded = [chunk[0], chunk.get(1).copied().unwrap_or(0), chunk.get(2).copied().unwrap_or(0)];
-        let bits = u32::from_be_bytes([0, padded[0], padded[1], padded[2]]);
-        for at in 0..=chunk.len() {
-            out.push(char::from(LETTERS[(bits >> (18 - 6 * at)) as usize % 64]));
-        }
-    }
-    out
+    BASE64.encode(bytes)
 }
 
 /// Decodes base64url. The error is the position, counted from 1, of the first invalid character, or that of the last character if
 /// the text does not end on a whole byte with its unused bits zero.
 pub(super) fn decode(text: &str) -> Result<Vec<u8>, usize> {
-    let mut out = Vec::with_capacity(text.len() / 4 * 3 + 2);
-    let (mut bits, mut count) = (0_u32, 0);
-    for (at, letter) in (1_usize..).zip(text.chars()) {
-        let value = LETTERS.iter().position(|known| char::from(*known) == letter).ok_or(at)?;
-        bits = bits << 6 | u32::try_from(value).map_err(|_| at)?;
-        count += 6;
-        if count >= 8 {
-            count -= 8;
-            out.push((bits >> count).to_le_bytes()[0]);
-            bits &= (1 << count) - 1;
-        }
-    }
-    // A single letter at the end is not a whole byte, and unused bits must be zero.
-    if count < 6 && bits == 0 { Ok(out) } else { Err(text.chars().count()) }
+    // The crate's errors count bytes, and need not name the first invalid one.
+    BASE64.decode(text).map_err(|_| {
+        let invalid = text.chars().position(|letter| !base64::alphabet::URL_SAFE.as_str().contains(letter));
+        invalid.map_or(text.len(), |at| at + 1)
+    })
 }
 
 #[cfg(test)]
@@ -62,6 +44,7 @@ mod tests {
         assert_eq!(decode("Z"), Err(1));
         assert_eq!(decode("Zh"), Err(2), "bits are left over");
         assert_eq!(decode("Zm 9v"), Err(3));
+        assert_eq!(decode("Z!9v?"), Err(2), "the first of two");
         assert_eq!(decode("Zmü"), Err(3));
     }
 

@@ -1,9 +1,9 @@
 //! Driving the built page in headless Chromium, in plain blocking calls.
 //!
 //! ```no_run
-//! use ringside_tests::browser::{Browser, Site, dist};
+//! use ringside_tests::browser::{Browser, Site};
 //!
-//! let site = Site::start(&dist(), &[]);
+//! let site = Site::cached();
 //! let page = Browser::start();
 //! page.open(&site.url("#s=sandbox"));
 //! page.slider("R").set_value("1");

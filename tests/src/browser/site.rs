@@ -1,60 +1,83 @@
 //! A small web server for the built page, on a free port of the loopback interface.
 
 use std::collections::BTreeMap;
-use std::fs;
-use std::io::{BufRead, BufReader, Write};
-use std::net::{TcpListener, TcpStream};
+use std::io::Write;
 use std::path::{Path, PathBuf};
 use std::process::Command;
-use std::sync::atomic::{AtomicBool, Ordering};
-use std::sync::{Arc, Mutex};
+use std::sync::{Arc, LazyLock, Mutex};
+use std::{fmt, fs};
+
+use tiny_http::{Header, Request, Response, Server};
 
 /// The path prefix of all files, so that a page that only works at the root of a host fails its tests.
 const PREFIX: &str = "/some/where/";
 
-/// Serves a folder until dropped, to pages of any origin as static hosts do. It forbids caching. If a file `NAME.gz`
-/// lies beside a file `NAME`, it sends that as the compressed content, as some hosts do.
+/// Serves a folder to pages of any origin, as static hosts do. If a file `NAME.gz` lies beside a file `NAME`, it sends that as the
+/// compressed content, as some hosts do.
 #[derive(Debug)]
 pub struct Site {
     port: u16,
     shared: Arc<Shared>,
 }
 
-#[derive(Debug)]
 struct Shared {
+    server: Server,
     folder: PathBuf,
     extra: BTreeMap<String, String>,
+    /// Whether it is the server of [`Site::cached`].
+    is_cached: bool,
     asked: Mutex<Vec<String>>,
     /// The end of the names that are withheld, and how many more times they are.
     withheld: Mutex<(String, usize)>,
-    over: AtomicBool,
+}
+
+impl fmt::Debug for Shared {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.debug_struct("Shared").field("folder", &self.folder).finish_non_exhaustive()
+    }
 }
 
 impl Site {
-    /// Serves `folder`, and beside it `extra` files, given by path and text: for example a page that embeds ours.
+    /// Serves `folder` until dropped, and beside it `extra` files, given by path and text: for example a page that embeds ours.
+    /// It forbids caching, so it sees every request.
     #[must_use]
     pub fn start(folder: &Path, extra: &[(&str, &str)]) -> Self {
-        let listener = TcpListener::bind(("127.0.0.1", 0)).expect("the loopback interface has a free port");
-        let port = listener.local_addr().expect("it is bound").port();
+        Self::serve(folder, extra, false)
+    }
+
+    /// The built page, on one server for all tests. A browser keeps its files and their compiled code from one test to the next, so
+    /// a test of loading needs [`Site::start`].
+    #[must_use]
+    pub fn cached() -> Self {
+        static SITE: LazyLock<Site> = LazyLock::new(|| Site::serve(&super::dist(), &[], true));
+        Self { port: SITE.port, shared: Arc::clone(&SITE.shared) }
+    }
+
+    fn serve(folder: &Path, extra: &[(&str, &str)], is_cached: bool) -> Self {
+        let server = Server::http("127.0.0.1:0").expect("the loopback interface has a free port");
+        let port = server.server_addr().to_ip().expect("it is bound to one").port();
         let shared = Arc::new(Shared {
+            server,
             folder: folder.to_owned(),
             extra: extra.iter().map(|(path, text)| ((*path).to_owned(), (*text).to_owned())).collect(),
+            is_cached,
             asked: Mutex::default(),
             withheld: Mutex::default(),
-            over: AtomicBool::new(false),
         });
-        let server = Arc::clone(&shared);
+        let serving = Arc::clone(&shared);
         std::thread::spawn(move || {
-            for stream in listener.incoming().map_while(Result::ok) {
-                if server.over.load(Ordering::SeqCst) {
-                    break;
-                }
-                let server = Arc::clone(&server);
+            for request in serving.server.incoming_requests() {
+                let serving = Arc::clone(&serving);
                 // A browser that hangs up early is no failure of the page.
-                std::thread::spawn(move || drop(server.answer(stream)));
+                std::thread::spawn(move || drop(serving.answer(request)));
             }
         });
         Self { port, shared }
+    }
+
+    fn own(&self) -> &Shared {
+        assert!(!self.shared.is_cached, "other tests use this server too; call Site::start");
+        &self.shared
     }
 
     /// The URL of a file, optionally with a fragment: `""` is the page, `"#s=sandbox"` the page at that scenario, and
@@ -66,7 +89,7 @@ impl Site {
 
     /// Answers the next `times` requests for files whose name ends in `end` as if these were missing.
     pub fn withhold(&self, end: &str, times: usize) {
-        if let Ok(mut withheld) = self.shared.withheld.lock() {
+        if let Ok(mut withheld) = self.own().withheld.lock() {
             *withheld = (end.to_owned(), times);
         }
     }
@@ -75,44 +98,40 @@ impl Site {
     /// those that are not there begin with `missing: `.
     #[must_use]
     pub fn asked(&self) -> Vec<String> {
-        self.shared.asked.lock().map(|asked| asked.clone()).unwrap_or_default()
+        self.own().asked.lock().map(|asked| asked.clone()).unwrap_or_default()
     }
 }
 
 impl Drop for Site {
     fn drop(&mut self) {
-        self.shared.over.store(true, Ordering::SeqCst);
-        // The server looks at the flag only when a connection comes in.
-        let _ = TcpStream::connect(("127.0.0.1", self.port));
+        if !self.shared.is_cached {
+            self.shared.server.unblock();
+        }
     }
 }
 
 impl Shared {
-    fn answer(&self, mut stream: TcpStream) -> std::io::Result<()> {
-        let mut reader = BufReader::new(stream.try_clone()?);
-        let mut line = String::new();
-        reader.read_line(&mut line)?;
-        let mut header = String::new();
-        while reader.read_line(&mut header)? > 0 && !header.trim_end().is_empty() {
-            header.clear();
-        }
-        let path = line.split(' ').nth(1).unwrap_or_default();
-        let path = path.split(['?', '#']).next().unwrap_or_default();
-        let (path, body) = self.look_up(path);
+    fn answer(&self, request: Request) -> std::io::Result<()> {
+        let (path, body) = self.look_up(request.url().split('?').next().unwrap_or_default());
         let packed = body.as_ref().and_then(|_| fs::read(self.folder.join(format!("{path}.gz"))).ok());
-        let encoding = if packed.is_some() { "Content-Encoding: gzip\r\n" } else { "" };
-        let body = packed.or(body);
-        let (status, body) = body.map_or(("404 Not Found", Vec::new()), |body| ("200 OK", body));
-        let head = format!(
-            "HTTP/1.1 {status}\r\nContent-Type: {}\r\nContent-Length: {}\r\nCache-Control: no-store\r\n\
-             Access-Control-Allow-Origin: *\r\n\
-             {encoding}\
-             Connection: close\r\n\r\n",
-            media_type(&path),
-            body.len()
-        );
-        stream.write_all(head.as_bytes())?;
-        stream.write_all(&body)
+        let headers = [
+            ("Content-Type", media_type(&path)),
+            ("Cache-Control", if self.is_cached { "max-age=3600" } else { "no-store" }),
+            ("Access-Control-Allow-Origin", "*"),
+        ];
+        let encoding = packed.is_some().then_some(("Content-Encoding", "gzip"));
+        let (status, body) = packed.or(body).map_or((404, Vec::new()), |body| (200, body));
+        let mut response =
+            Response::from_data(body).with_status_code(status).with_chunked_threshold(usize::MAX);
+        for (name, value) in headers.into_iter().chain(encoding) {
+            response.add_header(Header::from_bytes(name, value).expect("both are ASCII"));
+        }
+        // In several writes, the body would wait 40 ms for the head to be acknowledged.
+        let mut bytes = Vec::new();
+        response.raw_print(&mut bytes, request.http_version().clone(), request.headers(), false, None)?;
+        let mut writer = request.into_writer();
+        writer.write_all(&bytes)?;
+        writer.flush()
     }
 
     /// The file at a path of the server, relative to the folder, and what is in it.

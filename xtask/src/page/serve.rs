@@ -2,12 +2,14 @@
 
 use std::collections::BTreeMap;
 use std::fs;
-use std::io::{self, BufRead, BufReader, Read, Write};
+use std::io::Cursor;
 use std::net::{Ipv4Addr, TcpListener};
 use std::path::{Path, PathBuf};
 use std::sync::{Arc, Mutex, OnceLock};
 use std::thread;
 use std::time::{Duration, Instant, SystemTime};
+
+use tiny_http::{Header, Server};
 
 use super::{Profile, assemble, manual};
 use crate::failure::Failure;
@@ -35,8 +37,6 @@ const SOURCES: [&str; 15] = [
 ];
 /// The time between two looks at the sources.
 const POLL: Duration = Duration::from_secs(1);
-/// The most bytes of a request that are read.
-const MAX_REQUEST: u64 = 64 * 1024;
 /// The URL path of the manual's folder.
 const MANUAL: &str = "/manual";
 const TEXT: &str = "text/plain; charset=utf-8";
@@ -85,16 +85,21 @@ pub(crate) fn serve(tools: &mut Toolbox, release: bool, port: u16) -> Result<(),
         files
     });
     let site = Site::new(page);
+    let server = Server::from_listener(listener, None)
+        .map_err(|error| Failure::unusable(format!("cannot serve {url}: {error}")))?;
     thread::scope(|scope| {
         scope.spawn(|| site.page.watch());
         scope.spawn(|| {
             println!("building the manual; the page works meanwhile");
             site.add_manual(Part::new(manual::sources(tools.root()), || build_manual(&url))).watch();
         });
-        for stream in listener.incoming() {
+        for request in server.incoming_requests() {
             let site = &site;
             // Browsers drop connections at will, which is no reason to stop.
-            scope.spawn(move || stream.and_then(|stream| site.answer(&stream, &stream)));
+            scope.spawn(move || {
+                let response = site.answer(request.url());
+                request.respond(response)
+            });
         }
     });
     Ok(())
@@ -137,7 +142,7 @@ struct Part<'a> {
 type Modified = BTreeMap<PathBuf, Option<SystemTime>>;
 
 struct Response {
-    status: &'static str,
+    status: u16,
     media_type: &'static str,
     body: Vec<u8>,
 }
@@ -179,17 +184,13 @@ impl<'a> Part<'a> {
         let path = if path == "/" { "/index.html" } else { path };
         match self.current().as_ref().as_ref().map(|files| files.get(path)) {
             Ok(Some(body)) => Response {
-                status: "200 OK",
+                status: 200,
                 media_type: mime_guess::from_path(path).first_raw().unwrap_or(TEXT),
                 body: body.clone(),
             },
-            Ok(None) => Response {
-                status: "404 Not Found",
-                media_type: TEXT,
-                body: "There is no such file.\n".into(),
-            },
+            Ok(None) => Response { status: 404, media_type: TEXT, body: "There is no such file.\n".into() },
             Err(Failure { message, .. }) => Response {
-                status: "500 Internal Server Error",
+                status: 500,
                 media_type: TEXT,
                 body: format!("The {name} does not build. The terminal has the details.\n{message}\n").into(),
             },
@@ -215,32 +216,26 @@ impl<'a> Site<'a> {
         match (in_manual, self.manual.get()) {
             (None, _) => self.page.file("page", path),
             (Some(path), Some(manual)) => manual.file("manual", path),
-            (Some(_), None) => Response {
-                status: "503 Service Unavailable",
-                media_type: "text/html; charset=utf-8",
-                body: MANUAL_PENDING.into(),
-            },
+            (Some(_), None) => {
+                Response { status: 503, media_type: "text/html; charset=utf-8", body: MANUAL_PENDING.into() }
+            }
         }
     }
 
-    /// Answers one HTTP request.
-    fn answer(&self, request: impl Read, mut response: impl Write) -> io::Result<()> {
-        let lines = BufReader::new(request.take(MAX_REQUEST)).lines();
-        let head: Vec<String> =
-            lines.take_while(|line| !line.as_ref().is_ok_and(String::is_empty)).collect::<io::Result<_>>()?;
-        let Some((method, target)) = head.first().and_then(|line| line.split_once(' ')) else {
-            return Ok(());
-        };
-        let Response { status, media_type, body } =
-            self.file(target.split([' ', '?']).next().unwrap_or_default());
+    /// The response to a request for a path, with any query.
+    fn answer(&self, target: &str) -> tiny_http::Response<Cursor<Vec<u8>>> {
+        let Response { status, media_type, body } = self.file(target.split('?').next().unwrap_or_default());
+        let mut response =
+            tiny_http::Response::from_data(body).with_status_code(status).with_chunked_threshold(usize::MAX);
         // Any origin may fetch, so that a document on another port can embed this build.
-        let head = format!(
-            "HTTP/1.1 {status}\r\nContent-Type: {media_type}\r\nContent-Length: {}\r\nCache-Control: no-cache\r\n\
-             Access-Control-Allow-Origin: *\r\nConnection: close\r\n\r\n",
-            body.len()
-        );
-        response.write_all(head.as_bytes())?;
-        if method == "HEAD" { Ok(()) } else { response.write_all(&body) }
+        for (name, value) in [
+            ("Content-Type", media_type),
+            ("Cache-Control", "no-cache"),
+            ("Access-Control-Allow-Origin", "*"),
+        ] {
+            response.add_header(Header::from_bytes(name, value).expect("both are ASCII"));
+        }
+        response
     }
 }
 
@@ -259,7 +254,8 @@ mod tests {
 
     fn ask(site: &Site<'_>, line: &str) -> String {
         let mut response = Vec::new();
-        site.answer(format!("{line} HTTP/1.1\r\nHost: localhost\r\n\r\n").as_bytes(), &mut response).unwrap();
+        let (method, target) = line.split_once(' ').unwrap();
+        site.answer(target).raw_print(&mut response, (1, 1).into(), &[], method == "HEAD", None).unwrap();
         String::from_utf8(response).unwrap()
     }
 
@@ -287,7 +283,8 @@ mod tests {
         ] {
             let response = ask(&site, line);
             assert!(
-                response.starts_with(&format!("HTTP/1.1 200 OK\r\nContent-Type: {media_type}\r\n")),
+                response.starts_with("HTTP/1.1 200 OK\r\n")
+                    && response.contains(&format!("\r\nContent-Type: {media_type}\r\n")),
                 "{response}"
             );
             assert!(response.ends_with(&format!("\r\n\r\n{body}")), "{response}");
