@@ -17,6 +17,7 @@ const shownSteps = [];
 const showStep = (step) => {
   const parts = [...document.querySelectorAll("#first :is(.sentence, .stage, .ring-panel, .trail)")];
   const still = document.querySelectorAll("#first template.step")[step - 1];
+  still?.content.children[1].append(document.querySelectorAll("#first template.wide-step")[step - 1].content);
   shownSteps[ringsideStep] = parts.map((part) => [...part.childNodes]);
   const content = shownSteps[step] ?? (still && [...still.content.children].map((part) => [...part.childNodes]));
   if (!content) return;

@@ -55,7 +55,7 @@ pub(crate) fn controls(table: &mut Table) {
     let site = Site::start(&dist(), &[("article.html", &article)]);
     let page = Browser::in_real_time();
     page.open_raw(&site.url("article.html"));
-    let drawn = "[...document.querySelectorAll('ringside-player')].filter((it) => it.shadowRoot.querySelector('.live')).length";
+    let drawn = "[...document.querySelectorAll('ringside-player')].filter((it) => it.shadowRoot.querySelector('.player:not(.still) .live')).length";
     page.wait_until("all figures are live", &format!("{drawn} === {}", fences.len()));
     let p95 = |(of, fence): (usize, &&str)| {
         let took: Vec<f64> = serde_json::from_value(page.execute_async(SCRIPT, &[json!(of)]))

@@ -100,17 +100,19 @@ fn first_visit(html: &str) -> Result<String, Box<dyn Error>> {
     recording.run_to_end();
     let steps = opening_steps(&recording)?;
     let (first, later) = steps.split_first().ok_or("the opening has no steps")?;
-    let template = |Step { small_figure: figure, panel, sentence, path, .. }: &Step| {
+    let template = |Step { small_figures: [figure, _], panel, sentence, path, .. }: &Step| {
         format!(
             "<template class=\"step\"><p>{sentence}</p><div>{figure}</div><div>{panel}</div><div>{path}</div></template>\n"
         )
     };
+    // The figures of one size follow each other, since gzip finds what they share only within 32 kB.
+    let wide = |step: &Step| format!("<template class=\"wide-step\">{}</template>\n", step.small_figures[1]);
     let known = [
         ("figure", first.figure.clone()),
         ("sentence", first.sentence.clone()),
         ("panel", first.panel.clone()),
         ("path", first.path.clone()),
-        ("steps", later.iter().map(template).collect()),
+        ("steps", later.iter().map(template).chain(later.iter().map(wide)).collect()),
     ];
     let filled = known
         .iter()
@@ -157,7 +159,7 @@ fn prediction() -> String {
 struct Step {
     figure: String,
     /// The figure on two boards only, since a visit downloads those of all steps. static/story.css chooses between them.
-    small_figure: String,
+    small_figures: [String; 2],
     panel: String,
     sentence: String,
     path: String,
@@ -191,7 +193,10 @@ fn step_at(recording: &Recording, step: Waypoint) -> Step {
         let all = |scene| figure::inline_scene(scene, title, &Board::ALL[..Board::ALL.len() - 1]);
         Step {
             figure: all(scene) + &all(apart),
-            small_figure: figure::inline_for(scene, title, PHONE) + &figure::inline_for(apart, title, WINDOW),
+            small_figures: [
+                figure::inline_for(scene, title, PHONE),
+                figure::inline_for(apart, title, WINDOW),
+            ],
             panel: figure::inline_panel(apart, PANEL),
             sentence: sentence(&caption.unwrap_or_else(|| scene.caption())),
             path: scene.path_of_subject().map(|path| path_list(&path)).unwrap_or_default(),

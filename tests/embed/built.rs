@@ -67,7 +67,7 @@ fn every_figure_is_there_without_the_wasm_and_nothing_moves_when_that_arrives() 
             all.iter().map(|fence| if width == 960 { slide(fence) } else { block(fence) }).collect();
         let body = format!("<main style='width: {width}px; color-scheme: {theme}'>{blocks}</main>");
         let host = Host::in_handbook(&book, "", &body, false);
-        host.wait_ready(all.len());
+        host.wait_figures(all.len());
         host.settle();
         assert_eq!(host.value(IS_STILL), json!(vec![true; all.len()]));
         assert_eq!(host.value("getComputedStyle(part(0, 'player')).colorScheme"), theme);
@@ -90,7 +90,7 @@ fn every_figure_is_there_without_the_wasm_and_nothing_moves_when_that_arrives() 
 fn the_wasm_waits_for_the_reader_whose_click_is_kept() {
     let fence = fences()[1];
     let host = Host::in_handbook(&drawn("click", &[fence]), "", &block(fence).repeat(3), true);
-    host.wait_ready(3);
+    host.wait_figures(3);
     host.value("dispatchEvent(new Event('beforeprint'))");
     host.settle();
     assert_eq!((host.wasm(), host.times_asked("release.json")), (0, 0));
@@ -120,7 +120,7 @@ fn a_changed_fence_is_drawn_live_and_a_reformatted_one_keeps_its_still() {
         fence.replace("view=ring", "view=sequence"),
     ];
     let host = Host::in_handbook(&book, "", &blocks.map(|fence| block(&fence)).concat(), true);
-    host.wait_ready(3);
+    host.wait_figures(3);
     assert_eq!(host.value(IS_STILL), json!([true, false, false]));
     host.value("players[0].view = 'versions'");
     host.page.wait_until("the new view is drawn", "part(0, 'versions') && !part(0, 'still')");
@@ -142,7 +142,7 @@ fn under_a_strict_policy_a_still_shows_its_markup_as_text() {
     let policy = "<meta http-equiv='Content-Security-Policy' content=\"default-src 'self'; img-src data:; \
         script-src 'self' 'wasm-unsafe-eval'; require-trusted-types-for 'script'; trusted-types ringside\">";
     let host = Host::in_handbook(&drawn("policy", &[fence]), policy, &block(fence), true);
-    host.wait_ready(1);
+    host.wait_figures(1);
     for (part, text) in [
         ("title", "<img src=x>"),
         ("caption", "<i>a</i> & b"),

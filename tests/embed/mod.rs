@@ -108,9 +108,17 @@ impl Host {
 
     /// Waits until this number of players show their figures.
     #[track_caller]
-    fn wait_ready(&self, count: usize) {
+    fn wait_figures(&self, count: usize) {
         let all = format!("[...Array({count}).keys()].every((of) => heard(of, 'ready').length === 1)");
         self.page.wait_until("every figure stands", &all);
+    }
+
+    /// The same, and until their choices can be used. The fences of the manual have stills, whose controls wait for the simulator.
+    #[track_caller]
+    fn wait_ready(&self, count: usize) {
+        self.wait_figures(count);
+        self.page
+            .wait_until("each choice is live", "[...players].every((_, of) => !part(of, 'still.tuned'))");
     }
 
     /// How often the wasm has been asked for.
