@@ -4,7 +4,7 @@ use super::requests::Request;
 use super::{guide, response};
 use crate::activity::Activity;
 use crate::deck::Deck;
-use crate::playback::outcome::{Outcome, recovers};
+use crate::playback::outcome::recovers;
 use crate::playback::{Motion, Playback};
 use crate::refusal::Refusal;
 use crate::run::Run;
@@ -62,19 +62,12 @@ pub(super) fn add_to_story(
     }
     response::adopt_right_side(deck, activity)?;
     let has_left_balance = guide::leave_balance(deck, activity);
-    let repair = awaited_repair(deck);
     wait_for(deck, activity, turn);
-    let has_skipped_repair =
-        repair.and_then(|it| it.position(deck.run.recording())).is_some_and(|end| end <= deck.run.position());
     act_and_play(deck, activity, motion, act)?;
-    let begins = deck.run.recording().acts().last().map_or(0, |last| last.after + 1);
-    if has_skipped_repair {
-        // Otherwise this action would seem to have mended the copy.
-        activity.set_prelude(deck, begins..=begins, "The repair ended first.");
-    }
     if has_left_balance {
         // The tab was that of the experiment, and not the visitor's pick.
         deck.stage.set_view(deck.stage.view().filter(|view| *view != StageView::REBALANCING));
+        let begins = deck.run.recording().acts().last().map_or(0, |last| last.after + 1);
         activity.set_prelude(deck, begins..=u64::MAX, guide::TOKENS_ARE_BACK);
     }
     if deck.run.is_scripted() {
@@ -175,13 +168,6 @@ fn rests_at_stale_answer(run: &Run) -> bool {
         op.end.as_ref().is_some_and(|end| end.position == run.position())
             && run.recording().missed_write(op).is_some()
     })
-}
-
-/// The outcome that playback is heading for, if the last action is a repair.
-fn awaited_repair(deck: &Deck) -> Option<Outcome> {
-    let recording = deck.run.recording();
-    recording.acts().last().filter(|last| deck.playback.playing() && matches!(last.act, Act::Repair(_)))?;
-    deck.playback.aim().cloned()
 }
 
 fn has_stale_replica(run: &Run, key: &Key) -> bool {

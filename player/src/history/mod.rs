@@ -11,6 +11,7 @@ use crate::actions::{self, Action, turn, views};
 use crate::activity::Activity;
 use crate::deck::{Deck, OfRecording};
 use crate::playback::Motion;
+use crate::playback::outcome::Outcome;
 use crate::refusal::Refusal;
 use crate::run::{Run, label};
 use crate::stage::sliders::Quorum;
@@ -18,6 +19,7 @@ use crate::status::{Status, StatusKind};
 use bookmark::Bookmark;
 use replaced::AtStake;
 use ringside_scene::{Experiment, Movable, StageView};
+use ringside_sim::Act;
 use ringside_sim::Recording;
 use ringside_sim::challenge::Tunable;
 use std::mem::{Discriminant, discriminant};
@@ -152,9 +154,11 @@ impl History {
         let continues = moved.is_some() && moved == self.moving(deck) && !deck.run.branch().is_named();
         let other =
             if let Action::RenameBranch(id, _) | Action::RemoveBranch(id) = action { Some(id) } else { None };
+        let was_repairing = is_playing_a_repair(deck);
         if other.is_none() && !matches!(action, Action::OnMessage(..) | Action::CopyBranch) {
             skip_to_end_of_last_action(deck, activity);
         }
+        let skipped_repair_end = (was_repairing && !deck.playback.playing()).then(|| deck.run.position());
         let bookmark = Bookmark::of(deck, activity);
         let checkpoint = Checkpoint::of(deck, activity, other);
         let fixed_label = fixed_label(deck.run.recording(), &action);
@@ -166,6 +170,10 @@ impl History {
         actions::carry_out(deck, activity, action, motion, earlier)?;
         if Digest::of(deck, other) == before {
             return Ok(());
+        }
+        if let Some(end) = skipped_repair_end.filter(|_| at_stake != AtStake::Nothing) {
+            // Otherwise this action would seem to have mended the copy.
+            activity.set_prelude(deck, end..=end + 1, "The repair ended first.");
         }
         let label = fixed_label.unwrap_or_else(|| label_of_result(&deck.run, activity, branch));
         let first = continued.as_ref().map_or(&bookmark, |entry| &entry.bookmark);
@@ -209,6 +217,11 @@ impl History {
         self.entries.pop();
         Ok(())
     }
+}
+
+fn is_playing_a_repair(deck: &Deck) -> bool {
+    let is_last = deck.run.recording().acts().last().is_some_and(|last| matches!(last.act, Act::Repair(_)));
+    is_last && deck.playback.playing() && matches!(deck.playback.aim(), Some(Outcome::Arrived(_)))
 }
 
 /// Moves the clock past the action that is playing, so that Undo will not return to the middle of it.
