@@ -19,9 +19,8 @@ use crate::status::{Status, StatusKind};
 use bookmark::Bookmark;
 use replaced::AtStake;
 use ringside_scene::{Experiment, Movable, StageView};
-use ringside_sim::Act;
-use ringside_sim::Recording;
 use ringside_sim::challenge::Tunable;
+use ringside_sim::{Act, Recording};
 use std::mem::{Discriminant, discriminant};
 
 pub(crate) const NOTHING_TO_UNDO: &str = "Nothing to undo: there was no manual action.";

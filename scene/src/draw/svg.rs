@@ -291,18 +291,14 @@ impl Writer {
         self.raw("</g>");
     }
 
-    /// Inside a page, each point is relative to the last. The corners of all boxes are then the same text, which compresses.
+    /// Each point is relative to the last. The corners of all boxes are then the same text, which compresses.
     fn polyline(&mut self, points: &[Point]) {
         // The steps lie between rounded points, so that no error adds up.
         let step = |from: f64, to: f64| (libm::round(to * 100.0) - libm::round(from * 100.0)) / 100.0;
         let Some(first) = points.first() else { return };
         self.point("M", *first);
         for (from, to) in points.iter().zip(&points[1..]) {
-            if self.paint.1 == Theming::Variables {
-                self.point("l", Point::new(step(from.x, to.x), step(from.y, to.y)));
-            } else {
-                self.point("L", *to);
-            }
+            self.point("l", Point::new(step(from.x, to.x), step(from.y, to.y)));
         }
     }
 
