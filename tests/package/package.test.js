@@ -87,6 +87,7 @@ test("check reports each mistake at its position in the file", () => {
     ["second.md", `${fence(SCENARIO)}\n${fence(`\n${TYPO}`)}`, "12:1", "nodse"],
     ["admonition.md", `!!! note\n\n${indent(fence(TYPO), "    ")}`, "6:5", "nodse"],
     ["pandoc.md", fence(TYPO).replace("ringside", "{#fig .ringside}"), "4:1", "nodse"],
+    ["include.md", fence("#:player bare\n{{#include put.toml}}\n"), "3:1", "on the built site"],
     ["quote.md", indent(fence(TYPO), "> "), "4:3", "nodse"],
     ["tabs.md", `-\tText.\n\n${indent(fence(TYPO), "\t")}`, "6:2", "nodse"],
     ["after-quote.md", `> \`\`\`text\n> a\n\n${indent(fence(TYPO), "> ")}`, "7:3", "nodse"],

@@ -51,7 +51,7 @@ const STEPS: [Step; 9] = [
     },
     Step { name: "format", what: "rustfmt", minutes: [0, 0], quick: true, run: format },
     Step { name: "clippy", what: "lints, native and wasm32", minutes: [6, 0], quick: true, run: clippy },
-    Step { name: "native", what: "the native tests", minutes: [12, 6], quick: true, run: native },
+    Step { name: "native", what: "the native tests", minutes: [11, 4], quick: true, run: native },
     Step { name: "docs", what: "rustdoc", minutes: [0, 0], quick: true, run: docs },
     Step {
         name: "page",

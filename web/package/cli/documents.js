@@ -13,6 +13,8 @@ import { FailedRun } from "./trial.js";
 
 /** HTML is among them because reveal.js has its Markdown there. */
 const DOCUMENT = /\.(md|mdx|markdown|qmd|html?|rst)$/i;
+/** A line that mdBook, Hugo, Jinja or the snippets of MkDocs replace. */
+const INCLUDE = /^\s*(\{\{|\{%|--8<--)/;
 
 /**
  * Visits each scenario. Prints what a visit throws, with its place, and sets the exit status.
@@ -40,7 +42,9 @@ export async function visitScenarios(paths, visit) {
         const text = block ? block.lines.map((line) => line.text).join("\n") : decode(bytes);
         await visit({ file, text, bytes, block });
       } catch (error) {
-        report(error, file, block);
+        const included = block?.lines.findIndex(({ text }) => INCLUDE.test(text)) ?? -1;
+        const advice = `${included + 1}:1: your documentation tool fills in this line; run this command on the built site, after each build`;
+        report(included < 0 ? error : advice, file, block);
       }
     }
   }
