@@ -40,6 +40,8 @@ pub(crate) enum Command {
     Test(Scope),
     /// The page to host.
     Build,
+    /// The same page, for `test`, which calls this.
+    BuildForTests,
     /// The manual of the page that is built.
     Manual,
     /// The files of a release.
@@ -116,6 +118,7 @@ fn named(word: &str) -> Result<Command, Failure> {
         "help" => Command::Help,
         "test" => Command::Test(Scope::All),
         "build" => Command::Build,
+        "build-for-tests" => Command::BuildForTests,
         "manual" => Command::Manual,
         "package" => Command::Package,
         "bench" => Command::Bench { names: Vec::new() },

@@ -8,9 +8,8 @@ use crate::steps::run;
 use crate::tools::{Toolbox, WASM, python};
 use crate::{libtest, page};
 
-/// The packages with wasm tests, and those tests. One call of Cargo takes both, so their dependencies compile once.
-const WASM_TESTS: [&str; 8] =
-    ["-p", "ringside-web", "--test", "page", "-p", "ringside-tests", "--test", "parity"];
+/// The tests that also run as wasm. Test the page in `tests/e2e/` instead: here, all of it would be compiled once more.
+const WASM_TESTS: [&str; 2] = ["--package=ringside-tests", "--test=parity"];
 /// The fuzz targets, which are outside the workspace.
 const FUZZ: &str = "--manifest-path=tests/fuzz/Cargo.toml";
 /// Seconds a wasm test binary may take: the default of 20 is short for a cold browser on a busy machine.
@@ -163,7 +162,7 @@ fn setup(state: &mut Run<'_>) -> Result<(), Failure> {
     })?;
     if *state.scope == Scope::All {
         // The page takes minutes on one core, so it is built beside the steps that need no page.
-        state.page = Some(Background::start("build", &tools.root().join("target"))?);
+        state.page = Some(Background::start("build-for-tests", &tools.root().join("target"))?);
     }
     Ok(())
 }
@@ -178,7 +177,7 @@ fn clippy(Run { tools, .. }: &mut Run<'_>) -> Result<(), Failure> {
     // Without libFuzzer itself, which needs a C++ compiler.
     run(tools.cargo(["clippy", "--locked", FUZZ, "--no-default-features", "--", "-D", "warnings"]))?;
     // Clippy also lints the packages of the workspace that these depend on: all that is compiled into the page.
-    let wasm = ["clippy", "--locked", "--target", WASM, "--lib", "--bins"];
+    let wasm = ["clippy", "--locked", "--target", WASM, "--package=ringside-web", "--lib", "--bins"];
     run(tools.cargo(wasm).args(WASM_TESTS).args(["--", "-D", "warnings"]))
 }
 
@@ -194,7 +193,7 @@ fn docs(Run { tools, .. }: &mut Run<'_>) -> Result<(), Failure> {
 }
 
 fn built_page(state: &mut Run<'_>) -> Result<(), Failure> {
-    state.page.take().map_or_else(|| page::build(state.tools), Background::finish)
+    state.page.take().map_or_else(|| page::build_for_tests(state.tools), Background::finish)
 }
 
 fn scripts(Run { tools, .. }: &mut Run<'_>) -> Result<(), Failure> {
@@ -207,7 +206,7 @@ fn wasm(Run { tools, .. }: &mut Run<'_>) -> Result<(), Failure> {
     let mut cargo = tools.cargo(["test", "--locked", "--target", WASM]);
     // These tests are short, so optimising them would take longer than running them.
     cargo.args(
-        ["core", "sim", "scene", "tests"]
+        ["core", "sim", "tests"]
             .map(|name| format!("--config=profile.test.package.ringside-{name}.opt-level=0")),
     );
     run(cargo.args(WASM_TESTS).env("WASM_BINDGEN_TEST_TIMEOUT", WASM_TEST_SECONDS))
@@ -215,7 +214,7 @@ fn wasm(Run { tools, .. }: &mut Run<'_>) -> Result<(), Failure> {
 
 fn browser(Run { tools, scope, skipped, .. }: &mut Run<'_>) -> Result<(), Failure> {
     if **scope != Scope::All {
-        page::build(tools)?;
+        page::build_for_tests(tools)?;
         tools.for_scripts()?;
     }
     tools.for_browser()?;

@@ -3,20 +3,26 @@
 use std::path::Path;
 use std::process::Command;
 
-/// Makes a Cargo command draw figures. `what` is `page` or `docs`; see `scene/examples/figures.rs`.
-pub(crate) fn draw(mut cargo: Command, what: &str, folder: &Path) -> Command {
-    cargo.args([
-        "run",
-        "--quiet",
-        "--locked",
-        "--profile=figures",
-        "--package",
-        "ringside-scene",
-        "--example",
-        "figures",
-        "--",
-        what,
-    ]);
-    cargo.arg(folder);
-    cargo
+use crate::failure::Failure;
+use crate::steps::run;
+use crate::tools::Toolbox;
+
+/// The native build that draws the figures. Both draw the same.
+#[derive(Debug, Clone, Copy)]
+pub(crate) enum Build {
+    /// Unoptimised, and in a folder of its own: the quickest, if nothing else is compiled natively.
+    Own,
+    /// That of the tests, which saves a compilation of core, simulator and scene when they run too.
+    OfTests,
+}
+
+/// Draws figures into `folder`. `what` is `page` or `docs`; see `scene/examples/figures.rs`.
+pub(crate) fn draw(tools: &Toolbox, build: Build, what: &str, folder: &Path) -> Result<(), Failure> {
+    let (options, output) = match build {
+        Build::Own => (["--profile=figures", "--package=ringside-scene"], "figures"),
+        // For one package, Cargo would choose other features than the tests have. So this cannot be `cargo run`.
+        Build::OfTests => (["--profile=test", "--workspace"], "debug"),
+    };
+    run(tools.cargo(["build", "--quiet", "--locked", "--example=figures"]).args(options))?;
+    run(Command::new(tools.target()?.join(output).join("examples/figures")).arg(what).arg(folder))
 }

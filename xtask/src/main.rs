@@ -48,13 +48,14 @@ fn run() -> Result<(), Failure> {
         }
         Command::Test(scope) => checks::test(&mut tools, &scope),
         Command::Build => page::build(&mut tools),
+        Command::BuildForTests => page::build_for_tests(&mut tools),
         Command::Manual => page::build_manual(&mut tools),
         Command::Package => package::build(&mut tools),
         Command::Bench { names } => bench::measure(&mut tools, &names),
         Command::Hosts { names } => steps::hosts(&mut tools, &names),
         Command::Stage => page::stage(&mut tools),
         Command::Serve { release, port } => page::serve(&mut tools, release, port),
-        Command::Figures => steps::run(figures::draw(tools.cargo([]), "docs", &tools.root().join("docs"))),
+        Command::Figures => figures::draw(&tools, figures::Build::Own, "docs", &tools.root().join("docs")),
         Command::Gallery => steps::gallery(&mut tools),
         Command::Tools => {
             tools.for_release()?;

@@ -18,7 +18,7 @@ pub(crate) fn hosts(tools: &mut Toolbox, names: &[String]) -> Result<(), Failure
     if names.is_empty() || names.iter().any(|name| ["mkdocs", "sphinx"].contains(name)) {
         python::ready()?;
     }
-    page::build(tools)?;
+    page::build_for_tests(tools)?;
     tools.for_browser()?;
     tools.for_scripts()?;
     tests.run(tools)
@@ -29,7 +29,7 @@ pub(crate) fn hosts(tools: &mut Toolbox, names: &[String]) -> Result<(), Failure
 /// # Errors
 /// When the page does not build, or the browser cannot show it.
 pub(crate) fn gallery(tools: &mut Toolbox) -> Result<(), Failure> {
-    page::build(tools)?;
+    page::build_for_tests(tools)?;
     tools.for_browser()?;
     let mut tests = BrowserTests::list(tools)?;
     tests.choose("gallery", &[])?;

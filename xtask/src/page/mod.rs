@@ -14,7 +14,6 @@ use std::env;
 use std::path::{Path, PathBuf};
 
 use crate::failure::Failure;
-use crate::steps::run;
 use crate::tools::{Toolbox, WASM, copy};
 use crate::{figures, folders, licences, preview, release};
 
@@ -48,8 +47,20 @@ impl Profile {
 /// # Errors
 /// When a tool is missing or the page does not build.
 pub(crate) fn build(tools: &mut Toolbox) -> Result<(), Failure> {
+    build_with(tools, figures::Build::Own)
+}
+
+/// Builds the same page, for a caller that also compiles the tests.
+///
+/// # Errors
+/// As [`build`].
+pub(crate) fn build_for_tests(tools: &mut Toolbox) -> Result<(), Failure> {
+    build_with(tools, figures::Build::OfTests)
+}
+
+fn build_with(tools: &mut Toolbox, native: figures::Build) -> Result<(), Failure> {
     let (profile, dist) = (Profile::ready(tools, true)?, tools.root().join("dist"));
-    assemble(tools, profile, &dist)?;
+    assemble(tools, profile, native, &dist)?;
     build_manual(tools)?;
     println!("the page is in {}", dist.display());
     Ok(())
@@ -78,12 +89,12 @@ pub(crate) fn stage(tools: &mut Toolbox) -> Result<(), Failure> {
     })?;
     let profile = Profile::ready(tools, env::var_os("TRUNK_PROFILE").is_some_and(|name| name == "release"))?;
     let folder = Path::new(&folder);
-    assemble(tools, profile, folder)?;
+    assemble(tools, profile, figures::Build::Own, folder)?;
     manual::unlink(folder)
 }
 
 /// Replaces the content of `folder` by the page. A compiler error leaves the folder as it was.
-fn assemble(tools: &Toolbox, profile: Profile, folder: &Path) -> Result<(), Failure> {
+fn assemble(tools: &Toolbox, profile: Profile, native: figures::Build, folder: &Path) -> Result<(), Failure> {
     let compiled = wasm::compile(tools, profile)?;
     folders::empty(folder)?;
     for source in [&compiled.folder, &tools.root().join("static")] {
@@ -93,7 +104,7 @@ fn assemble(tools: &Toolbox, profile: Profile, folder: &Path) -> Result<(), Fail
     }
     editor::write(tools, profile, folder)?;
     template::write(tools.root(), &compiled, folder)?;
-    run(figures::draw(tools.cargo([]), "page", folder))?;
+    figures::draw(tools, native, "page", folder)?;
     release::stamp(folder)?;
     if profile == Profile::Release {
         licences::write(tools, &wasm::PACKAGES, WASM, folder)?;

@@ -13,9 +13,9 @@ use tiny_http::{Header, Server};
 
 use super::{Profile, assemble, manual};
 use crate::failure::Failure;
-use crate::folders;
 use crate::report::seconds;
 use crate::tools::Toolbox;
+use crate::{figures, folders};
 
 /// The files and folders that the page is built from.
 const SOURCES: [&str; 15] = [
@@ -77,7 +77,7 @@ pub(crate) fn serve(tools: &mut Toolbox, release: bool, port: u16) -> Result<(),
     let folder = tools.root().join("target").join("serve");
     let page = Part::new(SOURCES.map(|source| tools.root().join(source)).into(), || {
         let begun = Instant::now();
-        let files = assemble(tools, profile, &folder).and_then(|()| load(&folder));
+        let files = assemble(tools, profile, figures::Build::Own, &folder).and_then(|()| load(&folder));
         match &files {
             Ok(_) => println!("built in {}; open or reload {url}", seconds(begun.elapsed())),
             Err(failure) => eprintln!("error: {}\nwaiting for a source to change", failure.message),

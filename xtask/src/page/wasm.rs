@@ -5,8 +5,6 @@ use std::ffi::OsString;
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use cargo_metadata::MetadataCommand;
-
 use super::Profile;
 use crate::failure::Failure;
 use crate::folders;
@@ -91,9 +89,7 @@ fn cargo_build(tools: &Toolbox, profile: Profile) -> Result<PathBuf, Failure> {
         }
     };
     run(cargo)?;
-    let metadata = MetadataCommand::new().current_dir(tools.root()).no_deps().exec();
-    let target = metadata.map_err(|error| Failure::failed(error.to_string()))?.target_directory;
-    Ok(target.as_std_path().join(WASM).join(folder).join(PACKAGE).with_extension("wasm"))
+    Ok(tools.target()?.join(WASM).join(folder).join(PACKAGE).with_extension("wasm"))
 }
 
 /// Writes the files of `compiled`. The wasm gets its name last, so an interrupted call is repeated.

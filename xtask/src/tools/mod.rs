@@ -22,6 +22,8 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 
+use cargo_metadata::MetadataCommand;
+
 use crate::chromium;
 use crate::failure::Failure;
 use crate::steps::run;
@@ -71,6 +73,15 @@ impl Toolbox {
     /// The root of the clone.
     pub(crate) fn root(&self) -> &Path {
         &self.root
+    }
+
+    /// Cargo's target folder, which a user may have moved.
+    ///
+    /// # Errors
+    /// When Cargo cannot read the workspace.
+    pub(crate) fn target(&self) -> Result<PathBuf, Failure> {
+        let metadata = MetadataCommand::new().current_dir(&self.root).no_deps().exec();
+        Ok(metadata.map_err(|error| Failure::failed(error.to_string()))?.target_directory.into())
     }
 
     /// Makes ready what comes with the Rust toolchain: formatter, linter, the standard library for wasm32.
@@ -229,6 +240,10 @@ impl Toolbox {
     pub(crate) fn cargo<const N: usize>(&self, arguments: [&str; N]) -> Command {
         let mut command = self.command(env::var_os("CARGO").unwrap_or_else(|| "cargo".into()));
         command.current_dir(&self.root).args(arguments);
+        // rustc allocates with jemalloc. With transparent huge pages it compiles about a tenth faster in a virtual machine.
+        if cfg!(all(target_os = "linux", target_arch = "x86_64")) && env::var_os("MALLOC_CONF").is_none() {
+            command.env("MALLOC_CONF", "thp:always,metadata_thp:always");
+        }
         command
     }
 
