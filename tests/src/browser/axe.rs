@@ -11,12 +11,9 @@ use super::root;
 /// Runs every rule on the whole page; see [`Browser::accessibility_violations`].
 #[track_caller]
 pub(super) fn run(browser: &Browser) -> Vec<String> {
-    let file = std::env::var_os("RINGSIDE_AXE")
-        .map_or_else(|| root().join("target").join("axe.min.js"), PathBuf::from);
-    let source = fs::read_to_string(&file)
-        .unwrap_or_else(|error| panic!("{}: {error}; cargo xtask tools gets it", file.display()));
-    // This way the page's policy, which allows no foreign script, does not apply.
-    browser.cdp("Runtime.evaluate", &json!({"expression": source}));
+    if browser.execute("return 'axe' in globalThis", &[]) == false {
+        load(browser);
+    }
     let script = "const done = arguments[0];
         axe.run(document, {resultTypes: ['violations']}).then(
           (result) => done(result.violations.map((violation) =>
@@ -25,4 +22,14 @@ pub(super) fn run(browser: &Browser) -> Vec<String> {
     let answer = browser.execute_async(script, &[]);
     let Some(found) = answer.as_array() else { panic!("{answer}") };
     found.iter().filter_map(Value::as_str).map(str::to_owned).collect()
+}
+
+#[track_caller]
+fn load(browser: &Browser) {
+    let file = std::env::var_os("RINGSIDE_AXE")
+        .map_or_else(|| root().join("target").join("axe.min.js"), PathBuf::from);
+    let source = fs::read_to_string(&file)
+        .unwrap_or_else(|error| panic!("{}: {error}; cargo xtask tools gets it", file.display()));
+    // This way the page's policy, which allows no foreign script, does not apply.
+    browser.cdp("Runtime.evaluate", &json!({"expression": source}));
 }

@@ -350,12 +350,8 @@ impl<'b> Locator<'b> {
         let Some(last) = self.path.last().filter(|_| self.browser.last_look.get()) else {
             return String::new();
         };
-        let document = self.browser.driver.cdp("Runtime.evaluate", &json!({"expression": "document"}));
-        let object =
-            document.ok().and_then(|answer| answer["result"]["objectId"].as_str().map(str::to_owned));
-        let any = Query { role: last.role.clone(), name: None };
-        let names: Vec<_> = object
-            .and_then(|object| self.inside(&object, &any).ok())
+        let names: Vec<_> = self
+            .in_document(&Query { role: last.role.clone(), name: None })
             .map(|found| found.into_iter().map(|found| found.name).collect())
             .unwrap_or_default();
         format!("; elements of the role {}: {names:?}", last.role)
@@ -363,22 +359,29 @@ impl<'b> Locator<'b> {
 
     /// All elements that match now. The outer stages of the description have to match exactly one.
     fn look(&self) -> Result<Vec<Found>, String> {
-        let document = self.cdp("Runtime.evaluate", &json!({"expression": "document"}))?;
-        let mut object = document["result"]["objectId"].as_str().unwrap_or_default().to_owned();
-        let (last, outer) = self.path.split_last().expect("a description has a stage");
-        for query in outer {
-            let found = self.inside(&object, query)?;
+        let mut found = self.in_document(&self.path[0])?;
+        for [outer, inner] in self.path.array_windows() {
             let [only] = found.as_slice() else {
-                return Err(format!("{self}: there are {} of {} {:?}", found.len(), query.role, query.name));
+                return Err(format!("{self}: there are {} of {} {:?}", found.len(), outer.role, outer.name));
             };
-            object = self.object(only.node)?;
+            found = self.inside(json!({"backendNodeId": only.node}), inner)?;
         }
-        self.inside(&object, last)
+        Ok(found)
     }
 
-    /// The elements below `object` that match `query`, hidden ones left out.
-    fn inside(&self, object: &str, query: &Query) -> Result<Vec<Found>, String> {
-        let mut wanted = json!({"objectId": object, "role": query.role});
+    fn in_document(&self, query: &Query) -> Result<Vec<Found>, String> {
+        let mut document = self.browser.document.borrow_mut();
+        // The browser refuses the handle of a document that it has left.
+        if let Some(Ok(found)) = document.clone().map(|known| self.inside(known, query)) {
+            return Ok(found);
+        }
+        let answer = self.cdp("Runtime.evaluate", &json!({"expression": "document"}))?;
+        self.inside(document.insert(json!({"objectId": answer["result"]["objectId"]})).clone(), query)
+    }
+
+    /// The elements that match `query`, hidden ones left out. `wanted` names the node below which they lie.
+    fn inside(&self, mut wanted: Value, query: &Query) -> Result<Vec<Found>, String> {
+        wanted["role"] = json!(query.role);
         if let Some(name) = &query.name {
             wanted["accessibleName"] = json!(name);
         }

@@ -27,6 +27,8 @@ pub struct ConsoleEntry {
 pub struct Browser {
     pub(super) driver: Lease,
     console: RefCell<Vec<ConsoleEntry>>,
+    /// The handle of the document in which a [`Locator`] looked last.
+    pub(super) document: RefCell<Option<Value>>,
     /// Whether the test fails if the present look of [`Browser::poll`] does.
     pub(super) last_look: Cell<bool>,
 }
@@ -53,7 +55,12 @@ impl Browser {
     }
 
     fn of(driver: Lease) -> Self {
-        let browser = Self { driver, console: RefCell::default(), last_look: Cell::default() };
+        let browser = Self {
+            driver,
+            console: RefCell::default(),
+            document: RefCell::default(),
+            last_look: Cell::default(),
+        };
         browser.resize(1440, 900);
         browser.emulate_media(&[("prefers-color-scheme", "light")]);
         browser
