@@ -15,6 +15,9 @@ import { TuningPanel } from "./tuning.js";
 /** @param {Host} host */
 export const viewOf = ({ element, given }) => viewFor((name) => option(element, name), given.source);
 
+/** @param {Element} element */
+const sizeOf = ({ clientWidth, clientHeight }) => `${clientWidth}x${clientHeight}`;
+
 export class Display {
   #moment;
   #host;
@@ -22,7 +25,7 @@ export class Display {
   #panels;
   #tuning;
   #open = new AbortController();
-  #shown = { picture: "", buttons: "", caption: "" };
+  #shown = { picture: "", buttons: "", caption: "", size: "" };
   // The buttons of datacenters are a layer of their own, since a press takes longer than a frame.
   #layers = { picture: make("div", { translate: "no" }), buttons: make("div", { class: "buttons", translate: "no" }) };
   /** @type {Texts} */
@@ -55,7 +58,8 @@ export class Display {
     const { signal } = this.#open;
     // A new width may change the height, which an observer's callback must not do.
     const resized = () => requestAnimationFrame(() => signal.aborted || this.#draw());
-    const sized = new ResizeObserver(resized);
+    // An observer also reports the size that it finds at first, and placing many callouts takes several frames.
+    const sized = new ResizeObserver(() => this.#shown.size === sizeOf(parts.drawing) || resized());
     sized.observe(parts.drawing);
     addEventListener("resize", resized, { signal });
     signal.addEventListener("abort", () => sized.disconnect());
@@ -144,6 +148,7 @@ export class Display {
     const [view, controls] = [viewOf(this.#host), controlsOf(element)];
     this.#height?.choose(view, Boolean(this.#host.mayGrow?.()), this.#host.boards?.());
     const { clientWidth: width, clientHeight: height } = parts.drawing;
+    this.#shown.size = sizeOf(parts.drawing);
     if (!width || !height) return;
     const tuned = this.#tuning && this.#moment.tuned(width, height, view);
     const hasNodes = Boolean(this.#panels) && (controls === "full" || controls === "lesson" || tuned?.down);
