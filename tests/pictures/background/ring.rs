@@ -87,7 +87,9 @@ fn an_exchange_narrows_the_shared_ranges_and_counts_what_it_skips() {
         }
         let exchange = &Exchange::shown(story, reading).expect("it is the subject");
         for room in [WIDE, PHONE] {
-            check_counts(exchange, &written(&StageView::RING.marks(scene, room)));
+            let marks = StageView::RING.marks(scene, room);
+            check_counts(exchange, &written(&marks));
+            check_skipped_branches(exchange, &written(&marks));
         }
         check_ring(exchange, reading, &StageView::RING.marks(scene, WIDE));
         let mut hidden = Presentation::default();
@@ -139,6 +141,23 @@ fn check_counts(exchange: &Exchange<'_>, texts: &[&str]) {
             let is_below = |key: &Key| (leaf(said[0])..=leaf(said[1])).contains(&ring.leaf(key).into());
             assert!(has(number(&said[2].replace("no", "0")), &is_below), "{text}");
         }
+    }
+}
+
+/// A count of skipped keys follows the two equal hashes that rule these keys out.
+fn check_skipped_branches(exchange: &Exchange<'_>, texts: &[&str]) {
+    for [hashes, text] in texts.array_windows() {
+        let said = text.strip_suffix(" skipped").and_then(|keys| number(keys).or_else(|| count(keys, "key")));
+        // Boxes that have room only for their sign share one count.
+        let Some(keys) = said.filter(|_| hashes.contains(" = ") || hashes.contains(" ≠ ")) else {
+            continue;
+        };
+        let hash = hashes.split_once(" = ").unwrap_or_else(|| panic!("{text} beside {hashes}")).0;
+        let mut branches = exchange.hashes.iter().filter(|(_, both)| shows(hash, both[0]));
+        let has_them = |branch: (u32, u32)| {
+            exchange.has_keys(keys, &[0, 1], |key| exchange.above(key, branch.0) == branch)
+        };
+        assert!(branches.any(|(branch, _)| has_them(*branch)), "{hashes}: {text}");
     }
 }
 

@@ -80,10 +80,11 @@ impl Repair {
             vec![tint(shared.clone(), STRONG / 2.0, "shared")]
         } else {
             let open = descent.open_spans();
-            let word = if exchange.has_outdated_roots() { "differed" } else { "differs" };
+            // A verb alone would seem to be about the node beside it.
+            let word = if exchange.has_outdated_roots() { "range differed" } else { "range differs" };
             vec![
                 tint(intersection(&shared, &open), STRONG, word),
-                tint(intersection(&shared, &complement(open.iter().cloned())), FAINT, "matches"),
+                tint(intersection(&shared, &complement(open.iter().cloned())), FAINT, "range matches"),
             ]
         };
         Belt { concerned: shared, tints, ..belt }

@@ -21,6 +21,8 @@ const HASHES: Lettering = SMALL.mono();
 const BOX: Size = Size::new(132.0, 33.0);
 /// The box of the hashes alone.
 const LOW_BOX: Size = Size::new(86.0, 17.0);
+/// The width of a low box that also has the count of its keys.
+const LONG_BOX: f64 = 150.0;
 /// The distance between two levels of the branching tree.
 const PITCH: f64 = 52.0;
 /// The least distance between the boxes of a level. With less, the level is only counted.
@@ -85,24 +87,23 @@ impl Tree<'_> {
     /// Divides a row among the hashes of a level. Boxes that are too narrow for a text get one count below them all.
     fn boxes(&self, level: &[Branch], row: Rect, canvas: &mut Canvas) -> Vec<Rect> {
         if row.size.width / level.len() as f64 >= LOW_BOX.width + 4.0 {
-            return cells(level.len(), row);
+            return cells(level.len(), row, BOX.width);
         }
         let [hashes, keys] = counts(level);
         let label =
             Label::new(format!("{hashes}, {keys}"), SMALL, Ink::Muted).or(keys).down_to(SMALLEST_TEXT);
         canvas.label(&label, Point::new(row.centre.x, row.bottom() - 7.0), self.width);
-        cells(level.len(), Rect::from_corner(row.corner(), Size { width: self.width, ..LOW_BOX }))
+        cells(level.len(), Rect::from_corner(row.corner(), Size { width: self.width, ..LOW_BOX }), BOX.width)
     }
 
     /// The tree with one line for each level.
     pub(super) fn in_lines(&self) -> Row {
-        /// The widths for a level's name and for its count.
+        /// The width for a level's name.
         const NAME: f64 = 44.0;
-        const COUNT: f64 = 104.0;
         let pitch = LOW_BOX.height + 2.0;
         Row::drawn(Size::new(self.width, self.levels() * pitch), |canvas| {
             let start = |depth: usize| Point::new(0.0, (depth as f64 + 0.5) * pitch);
-            let width = (self.width - NAME - COUNT).min((LOW_BOX.width + 6.0) * 2.0);
+            let width = (self.width - NAME).min((LONG_BOX + 4.0) * 2.0);
             let row =
                 |depth| Rect::new(start(depth).moved(NAME + width / 2.0, 0.0), Size { width, ..LOW_BOX });
             canvas.text(start(0), "root", left(SMALL.size), Ink::Muted);
@@ -113,17 +114,12 @@ impl Tree<'_> {
                 if depth > 0 {
                     canvas.text(start(depth), format!("level {depth}"), left(SMALL.size), Ink::Muted);
                 }
-                let [hashes, keys] = counts(level);
-                let boxes = cells(level.len(), row(depth));
+                let [hashes, _] = counts(level);
+                let boxes = cells(level.len(), row(depth), LONG_BOX);
                 level.iter().zip(&boxes).for_each(|(branch, rect)| self.draw_box(branch, *rect, canvas));
                 let hashes =
                     Label::new(hashes, SMALL, Ink::Text).whole_within(width).filter(|_| boxes.is_empty());
                 canvas.draw_all(hashes.map(|text| text.at(row(depth).centre)));
-                let keys = Label::new(keys, left(SMALL.size), Ink::Muted)
-                    .down_to(SMALLEST_TEXT)
-                    .whole_within(COUNT - 4.0);
-                let keys = keys.filter(|_| skipped(level) > 0);
-                canvas.draw_all(keys.map(|text| text.at(start(depth).moved(NAME + width + 4.0, 0.0))));
             }
         })
     }
@@ -137,6 +133,11 @@ impl Tree<'_> {
             [0, 0] => "empty".to_owned(),
             [one, other] => format!("{} {sign} {}", digits(one), digits(other)),
         };
+        if rect.size.height <= LOW_BOX.height
+            && let Some(line) = with_keys(&both, branch, ink, rect.size.width - 8.0)
+        {
+            return canvas.draw_all(line.at(rect.centre));
+        }
         let mut lines = vec![Label::new(both, HASHES, ink).or(sign)];
         if rect.size.height > LOW_BOX.height {
             lines.push(Label::of_forms(self.below(branch), SMALL, ink).down_to(SMALLEST_TEXT));
@@ -165,14 +166,27 @@ impl Tree<'_> {
     }
 }
 
+/// The hashes of a branch with the count of its keys, at the ends of one line. Outside the box, a count would seem to belong to its neighbour.
+fn with_keys(hashes: &str, branch: &Branch, ink: Ink, width: f64) -> Option<Row> {
+    let keys = match branch.keys {
+        0 => return None,
+        count if branch.differs => counted(count, "key"),
+        count => format!("{} skipped", grouped(count)),
+    };
+    let small = Lettering::plain(SMALLEST_TEXT);
+    let ends = [Row::text(hashes, small.mono(), ink), Row::text(keys, small, ink)];
+    let gap = width - ends[0].width() - ends[1].width();
+    (gap >= 6.0).then(|| Row::joined(ends, gap))
+}
+
 fn digits(hash: u128) -> String {
     if hash == 0 { "empty".to_owned() } else { hashes::short(hash) }
 }
 
 /// Equal boxes side by side in a row; none if they would be too narrow to see.
-fn cells(count: usize, row: Rect) -> Vec<Rect> {
+fn cells(count: usize, row: Rect, widest: f64) -> Vec<Rect> {
     let pitch = row.size.width / count as f64;
-    let size = Size { width: (pitch - (pitch * 0.15).min(4.0)).min(BOX.width), ..row.size };
+    let size = Size { width: (pitch - (pitch * 0.15).min(4.0)).min(widest), ..row.size };
     let cell = |at: usize| Rect::new(Point::new(row.left() + (at as f64 + 0.5) * pitch, row.centre.y), size);
     (0..count).take_while(|_| pitch >= NARROWEST).map(cell).collect()
 }
