@@ -301,3 +301,14 @@ fn another_clients_failure_is_no_longer_news_once_its_node_is_back() {
     says("view=ring at=end", &file(""), &["Alice’s put"]);
     says("view=ring at=end", &file("{ wipe = 'A' },"), &["!Alice’s put"]);
 }
+
+#[test]
+fn the_fallback_of_a_get_replaces_that_of_the_put_before_it() {
+    let file = "RING
+        cluster = { quorum = 'sloppy', r = 3, gossip = '1s' }
+        step = [{ partition = [['A', 'E'], ['B', 'C', 'D']] }, { put = { key = 'cart', value = 'salt', via = 'A' } },
+          { at = '2s', partition = [['A', 'B', 'D'], ['C', 'E']] }, { at = '25s', get = { key = 'cart', via = 'A' } }]";
+    let figure = figure("view=ring at=25.1s", file);
+    assert!(figure.contains("|D|no copy|E|"), "D answered the get, and E acked the put: {figure}");
+    assert_eq!(figure.matches("fallback for C|").count(), 1, "{figure}");
+}

@@ -108,6 +108,10 @@ pub(crate) fn roles<'a>(view: &View<'a>, staging: &Staging<'a>) -> BTreeMap<Node
         let has_hint =
             |node: NodeId| view.snapshot.nodes[node.index()].hints.of_key(&op.key).next().is_some();
         let Some(tally) = Tally::of(view, op) else { continue };
+        // A replica would otherwise seem to have two fallbacks in the get.
+        for (_, role) in roles.iter_mut().filter(|(node, _)| !has_hint(**node)) {
+            role.fallback.take_if(|earlier| tally.fallbacks.iter().any(|own| own.owner == earlier.owner));
+        }
         for fallback in tally.fallbacks.iter().copied() {
             // A fallback of the earlier write that did not count, and has handed its hint on, has no part in the get.
             let has_counted = tally.response(fallback.node) == Some(Response::Counted);
