@@ -39,7 +39,7 @@ fn on_any_seed_the_second_replica_misses_the_write_and_either_cure_mends_it() {
             session.handle(miss()).unwrap();
             assert_eq!(
                 caption(&session),
-                "The put succeeded, but B missed it. Hints were off for this put. A get or a repair can mend the stale copy on B."
+                "The put succeeded, but B missed it. With hints off, it is not resent. A get or a repair can mend the stale copy on B."
             );
             assert!(is_stale(&session, B) && offered(&session) == Some(B));
             assert_eq!(session.tuned_config(), start.link.file.setup().config);
@@ -203,4 +203,9 @@ fn a_crash_while_a_repair_plays_does_not_seem_to_mend_the_copy() {
     }
     assert!(!is_stale(&session, B));
     assert_eq!(session.notice(), Some("The repair ended first."));
+}
+
+#[test]
+fn small_quorums_are_called_safe_only_together_with_their_n() {
+    assert_says(&[Slide(N, 1)], "With N = 1, R = 1 and W = 1, a get sees the latest put");
 }

@@ -210,7 +210,7 @@ fn missed_write(view: &View<'_>, put: &Op) -> Option<Sentence> {
     lost.first()?;
     Some(Sentence::new(
         format!("The put succeeded, but {} missed it.", few(view, &lost)),
-        "Hints were off for this put.",
+        "With hints off, it is not resent.",
     ))
 }
 

@@ -123,7 +123,10 @@ pub(in crate::views) fn caption(scene: &Scene<'_>) -> Sentence {
         Outcome::Fresh => ("a get sees the latest put while no node fails", ""),
         Outcome::Unavailable => ("requests fail", Case::UNAVAILABLE_ADVICE),
     };
-    case.and_caveats(view, Sentence::new(format!("With {r} and {w}, {result}."), rest))
+    // Without N, the verdict on R = 1 and W = 1 would read as a rule for any cluster.
+    let n =
+        if case.result == Outcome::Fresh { format!("N = {}, ", case.replicas.len()) } else { String::new() };
+    case.and_caveats(view, Sentence::new(format!("With {n}{r} and {w}, {result}."), rest))
 }
 
 pub(in crate::views) fn describe(scene: &Scene<'_>) -> Vec<String> {
