@@ -190,9 +190,15 @@ impl Placer {
 
     /// The obstacles that are too near to a label in `rect`.
     fn in_the_way(&self, rect: Rect) -> impl Iterator<Item = &Obstacle> {
+        let (reach, is_too_near) = self.surroundings(rect);
+        self.obstacles.near(reach).filter(move |obstacle| is_too_near(obstacle))
+    }
+
+    /// The area in which an obstacle may be too near to a label in `rect`, and the test for that.
+    fn surroundings(&self, rect: Rect) -> (Rect, impl Fn(&Obstacle) -> bool + use<>) {
         let among_solids = rect.padded(self.clearance.sides, self.clearance.around);
         let among_lines = rect.grown(self.clearance.around);
-        self.obstacles.near(among_solids.grown(self.clearance.around)).filter(move |obstacle| {
+        (among_solids.grown(self.clearance.around), move |obstacle: &Obstacle| {
             obstacle.touches(if obstacle.weight >= Weight::Solid { among_solids } else { among_lines })
         })
     }
@@ -223,16 +229,20 @@ impl Placer {
 
     /// Whether a box lies inside the drawing and is clear of all obstacles, even pale backgrounds.
     pub(crate) fn is_empty(&self, rect: Rect) -> bool {
-        self.is_inside(rect) && self.in_the_way(rect).next().is_none()
+        let (reach, is_too_near) = self.surroundings(rect);
+        self.is_inside(rect) && !self.obstacles.any(reach, is_too_near)
     }
 
     /// The highest [`Weight`] among the obstacles that a box touches.
     pub(crate) fn heaviest(&self, rect: Rect) -> Option<Weight> {
-        self.obstacles
-            .near(rect)
-            .filter(|obstacle| obstacle.touches(rect))
-            .map(|obstacle| obstacle.weight)
-            .max()
+        let mut heaviest = None;
+        self.obstacles.any(rect, |obstacle| {
+            if obstacle.touches(rect) {
+                heaviest = heaviest.max(Some(obstacle.weight));
+            }
+            heaviest == Some(Weight::Text)
+        });
+        heaviest
     }
 
     /// Whether a box touches a solid obstacle or a text.

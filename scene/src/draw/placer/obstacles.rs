@@ -121,6 +121,22 @@ impl Obstacles {
         })
     }
 
+    /// Whether `test` holds for an obstacle in the cells of a rectangle. It may see one several times. A search for a callout's place
+    /// asks this so often that the iterators of [`Obstacles::near`] would take most of its time in wasm.
+    pub(super) fn any(&self, rect: Rect, mut test: impl FnMut(&Obstacle) -> bool) -> bool {
+        let (first, last) = (self.column(rect.left()), self.column(rect.right()));
+        for row in self.row(rect.top())..self.row(rect.bottom()) + 1 {
+            for column in first..last + 1 {
+                for index in &self.cells[row * self.columns + column] {
+                    if test(&self.all[*index]) {
+                        return true;
+                    }
+                }
+            }
+        }
+        false
+    }
+
     fn column(&self, x: f64) -> usize {
         ((x / CELL) as usize).min(self.columns - 1)
     }

@@ -191,7 +191,7 @@ fn place_all(placer: &mut Placer, wanted: &[Wanted], texts: &[Rect]) -> Placed {
 }
 
 fn best_place(placer: &Placer, callout: &Wanted) -> Option<Place> {
-    let mut search = Search { placer, best: None };
+    let mut search = Search { placer, best: None, blocked_at: 1 };
     let choices = || {
         let shapes = callout.shapes.iter().enumerate();
         shapes.flat_map(|(shape, note)| callout.pins.iter().map(move |pin| (*pin, shape, note.size)))
@@ -215,6 +215,8 @@ fn best_place(placer: &Placer, callout: &Wanted) -> Option<Place> {
 struct Search<'a> {
     placer: &'a Placer,
     best: Option<Place>,
+    /// The sample at which a leader line last ran into something solid. The next place is close by, so its line is sampled from there on.
+    blocked_at: u32,
 }
 
 impl Search<'_> {
@@ -255,12 +257,12 @@ impl Search<'_> {
     }
 
     /// The cost of everything that a leader line crosses between its ends; `None` if that cost reaches `limit`.
-    fn crossed(&self, leader: Segment, limit: f64) -> Option<f64> {
+    fn crossed(&mut self, leader: Segment, limit: f64) -> Option<f64> {
         // Each sample covers the margin within which a text would interrupt the leader line when that is drawn.
         let side = gaps::MARGIN * 2.0;
         let steps = (leader.length() / side) as u32;
-        let cost = |step: u32| match self
-            .placer
+        let placer = self.placer;
+        let cost = |step: u32| match placer
             .heaviest(Rect::square(leader.at(f64::from(step) / f64::from(steps)), side))
         {
             None => 0.0,
@@ -268,7 +270,19 @@ impl Search<'_> {
             Some(Weight::Line(_) | Weight::Barrier) => ON_A_LINE,
             Some(Weight::Solid | Weight::Text) => ON_A_SOLID,
         };
-        (1..steps).try_fold(0.0, |sum, step| Some(sum + cost(step)).filter(|sum| *sum < limit))
+        let first = if self.blocked_at < steps { self.blocked_at } else { 1 };
+        let (mut sum, mut is_blocked) = (0.0, false);
+        for step in (first..steps).chain(1..first) {
+            let cost = cost(step);
+            if cost >= ON_A_SOLID && !is_blocked {
+                (self.blocked_at, is_blocked) = (step, true);
+            }
+            sum += cost;
+            if sum >= limit {
+                return None;
+            }
+        }
+        Some(sum)
     }
 }
 
