@@ -90,6 +90,14 @@ fn an_exchange_narrows_the_shared_ranges_and_counts_what_it_skips() {
             let marks = StageView::RING.marks(scene, room);
             check_counts(exchange, &written(&marks));
             check_skipped_branches(exchange, &written(&marks));
+            let is_long_match = |mark: &Mark| {
+                mark.opacity < 0.1
+                    && matches!(mark.shape, Shape::Arc { outer, sweep, .. } if outer * sweep > 70.0)
+            };
+            assert!(
+                !written(&marks).contains(&"range matches") || marks.iter().any(is_long_match),
+                "the words outgrow their range"
+            );
         }
         check_ring(exchange, reading, &StageView::RING.marks(scene, WIDE));
         let mut hidden = Presentation::default();

@@ -11,7 +11,7 @@ use crate::facts::filler;
 use crate::views::common::dial::Dial;
 use ringside_core::Key;
 use std::collections::BTreeMap;
-use std::f64::consts::PI;
+use std::f64::consts::{PI, TAU};
 use std::ops::Range;
 
 /// The most dots. More would merge into a line.
@@ -90,10 +90,14 @@ impl Belt {
         for tint in self.tints.iter().filter(|_| !dial.bare) {
             let Some(span) = tint.spans.iter().max_by_key(|span| span.end - span.start) else { continue };
             let lettering = Lettering::plain(dial.small - 0.5);
+            let length = (span.end - span.start) as f64 / u64::MAX as f64 * TAU * dial.band_inner;
             let label = if tint.opacity > FAINT {
                 Label::new(&tint.word, lettering.bold(), Ink::Text)
-            } else {
+            } else if length >= lettering.width(&tint.word) {
                 Label::new(&tint.word, lettering, Ink::Muted)
+            } else {
+                // The words would reach the neighbouring range, which is easier to see and may differ.
+                continue;
             };
             canvas.place(&label, |placer, size| {
                 let beside = |(gap, tenths): (f64, u128)| {
