@@ -12,7 +12,7 @@ Builds, serves and tests Ringside. Installs the tools it lacks into a cache of i
 usage: cargo xtask COMMAND
 
   serve [--release] [--port N]  build the page and serve it at http://127.0.0.1:8080/; its manual follows
-  test [--quick]                everything CI runs; --quick leaves out the browser
+  test [--quick]                all lints and tests; --quick leaves out the page, its scripts and the browsers
   test --only STEP [TEST]...    one of its steps; of native and browser, also single tests or modules
   build                         the page to host and its manual, into dist/
   manual                        only the manual again, into dist/manual/
@@ -36,7 +36,7 @@ const PORT: u16 = 8080;
 pub(crate) enum Command {
     /// Print the usage.
     Help,
-    /// Everything CI runs.
+    /// The lints and tests.
     Test(Scope),
     /// The page to host.
     Build,

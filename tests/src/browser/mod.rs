@@ -16,6 +16,9 @@
 //! page.assert_no_errors();
 //! ```
 //!
+//! - **Declaring**: a test needs `#[ignore = "needs dist/ and Chromium: cargo xtask test"]`, or it runs with the native tests.
+//!   Most begin with `Visit::to` of `tests/e2e/visit.rs`, as those of `tests/e2e/workbench.rs` do. It reduces motion; a test
+//!   of playback uses `Visit::moving`.
 //! - **Finding**: by role and exact accessible name, both as Chromium's own accessibility tree has them: what a test
 //!   finds is what a screen reader finds. A [`Locator`] is a query, evaluated again at each use, so it never
 //!   goes stale when the page renders again. It has to match exactly one element.
