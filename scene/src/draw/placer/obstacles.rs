@@ -122,7 +122,7 @@ impl Obstacles {
     }
 
     /// Whether `test` holds for an obstacle in the cells of a rectangle. It may see one several times. A search for a callout's place
-    /// asks this so often that the iterators of [`Obstacles::near`] would take most of its time in wasm.
+    /// asks this thousands of times, so it saves the work by which [`Obstacles::near`] leaves out repeats.
     pub(super) fn any(&self, rect: Rect, mut test: impl FnMut(&Obstacle) -> bool) -> bool {
         let (first, last) = (self.column(rect.left()), self.column(rect.right()));
         for row in self.row(rect.top())..self.row(rect.bottom()) + 1 {
