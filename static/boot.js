@@ -47,6 +47,9 @@ const loaded = load({ glue: named.js, wasm: named.wasm }).catch(loadPresent);
 // The page also works without this module, unless it is translated.
 const translation = import(`./translation.js${version}`).catch(() => undefined);
 
+// The first picture has sliders too, so this does not wait for the wasm.
+import(`./embed/sliders.js${version}`).then(({ letSlidersScroll }) => letSlidersScroll(document.body));
+
 // A frame without `allow-forms` fires no `submit`. Enter in a field clicks the form's button, so this covers both ways.
 addEventListener("click", (event) => {
   const form = event.target.closest?.("button[type=submit]")?.form;
@@ -168,7 +171,7 @@ try {
   const early = document.activeElement;
   const twin = early?.matches(".next-step") ? ".next-step" : early?.dataset.live;
   const live = twin && page.querySelector(twin);
-  live?.focus();
+  live?.focus({ preventScroll: true });
   if (live?.type === "text") live.setSelectionRange(early.selectionStart, early.selectionEnd);
   document.getElementById("first").remove();
   state.state = "running";

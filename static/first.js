@@ -26,6 +26,10 @@ const showStep = (step) => {
   const back = document.querySelector('#first [data-step="-1"]');
   if (step === 0) back?.setAttribute("aria-disabled", "true");
   else back?.removeAttribute("aria-disabled");
+  // The last caption asks the visitor to move a slider.
+  const invites = step === document.querySelectorAll("#first template.step").length;
+  document.querySelector("#first .narration")?.classList.toggle("invites", invites);
+  if (invites && scrollY === 0) document.querySelector("#first .quorum")?.scrollIntoView({ block: "nearest" });
 };
 
 /** The stills are at the end of the document. @param {() => void} act */
@@ -44,6 +48,15 @@ addEventListener("click", ({ target }) => {
   showProgress();
 });
 for (const kind of ["input", "hashchange"]) addEventListener(kind, showProgress);
+
+// The header's link scrolls to the topics, as on the live page.
+addEventListener("click", (event) => {
+  if (!event.target.matches?.("#first .to-topics")) return;
+  event.preventDefault();
+  const heading = document.getElementById("first-topics");
+  heading?.scrollIntoView();
+  heading?.focus();
+});
 
 // Enter in a field puts, as on the live page.
 addEventListener("keydown", ({ target, key }) => {

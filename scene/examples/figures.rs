@@ -23,8 +23,8 @@ use std::path::{Path, PathBuf};
 const CARD: Size = Size { width: 400.0, height: 280.0 };
 
 /// The stage on a phone and in a window, and the ring's panel beside the latter.
-const PHONE: Size = Size { width: 390.0, height: 471.0 };
-const WINDOW: Size = Size { width: 766.0, height: 537.0 };
+const PHONE: Size = Size { width: 390.0, height: 405.0 };
+const WINDOW: Size = Size { width: 766.0, height: 410.0 };
 const PANEL: Size = Size { width: 276.0, height: 200.0 };
 
 /// The figures of the recap: the name, the scenario, the view and the size of each. They are printed at that size.
@@ -158,7 +158,7 @@ fn prediction() -> String {
 /// A step of the opening, as HTML.
 struct Step {
     figure: String,
-    /// The figure on two boards only, since a visit downloads those of all steps. static/story.css chooses between them.
+    /// The figure on two boards only, since a visit downloads those of all steps. static/first.css chooses between them.
     small_figures: [String; 2],
     panel: String,
     sentence: String,
@@ -216,7 +216,7 @@ fn path_list(path: &ringside_scene::Path) -> String {
             Ordering::Equal => " aria-current=\"step\"",
             Ordering::Greater => " class=\"ahead\"",
         };
-        format!("<li{state}><button type=\"button\">{}</button></li>", svg::escape(words))
+        format!("<li{state}><button type=\"button\"><span>{}</span></button></li>", svg::escape(words))
     };
     let lines: String = path.lines.iter().enumerate().map(line).collect();
     let title = path.title;

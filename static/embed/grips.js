@@ -2,11 +2,9 @@
 // decides what a move does.
 
 import { make } from "./markup.js";
+import { SLOP } from "./sliders.js";
 
 /** @import { Hand, Position } from "./types.js" */
-
-/** How far a pointer moves before it is no longer a tap, in pixels. */
-export const SLOP = 6;
 
 export class Grips {
   #layer;

@@ -1,36 +1,90 @@
-// A browser moves a slider to where a finger lands, before it knows whether the finger is scrolling the page.
+// A browser moves a slider to where a finger lands, before it knows whether the finger is scrolling the page. The page loads this module
+// too, so it imports nothing.
 
-import { SLOP } from "./grips.js";
+/** How far a pointer moves before it is no longer a tap, in pixels. */
+export const SLOP = 6;
+
+/** One finger on a slider, from its landing until it lifts. */
+class SliderTouch {
+  /** @type {"undecided" | "dragging" | "over"} */
+  #state = "undecided";
+  #landing;
+  /** The slider's value when the finger landed. */
+  #before;
+  /** The value at the finger, as the browser has last reported it. */
+  #atFinger;
+  /** The value that the slider's listeners have last received. */
+  #reported;
+
+  /**
+   * @param {HTMLInputElement} input
+   * @param {PointerEvent} landing
+   */
+  constructor(input, landing) {
+    this.input = input;
+    this.#landing = landing;
+    this.#before = input.value;
+    this.#atFinger = input.value;
+    this.#reported = input.value;
+  }
+
+  /** Takes the value that the browser has given the slider. Only a drag keeps it. */
+  intercept() {
+    this.#atFinger = this.input.value;
+    this.#set(this.#state === "dragging" ? this.#atFinger : this.#reported);
+  }
+
+  /** @param {PointerEvent} event */
+  move({ clientX, clientY }) {
+    const across = Math.abs(clientX - this.#landing.clientX);
+    const down = Math.abs(clientY - this.#landing.clientY);
+    if (this.#state !== "undecided" || Math.max(across, down) <= SLOP) return;
+    this.#state = across > down ? "dragging" : "over";
+    if (this.#state === "dragging") this.#set(this.#atFinger);
+  }
+
+  /** Ends a tap or a drag. */
+  lift() {
+    if (this.#state === "over") return;
+    this.#state = "over";
+    this.#set(this.#atFinger);
+    if (this.#reported !== this.#before) this.input.dispatchEvent(new Event("change", { bubbles: true }));
+  }
+
+  /** The browser has taken the finger for a scroll or a pinch. */
+  cancel() {
+    this.#state = "over";
+    this.#set(this.#before);
+  }
+
+  /** @param {string} value */
+  #set(value) {
+    this.input.value = value;
+    if (value === this.#reported) return;
+    this.#reported = value;
+    this.input.dispatchEvent(new Event("input", { bubbles: true }));
+  }
+}
 
 /**
- * Holds back what a finger does to the sliders in `player` until it has moved sideways or lifted. A scroll changes nothing.
- * @param {HTMLElement} player
+ * Holds back what a finger does to the sliders in `root` until it has moved sideways or lifted. A scroll changes nothing.
+ * @param {HTMLElement} root
  */
-export function letSlidersScroll(player) {
-  /** @type {{ input: HTMLInputElement, x: number, y: number, value: string, hasScrolled: boolean } | undefined} */
+export function letSlidersScroll(root) {
+  /** @type {SliderTouch | undefined} */
   let touch;
-  const accept = () => {
-    const { input, value } = touch ?? {};
-    touch = undefined;
-    if (input && input.value !== value) input.dispatchEvent(new Event("input", { bubbles: true }));
-  };
   const early = { capture: true, passive: true };
-  player.addEventListener("pointerdown", ({ target: input, pointerType, clientX: x, clientY: y }) => {
-    const isSlider = pointerType === "touch" && input instanceof HTMLInputElement && input.type === "range";
-    touch = isSlider ? { input, x, y, value: input.value, hasScrolled: false } : undefined;
+  root.addEventListener("pointerdown", (event) => {
+    const { target, pointerType } = event;
+    const isSlider = pointerType === "touch" && target instanceof HTMLInputElement && target.type === "range";
+    if (event.isPrimary) touch = isSlider ? new SliderTouch(target, event) : undefined;
   }, early);
-  player.addEventListener("pointermove", ({ clientX, clientY }) => {
-    if (touch?.hasScrolled === false && Math.abs(clientX - touch.x) > Math.max(SLOP, Math.abs(clientY - touch.y))) accept();
-  }, early);
-  player.addEventListener("pointerup", () => touch?.hasScrolled === false && accept(), early);
-  player.addEventListener("pointercancel", () => {
-    if (!touch) return;
-    touch.hasScrolled = true;
-    touch.input.value = touch.value;
-  }, early);
-  // The browser still reports a change when the finger lifts after a scroll.
+  root.addEventListener("pointermove", (event) => event.isPrimary && touch?.move(event), early);
+  root.addEventListener("pointerup", (event) => event.isPrimary && touch?.lift(), early);
+  root.addEventListener("pointercancel", () => touch?.cancel(), early);
+  // The browser reports its own change after these events, also at the end of a scroll.
   for (const kind of ["touchend", "touchcancel"]) {
-    player.addEventListener(kind, () => {
+    root.addEventListener(kind, () => {
       const ended = touch;
       setTimeout(() => {
         if (touch === ended) touch = undefined;
@@ -38,10 +92,10 @@ export function letSlidersScroll(player) {
     }, early);
   }
   for (const kind of ["input", "change"]) {
-    player.addEventListener(kind, (event) => {
-      if (event.target !== touch?.input) return;
+    root.addEventListener(kind, (event) => {
+      if (!event.isTrusted || event.target !== touch?.input) return;
       event.stopPropagation();
-      if (touch.hasScrolled) touch.input.value = touch.value;
+      if (kind === "input") touch.intercept();
     }, early);
   }
 }

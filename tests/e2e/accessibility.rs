@@ -2,11 +2,11 @@
 
 use super::visit::{Visit, sandbox_nodes};
 use ringside_scene::StageView;
-use ringside_tests::browser::Browser;
+use ringside_tests::browser::{Browser, LAPTOP, PHONE};
 use ringside_tests::own_cluster;
 
 /// A desktop and a phone: width and height in CSS pixels.
-const SIZES: [(u32, u32); 2] = [(1440, 900), (390, 844)];
+const SIZES: [(u32, u32); 2] = [LAPTOP, PHONE];
 /// The minimum width and height of a touch target, in CSS pixels.
 const TARGET: f64 = 44.0;
 
@@ -31,7 +31,7 @@ fn is_clean(page: &Browser, when: &str) {
             );
         }
     }
-    page.resize(1440, 900);
+    page.resize_to(LAPTOP);
 }
 
 #[test]
@@ -80,7 +80,7 @@ fn axe_finds_nothing_where_a_visitor_has_been_at_work() {
 fn a_finger_hits_the_transport_on_a_phone() {
     let visit = Visit::to("#s=one-put-three-copies");
     let page = &visit.page;
-    page.resize(390, 844);
+    page.resize_to(PHONE);
     page.next_frame();
     visit.pop_up("More controls");
     for name in ["To start", "Step back", "Play", "Step forward", "To end", "Undo"] {
@@ -90,7 +90,10 @@ fn a_finger_hits_the_transport_on_a_phone() {
     }
 
     let stop = page.button("Play").bounds();
-    assert!(stop.y + stop.height <= 844.0, "the transport is in the window without scrolling: {stop:?}");
+    assert!(
+        stop.y + stop.height <= f64::from(PHONE.1),
+        "the transport is in the window without scrolling: {stop:?}"
+    );
     for place in [page.slider("Timeline").bounds(), page.combobox("Step size").bounds()] {
         assert!(place.height >= TARGET, "{place:?}");
     }

@@ -1,7 +1,7 @@
 //! The design challenges, and the recap on which the course ends.
 
 use super::visit::{Visit, assert_in_sight};
-use ringside_tests::browser::{Browser, Site, dist, keys};
+use ringside_tests::browser::{Browser, PHONE, Site, dist, keys};
 use serde_json::json;
 
 /// Waits until the requirements are met or not, in this order.
@@ -49,9 +49,12 @@ fn a_challenge_is_solved_by_keyboard_and_survives_a_reload() {
 fn a_challenge_is_solved_on_a_phone_and_its_sliders_stay_in_place() {
     let visit = Visit::to("#s=design-catalogue");
     let page = &visit.page;
-    page.resize(390, 844);
+    page.resize_to(PHONE);
     wait_met(page, &[true, false, true, true]);
-    let place = || page.slider("W").bounds();
+    let place = || {
+        page.slider("W")
+            .eval("const { x, y, width } = this.getBoundingClientRect(); return [x, y + scrollY, width]")
+    };
     let before = place();
     page.slider("R").set_value("1");
     wait_met(page, &[true, true, true, false]);
@@ -60,6 +63,7 @@ fn a_challenge_is_solved_on_a_phone_and_its_sliders_stay_in_place() {
     page.region("Narration").wait_text("Stale read");
     page.button("It cannot be done").click();
     page.region("Challenge").wait_text("Not quite: it can be done.");
+    page.slider("W").hover();
     page.slider("W").set_value("3");
     page.region("Challenge").wait_text("The writers pay.");
     assert_eq!(place(), before);

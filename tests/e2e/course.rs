@@ -1,7 +1,7 @@
 //! The index of lessons, and the way through the essentials.
 
 use super::visit::Visit;
-use ringside_tests::browser::keys;
+use ringside_tests::browser::{PHONE, keys};
 
 const TITLES: [&str; 10] = [
     "Consistent hashing",
@@ -31,7 +31,7 @@ fn next(visit: &Visit, step: usize) {
 fn one_key_leads_through_all_essentials_on_a_phone() {
     let visit = Visit::to("#lessons");
     let page = &visit.page;
-    page.resize(390, 844);
+    page.resize_to(PHONE);
     assert!(cards(&visit).iter().zip(TITLES).all(|(card, title)| card.starts_with(title)));
     page.wait_until("the first still is there", "document.querySelector('.essentials img').naturalWidth > 0");
     assert_eq!(page.accessibility_violations(), Vec::<String>::new());
@@ -117,7 +117,7 @@ fn an_open_index_shows_progress_from_another_tab() {
 #[ignore = "needs dist/ and Chromium: cargo xtask test"]
 fn choices_keep_their_size_after_an_answer() {
     let visit = Visit::to("#s=merkle-repair&stage=story&stop=3");
-    visit.page.resize(390, 844);
+    visit.page.resize_to(PHONE);
     let choice = visit.page.button("7");
     choice.wait();
     let widths = || {

@@ -2,7 +2,7 @@
 
 use super::visit::{Visit, text};
 use ringside_sim::{Recording, Scenario};
-use ringside_tests::browser::{Browser, Site, dist, keys};
+use ringside_tests::browser::{Browser, PHONE, Site, dist, keys};
 use serde_json::json;
 
 pub(super) const OWN: &str = "ringside = 1\n# mine\n[cluster]\nnodes = 4\n\n[[step]]\nput = { key = \"cart\", value = \"tea\" }\n\n\
@@ -210,7 +210,7 @@ fn typed_text_survives_a_reload_and_whatever_replaces_it() {
 fn keys_are_completed_from_the_schema_and_a_phone_has_two_tabs() {
     let visit = Visit::to("#editor");
     let page = &visit.page;
-    page.resize(390, 844);
+    page.resize_to(PHONE);
     paste(page, OWN);
     page.press("[[step]]\nresta");
     page.get("listbox", "Completions").wait_text("restart");

@@ -1,7 +1,7 @@
 //! The first screen: the playground, and the static copy that is shown until the wasm has loaded.
 
 use super::visit::{Visit, assert_in_sight};
-use ringside_tests::browser::{Browser, Site, dist, keys};
+use ringside_tests::browser::{Browser, LAPTOP, PHONE, Site, dist, keys};
 use serde_json::json;
 
 /// Holds the wasm back until `release()` is called, and records whether the page ever plays.
@@ -15,7 +15,7 @@ const HOLD: &str = "const compile = WebAssembly.compileStreaming;
 /// A first visit whose wasm has not loaded yet.
 fn loading(motion: &str) -> Visit {
     let (site, page) = (Site::start(&dist(), &[]), Browser::start());
-    page.resize(1280, 720);
+    page.resize_to(LAPTOP);
     page.emulate_media(&[("prefers-reduced-motion", motion)]);
     page.cdp("Page.addScriptToEvaluateOnNewDocument", &json!({ "source": HOLD }));
     page.open_raw(&site.url(""));
@@ -137,17 +137,17 @@ fn a_click_between_the_start_of_the_wasm_and_its_first_picture_is_not_lost() {
 #[test]
 #[ignore = "needs dist/ and Chromium: cargo xtask test"]
 fn the_static_picture_has_the_live_controls_in_their_places() {
-    const CONTROLS: &str = "const parts = ':is(header, .theatre, .side, .transport > .buttons)';
+    const CONTROLS: &str = "const parts = ':is(header, .views, .theatre, .side, .transport > .buttons)';
         return [...document.querySelectorAll(`${parts} :is(button, input, a, h2, .tagline, .meaning, .stage)`)]
             .filter((e) => e.checkVisibility() && !e.closest('.trail')).map((e) => {
                 const { x, y, width, height } = e.getBoundingClientRect();
                 const name = e.matches('.stage') ? 'stage' : e.ariaLabel ?? e.textContent.trim();
                 return [name, e.value, e.max, e.hash, ...[x, y, width, height].map(Math.round)].join(' ');
-            });";
+            }).sort();";
     let visit = loading("reduce");
     let page = &visit.page;
     let controls = || {
-        [(1280, 720), (390, 844)]
+        [LAPTOP, PHONE]
             .map(|(width, height)| {
                 page.resize(width, height);
                 page.next_frame();
@@ -169,7 +169,7 @@ fn the_header_links_to_the_article_before_and_after_the_wasm_also_on_a_phone() {
     let page = &visit.page;
     let link = page.get("link", "How it works");
     let assert_linked = || {
-        for (width, height) in [(1366, 768), (390, 844), (320, 640)] {
+        for (width, height) in [LAPTOP, PHONE, (320, 640)] {
             page.resize(width, height);
             page.next_frame();
             assert_in_sight(&link);

@@ -2,7 +2,7 @@
 
 use super::visit::Visit;
 use ringside_tests::browser::hand::{Hand, Place, between, middle};
-use ringside_tests::browser::{Browser, Locator, keys};
+use ringside_tests::browser::{Browser, Locator, PHONE, keys};
 use serde_json::json;
 
 /// The playground in a window that suits a hand.
@@ -230,7 +230,7 @@ fn a_pinch_on_a_node_zooms_and_a_swipe_then_pans_and_neither_changes_the_run() {
     let page = &visit.page;
     page.cdp(
         "Emulation.setDeviceMetricsOverride",
-        &json!({ "width": 390, "height": 844, "deviceScaleFactor": 1, "mobile": true }),
+        &json!({ "width": PHONE.0, "height": PHONE.1, "deviceScaleFactor": 1, "mobile": true }),
     );
     page.next_frame();
     let [x, y] = place(page, "B");

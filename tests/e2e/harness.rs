@@ -2,7 +2,7 @@
 
 use std::panic::{AssertUnwindSafe, catch_unwind};
 
-use ringside_tests::browser::{Browser, Site, dist, keys};
+use ringside_tests::browser::{Browser, LAPTOP, PHONE, Site, dist, keys};
 use serde_json::json;
 
 /// A page with one of everything. Its script is allowed: the page has no policy.
@@ -98,11 +98,11 @@ fn a_tab_finds_nothing_that_the_test_before_it_left() {
         let page = Browser::start();
         page.open_raw(&site.url("harness.html"));
         let state = "return [localStorage.length, sessionStorage.length, innerWidth, window.early ?? null]";
-        assert_eq!(page.execute(state, &[]), json!([0, 0, 1440, null]));
+        assert_eq!(page.execute(state, &[]), json!([0, 0, LAPTOP.0, null]));
         page.assert_no_errors();
         page.execute("localStorage.a = sessionStorage.a = 1; console.error('left')", &[]);
         page.cdp("Page.addScriptToEvaluateOnNewDocument", &json!({ "source": "window.early = 1" }));
-        page.resize(390, 844);
+        page.resize_to(PHONE);
     }
 }
 

@@ -6,12 +6,13 @@ use ringside_tests::browser::keys;
 /// The name of the landmark around a tab stop or, in the header, of the stop itself.
 const WHERE: &str = "const here = document.activeElement;
     if (!here || here === document.body) return '';
-    const around = here.closest('main section[aria-label], main form[aria-label]');
+    const around = here.closest('main section[aria-label], main form[aria-label], .views > .tabs');
     return around ? around.getAttribute('aria-label') : here.getAttribute('aria-label') ?? here.textContent.trim();";
 
 /// The required stops, in order; others may lie between them.
-const ORDER: [&str; 9] = [
+const ORDER: [&str; 10] = [
     "Scenario",
+    "View",
     "Narration",
     "Ring",
     "Transport",

@@ -1,19 +1,19 @@
 //! The picture stays in its place, and nothing covers it or a control.
 
 use super::visit::{Visit, assert_in_sight, native};
-use ringside_tests::browser::{Browser, keys};
+use ringside_tests::browser::{Browser, LAPTOP, PHONE, keys};
 use ringside_tests::own_cluster;
 use serde_json::{Value, json};
 
-/// Where the picture is in the window.
+/// Where the picture is in the document.
 fn place(page: &Browser) -> Value {
     page.next_frame();
-    page.execute("return document.querySelector('.ring .stage').getBoundingClientRect().toJSON()", &[])
+    page.execute("const { x, y, width, height } = document.querySelector('.ring .stage').getBoundingClientRect(); return [x, y + scrollY, width, height]", &[])
 }
 
 fn on_a_phone(fragment: &str) -> Visit {
     let visit = Visit::to(fragment);
-    visit.page.resize(390, 844);
+    visit.page.resize_to(PHONE);
     visit
 }
 
@@ -41,11 +41,12 @@ fn the_stage_of_a_phone_stays_in_place_while_controls_are_used() {
     ] {
         visit.ask(button);
         assert_eq!(place(page), before, "{button}");
+        assert_in_sight(&page.region("Narration"));
     }
     visit.pick("Ring");
-    page.get("link", "Take the lesson").focus();
-    assert_eq!(place(page), before, "with a picked view and the panel scrolled");
     assert_in_sight(&page.region("Ring"));
+    page.get("link", "Take the lesson").focus();
+    assert_eq!(place(page), before, "with a picked view and the document scrolled");
 
     visit.reload_at("#s=sandbox");
     visit.unfold();
@@ -137,14 +138,14 @@ fn captions_cover_no_controls_in_lessons_four_and_five() {
 #[ignore = "needs dist/ and Chromium: cargo xtask test"]
 fn node_buttons_and_tabs_cover_nothing_of_the_picture() {
     const OVER: &str = "const picture = document.querySelector('.ring .stage').getBoundingClientRect();
-        return [...document.querySelectorAll('.theatre :is(button, summary):not(.legend *, .actions *, .trail *)')].filter((e) => {
+        return [...document.querySelectorAll(':is(.views, .theatre) :is(button, summary):not(.legend *, .actions *, .trail *)')].filter((e) => {
             const { top, bottom } = e.getBoundingClientRect();
             return e.checkVisibility() && bottom > picture.top + 0.5 && top < picture.bottom - 0.5;
         }).map((e) => e.textContent);";
     let visit = Visit::to("");
     let page = &visit.page;
     let is_free = |when: &str| {
-        for (width, height) in [(390, 844), (1024, 768), (1366, 768)] {
+        for (width, height) in [PHONE, (1024, 768), LAPTOP] {
             page.resize(width, height);
             page.next_frame();
             assert_eq!(page.execute(OVER, &[]), json!([]), "{when}, {width} × {height}");
@@ -174,6 +175,7 @@ fn node_buttons_and_tabs_cover_nothing_of_the_picture() {
 fn a_long_value_breaks_no_answer_and_many_chapters_keep_three_labels_apart() {
     let visit = Visit::to("");
     let page = &visit.page;
+    // A lower window has no room for the answers.
     page.resize(1366, 768);
     visit.type_request("cart", r#"{"items":["milk","eggs"],"total":123456}"#);
     for _ in 0..10 {
@@ -195,7 +197,7 @@ fn a_long_value_breaks_no_answer_and_many_chapters_keep_three_labels_apart() {
 #[ignore = "needs dist/ and Chromium: cargo xtask test"]
 fn on_a_phone_a_card_is_whole_and_frees_the_requests_after_a_crash() {
     let visit = Visit::to("");
-    visit.page.resize(390, 844);
+    visit.page.resize_to(PHONE);
     visit.type_request("shoes", "red");
     visit.ask("Put");
     visit.select_node("C", "up");

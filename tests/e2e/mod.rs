@@ -49,6 +49,7 @@ mod views;
 mod visit;
 mod what_if;
 mod why;
+mod windows;
 mod workbench;
 
 use ringside_tests::browser::{Browser, Site, dist};

@@ -2,7 +2,7 @@
 
 use super::visit::{Visit, native};
 use ringside_sim::{Act, Deed, MessageId, Placed, Recording};
-use ringside_tests::browser::keys;
+use ringside_tests::browser::{PHONE, keys};
 use std::sync::Arc;
 
 /// The page's run after these actions at `position`. Each delivery is a separate event.
@@ -122,7 +122,7 @@ fn the_list_is_one_tab_stop_and_keeps_the_focus() {
     page.wait_until("the focus is in the list", "document.activeElement.closest('.next') !== null");
     page.press(keys::TAB);
     page.wait_until("and then out of it", "document.activeElement.closest('.next') === null");
-    page.resize(390, 844);
+    page.resize_to(PHONE);
     page.get("navigation", "Panels").get("button", "Inspector").click();
     page.next_frame();
     let lowest =

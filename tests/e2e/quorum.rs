@@ -1,7 +1,7 @@
 //! The worst case, which answers the playground's sliders in the ring's panel or in the Quorum view.
 
 use super::visit::{Visit, assert_in_sight};
-use ringside_tests::browser::keys;
+use ringside_tests::browser::{LAPTOP, PHONE, keys};
 use serde_json::Value;
 
 fn open_tab(visit: &Visit) -> Value {
@@ -35,7 +35,7 @@ fn a_slider_is_answered_while_it_is_dragged_and_the_run_changes_when_it_is_relea
     for part in ["A read can be stale", "C holds eggs"] {
         visit.picture("Ring").wait_text(part);
     }
-    for (size, theme) in [((1366, 768), "light"), ((390, 844), "dark")] {
+    for (size, theme) in [(LAPTOP, "light"), (PHONE, "dark")] {
         page.resize(size.0, size.1);
         page.emulate_media(&[("prefers-color-scheme", theme), ("prefers-reduced-motion", "reduce")]);
         page.next_frame();
@@ -105,7 +105,7 @@ fn a_link_an_embed_and_a_picture_have_the_worst_case() {
 #[ignore = "needs dist/ and Chromium: cargo xtask test"]
 fn the_table_for_five_replicas_is_whole() {
     let visit = Visit::to("#s=five-nodes");
-    visit.page.resize(1366, 768);
+    visit.page.resize_to(LAPTOP);
     visit.page.slider("N").set_value("5");
     visit.page.slider("R").set_value("1");
     visit.pop_up("More figures");

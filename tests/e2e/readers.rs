@@ -1,7 +1,7 @@
 //! The page under its reader's settings: zoom, a large default font, a dark extension, a sandbox.
 
 use super::visit::Visit;
-use ringside_tests::browser::{Browser, Site, dist, keys};
+use ringside_tests::browser::{Browser, PHONE, Site, dist, keys};
 use serde_json::json;
 
 #[test]
@@ -28,7 +28,7 @@ fn a_low_window_has_room_for_the_requirements_of_a_challenge() {
 fn on_a_phone_on_its_side_the_legends_button_is_beside_the_picture() {
     let visit = Visit::to("");
     let overlap = "const [one, other] = ['.legend > button', '.stage'].map((it) => document.querySelector(it).getBoundingClientRect());
-        return Math.min(one.bottom, other.bottom) - Math.max(one.top, other.top)";
+        return Math.min(other.bottom - one.top, other.right - one.left)";
     for (width, height) in [(844, 390), (683, 384)] {
         visit.page.resize(width, height);
         visit.page.next_frame();
@@ -49,7 +49,7 @@ fn the_header_stays_one_row_with_a_large_default_font() {
         visit.reload_at(fragment);
         for font in [20, 24] {
             page.cdp("Page.setFontSizes", &json!({ "fontSizes": { "standard": font } }));
-            for (width, height) in [(1920, 1080), (1440, 900), (1280, 720), (1024, 768), (390, 844)] {
+            for (width, height) in [(1920, 1080), (1440, 900), (1280, 720), (1024, 768), PHONE] {
                 page.resize(width, height);
                 page.next_frame();
                 assert_eq!(

@@ -6,6 +6,7 @@ use ringside_scene::overlap::Overlap;
 use ringside_scene::text::rounded;
 use ringside_sim::share::link::Link;
 use ringside_sim::{Recording, Scenario};
+use ringside_tests::browser::PHONE;
 use serde_json::{Value, json};
 
 fn under_load(cluster: &str) -> Scenario {
@@ -152,7 +153,7 @@ fn the_other_palette_recolours_the_ring() {
 #[ignore = "needs dist/ and Chromium: cargo xtask test"]
 fn many_nodes_are_a_list_beside_the_ring_of_a_phone() {
     let visit = visit(&under_load("nodes = 20"));
-    visit.page.resize(390, 844);
+    visit.page.resize_to(PHONE);
     let nodes = visit.page.get("group", "Nodes");
     visit.page.poll(|| match nodes.get("button", "Node M, up").bounds() {
         place if place.height >= 44.0 && place.width >= 44.0 => Ok(()),

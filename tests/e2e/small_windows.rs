@@ -1,7 +1,7 @@
 //! Small windows: the focused element stays visible, and the ring keeps its space.
 
 use super::visit::Visit;
-use ringside_tests::browser::keys;
+use ringside_tests::browser::{LAPTOP, PHONE, keys};
 use serde_json::json;
 
 /// Focuses every control outside the fixed parts, and gives the names of those that are covered then.
@@ -17,7 +17,7 @@ const COVERED: &str = "const fixed = '.transport, .narration, header, .nodes';
     }).map((e) => e.ariaLabel ?? e.textContent);";
 
 /// The panels that scroll horizontally, except the rows that are meant to.
-const SIDEWAYS: &str = "const rows = '.stage-bar, .theatre > .tabs, .node-list, pre, textarea';
+const SIDEWAYS: &str = "const rows = '.stage-bar, .views > .tabs, .node-list, pre, textarea';
     return [...document.querySelectorAll('main, main *')]
       .filter((e) => !e.matches(rows) && ['auto', 'scroll'].includes(getComputedStyle(e).overflowX))
       .filter((e) => e.checkVisibility() && e.scrollWidth > e.clientWidth)
@@ -32,7 +32,7 @@ fn what_has_the_focus_is_not_covered_and_the_ring_keeps_its_room() {
     let page = &visit.page;
     visit.select_node("C", "up");
     visit.unfold();
-    for (width, height, least) in [(390, 844, 300.0), (1024, 768, 300.0), (1440, 900, 500.0)] {
+    for (width, height, least) in [(390, 664, 300.0), (1024, 768, 300.0), (1440, 900, 500.0)] {
         page.resize(width, height);
         page.next_frame();
         let ring =
@@ -49,7 +49,7 @@ fn what_has_the_focus_is_not_covered_and_the_ring_keeps_its_room() {
             assert_eq!(page.execute(SIDEWAYS, &[]), json!([]), "{width} × {height} {name}");
         }
     }
-    page.resize(390, 844);
+    page.resize_to(PHONE);
     page.region("Ring").get("button", "Partition").click();
     page.next_frame();
     assert_eq!(page.accessibility_violations(), Vec::<String>::new());
@@ -67,7 +67,7 @@ fn who_chooses_a_tab_sees_what_is_in_it() {
     let hidden = "const panel = document.querySelector('#cluster-panel').getBoundingClientRect();
         const room = document.querySelector('.panes').getBoundingClientRect();
         return Math.min(panel.height, room.height * 0.7) - (Math.min(panel.bottom, room.bottom) - panel.top)";
-    for (width, height) in [(1024, 768), (1440, 900)] {
+    for (width, height) in [(1024, 768), LAPTOP] {
         page.resize(width, height);
         for name in ["Members", "Properties", "Charts"] {
             page.execute("document.querySelector('.panes').scrollTop = 0", &[]);
@@ -102,7 +102,7 @@ fn the_sentence_is_seen_whole() {
         })().then(done, (error) => done(String(error)));";
     for stage in ["", "&stage=story"] {
         visit.reload_at(&format!("#s=late-clock{stage}"));
-        for (width, height) in [(1024, 768), (1440, 900)] {
+        for (width, height) in [(1024, 768), LAPTOP] {
             page.resize(width, height);
             let last = visit.to_end().of;
             assert_eq!(page.execute_async(cut_off, &[json!(last)]), json!([]), "{width} × {height}{stage}");
@@ -122,7 +122,7 @@ fn a_phone_shows_one_panel_at_a_time_and_unfolds_the_rest_of_its_controls() {
     let page = &visit.page;
     let panels = page.get("navigation", "Panels");
     assert!(!panels.exists(), "a wide page has all panels");
-    page.resize(390, 844);
+    page.resize_to(PHONE);
     page.next_frame();
     assert_eq!(panels.all("button").names(), ["Lesson", "Settings", "Diagram", "Inspector", "Log"]);
     assert_eq!(page.execute(SHOWN, &[]), json!([".lesson"]), "a lesson begins with what it tells");
@@ -137,10 +137,10 @@ fn a_phone_shows_one_panel_at_a_time_and_unfolds_the_rest_of_its_controls() {
         });
         assert_eq!(button.attribute("aria-pressed").as_deref(), Some("true"));
         assert_eq!(page.accessibility_violations(), Vec::<String>::new(), "{name}");
-        // Its top is between the caption and the transport, however far the one before was scrolled.
+        // Its top is in the upper half of the window, however far the one before was scrolled.
         let top = format!("return document.querySelector('{panel}').getBoundingClientRect().top");
         let top = page.execute(&top, &[]).as_f64();
-        assert!(top.is_some_and(|top| (300.0..650.0).contains(&top)), "{name}: {top:?}");
+        assert!(top.is_some_and(|top| (0.0..332.0).contains(&top)), "{name}: {top:?}");
         page.execute("scrollTo(0, document.documentElement.scrollHeight)", &[]);
     }
     // What can be changed there changes the run.
@@ -167,7 +167,7 @@ const UNSEEN: &str = "return [...document.querySelectorAll('.choice, .lesson-bec
 fn a_phone_shows_all_answers_of_a_question_and_the_verdict() {
     let visit = Visit::to("#s=stale-read&stage=story");
     let page = &visit.page;
-    page.resize(390, 844);
+    page.resize_to(PHONE);
     for step in 1..=2 {
         page.press(keys::PAGE_DOWN);
         page.region("Lesson").wait_text(&format!("step {step} of "));

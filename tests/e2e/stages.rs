@@ -1,6 +1,7 @@
 //! Switching between a lesson and the workbench keeps the run.
 
 use super::visit::Visit;
+use ringside_tests::browser::{LAPTOP, PHONE};
 
 #[test]
 #[ignore = "needs dist/ and Chromium: cargo xtask test"]
@@ -17,10 +18,10 @@ fn a_story_has_less_on_the_page_and_the_same_run() {
     visit.scrub(20);
     let there = visit.wait_moment("scrubbed", |now| now.event == 20);
     assert_eq!(page.accessibility_violations(), Vec::<String>::new());
-    page.resize(390, 844);
+    page.resize_to(PHONE);
     page.next_frame();
     assert_eq!(page.accessibility_violations(), Vec::<String>::new(), "on a phone");
-    page.resize(1440, 900);
+    page.resize_to(LAPTOP);
 
     page.button("Workbench").click();
     for name in ["Inspector", "Space-time diagram", "Event log"] {

@@ -2,7 +2,7 @@
 
 use super::visit::{Visit, assert_in_sight};
 use ringside_tests::browser::hand::{Hand, middle};
-use ringside_tests::browser::{Browser, keys};
+use ringside_tests::browser::{Browser, LAPTOP, PHONE, keys};
 
 const TOPICS: [&str; 10] = [
     "Consistent hashing",
@@ -26,7 +26,7 @@ fn wait_open(page: &Browser, topic: &str) {
 fn next_alone_leads_through_every_topic_on_a_phone_and_the_cluster_is_kept() {
     let visit = Visit::to("");
     let page = &visit.page;
-    page.resize(390, 844);
+    page.resize_to(PHONE);
     visit.type_request("pear", "green");
     let before = visit.ask("Put");
     let topics = page.get("list", "Topics");
@@ -163,7 +163,7 @@ fn a_key_is_selected_on_the_ring_and_a_node_lists_what_it_holds() {
 fn a_phone_shows_the_panel_with_the_controls_a_menu_below_the_ring_and_the_way_to_the_first_topic() {
     let visit = Visit::to("");
     let page = &visit.page;
-    page.resize(390, 844);
+    page.resize_to(PHONE);
     visit.ask("Get");
     for control in [page.button("Put"), page.button("Get"), page.slider("N"), page.slider("W")] {
         assert_in_sight(&control);
@@ -171,8 +171,8 @@ fn a_phone_shows_the_panel_with_the_controls_a_menu_below_the_ring_and_the_way_t
     let stage = page.execute("const { width, height } = document.querySelector('#app .stage').getBoundingClientRect(); return [width, height]", &[]);
     let [width, height] = [0, 1].map(|side| stage[side].as_f64().unwrap());
     let (_, fit) = ringside_scene::StageView::RING.fit(ringside_scene::Size { width, height });
-    assert!(fit.board.name == "tall" && fit.scale > 0.97, "the ring has no room for its panel: {fit:?}");
-    let top = || page.slider("N").eval("return this.getBoundingClientRect().top");
+    assert!(fit.board.name == "tall" && fit.scale >= 0.92, "the ring has no room for its panel: {fit:?}");
+    let top = || page.slider("N").eval("return this.getBoundingClientRect().top + scrollY");
     let before = top();
     for tab in ["Sequence", "Ring"] {
         page.get("tab", tab).click();
@@ -182,8 +182,7 @@ fn a_phone_shows_the_panel_with_the_controls_a_menu_below_the_ring_and_the_way_t
     // The path is below the controls.
     assert_eq!(page.get("list", "Read path").all("button").names().len(), 4);
     visit.select_node("B", "up");
-    let is_below =
-        "return this.getBoundingClientRect().top >= this.parentElement.getBoundingClientRect().bottom - 1";
+    let is_below = "return [...document.querySelectorAll('[data-node] .hit')].every((disc) => disc.getBoundingClientRect().bottom <= this.getBoundingClientRect().top)";
     assert_eq!(page.get("group", "Actions of B").eval(is_below), true);
     page.press(keys::ESCAPE);
     page.get("link", "Start here").click();
@@ -223,5 +222,10 @@ fn the_panel_heads_the_column_of_the_path_and_the_answers_give_way() {
         return isPainted && canvas.getBoundingClientRect().bottom <= trail.getBoundingClientRect().top
             && trail.querySelector('.answers li') && trail.scrollHeight <= trail.clientHeight })()";
     page.wait_until("the panel is above the path, and the answers fit", is_laid_out);
+    for window in [LAPTOP, (1366, 550)] {
+        page.resize_to(window);
+        page.get("list", "What clients saw").wait_gone();
+        assert_in_sight(&page.button("No read repair took place"));
+    }
     page.assert_no_errors();
 }

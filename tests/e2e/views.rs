@@ -1,6 +1,7 @@
 //! Which view is on the stage: the one that the visitor has picked, or else the playground's ring or that of the story.
 
 use super::visit::{Visit, assert_in_sight};
+use ringside_tests::browser::{LAPTOP, PHONE};
 use ringside_tests::own_cluster;
 use serde_json::json;
 
@@ -101,6 +102,7 @@ fn the_ring_stays_in_place_between_its_views_and_under_the_legend() {
         .map((box) => [box.x + box.width / 2, box.y + box.height / 2])";
     let visit = Visit::to("");
     let page = &visit.page;
+    // In a lower window, the Gossip view needs a smaller ring to fit its cards.
     page.resize(1366, 768);
     page.button("Legend").wait();
     page.next_frame();
@@ -131,7 +133,7 @@ fn on_a_phone_the_word_legend_is_clear_of_the_picture() {
         return own.top >= stage.bottom || own.bottom <= stage.top";
     for fragment in ["", "#s=sandbox", "#s=write-path&stage=story"] {
         let visit = Visit::to(fragment);
-        visit.page.resize(390, 844);
+        visit.page.resize_to(PHONE);
         visit.page.next_frame();
         assert_eq!(visit.page.button("Legend").eval(IS_CLEAR), true, "{fragment}");
     }
@@ -140,7 +142,7 @@ fn on_a_phone_the_word_legend_is_clear_of_the_picture() {
 #[test]
 #[ignore = "needs dist/ and Chromium: cargo xtask test"]
 fn two_clicks_from_the_first_screen_show_a_descent_that_skips_most_keys_and_mends_cart() {
-    for (width, height) in [(1366, 768), (390, 844)] {
+    for (width, height) in [LAPTOP, PHONE] {
         let visit = Visit::moving("");
         let page = &visit.page;
         page.resize(width, height);

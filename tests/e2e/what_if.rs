@@ -1,7 +1,7 @@
 //! Provoking a stale read with a slider, following its path, and comparing it with other settings.
 
 use super::visit::{Visit, assert_in_sight};
-use ringside_tests::browser::keys;
+use ringside_tests::browser::{LAPTOP, PHONE, keys};
 use ringside_tests::own_cluster;
 
 /// Whether the middle layer of a comparison has something in its left and in its right half.
@@ -27,6 +27,8 @@ fn a_slider_leads_to_a_stale_read_in_one_click_and_to_its_fresh_twin_in_another(
     let visit = stale_read(Visit::moving(""));
     let page = &visit.page;
     visit.picture("Ring").wait_text("Stale read");
+    // A lower window has no room for the answers.
+    page.resize(1366, 768);
     page.get("list", "What clients saw").wait_text("eggs ✕ stale");
 
     page.button("Compare").click();
@@ -114,7 +116,7 @@ fn after_a_fault_a_setting_applies_and_the_ring_stays_until_compare_is_pressed()
     visit.picture("Ring").wait_text("A holds tea");
     assert_eq!(sloppy.eval("return this.checked"), true);
 
-    page.resize(390, 844);
+    page.resize_to(PHONE);
     sloppy.click();
     visit.pop_up("More controls");
     page.button("Compare").click();
@@ -134,14 +136,15 @@ fn after_a_fault_a_setting_applies_and_the_ring_stays_until_compare_is_pressed()
 fn the_stale_read_and_its_comparison_fit_a_phone_and_have_no_accessibility_violations() {
     let visit = stale_read(Visit::to(""));
     let page = &visit.page;
-    for (size, theme) in [((1280, 720), "light"), ((390, 844), "dark")] {
+    for (size, theme) in [(LAPTOP, "light"), (PHONE, "dark")] {
         page.resize(size.0, size.1);
         page.emulate_media(&[("prefers-color-scheme", theme), ("prefers-reduced-motion", "reduce")]);
         for stage in ["Ring", "Comparison"] {
             visit.picture(stage);
+            page.region("Narration").eval("this.scrollIntoView()");
             assert_in_sight(&page.slider("W"));
             let clear = "const box = (part) => document.querySelector(part).getBoundingClientRect(), words = document.querySelector('.narration');
-                return words.scrollHeight <= words.clientHeight && (innerWidth > 899 || box(document.querySelector('.compared') ? '.meaning' : '.playground .quorum').bottom <= box('.transport').top)";
+                return words.scrollHeight <= words.clientHeight && (innerWidth > 899 || box('.playground .quorum').bottom <= box('.transport').top)";
             assert_eq!(page.execute(clear, &[]), true, "{stage}, {size:?}: a text is cut");
             assert_eq!(page.accessibility_violations(), Vec::<String>::new(), "{stage}, {size:?}");
             if !page.button("Compare").exists() {
@@ -151,7 +154,8 @@ fn the_stale_read_and_its_comparison_fit_a_phone_and_have_no_accessibility_viola
         }
     }
     visit.pick("Rebalancing");
-    assert_in_sight(&page.button("Hash again"));
+    page.button("Hash again").hover();
+    [page.button("Hash again"), page.region("Rebalancing")].iter().for_each(assert_in_sight);
     page.assert_no_errors();
 }
 

@@ -2,7 +2,7 @@
 
 use super::visit::{Visit, assert_in_sight, native};
 use ringside_scene::{Selection, View, why};
-use ringside_tests::browser::keys;
+use ringside_tests::browser::{LAPTOP, PHONE, keys};
 
 fn sentences(name: &str, position: u64, ask: impl FnOnce(&View<'_>) -> Vec<String>) -> Vec<String> {
     let run = native(name);
@@ -62,7 +62,7 @@ fn the_list_opens_next_to_its_button() {
         }
         let narration = visit.page.region("Narration");
         narration.get("button", "Why?").click();
-        for (width, height) in [(1366, 768), (390, 844)] {
+        for (width, height) in [LAPTOP, PHONE] {
             visit.page.resize(width, height);
             let list = narration.get("list", "Why this happened");
             assert_in_sight(&list);

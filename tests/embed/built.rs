@@ -102,7 +102,8 @@ fn the_wasm_waits_for_the_reader_whose_click_is_kept() {
     assert_eq!(host.value(twice), false);
     host.page.wait_until("it plays", "heard(0, 'step').length > 1 && part(0, 'progress').hidden");
     assert_eq!(host.value(IS_STILL), json!([false, true, true]));
-    host.page.hover_at(300.0, 800.0);
+    host.value("players[1].scrollIntoView()");
+    host.page.hover_at(300.0, 100.0);
     host.page.wait_until("a hover starts it", "!part(1, 'still')");
     host.value("part(2, 'play').focus()");
     host.page.wait_until("the focus starts it", "!part(2, 'still')");

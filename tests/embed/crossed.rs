@@ -4,7 +4,7 @@
 use super::Host;
 use super::tuned::fence;
 use ringside_tests::browser::hand::{Hand, middle};
-use ringside_tests::browser::keys;
+use ringside_tests::browser::{PHONE, keys};
 use serde_json::json;
 
 const DATACENTERS: &str = "ringside = 2
@@ -49,7 +49,7 @@ fn a_click_on_a_nodes_name_crashes_it_wherever_the_figure_is() {
     {
         let host = figure(around, &format!("tune=down view={view} hide=tally"), scenario);
         for (width, node) in [(1366, "db-2"), (390, "db-5")] {
-            host.page.resize(width, 844);
+            host.page.resize(width, PHONE.1);
             (0..3).for_each(|_| host.page.next_frame());
             host.click(&text(node));
             host.page.button(&format!("Node {node}, down")).wait();
@@ -78,7 +78,7 @@ fn cases_are_radios_whose_arrow_keys_stay_in_the_figure_and_whose_answer_is_anno
     for width in [1366, 390] {
         let host = in_a_column("", &fence("cases=\"ONE"));
         let page = &host.page;
-        page.resize(width, 844);
+        page.resize(width, PHONE.1);
         page.next_frame();
         host.value("(globalThis.leaked = 0, addEventListener('keydown', () => (leaked += 1)))");
         let places = host.value(PLACES);
@@ -133,7 +133,7 @@ fn a_name_is_not_broken_at_its_hyphen_and_a_hosts_class_is_no_misspelling() {
     let host = figure("", &format!("tune=r caption='{}'", "missed by db-3, ".repeat(30)), PLACED);
     host.value("players[0].setAttribute('class', 'wide'), players[0].setAttribute('palette', 'tol')");
     for width in [340, 365, 390] {
-        host.page.resize(width, 844);
+        host.page.resize(width, PHONE.1);
         let broken = "[...part(0, 'caption').querySelectorAll('[translate=no]')].filter((it) => box(it)[3] > 20 || it.getClientRects().length > 1)";
         assert_eq!(host.value(&format!("{broken}.length")), 0);
     }

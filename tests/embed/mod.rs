@@ -141,7 +141,11 @@ impl Host {
         let place = self.value(expression);
         let number =
             |at: usize| place[at].as_f64().unwrap_or_else(|| panic!("{expression} is no box: {place}"));
-        self.page.click_at(number(0) + number(2) / 2.0, number(1) + number(3) / 2.0);
+        let reach = "const [y] = arguments, before = scrollY;
+            if (y < 0 || y >= innerHeight) scrollBy(0, y - innerHeight / 2);
+            return y + before - scrollY";
+        let y = self.page.execute(reach, &[(number(1) + number(3) / 2.0).into()]);
+        self.page.click_at(number(0) + number(2) / 2.0, y.as_f64().expect("it is a number"));
     }
 
     /// The path of a screenshot, which is kept for inspection even if the test passes.

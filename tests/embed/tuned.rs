@@ -2,7 +2,7 @@
 
 use super::Host;
 use ringside_tests::browser::hand::{Hand, middle};
-use ringside_tests::browser::{keys, root};
+use ringside_tests::browser::{LAPTOP, PHONE, keys, root};
 use serde_json::json;
 
 /// The manual's fence with this in its first line.
@@ -64,18 +64,7 @@ fn a_swipe_that_begins_on_a_control_other_than_a_handle_scrolls_and_changes_noth
     {
         let host = article(&[option]);
         Hand::Finger.prepare(&host.page);
-        let [x, y] = middle(&host.page.get(role, name));
-        // The time stamps make it a quick swipe on any machine.
-        let began = host.value("Date.now() / 1000").as_f64().expect("a number");
-        for step in 0..=9 {
-            let kind =
-                ["touchStart", "touchMove", "touchEnd"][usize::from(step > 0) + usize::from(step == 9)];
-            let at = json!({ "x": x + f64::from(step), "y": y - 25.0 * f64::from(step) });
-            let points = if step == 9 { json!([]) } else { json!([at]) };
-            let event =
-                json!({ "type": kind, "touchPoints": points, "timestamp": began + 0.016 * f64::from(step) });
-            host.page.cdp("Input.dispatchTouchEvent", &event);
-        }
+        Hand::swipe_up(&host.page, middle(&host.page.get(role, name)));
         host.page.wait_until("it has scrolled", "scrollY > 100");
         assert_eq!(host.value("heard(0, 'change').length"), 0, "{option}");
         if option == "tune=r" {
@@ -106,7 +95,7 @@ fn a_finger_moves_a_slider_by_a_tap_or_sideways() {
 #[ignore = "needs dist/ and Chromium: cargo xtask test"]
 fn sliders_and_nodes_change_their_figures_without_moving_them() {
     const PLACES: &str = "[...players].flatMap((player, of) => [player, part(of, 'drawing'), part(of, 'knobs')].map((it) => [it.offsetTop, it.offsetHeight]))";
-    for ((width, height), theme) in [((1366, 768), "light"), ((390, 844), "dark")] {
+    for ((width, height), theme) in [(LAPTOP, "light"), (PHONE, "dark")] {
         let host = article(&["tune=r", "tune=down", "tune=vnodes", "tune=keys", "loop"]);
         let page = &host.page;
         page.resize(width, height);

@@ -10,11 +10,11 @@ use std::fmt::Write;
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use ringside_tests::browser::{Browser, Site, dist, root};
+use ringside_tests::browser::{Browser, LAPTOP, PHONE, Site, dist, root};
 use views::Act;
 
 /// A laptop and a phone: width and height in CSS pixels.
-const SIZES: [(u32, u32); 2] = [(1366, 768), (390, 844)];
+const SIZES: [(u32, u32); 2] = [LAPTOP, PHONE];
 /// The themes, and the colours of a system that forces its own.
 const THEMES: [&str; 3] = ["light", "dark", "forced"];
 
@@ -26,7 +26,7 @@ fn pictures_of_everything() {
     let page = Browser::start();
     let mut gallery = Gallery::new("index.html");
     for view in views::all().filter(|view| view.name.contains(&only)) {
-        page.resize(1366, 768);
+        page.resize_to(LAPTOP);
         page.emulate_media(&[("prefers-color-scheme", "light"), ("prefers-reduced-motion", "reduce")]);
         // A new fragment alone would not load the page again.
         page.open_raw("about:blank");
@@ -83,7 +83,7 @@ impl Gallery {
             }
         }
         page.emulate_media(&[("prefers-color-scheme", "light")]);
-        page.resize(390, 844);
+        page.resize_to(PHONE);
         page.next_frame();
         let panels = page.get("navigation", "Panels");
         let names = if panels.exists() { panels.all("button").names() } else { Vec::new() };
@@ -91,7 +91,7 @@ impl Gallery {
             // A dialog may lie over them: they are opened all the same.
             panels.get("button", name).eval("this.click()");
             page.next_frame();
-            self.one(page, (390, 844), &format!("{view}-light-390-{}.png", name.to_ascii_lowercase()));
+            self.one(page, PHONE, &format!("{view}-light-390-{}.png", name.to_ascii_lowercase()));
         }
     }
 

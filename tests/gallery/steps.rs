@@ -3,7 +3,7 @@
 use super::Gallery;
 use ringside_sim::ScenarioFile;
 use ringside_sim::scenario::builtins;
-use ringside_tests::browser::{Browser, Site, dist};
+use ringside_tests::browser::{Browser, LAPTOP, PHONE, Site, dist};
 
 #[test]
 #[ignore = "needs dist/ and Chromium: cargo xtask gallery"]
@@ -16,7 +16,7 @@ fn every_step_of_every_lesson() {
     for (name, file) in builtins() {
         let file = ScenarioFile::parse(file).unwrap_or_else(|error| panic!("{name}: {error}"));
         let Some(lesson) = file.scenario().lesson.as_ref().filter(|_| name.contains(&only)) else { continue };
-        page.resize(1366, 768);
+        page.resize_to(LAPTOP);
         page.open_raw("about:blank");
         page.open(&site.url(&format!("#s={name}&stage=story")));
         let panel = page.region("Lesson");
@@ -25,11 +25,11 @@ fn every_step_of_every_lesson() {
             // Wait for animations and for the verdicts.
             page.wait_until("judged", "document.querySelector('.lesson[data-judged=true]')");
             (0..10).for_each(|_| page.next_frame());
-            for (theme, size) in [("light", (1366, 768)), ("dark", (390, 844))] {
+            for (theme, size) in [("light", LAPTOP), ("dark", PHONE)] {
                 page.emulate_media(&[("prefers-color-scheme", theme), ("prefers-reduced-motion", "reduce")]);
                 gallery.one(&page, size, &format!("lesson-{name}-{step}{when}-{theme}.png"));
             }
-            page.resize(1366, 768);
+            page.resize_to(LAPTOP);
         };
         take(0, "");
         for (step, stop) in (1..).zip(&lesson.stops) {

@@ -48,7 +48,7 @@ fn visit_players(page: &Browser, count: usize) {
 #[ignore = "needs dist/ and Chromium: cargo xtask test"]
 fn the_article_works_at_both_widths_and_in_both_themes() {
     let site = Site::start(&dist(), &[]);
-    for (width, height, scheme) in [(1366, 768, "light"), (390, 844, "dark")] {
+    for (width, height, scheme) in [(1366, 641, "light"), (390, 664, "dark")] {
         let page = Browser::start();
         page.resize(width, height);
         page.emulate_media(&[("prefers-color-scheme", scheme)]);

@@ -122,8 +122,8 @@ fn the_pictures_have_the_numbers_and_outcomes_that_the_texts_give() {
     }
 }
 
-/// The stage of a lesson at 390 × 844.
-const PHONE: Size = Size { width: 390.0, height: 335.0 };
+/// The stage of a lesson at 390 × 664.
+const PHONE: Size = Size { width: 390.0, height: 322.0 };
 
 fn on_a_phone(session: &Session) -> Vec<Mark> {
     let compared = session.pair(|pair| pair.marks(pair.best_view(), Size { height: 490.0, ..PHONE }));

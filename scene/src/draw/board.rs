@@ -26,6 +26,8 @@ pub struct Fit {
 
 /// The smallest scale factor at which a board is shown. If the available space needs a smaller factor, a smaller board is used.
 const SMALLEST: f64 = 0.92;
+/// The least width of the `tall` board. It shrinks further than the others, since no narrower board has room for the panel.
+const NARROWEST_TALL: f64 = 304.0;
 
 impl Board {
     /// The standard boards, the largest first.
@@ -48,8 +50,9 @@ impl Board {
     /// The layout sizes that the Datacenters view adds, the taller one last.
     pub(crate) const FOR_SITES: [Self; 2] = [Self::WIDE, Self::HIGH];
 
-    /// The `phone` board with room for the ring's panel below it.
-    const TALL: Self = Self::new("tall", 350.0, 480.0);
+    /// A ring above its whole panel. It is low enough for a phone's window to show the sliders too, and wide enough for a client's
+    /// card beside the ring.
+    const TALL: Self = Self::new("tall", 380.0, 440.0);
 
     /// The layout sizes that the Ring view adds.
     pub(crate) const FOR_RING: [Self; 3] = [Self::TALL, Self::WIDE, Self::HIGH];
@@ -98,10 +101,9 @@ impl Board {
     /// The least space that this board needs to stay legible when it is scaled down, in whole pixels.
     #[must_use]
     pub fn least(&self) -> Size {
-        Size {
-            width: libm::round(self.size.width * SMALLEST),
-            height: libm::round(self.size.height * SMALLEST),
-        }
+        let width =
+            if *self == Self::TALL { NARROWEST_TALL } else { libm::round(self.size.width * SMALLEST) };
+        Size { width, height: libm::round(self.size.height * SMALLEST) }
     }
 
     /// All boards, each with the least space that it needs, in the order of a style sheet's rules: the last one that fits is

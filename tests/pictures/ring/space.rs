@@ -8,7 +8,7 @@ use super::lines::BOLD;
 /// Sizes with the panel beside the ring, below it, and as one line.
 const ROOMS: [Size; 3] = [
     Size { width: 608.0, height: 390.0 },
-    Size { width: 350.0, height: 480.0 },
+    Size { width: 380.0, height: 440.0 },
     Size { width: 320.0, height: 270.0 },
 ];
 

@@ -1,6 +1,6 @@
 //! Drags and taps, with a mouse or a finger.
 
-use super::{Browser, Locator};
+use super::{Browser, Locator, PHONE};
 use serde_json::json;
 
 /// A place in the window, in CSS pixels.
@@ -22,7 +22,7 @@ impl Hand {
     /// Gives a page the window that suits it: a finger gets a phone.
     pub fn prepare(self, page: &Browser) {
         if let Self::Finger = self {
-            page.resize(390, 844);
+            page.resize_to(PHONE);
             page.cdp("Emulation.setTouchEmulationEnabled", &json!({ "enabled": true }));
         }
         page.next_frame();
@@ -47,6 +47,21 @@ impl Hand {
         for step in 1..=8 {
             self.send(page, ["mouseMoved", "touchMove"], between(from, to, f64::from(step) / 8.0));
         }
+    }
+
+    /// Swipes a finger upwards, slightly askew, and rests it before it lifts, so that the page does not coast.
+    pub fn swipe_up(page: &Browser, [x, y]: Place) {
+        // The time stamps make it the same swipe on any machine.
+        let began = page.execute("return Date.now() / 1000", &[]).as_f64().expect("a number");
+        let touch = |kind: &str, points, seconds: f64| {
+            let event = json!({ "type": kind, "touchPoints": points, "timestamp": began + seconds });
+            page.cdp("Input.dispatchTouchEvent", &event);
+        };
+        touch("touchStart", json!([{ "x": x, "y": y }]), 0.0);
+        for step in (1..=8).map(f64::from) {
+            touch("touchMove", json!([{ "x": x + step, "y": y - 25.0 * step }]), 0.016 * step);
+        }
+        touch("touchEnd", json!([]), 0.3);
     }
 
     /// Lets go.

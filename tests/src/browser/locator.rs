@@ -128,10 +128,17 @@ impl<'b> Locator<'b> {
         });
     }
 
-    /// Clicks it in its middle, as a mouse does. This fails if something covers it.
+    /// Clicks it in its middle, as a mouse does. This fails if something covers it even after scrolling.
     #[track_caller]
     pub fn click(&self) {
-        self.act(|id| self.browser.driver.call("POST", &format!("/element/{id}/click"), &json!({})));
+        self.act(|id| {
+            let clicked = self.browser.driver.call("POST", &format!("/element/{id}/click"), &json!({}));
+            // The driver scrolls only to what is outside the window, and not to what is behind a pinned bar.
+            if clicked.as_ref().is_err_and(|refused| refused.message.contains("click intercepted")) {
+                self.eval("this.scrollIntoView({ block: 'center' })");
+            }
+            clicked
+        });
     }
 
     /// Moves the mouse to its middle, without a click.

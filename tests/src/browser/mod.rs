@@ -58,6 +58,11 @@ pub use site::{Site, gzip};
 use std::path::{Path, PathBuf};
 use std::time::Duration;
 
+/// A browser's window on a laptop's screen of 1366 × 768: its width and height in CSS pixels.
+pub const LAPTOP: (u32, u32) = (1366, 641);
+/// A browser's window on a phone's screen of 390 × 844.
+pub const PHONE: (u32, u32) = (390, 664);
+
 /// How long a page or a driver may show no sign of progress before it counts as hung.
 const HUNG: Duration = Duration::from_secs(60);
 

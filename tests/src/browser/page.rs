@@ -12,7 +12,7 @@ use super::locator::Locator;
 use super::picture::save_picture;
 use super::pool::Lease;
 use super::wait::{self, Wait};
-use super::{axe, keys, root};
+use super::{LAPTOP, axe, keys, root};
 
 /// One line of the browser's console.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -40,7 +40,7 @@ impl fmt::Debug for Browser {
 }
 
 impl Browser {
-    /// Opens a tab for a test, 1440 × 900, light. Its animations advance only while the test waits.
+    /// Opens a tab for a test, in the window of a [`LAPTOP`], light. Its animations advance only while the test waits.
     #[must_use]
     pub fn start() -> Self {
         let browser = Self::of(Lease::shared());
@@ -61,7 +61,7 @@ impl Browser {
             document: RefCell::default(),
             last_look: Cell::default(),
         };
-        browser.resize(1440, 900);
+        browser.resize_to(LAPTOP);
         browser.emulate_media(&[("prefers-color-scheme", "light")]);
         browser
     }
@@ -340,6 +340,12 @@ impl Browser {
     pub fn resize(&self, width: u32, height: u32) {
         let metrics = json!({"width": width, "height": height, "deviceScaleFactor": 1, "mobile": false});
         self.cdp("Emulation.setDeviceMetricsOverride", &metrics);
+    }
+
+    /// The same for a named window, such as [`super::PHONE`].
+    #[track_caller]
+    pub fn resize_to(&self, (width, height): (u32, u32)) {
+        self.resize(width, height);
     }
 
     /// Sets media features, such as `("prefers-color-scheme", "dark")`, `("prefers-reduced-motion", "reduce")` or

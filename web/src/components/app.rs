@@ -1,22 +1,13 @@
-//! The root component: it holds the session, and lays out the stage and its panels.
+//! The root component: it holds the session, and keeps the URL and the title in step with it.
 
-use super::dialogs::{self, drop_target::DropTarget};
-use super::editor::Editor;
-use super::header::{bar::Header, lecture::Lecture};
-use super::lessons::{challenge::Challenge, index::Index, recap::Recap, step::Lesson};
-use super::opening;
-use super::playground::Playground;
-use super::stage::{narration::Narration, views::StageViews};
-use super::topic::{TopicBar, TopicPanel};
-use super::transport::bar::Transport;
-use super::widgets::staggered::Staggered;
-use super::workbench;
+use super::layout::{layout, use_width};
+use super::{opening, scrolling};
 use crate::handle::Revisions;
-use crate::hooks::{Page, STILL, saved_visit, use_checks, use_media, use_palette, use_saved_visit};
+use crate::hooks::{Page, STILL, saved_visit, use_media, use_palette, use_saved_visit};
 use crate::keys::use_transport_keys;
 use crate::paint::{Frames, Stage};
 use crate::state::route::Look;
-use crate::state::{Mode, Panel, Screen, share, topic};
+use crate::state::{share, topic};
 use gloo_events::EventListener;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -70,6 +61,8 @@ pub(crate) fn App() -> Html {
             document.set_title(title);
         }
     });
+    let width = use_width();
+    scrolling::use_scrolling(&page);
     use_saved_visit(&page);
     use_transport_keys(&page);
     let shown = page.clone();
@@ -77,60 +70,5 @@ pub(crate) fn App() -> Html {
         share::remember(&shown.session());
         shown.stage.set_appearance(&shown.selection(), palette, still, forced);
     });
-    html! { <ContextProvider<Page> context={page.clone()}>{ layout(&page) }</ContextProvider<Page>> }
-}
-
-fn layout(page: &Page) -> Html {
-    let (mode, taught) = (page.mode(), page.session().lesson().is_some());
-    let lecture = mode == Mode::Lecture;
-    let (class, beside) = match mode {
-        Mode::Screen(screen) => {
-            return html! {
-                <div class="page">
-                    <Staggered turn=4><Header/></Staggered>
-                    { match screen {
-                        Screen::Lessons => html! { <Index/> },
-                        Screen::Recap => html! { <Recap/> },
-                        Screen::Editor => html! { <Editor/> },
-                    } }
-                    { dialogs::open(page) }
-                </div>
-            };
-        }
-        Mode::Playground => ("main story", html! { <Staggered turn=2><Playground/></Staggered> }),
-        Mode::Topic => ("main story topic", html! { <Staggered turn=0><TopicPanel/></Staggered> }),
-        Mode::Lesson => ("main story taught", Html::default()),
-        Mode::Challenge => {
-            ("main story taught designing", html! { <Staggered turn=2><Challenge/></Staggered> })
-        }
-        Mode::Workbench => (if taught { "main bench taught" } else { "main bench" }, workbench::panels()),
-        Mode::Lecture => ("main story", Html::default()),
-    };
-    html! {
-        <div class={if lecture { "page lecture" } else { "page" }}>
-            <Staggered turn=4>if lecture { <Lecture/> } else { <Header/> }</Staggered>
-            <main {class} data-panel={Panel::shown(page.ui.panel, taught).name()}
-                aria-busy={page.handle.busy().then_some("true")}>
-                <Staggered turn=0>
-                    <Narration/>
-                    if !lecture && mode != Mode::Topic { <Lesson/> }
-                </Staggered>
-                <Staggered turn=1><StageViews/></Staggered>
-                if !lecture { <Staggered turn=0>if mode == Mode::Topic { <TopicBar/> } else { <Transport/> }</Staggered> }
-                { beside }
-            </main>
-            // The playground and its topics show no verdicts, and a challenge has its own.
-            if !matches!(mode, Mode::Playground | Mode::Topic | Mode::Challenge) { <Checks/> }
-            { dialogs::open(page) }
-            <DropTarget/>
-        </div>
-    }
-}
-
-/// Runs the checkers in the worker for as long as this component is mounted.
-#[function_component]
-fn Checks() -> Html {
-    let page = crate::hooks::use_page();
-    use_checks(&page.handle, page.revisions[0]);
-    Html::default()
+    html! { <ContextProvider<Page> context={page.clone()}>{ layout(&page, width) }</ContextProvider<Page>> }
 }

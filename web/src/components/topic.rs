@@ -1,11 +1,10 @@
 //! The topics of the landing page: the topic list, the stops of the open topic, and the buttons that step through those stops.
 
 use super::opening;
+use super::scrolling::show_picture;
 use super::widgets::icons::{self, icon};
 use super::widgets::markdown::authored;
-use super::widgets::tabs::scroll_into_view;
 use crate::hooks::{use_page, use_window_keys};
-use crate::paint::after_layout;
 use crate::scenarios::TOPICS;
 use crate::state::{Depth, Screen, topic};
 use ringside_player::{Intent, Seek, Session};
@@ -15,12 +14,6 @@ use yew::prelude::*;
 #[function_component]
 pub(super) fn Topics() -> Html {
     let open = topic::index(&use_page().session());
-    let current = use_node_ref();
-    {
-        // On a phone the list is a row that scrolls.
-        let current = current.clone();
-        use_effect_with(open, move |_| after_layout(move || scroll_into_view(&current)));
-    }
     let entry = |(at, (name, label)): (usize, (&'static str, &'static str))| {
         if open != Some(at) {
             return html! { <li key={name}><a href={topic::link(name)}>{ label }</a></li> };
@@ -29,13 +22,14 @@ pub(super) fn Topics() -> Html {
         let onclick = move |event: MouseEvent| {
             event.prevent_default();
             opening::go_to_fragment(&topic::link(name));
+            show_picture();
         };
-        html! { <li key={name}><a ref={current.clone()} href={topic::link(name)} aria-current="page" {onclick}>{ label }</a></li> }
+        html! { <li key={name}><a href={topic::link(name)} aria-current="page" {onclick}>{ label }</a></li> }
     };
     html! {
         <div class="topics">
             <div class="topics-head">
-                <h2 id="topics">{ "Topics" }</h2>
+                <h2 id="topics" tabindex="-1">{ "Topics" }</h2>
                 if open.is_none() { <a href={topic::link(TOPICS[0].0)}>{ "Start here" }</a> }
             </div>
             <ul aria-labelledby="topics">{ for TOPICS.into_iter().enumerate().map(entry) }</ul>
@@ -44,9 +38,9 @@ pub(super) fn Topics() -> Html {
     }
 }
 
-/// The column beside an open topic.
+/// The title and the stops of the open topic.
 #[function_component]
-pub(super) fn TopicPanel() -> Html {
+pub(super) fn TopicHead() -> Html {
     let page = use_page();
     let session = page.session();
     let (Some(lesson), Some(at)) = (session.lesson(), topic::index(&session)) else { return Html::default() };
@@ -65,15 +59,12 @@ pub(super) fn TopicPanel() -> Html {
         }
     };
     html! {
-        <div class="side">
-            <section class="topic-head" aria-label="Topic">
-                <a class="home" href="#" onclick={leave}>{ "Your cluster" }</a>
-                <h2>{ label }</h2>
-                <ol aria-label="Stops">{ for stops }</ol>
-                <a class="to-lesson" href={opening::link(name, Depth::Story)}>{ "Take the lesson" }</a>
-            </section>
-            <Topics/>
-        </div>
+        <section class="topic-head" aria-label="Topic">
+            <a class="home" href="#" onclick={leave}>{ "Your cluster" }</a>
+            <h2>{ label }</h2>
+            <ol aria-label="Stops">{ for stops }</ol>
+            <a class="to-lesson" href={opening::link(name, Depth::Story)}>{ "Take the lesson" }</a>
+        </section>
     }
 }
 
@@ -118,7 +109,7 @@ pub(super) fn TopicBar() -> Html {
     let has_chosen = session.tuning().is_some_and(|tuning| !tuning.choices().is_empty());
     let reset = page.on(if has_chosen { Intent::ResetChoices } else { Seek::Start.into() });
     html! {
-        <section class="transport" aria-label="Transport">
+        <section class="transport" aria-label="Transport" onclick={|_| show_picture()}>
             <button type="button" class="square" aria-label="Back" title="Back" onclick={page.on(Seek::PreviousStop)}>{ icon(icons::BACK) }</button>
             <button type="button" class="next-step primary" data-leads-on="" onclick={go_on.reform(|_| ())}>
                 { onward(&session).map_or("Next", |(label, _)| label) }

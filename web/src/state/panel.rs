@@ -31,17 +31,6 @@ impl Panel {
         }
     }
 
-    /// The CSS selector of its element.
-    pub(crate) const fn selector(self) -> &'static str {
-        match self {
-            Self::Lesson => ".lesson",
-            Self::Settings => ".side",
-            Self::Diagram => ".spacetime",
-            Self::Inspector => ".inspector",
-            Self::Log => ".log",
-        }
-    }
-
     /// The panel to show: the chosen one, else the lesson if the scenario is one, else the settings.
     pub(crate) fn shown(chosen: Option<Self>, taught: bool) -> Self {
         match chosen {

@@ -94,14 +94,13 @@ pub(crate) fn Embed() -> Html {
     html! {
         <Dialog class="embed" name="Embed" title="This run in your document" {closed}>
             <p class="quiet">{ about }</p>
-            <iframe class="embed-preview" title="Preview" key={preview.clone()} src={preview} allowfullscreen=true></iframe>
+            <Snippet name="Element" about="For pages that may have scripts." text={run.element()}/>
             <div class="embed-choices">
                 { choice("View", views(&page), *view, view.setter().to_callback()) }
                 { choice("Controls", offered(&page.session()), controls, picked.setter().to_callback().reform(Some)) }
                 if takes_tune && tunes.len() > 1 { { choice("Reader changes", (*tunes).clone(), *tune, tune.setter().to_callback()) } }
             </div>
-
-            <Snippet name="Element" about="For pages that may have scripts." text={run.element()}/>
+            <iframe class="embed-preview" title="Preview" key={preview.clone()} src={preview} allowfullscreen=true></iframe>
             <Snippet name="Frame" about="Where scripts are not allowed." text={run.frame()}/>
             // A figure of the run on the stage could give the solution away.
             if !is_challenge {

@@ -99,5 +99,5 @@ pub(crate) fn open(page: &Page, scenario: ScenarioFile) {
     }
     // Play past the put's outcome, until remote replicas have the value too.
     page.send(if media(STILL) { Seek::TowardsEnd } else { Seek::Play });
-    crate::components::stage::bring_into_view();
+    crate::components::scrolling::show_picture();
 }

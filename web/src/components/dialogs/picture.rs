@@ -77,7 +77,7 @@ pub(crate) fn SavePicture() -> Html {
             };
             html! {
                 <>
-                    <div class="picture-drawn"><Drawing {marks} {size} {title}/></div>
+                    <div class="picture-drawn" role="group" aria-label="Preview" tabindex="0"><Drawing {marks} {size} {title}/></div>
                     <div class="buttons">
                         <button type="button" class="primary" onclick={as_svg}>{ "Save SVG" }</button>
                         <button type="button" onclick={as_png}>{ "Save PNG" }</button>

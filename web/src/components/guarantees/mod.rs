@@ -4,8 +4,8 @@
 mod card;
 mod table;
 
+use super::scrolling::scroll_into_view;
 use super::widgets::controls::List;
-use super::widgets::tabs::scroll_into_view;
 use super::workbench::mechanisms;
 use super::workbench::request::sentence;
 use crate::hooks::{Page, use_page};

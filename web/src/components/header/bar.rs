@@ -4,11 +4,11 @@ use super::menu::{Menu, manual};
 use super::open_file::{file_input, open_file};
 use crate::components::dialogs::embed::embed_button;
 use crate::components::dialogs::share::share_button;
-use crate::components::opening;
 use crate::components::widgets::controls::List;
+use crate::components::{opening, scrolling};
 use crate::hooks::{Page, use_page};
 use crate::scenarios;
-use crate::state::{Depth, Mode, Screen};
+use crate::state::{Depth, Mode, Screen, topic};
 use ringside_scene::markdown::plain;
 use yew::prelude::*;
 
@@ -25,11 +25,13 @@ pub(crate) fn Header() -> Html {
         matches!(mode, Mode::Lesson | Mode::Challenge | Mode::Screen(Screen::Lessons | Screen::Recap));
     let [playground, workbench, editor, fewer] = places(&page, &Callback::noop());
     let article = use_memo((), |()| manual().map(|folder| folder + ARTICLE));
+    let has_topics = mode == Mode::Topic || mode == Mode::Playground && page.session().is_preloaded();
     html! {
         <header class="header">
             <h1 translate="no">{ "Ringside" }</h1>
             <nav class="places" aria-label="Places">
                 { playground }
+                if has_topics { { topics_link() } }
                 if let Some(href) = (*article).clone() { <a {href}>{ "How it works" }</a> }
                 <button type="button" aria-current={is_lessons.then_some("page")}
                     onclick={|_| opening::show(Screen::Lessons)}>{ "Lessons" }</button>
@@ -51,6 +53,16 @@ pub(crate) fn Header() -> Html {
             <Menu/>
         </header>
     }
+}
+
+/// The link to the list of topics, for a narrow window. The fragment belongs to the run, so a click only scrolls. In a new tab, the link
+/// opens the first topic.
+fn topics_link() -> Html {
+    let onclick = |event: MouseEvent| {
+        event.prevent_default();
+        scrolling::show_topics();
+    };
+    html! { <a class="to-topics" href={topic::link(scenarios::TOPICS[0].0)} {onclick}>{ "Topics" }</a> }
 }
 
 /// The navigation buttons: Playground, Workbench, Editor, and Fewer controls, which leaves the workbench for the simpler layout.

@@ -2,10 +2,11 @@
 
 use super::step::Because;
 use super::store;
-use crate::components::opening;
+use crate::components::layout::{Width, use_width};
 use crate::components::widgets::about::paragraphs;
 use crate::components::widgets::design;
 use crate::components::widgets::markdown::authored;
+use crate::components::{opening, scrolling};
 use crate::hooks::{Page, use_page};
 use crate::scenarios::CHALLENGES;
 use crate::state::progress::Reached;
@@ -18,6 +19,7 @@ use yew::prelude::*;
 #[function_component]
 pub(crate) fn Challenge() -> Html {
     let page = use_page();
+    let width = use_width();
     let session = page.session();
     let (state, scenario) = (session.challenge(), session.opened());
     let number = CHALLENGES.iter().position(|name| session.name() == Some(name));
@@ -31,6 +33,14 @@ pub(crate) fn Challenge() -> Html {
     };
     let place = number.map(|at| format!(" {} of {}", at + 1, CHALLENGES.len())).unwrap_or_default();
     let choose = does(&page, |(tunable, value)| Action::Tune(tunable, value).into());
+    // Reasons change their length with the settings, and must not move a slider. So a narrow window has the settings above the
+    // requirements, and a wide one at the foot of their column.
+    let settings = html! {
+        <div class="design" role="group" aria-label="Your settings">
+            <h3 aria-hidden="true">{ "Your settings" }</h3>
+            { design::controls(&controls, &choose) }
+        </div>
+    };
     html! {
         <section class="challenge" aria-label="Challenge">
             <div class="challenge-body" role="group" aria-label="The task" tabindex="0" key={scenario.title.clone()}>
@@ -39,6 +49,7 @@ pub(crate) fn Challenge() -> Html {
                     if !scenario.title.is_empty() { <h2>{ authored(&page, &scenario.title) }</h2> }
                     { paragraphs(&page, &scenario.about) }
                 </div>
+                if width == Width::Narrow { { settings.clone() } }
                 <ul class="requirements" aria-label="Requirements">
                     { for requirements.iter().enumerate().map(|(index, one)| requirement(&page, index, one)) }
                 </ul>
@@ -46,10 +57,7 @@ pub(crate) fn Challenge() -> Html {
                     <Because key={lead} verdict={lead.to_owned()} because={because.to_owned()}/>
                 }
             </div>
-            <div class="design" role="group" aria-label="Your settings">
-                <h3 aria-hidden="true">{ "Your settings" }</h3>
-                { design::controls(&controls, &choose) }
-            </div>
+            if width != Width::Narrow { { settings } }
             <div class="challenge-ways">
                 if !is_done {
                     <button type="button" onclick={does(&page, |_| Intent::Impossible)}>{ "It cannot be done" }</button>
@@ -71,7 +79,7 @@ fn does<E: 'static>(page: &Page, intent: impl Fn(E) -> Intent + 'static) -> Call
 fn requirement(page: &Page, index: usize, requirement: &Requirement) -> Html {
     let (class, sign, word) =
         if requirement.is_met { ("met", "✓", "met") } else { ("unmet", "✕", "not met") };
-    let watch = does(page, move |_| Intent::Watch(index));
+    let watch = does(page, move |()| Intent::Watch(index)).reform(|_| scrolling::show_picture());
     html! {
         <li {class}>
             <span class="sign" aria-hidden="true">{ sign }</span>

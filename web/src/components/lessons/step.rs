@@ -2,12 +2,11 @@
 
 use super::{controls, store};
 use crate::components::opening;
+use crate::components::scrolling::{show_picture, use_revealed};
 use crate::components::widgets::about::About;
 use crate::components::widgets::markdown::{authored, markdown};
-use crate::components::widgets::tabs::scroll_into_view;
 use crate::handle::Handle;
 use crate::hooks::{Page, use_page, use_window_keys};
-use crate::paint::after_layout;
 use crate::scenarios;
 use crate::state::progress::Reached;
 use crate::state::{Depth, Screen, UiAction};
@@ -92,7 +91,7 @@ pub(crate) fn Lesson() -> Html {
         let handle = page.handle.clone();
         Callback::from(move |_: MouseEvent| go_on(&handle, onward, depth))
     };
-    let back = page.on(Seek::PreviousStop);
+    let back = page.on(Seek::PreviousStop).reform(|_| show_picture());
     let forward = session.forward_label(session.answers(), onward.map_or("", Onward::label));
     let judged = session.is_judged();
     html! {
@@ -155,12 +154,21 @@ let onclick = page.on(Intent::Answer(choice));
     html! {
         <div class="lesson-question">
             <h3 id="lesson-question">{ authored(page, &question.ask) }</h3>
-            <div class="choices" role="group" aria-labelledby="lesson-question">{ for choices }</div>
+            <Choices>{ for choices }</Choices>
             if let Some(chosen) = chosen {
                 <Because verdict={LessonStep::verdict(question, chosen)} because={question.because.clone()}/>
             }
         </div>
     }
+}
+
+/// The answers to a question. They are scrolled into view, since a small window may show only the button that skips them.
+#[function_component]
+fn Choices(props: &html::ChildrenProps) -> Html {
+    let group = use_revealed();
+    // The question is about the picture, which wins if there is no room for both.
+    use_effect_with((), |()| show_picture());
+    html! { <div ref={group} class="choices" role="group" aria-labelledby="lesson-question">{ props.children.clone() }</div> }
 }
 
 #[derive(Properties, PartialEq)]
@@ -172,13 +180,8 @@ pub(super) struct BecauseProps {
 /// The verdict on an answer, and the reason. It is scrolled into view, since a small window may hide it.
 #[function_component]
 pub(super) fn Because(props: &BecauseProps) -> Html {
-    let (page, told) = (use_page(), use_node_ref());
-    {
-        let told = told.clone();
-        use_effect_with((), move |()| {
-            after_layout(move || scroll_into_view(&told));
-        });
-    }
+    let page = use_page();
+    let told = use_revealed();
     html! { <p ref={told} class="lesson-because"><b>{ markdown(&props.verdict) }{ " " }</b>{ authored(&page, &props.because) }</p> }
 }
 
@@ -267,6 +270,7 @@ impl Onward {
 
 /// What the forward button and Page Down do.
 fn go_on(handle: &Handle, onward: Option<Onward>, depth: Depth) {
+    show_picture();
     match onward {
         None => handle.send(Seek::NextStop),
         Some(Onward::Lesson(name)) => opening::go_to(name, depth),

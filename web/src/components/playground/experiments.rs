@@ -1,6 +1,6 @@
 //! The buttons of the experiments.
 
-use crate::components::stage;
+use crate::components::scrolling;
 use crate::hooks::{Page, use_page};
 use crate::state::{Mode, UiAction};
 use ringside_player::{Action, Intent, Session, Until};
@@ -56,7 +56,7 @@ fn start(page: &Page, until: Until, experiment: Experiment) -> Callback<MouseEve
             page.send(Intent::TypeKey(key));
         }
         page.send(Action::Experiment(experiment, page.key(), until));
-        stage::bring_into_view();
+        scrolling::show_picture();
     })
 }
 

@@ -3,8 +3,10 @@
 use super::handles::message_areas;
 use super::holdings::holdings;
 use super::placing::{Bounds, Obstacle, beside, obstacles};
+use crate::components::scrolling::{scroll_into_view, show_picture};
 use crate::components::workbench::request::ask_near;
 use crate::hooks::{Page, use_page};
+use crate::paint::after_layout;
 use crate::state::{Mode, UiAction};
 use ringside_core::NodeId;
 use ringside_player::{Action, Session};
@@ -58,6 +60,11 @@ pub(super) fn Actions(&ActionsProps { room, panel }: &ActionsProps) -> Html {
             }
         });
     }
+    {
+        let card = card.clone();
+        let name = subject.as_ref().map(|subject| subject.name.clone());
+        use_effect_with(name, move |_| after_layout(move || scroll_into_view(&card)));
+    }
     let Some(Subject { name, buttons, .. }) = subject else { return Html::default() };
     html! { <div class="actions" ref={card} role="group" aria-label={format!("Actions of {name}")}>{ buttons }</div> }
 }
@@ -89,6 +96,7 @@ fn closing(page: &Page, label: String, act: impl Fn(&Page) + 'static) -> Html {
     let onclick = Callback::from(move |_: MouseEvent| {
         page.dispatch(UiAction::Deselect);
         act(&page);
+        show_picture();
     });
     html! { <button type="button" {onclick}>{ label }</button> }
 }
@@ -136,6 +144,7 @@ fn of_node(page: &Page, node: NodeId, name: &str) -> Html {
                 Callback::from(move |_: MouseEvent| {
                     if crate::hooks::media("(max-width: 34.99em)") {
                         page.dispatch(UiAction::Deselect);
+                        show_picture();
                     }
                     page.send(Action::Act(Act::Crash(node)));
                 })

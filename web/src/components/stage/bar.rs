@@ -1,6 +1,10 @@
 //! The controls below the picture. Their row is always reserved, so they neither cover the picture nor move it.
 
+use super::availability::Survival;
+use super::legend::Legend;
+use crate::components::layout::Width;
 use crate::components::playground::experiments;
+use crate::components::scrolling;
 use crate::components::widgets::controls::Slider;
 use crate::components::workbench::node_actions::NodeActions;
 use crate::components::workbench::request;
@@ -16,35 +20,65 @@ use ringside_sim::scenario::PLAYGROUND;
 use ringside_sim::{Act, ConfigChange};
 use yew::prelude::*;
 
-/// The controls of a view. If the stage `has_column` beside it, the buttons of the worst case are there.
-pub(super) fn controls(page: &Page, view: StageView, empty: bool, has_column: bool) -> Html {
-    match page.mode() {
+/// The controls of the view on the stage.
+pub(in crate::components) fn controls(page: &Page, width: Width) -> Html {
+    let view = page.view();
+    let own = match page.mode() {
+        Mode::Topic | Mode::Lesson | Mode::Lecture => return super::knobs::knobs(page),
+        Mode::Challenge | Mode::Screen(_) => return Html::default(),
         Mode::Workbench => html! { <NodeActions/> },
-        Mode::Topic | Mode::Lesson | Mode::Lecture => super::knobs::knobs(page),
-        Mode::Challenge | Mode::Screen(_) => Html::default(),
-        Mode::Playground if empty => Html::default(),
-        Mode::Playground if view.shared() == StageView::QUORUM => watch(page),
+        Mode::Playground if page.with_scene(|scene| view.empty(scene)).is_some() => Html::default(),
+        Mode::Playground if view.shared() == StageView::QUORUM => of_worst_case(page, width),
         Mode::Playground if view == StageView::REBALANCING => {
             html! { <>{ vnodes(page) }{ offer(page, view) }</> }
         }
         Mode::Playground if view == StageView::RING => html! {
             <>
                 <div class="offers">
-                    if page.shows_what_if() && !has_column { { watch(page) } } else { <p class="quiet hint">{ hint(page) }</p> }
+                    // A wide window has the buttons of the worst case in the panel's column.
+                    if page.shows_what_if() && width != Width::Wide {
+                        { of_worst_case(page, width) }
+                    } else {
+                        <p class="quiet hint">{ hint(page) }</p>
+                    }
                 </div>
-                // Only the playground's own scenario needs these buttons: an opened file has its list of experiments.
-                if page.session().is_preloaded() {
-                    { miss_write(page) }
-                    <button type="button" class="add" onclick={experiments::run(page, Experiment::AddNode)}>{ Experiment::AddNode.label() }</button>
-                }
+                if width != Width::Narrow { { miss_write(page) }{ add_node(page) } }
             </>
         },
         Mode::Playground => offer(page, view),
+    };
+    html! { <>{ own }if view == StageView::DATACENTERS { <Survival/> }</> }
+}
+
+/// The buttons that a narrow playground has beside *Put* and *Get*, rather than among the [`controls`].
+pub(in crate::components) fn beside_requests(page: &Page) -> Html {
+    let is_worst_case = page.shows_what_if() || page.view().shared() == StageView::QUORUM;
+    html! { <>{ miss_write(page) }{ if is_worst_case { watch(page) } else { add_node(page) } }</> }
+}
+
+pub(in crate::components) fn legend(page: &Page) -> Html {
+    html! { if page.view() == StageView::RING && !matches!(page.mode(), Mode::Topic | Mode::Lecture) { <Legend/> } }
+}
+
+/// In a narrow window, *Watch it happen* changes places with *Add a node*, so that it is in view with the sliders.
+fn of_worst_case(page: &Page, width: Width) -> Html {
+    html! { <>{ if width == Width::Narrow { add_node(page) } else { watch(page) } }{ caveat(page) }</> }
+}
+
+/// Only the playground's own scenario has this button and *Miss a write*: an opened file has its list of experiments.
+fn add_node(page: &Page) -> Html {
+    html! {
+        if page.session().is_preloaded() {
+            <button type="button" class="add" onclick={experiments::run(page, Experiment::AddNode)}>{ Experiment::AddNode.label() }</button>
+        }
     }
 }
 
 /// While it is off, the button keeps the focus and still takes a press, which the session answers with the reason.
 fn miss_write(page: &Page) -> Html {
+    if !page.session().is_preloaded() {
+        return Html::default();
+    }
     let obstacle = page.session().obstacle_to_missed_write();
     let is_off = obstacle.is_some();
     let page = page.clone();
@@ -52,6 +86,7 @@ fn miss_write(page: &Page) -> Html {
         page.dispatch(UiAction::Clear);
         let put = if is_off { Request::put(&page.key(), &page.ui.value) } else { request::put(&page) };
         page.send(Action::MissWrite(put));
+        scrolling::show_picture();
     });
     html! {
         <button type="button" class="miss" aria-disabled={is_off.then_some("true")} title={obstacle} {onclick}>{ Experiment::MissWrite.label() }</button>
@@ -81,17 +116,17 @@ pub(super) fn offer(page: &Page, view: StageView) -> Html {
     html! { <button type="button" class="offer" onclick={experiments::run(page, experiment)}>{ label }</button> }
 }
 
-/// The buttons that reproduce the Quorum view's worst case on the visitor's cluster: the race between a put and a get, and the
-/// fallback experiment if the view offers it.
+/// The button that reproduces the Quorum view's worst case on the visitor's cluster, as a race between a put and a get.
 pub(super) fn watch(page: &Page) -> Html {
-    let caveat = page.with_scene(|scene| StageView::QUORUM.offer(scene));
+    html! { <button type="button" class="primary" onclick={experiments::run(page, Experiment::Race)}>{ "Watch it happen" }</button> }
+}
+
+/// The button for the experiment with a fallback, if the Quorum view offers it.
+pub(super) fn caveat(page: &Page) -> Html {
     html! {
-        <>
-            <button type="button" class="primary" onclick={experiments::run(page, Experiment::Race)}>{ "Watch it happen" }</button>
-            if let Some(caveat) = caveat {
-                <button type="button" onclick={experiments::run(page, caveat)}>{ caveat.label() }</button>
-            }
-        </>
+        if let Some(caveat) = page.with_scene(|scene| StageView::QUORUM.offer(scene)) {
+            <button type="button" onclick={experiments::run(page, caveat)}>{ caveat.label() }</button>
+        }
     }
 }
 

@@ -4,6 +4,7 @@
 use super::why::{Of, Why};
 use crate::components::dialogs::help;
 use crate::components::header::lecture;
+use crate::components::layout::{Width, use_width};
 use crate::components::widgets::markdown;
 use crate::hooks::{Page, use_page};
 use crate::state::{Mode, UiAction};
@@ -15,12 +16,13 @@ use yew::prelude::*;
 
 /// Sentences of more bytes than this are set smaller, so that they are seen whole (static/stage.css).
 const LONG: usize = 130;
-/// Sentences of more bytes than this are set smaller still on a phone (static/story.css).
+/// Sentences of more bytes than this are set smaller still on a phone (static/narrow.css).
 const VERY_LONG: usize = 175;
 
 #[function_component]
 pub(crate) fn Narration() -> Html {
     let page = use_page();
+    let width = use_width();
     let session = page.session();
     let (mode, view) = (page.mode(), page.view());
     let at_stop = !session.playing() && session.stop_here().is_some();
@@ -77,7 +79,7 @@ pub(crate) fn Narration() -> Html {
     let is_told =
         step.is_some_and(|step| step.is_here && (step.say.is_some() || step.stop.question.is_some()));
     let yields = mode == Mode::Lesson && !playing && (is_told || session.position() == 0);
-    let class = if yields { "narration yields" } else { "narration" };
+    let class = classes!("narration", yields.then_some("yields"), session.invitation().map(|_| "invites"));
     // The playground's introduction comes before any event, so it has no causes for *Why?* to list.
     let is_introduction =
         session.is_preloaded() && page.with_scene(|scene| Opening::introduction(scene).is_some());
@@ -106,6 +108,10 @@ pub(crate) fn Narration() -> Html {
                     // The Rebalancing view is about the ring, and not about the last event.
                     if view != StageView::REBALANCING { <Why of={Of::Event}/> }
                 </div>
+            }
+            // A narrow playground has its tabs far below a comparison.
+            if width == Width::Narrow && mode == Mode::Playground && page.compares() {
+                <button type="button" class="back" onclick={page.on(Action::EndComparison)}>{ "Back to your run" }</button>
             }
         </section>
     }

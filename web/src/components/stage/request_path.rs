@@ -1,48 +1,69 @@
 //! Beside the ring: the path of the request on the stage, and what clients saw.
 
+use crate::components::scrolling;
 use crate::hooks::{Page, use_page, use_size};
 use ringside_player::Seek;
 use ringside_scene::{Answer, Path, Waypoint};
+use wasm_bindgen::JsCast;
+use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
 /// The most answers that are listed.
 const ANSWERS: usize = 5;
-/// The height of an answer, and at most that of their heading, in pixels.
-const ANSWER_HEIGHT: f64 = 26.0;
 const SEEN: &str = "What clients saw";
 
 #[derive(Properties, PartialEq, Eq)]
 pub(crate) struct Props {
-    /// Whether the path shares the column beside the ring, in which the oldest answers give way.
-    #[prop_or_default]
-    pub(crate) beside: bool,
+    pub(crate) path: Option<Path>,
 }
 
 #[function_component]
 pub(crate) fn RequestPath(props: &Props) -> Html {
-    let seen = use_node_ref();
-    let lines = (use_size(&seen).height / ANSWER_HEIGHT) as usize;
-    let most = if props.beside { lines.saturating_sub(1).clamp(1, ANSWERS) } else { ANSWERS };
     let page = use_page();
-    let (path, answers) = page.with_scene(|scene| (scene.path_of_subject(), scene.answers(most)));
+    let room = use_node_ref();
+    let size = use_size(&room);
+    let answers = page.with_scene(|scene| scene.answers(ANSWERS));
+    {
+        let room = room.clone();
+        use_effect_with((answers.clone(), size), move |_| {
+            room.cast::<Element>().iter().for_each(keep_whole_rows);
+        });
+    }
     html! {
         <div class="trail" role="group" aria-label="Requests" tabindex="0">
-            <div class="path-room">{ for path.map(|path| phases(&page, path)) }</div>
-            <div class="seen" ref={seen}>
+            if let Some(path) = props.path.clone() { <div class="path-room">{ phases(&page, path) }</div> }
+            <div class="seen" ref={room}>
                 if !answers.is_empty() {
-                    <h2>{ SEEN }</h2>
-                    <ul class="answers" aria-label={SEEN}>{ for answers.into_iter().map(answer) }</ul>
+                    <div>
+                        <h2>{ SEEN }</h2>
+                        <ul class="answers" aria-label={SEEN}>{ for answers.into_iter().map(answer) }</ul>
+                    </div>
                 }
             </div>
         </div>
     }
 }
 
+/// Hides the oldest answers until the others fit into `room`, and the heading with the last one. The rows are measured, since a long
+/// value wraps.
+fn keep_whole_rows(room: &Element) {
+    let Some(all) = room.first_element_child().map(JsCast::unchecked_into::<HtmlElement>) else { return };
+    let rows = all.get_elements_by_tag_name("li");
+    let older = (0..rows.length().saturating_sub(1)).filter_map(|index| rows.item(index));
+    let giving_way: Vec<HtmlElement> = older.map(JsCast::unchecked_into).chain([all.clone()]).collect();
+    for part in &giving_way {
+        part.set_hidden(false);
+    }
+    for part in giving_way.iter().take_while(|_| all.offset_height() > room.client_height()) {
+        part.set_hidden(true);
+    }
+}
+
 fn phases(page: &Page, Path { title, lines, current, steps, .. }: Path) -> Html {
     let line = |(at, (line, step)): (usize, (String, Waypoint))| {
         let class = (at > current).then_some("ahead");
-        let onclick = page.on(Seek::Waypoint(step));
-        html! { <li {class} aria-current={(at == current).then_some("step")}><button type="button" {onclick}>{ line }</button></li> }
+        let onclick = page.on(Seek::Waypoint(step)).reform(|_| scrolling::show_picture());
+        html! { <li {class} aria-current={(at == current).then_some("step")}><button type="button" {onclick}><span>{ line }</span></button></li> }
     };
     let lines = lines.into_iter().zip(steps).enumerate().map(line);
     html! { <><h2>{ title }</h2><ol class="path" aria-label={title}>{ for lines }</ol></> }

@@ -3,10 +3,12 @@
 use super::branches::Branches;
 use super::chapters::Chapters;
 use super::timeline::Timeline;
+use crate::components::layout::{Width, use_width};
+use crate::components::scrolling::show_picture;
 use crate::components::widgets::controls::{List, Slider};
 use crate::components::widgets::icons::{self, icon};
 use crate::components::widgets::popover::Popover;
-use crate::hooks::{Page, use_media, use_page};
+use crate::hooks::{Page, use_page};
 use crate::state::{Mode, UiAction};
 use ringside_player::clock::Speed;
 use ringside_player::units::Unit;
@@ -16,7 +18,8 @@ use yew::prelude::*;
 #[function_component]
 pub(crate) fn Transport() -> Html {
     let page = use_page();
-    let (mode, wide) = (page.mode(), use_media("(min-width: 56.25em)"));
+    let mode = page.mode();
+    let wide = use_width() != Width::Narrow;
     let playing = page.session().playing() || page.session().is_touring();
     let play = {
         let page = page.clone();
@@ -33,8 +36,10 @@ pub(crate) fn Transport() -> Html {
     // The playground and comparisons use chapters, which reach the start and the end without extra buttons.
     let has_chapters = mode == Mode::Playground || page.compares();
     let title = if page.session().speed().is_some() { "Speed: manual" } else { "Speed: auto" };
+    // The transport stays in view while the picture scrolls away. In the workbench, the visitor may be watching another panel.
+    let onclick = (mode != Mode::Workbench).then(|| Callback::from(|_| show_picture()));
     html! {
-        <section class="transport" aria-label="Transport">
+        <section class="transport" aria-label="Transport" {onclick}>
             <div class="buttons">
                 if mode != Mode::Playground { { button("To start", icons::START, Seek::Start) } }
                 { button("Step back", icons::BACK, Seek::Back(unit)) }

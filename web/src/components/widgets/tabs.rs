@@ -1,12 +1,15 @@
 //! A tab list: one tab stop, arrow keys between the tabs.
 
+use crate::components::scrolling::scroll_into_view;
 use crate::hooks::use_size;
 use crate::paint::{after_a_frame, after_layout};
 use std::rc::Rc;
-use web_sys::{HtmlElement, ScrollIntoViewOptions, ScrollLogicalPosition};
+use web_sys::HtmlElement;
 use yew::prelude::*;
 
-/// A tab list and the panel of its open tab.
+/// The name that stands for a list's panel in [`id`].
+pub(crate) const PANEL: &str = "panel";
+
 #[derive(Clone, Debug, PartialEq, Properties)]
 pub(crate) struct TabsProps {
     /// The list's accessible name; in lower case it is the prefix of its parts' ids.
@@ -17,34 +20,19 @@ pub(crate) struct TabsProps {
     pub(crate) open: usize,
     /// Called with the number of a tab that is to be opened.
     pub(crate) choose: Callback<usize>,
-    /// Whether the panel takes the focus. It need not if its content does.
-    #[prop_or(true)]
-    pub(crate) focusable: bool,
-    /// What the open tab shows.
+    /// What the open tab shows. A [`TabList`] has none.
+    #[prop_or_default]
     pub(crate) children: Children,
 }
 
-/// Scrolls a panel into view, as little as that takes.
-pub(crate) fn scroll_into_view(panel: &NodeRef) {
-    if let Some(panel) = panel.cast::<HtmlElement>() {
-        let options = ScrollIntoViewOptions::new();
-        options.set_block(ScrollLogicalPosition::Nearest);
-        panel.scroll_into_view_with_scroll_into_view_options(&options);
-    }
-}
-
+/// A tab list and the panel of its open tab.
 #[function_component]
 pub(crate) fn Tabs(props: &TabsProps) -> Html {
-    let TabsProps { label, names, open, choose, focusable, children } = props;
-    let (open, count) = (*open, names.len());
-    let (list, shown) = (use_node_ref(), use_node_ref());
+    let TabsProps { label, names, open, choose, children } = props;
+    let open = *open;
+    let shown = use_node_ref();
     // Choosing a tab scrolls its panel into view; a tab that opens by itself scrolls nothing.
     let asked = use_mut_ref(|| false);
-    {
-        // A button that appears beside the list makes it narrower, which could cut the open tab.
-        let (width, list) = (use_size(&list).width, list.clone());
-        use_effect_with((open, width), move |_| after_layout(move || centre(&list, open)));
-    }
     {
         let (asked, shown) = (Rc::clone(&asked), shown.clone());
         use_effect_with(open, move |_| {
@@ -55,7 +43,7 @@ pub(crate) fn Tabs(props: &TabsProps) -> Html {
             }
         });
     }
-    let choose = &{
+    let choose = {
         let (choose, shown) = (choose.clone(), shown.clone());
         Callback::from(move |to: usize| {
             *asked.borrow_mut() = to != open;
@@ -65,9 +53,33 @@ pub(crate) fn Tabs(props: &TabsProps) -> Html {
             choose.emit(to);
         })
     };
-    let prefix = label.to_ascii_lowercase();
-    let id = |at: usize| format!("{prefix}-{}", names[at].to_ascii_lowercase().replace(' ', "-"));
-    let panel = format!("{prefix}-panel");
+    html! {
+        <>
+            <TabList label={*label} names={names.clone()} {open} {choose}/>
+            <div class="tab-panel" id={id(label, PANEL)} role="tabpanel" aria-labelledby={id(label, names[open])} tabindex="0" ref={shown}>
+                { children.clone() }
+            </div>
+        </>
+    }
+}
+
+/// The id of a tab of the list with this `label`, or of its [`PANEL`].
+pub(crate) fn id(label: &str, name: &str) -> String {
+    format!("{label}-{name}").to_ascii_lowercase().replace(' ', "-")
+}
+
+/// The tabs alone, for a panel that is elsewhere in the document.
+#[function_component]
+pub(crate) fn TabList(props: &TabsProps) -> Html {
+    let TabsProps { label, names, open, choose, .. } = props;
+    let open = *open;
+    let count = names.len();
+    let list = use_node_ref();
+    {
+        // A button that appears beside the list makes it narrower, which could cut the open tab.
+        let (width, list) = (use_size(&list).width, list.clone());
+        use_effect_with((open, width), move |_| after_layout(move || centre(&list, open)));
+    }
     let onkeydown = {
         let (choose, list) = (choose.clone(), list.clone());
         Callback::from(move |event: KeyboardEvent| {
@@ -92,21 +104,13 @@ pub(crate) fn Tabs(props: &TabsProps) -> Html {
         let choose = choose.clone();
         let onclick = Callback::from(move |_: MouseEvent| choose.emit(at));
         html! {
-            <button key={*name} type="button" role="tab" id={id(at)} aria-controls={panel.clone()}
+            <button key={*name} type="button" role="tab" id={id(label, name)} aria-controls={id(label, PANEL)}
                 aria-selected={(at == open).to_string()} tabindex={if at == open { "0" } else { "-1" }} {onclick}>
                 { name }
             </button>
         }
     });
-    html! {
-        <>
-            <div class="tabs" role="tablist" aria-label={*label} ref={list} {onkeydown}>{ for tabs }</div>
-            <div class="tab-panel" id={panel.clone()} role="tabpanel" aria-labelledby={id(open)}
-                tabindex={focusable.then_some("0")} ref={shown}>
-                { children.clone() }
-            </div>
-        </>
-    }
+    html! { <div class="tabs" role="tablist" aria-label={*label} ref={list} {onkeydown}>{ for tabs }</div> }
 }
 
 /// Scrolls an overflowing tab list so that the open tab is in the middle.

@@ -2,8 +2,9 @@
 //! short one.
 
 use super::log_filter::{LogFilter, in_force};
+use crate::components::layout::{Width, use_width};
 use crate::components::widgets::roving::rove;
-use crate::hooks::{Page, use_media, use_page, use_size};
+use crate::hooks::{Page, use_page, use_size};
 use crate::paint::after_layout;
 use crate::state::UiAction;
 use ringside_player::Seek;
@@ -24,7 +25,7 @@ pub(crate) fn EventLog() -> Html {
     let here = use_node_ref();
     let sifted = use_mut_ref(Sifted::default);
     let size = use_size(&pane);
-    let small = use_media("(max-width: 56.24em)");
+    let small = use_width() == Width::Narrow;
     let session = page.session();
     let (position, len) = (session.position(), session.recording().len());
     let playing = session.playing();

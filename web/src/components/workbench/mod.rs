@@ -29,7 +29,6 @@ pub(super) fn panels() -> Html {
     html! {
         <>
             <Staggered turn=4>
-                <panels::Panels/>
                 <div class="side">
                     <request::RequestForm/>
                     <settings::Settings/>

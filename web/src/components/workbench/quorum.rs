@@ -3,9 +3,10 @@
 use super::levels::{self, Copies};
 use super::quorum_table::TradeOffs;
 use crate::components::dialogs::help;
-use crate::components::stage::{self, views::ROOM_BESIDE};
+use crate::components::layout::{Width, use_width};
+use crate::components::scrolling;
 use crate::components::widgets::controls::Slider;
-use crate::hooks::{Page, use_media, use_page};
+use crate::hooks::{Page, use_page};
 use crate::state::{Mode, UiAction};
 use ringside_player::{Action, Intent, Quorum, Setting};
 
@@ -19,12 +20,42 @@ use yew::prelude::*;
 const MEANING: &str = "meaning";
 
 #[function_component]
-pub(crate) fn QuorumControls() -> Html {
-    let (page, wide) = (use_page(), use_media(ROOM_BESIDE));
+pub(crate) fn QuorumSliders() -> Html {
+    let page = use_page();
+    let session = page.session();
+    let setup = session.recording().setup();
+    let config = &session.tuned_config();
+    // The R and W sliders only count answers, from any datacenter, so levels need lists instead.
+    let levels = levels::are_in_use(&page);
+    html! {
+        <>
+            <h2>{ if page.compares() { "Quorum of the right side" } else { "Quorum" } }</h2>
+            <div class={if levels { "levels" } else { "quorum" }}>
+                if setup.centres.is_empty() {
+                    { slider(&page, Quorum::N, "replicas", config) }
+                } else {
+                    <Copies/>
+                }
+                if levels {
+                    { levels::list(&page, true) }
+                    { levels::list(&page, false) }
+                } else {
+                    { slider(&page, Quorum::R, "read quorum", config) }
+                    { slider(&page, Quorum::W, "write quorum", config) }
+                }
+            </div>
+        </>
+    }
+}
+
+/// What goes with the sliders: the kind of quorum, and what the settings mean.
+#[function_component]
+pub(crate) fn QuorumMeaning() -> Html {
+    let page = use_page();
+    let width = use_width();
     let session = page.session();
     let (snapshot, setup) = (session.snapshot(), session.recording().setup());
     let (config, shown) = (&session.tuned_config(), session.shown_config());
-    // The R and W sliders only count answers, from any datacenter, so levels need lists instead.
     let levels = levels::are_in_use(&page);
     let settings = Settings::at(setup, &snapshot, &shown);
     let shows_worst_case = session.shows_worst_case();
@@ -46,25 +77,10 @@ pub(crate) fn QuorumControls() -> Html {
     };
     html! {
         <>
-            <h2>{ if page.compares() { "Quorum of the right side" } else { "Quorum" } }</h2>
-            <div class={if levels { "levels" } else { "quorum" }}>
-                if setup.centres.is_empty() {
-                    { slider(&page, Quorum::N, "replicas", config) }
-                } else {
-                    <Copies/>
-                }
-                if levels {
-                    { levels::list(&page, true) }
-                    { levels::list(&page, false) }
-                } else {
-                    { slider(&page, Quorum::R, "read quorum", config) }
-                    { slider(&page, Quorum::W, "write quorum", config) }
-                }
-            </div>
             // The workbench has this switch among its mechanisms.
             if page.mode() == Mode::Playground { { sloppy(&page, config) } }
             <p id={MEANING} class="meaning">{ meaning }</p>
-            if !wide && shows_worst_case { <TradeOffs folded={page.shows_what_if()}/> }
+            if width != Width::Wide && shows_worst_case { <TradeOffs folded={page.shows_what_if()}/> }
         </>
     }
 }
@@ -99,7 +115,7 @@ fn sloppy(page: &Page, config: &Config) -> Html {
 pub(super) fn choose(page: &Page, setting: Setting) {
     if page.mode() == Mode::Playground && page.session().compares_settings() {
         page.dispatch(UiAction::Clear);
-        stage::bring_into_view();
+        scrolling::show_picture();
     }
     page.send(Action::Set(setting));
 }

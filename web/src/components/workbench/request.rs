@@ -1,7 +1,7 @@
 //! Put, get and delete, as a visitor types them.
 
 use super::client::{Client, change_sender};
-use crate::components::stage;
+use crate::components::scrolling;
 use crate::components::widgets::controls::List;
 use crate::components::widgets::disclosure::Disclosure;
 use crate::hooks::{Page, use_page};
@@ -16,8 +16,27 @@ use yew::prelude::*;
 /// The option value for "any node" in the list of coordinators. No node can have this name.
 const ANY: &str = "#";
 
+/// The id of the form, by which *Put* submits it from outside.
+const FORM: &str = "request";
+
+#[derive(Properties, PartialEq)]
+pub(crate) struct RequestFormProps {
+    /// If set, the buttons stand above the form instead of in it.
+    #[prop_or_default]
+    pub(crate) apart: Option<Apart>,
+}
+
+/// What surrounds the buttons of a narrow playground, where the fields have no room on the first screen.
+#[derive(PartialEq)]
+pub(crate) struct Apart {
+    /// Further buttons for the row of *Put* and *Get*.
+    pub(crate) beside: Html,
+    /// What stands between that row and the fields.
+    pub(crate) between: Html,
+}
+
 #[function_component]
-pub(crate) fn RequestForm() -> Html {
+pub(crate) fn RequestForm(props: &RequestFormProps) -> Html {
     let page = use_page();
     // An empty key is a mistake only once it has been sent.
     let sent = use_state_eq(|| false);
@@ -47,27 +66,31 @@ pub(crate) fn RequestForm() -> Html {
         }
     });
     let type_value = typed(&page, |page, text| page.dispatch(UiAction::Value(text)));
+    let sends = |kind: fn(&Page) -> Request| send.reform(move |_: MouseEvent| kind);
+    let buttons = html! {
+        <>
+            <button type="submit" form={FORM} class={full.then_some("primary")}>{ "Put" }</button>
+            <button type="button" onclick={sends(get)}>{ "Get" }</button>
+            if full { <button type="button" onclick={sends(delete)}>{ "Delete" }</button> }
+        </>
+    };
     html! {
-        <form class="request panel" aria-label="Request" onsubmit={submit}>
-            <h2>{ "Write and read" }</h2>
-            <div class="fields">
-                { field("Key", "key", typed_key, key_error, type_key) }
-                { field("Value", "value", value, value_error, type_value) }
-            </div>
-            if full { <Coordinator/> }
-            <div class="buttons">
-                <button type="submit" class={(page.mode() == Mode::Workbench).then_some("primary")}>{ "Put" }</button>
-                <button type="button" onclick={send.reform(|_: MouseEvent| get as fn(&Page) -> Request)}>
-                    { "Get" }
-                </button>
-                if full {
-                    <button type="button" onclick={send.reform(|_: MouseEvent| delete as fn(&Page) -> Request)}>
-                        { "Delete" }
-                    </button>
-                }
-            </div>
-            if full { <Disclosure title="Client and context" class="asking"><Client/></Disclosure> }
-        </form>
+        <>
+            if let Some(Apart { beside, between }) = &props.apart {
+                <div class="moves">{ buttons.clone() }{ beside.clone() }</div>
+                { between.clone() }
+            }
+            <form id={FORM} class="request panel" aria-label="Request" onsubmit={submit}>
+                <h2>{ "Write and read" }</h2>
+                <div class="fields">
+                    { field("Key", "key", typed_key, key_error, type_key) }
+                    { field("Value", "value", value, value_error, type_value) }
+                </div>
+                if full { <Coordinator/> }
+                if props.apart.is_none() { <div class="buttons">{ buttons }</div> }
+                if full { <Disclosure title="Client and context" class="asking"><Client/></Disclosure> }
+            </form>
+        </>
     }
 }
 
@@ -108,7 +131,7 @@ fn ask(page: &Page, request: Request) {
             page.dispatch(UiAction::Deselect);
         }
         page.dispatch(UiAction::FollowLatest);
-        stage::bring_into_view();
+        scrolling::show_picture();
     }
 }
 

@@ -4,7 +4,7 @@ use super::mechanisms::Mechanisms;
 use super::members::Join;
 use super::messages::Messages;
 use super::network::Network;
-use super::quorum::QuorumControls;
+use super::quorum::{QuorumMeaning, QuorumSliders};
 use super::setup::ClusterSetup;
 use super::workload::WorkloadForm;
 use crate::components::playground::experiments::Experiments;
@@ -39,7 +39,8 @@ pub(crate) fn Settings() -> Html {
     };
     html! {
         <section class="settings panel" aria-label="Settings">
-            <QuorumControls/>
+            <QuorumSliders/>
+            <QuorumMeaning/>
             <h2>{ "Cluster" }</h2>
             <p id={RING_MEANING} class="off-screen">{ "Changing this starts a new run on a new ring; this run is kept." }</p>
             { slider("Nodes", [nodes, NODES, Setup::MAX_NODES], Restart::Nodes) }

@@ -1,0 +1,96 @@
+//! When the page scrolls by itself. It scrolls as little as it must, so a window that shows everything never moves.
+
+use crate::hooks::Page;
+use crate::paint::after_layout;
+use crate::state::Mode;
+use wasm_bindgen::JsCast;
+use web_sys::{Element, HtmlElement, ScrollIntoViewOptions, ScrollLogicalPosition};
+use yew::prelude::*;
+
+/// Shows each new place from its top, and the controls that a caption asks the visitor to use.
+#[hook]
+pub(super) fn use_scrolling(page: &Page) {
+    let place = (page.mode(), page.scenario());
+    let shown = use_mut_ref(|| place.clone());
+    use_effect_with(place, move |place| {
+        // The first place keeps the position to which the visitor has scrolled while the wasm was loading.
+        if shown.replace(place.clone()) != *place
+            && let Some(window) = web_sys::window()
+        {
+            window.scroll_to_with_x_and_y(0.0, 0.0);
+        }
+    });
+    use_effect_with(invited_controls(page), |controls| {
+        if let Some(selector) = *controls {
+            after_layout(move || show_unless_scrolled(selector));
+        }
+    });
+}
+
+/// The selector of the controls that the caption asks the visitor to use now.
+fn invited_controls(page: &Page) -> Option<&'static str> {
+    let session = page.session();
+    match page.mode() {
+        Mode::Playground => session.invitation().map(|_| ".playground .quorum"),
+        Mode::Topic => session.tuning().map(|_| ".stage-bar"),
+        Mode::Lesson | Mode::Challenge | Mode::Workbench | Mode::Lecture | Mode::Screen(_) => None,
+    }
+}
+
+/// Scrolls only this window. The visitor has asked for nothing, so a document that has the page in a frame must not move.
+fn show_unless_scrolled(selector: &str) {
+    let Some(window) = web_sys::window().filter(|window| window.scroll_y() == Ok(0.0)) else { return };
+    let Some((controls, transport)) = find(selector).zip(find(".transport")) else { return };
+    let edge = transport.get_bounding_client_rect().top().min(window_height());
+    let hidden = controls.get_bounding_client_rect().bottom() - edge;
+    if hidden >= 1.0 {
+        window.scroll_to_with_x_and_y(0.0, hidden.ceil());
+    }
+}
+
+/// Brings the picture and its caption into view, after an action whose control may be far from them.
+pub(super) fn show_picture() {
+    after_layout(|| {
+        let Some((stage, caption)) = find(".theatre").zip(find(".narration")) else { return };
+        let top = |part: &Element| part.get_bounding_client_rect().top();
+        let upper = if top(&caption) <= top(&stage) { &caption } else { &stage };
+        if !(-1.0..window_height() / 2.0).contains(&top(upper)) {
+            upper.scroll_into_view();
+        }
+    });
+}
+
+/// Scrolls to the list of topics, and gives it the focus.
+pub(super) fn show_topics() {
+    if let Some(heading) = find("#topics") {
+        heading.scroll_into_view();
+        // Focusing an element on the page never fails.
+        let _ = heading.unchecked_into::<HtmlElement>().focus();
+    }
+}
+
+/// A reference for an element that is scrolled into view when it appears.
+#[hook]
+pub(super) fn use_revealed() -> NodeRef {
+    let element = use_node_ref();
+    let revealed = element.clone();
+    use_effect_with((), move |()| after_layout(move || scroll_into_view(&revealed)));
+    element
+}
+
+/// Scrolls an element into view, as little as that takes.
+pub(super) fn scroll_into_view(element: &NodeRef) {
+    if let Some(element) = element.cast::<Element>() {
+        let options = ScrollIntoViewOptions::new();
+        options.set_block(ScrollLogicalPosition::Nearest);
+        element.scroll_into_view_with_scroll_into_view_options(&options);
+    }
+}
+
+fn find(selector: &str) -> Option<Element> {
+    web_sys::window()?.document()?.query_selector(selector).ok()?
+}
+
+fn window_height() -> f64 {
+    find("html").map_or(0.0, |root| root.client_height().into())
+}

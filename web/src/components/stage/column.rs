@@ -1,0 +1,47 @@
+//! The column beside the picture in a wide window: the ring's panel, and below it the request's path or the trade-offs.
+
+use super::bar;
+use super::request_path::RequestPath;
+use super::views::has_request_path;
+use crate::components::workbench::quorum_table::TradeOffs;
+use crate::hooks::{use_page, use_picture};
+use crate::paint::Layer;
+use crate::state::Mode;
+use ringside_scene::StageView;
+use yew::prelude::*;
+
+#[derive(Properties, PartialEq, Eq)]
+pub(super) struct ColumnProps {
+    pub(super) has_panel: bool,
+}
+
+/// Renders nothing if the view has nothing for the column.
+#[function_component]
+pub(super) fn Column(&ColumnProps { has_panel }: &ColumnProps) -> Html {
+    let page = use_page();
+    // The trade-off table describes the run's settings, so it is hidden while a reader tries others in a topic or figure.
+    let has_trade_offs =
+        page.view() == StageView::QUORUM && page.mode() != Mode::Topic && page.session().tuning().is_none();
+    // A class sets the panel's height, since WebKit does not update a `:has()` that looks into a sibling.
+    let (class, below) = if page.shows_what_if() {
+        let buttons = html! { <div class="buttons">{ bar::watch(&page) }{ bar::caveat(&page) }</div> };
+        ("column", html! { <div class="what-if">{ buttons }<TradeOffs folded=true/></div> })
+    } else if has_request_path(&page) {
+        let path = page.with_scene(|scene| scene.path_of_subject());
+        (if path.is_some() { "column" } else { "column without-path" }, html! { <RequestPath {path}/> })
+    } else if has_trade_offs {
+        ("column", html! { <TradeOffs/> })
+    } else if has_panel {
+        ("column only-panel", Html::default())
+    } else {
+        return Html::default();
+    };
+    html! { <div {class}>if has_panel { <RingPanel/> }{ below }</div> }
+}
+
+/// The verdict and the table of the nodes. The picture's text alternative includes them.
+#[function_component]
+fn RingPanel() -> Html {
+    let canvas = use_picture(Layer::Panel, None);
+    html! { <div class="ring-panel"><canvas ref={canvas} aria-hidden="true"/></div> }
+}
