@@ -58,6 +58,13 @@ addEventListener("click", (event) => {
   heading?.focus();
 });
 
+addEventListener("click", (event) => {
+  if (!event.target.matches?.("#first .skip")) return;
+  event.preventDefault();
+  // Only the Put of this window's width is displayed, and takes the focus.
+  for (const put of document.querySelectorAll("#first :is(.moves, .request .buttons) > :first-child")) put.focus();
+});
+
 // Enter in a field puts, as on the live page.
 addEventListener("keydown", ({ target, key }) => {
   if (key === "Enter" && target.matches?.("#first .request input")) document.querySelector("#first .request button").click();

@@ -14,16 +14,20 @@ new MutationObserver(() => {
   if (!lost || !path.length || path[0].isConnected) return;
   const left = path.findIndex((element) => element.isConnected);
   if (left < 0) return;
-  // First choice is what replaced the removed element, which is of the same kind; else anything near by that takes the
-  // focus.
+  // First choice is what replaced the removed element, which is of the same kind.
   const gone = path[left - 1];
   const kind = gone.classList.length ? `.${CSS.escape(gone.classList[0])}` : gone.localName;
-  const places = [...path[left].querySelectorAll(kind)].slice(0, 1).concat(path.slice(left));
+  const places = [...path[left].querySelectorAll(kind)].slice(0, 1);
+  // Next come the caption and the ring, where Space and the arrows move the run. A panel of the workbench or a lesson keeps the focus.
+  const isOfStage = path[left].closest(".narration, .ring > .stage, .story .theatre, .playground");
+  if (isOfStage) places.push(...document.querySelectorAll(isOfStage.matches(".narration") ? ".narration" : ".ring"));
+  places.push(...path.slice(left));
   // Where a whole screen is replaced, the new one may name the control with which it goes on.
   if (gone.localName === "main") places.unshift(...path[left].querySelectorAll("[data-leads-on]"));
   const within = (place) => [place, ...place.querySelectorAll(TAKES_FOCUS)];
   // Safari has `checkVisibility` from 17.4 on.
   const visible = (element) => element.checkVisibility?.() ?? element.getClientRects().length > 0;
-  const takes = (element) => element.matches(TAKES_FOCUS) && visible(element);
+  // On a slider, the next arrow key would change the run.
+  const takes = (element) => element.matches(TAKES_FOCUS) && !element.matches("[type=range], [role=slider]") && visible(element);
   places.flatMap(within).find(takes)?.focus({ preventScroll: true });
 }).observe(document.body, { childList: true, subtree: true });

@@ -62,6 +62,7 @@ pub use activity::workbench::{Sender, Via};
 pub use animation::{Animation, Frame};
 pub use history::bookmark::{Bookmark, Past};
 pub use intent::Intent;
+pub use playback::Departure;
 pub use playback::{clock, units};
 pub use press::Press;
 pub use refusal::Refusal;

@@ -41,6 +41,7 @@ mod scenarios;
 mod settings;
 mod small_windows;
 mod stages;
+mod steps;
 mod structure;
 mod tasks;
 mod topics;

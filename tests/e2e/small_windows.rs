@@ -180,6 +180,11 @@ fn a_phone_shows_all_answers_of_a_question_and_the_verdict() {
         unseen if unseen == json!([]) => Ok(()),
         unseen => Err(format!("out of sight: {unseen}")),
     });
+    // These answers take three rows.
+    page.open_raw(&visit.site.url("#s=unknown&stage=story&stop=1"));
+    page.region("Lesson").wait_text("What result will Alice receive?");
+    page.next_frame();
+    assert_eq!(page.execute(UNSEEN, &[]), json!([]));
     page.assert_no_errors();
 }
 

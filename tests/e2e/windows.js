@@ -70,8 +70,9 @@ globalThis.layoutFaults = () => {
   const whole = innerWidth < 900 ? panes : panes.filter((it) => it.matches(".trail, .narration"));
   report(whole.filter((it) => it.scrollHeight > it.clientHeight + 1), "scrolls by itself");
   report(all(".seen :is(h2, li)").filter((it) => it.closest(".ring") && unclipped(it).bottom < it.getBoundingClientRect().bottom - 1).map((it) => it.closest(".seen")), "has a cut row");
-  if (innerWidth < 900) report(all(".transport").filter((it) => !isInSight(it)), "is not pinned");
-  else if (innerHeight >= 550 && document.querySelector(".playground")) report(all(TOGETHER).filter((it) => !isInSight(it)), "is out of sight");
+  report(all("[type=range]").filter((it) => it.offsetWidth < 16), "has no room");
+  report(all(".transport").filter((it) => !isInSight(it)), "is not pinned");
+  if (innerWidth >= 900 && innerHeight >= 550 && document.querySelector(".playground")) report(all(TOGETHER).filter((it) => !isInSight(it)), "is out of sight");
   faults.push(...overlaps(), ...coveredControls());
   rewind();
   return faults;

@@ -22,6 +22,7 @@ mod kinds;
 mod known;
 mod layout;
 mod merges;
+mod motion;
 mod outlooks;
 mod overlap;
 mod reading;

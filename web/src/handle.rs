@@ -201,6 +201,7 @@ impl Handle {
         self.search(&out_of_time);
         let was_playing = self.read().playing();
         let was_touring = self.read().is_touring();
+        let was_gliding = self.read().glide().is_some();
         let mut changed = false;
         // Simulate before moving the clock: a clock that outruns the simulation then stops at the last simulated event, whose
         // snapshot needs no replay.
@@ -221,7 +222,8 @@ impl Handle {
             self.0.stale.set(true);
         }
         let turn = self.0.turn.get();
-        if was_playing && !self.read().playing() || was_touring && has_moved {
+        let has_arrived = was_gliding && self.read().glide().is_none();
+        if was_playing && !self.read().playing() || has_arrived || was_touring && has_moved {
             self.publish();
         } else if narrated() != was_narrated {
             // The caption and the name of the view change in the same frame as the picture.

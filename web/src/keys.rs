@@ -58,8 +58,8 @@ pub(crate) fn use_transport_keys(page: &Page) {
 
 fn is_for_transport(event: &KeyboardEvent) -> bool {
     let free = match event.key().as_str() {
-        " " => "body",
-        "ArrowLeft" | "ArrowRight" => "body, :is(button, a, summary):not(dialog *, .menu *)",
+        " " => "body, .narration",
+        "ArrowLeft" | "ArrowRight" => "body, .narration, :is(button, a, summary):not(dialog *, .menu *)",
         _ => return false,
     };
     let is_modified = event.ctrl_key() || event.meta_key() || event.alt_key();

@@ -6,10 +6,11 @@ use crate::activity::guide::{running_experiment, tokens_at};
 use crate::deck::Deck;
 use crate::playback::clock::LONGEST_FRAME_MS;
 use crate::playback::outcome::Outcome;
-use crate::playback::{Direction, Motion};
+use crate::playback::{Departure, Direction, Motion, Steps};
 use crate::run::verdicts::Verdicts;
+use crate::scenes::Scenes;
 use ringside_scene::compare::Progress;
-use ringside_scene::{StageView, figure};
+use ringside_scene::{Selection, StageView, figure};
 
 /// Plays the comparison, lets the guide go on with its tour, or else starts the clock of the run.
 pub(crate) fn play(deck: &mut Deck, activity: &mut Activity) {
@@ -21,6 +22,7 @@ pub(crate) fn play(deck: &mut Deck, activity: &mut Activity) {
     if guide::resume_tour(deck, activity) {
         return;
     }
+    deck.playback.enter_request(&mut deck.run);
     // The clock runs through all stops of an experiment, and halts at its end.
     let end = running_experiment(deck).map(|running| running.ends());
     if let Some(end) = end.filter(|end| *end > deck.run.position() && !deck.run.is_scripted()) {
@@ -59,10 +61,20 @@ pub(crate) fn pause_at_outcome(deck: &mut Deck, activity: &mut Activity) {
 
 /// Lets a frame pass for the clock, for the pause before a loop starts again, or for the guide's tour.
 /// Returns whether anything changed.
-pub(crate) fn frame(deck: &mut Deck, activity: &mut Activity, verdicts: &Verdicts, frame_ms: f64) -> bool {
+pub(crate) fn frame(
+    deck: &mut Deck,
+    activity: &mut Activity,
+    verdicts: &Verdicts,
+    frame_ms: f64,
+    motion: Motion,
+) -> bool {
     let frame_ms = frame_ms.clamp(0.0, LONGEST_FRAME_MS);
+    deck.playback.glide_for(frame_ms);
     if !deck.playback.playing() {
-        return activity.rest_for(deck, frame_ms) && guide::resume_tour(deck, activity);
+        // A step's caption appears when its glide ends, and its reading time begins then.
+        return deck.gliding().is_none()
+            && activity.rest_for(deck, frame_ms)
+            && with_glide(deck, activity, motion, guide::resume_tour);
     }
     match deck.playback.rest_for(frame_ms) {
         None => deck.advance(verdicts, frame_ms),
@@ -70,6 +82,34 @@ pub(crate) fn frame(deck: &mut Deck, activity: &mut Activity, verdicts: &Verdict
         Some(false) => return false,
     }
     true
+}
+
+/// Takes a step, and lets the picture glide there if it leads forward in the same run.
+pub(super) fn with_glide<T>(
+    deck: &mut Deck,
+    activity: &mut Activity,
+    motion: Motion,
+    step: impl FnOnce(&mut Deck, &mut Activity) -> T,
+) -> T {
+    let generation = deck.run.generation();
+    let glides = motion == Motion::Plays && deck.stage.shows_run() && !deck.run.is_scripted();
+    let from = glides.then(|| departure(deck, activity));
+    let result = step(deck, activity);
+    if let Some(from) = from.filter(|_| deck.run.generation() == generation) {
+        deck.playback.glide_from(&deck.run, from);
+    }
+    result
+}
+
+fn departure(deck: &Deck, activity: &Activity) -> Departure {
+    let scenes = Scenes::of(deck, activity);
+    let selection = scenes.selection(&Selection::default());
+    Departure {
+        spot: deck.run.spot(),
+        caption: scenes.caption(&selection),
+        path: scenes.now(&selection, |scene| scene.path_of_subject()),
+        chapters: activity.timeline(deck, deck.run.origin()).chapters,
+    }
 }
 
 /// Goes to the next scenario step that has a text, or to the end.
@@ -95,7 +135,8 @@ pub(crate) fn step_story(deck: &mut Deck, activity: &mut Activity, direction: Di
         let to = if direction == Direction::Forward { stop + 1 } else { stop.saturating_sub(1) };
         guide::use_tokens(deck, activity, tokens_at(to));
     } else {
-        deck.playback.step_story(&mut deck.run, direction, origin);
+        let steps = Steps { origin, ..activity.steps(&deck.run) };
+        deck.playback.step_story(&mut deck.run, direction, steps);
     }
 }
 
@@ -107,7 +148,7 @@ pub(super) fn has_step(deck: &Deck, activity: &Activity, direction: Direction) -
     } else if let Some(stop) = activity.tokens_stop(deck) {
         if is_forward { tokens_at(stop + 1) != tokens_at(stop) } else { stop > 0 }
     } else {
-        deck.playback.has_step(&deck.run, direction, deck.run.origin())
+        deck.playback.has_step(&deck.run, direction, activity.steps(&deck.run))
     }
 }
 
@@ -123,6 +164,13 @@ pub(crate) fn scrub(deck: &mut Deck, activity: &mut Activity, origin: u64, reach
     match to {
         Some(to) => deck.playback.go_to_waypoint(&mut deck.run, to),
         None => pause(deck, activity),
+    }
+    // The timeline has no place of its own for the picture on which the last action rests.
+    if activity.is_playground(&deck.run)
+        && reached >= activity.timeline(deck, origin).count as f64
+        && let Some(rest) = activity.step_ahead(deck)
+    {
+        deck.playback.go_to_waypoint(&mut deck.run, rest);
     }
 }
 

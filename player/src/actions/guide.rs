@@ -1,7 +1,7 @@
 //! Takes the steps that the playground's [guide](crate::activity::guide) asks for.
 
 use super::clock;
-use crate::activity::guide::{Course, Step, experiment_stops};
+use crate::activity::guide::{Course, Step};
 use crate::activity::{Activity, Mode};
 use crate::deck::Deck;
 use crate::playback::outcome::{Outcome, settled};
@@ -50,9 +50,12 @@ pub(crate) fn next(deck: &mut Deck, activity: &mut Activity, origin: u64, motion
     if let Some(step) = activity.next_step(deck) {
         return take_step(deck, activity, step);
     }
-    match experiment_stops(deck).into_iter().find(|stop| *stop > deck.run.position()) {
-        Some(stop) => play_to_stop(deck, stop, deck.playback.jumping_if_playing(motion)),
-        None if let Some(noticed) = next_detection(deck) => {
+    match activity.stops_of_next(deck).into_iter().find(|stop| *stop > deck.run.position()) {
+        Some(stop) => {
+            deck.playback.enter_request(&mut deck.run);
+            play_to_stop(deck, stop, deck.playback.jumping_if_playing(motion));
+        }
+        None if let Some(noticed) = next_detection(deck, activity) => {
             let motion = deck.playback.jumping_if_playing(motion);
             deck.playback.say("");
             deck.playback.play_to(&mut deck.run, Outcome::Noticed(noticed), motion);
@@ -62,16 +65,15 @@ pub(crate) fn next(deck: &mut Deck, activity: &mut Activity, origin: u64, motion
 }
 
 /// The position at which nodes next notice a fault or its end, unless another step of the story comes first.
-fn next_detection(deck: &mut Deck) -> Option<u64> {
-    let Deck { run, playback, stage, .. } = deck;
+fn next_detection(deck: &mut Deck, activity: &Activity) -> Option<u64> {
+    let Deck { run, stage, .. } = deck;
     if stage.comparison().is_some() || !run.has_unnoticed_change() {
         return None;
     }
     let last = run.last_consequence().unwrap_or_else(|| run.recording().len());
+    let Some(step) = activity.step_ahead(deck) else { return Some(last) };
+    let run = &deck.run;
     let story = run.story();
-    let Some(step) = story.step(run.recording(), playback.waypoint(run), true, &[]) else {
-        return Some(last);
-    };
     let [next, after, ..] = story.around(run.position()).1 else { return None };
     (next.position() == step.spot().position && next.awaits_suspicion(run.recording().trace()))
         .then_some(after.position())

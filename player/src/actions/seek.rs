@@ -95,7 +95,10 @@ pub(crate) fn seek(deck: &mut Deck, activity: &mut Activity, seek: Seek, motion:
     if seek.returns_to_run(deck) {
         deck.stage.return_to_run();
     }
-    if !only_returns {
+    // Play takes a step too, if it resumes the opening.
+    if matches!(seek, Seek::Next | Seek::Forward(_) | Seek::Play) {
+        clock::with_glide(deck, activity, motion, |deck, activity| move_clock(deck, activity, seek, motion));
+    } else if !only_returns {
         move_clock(deck, activity, seek, motion);
     }
 }

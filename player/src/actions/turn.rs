@@ -113,10 +113,12 @@ pub(super) fn wait_for(deck: &mut Deck, activity: &mut Activity, turn: &Turn) {
     if !activity.is_playground(run) {
         return;
     }
-    // The first step of a request is shown before its event. An action there would replace that request, so the clock passes it.
-    let begun = playback.waypoint(run).begun();
-    if begun > run.position() {
-        playback.go_to(run, begun);
+    playback.enter_request(run);
+    // The first picture comes before the opening's put. An action there would precede the story, and that put would overwrite it.
+    let origin = run.origin();
+    if *turn != Turn::Fault && run.position() + 1 == origin {
+        playback.go_to(run, origin);
+        go_to_end_of_action(run, playback);
     }
     let interrupts = match turn {
         Turn::Next => false,

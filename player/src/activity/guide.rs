@@ -2,11 +2,11 @@
 
 use super::{Activity, Mode};
 use crate::deck::Deck;
-use crate::playback::reading;
+use crate::playback::{Direction, reading};
 use crate::status::StatusKind;
 use ringside_core::Time;
 use ringside_scene::narrate::Sentence;
-use ringside_scene::{Opening, Performed, Timeline, Waypoint};
+use ringside_scene::{Experiment, Opening, Performed, Timeline, Waypoint};
 use ringside_sim::race::Race;
 use ringside_sim::{Act, Recording, plural};
 use std::ops::RangeInclusive;
@@ -138,7 +138,36 @@ impl Activity {
             || experiment_stops(deck).last().is_some_and(|last| *last > run.position())
             || !run.is_complete()
             || run.has_unnoticed_change()
-            || run.story().step(run.recording(), deck.playback.waypoint(run), true, &[]).is_some()
+            || self.step_ahead(deck).is_some()
+    }
+
+    /// The next step through the story, as far as the run is simulated.
+    pub(crate) fn step_ahead(&self, deck: &Deck) -> Option<Waypoint> {
+        self.steps(&deck.run).beside(&deck.run, deck.playback.waypoint(&deck.run), Direction::Forward)
+    }
+
+    /// The first step of the visitor's own request, repair or join, while the playground shows that action at rest.
+    pub(crate) fn first_step_of_action(&self, deck: &Deck) -> Option<Waypoint> {
+        let Deck { run, playback, stage, .. } = deck;
+        if !self.is_playground(run) || !stage.shows_run() || playback.playing() || self.is_opening(deck) {
+            return None;
+        }
+        run.story().first_step_of_action(run.recording(), playback.waypoint(run), self.step_ahead(deck))
+    }
+
+    /// The stops of the running experiment that *Next* plays to. It has none if *Next* takes the steps of the story instead: in
+    /// *Miss a write*, and in a join. Only a join from an opened file's list of experiments has stops, until the visitor steps into it.
+    pub(crate) fn stops_of_next(&self, deck: &Deck) -> Vec<u64> {
+        let Deck { run, playback, .. } = deck;
+        let takes_steps = |running: Performed| {
+            running.kind() == Experiment::MissWrite
+                || running.is_one_action() && (run.is_preloaded() || playback.narrated_step(run).is_some())
+        };
+        if self.is_playground(run) && running_experiment(deck).is_some_and(takes_steps) {
+            Vec::new()
+        } else {
+            experiment_stops(deck)
+        }
     }
 
     /// Whether the guide is leading through the opening. The run's only manual action is then the guide's get, if that has been sent.
@@ -175,7 +204,7 @@ impl Activity {
         if let Some(index) = self.tokens_stop(deck) {
             return Some((index + 1, TOKENS.len()));
         }
-        let stops = experiment_stops(deck);
+        let stops = self.stops_of_next(deck);
         (!stops.is_empty()).then(|| (stops.partition_point(|stop| *stop <= deck.run.position()), stops.len()))
     }
 

@@ -9,6 +9,7 @@ pub(crate) mod topic;
 pub(crate) mod workbench;
 
 use crate::deck::{Deck, OfRecording};
+use crate::playback::Steps;
 use crate::playback::outcome::Extent;
 use crate::refusal::Refusal;
 use crate::run::Run;
@@ -90,6 +91,11 @@ impl Activity {
     /// How far playback follows an action that is played out.
     pub(crate) const fn extent(&self, run: &Run) -> Extent {
         if self.plays_out(run) { Extent::End } else { Extent::LateReplies }
+    }
+
+    /// The steps that the visitor takes through the run's story.
+    pub(crate) fn steps(&self, run: &Run) -> Steps {
+        Steps { origin: run.origin(), has_rests: self.is_playground(run) }
     }
 
     pub(crate) const fn is_lesson(&self) -> bool {

@@ -5,8 +5,8 @@ mod schedule;
 use crate::actions::clock;
 use crate::activity::{Activity, Mode};
 use crate::deck::Deck;
-use crate::playback::Watched;
 use crate::playback::clock::LONGEST_FRAME_MS;
+use crate::playback::{Motion, Watched};
 use crate::run::verdicts::Verdicts;
 use crate::run::{Driver, Run};
 use crate::scenes::Scenes;
@@ -188,7 +188,7 @@ impl Animation {
         let step = self.schedule.as_mut().map_or(Some(f64::from(TICK)), |schedule| schedule.steps.next());
         let mut left = step.unwrap_or(0.0) * self.speed;
         while left > 0.0 {
-            clock::frame(deck, &mut self.activity, &Verdicts::default(), left);
+            clock::frame(deck, &mut self.activity, &Verdicts::default(), left, Motion::Jumps);
             left -= LONGEST_FRAME_MS;
         }
         if let Some((comparison, progress)) = deck.stage.compared_progress(&deck.run) {

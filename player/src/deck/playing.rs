@@ -2,11 +2,11 @@
 
 use super::Deck;
 use crate::playback::outcome::{Extent, Outcome, end_of_rebalancing};
-use crate::playback::{Advance, Motion};
+use crate::playback::{Advance, Departure, Motion};
 use crate::run::verdicts::Verdicts;
 use ringside_core::Span;
 use ringside_sim::Act;
-use ringside_sim::lesson::Deed;
+use ringside_sim::lesson::{Deed, Spot};
 
 impl Deck {
     /// Moves the running clock on by a frame.
@@ -27,6 +27,11 @@ impl Deck {
         if loops && !self.playback.playing() {
             self.playback.begin_rest();
         }
+    }
+
+    /// The glide of a step forward, unless another picture stands in for the run.
+    pub(crate) fn gliding(&self) -> Option<(&Departure, Spot)> {
+        self.playback.gliding(&self.run).filter(|_| self.stage.shows_run())
     }
 
     /// Jumps to the awaited outcome, and performs the actions of a task that are due there.

@@ -3,6 +3,7 @@
 
 pub mod clock;
 mod destination;
+mod glide;
 mod lecture;
 pub(crate) mod outcome;
 mod pace;
@@ -16,8 +17,9 @@ pub mod units;
 mod watched;
 
 pub(crate) use destination::To;
+pub use glide::Departure;
 pub(crate) use pace::reading;
-pub(crate) use steps::Direction;
+pub(crate) use steps::{Direction, Steps};
 pub(crate) use stretch::Stretch;
 pub(crate) use transport::Advance;
 pub(crate) use watched::Watched;
@@ -26,6 +28,7 @@ use crate::run::Run;
 use crate::run::verdicts::Moment;
 use crate::status::{Status, StatusKind};
 use clock::Speed;
+use glide::Glide;
 use outcome::Aim;
 use pace::{Hurry, Pace};
 use ringside_core::Span;
@@ -60,6 +63,7 @@ pub(crate) struct Playback {
     stepped: Option<u64>,
     /// The waypoint that the last step through the story went to.
     waypoint: Option<Waypoint>,
+    glide: Option<Glide>,
     /// Whether playback starts again after a rest, where it would otherwise stop by itself.
     loops: bool,
     /// The milliseconds that are left of that rest. The clock counts as running meanwhile.
@@ -101,6 +105,7 @@ impl Playback {
             beyond: false,
             stepped: None,
             waypoint: None,
+            glide: None,
             loops: false,
             rest: None,
             stop_reached: false,
@@ -189,6 +194,7 @@ impl Playback {
         self.stepped = None;
         self.destination = None;
         self.waypoint = None;
+        self.glide = None;
     }
 
     pub(crate) const fn begin_looping(&mut self) {
@@ -228,6 +234,7 @@ impl Playback {
         self.beyond = false;
         self.stepped = None;
         self.waypoint = None;
+        self.glide = None;
     }
 
     /// Lets the pace rise, so that the next outcome or stop is reached soon.

@@ -11,7 +11,7 @@ use ringside_sim::{MessageId, MessageRecord};
 use std::collections::VecDeque;
 
 /// How long a message is seen in flight. All durations here are real milliseconds.
-const HOP: f64 = 1_000.0;
+pub(super) const HOP: f64 = 1_000.0;
 /// The longest that the messages of one beat take together.
 const MESSAGES: f64 = 4_000.0;
 /// In a story of nothing but gossip: how long a message with news is seen in flight, and how many are followed from beat to beat.
@@ -21,6 +21,8 @@ const GOSSIP_FOLLOWED: usize = 12;
 const SKIP: f64 = 700.0;
 /// Idle time below this many simulated µs passes without notice.
 const IDLE: f64 = 20_000.0;
+/// While keys move, a skip of less than this is not announced.
+const BETWEEN_BURSTS: Span = Span::from_millis(5_000);
 /// The time to notice a new caption, the time per new word, and the least time for any caption.
 const NOTICE: f64 = 400.0;
 const WORD: f64 = 210.0;
@@ -168,6 +170,8 @@ impl Playback {
         self.pace.spent += frame_ms;
         let (now, last) = Leg::advance(&mut self.pace.legs, now, left);
         self.skips = last.map_or(self.skips, |leg| leg.skips);
+        // Keys move in bursts, between rounds of gossip. A notice for each of those pauses would blink.
+        self.skips.take_if(|span| *span < BETWEEN_BURSTS && run.story().at(position).is_rebalancing());
         let passed = run.recording().position_at(Time::from_micros(now as u64));
         position = position.max(if self.pace.legs.is_empty() {
             self.pace.to
@@ -321,7 +325,7 @@ impl Playback {
         } else if beat.watches() {
             vec![fast(end, ((end - start) / 1_000.0 / SUSPICION_SPEED).min(LONGEST_SUSPICION))]
         } else {
-            follow(&flights(run, beat, from, to), start, end)
+            follow(&flights(run, from, to, |id| beat.follows(trace, id)), start, end)
         };
         self.shorten_unseen(run, from, to, &mut legs);
         let slowness = (AT_ONCE / run.at_once()).min(MOST_SLOWNESS);
@@ -330,17 +334,19 @@ impl Playback {
     }
 }
 
-/// When the beat's messages leave and arrive, in simulated µs.
-fn flights(run: &Run, beat: &Beat, from: Spot, to: Spot) -> Vec<(f64, f64)> {
+/// When the followed messages leave and arrive, in simulated µs.
+pub(super) fn flights(
+    run: &Run,
+    from: Spot,
+    to: Spot,
+    is_followed: impl Fn(MessageId) -> bool,
+) -> Vec<(f64, f64)> {
     let trace = run.recording().trace();
     let snapshot = run.snapshot_at(from.position);
     let sent = |position: u64| trace.messages.partition_point(|message| message.sent_at <= position) as u32;
     let ids =
         snapshot.under_way.iter().copied().chain((sent(from.position)..sent(to.position)).map(MessageId));
-    ids.filter(|id| beat.follows(trace, *id))
-        .filter_map(|id| flight(trace.message(id)))
-        .take(MOST_FOLLOWED)
-        .collect()
+    ids.filter(|id| is_followed(*id)).filter_map(|id| flight(trace.message(id))).take(MOST_FOLLOWED).collect()
 }
 
 fn flight(message: &MessageRecord) -> Option<(f64, f64)> {
@@ -376,7 +382,7 @@ pub(super) fn follow(flights: &[(f64, f64)], now: f64, end: f64) -> Vec<Leg> {
 }
 
 /// The legs from `now` to `end`: slow enough to follow the fastest message in flight, and skipping while none is in flight.
-fn hops(flights: &[(f64, f64)], mut now: f64, end: f64) -> Vec<Leg> {
+pub(super) fn hops(flights: &[(f64, f64)], mut now: f64, end: f64) -> Vec<Leg> {
     let mut legs = Vec::new();
     while now < end {
         let until =

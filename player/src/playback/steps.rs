@@ -15,13 +15,22 @@ pub(crate) enum Direction {
     Back,
 }
 
+/// The steps that a story has for the visitor.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Steps {
+    /// The position at which the story begins.
+    pub(crate) origin: u64,
+    /// Whether the picture on which an action rests is a step, as in the playground.
+    pub(crate) has_rests: bool,
+}
+
 impl Playback {
-    /// Takes one step through the story, which begins at position `origin`.
-    pub(crate) fn step_story(&mut self, run: &mut Run, direction: Direction, origin: u64) {
+    /// Takes one step through the story.
+    pub(crate) fn step_story(&mut self, run: &mut Run, direction: Direction, steps: Steps) {
         self.halt();
         let is_forward = direction == Direction::Forward;
         let from = self.waypoint(run);
-        let next = |run: &Run| next_step(run, from, direction, origin);
+        let next = |run: &Run| steps.beside(run, from, direction);
         for _ in 0..SLICES {
             if !is_forward || next(run).is_some() || !self.run_a_slice(run) {
                 break;
@@ -36,9 +45,9 @@ impl Playback {
     }
 
     /// Whether [`Playback::step_story`] would move the clock.
-    pub(crate) fn has_step(&self, run: &Run, direction: Direction, origin: u64) -> bool {
+    pub(crate) fn has_step(&self, run: &Run, direction: Direction, steps: Steps) -> bool {
         direction == Direction::Forward && !run.is_complete()
-            || next_step(run, self.waypoint(run), direction, origin).is_some()
+            || steps.beside(run, self.waypoint(run), direction).is_some()
     }
 
     /// Pauses at a waypoint of the run.
@@ -46,6 +55,15 @@ impl Playback {
         self.go_to(run, to.spot().position);
         run.move_to_spot(to.spot());
         self.narrate_step(to);
+    }
+
+    /// Moves the clock past the first event of a request whose early steps it shows. Before that event, the story is still about an
+    /// earlier request, and an action would replace this one.
+    pub(crate) fn enter_request(&mut self, run: &mut Run) {
+        let begun = self.waypoint(run).begun();
+        if begun > run.position() {
+            self.go_to(run, begun);
+        }
     }
 
     /// Goes to the step with this [phase](crate::Bookmark::phase) at the clock's position, if there is one.
@@ -74,11 +92,25 @@ impl Playback {
     }
 }
 
-/// The waypoint beside `from` in the story that begins at position `origin`, as far as the run is simulated.
-fn next_step(run: &Run, from: Waypoint, direction: Direction, origin: u64) -> Option<Waypoint> {
-    let is_forward = direction == Direction::Forward;
-    let start = run.is_preloaded().then(|| Opening::start(run.recording())).flatten();
-    let stops: Vec<Spot> = run.spots().iter().copied().flatten().chain(start).collect();
-    let to = run.story().step(run.recording(), from, is_forward, &stops);
-    to.filter(|to| is_forward || to.spot().position + 1 >= origin)
+impl Steps {
+    /// The step after or before `from`, as far as the run is simulated.
+    pub(crate) fn beside(self, run: &Run, from: Waypoint, direction: Direction) -> Option<Waypoint> {
+        let recording = run.recording();
+        let story = run.story();
+        let start = run.is_preloaded().then(|| Opening::start(recording)).flatten();
+        let mut stops: Vec<Spot> = run.spots().iter().copied().flatten().chain(start).collect();
+        if self.has_rests {
+            // The opening's put, which begins at the origin, ends with its answer.
+            stops.extend(story.rests_near(recording, from.spot().position, run.origin()));
+        }
+        if direction == Direction::Forward {
+            return story.step(recording, from, true, &stops);
+        }
+        let before = |from| story.step(recording, from, false, &stops);
+        let previous = before(from)?;
+        // Playback may rest a little after a request's last step. Going back to that step would change nothing.
+        let is_same = self.has_rests && story.repeats(recording, previous, from);
+        let to = if is_same { before(previous)? } else { previous };
+        (to.spot().position + 1 >= self.origin).then_some(to)
+    }
 }

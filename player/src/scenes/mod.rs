@@ -191,7 +191,7 @@ impl<'a> Scenes<'a> {
     pub(crate) fn offered_repair(self, selection: &Selection) -> Option<NodeId> {
         let is_offered = self.is_playground()
             && self.staged_view(selection) == StageView::RING
-            && playground::is_settled(self.deck);
+            && playground::is_settled(self.deck, self.activity);
         is_offered.then(|| self.now(selection, |scene| scene.repairable()))?
     }
 

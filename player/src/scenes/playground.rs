@@ -42,7 +42,7 @@ pub(super) fn caption(deck: &Deck, activity: &Activity, scene: &Scene<'_>, view:
     }
     let advice = if !view.shows_requests() && deck.playback.playing() && scene.path_of_subject().is_some() {
         activity.keeps_tab(&deck.run).then(|| "The Ring tab shows your request.".to_owned())
-    } else if view == StageView::RING && is_settled(deck) {
+    } else if view == StageView::RING && is_settled(deck, activity) {
         let found_nothing = deck.run.is_preloaded() && scene.has_equal_roots();
         scene.cures().or_else(|| found_nothing.then(|| "Try “Miss a write” before a repair.".to_owned()))
     } else {
@@ -52,11 +52,11 @@ pub(super) fn caption(deck: &Deck, activity: &Activity, scene: &Scene<'_>, view:
 }
 
 /// Whether the clock rests where the cluster will do nothing more by itself.
-pub(super) fn is_settled(deck: &Deck) -> bool {
+pub(super) fn is_settled(deck: &Deck, activity: &Activity) -> bool {
     let Deck { run, playback, stage, .. } = deck;
     stage.shows_run()
         && !playback.playing()
-        && !playback.has_step(run, Direction::Forward, run.origin())
+        && !playback.has_step(run, Direction::Forward, activity.steps(run))
         && !run.has_unnoticed_change()
 }
 

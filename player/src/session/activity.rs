@@ -50,6 +50,11 @@ impl Session {
         self.activity.experiment_progress(&self.deck)
     }
 
+    /// The first step of the visitor's own put, get, repair or join, while the playground shows that action at rest.
+    pub fn first_step_of_action(&self) -> Option<ringside_scene::Waypoint> {
+        self.activity.first_step_of_action(&self.deck)
+    }
+
     /// Whether the guide goes on by itself, while the clock stands at each step.
     pub fn is_touring(&self) -> bool {
         self.activity.is_touring(&self.deck)

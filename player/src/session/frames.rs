@@ -2,17 +2,29 @@
 
 use super::Session;
 use crate::actions::{challenge, clock};
-use crate::playback::Watched;
+use crate::playback::{Departure, Watched};
 use crate::run::verdicts::{Moment, Question, Verdicts};
 use ringside_scene::{Presentation, StageView};
+use ringside_sim::lesson::Spot;
 use ringside_sim::{Judged, Judgement};
 
 impl Session {
     /// Moves the clock on by a frame, if it runs. Returns whether anything changed.
     pub fn frame(&mut self, frame_ms: f64) -> bool {
-        let has_changed = clock::frame(&mut self.deck, &mut self.activity, &self.verdicts, frame_ms);
+        let has_changed =
+            clock::frame(&mut self.deck, &mut self.activity, &self.verdicts, frame_ms, self.motion);
         self.follow_up_stop();
         has_changed
+    }
+
+    /// The moment to [show](Session::show) while the picture glides to the clock, after a step forward. Frames move it on.
+    pub fn glide(&self) -> Option<Spot> {
+        self.deck.gliding().map(|(_, spot)| spot)
+    }
+
+    /// The step that such a glide has left; `None` once the picture has arrived.
+    pub fn departure(&self) -> Option<&Departure> {
+        self.deck.gliding().map(|(from, _)| from)
     }
 
     /// Tells playback which view the host shows, if it keeps to one, and how. Frames then spend no time on what that leaves out.

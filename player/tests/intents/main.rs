@@ -17,6 +17,7 @@ mod refusals;
 mod ring;
 mod rules;
 mod sequences;
+mod steps;
 
 use moves::Move;
 use proptest::collection::vec;

@@ -54,7 +54,10 @@ fn the_opening_rests_at_each_step_of_a_put_and_a_get_and_ends_with_an_invitation
     let mut seen = vec![(said(&session), 0)];
     while session.is_touring() {
         assert!(session.invitation().is_none());
-        seen.last_mut().expect("there is one").1 += FRAME;
+        // A caption appears when the picture has arrived at its step.
+        if session.glide().is_none() {
+            seen.last_mut().expect("there is one").1 += FRAME;
+        }
         if session.frame(FRAME.into()) {
             seen.push((said(&session), 0));
         }

@@ -17,6 +17,7 @@ pub(crate) mod member;
 mod notches;
 pub(crate) mod opening;
 pub(crate) mod path;
+mod playground;
 mod point;
 pub(crate) mod presentation;
 mod reader;
@@ -260,6 +261,12 @@ impl Beat {
     #[must_use]
     pub fn is_workload(&self) -> bool {
         self.subject == Subject::Workload
+    }
+
+    /// Whether the beat's subject is a change of the members, and the keys that it moves.
+    #[must_use]
+    pub const fn is_rebalancing(&self) -> bool {
+        matches!(self.subject, Subject::Rebalance(_))
     }
 
     /// Whether the beat's event compares one level of two Merkle trees.

@@ -7,7 +7,7 @@ use ringside_sim::lesson::Spot;
 use ringside_sim::{Op, Recording};
 
 /// How many beats on either side of the current position are searched for the next step.
-const NEAR: usize = 32;
+pub(super) const NEAR: usize = 32;
 /// A [`Story::phase_number`] modulo this is the phase, so this must exceed the number of phases of a request.
 const PHASES: u32 = 10;
 
@@ -53,7 +53,7 @@ impl Waypoint {
     }
 
     /// Whether the waypoint shows all that has happened by its moment, rather than a phase before a request's answer.
-    fn shows_outcome(&self) -> bool {
+    pub(super) fn shows_outcome(&self) -> bool {
         self.phase.is_none_or(|(_, phase)| phase >= Phase::Answer)
     }
 

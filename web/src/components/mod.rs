@@ -3,6 +3,7 @@
 mod app;
 mod dialogs;
 mod editor;
+mod elements;
 mod guarantees;
 mod header;
 mod inspector;

@@ -1,10 +1,10 @@
 //! When the page scrolls by itself. It scrolls as little as it must, so a window that shows everything never moves.
 
+use super::elements::{find, focus};
 use crate::hooks::Page;
 use crate::paint::after_layout;
 use crate::state::Mode;
-use wasm_bindgen::JsCast;
-use web_sys::{Element, HtmlElement, ScrollIntoViewOptions, ScrollLogicalPosition};
+use web_sys::{Element, ScrollIntoViewOptions, ScrollLogicalPosition};
 use yew::prelude::*;
 
 /// Shows each new place from its top, and the controls that a caption asks the visitor to use.
@@ -64,8 +64,7 @@ pub(super) fn show_picture() {
 pub(super) fn show_topics() {
     if let Some(heading) = find("#topics") {
         heading.scroll_into_view();
-        // Focusing an element on the page never fails.
-        let _ = heading.unchecked_into::<HtmlElement>().focus();
+        focus("#topics");
     }
 }
 
@@ -85,10 +84,6 @@ pub(super) fn scroll_into_view(element: &NodeRef) {
         options.set_block(ScrollLogicalPosition::Nearest);
         element.scroll_into_view_with_scroll_into_view_options(&options);
     }
-}
-
-fn find(selector: &str) -> Option<Element> {
-    web_sys::window()?.document()?.query_selector(selector).ok()?
 }
 
 fn window_height() -> f64 {

@@ -5,7 +5,7 @@ use crate::paint::Stage;
 use crate::state::navigation::Navigation;
 use crate::state::{Depth, Mode, Ui, UiAction};
 use ringside_player::{Intent, Seek, Session};
-use ringside_scene::{Palette, Scene, Selection, StageView, Thing, View};
+use ringside_scene::{Palette, Path, Scene, Selection, StageView, Thing, View};
 
 use std::cell::{Ref, RefCell};
 use std::rc::Rc;
@@ -101,6 +101,12 @@ impl Page {
     /// The view on the stage.
     pub(crate) fn view(&self) -> StageView {
         self.session().staged_view(&self.selection())
+    }
+
+    /// The path of the request on the stage. While the picture glides, it is that of the step before.
+    pub(crate) fn path(&self) -> Option<Path> {
+        let held = self.session().departure().map(|from| from.path.clone());
+        held.unwrap_or_else(|| self.with_scene(|scene| scene.path_of_subject()))
     }
 
     /// Whether the stage shows a comparison.

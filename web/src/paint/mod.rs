@@ -2,7 +2,6 @@
 
 mod canvas;
 mod frames;
-mod glide;
 mod png;
 mod stage;
 mod surface;

@@ -1,6 +1,5 @@
 //! The pictures on the page, which the frame loop draws. They share a session, a selection and a theme.
 
-use super::glide::Glide;
 use super::surface::Surface;
 use crate::handle::Handle;
 use ringside_core::{Time, hash};
@@ -16,8 +15,6 @@ use std::rc::Rc;
 const SLICES_MS: [f64; 3] = [6.0, 2.0, 0.5];
 /// With this many events simulated ahead of the clock, a frame spends little time on more.
 const ENOUGH: u64 = 2_000;
-/// A step over more events than this is a jump without a glide: nobody could follow it.
-const GLIDES_OVER: u64 = 8;
 
 /// The stacked canvases of a view, named by the changes that repaint them.
 /// A new size or theme repaints all layers, and whatever repaints one layer also repaints the later ones.
@@ -60,7 +57,6 @@ pub(crate) struct Stage {
     selected: Cell<u64>,
     appearance: Cell<u64>,
     pictures: RefCell<Vec<Rc<Shown>>>,
-    glide: Cell<Glide>,
     at: Cell<u64>,
     /// The index of the picture that was painted last while pictures take turns.
     turn: Cell<usize>,
@@ -160,7 +156,6 @@ impl Stage {
             selected: Cell::new(0),
             appearance: Cell::new(0),
             pictures: RefCell::default(),
-            glide: Cell::default(),
             at: Cell::new(0),
             turn: Cell::new(0),
             last_frame: Cell::new(None),
@@ -218,7 +213,7 @@ impl Stage {
         };
         self.handle.frame(now_ms, frame_ms, || milliseconds() - began > slice);
         let before = self.at.get();
-        let (position, now) = self.moment(now_ms);
+        let (position, now) = self.moment();
         let session = self.handle.read();
         let hurries = session.playing() && position > before + 1;
         let selection = session.existing(&self.selection.borrow());
@@ -310,7 +305,7 @@ impl Stage {
     }
 
     /// Position and simulated µs to draw: those of the session, or a moment on the way there.
-    fn moment(&self, now_ms: f64) -> (u64, f64) {
+    fn moment(&self) -> (u64, f64) {
         let session = self.handle.read();
         let (position, now) = (session.position(), session.now());
         let trace = session.recording().trace();
@@ -322,17 +317,8 @@ impl Stage {
             let event = trace.time_of(position).as_micros() as f64;
             return (position, if session.playing() { event } else { now });
         }
-        let near = position.abs_diff(self.at.replace(position)) <= GLIDES_OVER;
-        let moves = near && !session.playing();
-        let mut glide = self.glide.get();
-        let shown = glide.follow(now, session.generation(), now_ms, moves);
-        self.glide.set(glide);
-        if shown < now {
-            let on_the_way = session.recording().position_at(Time::from_micros(shown as u64));
-            return (on_the_way.min(position), shown);
-        }
-        // A step back shows its target at once, without a glide.
-        (position, now)
+        self.at.set(position);
+        session.glide().map_or((position, now), |spot| (spot.position, spot.at.as_micros() as f64))
     }
 }
 

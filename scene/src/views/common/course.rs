@@ -96,6 +96,14 @@ impl Course {
         Self { from: self.to, control: self.control, to: self.from }
     }
 
+    /// The parallel curve whose midpoint is this much nearer to a point.
+    pub(crate) fn moved_towards(self, point: Point, distance: f64) -> Self {
+        let middle = self.at(0.5);
+        let nearer = middle.towards(point, distance / middle.distance(point).max(1.0));
+        let moved = |at: Point| at.moved(nearer.x - middle.x, nearer.y - middle.y);
+        Self { from: moved(self.from), control: moved(self.control), to: moved(self.to) }
+    }
+
     /// Line segments that approximate the curve.
     pub(crate) fn pieces(&self) -> Vec<Segment> {
         const PIECES: u32 = 8;

@@ -125,7 +125,9 @@ impl Arrows<'_> {
         } else if is_in_flight {
             let ahead = shaft.mark().stroke(Stroke::dashed(Ink::Muted, 1.3));
             canvas.underlay([ahead.faded(opacity), head(Ink::Muted)]);
-            canvas.underlay([course.until(part).mark().stroke(stroke).faded(opacity)]);
+            // The line goes all the way, although the chip stops where its words will stay.
+            let flown = if let Stand::Moving(flown) = Stand::of(self.view, message) { flown } else { part };
+            canvas.underlay([shaft.until(flown).mark().stroke(stroke).faded(opacity)]);
         } else {
             canvas.underlay([shaft.mark().stroke(stroke).faded(opacity), head(stroke.ink)]);
         }

@@ -166,7 +166,7 @@ impl<'a> Lines<'a> {
 }
 
 /// The fraction of its curve at which a message gets its ✕; `None` unless it is lost at some time.
-fn point_of_loss(view: &View<'_>, message: &MessageRecord) -> Option<f64> {
+pub(super) fn point_of_loss(view: &View<'_>, message: &MessageRecord) -> Option<f64> {
     let fate = message.fate.filter(|fate| fate.lost.is_some())?;
     let flown = message.travel.map_or(0.0, |travel| part(travel.from, travel.due, fate.at));
     Some(if is_blocked(view, message) { 1.0 } else { flown.clamp(LOSS_SECTION.start, LOSS_SECTION.end) })

@@ -75,7 +75,8 @@ pub(super) fn draw<'a>(view: &View<'a>, dial: &Dial, staging: &Staging<'a>, canv
                 if has_line || is_carried { Lane::First } else { lines.other_lane(lines::link(message)) };
             let course = lines::course(view, routes, &partition, message, lane);
             let is_blocked = is_blocked(view, message);
-            flights.push(Flight { id, message, course, stand, is_blocked, is_carried });
+            let stand = until_loss(view, message, stand);
+            flights.push(Flight { id, message, course, stand, is_blocked, is_carried, track: course });
         } else if !is_crowded
             && (stand == Stand::Held || !staging.is_stray(view, id))
             && (staging.has_specks || !is_speck(message, stand))
@@ -94,10 +95,18 @@ pub(super) fn draw<'a>(view: &View<'a>, dial: &Dial, staging: &Staging<'a>, canv
         let courses: Vec<Course> =
             lines.links.iter().map(|link| routes.of_link(*link, Lane::First)).collect();
         let newest = view.key().map(|key| writes::newest(view.snapshot, key)).unwrap_or_default();
-        strong::draw(view, dial, &flights, &courses, &newest, staging.is_in_motion, canvas);
+        strong::draw(view, dial, &mut flights, &courses, &newest, staging.is_in_motion, canvas);
     }
     // The dots are added last, so that the chips of the highlighted messages need not avoid them.
     canvas.underlay(dots);
+}
+
+/// Stops a message that will be lost at the place of its ✕. At the rim, it would seem to have arrived.
+fn until_loss(view: &View<'_>, message: &MessageRecord, stand: Stand) -> Stand {
+    match (stand, lines::point_of_loss(view, message)) {
+        (Stand::Moving(flown), Some(loss)) => Stand::Moving(flown.min(loss)),
+        _ => stand,
+    }
 }
 
 /// The small symbol for a probe, or for a message that the scene is not about. This also registers the message's hit area on the

@@ -5,7 +5,7 @@ use super::open_file::{file_input, open_file};
 use crate::components::dialogs::embed::embed_button;
 use crate::components::dialogs::share::share_button;
 use crate::components::widgets::controls::List;
-use crate::components::{opening, scrolling};
+use crate::components::{elements, opening, scrolling};
 use crate::hooks::{Page, use_page};
 use crate::scenarios;
 use crate::state::{Depth, Mode, Screen, topic};
@@ -28,6 +28,7 @@ pub(crate) fn Header() -> Html {
     let has_topics = mode == Mode::Topic || mode == Mode::Playground && page.session().is_preloaded();
     html! {
         <header class="header">
+            if mode == Mode::Playground && !page.compares() { { skip_link() } }
             <h1 translate="no">{ "Ringside" }</h1>
             <nav class="places" aria-label="Places">
                 { playground }
@@ -53,6 +54,15 @@ pub(crate) fn Header() -> Html {
             <Menu/>
         </header>
     }
+}
+
+/// The first stop of the keyboard. It is out of sight until it has the focus.
+fn skip_link() -> Html {
+    let onclick = |event: MouseEvent| {
+        event.prevent_default();
+        elements::focus("[type=submit][form=request]");
+    };
+    html! { <a class="skip" href="#" {onclick}>{ "Skip to Put" }</a> }
 }
 
 /// The link to the list of topics, for a narrow window. The fragment belongs to the run, so a click only scrolls. In a new tab, the link

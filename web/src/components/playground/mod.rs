@@ -61,7 +61,7 @@ pub(super) fn Playground() -> Html {
                 <p class="onward">{ "New to quorums? " }<a href={lesson}>{ "Take the lesson" }</a></p>
             }
             if width != Width::Wide && has_request_path(&page) {
-                <RequestPath path={page.with_scene(|scene| scene.path_of_subject())}/>
+                <RequestPath path={page.path()}/>
             }
         </div>
     }

@@ -27,7 +27,7 @@ pub(super) fn Column(&ColumnProps { has_panel }: &ColumnProps) -> Html {
         let buttons = html! { <div class="buttons">{ bar::watch(&page) }{ bar::caveat(&page) }</div> };
         ("column", html! { <div class="what-if">{ buttons }<TradeOffs folded=true/></div> })
     } else if has_request_path(&page) {
-        let path = page.with_scene(|scene| scene.path_of_subject());
+        let path = page.path();
         (if path.is_some() { "column" } else { "column without-path" }, html! { <RequestPath {path}/> })
     } else if has_trade_offs {
         ("column", html! { <TradeOffs/> })

@@ -12,6 +12,7 @@ mod knobs;
 pub(super) mod legend;
 pub(super) mod narration;
 pub(super) mod nodes;
+mod offers;
 mod placing;
 pub(super) mod pointer;
 pub(super) mod request_path;

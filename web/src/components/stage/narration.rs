@@ -1,16 +1,16 @@
 //! One sentence: what just happened, and why. The only part of the page, besides dialogs, that screen readers announce
 //! by themselves.
 
+use super::offers::Offers;
 use super::why::{Of, Why};
 use crate::components::dialogs::help;
 use crate::components::header::lecture;
 use crate::components::layout::{Width, use_width};
 use crate::components::widgets::markdown;
-use crate::hooks::{Page, use_page};
-use crate::state::{Mode, UiAction};
+use crate::hooks::use_page;
+use crate::state::Mode;
 use ringside_player::{Action, StatusKind};
 use ringside_scene::{Opening, StageView, absence};
-use ringside_sim::Act;
 use ringside_sim::warnings::{differences, obstacles};
 use yew::prelude::*;
 
@@ -27,10 +27,16 @@ pub(crate) fn Narration() -> Html {
     let (mode, view) = (page.mode(), page.view());
     let at_stop = !session.playing() && session.stop_here().is_some();
     let compares = session.pair(|_| ()).is_some();
-    let mut sentence = session.caption(&page.selection());
+    let departure = session.departure();
+    let mut sentence =
+        departure.map_or_else(|| session.caption(&page.selection()), |from| from.caption.clone());
     // A view may have a caption of its own, which takes the place of the scene's.
     let is_alarm = !compares
-        && page.with_scene(|scene| scene.announces_violation() && sentence.lead == scene.caption().lead);
+        && session.show(
+            departure.map_or(session.waypoint().spot(), |from| from.spot),
+            &page.selection(),
+            |scene| scene.announces_violation() && sentence.lead == scene.caption().lead,
+        );
     // The rest of the sentence may answer the question that is asked here.
     let open = |number| page.session().answers().answer(number).is_none();
     let asks = session.stop().is_some_and(|(number, stop)| stop.question.is_some() && open(number));
@@ -38,7 +44,8 @@ pub(crate) fn Narration() -> Html {
         sentence.rest.clear();
     }
     // The keys that a node has missed are computed only while paused, and once per position.
-    let skips = mode != Mode::Workbench || session.playing() || compares || at_stop && asks;
+    let skips =
+        mode != Mode::Workbench || session.playing() || departure.is_some() || compares || at_stop && asks;
     let missed = use_memo((session.generation(), session.position(), skips), |(.., skips)| {
         if *skips { String::new() } else { page.with_view(absence::news) }
     });
@@ -78,7 +85,8 @@ pub(crate) fn Narration() -> Html {
     // Show one narrator at a time: at a stop, and before the first event, the lesson panel takes over.
     let is_told =
         step.is_some_and(|step| step.is_here && (step.say.is_some() || step.stop.question.is_some()));
-    let yields = mode == Mode::Lesson && !playing && (is_told || session.position() == 0);
+    let leaves_stop = departure.is_some_and(|from| session.spots().contains(&Some(from.spot)));
+    let yields = mode == Mode::Lesson && !playing && (is_told || leaves_stop || session.position() == 0);
     let class = classes!("narration", yields.then_some("yields"), session.invitation().map(|_| "invites"));
     // The playground's introduction comes before any event, so it has no causes for *Why?* to list.
     let is_introduction =
@@ -103,11 +111,14 @@ pub(crate) fn Narration() -> Html {
             </p>
             if !playing && !yields && is_about_run {
                 <div class="asides" key={page.scenario().unwrap_or_default()}>
-                    { for repair(&page) }
+                    if departure.is_none() { <Offers/> }
                     if *differs { <Why of={Of::Differences}/> }
                     // The Rebalancing view is about the ring, and not about the last event.
                     if view != StageView::REBALANCING { <Why of={Of::Event}/> }
                 </div>
+            } else if is_about_run && mode == Mode::Playground {
+                // The buttons keep their room during playback, so that the caption does not wrap again when they appear.
+                <div class="asides"/>
             }
             // A narrow playground has its tabs far below a comparison.
             if width == Width::Narrow && mode == Mode::Playground && page.compares() {
@@ -119,16 +130,4 @@ pub(crate) fn Narration() -> Html {
 
 fn warning(told: String) -> Html {
     html! { <>{ " " }<span class="said warning">{ told }</span></> }
-}
-
-/// The button for the repair that the caption offers.
-fn repair(page: &Page) -> Option<Html> {
-    let node = page.session().offered_repair(&page.selection())?;
-    let label = format!("Repair {}", page.session().recording().labels().get(node));
-    let page = page.clone();
-    let onclick = Callback::from(move |_: MouseEvent| {
-        page.dispatch(UiAction::Clear);
-        page.send(Action::Act(Act::Repair(node)));
-    });
-    Some(html! { <button type="button" class="primary cure" {onclick}>{ label }</button> })
 }

@@ -22,7 +22,11 @@ pub(crate) fn RequestPath(props: &Props) -> Html {
     let page = use_page();
     let room = use_node_ref();
     let size = use_size(&room);
-    let answers = page.with_scene(|scene| scene.answers(ANSWERS));
+    let answers = {
+        let session = page.session();
+        let spot = session.departure().map_or(session.waypoint().spot(), |from| from.spot);
+        session.show(spot, &page.selection(), |scene| scene.answers(ANSWERS))
+    };
     {
         let room = room.clone();
         use_effect_with((answers.clone(), size), move |_| {

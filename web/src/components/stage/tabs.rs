@@ -7,6 +7,7 @@ use crate::hooks::{Page, use_page};
 use crate::state::Mode;
 use ringside_player::{Action, Intent};
 use ringside_scene::StageView;
+use web_sys::Element;
 use yew::prelude::*;
 
 const LABEL: &str = "View";
@@ -41,8 +42,17 @@ pub(crate) fn ViewTabs() -> Html {
             None => guarantees::open(&chooser),
         }
     });
+    // Several rows of tabs would part a narrow window's picture from its controls, so a click on one folds them. An arrow key
+    // does not, since it may only be passing a tab.
+    let unfolded = shows_more.setter();
+    let onclick = move |event: MouseEvent| {
+        let is_on_tab = event.target_dyn_into::<Element>().is_some_and(|it| it.matches("[role=tab]") == Ok(true));
+        if width == Width::Narrow && is_on_tab {
+            unfolded.set(false);
+        }
+    };
     html! {
-        <div class="views">
+        <div class="views" {onclick}>
             <TabList label={LABEL} {names} {open} choose={choose.clone()}/>
             if page.mode() == Mode::Playground {
                 <button type="button" class="more-views" aria-label="More views" aria-expanded={shows_more.to_string()}

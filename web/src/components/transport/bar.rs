@@ -3,6 +3,7 @@
 use super::branches::Branches;
 use super::chapters::Chapters;
 use super::timeline::Timeline;
+use crate::components::elements::find;
 use crate::components::layout::{Width, use_width};
 use crate::components::scrolling::show_picture;
 use crate::components::widgets::controls::{List, Slider};
@@ -19,7 +20,9 @@ use yew::prelude::*;
 pub(crate) fn Transport() -> Html {
     let page = use_page();
     let mode = page.mode();
-    let wide = use_width() != Width::Narrow;
+    let width = use_width();
+    // In a medium window, the playground's further buttons would leave no room for the timeline.
+    let wide = width == Width::Wide || width == Width::Medium && mode != Mode::Playground;
     let playing = page.session().playing() || page.session().is_touring();
     let play = {
         let page = page.clone();
@@ -75,9 +78,18 @@ fn off_unless(page: &Page, has_effect: bool) -> Option<&'static str> {
 fn next(page: &Page) -> Html {
     let session = page.session();
     let progress = session.experiment_progress().map(|(reached, all)| format!("Stop {reached} of {all}"));
+    let handle = page.handle.clone();
+    let onclick = move |_| {
+        handle.send(Seek::Next);
+        // static/boot.js repeats the steps that the visitor has taken through the stills. Their last picture must stay as it is.
+        if find("#first").is_some() {
+            let here = handle.read().waypoint();
+            handle.send(Seek::Waypoint(here));
+        }
+    };
     html! {
         <button type="button" class="next-step primary" aria-disabled={off_unless(page, session.has_next())}
-            title={progress} onclick={page.on(Seek::Next)}>{ "Next" }</button>
+            title={progress} {onclick}>{ "Next" }</button>
     }
 }
 

@@ -18,7 +18,12 @@ const NEAR: usize = 3;
 pub(crate) fn Chapters() -> Html {
     let (page, input) = (use_page(), use_node_ref());
     let origin = page.session().origin();
-    let timeline = page.session().timeline(origin);
+    let mut timeline = page.session().timeline(origin);
+    if let Some(from) =
+        page.session().departure().filter(|from| from.chapters.len() == timeline.chapters.len())
+    {
+        timeline.chapters.clone_from(&from.chapters);
+    }
     let (current, count) = (timeline.current(), timeline.count);
     let value = (timeline.reached * PARTS).round().to_string();
     {

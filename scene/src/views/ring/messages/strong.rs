@@ -1,5 +1,5 @@
-//! The highlighted messages in flight. Each is a chip, a small box with the message's value or else its kind, that travels along a
-//! bold line.
+//! The highlighted messages in flight. A message's *head*, an arrowhead, travels from rim to rim. Its *chip*, a small box with the
+//! message's value or else its kind, rides behind the head where it has room, and otherwise waits at the nearest free place.
 
 use crate::Size;
 use crate::View;
@@ -29,10 +29,14 @@ const STEPS: u32 = 32;
 const WIDTHS: [f64; 4] = [26.0, 17.0, 11.0, 6.0];
 /// The least share of its line along which a chip should travel.
 const LEAST_SECTION: f64 = 0.2;
-/// The width and height of the symbol that is drawn for a message whose chip does not fit.
+/// The width and height of the symbol that is drawn for a held message whose chip does not fit.
 const SYMBOL_SIZE: f64 = 12.0;
-/// The section of its line along which a message travels if it is drawn as a symbol instead of a chip.
-const SYMBOL_SECTION: Range<f64> = 0.1..0.85;
+/// The fraction of its line at which that symbol stands.
+const HELD_SYMBOL: f64 = 0.1;
+/// The distances beside its line at which a chip looks for room, if the line has none.
+const BESIDE_LINE: [f64; 3] = [8.0, 16.0, 24.0];
+/// The length of the head of a message in flight. The arrowhead of a delivered one is longer.
+const MOVING_HEAD: f64 = 10.0;
 
 /// A highlighted message in flight, with its curve and its progress.
 pub(super) struct Flight<'a> {
@@ -42,14 +46,16 @@ pub(super) struct Flight<'a> {
     pub(super) stand: Stand,
     /// Whether a network partition stops the message.
     pub(super) is_blocked: bool,
-    /// Whether the message travels against the arrow of another one. It then has no line, but a small arrowhead on its chip.
+    /// Whether the message travels against the arrow of another one. It then has no line, and its head is hollow.
     pub(super) is_carried: bool,
+    /// The curve on which the chip rides: the message's own, or one beside it.
+    pub(super) track: Course,
 }
 
-/// Where on its line a message is drawn.
+/// Where on its line a message's chip is drawn.
 struct Placement {
     part: f64,
-    /// The message's chip; `None` if there is space only for the symbol of its kind.
+    /// The message's chip; `None` if it has no room.
     chip: Option<Row>,
 }
 
@@ -58,7 +64,7 @@ struct Placement {
 pub(super) fn draw(
     view: &View<'_>,
     dial: &Dial,
-    flights: &[Flight<'_>],
+    flights: &mut [Flight<'_>],
     lines: &[Course],
     newest: &Siblings,
     is_in_motion: bool,
@@ -67,7 +73,7 @@ pub(super) fn draw(
     // Find each chip's section of its line before any chip is drawn, so that the section does not change while other chips pass.
     let placer = canvas.placer();
     let sections: Vec<_> =
-        flights.iter().map(|flight| flight.section(view, dial, lines, newest, placer)).collect();
+        flights.iter_mut().map(|flight| flight.choose_track(view, dial, lines, newest, placer)).collect();
     let mut placements = Vec::new();
     let mut taken: Vec<(&Flight<'_>, Rect)> = Vec::new();
     for (flight, section) in flights.iter().zip(sections) {
@@ -75,6 +81,8 @@ pub(super) fn draw(
         taken.extend(flight.bounds(&placement).map(|rect| (flight, rect)));
         placements.push(placement);
     }
+    // The heads pass under the chips, so only the texts of the still picture hide them.
+    let heads: Vec<Mark> = flights.iter().filter_map(|flight| flight.head(canvas)).collect();
     for (flight, mut placement) in flights.iter().zip(placements) {
         // In motion, a chip keeps one width for its whole way. At rest, it may use the room that it has where it stands.
         let mut fuller = if is_in_motion { Vec::new() } else { flight.chips(view, dial, newest) };
@@ -91,6 +99,7 @@ pub(super) fn draw(
         }
         flight.draw(view, dial, placement, canvas);
     }
+    canvas.underlay(heads);
 }
 
 impl Flight<'_> {
@@ -131,6 +140,26 @@ impl Flight<'_> {
         replicas.is_some_and(|replicas| !replicas.contains(&envelope.from))
     }
 
+    /// The [section](Self::section) of the message's own line. If that has none, a moving chip rides beside the line, towards the
+    /// ring's middle.
+    fn choose_track(
+        &mut self,
+        view: &View<'_>,
+        dial: &Dial,
+        lines: &[Course],
+        newest: &Siblings,
+        placer: &Placer,
+    ) -> Option<(Row, Range<f64>)> {
+        let on_line = self.section(view, dial, lines, newest, placer);
+        if on_line.is_some() || !matches!(self.stand, Stand::Moving(_)) {
+            return on_line;
+        }
+        BESIDE_LINE.into_iter().find_map(|distance| {
+            self.track = self.course.moved_towards(dial.centre, distance);
+            self.section(view, dial, lines, newest, placer)
+        })
+    }
+
     /// Chooses the message's chip, and the section of its line along which that chip covers no text or disc. `None` if no chip fits
     /// anywhere on the line.
     fn section(
@@ -147,6 +176,8 @@ impl Flight<'_> {
             .flat_map(Course::pieces)
             .collect();
         let section = |chip: &Row, from_lines: Option<f64>| {
+            // A chip beside its own line would seem to belong to any other line that it covers.
+            let from_lines = from_lines.or((self.track != self.course).then_some(0.0));
             longest_free_section(|part| {
                 let rect = self.rect(chip, part);
                 let is_on_a_line = from_lines.is_some_and(|share| {
@@ -184,10 +215,10 @@ impl Flight<'_> {
     }
 
     fn rect(&self, chip: &Row, part: f64) -> Rect {
-        Rect::new(self.course.at(part), Size::new(chip.width, chip.height))
+        Rect::new(self.track.at(part), Size::new(chip.width, chip.height))
     }
 
-    /// The message's current position within `section`, the part of its line that its chip travels. If the chip would cover one that
+    /// The chip's current position within `section`, the part of its line that it travels. If the chip would cover one that
     /// is already `drawn`, it moves ahead where the two lines diverge, and falls behind where they converge.
     fn placement(&self, section: Option<(Row, Range<f64>)>, drawn: &[(&Self, Rect)]) -> Placement {
         let flown = match self.stand {
@@ -195,11 +226,13 @@ impl Flight<'_> {
             Stand::Held => 0.0,
             Stand::Moving(part) => part,
         };
-        let along = |range: &Range<f64>| range.start + (range.end - range.start) * flown;
         let Some((chip, range)) = section else {
-            return Placement { part: along(&SYMBOL_SECTION), chip: None };
+            return Placement {
+                part: if self.stand == Stand::Held { HELD_SYMBOL } else { flown },
+                chip: None,
+            };
         };
-        let wanted = along(&range);
+        let wanted = (flown - self.lag(&chip)).clamp(range.start, range.end);
         let covered =
             |part: f64| drawn.iter().find(|(_, rect)| rect.grown(1.0).overlaps(self.rect(&chip, part)));
         let Some((other, _)) = covered(wanted) else { return Placement { part: wanted, chip: Some(chip) } };
@@ -215,32 +248,68 @@ impl Flight<'_> {
 
     fn draw(&self, view: &View<'_>, dial: &Dial, Placement { part, chip }: Placement, canvas: &mut Canvas) {
         let course = self.course;
-        match self.stand {
+        let reached = match self.stand {
             Stand::Absent => return,
             Stand::Lost(part, left) => {
                 let part = if self.is_blocked { 1.0 } else { part };
                 canvas.underlay([course.until(part).mark().line_of(Ink::Text, 1.4).faded(left * 0.7)]);
                 return canvas.underlay(cross(course.at(part), 5.0, Ink::Text, 0.25 + left * 0.75));
             }
-            Stand::Held | Stand::Moving(_) => {}
-        }
-        let at = course.at(part);
+            Stand::Held => part,
+            Stand::Moving(flown) => flown,
+        };
+        let is_held = self.stand == Stand::Held;
+        let at = if chip.is_some() { self.track } else { course }.at(part);
         if !self.is_carried {
-            self.draw_line(part, canvas);
+            // The bold line ends inside the head, whose tip it would blunt.
+            self.draw_line(
+                if is_held { part } else { (reached + lines::shaft(course) - 1.0).max(0.0) },
+                canvas,
+            );
         }
         let mut width = SYMBOL_SIZE;
         if let Some(chip) = chip {
             width = chip.width;
-            canvas.draw_all(self.is_carried.then(|| self.pointer(self.rect(&chip, part), part)));
+            canvas.draw_all((is_held && self.is_carried).then(|| self.pointer(self.rect(&chip, part), part)));
             canvas.draw_all(chip.at(at));
-        } else if !canvas.hides_a_text(Rect::square(at, SYMBOL_SIZE)) {
+        } else if is_held && !canvas.hides_a_text(Rect::square(at, SYMBOL_SIZE)) {
             let kind = self.message.envelope.message.kind();
             canvas.underlay(form(kind, at, course.heading(part), SYMBOL_SIZE / 2.0, Ink::Text));
         }
-        if self.stand == Stand::Held {
+        if is_held {
             mark_as_held(view, dial, Rect::new(at, Size::new(width, dial.chip())), canvas);
         }
-        canvas.spot(Thing::Message(self.id), at, 14.0_f64.max(width / 2.0));
+        canvas.area(Thing::Message(self.id), Segment::new(at, course.at(reached)), 14.0_f64.max(width / 2.0));
+    }
+
+    /// The head of a moving message, unless it passes a text on its way. Its place depends on nothing but the moment.
+    fn head(&self, canvas: &mut Canvas) -> Option<Mark> {
+        let Stand::Moving(flown) = self.stand else { return None };
+        let tip = self.course.at(flown);
+        // The head grows out of its sender's rim.
+        let length = Some(tip.distance(self.course.from).min(MOVING_HEAD)).filter(|length| *length > 0.0)?;
+        let base = tip.polar(-length, self.course.heading(flown));
+        let head = if self.is_carried {
+            arrowhead(base, tip, length, Ink::Ground).line_of(Ink::Text, 1.2)
+        } else {
+            arrowhead(base, tip, length, Ink::Text)
+        };
+        // A node's name may reach to the rim, where every line has its arrowhead all the same.
+        let is_at_rim = [self.course.from, self.course.to].iter().any(|end| end.distance(tip) <= HEAD);
+        (is_at_rim || !canvas.hides_a_text(Rect::square(base.towards(tip, 0.5), length / 2.0)))
+            .then_some(head)
+    }
+
+    /// How far a chip's centre rides behind the tip of the head, as a fraction of the line.
+    fn lag(&self, chip: &Row) -> f64 {
+        let length = self.course.from.distance(self.course.to).max(1.0);
+        (self.to_front(self.rect(chip, 0.5), 0.5) + MOVING_HEAD + 1.0) / length
+    }
+
+    /// The distance from the centre of a chip at this fraction of the line to its edge, in the direction of travel.
+    fn to_front(&self, chip: Rect, part: f64) -> f64 {
+        let ahead = Segment::new(chip.centre, chip.centre.polar(chip.size.width, self.course.heading(part)));
+        ahead.within(chip).map_or(0.0, Segment::length)
     }
 
     /// Draws the line in bold as far as the message has come, and dashed for the rest of its way.
@@ -254,11 +323,10 @@ impl Flight<'_> {
         canvas.underlay((!self.is_blocked).then(|| arrowhead(shaft.to, course.to, HEAD * 0.8, Ink::Muted)));
     }
 
-    /// The hollow arrowhead in front of a chip, which shows the direction in which it travels.
+    /// The hollow arrowhead in front of a held chip, which shows the direction in which it will travel.
     fn pointer(&self, chip: Rect, part: f64) -> Mark {
-        let ahead = Segment::new(chip.centre, chip.centre.polar(chip.size.width, self.course.heading(part)));
-        let edge = ahead.within(chip).map_or(0.0, Segment::length);
-        arrowhead(chip.centre, ahead.along(edge + HEAD + 2.0), HEAD, Ink::Ground).line_of(Ink::Text, 1.2)
+        let tip = chip.centre.polar(self.to_front(chip, part) + HEAD + 2.0, self.course.heading(part));
+        arrowhead(chip.centre, tip, HEAD, Ink::Ground).line_of(Ink::Text, 1.2)
     }
 }
 

@@ -112,7 +112,8 @@ pub(super) fn diagrams(view: &View<'_>, movement: &Movement, width: f64, place: 
     let ink = if let [only] = movement.receivers[..] { Ink::Node(only) } else { Ink::Text };
     let whole = all.bar((width - 1.0) / all.total().max(1) as f64, ink);
     let by_node = (place == Place::Beside).then(|| by_node(view, movement, width)).flatten();
-    by_node.into_iter().chain([whole]).map(|bars| Row::stacked([&lines[..], &[bars]].concat(), 8.0)).collect()
+    // The count stands below the bars, which would otherwise move whenever it wraps.
+    by_node.into_iter().chain([whole]).map(|bars| Row::stacked([&[bars], &lines[..]].concat(), 8.0)).collect()
 }
 
 /// A bar for each node that is a member after the change; `None` if they are too many.
