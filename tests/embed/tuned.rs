@@ -112,6 +112,8 @@ fn sliders_and_nodes_change_their_figures_without_moving_them() {
         host.wait_text(1, "drawing", "✕ timeout");
         page.slider("Virtual nodes").press(&keys::RIGHT.repeat(2));
         host.wait_text(2, "words", "4 hashed tokens");
+        // The controls of a figure that is higher than the window follow the scroll position.
+        host.value("scrollTo(0, 0)");
         assert_eq!(host.value(PLACES), places, "{width}");
         assert_eq!(page.accessibility_violations(), [""; 0], "{width}");
         page.assert_no_errors();

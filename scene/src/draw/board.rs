@@ -52,7 +52,7 @@ impl Board {
 
     /// A ring above its whole panel. It is low enough for a phone's window to show the sliders too, and wide enough for a client's
     /// card beside the ring.
-    const TALL: Self = Self::new("tall", 380.0, 440.0);
+    pub(crate) const TALL: Self = Self::new("tall", 380.0, 440.0);
 
     /// The layout sizes that the Ring view adds.
     pub(crate) const FOR_RING: [Self; 3] = [Self::TALL, Self::WIDE, Self::HIGH];

@@ -54,9 +54,13 @@ pub(super) fn show_picture() {
         let Some((stage, caption)) = find(".theatre").zip(find(".narration")) else { return };
         let top = |part: &Element| part.get_bounding_client_rect().top();
         let upper = if top(&caption) <= top(&stage) { &caption } else { &stage };
-        if !(-1.0..window_height() / 2.0).contains(&top(upper)) {
-            upper.scroll_into_view();
+        if (-1.0..window_height() / 2.0).contains(&top(upper)) {
+            return;
         }
+        // In a very low window, the caption would leave less than half of the picture in view.
+        let to_middle = top(&stage) - top(upper) + stage.get_bounding_client_rect().height() / 2.0;
+        let first = if to_middle > window_height() { &stage } else { upper };
+        first.scroll_into_view();
     });
 }
 

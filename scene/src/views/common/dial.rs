@@ -18,6 +18,7 @@ use crate::views::common::band;
 use crate::views::common::layout::{CROWD, LETTERED, Layout, clockwise, direction};
 use ringside_core::Value;
 
+use crate::views::common::panel::place::TALL_RING;
 use crate::{Size, View};
 use ringside_core::order::by_number;
 use ringside_core::ring::Placement;
@@ -94,8 +95,15 @@ impl Dial {
 
     /// The circle on which the Ring view draws its nodes, in a picture of this size.
     pub(crate) fn circle(view: &View<'_>, size: Size) -> Circle {
-        // Keys with explicit positions are labelled outside the ring, so the ring is smaller if there are any.
-        let share_of_height = if places::placed(view).next().is_some() { 0.36 } else { 0.385 };
+        let share_of_height = if size == TALL_RING {
+            // A phone has little room beside the ring, so values and clients need room above and below it.
+            0.325
+        } else if places::placed(view).next().is_some() {
+            // Keys with explicit positions are labelled outside the ring.
+            0.36
+        } else {
+            0.385
+        };
         Circle::new(size.centre(), (size.height * share_of_height).min(widest_radius(view, size.width)))
     }
 

@@ -17,7 +17,7 @@ use yew::prelude::*;
 /// Sentences of more bytes than this are set smaller, so that they are seen whole (static/stage.css).
 const LONG: usize = 130;
 /// Sentences of more bytes than this are set smaller still on a phone (static/narrow.css).
-const VERY_LONG: usize = 175;
+const VERY_LONG: usize = 150;
 
 #[function_component]
 pub(crate) fn Narration() -> Html {

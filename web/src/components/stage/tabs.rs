@@ -46,7 +46,8 @@ pub(crate) fn ViewTabs() -> Html {
     // does not, since it may only be passing a tab.
     let unfolded = shows_more.setter();
     let onclick = move |event: MouseEvent| {
-        let is_on_tab = event.target_dyn_into::<Element>().is_some_and(|it| it.matches("[role=tab]") == Ok(true));
+        let is_on_tab =
+            event.target_dyn_into::<Element>().is_some_and(|it| it.matches("[role=tab]") == Ok(true));
         if width == Width::Narrow && is_on_tab {
             unfolded.set(false);
         }

@@ -2,6 +2,7 @@
 //! never on the moment of playback, so the panel keeps its place.
 
 use super::line;
+use crate::draw::board::Board;
 use crate::draw::geometry::{Rect, Segment};
 use crate::draw::mark::Point;
 use crate::views::common::dial::has_long_labels;
@@ -22,8 +23,8 @@ const WIDE_SHARE: f64 = 0.38;
 const WIDTHS: [f64; 2] = [205.0, 380.0];
 /// The least room that the ring keeps beside or above a table.
 const LEAST_RING: Size = Size::new(340.0, 238.0);
-/// A ring of this height grows no further until the panel below it has its usual height.
-const AMPLE_RING_HEIGHT: f64 = 302.0;
+/// The ring's room on the `tall` board. A ring of this height grows no further until the panel below it has its usual height.
+pub(crate) const TALL_RING: Size = Size::new(Board::TALL.size.width, Board::TALL.size.height - USUAL_HEIGHT);
 /// The height at the top that a player's labels need.
 const TOP: f64 = 24.0;
 /// How far above the ring's centre a panel beside it begins, so that a usual table is level with the messages.
@@ -66,7 +67,7 @@ impl Allotment {
             Contents::Nothing => None,
             Contents::Table if width - column >= LEAST_RING.width => Some(Self::beside(size, column)),
             Contents::Table if height - LEAST_HEIGHT >= LEAST_RING.height => {
-                let share = (height * 0.29).max(height - AMPLE_RING_HEIGHT);
+                let share = (height * 0.29).max(height - TALL_RING.height);
                 // A ring has no use for more height than width.
                 let panel = share.clamp(LEAST_HEIGHT, USUAL_HEIGHT).max(height - width);
                 Some(Self::below(size, panel))
