@@ -181,7 +181,8 @@ fn a_phone_shows_all_answers_of_a_question_and_the_verdict() {
         unseen => Err(format!("out of sight: {unseen}")),
     });
     // These answers take three rows.
-    page.open_raw(&visit.site.url("#s=unknown&stage=story&stop=1"));
+    visit.reload_at("#s=unknown&stage=story");
+    page.button("Next").click();
     page.region("Lesson").wait_text("What result will Alice receive?");
     page.next_frame();
     assert_eq!(page.execute(UNSEEN, &[]), json!([]));

@@ -14,6 +14,7 @@ fn a_put_is_stepped_through_by_keyboard_and_its_result_waits_for_the_ack() {
     page.button("Step through").press(keys::ENTER);
     page.status().wait_text("which coordinates the request");
     assert_eq!(page.focused().1, "Next");
+    assert!(!page.button("Why?").exists(), "it would explain the request before");
     page.press(&keys::ENTER.repeat(4));
     let shown = page.execute(
         "return document.querySelector('main').innerText.match(/acked so far|The put succeeded/g)",

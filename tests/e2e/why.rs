@@ -57,7 +57,8 @@ fn the_list_opens_next_to_its_button() {
     for fragment in ["", "#s=stale-read&at=24ms"] {
         let visit = Visit::to(fragment);
         if fragment.is_empty() {
-            // The opening's first step has no causes to list.
+            // The opening's first two steps have no causes to list.
+            visit.page.button("Next").click();
             visit.page.button("Next").click();
         }
         let narration = visit.page.region("Narration");

@@ -97,6 +97,8 @@ pub(crate) fn Narration() -> Html {
         && !session.looks_up()
         && session.tuning().is_none()
         && !is_introduction;
+    // The first steps of a request come before its event, so the last event is of something earlier.
+    let is_before_request = session.waypoint().begun() > session.position();
     // While playing, the sentence changes too fast to be read out: only the status is announced.
     html! {
         <section {class} aria-label="Narration" tabindex="0">
@@ -114,7 +116,7 @@ pub(crate) fn Narration() -> Html {
                     if departure.is_none() { <Offers/> }
                     if *differs { <Why of={Of::Differences}/> }
                     // The Rebalancing view is about the ring, and not about the last event.
-                    if view != StageView::REBALANCING { <Why of={Of::Event}/> }
+                    if view != StageView::REBALANCING && !is_before_request { <Why of={Of::Event}/> }
                 </div>
             } else if is_about_run && mode == Mode::Playground {
                 // The buttons keep their room during playback, so that the caption does not wrap again when they appear.
