@@ -105,3 +105,35 @@ fn the_head_of_a_message_moves_only_forwards_and_covers_most_of_its_line() {
         assert!(kinds.contains(&kind) || super::chosen_seeds().is_some(), "no story has a {kind:?}");
     }
 }
+
+#[test]
+fn an_ack_points_its_way_from_the_moment_at_which_it_leaves() {
+    let file = "ringside = 2\nring = { tokens = { A = 10, B = 45, C = 80 }, keys = { cart = 5 } }
+        step = [{ put = { key = 'cart', value = 'tea', via = 'A', w = 3 } }]";
+    let mut run = Recording::open(ScenarioFile::parse(file).expect("it is valid"), Vec::new());
+    run.run_story(3_000);
+    let story = Story::of(&run);
+    let is_ack = |id: &MessageId| run.trace().message(*id).envelope.message.kind() == Kind::WriteAck;
+    let id = (0..).map(MessageId).find(is_ack).expect("the put succeeds");
+    let ack = run.trace().message(id);
+    let way = ack.travel.expect("it is sent");
+    for percent in (0..100).step_by(5) {
+        let now = way.from + Span::from_micros(way.due.since(way.from).as_micros() * percent / 100);
+        let position = run.position_at(now);
+        let snapshot = run.snapshot_from(&mut Cursor::default(), position);
+        let view =
+            View { recording: &run, snapshot: &snapshot, position, now, selection: &Selection::default() };
+        story.show(&view, false, |scene| {
+            let layer = StageView::RING.moving(scene, ROOMS[1]);
+            let chip = layer.areas.iter().find(|area| area.thing == Thing::Message(id)).expect("it is drawn").from;
+            let discs = StageView::RING.discs(scene, ROOMS[1]);
+            let (_, receiver, _) = discs.iter().find(|disc| disc.0 == ack.envelope.to).expect("it is a member");
+            let is_ahead = |tip: Point| {
+                let detour = chip.distance(tip) + tip.distance(*receiver) - chip.distance(*receiver);
+                chip.distance(tip) > 15.0 && detour < 3.0
+            };
+            let is_pointer = |shape: &Shape| matches!(shape, Shape::Path { points, closed: true } if points.len() == 3 && is_ahead(points[0]));
+            assert!(layer.marks.iter().any(|mark| is_pointer(&mark.shape)), "at {percent} % of its way");
+        });
+    }
+}

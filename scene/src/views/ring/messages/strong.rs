@@ -150,31 +150,25 @@ impl Flight<'_> {
         newest: &Siblings,
         placer: &Placer,
     ) -> Option<(Row, Range<f64>)> {
-        let on_line = self.section(view, dial, lines, newest, placer);
-        if on_line.is_some() || !matches!(self.stand, Stand::Moving(_)) {
-            return on_line;
-        }
-        BESIDE_LINE.into_iter().find_map(|distance| {
-            self.track = self.course.moved_towards(dial.centre, distance);
-            self.section(view, dial, lines, newest, placer)
-        })
-    }
-
-    /// Chooses the message's chip, and the section of its line along which that chip covers no text or disc. `None` if no chip fits
-    /// anywhere on the line.
-    fn section(
-        &self,
-        view: &View<'_>,
-        dial: &Dial,
-        lines: &[Course],
-        newest: &Siblings,
-        placer: &Placer,
-    ) -> Option<(Row, Range<f64>)> {
+        let chips = self.chips(view, dial, newest);
         let others: Vec<Segment> = lines
             .iter()
             .filter(|line| line.control != self.course.control && !self.is_blocked)
             .flat_map(Course::pieces)
             .collect();
+        let on_line = self.section(&chips, &others, placer);
+        if on_line.is_some() || !matches!(self.stand, Stand::Moving(_)) {
+            return on_line;
+        }
+        BESIDE_LINE.into_iter().find_map(|distance| {
+            self.track = self.course.moved_towards(dial.centre, distance);
+            self.section(&chips, &others, placer)
+        })
+    }
+
+    /// Chooses one of the message's chips, and the section of its line along which that chip covers no text or disc. `None` if no
+    /// chip fits anywhere on the line. `others` are the pieces of the other lines.
+    fn section(&self, chips: &[Row], others: &[Segment], placer: &Placer) -> Option<(Row, Range<f64>)> {
         let section = |chip: &Row, from_lines: Option<f64>| {
             // A chip beside its own line would seem to belong to any other line that it covers.
             let from_lines = from_lines.or((self.track != self.course).then_some(0.0));
@@ -187,17 +181,20 @@ impl Flight<'_> {
                 !is_on_a_line && self.has_room(rect, placer)
             })
         };
-        let chips = self.chips(view, dial, newest);
         let is_long = |section: &Range<f64>| section.end - section.start >= LEAST_SECTION;
-        // Prefer a section that keeps half the chip's size away from the other lines, since chips then cannot cover each other. Next
-        // best is a section that only stays off those lines.
-        let roomy = |chip: &Row| {
-            [Some(0.5), Some(0.0), None].into_iter().find_map(|share| section(chip, share).filter(is_long))
-        };
-        let found = chips.iter().find_map(|chip| Some((chip, roomy(chip)?)));
-        let (chip, section) =
-            found.or_else(|| chips.iter().find_map(|chip| Some((chip, section(chip, None)?))))?;
-        Some((chip.clone(), section))
+        let mut cramped = None;
+        for chip in chips {
+            let Some(longest) = section(chip, None) else { continue };
+            if is_long(&longest) {
+                // Prefer a section that keeps half the chip's size away from the other lines, since chips then cannot cover each
+                // other. Next best is a section that only stays off those lines.
+                let roomy =
+                    [0.5, 0.0].into_iter().find_map(|share| section(chip, Some(share)).filter(is_long));
+                return Some((chip.clone(), roomy.unwrap_or(longest)));
+            }
+            cramped.get_or_insert_with(|| (chip.clone(), longest));
+        }
+        cramped
     }
 
     /// Whether a chip in `rect` is inside the picture, covers no text or disc, and leaves the arrowhead of its line free.
@@ -270,7 +267,9 @@ impl Flight<'_> {
         let mut width = SYMBOL_SIZE;
         if let Some(chip) = chip {
             width = chip.width;
-            canvas.draw_all((is_held && self.is_carried).then(|| self.pointer(self.rect(&chip, part), part)));
+            if self.is_carried {
+                self.draw_pointer(&chip, part, canvas);
+            }
             canvas.draw_all(chip.at(at));
         } else if is_held && !canvas.hides_a_text(Rect::square(at, SYMBOL_SIZE)) {
             let kind = self.message.envelope.message.kind();
@@ -285,10 +284,15 @@ impl Flight<'_> {
     /// The head of a moving message, unless it passes a text on its way. Its place depends on nothing but the moment.
     fn head(&self, canvas: &mut Canvas) -> Option<Mark> {
         let Stand::Moving(flown) = self.stand else { return None };
-        let tip = self.course.at(flown);
+        self.head_on(self.course, flown, canvas)
+    }
+
+    /// A head whose tip is at this fraction of a curve.
+    fn head_on(&self, course: Course, part: f64, canvas: &mut Canvas) -> Option<Mark> {
+        let tip = course.at(part);
         // The head grows out of its sender's rim.
-        let length = Some(tip.distance(self.course.from).min(MOVING_HEAD)).filter(|length| *length > 0.0)?;
-        let base = tip.polar(-length, self.course.heading(flown));
+        let length = Some(tip.distance(course.from).min(MOVING_HEAD)).filter(|length| *length > 0.0)?;
+        let base = tip.polar(-length, course.heading(part));
         let head = if self.is_carried {
             arrowhead(base, tip, length, Ink::Ground).line_of(Ink::Text, 1.2)
         } else {
@@ -323,10 +327,23 @@ impl Flight<'_> {
         canvas.underlay((!self.is_blocked).then(|| arrowhead(shaft.to, course.to, HEAD * 0.8, Ink::Muted)));
     }
 
-    /// The hollow arrowhead in front of a held chip, which shows the direction in which it will travel.
-    fn pointer(&self, chip: Rect, part: f64) -> Mark {
-        let tip = chip.centre.polar(self.to_front(chip, part) + HEAD + 2.0, self.course.heading(part));
-        arrowhead(chip.centre, tip, HEAD, Ink::Ground).line_of(Ink::Text, 1.2)
+    /// Draws a hollow arrowhead in front of a chip that is held, or that waits for its head. Without one, the chip would seem to
+    /// follow the arrow of the line that it is on.
+    fn draw_pointer(&self, chip: &Row, part: f64, canvas: &mut Canvas) {
+        match self.stand {
+            Stand::Held => {
+                let rect = self.rect(chip, part);
+                let tip =
+                    rect.centre.polar(self.to_front(rect, part) + HEAD + 2.0, self.course.heading(part));
+                canvas.draw(arrowhead(rect.centre, tip, HEAD, Ink::Ground).line_of(Ink::Text, 1.2));
+            }
+            // The head takes this pointer's place when it comes out from under the chip.
+            Stand::Moving(flown) if flown - self.lag(chip) < part => {
+                let pointer = self.head_on(self.track, (part + self.lag(chip)).min(1.0), canvas);
+                canvas.underlay(pointer);
+            }
+            Stand::Absent | Stand::Moving(_) | Stand::Lost(..) => {}
+        }
     }
 }
 
