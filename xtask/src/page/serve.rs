@@ -2,14 +2,14 @@
 
 use std::collections::BTreeMap;
 use std::fs;
-use std::io::Cursor;
+use std::io::{self, Cursor, Write};
 use std::net::{Ipv4Addr, TcpListener};
 use std::path::{Path, PathBuf};
 use std::sync::{Arc, Mutex, OnceLock};
 use std::thread;
 use std::time::{Duration, Instant, SystemTime};
 
-use tiny_http::{Header, Server};
+use tiny_http::{Header, Method, Request, Server};
 
 use super::{Profile, assemble, manual};
 use crate::failure::Failure;
@@ -96,10 +96,7 @@ pub(crate) fn serve(tools: &mut Toolbox, release: bool, port: u16) -> Result<(),
         for request in server.incoming_requests() {
             let site = &site;
             // Browsers drop connections at will, which is no reason to stop.
-            scope.spawn(move || {
-                let response = site.answer(request.url());
-                request.respond(response)
-            });
+            scope.spawn(move || site.respond(request));
         }
     });
     Ok(())
@@ -220,6 +217,17 @@ impl<'a> Site<'a> {
                 Response { status: 503, media_type: "text/html; charset=utf-8", body: MANUAL_PENDING.into() }
             }
         }
+    }
+
+    /// Sends the response in one write. In several, its body would wait 40 ms for its head to be acknowledged.
+    fn respond(&self, request: Request) -> io::Result<()> {
+        let mut bytes = Vec::new();
+        let version = request.http_version().clone();
+        let is_head = *request.method() == Method::Head;
+        self.answer(request.url()).raw_print(&mut bytes, version, request.headers(), is_head, None)?;
+        let mut writer = request.into_writer();
+        writer.write_all(&bytes)?;
+        writer.flush()
     }
 
     /// The response to a request for a path, with any query.
