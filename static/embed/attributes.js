@@ -100,3 +100,9 @@ export const isTuned = (element) => Boolean(tuneOf(element) ?? option(element, "
  * @param {Attributed} element
  */
 export const controlsOf = (element) => option(element, "controls") ?? (isTuned(element) ? "none" : "transport");
+
+/**
+ * Whether a player's reader can do more than play its run.
+ * @param {Attributed} element
+ */
+export const isInteractive = (element) => ["full", "sliders", "lesson", "challenge"].includes(controlsOf(element)) || isTuned(element);

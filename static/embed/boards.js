@@ -21,6 +21,8 @@ export const boardForWidth = (boards, width) => boards.findLast(({ usual, mayGro
  * @param {Size} room
  */
 export function boardForRoom(boards, [width, height]) {
+  // The boards for a `height` are about as high as the room. A line more of text is no reason to take that of a phone.
+  if (boards.every(({ mayGrow }) => !mayGrow)) return boards.findLast(({ size }) => size[0] <= width) ?? boards[0];
   const scale = (/** @type {Board} */ { size }) => Math.min(width / size[0], height / size[1], 1);
   const whole = boards.filter((board) => board.mayGrow && scale(board) >= LEAST_SCALE);
   return (whole.length > 0 ? whole : boards).reduce((best, board) => (scale(board) >= scale(best) ? board : best));

@@ -2,7 +2,8 @@
 
 import { flag, option } from "./attributes.js";
 import { fetched } from "./files.js";
-import { figureOf } from "./markup.js";
+import { figureOf, write } from "./markup.js";
+import { place, say } from "./shell.js";
 
 /** @type {Promise<CSSStyleSheet> | undefined} */
 let fitting;
@@ -48,4 +49,23 @@ export async function loadFigure(url, signal) {
   const [file, style] = await Promise.all([fetched(url, { signal }).then((answer) => answer.text()), sheet()]);
   signal.throwIfAborted();
   return { figure: figureOf(file), style };
+}
+
+/**
+ * Puts a figure into a player, with the caption, the place on the timeline and the link that it carries.
+ * @param {Awaited<ReturnType<typeof loadFigure>>["figure"]} figure
+ * @param {import("./types.js").Host} host
+ */
+export function showFigure(figure, { element, parts, site, given: { name } }) {
+  const { drawing, setting, open, timeline, words } = parts;
+  const { lead = "", rest = figure.querySelector("title")?.textContent ?? "", position = 0, events = 1, at = 0 } = figure.dataset;
+  const fragment = name ? `#s=${name}&at=${option(element, "at")?.replace(/end/i, `${at}ms`) ?? `${at}ms`}` : /#.*/.exec(option(element, "src") ?? "")?.[0];
+  if (site && fragment) Object.assign(open, { href: site + fragment, hidden: false });
+  write(setting, figure.dataset.setting ?? "");
+  // A figure of an earlier release has no notches.
+  const { notch = position, notches = events } = figure.dataset;
+  place(timeline, Number(position), Number(events), Number(at), [Number(notch), Number(notches)]);
+  say(words, lead, rest);
+  figure.setAttribute("translate", "no");
+  drawing.replaceChildren(figure);
 }

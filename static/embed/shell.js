@@ -1,8 +1,10 @@
 // The elements inside a player. `data-label` is the English label by which `[words]` replaces an element's text.
 
+import { controlsOf, flag, isTuned, option } from "./attributes.js";
 import { directionOf, icon, make, styled } from "./markup.js";
+import { isDark } from "./surroundings.js";
 
-/** @import { Span } from "./types.js" */
+/** @import { Parts, Span } from "./types.js" */
 
 /** @param {string} label */
 const named = (label) => ({ "aria-label": label, "data-label": label });
@@ -66,6 +68,45 @@ export function build() {
     player, gap, stage, drawing, setting, words, problem, retry, title, caption, key, value, asks, request, panels, tuning, play, back, on, timeline, enlarge, open,
     progress,
   };
+}
+
+/**
+ * Gives the parts the theme, the classes and the caption that the attributes ask for.
+ * @param {HTMLElement} element
+ * @param {Parts} parts
+ */
+export function applyAttributes(element, { player, caption }) {
+  const theme = matchMedia("print").matches ? "light" : option(element, "theme");
+  player.classList.toggle("dark", theme === "dark" || (theme !== "light" && isDark(element)));
+  player.dataset.controls = controlsOf(element);
+  player.classList.toggle("tuned", isTuned(element));
+  player.classList.toggle("looping", flag(element, "loop"));
+  player.classList.toggle("compared", Boolean(option(element, "versus") ?? option(element, "src")?.includes("&versus=")));
+  player.classList.toggle("bare", flag(element, "bare"));
+  player.style.height = option(element, "height")?.replace(/(px)?$/, "px") ?? "";
+  caption.textContent = element.getAttribute("caption");
+  caption.dir = directionOf(caption.textContent ?? "");
+}
+
+/**
+ * @param {Parts} parts
+ * @param {boolean} isLoading
+ */
+export function showProgress({ play, progress }, isLoading) {
+  progress.hidden = !isLoading;
+  if (isLoading) return play.setAttribute("aria-busy", "true");
+  play.removeAttribute("aria-busy");
+  progress.removeAttribute("value");
+}
+
+/**
+ * Dispatches one of the player's events.
+ * @param {HTMLElement} element
+ * @param {string} name
+ * @param {object} detail
+ */
+export function tell(element, name, detail) {
+  element.dispatchEvent(new CustomEvent(name, { detail }));
 }
 
 /**

@@ -5,6 +5,9 @@ import { stillKey, stillPath } from "./key.js";
 
 /** @import { Options, Still } from "./types.js" */
 
+/** How long a still that has arrived waits for earlier ones, in milliseconds. */
+const PATIENCE = 1000;
+
 /**
  * @param {string} site
  * @returns {Options["start"]}
@@ -31,17 +34,41 @@ export function starter(site) {
  * @returns {Options["still"]}
  */
 export function stillFinder(site, { release, keys }) {
-  /** @type {Promise<unknown>} */
-  let earlier = Promise.resolve();
+  const inTurn = queue();
   return async (element, { text = "" }) => {
     const key = keys.length > 0 ? stillKey(text, element) : "";
     if (!keys.includes(key)) return undefined;
     /** @type {Promise<Still>} */
     const file = fetched(new URL(stillPath(release, key), site)).then((answer) => answer.json());
     // All load at once, but show in their order, so that none pushes a visible one down.
-    const loaded = Promise.all([file, import("./still.js"), earlier]);
-    earlier = Promise.allSettled([loaded]).then(() => undefined);
+    const loaded = Promise.all([file, import("./still.js")]);
+    await inTurn(loaded);
     const [still, { showStill }] = await loaded;
     return { boards: still.boards, show: (host, perform) => showStill(still, host, perform) };
+  };
+}
+
+/**
+ * Makes a function that waits until a download has ended, and then for the earlier ones. A stalled one loses its turn.
+ * @returns {(download: Promise<unknown>) => Promise<void>}
+ */
+function queue() {
+  /** @type {{ proceed?: () => void }[]} A turn has `proceed` once its download has ended. */
+  const turns = [];
+  const advance = (/** @type {number} */ atLeast) => {
+    for (const turn of turns.splice(0, atLeast)) turn.proceed?.();
+    while (turns[0]?.proceed) turns.shift()?.proceed?.();
+  };
+  return async (download) => {
+    /** @type {(typeof turns)[number]} */
+    const turn = {};
+    turns.push(turn);
+    await Promise.allSettled([download]);
+    if (!turns.includes(turn)) return;
+    await new Promise((resolve) => {
+      turn.proceed = () => resolve(undefined);
+      advance(0);
+      if (turns.includes(turn)) setTimeout(() => advance(turns.indexOf(turn) + 1), PATIENCE);
+    });
   };
 }

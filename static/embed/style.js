@@ -1,6 +1,8 @@
 // The look of a player. It is a script so that the player takes its place in the document before anything is fetched.
 // The colours are those of style.css.
 
+import { controlsOf, flag, isTuned, option } from "./attributes.js";
+
 /** The class of a player whose picture is taller than usual. */
 export const GROWN = "grown";
 /** The least width of the stage at which a player has its wide layout. */
@@ -20,16 +22,22 @@ export function usualPicture(outer, isTuned, isCompared) {
 }
 
 /**
- * About how high the picture is in a player of a given height.
- * @param {number} given
+ * About how high the picture is, if the player has a `height`.
+ * @param {import("./types.js").Attributed} player
+ * @param {string} title Of its scenario.
  * @param {number} width Of the picture.
- * @param {string} controls
- * @param {boolean} isTuned
  */
-export function givenPicture(given, width, controls, isTuned) {
+export function givenPicture(player, title, width) {
+  const given = parseInt(option(player, "height") ?? "", 10);
+  if (!given) return undefined;
+  const controls = controlsOf(player);
   const [around, row] = width < NARROW ? [112, 52] : [80, 40];
-  const rows = (controls === "full" ? 3 : controls === "none" ? 0 : 1) + (isTuned ? 1.5 : 0);
-  return Math.max(given - around - rows * row, 40);
+  const rows = (controls === "full" ? 3 : controls === "none" ? 0 : 1) + (isTuned(player) ? 1.5 : 0);
+  /** @type {(text: string | undefined, font: { letter: number, line: number }) => number} */
+  const heightOf = (text, { letter, line }) => (text ? Math.ceil((text.length * letter) / width) * line + 8 : 0);
+  const heading = flag(player, "heading") ? heightOf(title, { letter: 10, line: 26 }) : 0;
+  const caption = heightOf(option(player, "caption"), { letter: 6, line: 16 });
+  return Math.max(given - around - rows * row - heading - caption, 40);
 }
 
 /**

@@ -307,6 +307,20 @@ export interface Live extends Record<Method, Call> {
   clear(): void;
 }
 
+/** `text` is its inline scenario. */
+export type PlayerElement = HTMLElement & { text: string | undefined };
+
+/** What a player shows. `run` is its live run, from when that is asked for. `boards` are those of its still, which the live run keeps. */
+export type Phase = { run?: Promise<Live> } & (
+  // The fallback text or a ready-made figure, which need no closing.
+  | { is: "plain"; boards?: Board[] }
+  // The still from the site's build.
+  | { is: "still"; boards?: Board[]; shown: import("./display.js").Display }
+  | { is: "live"; boards?: Board[]; shown: Live }
+  // A closed run or still, until the next one is drawn.
+  | { is: "outgoing"; boards?: undefined; shown: Pick<Live, "clear"> }
+);
+
 export interface Options {
   /** The URL of a hosted page, which has the ready-made figures. */
   site?: string;

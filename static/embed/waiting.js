@@ -1,7 +1,8 @@
-// When a player that cannot do without the simulator asks for it.
+// When a player asks for the simulator by itself: because it cannot do without it, or for `autoplay`.
 
+import { flag } from "./attributes.js";
 import { fillsFrame } from "./fullscreen.js";
-import { aheadOfPrint } from "./surroundings.js";
+import { aheadOfPrint, isInvisible, prefersStill } from "./surroundings.js";
 
 /** @type {Set<() => void>} */
 const waiting = new Set();
@@ -35,4 +36,50 @@ export function untilNeeded(element, signal, hasPicture) {
 export function endWaiting() {
   hasSimulator = true;
   for (const draw of waiting) draw();
+}
+
+/** Plays each run of a player with `autoplay` once, as soon as the reader can see it. */
+export class Autoplay {
+  #element;
+  #play;
+  #isSeen = false;
+  #hasPlayed = false;
+  /** The timer that waits for an invisible player to appear. */
+  #timer = 0;
+
+  /**
+   * @param {HTMLElement} element
+   * @param {() => void} play
+   * @param {AbortSignal} signal
+   */
+  constructor(element, play, signal) {
+    this.#element = element;
+    this.#play = play;
+    const seen = new IntersectionObserver((entries) => {
+      this.#isSeen = Boolean(entries.at(-1)?.isIntersecting);
+      this.check();
+    });
+    seen.observe(element);
+    signal.addEventListener("abort", () => {
+      seen.disconnect();
+      clearTimeout(this.#timer);
+    });
+  }
+
+  /** Lets the next run play too. */
+  reset() {
+    this.#hasPlayed = false;
+  }
+
+  check() {
+    if (!this.#isSeen || !flag(this.#element, "autoplay") || this.#hasPlayed || prefersStill()) return;
+    clearTimeout(this.#timer);
+    // No event tells that a style sheet has made an element visible.
+    if (isInvisible(this.#element)) {
+      this.#timer = window.setTimeout(() => this.check(), 200);
+      return;
+    }
+    this.#hasPlayed = true;
+    this.#play();
+  }
 }

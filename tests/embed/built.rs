@@ -157,3 +157,50 @@ fn under_a_strict_policy_a_still_shows_its_markup_as_text() {
     host.page.button("Pause").wait();
     host.page.assert_no_errors();
 }
+
+#[test]
+#[ignore = "needs dist/ and Chromium: cargo xtask test"]
+fn a_stalled_still_holds_up_no_other_and_those_keep_their_order() {
+    let all = &fences()[..3];
+    // The first still waits for the test, and the second for the third.
+    let gates = "<script>
+        const gates = [0, 1, 2].map(() => Promise.withResolvers()), original = fetch;
+        let asked = 0;
+        gates[2].resolve();
+        window.fetch = async (url) => {
+            const of = asked++;
+            await gates[of].promise;
+            return original(url).finally(gates[1].resolve);
+        };
+    </script>";
+    let blocks: String = all.iter().map(|fence| block(fence)).collect();
+    let host = Host::in_handbook(&drawn("stalled", all), gates, &blocks, false);
+    host.page.wait_until("the others are shown", "heard(1, 'ready').length && heard(2, 'ready').length");
+    host.value("gates[0].resolve()");
+    host.wait_figures(3);
+    assert_eq!(host.value("told.filter((it) => it.event === 'ready').map((it) => it.of)"), json!([1, 2, 0]));
+    assert_eq!(host.value(IS_STILL), json!([true, true, true]));
+}
+
+#[test]
+#[ignore = "needs dist/ and Chromium: cargo xtask test"]
+fn a_tag_gets_the_still_of_its_attributes_on_a_board_as_wide_as_its_player() {
+    let scenario = "#:player view=ring\nringside = 2\ntitle = 'A put'\nstep = [{ put = { key = 'cart', value = 'tea' } }]";
+    let tag = |attributes: &str| {
+        let script = format!("<script type='application/toml'>{scenario}</script>");
+        format!("<ringside-player view='spacetime' height='420' {attributes}>{script}</ringside-player>")
+    };
+    let long = format!("heading caption='{}'", "WIDE WORDS ".repeat(18));
+    let tags = ["", "caption='One round'", "heading", &long].map(tag).concat();
+    let built_in = "<ringside-player scenario='quorum-overlap' view='spacetime'></ringside-player>";
+    let body = format!("<main style='width: 700px'>{tags}{built_in}</main>");
+    let book = Handbook::new("tags");
+    book.write("index.html", &body);
+    book.copy(&[], &["--stills", "index.html"]);
+    let host = Host::in_handbook(&book, "", &body, false);
+    host.wait_figures(5);
+    host.settle();
+    let boards =
+        "[...players].map((_, of) => part(of, 'still .spacetime').closest('svg').viewBox.baseVal.width)";
+    assert_eq!(host.value(boards), json!([648, 648, 648, 648, 648]));
+}

@@ -56,7 +56,9 @@ fn the_tarball_works_in_node_typescript_and_vite() {
     let project = Consumer::new();
     let executable = install_player(&project.0);
     assert_eq!(project.node("example.mjs"), "ok milk\n");
-    project.node("package.test.js");
+    for tests in ["package.test.js", "copy.test.js", "forms.test.js"] {
+        project.node(tests);
+    }
 
     let file = root().join("static/scenarios/superseded/stale-read.toml");
     let scenario = Scenario::from_bytes(&fs::read(&file).expect("a file")).expect("a scenario");

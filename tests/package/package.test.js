@@ -1,27 +1,10 @@
 // Runs in a project that has installed the tarball: see tests/hosts/package.rs.
 
 import assert from "node:assert/strict";
-import { spawnSync } from "node:child_process";
-import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
-import { dirname } from "node:path";
+import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import init, { Cluster } from "ringside-player";
-
-const SCENARIO = 'ringside = 1\n[[step]]\nat = "1ms"\nput = { key = "cart", value = "milk" }\n';
-const TYPO = "ringside = 1\n[cluster]\nnodse = 5\n";
-
-// On Windows, the shim in `.bin` needs a shell. package.rs runs the shim.
-const MAIN = "node_modules/ringside-player/cli/main.js";
-
-const run = (...args) => spawnSync(process.execPath, [MAIN, ...args], { encoding: "utf8" });
-const fence = (text) => `\`\`\`ringside\n${text}\`\`\`\n`;
-const indent = (text, margin) => text.replace(/^(?=.)/gm, margin);
-
-function write(file, content) {
-  mkdirSync(dirname(file), { recursive: true });
-  writeFileSync(file, content);
-  return file;
-}
+import { SCENARIO, TYPO, fence, indent, run, write } from "./support.js";
 
 test("importing the element without a DOM defines nothing", async () => {
   const before = Object.keys(globalThis);
@@ -165,20 +148,6 @@ test("render writes a player whose attributes are the #:player lines and the opt
   assert.ok(page.includes("# &#60;/script&#62;&#60;!--"));
 });
 
-test("copy replaces an earlier release and keeps the author's files", () => {
-  assert.equal(run("copy", "static/ringside").status, 0);
-  const [old, own] = ["ringside-web-0123456789abcdef.js", "own.toml"].map((name) => write(`static/ringside/${name}`, ""));
-  assert.equal(run("copy", "static/ringside").status, 0);
-  assert.deepEqual([old, own, "static/ringside/embed.html"].map(existsSync), [false, true, true]);
-});
-
-test("a copy has no manual, and links to none", () => {
-  assert.equal(run("copy", "plain/ringside").status, 0);
-  assert.equal(existsSync("plain/ringside/manual"), false);
-  assert.equal(existsSync("plain/ringside/stills"), false);
-  assert.doesNotMatch(readFileSync("plain/ringside/index.html", "utf8"), /manual\//);
-});
-
 test("bad usage is one line and status 2", () => {
   const file = write("usage.toml", SCENARIO);
   for (const [args, message] of [
@@ -195,50 +164,5 @@ test("bad usage is one line and status 2", () => {
     const { status, stderr } = run(...args);
     assert.match(stderr, new RegExp(`^error: .*${message}.*\n$`));
     assert.equal(status, 2);
-  }
-});
-
-const stillsIn = (site) => readdirSync(`${site}/stills`).sort();
-const listedIn = (site) => JSON.parse(/STILLS = (.*);/.exec(readFileSync(`${site}/ringside.js`, "utf8"))[1]).keys;
-
-test("a second copy keeps the stills that are needed, and the author's files", () => {
-  const draw = () => run("copy", "book/ringside", "--stills", "book", "--stills", "apart.md");
-  write("apart.md", fence("#:player scenario=stale-read view=ring\n"));
-  write("book/none.md", ["controls=lesson", "", "figure=a.svg"].map((option) => fence(`#:player scenario=stale-read ${option}\n`)).join(""));
-  write("book/page.md", fence(SCENARIO));
-  assert.match(draw().stdout, /Drew 2 figures: 0 errors/);
-  const [files, keys] = [stillsIn("book/ringside"), listedIn("book/ringside")];
-  assert.equal(keys.length, 2);
-
-  write(`book/ringside/stills/0123456789abcdef-${keys[0]}.json`, "of an earlier release");
-  write("book/ringside/stills/own.json", "");
-  assert.equal(run("copy", "book/ringside").status, 0);
-  assert.deepEqual([stillsIn("book/ringside"), listedIn("book/ringside")], [[...files, "own.json"], keys]);
-
-  write("book/page.md", fence(SCENARIO.replace("milk", "eggs")));
-  assert.match(draw().stdout, /Drew 1 figure, and kept 1/);
-  assert.equal(stillsIn("book/ringside").length, 3);
-  assert.equal(listedIn("book/ringside").filter((key) => keys.includes(key)).length, 1);
-});
-
-test("a fence has one still, however its document was saved", () => {
-  const text = `# It's a put.\n${SCENARIO}say = """\nTwo\n  lines"""\n`;
-  write("same/plain.md", fence(text));
-  write("same/windows.md", Buffer.from(`\ufeff${fence(text).replaceAll("\n", "\r\n")}`, "utf16le"));
-  write("same/list.md", `- An item:\n\n${indent(fence(text.replaceAll(" = ", "=")), "\t")}`);
-  write("same/page.rst", `.. code-block:: ringside\n\n${indent(text, "   ")}`);
-  write("same/page.html", `<pre class="ringside">${text}</pre>`);
-  assert.match(run("copy", "same/ringside", "--stills", "same").stdout, /Drew 1 figure: 0 errors/);
-  write("same/other.md", fence(text.replace("  lines", "lines")) + fence(text.replace('"milk"', '"milk "')));
-  assert.match(run("copy", "same/ringside", "--stills", "same").stdout, /Drew 2 figures, and kept 1/);
-});
-
-test("copy reports a mistake as check does, and draws the other fences", () => {
-  const unmet = `${SCENARIO}[[expect]]\nkey = "cart"\nnode = "cart#1"\nvalues = ["eggs"]\n`;
-  for (const [mistake, status] of [[TYPO, 2], [`#:player veiw=ring\n${SCENARIO}`, 2], [unmet, 1]]) {
-    const file = write("wrong/page.md", fence(mistake) + fence(SCENARIO));
-    const copied = run("copy", "wrong/ringside", "--stills", file);
-    assert.deepEqual([copied.status, copied.stderr], [status, run("check", file).stderr]);
-    assert.equal(listedIn("wrong/ringside").length, 1);
   }
 });

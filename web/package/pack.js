@@ -3,7 +3,7 @@
 
 import { cpSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { basename, join, relative } from "node:path";
-import { listStills } from "./cli/site.js";
+import { SCRIPT, scriptWithStills } from "./cli/site.js";
 
 const SOURCES = [
   "README.md", "index.js", "node.js", "element.js", "cli", "types",
@@ -37,7 +37,7 @@ for (const [path, { inBundle }] of Object.entries(lock.packages)) {
 }
 // The package is for other people's documentation, so it has neither the manual, nor its stills, nor links to it.
 cpSync(dist, join(folder, "site"), { recursive: true, filter: (source) => !["manual", "stills"].includes(relative(dist, source)) });
-listStills(join(folder, "site"), []);
+writeFileSync(join(folder, "site", SCRIPT), scriptWithStills(dist, []));
 const page = readFileSync(join(dist, "index.html"), "utf8").split("\n");
 writeFileSync(join(folder, "site", "index.html"), page.filter((line) => !line.includes('href="manual/')).join("\n"));
 

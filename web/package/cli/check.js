@@ -2,6 +2,7 @@
 
 import { fenceOptions } from "../embed/fences.js";
 import init from "../node.js";
+import { isBuiltInTag } from "./blocks.js";
 import { count, visitScenarios } from "./documents.js";
 import { locate, readArguments } from "./input.js";
 import { lacking } from "./lacking.js";
@@ -13,6 +14,7 @@ export async function check(args) {
   if (paths.length === 0) throw new Error("check needs a FILE: a scenario, a document, or a directory of them");
   await init();
   const { scenarios, files, errors } = await visitScenarios(paths, async ({ file, text, bytes, block }) => {
+    if (isBuiltInTag(block)) return;
     if (!block && fenceOptions(text).length === 0) checkScenario(bytes);
     else for (const warning of await checkBlock(text, lacking)) console.error(`warning: ${locate(warning, file, block)}`);
   });

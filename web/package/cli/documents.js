@@ -1,20 +1,15 @@
 // Goes through the scenarios of files and folders, and reports the mistakes in them.
 
-import { readdirSync, readFileSync, statSync } from "node:fs";
-import { join } from "node:path";
-import { markdownBlocks, restructuredTextBlocks } from "./blocks.js";
+import { INCLUDE, isBuiltInTag, textOf, wholeDocument } from "./blocks.js";
+import { DOCUMENT, filesOf } from "./folders.js";
 import { htmlBlocks } from "./html.js";
 import { decode, locate, messageOf, readBytes } from "./input.js";
-import { isCopiedSite } from "./site.js";
+import { markdownBlocks } from "./markdown.js";
+import { restructuredTextBlocks } from "./rst.js";
 import { FailedRun } from "./trial.js";
 
 /** @import { Block } from "./blocks.js" */
 /** @typedef {{ file: string, text: string, bytes: Uint8Array, block?: Block }} Found Without a block, it is the whole file. */
-
-/** HTML is among them because reveal.js has its Markdown there. */
-const DOCUMENT = /\.(md|mdx|markdown|qmd|html?|rst)$/i;
-/** A line that mdBook, Hugo, Jinja or the snippets of MkDocs replace. */
-const INCLUDE = /^\s*(\{\{|\{%|--8<--)/;
 
 /**
  * Visits each scenario. Prints what a visit throws, with its place, and sets the exit status.
@@ -23,7 +18,7 @@ const INCLUDE = /^\s*(\{\{|\{%|--8<--)/;
  * @param {(found: Found) => Promise<void>} visit
  */
 export async function visitScenarios(paths, visit) {
-  const files = paths.flatMap((path) => (statSync(path, { throwIfNoEntry: false })?.isDirectory() ? filesIn(path) : [path]));
+  const files = filesOf(paths);
   let [scenarios, errors, status] = [0, 0, 0];
   /** @type {(error: unknown, file: string, block?: Block) => void} */
   const report = (error, file, block) => {
@@ -37,9 +32,9 @@ export async function visitScenarios(paths, visit) {
     const blocks = DOCUMENT.test(file) ? blocksIn(file, decode(bytes)) : [undefined];
     if (blocks.length === 0 && paths.includes(file)) console.error(`warning: ${file} has no scenario`);
     for (const block of blocks) {
-      scenarios += 1;
+      if (!isBuiltInTag(block)) scenarios += 1;
       try {
-        const text = block ? block.lines.map((line) => line.text).join("\n") : decode(bytes);
+        const text = block ? textOf(block) : decode(bytes);
         await visit({ file, text, bytes, block });
       } catch (error) {
         const included = block?.lines.findIndex(({ text }) => INCLUDE.test(text)) ?? -1;
@@ -54,26 +49,10 @@ export async function visitScenarios(paths, visit) {
 
 /** @type {(file: string, document: string) => Block[]} */
 function blocksIn(file, document) {
-  if (/\.rst$/i.test(file)) return restructuredTextBlocks(document);
-  return [...markdownBlocks(document), ...(/\.html?$/i.test(file) ? htmlBlocks(document) : [])];
+  const whole = wholeDocument(document);
+  if (/\.rst$/i.test(file)) return restructuredTextBlocks(whole);
+  return /\.html?$/i.test(file) ? [...markdownBlocks(whole, () => []), ...htmlBlocks(document)] : markdownBlocks(whole);
 }
 
 /** @type {(number: number, noun: string) => string} */
 export const count = (number, noun) => `${number} ${noun}${number === 1 ? "" : "s"}`;
-
-/**
- * The documents and scenario files below a directory. Other TOML files, such as `book.toml`, are left out.
- *
- * @param {string} directory
- * @returns {string[]}
- */
-function filesIn(directory) {
-  const found = readdirSync(directory, { withFileTypes: true }).flatMap((entry) => {
-    const path = join(directory, entry.name);
-    if (entry.name.startsWith(".") || entry.name === "node_modules") return [];
-    if (entry.isDirectory()) return isCopiedSite(path) ? [] : filesIn(path);
-    const isScenario = /\.toml$/i.test(path) && /^[ \t]*(ringside\s*=\s*\d|\[\[step\]\])/m.test(decode(readFileSync(path)));
-    return isScenario || DOCUMENT.test(path) ? [path] : [];
-  });
-  return found.sort();
-}

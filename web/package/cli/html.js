@@ -2,6 +2,7 @@
 // the player does: see embed/fences.js, which needs a DOM.
 
 import { parse } from "parse5";
+import { INCLUDE, textOf } from "./blocks.js";
 
 /**
  * @typedef {import("parse5").DefaultTreeAdapterTypes.Node} Node
@@ -24,7 +25,10 @@ const named = (element, name) => (element.tagName === name ? [element] : childre
 
 /** @param {Element} element */
 const isMarked = (element) =>
-  hasClass(element, "language-ringside") || hasClass(element, "highlight-ringside") || (/^(pre|code)$/.test(element.tagName) && hasClass(element, "ringside"));
+  hasClass(element, "language-ringside") ||
+  hasClass(element, "highlight-ringside") ||
+  (/^(pre|code)$/.test(element.tagName) && hasClass(element, "ringside")) ||
+  (element.tagName === "pre" && attribute(element, "data-language") === "ringside");
 
 /**
  * @param {string} document
@@ -47,9 +51,38 @@ export function htmlBlocks(document) {
     // reveal.js has the Markdown of slides, with any HTML in it, as the text of such an element.
     const isSlides = element.tagName === "textarea" ? attribute(element, "data-template") !== undefined : type === "text/template";
     if (isSlides) return htmlBlocks(onlyContent(element, document));
-    return childrenOf(element).flatMap((child) => search(child, [...ancestors, element.tagName]));
+    const blocks = childrenOf(element).flatMap((child) => search(child, [...ancestors, element.tagName]));
+    return element.tagName === "ringside-player" ? withAttributes(blocks, element) : blocks;
   };
   return childrenOf(parse(document, { sourceCodeLocationInfo: true })).flatMap((root) => search(root, []));
+}
+
+/**
+ * The blocks of HTML that is a part of another kind of document. Leaves out those whose text a template or an expression of MDX gives.
+ *
+ * @param {Block} html
+ * @returns {Block[]}
+ */
+export function rawHtmlBlocks(html) {
+  /** @type {(place: import("./blocks.js").Place) => import("./blocks.js").Place} */
+  const inDocument = ({ line, column }) => ({ line: html.line + line, column: column + (html.lines[line - 1]?.indent ?? 0) });
+  const isWritten = (/** @type {Block} */ block) => !/^\s*\{/.test(textOf(block)) && !block.lines.some(({ text }) => INCLUDE.test(text));
+  return htmlBlocks(textOf(html)).filter(isWritten).map((block) => ({
+    ...block,
+    line: html.line + block.line,
+    lines: block.lines.map((line) => ({ ...line, places: line.places?.map(inDocument) })),
+  }));
+}
+
+/**
+ * @param {Block[]} inline The blocks inside a player.
+ * @param {Element} player
+ * @returns {Block[]}
+ */
+function withAttributes(inline, player) {
+  const attributes = new Map(player.attrs.map(({ name, value }) => [name, value]));
+  if (inline.length > 0) return inline.map((block) => ({ ...block, attributes }));
+  return attributes.get("scenario") ? [{ line: player.sourceCodeLocation?.startLine ?? 1, lines: [], attributes }] : [];
 }
 
 /**
@@ -101,8 +134,9 @@ function sourceOf(node) {
   if (!("tagName" in node) || node.tagName === "button" || hasClass(node, "linenos")) return [];
   const lineBreak = { letter: "\n", line: endLine, column: endCol };
   if (node.tagName === "br") return [lineBreak];
-  const letters = node.childNodes.flatMap(sourceOf);
-  // Docusaurus and reveal.js make an element of each line, with any number of line breaks in it.
-  const isLine = hasClass(node, "token-line") || node.tagName === "tr";
+  const isLineNumber = (/** @type {Node} */ child) => hasClass(node, "ec-line") && "tagName" in child && hasClass(child, "gutter");
+  const letters = node.childNodes.filter((child) => !isLineNumber(child)).flatMap(sourceOf);
+  // Docusaurus, Starlight and reveal.js make an element of each line, with any number of line breaks in it.
+  const isLine = hasClass(node, "token-line") || hasClass(node, "ec-line") || node.tagName === "tr";
   return isLine ? [...letters.filter(({ letter }) => letter !== "\n"), lineBreak] : letters;
 }

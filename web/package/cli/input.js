@@ -9,6 +9,9 @@ const MAX_MIB = 64;
 /** @param {unknown} error */
 export const messageOf = (error) => (error instanceof Error ? error.message : String(error));
 
+/** @param {unknown} error Of a system call. */
+export const codeOf = (error) => (error instanceof Error && "code" in error ? error.code : undefined);
+
 /**
  * @param {string[]} args
  * @param {string[]} [names] The options of the command that take a value.

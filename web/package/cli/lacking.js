@@ -1,6 +1,6 @@
 // The warnings of `check` about what a figure leaves out or cuts.
 
-import { choosesMoments } from "../embed/attributes.js";
+import { choosesMoments, isTuned } from "../embed/attributes.js";
 import { viewFor } from "../embed/begin.js";
 import { givenPicture, usualPicture } from "../embed/style.js";
 
@@ -18,14 +18,13 @@ export function lacking(cluster, attribute) {
   // A lesson or a challenge has no one picture.
   if (choosesMoments(attribute("controls"))) return [];
   const view = viewFor(attribute);
-  const given = parseInt(attribute("height") ?? "", 10);
   const isCompared = Boolean(attribute("versus"));
-  const isTuned = Boolean(attribute("tune") ?? attribute("cases"));
-  const controls = attribute("controls") ?? (isTuned ? "none" : "transport");
+  const player = { getAttribute: (/** @type {string} */ name) => attribute(name) ?? null };
   const warnings = WIDTHS.flatMap((outer) => {
-    const [width, usual, widest] = usualPicture(outer, isTuned, isCompared);
+    const [width, usual, widest] = usualPicture(outer, isTuned(player), isCompared);
+    const given = givenPicture(player, cluster.look().title, width);
     if (!given && !attribute("figure")) cluster.chooseHeight(width, usual, widest, view);
-    const lacks = cluster.lacks(width, given ? givenPicture(given, width, controls, isTuned) : usual, view);
+    const lacks = cluster.lacks(width, given ?? usual, view);
     return lacks.length > 0 ? [`at a width of ${outer} pixels, this figure ${lacks.join(", and ")}; ${remedy(attribute)}`] : [];
   });
   return warnings.slice(-1);

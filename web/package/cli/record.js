@@ -46,10 +46,9 @@ export function record(cluster, player) {
  * @returns {Still["boards"][number]}
  */
 function drawBoard(cluster, player, view, outer, mayGrow) {
-  const given = parseInt(option(player, "height") ?? "", 10);
   const [width, height, widest] = usualPicture(outer, isTuned(player), Boolean(option(player, "versus")));
   /** @type {Pick<Board, "usual" | "mayGrow">} */
-  const board = { usual: [width, given ? givenPicture(given, width, controlsOf(player), isTuned(player)) : height, widest], mayGrow };
+  const board = { usual: [width, givenPicture(player, cluster.look().title, width) ?? height, widest], mayGrow };
   const grown = layOut(cluster, board, view);
   /** @type {Size} */
   const size = grown ? [widest, grown] : [width, board.usual[1]];

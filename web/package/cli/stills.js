@@ -1,100 +1,116 @@
 // The stills in a copy of the site: draws those that are missing, and removes those that are outdated.
 
-import { existsSync, mkdirSync, readdirSync, renameSync, rmSync, writeFileSync } from "node:fs";
+import { existsSync, rmSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { choosesMoments, option } from "../embed/attributes.js";
 import { fenceOptions } from "../embed/fences.js";
 import { suitsFigure } from "../embed/figures.js";
 import { dedented, stillKey, stillPath } from "../embed/key.js";
 import init from "../node.js";
+import { isBuiltInTag } from "./blocks.js";
+import { fileNames, removeLeftovers, update } from "./disk.js";
 import { count, visitScenarios } from "./documents.js";
+import { locate, messageOf } from "./input.js";
 import { record } from "./record.js";
-import { listStills, releaseOf } from "./site.js";
-import { checkBlock } from "./trial.js";
+import { SITE, versionOf } from "./site.js";
+import { checkBlock, lookAt } from "./trial.js";
 
 /** @import { Attributed } from "../embed/types.js" */
+/** @import { Found } from "./documents.js" */
 
 /** The name of a still, with its release and its key: see `stillPath`. */
 const NAME = /^([0-9a-f]{16})-([0-9a-f]{16})\.json$/;
 
 /**
- * Gives the site in `directory` a still for each fence of these documents and folders, and no others.
+ * Gives the copy in `directory` a still for each fence of these documents and folders. Returns the keys of those stills.
  *
  * @param {string} directory
  * @param {string[]} paths
  */
 export async function drawStills(directory, paths) {
   await init();
-  const release = releaseOf(directory);
+  const before = new Set(currentStills(directory));
   /** @type {Set<string>} */
   const needed = new Set();
-  let [fences, drawn] = [0, 0];
-  const { errors } = await visitScenarios(paths, async ({ file, text, block }) => {
-    if (!block && !paths.includes(file)) return;
-    const player = playerOf(text);
+  let fences = 0;
+  const { errors } = await visitScenarios(paths, async (found) => {
+    if (!found.block && !paths.includes(found.file)) return;
     fences += 1;
-    showProgress(`Fence ${fences}: ${file}`);
-    try {
-      const key = stillKey(option(player, "scenario") ? "" : text, player);
-      const path = join(directory, stillPath(release, key));
-      await checkBlock(text, () => {});
-      if (!needsStill(player)) return;
-      if (!existsSync(path)) {
-        // The text was checked with its indentation, for the columns of mistakes. A page has it without.
-        save(path, await checkBlock(dedented(text), (cluster) => record(cluster, player)));
-        drawn += 1;
-      }
-      needed.add(key);
-    } finally {
-      showProgress("");
-    }
+    showProgress(`Fence ${fences}: ${found.file}`);
+    const key = await provideStill(directory, found).finally(() => showProgress(""));
+    if (key) needed.add(key);
   });
-  keepStills(directory, (key) => needed.has(key));
-  const kept = needed.size > drawn ? `, and kept ${needed.size - drawn}` : "";
-  console.log(`Drew ${count(drawn, "figure")}${kept}: ${count(errors, "error")}.`);
+  const keys = [...needed].sort();
+  const kept = keys.filter((key) => before.has(key)).length;
+  return { keys, summary: `Drew ${count(keys.length - kept, "figure")}${kept > 0 ? `, and kept ${kept}` : ""}: ${count(errors, "error")}.` };
 }
 
 /**
- * Lists the needed stills of the site's release, and removes all others. Files that are no stills stay.
+ * The keys of the stills that a copy has for the package's release.
  *
  * @param {string} directory
- * @param {(key: string) => boolean} isNeeded
  */
-export function keepStills(directory, isNeeded) {
-  const release = releaseOf(directory);
-  const folder = dirname(join(directory, stillPath(release, "")));
-  const keys = [];
-  for (const name of existsSync(folder) ? readdirSync(folder).sort() : []) {
-    const [, of, key] = NAME.exec(name) ?? [];
-    if (key && of === release && isNeeded(key)) keys.push(key);
-    else if (key) rmSync(join(folder, name));
-  }
-  listStills(directory, keys);
+export const currentStills = (directory) => stillsIn(directory).filter(({ isCurrent }) => isCurrent).map(({ key }) => key);
+
+/**
+ * Removes all stills but the current ones with these keys. Files that are no stills stay.
+ *
+ * @param {string} directory
+ * @param {string[]} keys
+ */
+export function removeOtherStills(directory, keys) {
+  const needed = new Set(keys);
+  for (const { path, key, isCurrent } of stillsIn(directory)) if (!isCurrent || !needed.has(key)) rmSync(path, { force: true });
+  removeLeftovers(folderOfStills(directory));
 }
 
-/** @type {(fence: string) => Attributed} */
-function playerOf(fence) {
-  const options = fenceOptions(fence);
-  return { getAttribute: (wanted) => options.findLast(({ name }) => name === wanted)?.value ?? null };
+/** @param {string} directory */
+const folderOfStills = (directory) => join(directory, dirname(stillPath("", "")));
+
+/** @param {string} directory */
+function stillsIn(directory) {
+  const folder = folderOfStills(directory);
+  const current = versionOf(SITE);
+  return fileNames(folder).flatMap((name) => {
+    const [, release, key] = NAME.exec(name) ?? [];
+    return key ? [{ path: join(folder, name), key, isCurrent: release === current }] : [];
+  });
 }
 
 /**
- * A lesson or a challenge has no one picture, and a ready-made figure comes before a still.
+ * Checks a scenario, and draws its still unless the copy has it. Returns the still's key, if there is to be one.
+ *
+ * @param {string} directory
+ * @param {Found} found
+ */
+async function provideStill(directory, { file, text, block }) {
+  if (!isBuiltInTag(block)) await checkBlock(text, () => {});
+  const attributes = block?.attributes ?? new Map(fenceOptions(text).map(({ name, value }) => [name, value]));
+  /** @type {Attributed} */
+  const player = { getAttribute: (name) => attributes.get(name) ?? null };
+  if (!needsStill(player)) return undefined;
+  const key = stillKey(option(player, "scenario") ? "" : text, player);
+  const path = join(directory, stillPath(versionOf(SITE), key));
+  if (existsSync(path)) return key;
+  // The text was checked with its indentation, for the columns of mistakes. A page has it without.
+  const still = await lookAt(dedented(text), attributes, (cluster) => record(cluster, player)).catch((error) => {
+    if (!block?.attributes) throw error;
+    // A template or a script may yet replace a tag's attributes, so they fail no build.
+    showProgress("");
+    console.error(`warning: ${locate(`this player gets no still: ${messageOf(error)}`, file, block)}`);
+  });
+  if (!still) return undefined;
+  update(path, Buffer.from(JSON.stringify(still)));
+  return key;
+}
+
+/**
+ * A lesson or a challenge has no one picture, a ready-made figure comes before a still, and the file of `src` may change.
  * @param {Attributed} player
  */
-const needsStill = (player) =>
-  !choosesMoments(option(player, "controls")) && !option(player, "figure") && !(option(player, "scenario") && suitsFigure(player));
-
-/**
- * A later run keeps the file, so an interrupted one must not leave half of it.
- *
- * @param {string} path
- * @param {import("../embed/types.js").Still} still
- */
-function save(path, still) {
-  mkdirSync(dirname(path), { recursive: true });
-  writeFileSync(`${path}.part`, JSON.stringify(still));
-  renameSync(`${path}.part`, path);
+function needsStill(player) {
+  const hasFigure = option(player, "figure") ?? (option(player, "scenario") && suitsFigure(player));
+  return !choosesMoments(option(player, "controls")) && !hasFigure && !option(player, "src");
 }
 
 /** @param {string} line Replaces the last one. */

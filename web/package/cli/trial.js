@@ -50,6 +50,23 @@ export async function checkBlock(text, look) {
   return seen;
 }
 
+/**
+ * Looks at the first moment of a player with these attributes. Throws if they are wrong, or do not suit its scenario.
+ *
+ * @template T
+ * @param {string} text The inline scenario, whose `#:player` lines do not count here.
+ * @param {Map<string, string>} attributes
+ * @param {Look<T>} look
+ */
+export async function lookAt(text, attributes, look) {
+  for (const [name, value] of attributes) {
+    const mistake = mistakeIn(name, value);
+    if (mistake) throw new Error(mistake);
+  }
+  const builtIn = attributes.get("scenario");
+  return play(builtIn ? `#s=${builtIn}` : text, (name) => attributes.get(name) || undefined, look);
+}
+
 /** @type {(option: import("../embed/fences.js").Option, message: string) => Error} */
 const errorAt = ({ line, column }, message) => new Error(`${line}:${column}: ${message}`);
 

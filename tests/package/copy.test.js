@@ -1,0 +1,177 @@
+// What `copy` writes, keeps and removes.
+
+import assert from "node:assert/strict";
+import { spawnSync } from "node:child_process";
+import { cpSync, existsSync, lstatSync, mkdirSync, readdirSync, readFileSync, renameSync, symlinkSync } from "node:fs";
+import { basename, resolve } from "node:path";
+import { test } from "node:test";
+import { SCENARIO, TYPO, fence, indent, run, write } from "./support.js";
+
+const PACKAGE = "node_modules/ringside-player";
+
+/** Runs `copy` of a package, and lists the files that it changes. It is killed in the change with the number `stopAt`. */
+function watched(from, args, stopAt = 0) {
+  const command = ["--require", "./watch.cjs", `${from}/cli/main.js`, "copy", ...args];
+  const result = spawnSync(process.execPath, command, { encoding: "utf8", env: { ...process.env, STOP_AT: stopAt } });
+  return { ...result, changed: Array.from(result.stdout.matchAll(/^changed: (.*)/gm), ([, path]) => basename(path)) };
+}
+
+/** The content of each file below a folder. */
+function contentOf(folder, prefix = "") {
+  const entries = readdirSync(folder, { withFileTypes: true }).flatMap((entry) => {
+    const path = `${folder}/${entry.name}`;
+    return entry.isDirectory() ? [...contentOf(path, `${prefix}${entry.name}/`)] : [[prefix + entry.name, readFileSync(path, "latin1")]];
+  });
+  return new Map(entries);
+}
+
+const differing = (one, other) => [...new Set([...one.keys(), ...other.keys()])].filter((file) => one.get(file) !== other.get(file));
+
+/** The package as another release: its version and the hashes in its file names differ. */
+const OTHER = "node_modules/other-release";
+cpSync(PACKAGE, OTHER, { recursive: true });
+const HASHES = new RegExp(readFileSync(`${PACKAGE}/site/release.json`, "utf8").match(/[0-9a-f]{12,}/g).join("|"), "g");
+const rehashed = (text) => text.replace(HASHES, (hash) => [...hash].reverse().join(""));
+for (const [file, content] of contentOf(OTHER)) {
+  if (/\.(js|json|html)$/.test(file)) write(`${OTHER}/${file}`, Buffer.from(rehashed(content), "latin1"));
+  renameSync(`${OTHER}/${file}`, `${OTHER}/${rehashed(file)}`);
+}
+
+test("a run writes each file once, and with nothing new it writes nothing", () => {
+  const args = ["quiet/ringside", "--stills", write("quiet/page.md", fence(SCENARIO))];
+  const first = watched(PACKAGE, args);
+  assert.deepEqual([first.status, first.changed[0]], [0, "release.json"], first.stderr);
+  assert.equal(first.changed.length, contentOf("quiet/ringside").size);
+  assert.deepEqual([watched(PACKAGE, args).changed, watched(PACKAGE, ["quiet/ringside"]).changed], [[], []]);
+
+  const before = stillsIn("quiet/ringside");
+  write("quiet/page.md", fence(SCENARIO.replace("milk", "tea")));
+  assert.deepEqual(watched(PACKAGE, args).changed, [...stillsIn("quiet/ringside"), "ringside.js", ...before]);
+  assert.equal(watched(OTHER, args).changed.at(-1), "release.json");
+});
+
+test("an author's index.html stays, with a warning", () => {
+  assert.equal(run("copy", "talk").stderr, "");
+  write("talk/index.html", "<h1>My talk</h1>");
+  const { status, stderr } = run("copy", "talk");
+  assert.match(stderr, /^warning: kept your talk.index.html, .*\n$/);
+  assert.deepEqual([status, readFileSync("talk/index.html", "utf8")], [0, "<h1>My talk</h1>"]);
+});
+
+test("another tool's release.json marks no copy", () => {
+  write("foreign/release.json", '{ "version": "1.2" }');
+  write("foreign/ringside.js", "");
+  assert.match(run("copy", "foreign").stderr, /release.json would be overwritten/);
+  assert.equal(contentOf("foreign").size, 2);
+});
+
+test("an edited release.json removes nothing but files of its own folder", () => {
+  const kept = ["edited/outside.css", "edited/ringside/sub/inner.css", "edited/ringside/folder.css/file"].map((file) => write(file, ""));
+  write("edited/ringside/release.json", '<<<<<<< ours\n{ "glue": "ringside-web-0.js", "styles": ["../outside.css", "sub/inner.css", "folder.css"] }');
+  assert.equal(run("copy", "edited/ringside").status, 0);
+  assert.deepEqual(kept.filter(existsSync), kept);
+});
+
+test("the directory may be a link", () => {
+  symlinkSync(resolve("cache"), "linked", "junction");
+  assert.match(run("copy", "linked").stderr, /^error: linked: this link leads nowhere/);
+  mkdirSync("cache");
+  assert.equal(run("copy", "linked").status, 0);
+  assert.ok(lstatSync("linked").isSymbolicLink() && existsSync("cache/ringside.js"));
+});
+
+test("copies, upgrades, interruptions and converted line ends leave the author's files, and a complete copy", () => {
+  const stills = ["--stills", write("seeded/page.md", fence(SCENARIO))];
+  const releases = [PACKAGE, OTHER].map((from, index) => {
+    assert.equal(watched(from, [`seeded/fresh-${index}`, ...stills]).status, 0);
+    return { from, fresh: contentOf(`seeded/fresh-${index}`) };
+  });
+  const names = ["index.html", "icon-202612311200.svg", "ringside-web-0123456789abcdef.js", "scenarios/own.toml", "stills/own.json", "ringside.js.part"];
+  let interruptions = 0;
+  for (let seed = 1; seed <= Number(process.env.RINGSIDE_COPIES ?? 4); seed += 1) {
+    let state = seed * 7919;
+    const below = (bound) => {
+      state = (state * 48271) % 0x7fffffff;
+      return state % bound;
+    };
+    const folder = `seeded/${seed}`;
+    const added = new Map();
+    for (let round = 0; round < 3; round += 1) {
+      const { from, fresh } = releases[below(2)];
+      for (let tries = below(3); tries > 0; tries -= 1) {
+        if (watched(from, [folder, ...(below(2) ? stills : [])], 1 + below([4, 150, 450][below(3)])).status === 130) interruptions += 1;
+      }
+      const { status, stderr } = watched(from, [folder, ...stills]);
+      assert.equal(status, 0, `seed ${seed}: ${stderr}`);
+      assert.deepEqual(differing(contentOf(folder), new Map([...fresh, ...added])), [], `seed ${seed}, round ${round}`);
+
+      for (const [file, content] of below(2) ? contentOf(folder) : []) {
+        if (!/\.(wasm|png)$/.test(file)) write(`${folder}/${file}`, Buffer.from(content.replaceAll("\n", "\r\n"), "latin1"));
+      }
+      for (const name of names.filter(() => below(3) === 0)) added.set(name, `of round ${round}`);
+      for (const [name, content] of added) write(`${folder}/${name}`, content);
+    }
+  }
+  assert.ok(interruptions >= 4, `only ${interruptions} runs were interrupted`);
+});
+
+test("a copy has no manual, and links to none", () => {
+  assert.equal(run("copy", "plain/ringside").status, 0);
+  assert.equal(existsSync("plain/ringside/manual"), false);
+  assert.equal(existsSync("plain/ringside/stills"), false);
+  assert.doesNotMatch(readFileSync("plain/ringside/index.html", "utf8"), /manual\//);
+});
+
+const stillsIn = (site) => readdirSync(`${site}/stills`).sort();
+const listedIn = (site) => JSON.parse(/STILLS = (.*);/.exec(readFileSync(`${site}/ringside.js`, "utf8"))[1]).keys;
+
+test("a second copy keeps the stills that are needed, and the author's files", () => {
+  const draw = () => run("copy", "book/ringside", "--stills", "book", "--stills", "apart.md");
+  write("apart.md", fence("#:player scenario=stale-read view=ring\n"));
+  write("book/none.md", ["controls=lesson", "", "figure=a.svg"].map((option) => fence(`#:player scenario=stale-read ${option}\n`)).join(""));
+  write("book/page.md", fence(SCENARIO));
+  assert.match(draw().stdout, /Drew 2 figures: 0 errors/);
+  const [files, keys] = [stillsIn("book/ringside"), listedIn("book/ringside")];
+  assert.equal(keys.length, 2);
+
+  write(`book/ringside/stills/0123456789abcdef-${keys[0]}.json`, "of an earlier release");
+  write("book/ringside/stills/own.json", "");
+  assert.equal(run("copy", "book/ringside").status, 0);
+  assert.deepEqual([stillsIn("book/ringside"), listedIn("book/ringside")], [[...files, "own.json"], keys]);
+
+  write("book/page.md", fence(SCENARIO.replace("milk", "eggs")));
+  assert.match(draw().stdout, /Drew 1 figure, and kept 1/);
+  assert.equal(stillsIn("book/ringside").length, 3);
+  assert.equal(listedIn("book/ringside").filter((key) => keys.includes(key)).length, 1);
+});
+
+test("a fence has one still, however its document was saved", () => {
+  const text = `# It's a put.\n${SCENARIO}say = """\nTwo\n  lines"""\n`;
+  write("same/plain.md", fence(text));
+  write("same/windows.md", Buffer.from(`\ufeff${fence(text).replaceAll("\n", "\r\n")}`, "utf16le"));
+  write("same/list.md", `- An item:\n\n${indent(fence(text.replaceAll(" = ", "=")), "\t")}`);
+  write("same/page.rst", `.. code-block:: ringside\n\n${indent(text, "   ")}`);
+  write("same/page.html", `<pre class="ringside">${text}</pre>`);
+  assert.match(run("copy", "same/ringside", "--stills", "same").stdout, /Drew 1 figure: 0 errors/);
+  write("same/other.md", fence(text.replace("  lines", "lines")) + fence(text.replace('"milk"', '"milk "')));
+  assert.match(run("copy", "same/ringside", "--stills", "same").stdout, /Drew 2 figures, and kept 1/);
+});
+
+test("copy reports a mistake as check does, and draws the other fences", () => {
+  const unmet = `${SCENARIO}[[expect]]\nkey = "cart"\nnode = "cart#1"\nvalues = ["eggs"]\n`;
+  for (const [mistake, status] of [[TYPO, 2], [`#:player veiw=ring\n${SCENARIO}`, 2], [unmet, 1]]) {
+    const file = write("wrong/page.md", fence(mistake) + fence(SCENARIO));
+    const copied = run("copy", "wrong/ringside", "--stills", file);
+    assert.deepEqual([copied.status, copied.stderr], [status, run("check", file).stderr]);
+    assert.equal(listedIn("wrong/ringside").length, 1);
+  }
+});
+
+test("a tag whose attributes cannot be drawn gets no still, and is no error", () => {
+  const tag = (attributes) => `<ringside-player ${attributes}><script type="application/toml">${SCENARIO}</script></ringside-player>\n`;
+  const page = write("tags/page.html", ['view="{{ view }}"', "step=9", "height=tall", "src=other.toml", "figure=a.svg"].map(tag).join(""));
+  const { status, stdout, stderr } = run("copy", "tags/ringside", "--stills", page);
+  assert.match(stdout, /Drew 0 figures: 0 errors/);
+  assert.match(stderr, /^(warning: tags\/page.html:\d+:1: this player gets no still: .*\n){3}$/);
+  assert.deepEqual([status, run("check", page).stderr], [0, ""]);
+});
