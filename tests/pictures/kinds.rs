@@ -14,10 +14,14 @@ pub(crate) fn complete(story: &str) -> String {
 
 /// The drawn texts and the caption of a figure, each followed by `|`.
 fn figure(options: &str, file: &str) -> String {
-    let file = format!("#:player {options}\n{}", complete(file));
+    figure_of(&format!("#:player {options}\n{}", complete(file)), "1500x600")
+}
+
+/// The same for a whole file, at this size.
+pub(crate) fn figure_of(file: &str, size: &str) -> String {
     let (mut request, _) = Request::of_file(file.as_bytes()).expect("the options are valid");
-    request.set("size", "1500x600").expect("it is a size");
-    let parsed = ScenarioFile::parse(&file).unwrap_or_else(|error| panic!("{error}"));
+    request.set("size", size).expect("it is a size");
+    let parsed = ScenarioFile::parse(file).unwrap_or_else(|error| panic!("{error}"));
     let svg = request.svg(&mut Recording::open(parsed, Vec::new())).expect("there is a figure");
     let texts = svg.split("</text>").filter_map(|piece| Some(piece.rsplit_once('>')?.1));
     let caption = ["data-lead=\"", "data-rest=\""]
@@ -29,7 +33,11 @@ fn figure(options: &str, file: &str) -> String {
 /// Words after `!` must be absent.
 #[track_caller]
 pub(crate) fn says(options: &str, file: &str, expected: &[&str]) {
-    let figure = figure(options, file);
+    assert_has(&figure(options, file), expected);
+}
+
+#[track_caller]
+pub(crate) fn assert_has(figure: &str, expected: &[&str]) {
     for words in expected {
         let holds =
             words.strip_prefix('!').map_or_else(|| figure.contains(words), |absent| !figure.contains(absent));

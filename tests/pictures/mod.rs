@@ -16,6 +16,7 @@ mod crossed;
 pub(crate) mod dice;
 mod drawn;
 mod explanations;
+mod facts;
 mod files;
 mod incidents;
 mod kinds;

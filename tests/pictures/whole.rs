@@ -42,6 +42,15 @@ impl Drawn<'_> {
         self.texts.iter().any(|text| text.contains(words))
     }
 
+    /// Whether a value is written other than as a part of a longer value of the story.
+    fn has_value(&self, wanted: &str) -> bool {
+        let all = self.scene.view().trace().ops.iter().filter_map(value);
+        let longer: Vec<&str> = all.filter(|other| *other != wanted && other.contains(wanted)).collect();
+        let without_longer =
+            |text: &&str| longer.iter().fold(text.to_string(), |text, other| text.replace(other, "|"));
+        self.texts.iter().map(without_longer).any(|text| text.contains(wanted))
+    }
+
     fn broken_promises(&self) -> Vec<String> {
         let view = self.scene.view();
         let cut = cut(&self.texts, view.recording).into_iter().map(|text| format!("cut: {text:?}"));
@@ -61,8 +70,9 @@ impl Drawn<'_> {
         let subject = view.op().filter(|op| is_subject(self.scene, op) && OF_REQUESTS.contains(&self.shown));
         let answered = subject.filter(|op| op.end_by(view.position).is_some());
         let writes = subject.into_iter().chain(answered.into_iter().flat_map(|op| reading.returned(op)));
-        faults
-            .extend(writes.filter_map(value).filter(|it| !self.has(it)).map(|it| format!("no value: {it}")));
+        faults.extend(
+            writes.filter_map(value).filter(|it| !self.has_value(it)).map(|it| format!("no value: {it}")),
+        );
         if self.shown == StageView::SEQUENCE {
             faults.extend(self.missing_from_sequence());
         }
@@ -245,6 +255,46 @@ fn a_small_story_is_drawn_whole_in_every_view() {
 #[test]
 fn long_names_keys_and_values_are_drawn_whole() {
     assert_whole(story::with_long_texts, 0..24, examine);
+}
+
+#[test]
+fn a_value_that_other_texts_contain_needs_the_same_room_as_a_unique_one() {
+    const LONG: &str = "milk, eggs, flour, bacon, tea";
+    // The two values of a pair have the same letters, and so the same width.
+    let pairs = [
+        ["milk, eggs, flour, bacon", "eggs, milk, flour, bacon"],
+        ["ok", "ko"],
+        ["2", "7"],
+        ["read", "dear"],
+        ["cart", "crat"],
+    ];
+    for (nodes, pair) in [3, 8].into_iter().flat_map(|nodes| pairs.map(|pair| (nodes, pair))) {
+        let runs = pair.map(|value| {
+            let file = format!(
+                "ringside = 2\ncluster = {{ nodes = {nodes}, vnodes = 1 }}\nstep = [{{ put = {{ key = 'cart', value = '{value}', client = 'alice' }} }},
+                {{ put = {{ key = 'cart', value = '{LONG}', client = 'bob' }} }}, {{ get = {{ key = 'cart', client = 'carol' }} }}]"
+            );
+            let mut run = Recording::open(ScenarioFile::parse(&file).expect("it is valid"), Vec::new());
+            run.run_story(20_000);
+            [(run, Presentation::default())]
+        });
+        for (shown, (today, width)) in
+            OF_REQUESTS.into_iter().flat_map(|shown| [(shown, PLAYERS[0]), (shown, PLAYERS[2])])
+        {
+            let usual = |shown: StageView| shown.fit(today).0;
+            let [contained, unique] = runs
+                .each_ref()
+                .map(|run| Extent::of_story(run, &|_| shown, Space::new(&usual, Size { width, ..today })));
+            let place = format!("{pair:?} on {nodes} nodes, {}, {width} wide", shown.name());
+            assert!(contained == unique, "{place}");
+            let [(run, presentation)] = &runs[0];
+            assert_eq!(
+                examine_run(run, *presentation, shown, &contained.expect("it is small"), usual(shown)),
+                [""; 0],
+                "{place}"
+            );
+        }
+    }
 }
 
 fn assert_whole(

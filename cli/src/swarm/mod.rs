@@ -22,8 +22,6 @@ use std::time::Duration;
 const THOROUGH_EVERY: u64 = 10;
 /// The most runs for shrinking one failing scenario.
 const SHRINK_TRIES: u32 = 2_000;
-/// The same for a scenario that never becomes quiescent: each of its runs simulates an hour.
-const LONG_SHRINK_TRIES: u32 = 300;
 
 /// The report of `ringside swarm --json`.
 #[derive(Debug, Default, Serialize)]
@@ -65,7 +63,7 @@ pub(crate) fn run(options: &Options) -> Result<ExitCode, Failure> {
     }
     // A panic is reported with the seed of its run; Rust's own message would only garble the progress bar.
     panic::set_hook(Box::new(|_| {}));
-    let (mut report, failing) = search(options);
+    let (mut report, failing) = search(options)?;
     for (seed, failure) in failing {
         report.broken.push(shrink_and_save(options, seed, &failure)?);
     }
@@ -89,8 +87,9 @@ struct Found {
     failing: BTreeMap<u64, Break>,
 }
 
-/// Examines every seed, on as many threads as were asked for.
-fn search(options: &Options) -> (Report, BTreeMap<u64, Break>) {
+/// Examines every seed, on as many threads as were asked for. A failing seed is saved and named at once, so that a search
+/// that is stopped loses none.
+fn search(options: &Options) -> Result<(Report, BTreeMap<u64, Break>), Failure> {
     let seeds = Mutex::new(options.seeds());
     let found = Found { report: Report::default(), failing: BTreeMap::new() };
     let bar = progress::bar(options.count());
@@ -100,19 +99,23 @@ fn search(options: &Options) -> (Report, BTreeMap<u64, Break>) {
             let started = ThreadTime::now();
             let (examined, extent) = examine_file(&draw::file(seed), seed.is_multiple_of(THOROUGH_EVERY));
             let cpu = started.elapsed();
+            if let Some(failure) = &examined.broken {
+                let notice = save_unshrunk(options, seed, failure)?;
+                bar.suspend(|| eprintln!("{notice}"));
+            }
             let mut found = found.lock().expect("no thread stops while it holds this");
             found.report.count(seed, &examined, extent, cpu);
             found.failing.extend(examined.broken.map(|failure| (seed, failure)));
             bar.inc(1);
         }
+        Ok(())
     };
-    thread::scope(|scope| {
-        for _ in 0..options.jobs.count() {
-            scope.spawn(work);
-        }
-    });
+    thread::scope(|scope| -> Result<(), Failure> {
+        let threads: Vec<_> = (0..options.jobs.count()).map(|_| scope.spawn(work)).collect();
+        threads.into_iter().try_for_each(|thread| thread.join().expect("a run's panic is caught"))
+    })?;
     let Found { report, failing } = found.into_inner().expect("no thread stops while it holds this");
-    (report, failing)
+    Ok((report, failing))
 }
 
 fn next(seeds: &Mutex<impl Iterator<Item = u64>>) -> Option<u64> {
@@ -135,13 +138,23 @@ impl Report {
     }
 }
 
-/// Shrinks the scenario of a failing seed, and writes it into the folder.
-fn shrink_and_save(options: &Options, seed: u64, failure: &Break) -> Result<FailedSeed, Failure> {
-    let tries = if matches!(failure, Break::Unrest(_)) { LONG_SHRINK_TRIES } else { SHRINK_TRIES };
-    let small = shrink_file(&draw::file(seed), failure, tries).edited(|scenario| {
+/// Writes the whole scenario of a failing seed into the folder. Returns a line that says so.
+fn save_unshrunk(options: &Options, seed: u64, failure: &Break) -> Result<String, Failure> {
+    let path = save(options, seed, &titled(&draw::file(seed), seed, failure))
+        .map_err(|error| Failure::usage(format!("seed {seed} fails, but cannot be saved: {error}")))?;
+    Ok(format!("seed {seed} fails ({}); saved as {path}, and shrunk after the search", failure.name()))
+}
+
+fn titled(file: &ScenarioFile, seed: u64, failure: &Break) -> ScenarioFile {
+    file.clone().edited(|scenario| {
         scenario.title = format!("Seed {seed}: {}", failure.name());
         scenario.about = failure.to_string();
-    });
+    })
+}
+
+/// Shrinks the scenario of a failing seed, and replaces its file.
+fn shrink_and_save(options: &Options, seed: u64, failure: &Break) -> Result<FailedSeed, Failure> {
+    let small = titled(&shrink_file(&draw::file(seed), failure, SHRINK_TRIES), seed, failure);
     Ok(FailedSeed {
         seed,
         claim: failure.name(),
@@ -223,6 +236,10 @@ mod tests {
         let args = ["--out", out.to_str().expect("the folder's name is text")];
         let options: Options = crate::usage::parse(&args).unwrap();
         let failure = Break::Claim(Claim::FreshReads, "a get was stale".to_owned());
+        let notice = save_unshrunk(&options, 7, &failure).unwrap();
+        assert!(notice.starts_with("seed 7 fails (fresh-reads); saved as "), "{notice}");
+        let unshrunk = fs::read_to_string(out.join("seed-7.toml")).unwrap();
+        assert_eq!(ScenarioFile::parse(&unshrunk).unwrap().scenario().steps, draw::file(7).scenario().steps);
         let written = shrink_and_save(&options, 7, &failure).unwrap();
         assert_eq!((written.seed, written.claim), (7, "fresh-reads"));
         let scenario = ScenarioFile::parse(&fs::read_to_string(&written.file).unwrap()).unwrap();

@@ -74,7 +74,7 @@ fn what_makes_no_sense_is_said_with_status_2() {
 fn each_mechanism_has_a_picture_with_a_text_alternative() {
     for (name, at, view, drawn, described) in [
         ("who-says-it-is-down", "6s", "gossip", "Suspicion of", "considers"),
-        ("a-node-joins", "2s", "rebalancing", "Keys per node", "6 copies moved. The other 33 stayed."),
+        ("a-node-joins", "2s", "rebalancing", "Keys per node", "11 copies moved. The other 46 stayed."),
         ("anti-entropy", "950ms", "merkle", "hashes", "has the root hash"),
     ] {
         let file = crate::builtin_file(name);

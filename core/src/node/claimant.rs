@@ -2,7 +2,8 @@
 //!
 //! The claimant is the longest-standing member in the [`Plan`], whether or not it is up. While it is down, changes wait, so
 //! that two members never decide at once. The next member takes over only if an operator declares the claimant dead, to be
-//! replaced or removed.
+//! replaced or removed. That member then also ends the change that it has begun, even if the former claimant returns. Otherwise
+//! one could abort the change while the other completes it, and both the new and the previous owner would drop their copies.
 //!
 //! Changes take effect one at a time. The claimant goes through the operators' requests ([`Want`]) in node id order, and makes
 //! one the plan's pending change. Once every new owner reports that it has received its ranges, the change takes effect and the
@@ -25,8 +26,10 @@ pub fn claimant(members: &Members) -> Option<NodeId> {
     let plan = members.plan()?;
     let dead = |node: NodeId| dead(members).any(|(dead, _)| dead == node);
     let mut living = plan.members().iter().filter(|member| !dead(**member));
+    let author = plan.pending().and(plan.rank().by).map(|by| by.node);
+    let incumbent = author.and_then(|author| living.clone().find(|member| **member == author));
     // If all are declared dead, the first of them decides once it comes back.
-    living.next().or(plan.members().first()).copied()
+    incumbent.or_else(|| living.next()).or(plan.members().first()).copied()
 }
 
 /// The next plan, if this node is the claimant and has something to decide. `n` is the configured N.

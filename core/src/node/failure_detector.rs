@@ -242,6 +242,15 @@ impl FailureDetector {
         self.schedule();
     }
 
+    /// Makes a deadline that a lower limit has moved into the past due now, so that its check is not taken for a local pause.
+    /// `gossip_due` is when this node's round of gossip was due at the start of the turn. If that is long ago, it really was paused.
+    pub(super) fn catch_up(&mut self, now: Time, gossip_due: Option<Time>) {
+        let was_paused = gossip_due.zip(self.interval).is_some_and(|(due, interval)| now > due + interval);
+        if !was_paused {
+            self.next = self.next.map(|next| next.max(now));
+        }
+    }
+
     fn schedule(&mut self) {
         self.next = self.table.first_deadline();
     }

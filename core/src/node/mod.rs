@@ -156,6 +156,7 @@ impl Node {
     /// delivering them, and call [`Node::next_wake`] again.
     pub fn handle(&mut self, now: Now, input: Input, out: &mut Outbox) {
         self.detector.settle(now.mono, out);
+        let gossip_due = self.gossip.next_wake().map(|(due, _)| due);
         let mut gossiper = None;
         if let Input::Delivered(Envelope { from, message, .. }) = &input {
             self.detector.on_message(now.mono, *from, out);
@@ -189,6 +190,7 @@ impl Node {
             self.collect(now, out, Collection::settle);
             self.propagate_store_changes(now, out);
         }
+        self.detector.catch_up(now.mono, gossip_due);
         for item in &out.items()[before..] {
             if let Out::Send(Envelope { to, message, .. }) = item
                 && matches!(message, Message::Write { .. } | Message::Read { .. } | Message::Forward { .. })

@@ -20,6 +20,10 @@ pub(crate) struct Beliefs {
     pub(crate) suspected: Vec<NodeId>,
     /// Whether the holder refused the request for lack of these nodes.
     pub(crate) has_refused: bool,
+    /// Whether the holder has since ceased to avoid one of the `avoided`.
+    pub(crate) is_avoidance_over: bool,
+    /// Whether it has since ceased to suspect one of the `suspected`.
+    pub(crate) is_suspicion_over: bool,
 }
 
 /// The event in which a node chose the nodes for a request.
@@ -104,8 +108,14 @@ impl<'a> Choice<'a> {
             left_out.into_iter().partition(|node| detector.up(*node));
         let avoided: Vec<NodeId> = up.into_iter().filter(|node| detector.avoids(*node)).collect();
         let is_empty = avoided.is_empty() && suspected.is_empty();
+        let latest = if view.snapshot.position > self.position { view.snapshot } else { then };
+        let now = latest.nodes.get(self.node.index())?.mind.as_ref().map(|mind| &mind.detector);
         (!is_empty).then_some(Beliefs {
             holder: self.node,
+            is_avoidance_over: avoided
+                .iter()
+                .any(|node| now.is_none_or(|now| now.up(*node) && !now.avoids(*node))),
+            is_suspicion_over: suspected.iter().any(|node| now.is_none_or(|now| now.up(*node))),
             avoided,
             suspected,
             has_refused: self.part == Part::Refuses,

@@ -2,9 +2,10 @@
 
 use crate::View;
 use ringside_core::node::anti_entropy::{Comparison, ExchangeId};
-use ringside_core::{Envelope, Key, Message, NodeId, Note, Ring};
+use ringside_core::node::store::Store;
+use ringside_core::{Envelope, Key, Message, NodeId, Note, Ring, merkle};
 use ringside_sim::warnings::IncompleteRepair;
-use ringside_sim::{Event, MessageId, Trace};
+use ringside_sim::{Event, MessageId, Snapshot, Trace};
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 
@@ -66,13 +67,42 @@ fn is_root(trace: &Trace, id: MessageId) -> bool {
         && matches!(message.envelope.message, Message::Merkle { comparison: Comparison::Root(_), .. })
 }
 
+/// The messages with which an event answers a message of an exchange, without their duplicates.
+fn responses<'a>(trace: &'a Trace, event: &'a Event, to: MessageId) -> impl Iterator<Item = MessageId> + 'a {
+    let originals = event.sent.iter().copied().filter(|id| trace.message(*id).copy_of.is_none());
+    originals.filter(move |id| exchange_of(trace, *id) == exchange_of(trace, to))
+}
+
+/// The duplicates that the network has made of a message of this event.
+fn duplicates<'a>(trace: &'a Trace, event: &'a Event, of: MessageId) -> impl Iterator<Item = MessageId> + 'a {
+    event.sent.iter().copied().filter(move |id| trace.message(*id).copy_of == Some(of))
+}
+
+/// The message that an exchange is followed along: the original, unless only a duplicate has got through so far. Following both
+/// would make every hash below them count twice.
+fn carrier(trace: &Trace, event: &Event, original: MessageId, position: u64) -> MessageId {
+    let duplicate = duplicates(trace, event, original).find(|id| !breaks_off(trace, *id, position));
+    duplicate.filter(|_| breaks_off(trace, original, position)).unwrap_or(original)
+}
+
+/// Whether a message has been lost by `position`, or one of its responses with all its duplicates.
+fn breaks_off(trace: &Trace, id: MessageId, position: u64) -> bool {
+    let Some(fate) = trace.message(id).fate.filter(|fate| fate.position <= position) else { return false };
+    let Some(event) = trace.event(fate.position).filter(|_| fate.lost.is_none()) else { return true };
+    responses(trace, event, id).any(|response| {
+        duplicates(trace, event, response).chain([response]).all(|id| breaks_off(trace, id, position))
+    })
+}
+
 impl Exchange {
     pub(crate) fn of(trace: &Trace, root: MessageId, position: u64) -> Self {
         let first = trace.message(root);
         let mut exchange = Self {
             root,
             between: [first.envelope.from, first.envelope.to],
-            messages: vec![root],
+            messages: vec![
+                trace.event(first.sent_at).map_or(root, |event| carrier(trace, event, root, position)),
+            ],
             in_flight: Vec::new(),
             lost: false,
             latest: first.sent_at,
@@ -95,12 +125,8 @@ impl Exchange {
                     let Some(event) = trace.event(fate.position) else { continue };
                     event.notes.iter().for_each(|note| exchange.record_note(1 - side, note));
                     exchange.latest = exchange.latest.max(fate.position);
-                    // Follow the responses, but not duplicated messages, which would make every hash below them count twice.
-                    let answers = |id: &&MessageId| {
-                        exchange_of(trace, **id) == exchange_of(trace, root)
-                            && trace.message(**id).copy_of.is_none()
-                    };
-                    exchange.messages.extend(event.sent.iter().filter(answers));
+                    let responses = responses(trace, event, id);
+                    exchange.messages.extend(responses.map(|id| carrier(trace, event, id, position)));
                 }
             }
         }
@@ -177,6 +203,17 @@ impl Exchange {
     /// Whether what made the roots differ has been repaired at least in part, or is gone.
     pub(crate) fn has_outdated_roots(&self) -> bool {
         !self.repaired.is_empty() || self.has_lost_its_difference()
+    }
+
+    /// The keys that both nodes own, and of which they store different versions in a snapshot. A key may occur twice.
+    pub(crate) fn differing_keys<'s>(&self, snapshot: &'s Snapshot) -> impl Iterator<Item = &'s Key> {
+        let [one, other] = self.between.map(|node| &snapshot.nodes[node.index()].store);
+        let hash = |store: &Store, key: &Key| store.get(key).map(|held| merkle::entry(key, held));
+        let keys = one.iter().chain(other.iter()).map(|(key, _)| key);
+        keys.filter(move |key| hash(one, key) != hash(other, key)).filter(|key| {
+            let owners = snapshot.owners(key);
+            self.between.iter().all(|node| owners.contains(node))
+        })
     }
 
     /// The repair that this exchange is a part of, if that has missed a peer.

@@ -1,15 +1,19 @@
-//! The keys that one membership change moves, counted when it begins.
+//! The keys that one membership change moves. While it is pending, that is its plan. Once it has taken effect, a copy has *moved*
+//! only if a transfer delivered it, and has *stayed* only if its node held it then.
+
+mod deliveries;
 
 use super::modulo::{Reassignment, Slots};
 use super::walk::Strategy;
-use super::writes;
 use crate::View;
+use deliveries::Deliveries;
 use ringside_core::config::StreamFrom;
 use ringside_core::node::plan::Plan;
-use ringside_core::order::by_number;
+use ringside_core::order::inserted;
 use ringside_core::ring::Placement;
-use ringside_core::{Change, Content, Key, Message, Move, NodeId, Note, Ring, Siblings, Transfer};
-use ringside_sim::{Act, NodeSnapshot, OperationKind, Recording};
+use ringside_core::{Change, Key, Message, Move, NodeId, Note, Ring, Transfer};
+use ringside_sim::{Act, OperationKind, Recording, Snapshot};
+use std::cell::RefCell;
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
@@ -35,16 +39,21 @@ pub(crate) struct Movement {
     pub(crate) receivers: Vec<NodeId>,
     /// The number of keys on each node when the change begins, by node index; 0 for a non-member.
     pub(crate) before: Vec<usize>,
-    /// Each copy that moves, with its new owner.
-    pub(crate) copies: Vec<(Key, NodeId)>,
-    /// Each copy that a node which stays in the cluster gives away, and deletes some time after the change.
-    pub(crate) released: Vec<(Key, NodeId)>,
+    /// Each copy that is to move or has moved, ordered by key.
+    pub(crate) copies: Vec<MovingCopy>,
+    /// Each copy whose node is a replica both before and after the change, and holds it.
+    kept: Vec<(Key, NodeId)>,
+    /// Each copy that its replica lacked when the change took effect, other than those of `stranded` keys.
+    missing: Vec<(Key, NodeId)>,
+    /// The position at which the change took effect; `None` in a plan.
+    end: Option<u64>,
+    deliveries: RefCell<Deliveries>,
     /// The keys of which only removed nodes have copies.
     pub(crate) stranded: Vec<Key>,
     /// The number of copies of all keys after the change.
     pub(crate) total: usize,
-    /// The number of copies that are assigned to a new node. That includes the copies of `stranded` keys, although no data moves
-    /// for them.
+    /// The number of copies that are assigned to a new node. That includes those for which no data moves, since their source
+    /// lacks them.
     reassigned: usize,
     pub(crate) modulo: Modulo,
     baseline: Baseline,
@@ -66,6 +75,15 @@ pub(crate) struct Movement {
     pub(crate) respaces: bool,
     /// Keys that are spread evenly around the ring, in ring order.
     pub(crate) samples: Vec<Sample>,
+}
+
+/// A copy on its way to a new owner.
+#[derive(Debug)]
+pub(crate) struct MovingCopy {
+    pub(crate) key: Key,
+    pub(crate) to: NodeId,
+    /// The previous owner, if it stays in the cluster and deletes its copy some time after the change.
+    pub(crate) released_by: Option<NodeId>,
 }
 
 /// Whether a change is compared with `hash mod nodes`.
@@ -113,10 +131,19 @@ pub(crate) enum Phase {
     Aborted,
 }
 
+/// What keeps a copy from moving.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Obstacle {
+    Unreachable,
+    /// Its source no longer has it.
+    LostAtSource,
+}
+
 impl Movement {
-    pub(crate) fn of(recording: &Recording, begun: u64, baseline: Baseline) -> Self {
+    /// The plan of the change that begins at a position, or its outcome if `end` is the position at which it took effect.
+    pub(crate) fn of(recording: &Recording, begun: u64, end: Option<u64>, baseline: Baseline) -> Self {
         let snapshot = recording.snapshot(begun);
-        let mut movement = Self { begun, baseline, ..Self::default() };
+        let mut movement = Self { begun, end, baseline, ..Self::default() };
         for note in recording.trace().event(begun).into_iter().flat_map(|event| &event.notes) {
             if let Note::ChangeBegun { epoch, change, moves } = note {
                 movement.epoch = *epoch;
@@ -135,46 +162,62 @@ impl Movement {
         let earlier = plan.log().get(..movement.epoch.saturating_sub(1) as usize).unwrap_or(plan.log());
         let before = Slots::of(recording.setup(), earlier);
         let after = movement.change.iter().fold(before.clone(), Slots::after);
-        let dead = match &movement.change {
-            Some(Change::Remove(nodes)) => nodes.clone(),
-            Some(Change::Replace { dead, .. }) => vec![*dead],
-            Some(Change::Join(_) | Change::Leave(_) | Change::Replicas(_)) | None => Vec::new(),
-        };
-        // Keys that remain on the disk of a former member are not counted.
-        let is_member = |node: &&NodeSnapshot| plan.has(node.id) || before.members().contains(&node.id);
-        let members = snapshot.nodes.iter().filter(is_member);
-        movement.before =
-            snapshot.nodes.iter().map(|node| if is_member(&node) { node.store.len() } else { 0 }).collect();
-        let mut keys: BTreeSet<&Key> =
-            ringside_core::order::inserted(members.flat_map(|node| node.store.iter().map(|(key, _)| key)));
+        movement.modulo = Modulo { before, after, n, ..Modulo::default() };
+        movement.deliveries = RefCell::new(Deliveries::since(begun, movement.epoch));
+        movement.deliveries.get_mut().read_to(recording.trace(), end.unwrap_or(begun));
+
+        let at_end = end.map(|end| recording.snapshot(end));
+        let latest = at_end.as_ref().unwrap_or(&snapshot);
+        let mut keys = movement.find_keys(&snapshot, latest);
         let placed = || old.options().keys().map(|(key, _)| key);
-        movement.has_data = !keys.is_empty();
         keys.extend(placed().filter(|_| is_without_writes(recording)));
-        let is_stranded =
-            |key: &&Key| movement.has_data && snapshot.copies(key).all(|(node, ..)| dead.contains(&node));
-        movement.stranded =
-            keys.iter().copied().filter(|key| !dead.is_empty() && is_stranded(key)).cloned().collect();
-        let moving = |key: &Key| {
-            if keys.contains(key) && movement.stranded.binary_search(key).is_err() {
-                plan.moving(key)
-            } else {
-                &[]
-            }
-        };
         movement.keys = keys.len();
+        let moves: Vec<_> = keys.iter().map(|key| (*key, movement.moves_of(key, plan, latest))).collect();
         // Among filler keys, the author's own have room for their names only without the baseline's ring.
         let data =
             Some(recording.file().data()).filter(|data| baseline == Baseline::Hidden && data.len() <= NAMED);
         let is_named =
             |key: &Key| keys.len() <= NAMED || data.into_iter().flatten().any(|(own, _)| own == key);
         let few = keys.iter().copied().filter(|key| is_named(key) && placed().all(|placed| placed != *key));
-        movement.named = placed().chain(few).map(|key| (key.clone(), moving(key).to_vec())).collect();
-        movement.modulo = Modulo { before, after, n, ..Modulo::default() };
-        let moves: Vec<_> = keys.iter().map(|key| (*key, moving(key))).collect();
-        movement.count(moves, [old, new], n);
+        let moving =
+            |key: &Key| moves.binary_search_by_key(&key, |(key, _)| key).map_or(&[][..], |at| &moves[at].1);
+        let with_moves = |key: &Key| (key.clone(), moving(key).iter().copied().cloned().collect());
+        movement.named = placed().chain(few).map(with_moves).collect();
+        movement.count(moves, [old, new], latest);
         movement.listed = movement.list([old, new]).unwrap_or_default();
         movement.parts_before = old.balance().shares().to_vec();
         movement
+    }
+
+    /// The keys that members store in the `first` or the `latest` snapshot of the change. Also counts each member's keys, and finds the
+    /// stranded ones.
+    fn find_keys<'s>(&mut self, first: &'s Snapshot, latest: &'s Snapshot) -> BTreeSet<&'s Key> {
+        // Keys that remain on the disk of a former member are not counted.
+        let is_member = |node: NodeId| first.plan.has(node) || self.modulo.before.members().contains(&node);
+        let stored = |snapshot: &'s Snapshot| {
+            let members = snapshot.nodes.iter().filter(|node| is_member(node.id));
+            members.flat_map(|node| node.store.iter().map(|(key, _)| key))
+        };
+        let mut keys: BTreeSet<&Key> = inserted(stored(first));
+        let dead = self.change.as_ref().map(Change::dead).unwrap_or_default();
+        let is_stranded =
+            |key: &&Key| !dead.is_empty() && first.copies(key).all(|(node, ..)| dead.contains(&node));
+        self.stranded = keys.iter().copied().filter(is_stranded).cloned().collect();
+        keys.extend(stored(latest));
+        self.before =
+            first.nodes.iter().map(|node| if is_member(node.id) { node.store.len() } else { 0 }).collect();
+        self.has_data = !keys.is_empty();
+        keys
+    }
+
+    /// The planned moves of a key that have delivered a copy or, before the end, whose source has one.
+    fn moves_of<'p>(&self, key: &Key, plan: &'p Plan, latest: &Snapshot) -> Vec<&'p Move> {
+        let has_copy = |moved: &&Move| match self.end {
+            _ if !self.has_data => true,
+            Some(end) => self.deliveries.borrow().has(key, moved.to, end) && stores(latest, moved.to, key),
+            None => sources_with(latest, moved, key).next().is_some(),
+        };
+        plan.moving(key).iter().filter(has_copy).collect()
     }
 
     fn list(&self, rings: [&Ring; 2]) -> Option<Vec<Reassignment>> {
@@ -183,27 +226,39 @@ impl Movement {
             && [self.named.len(), self.total] == [self.keys; 2]
             && *n == 1
             && self.baseline == Baseline::Shown
-            && self.stranded.is_empty();
+            && self.copies.len() == self.reassigned;
         suits.then(|| Reassignment::of_all(self.named.iter().map(|(key, _)| key), rings, [before, after]))?
     }
 
     /// Adds up the copies of these keys, each given with its moves, and picks the `samples` from among them.
-    fn count(&mut self, keys: Vec<(&Key, &[Move])>, [old, new]: [&Ring; 2], n: u32) {
+    fn count(&mut self, keys: Vec<(&Key, Vec<&Move>)>, [old, new]: [&Ring; 2], latest: &Snapshot) {
+        let n = self.modulo.n;
         let next_n = if let Some(Change::Replicas(next)) = self.change { next } else { n };
         let slot = u64::MAX / SAMPLES + 1;
         // The ring is divided into equal slots. Each slot's sample is the key nearest to its middle, kept with that distance.
         let mut nearest: Vec<Option<(u64, Sample)>> = (0..SAMPLES).map(|_| None).collect();
         for (key, moves) in keys {
             let position = old.position(key);
-            self.copies.extend(moves.iter().map(|moved| (key.clone(), moved.to)));
             let previous = old.preference_at(position, n);
             let replicas = new.preference_at(position, next_n);
             let ring: Vec<_> =
                 replicas.iter().map(|node| (!previous.contains(node)).then_some(*node)).collect();
             self.reassigned += ring.iter().flatten().count();
-            let givers = moves.iter().filter_map(|moved| moved.from);
-            let released = givers.filter(|node| new.members().contains(node) && !replicas.contains(node));
-            self.released.extend(released.map(|node| (key.clone(), node)));
+            let releases = |node: &NodeId| new.members().contains(node) && !replicas.contains(node);
+            for moved in moves {
+                self.copies.push(MovingCopy {
+                    key: key.clone(),
+                    to: moved.to,
+                    released_by: moved.from.filter(releases),
+                });
+            }
+            for node in &replicas {
+                if !self.has_data || stores(latest, *node, key) {
+                    self.kept.extend(previous.contains(node).then(|| (key.clone(), *node)));
+                } else if self.end.is_some() && self.stranded.binary_search(key).is_err() {
+                    self.missing.push((key.clone(), *node));
+                }
+            }
             self.total += replicas.len();
             let modulo = self.modulo.count(key);
             let best = &mut nearest[(position / slot) as usize];
@@ -226,41 +281,76 @@ impl Movement {
         }
     }
 
-    /// How many copies keep their node.
-    pub(crate) const fn staying(&self) -> usize {
-        self.total - self.reassigned
+    /// The position at which the change has taken effect, if it has by the view's.
+    pub(crate) fn switched_at(&self, view: &View<'_>) -> Option<u64> {
+        let mut deliveries = self.deliveries.borrow_mut();
+        deliveries.read_to(view.trace(), view.position);
+        deliveries.switched_at.filter(|end| *end <= view.position && self.phase(view) == Phase::Done)
     }
 
-    /// How many of the moving copies are at their new owners.
-    pub(crate) fn arrived(&self, view: &View<'_>) -> usize {
-        self.copies.iter().filter(|(key, to)| holds(view, *to, key)).count()
+    /// How many copies had stayed on their node when the change took effect.
+    pub(crate) const fn stayed(&self) -> usize {
+        self.kept.len()
     }
 
-    /// Whether some copy that has yet to move can reach its new owner.
-    pub(crate) fn can_stream(&self, view: &View<'_>) -> bool {
+    /// The node of each copy that stays, and that is still there.
+    pub(crate) fn keepers(&self, view: &View<'_>) -> Vec<NodeId> {
+        self.kept.iter().filter(|(key, node)| holds(view, *node, key)).map(|(_, node)| *node).collect()
+    }
+
+    /// The copies that their replicas lacked when the change took effect, and still lack.
+    pub(crate) fn missing(&self, view: &View<'_>) -> impl Iterator<Item = &(Key, NodeId)> {
+        self.missing
+            .iter()
+            .filter(|(key, node)| !holds(view, *node, key) && view.snapshot.owners(key).contains(node))
+    }
+
+    /// Whether a transfer has delivered one of the `copies`, and a wipe has not undone that before the switch.
+    pub(crate) fn has_arrived(&self, view: &View<'_>, MovingCopy { key, to, .. }: &MovingCopy) -> bool {
+        let mut deliveries = self.deliveries.borrow_mut();
+        deliveries.read_to(view.trace(), view.position);
+        self.end.is_some() || deliveries.has(key, *to, view.position) && holds(view, *to, key)
+    }
+
+    /// The copies that [have arrived](Self::has_arrived).
+    pub(crate) fn arrived(&self, view: &View<'_>) -> Vec<&MovingCopy> {
+        self.copies.iter().filter(|copy| self.has_arrived(view, copy)).collect()
+    }
+
+    /// Why some copy that has yet to move cannot; `None` if all can.
+    pub(crate) fn obstacle(&self, view: &View<'_>) -> Option<Obstacle> {
         let snapshot = view.snapshot;
-        let is_open = |moved: &Move| match (snapshot.config.stream_from, moved.from) {
-            (StreamFrom::Giver, Some(from)) => snapshot.reachable(from, moved.to),
-            _ => moved.owners.iter().any(|owner| snapshot.reachable(*owner, moved.to)),
+        let of_copy = |copy: &MovingCopy| {
+            let moved = snapshot.plan.moving(&copy.key).iter().find(|moved| moved.to == copy.to)?;
+            let mut sources = sources_with(snapshot, moved, &copy.key).peekable();
+            if sources.peek().is_none() {
+                return Some(Obstacle::LostAtSource);
+            }
+            (!sources.any(|source| snapshot.reachable(source, copy.to))).then_some(Obstacle::Unreachable)
         };
-        let mut outstanding = self.copies.iter().filter(|(key, to)| !holds(view, *to, key));
-        outstanding
-            .any(|(key, to)| snapshot.plan.moving(key).iter().any(|moved| moved.to == *to && is_open(moved)))
+        self.copies.iter().filter(|copy| !self.has_arrived(view, copy)).find_map(of_copy)
     }
 
     /// Whether a previous owner still stores a key for which it has ceased to be a replica.
     pub(crate) fn awaits_cleanup(&self, view: &View<'_>) -> bool {
-        self.released.iter().any(|(key, node)| holds(view, *node, key))
+        self.copies.iter().any(|copy| copy.released_by.is_some_and(|node| holds(view, node, &copy.key)))
     }
 
-    /// The new owners that get at least one copy. The others get only empty ranges.
-    pub(crate) fn receivers_of_copies(&self) -> Vec<NodeId> {
-        self.receivers.iter().copied().filter(|node| self.copies.iter().any(|(_, to)| to == node)).collect()
+    /// The new owners of these copies.
+    pub(crate) fn receivers_of<'c>(copies: impl IntoIterator<Item = &'c MovingCopy>) -> Vec<NodeId> {
+        let receivers: BTreeSet<NodeId> = inserted(copies.into_iter().map(|copy| copy.to));
+        receivers.into_iter().collect()
+    }
+
+    /// Whether the share of the copies that get a new node, in whole per cent, is also the share that moves.
+    pub(crate) fn moves_its_share(&self) -> bool {
+        self.stranded.is_empty()
+            && percent(self.copies.len(), self.total) == percent(self.reassigned, self.total)
     }
 
     /// The keys of which a copy moves.
     pub(crate) fn moved(&self) -> Vec<&Key> {
-        let mut keys: Vec<&Key> = self.copies.iter().map(|(key, _)| key).collect();
+        let mut keys: Vec<&Key> = self.copies.iter().map(|copy| &copy.key).collect();
         keys.dedup();
         keys
     }
@@ -290,7 +380,6 @@ impl Movement {
 
     /// The percentages of copies that get a new node; `None` without the baseline, or with too few keys for a meaningful comparison.
     pub(crate) fn shares(&self) -> Option<Shares> {
-        let percent = |part: usize, total: usize| (part * 100 + total / 2) / total.max(1);
         (self.baseline == Baseline::Shown && self.keys >= ENOUGH_TO_COMPARE).then(|| Shares {
             ring: percent(self.reassigned, self.total),
             modulo: percent(self.modulo.reassigned, self.modulo.total),
@@ -334,61 +423,9 @@ pub(crate) fn ranges_in(moves: &[Move]) -> usize {
     moves.chunk_by(|one, next| one.end == next.end).count()
 }
 
-/// Where a key is.
-#[derive(Debug)]
-pub(crate) enum Whereabouts {
-    /// These nodes store a value of the key, replicas first. In a scenario without writes, they are the key's replicas.
-    On(Vec<NodeId>),
-    /// No node stores a value, but these nodes hold a hint with a current value.
-    Hinted(Vec<NodeId>),
-    /// The key is not stored, and these nodes are its replicas.
-    MapsTo(Vec<NodeId>),
-    Deleted,
-    Lost,
-}
-
-impl Whereabouts {
-    pub(crate) fn of(view: &View<'_>, key: &Key) -> Self {
-        let owners = view.snapshot.owners(key);
-        let holders = |counts: &dyn Fn(Option<NodeId>, &Siblings) -> bool| {
-            let copies = view.snapshot.copies(key).filter(|(_, hint_for, kept)| counts(*hint_for, kept));
-            let mut nodes: Vec<NodeId> = copies.map(|(node, ..)| node).collect();
-            nodes.dedup();
-            by_number(&mut nodes, |node| {
-                owners.iter().position(|owner| owner == node).unwrap_or(owners.len()) as u64
-            });
-            nodes
-        };
-        let storing = holders(&|hint_for, kept| hint_for.is_none() && kept.values().next().is_some());
-        if !storing.is_empty() {
-            return Self::On(storing);
-        }
-        let newest = writes::newest(view.snapshot, key);
-        let hinting = holders(&|_, kept| {
-            let mut values = kept.versions().iter().filter(|version| version.content != Content::Tombstone);
-            values.any(|version| newest.versions().contains(version))
-        });
-        if !hinting.is_empty() {
-            return Self::Hinted(hinting);
-        }
-        let lineage = view.recording.lineage(key, view.position);
-        if view.snapshot.copies(key).next().is_some()
-            || lineage.writes().last().is_some_and(|last| lineage.is_collected(last))
-        {
-            Self::Deleted
-        } else if !lineage.lost(view.snapshot).is_empty() {
-            Self::Lost
-        } else if is_without_writes(view.recording) {
-            Self::On(owners)
-        } else {
-            Self::MapsTo(owners)
-        }
-    }
-}
-
 /// Whether a scenario has no data and no writes, and so only illustrates placement. The keys that it places are then treated as
 /// stored.
-fn is_without_writes(recording: &Recording) -> bool {
+pub(super) fn is_without_writes(recording: &Recording) -> bool {
     let writes = |act: &Act| {
         matches!(act, Act::Workload(_))
             || matches!(act, Act::Operation(operation) if !matches!(operation.kind, OperationKind::Get | OperationKind::GetAt { .. }))
@@ -399,7 +436,22 @@ fn is_without_writes(recording: &Recording) -> bool {
 }
 
 pub(crate) fn holds(view: &View<'_>, node: NodeId, key: &Key) -> bool {
-    view.snapshot.nodes.get(node.index()).is_some_and(|node| node.store.get(key).is_some())
+    stores(view.snapshot, node, key)
+}
+
+fn stores(snapshot: &Snapshot, node: NodeId, key: &Key) -> bool {
+    snapshot.nodes.get(node.index()).is_some_and(|node| node.store.get(key).is_some())
+}
+
+/// The nodes from which a range may be streamed, and that store this key of it.
+fn sources_with(snapshot: &Snapshot, moved: &Move, key: &Key) -> impl Iterator<Item = NodeId> {
+    let only = moved.from.filter(|_| snapshot.config.stream_from == StreamFrom::Giver);
+    let others = moved.owners.iter().copied().filter(move |_| only.is_none());
+    only.into_iter().chain(others).filter(|node| stores(snapshot, *node, key))
+}
+
+fn percent(part: usize, total: usize) -> usize {
+    (part * 100 + total / 2) / total.max(1)
 }
 
 /// How many keys a message streams to a new owner.

@@ -27,11 +27,19 @@ impl Beliefs {
     /// Like [`labels`](Self::labels), in the fewest words: `avoids C`, `suspects B`.
     pub(crate) fn short_labels(&self, view: &View<'_>) -> Vec<String> {
         let is_replaced = !view.has_word_like("avoids {nodes}", "no response from {nodes} last time");
-        let avoids = if is_replaced { "no response from {nodes} last time" } else { "avoids {nodes}" };
+        let avoids = if is_replaced {
+            "no response from {nodes} last time"
+        } else if self.is_avoidance_over && view.has_word_like("avoided {nodes}", "avoids {nodes}") {
+            "avoided {nodes}"
+        } else {
+            "avoids {nodes}"
+        };
         self.worded(view, avoids, "suspects {node}")
     }
 
     fn worded(&self, view: &View<'_>, avoids: &'static str, suspects: &'static str) -> Vec<String> {
+        let is_past = self.is_suspicion_over && view.has_word_like("suspected {nodes} at the time", suspects);
+        let suspects = if is_past { "suspected {nodes} at the time" } else { suspects };
         let say = |(words, nodes): (&'static str, &[NodeId])| {
             let named = match nodes.len() {
                 0 => return None,
@@ -45,7 +53,12 @@ impl Beliefs {
 
     /// What the holder does, as the words after its name: `skips C, which did not respond last time`.
     pub(crate) fn skips(&self, view: &View<'_>) -> String {
-        format!("skips {}", self.skipped_nodes(view, "it suspects"))
+        format!("skips {}", self.skipped_nodes(view, &format!("it {}", self.suspects())))
+    }
+
+    /// The verb for the suspicion, in the tense that is true now.
+    const fn suspects(&self) -> &'static str {
+        if self.is_suspicion_over { "suspected" } else { "suspects" }
     }
 
     /// What the holder did, as a sentence: `Node A skipped C, which it suspected.`
@@ -69,7 +82,7 @@ impl Beliefs {
             return format!("Node {holder} {}.", self.skips(view));
         }
         let named = |nodes: &[NodeId]| (!nodes.is_empty()).then(|| text::few(view, nodes));
-        let suspects = named(&self.suspected).map(|nodes| format!("suspects {nodes}"));
+        let suspects = named(&self.suspected).map(|nodes| format!("{} {nodes}", self.suspects()));
         let avoids = named(&self.avoided).map(|nodes| format!("had no response from {nodes} last time"));
         format!("Node {holder} {}.", label::joined(suspects.into_iter().chain(avoids), ", and "))
     }

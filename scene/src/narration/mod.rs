@@ -8,6 +8,7 @@ pub mod markdown;
 pub mod narrate;
 pub mod next;
 pub(crate) mod shorten;
+pub(crate) mod shortfalls;
 pub mod sift;
 pub mod survival;
 pub mod text;

@@ -1,6 +1,6 @@
 //! What the cluster does by itself in a scene, and what it leaves undone.
 
-use super::{Beat, Scene, Subject, requests};
+use super::{Beat, Scene, Subject, message_of, requests};
 use crate::View;
 use crate::facts::delivery;
 use crate::facts::exchange::Exchange;
@@ -24,13 +24,18 @@ impl Scene<'_> {
         self.story.replicas.get(key, || Replicas::of(self.view.recording, exchange))
     }
 
-    /// The keys that the change which begins at this position moves.
+    /// The keys of the change that begins at this position: those that it has moved if it has taken effect, and else those that
+    /// it is to move.
     pub(crate) fn movement(&self, begun: u64) -> Rc<Movement> {
+        let recording = self.view.recording;
         let baseline =
             if self.presentation.hidden.has(Detail::Baseline) { Baseline::Hidden } else { Baseline::Shown };
-        self.story
-            .movement
-            .get([begun, baseline as u64], || Movement::of(self.view.recording, begun, baseline))
+        let key = [begun, baseline as u64];
+        let planned = self.story.movement.get(key, || Movement::of(recording, begun, None, baseline));
+        match planned.switched_at(&self.view) {
+            Some(end) => self.story.moved.get(key, || Movement::of(recording, begun, Some(end), baseline)),
+            None => planned,
+        }
     }
 
     /// The position at which the change of the members or of N began, if that change is the scene's subject.
@@ -42,8 +47,14 @@ impl Scene<'_> {
             |beat: &Beat| self.view.trace().event(beat.position).into_iter().flat_map(|event| &event.notes);
         let begins = |note: &Note| matches!(note, Note::ChangeBegun { change: Change::Replicas(_), .. });
         let ends = |note: &Note| matches!(note, Note::Switched { change: Change::Replicas(_), .. });
-        notes(&self.beat)
-            .find(|note| self.beat.subject == Subject::Cluster && (begins(note) || ends(note)))?;
+        let trace = self.view.trace();
+        let event = trace.event(self.beat.position).filter(|_| self.beat.subject == Subject::Cluster)?;
+        let mut messages = event.sent.iter().copied().chain(message_of(event));
+        let goes_on = matches!(self.view.snapshot.plan.pending(), Some(Change::Replicas(_)))
+            && messages.any(|id| self.beat.follows(trace, id));
+        if !goes_on && !event.notes.iter().any(|note| begins(note) || ends(note)) {
+            return None;
+        }
         self.story
             .around(self.beat.position)
             .0

@@ -52,8 +52,10 @@ pub(crate) fn caption(scene: &Scene<'_>, usual: &Sentence) -> Option<Sentence> {
             leading("Merkle trees find the differences cheaply.")
                 .filter(|_| scene.replicas(&exchange).has_saving(&exchange))
         }
-        (Experiment::AddNode, _, Subject::Rebalance(_))
-            if view.snapshot.plan.ring().placement() != Placement::Even =>
+        // A key that is a copy short needs the caption's room.
+        (Experiment::AddNode, _, Subject::Rebalance(begun))
+            if view.snapshot.plan.ring().placement() != Placement::Even
+                && scene.movement(begun).missing(view).next().is_none() =>
         {
             leading("Consistent hashing moves only the ranges that the new node is a replica of.")
         }

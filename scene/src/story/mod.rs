@@ -73,8 +73,10 @@ pub struct Story {
     pub(crate) replicas: Memo<Replicas>,
     /// The Merkle view's two replicas around a write that changes their hashes.
     pub(crate) rehashed: Memo<Replicas, [u64; 3]>,
-    /// The data that a membership change moves, for the Rebalancing view.
-    pub(crate) movement: Memo<Movement>,
+    /// The data that a membership change is to move.
+    movement: Memo<Movement>,
+    /// The data that it has moved, once it has taken effect.
+    moved: Memo<Movement>,
     /// Each node's share of the keys, for the Datacenters view.
     pub(crate) ownership: Memo<Vec<(NodeId, Share)>>,
     /// The imbalance of hashed rings by tokens per node, keyed by the number of members.
@@ -139,6 +141,7 @@ impl Story {
             rehashed: Memo(RefCell::new(None)),
             ownership: Memo(RefCell::new(None)),
             movement: Memo(RefCell::new(None)),
+            moved: Memo(RefCell::new(None)),
             curve: Memo(RefCell::new(None)),
             snapshot: Memo(RefCell::new(None)),
             harm: Memo(RefCell::new(None)),

@@ -3,6 +3,8 @@
 //! An *episode* is background work that becomes the story's subject: a hinted handoff, an anti-entropy exchange, or the purge of
 //! a tombstone or an expired hint.
 
+mod interruptions;
+
 use super::{Beat, Experiment, Performed, Subject, message_of};
 use crate::facts::delivery::is_lost_by;
 use crate::facts::exchange::Exchange;
@@ -33,6 +35,10 @@ pub(super) struct Reader {
     last: Beat,
     /// The position up to which the current handoff or exchange remains the subject.
     busy_until: u64,
+    /// The first messages of the narrated exchanges that have not ended.
+    open_exchanges: Vec<MessageId>,
+    /// Whether the last beat is about something else than the membership change in progress.
+    is_change_interrupted: bool,
     /// The number of handoffs, exchanges and purges that were narrated since the last action.
     episodes: u32,
     /// A write that began at the same instant as a request for another key. It gets no further beats of its own unless it fails,
@@ -65,6 +71,8 @@ impl Reader {
             scripted,
             last: Beat::START,
             busy_until: 0,
+            open_exchanges: Vec::new(),
+            is_change_interrupted: false,
             episodes: 0,
             companion: None,
             running: setup.founding().collect(),
@@ -118,6 +126,7 @@ impl Reader {
             self.subject_of_other_event(recording, event, change, suspicion)
         };
         let subject = subject.or((self.violation == Some(self.position)).then_some(Subject::Cluster))?;
+        self.is_change_interrupted = change != Some(subject) && !matches!(subject, Subject::Rebalance(_));
         self.awaits_handoff &= !matches!(subject, Subject::Handoff(_));
         let spreads = subject == Subject::Cluster
             && matches!(event.what, What::Act { act: Act::Join(_), step: None, .. });
@@ -143,8 +152,10 @@ impl Reader {
     ) -> Option<Subject> {
         let trace = recording.trace();
         let is_free = self.position > self.busy_until;
+        let resumed = self.resumed_exchange(trace, event);
         self.request(trace, event)
             .or(change)
+            .or(resumed)
             .or_else(|| self.episode(trace, event))
             .or(suspicion.filter(|_| is_free))
             .or_else(|| self.background(trace, event))
@@ -237,7 +248,7 @@ impl Reader {
         (ends.is_some() || settles || event.notes.iter().any(is_milestone)).then_some(subject)
     }
 
-    /// The membership change as the subject, if in this event it begins, starts to stream keys, completes a node's transfer,
+    /// The membership change as the subject, if in this event it begins, starts or goes on to stream keys, completes a node's transfer,
     /// takes effect or is aborted. Also keeps `self.change` up to date.
     fn membership(&mut self, trace: &Trace, event: &Event) -> Option<Subject> {
         let mut found = None;
@@ -259,12 +270,14 @@ impl Reader {
             }
         }
         found.or_else(|| {
-            let (subject @ Subject::Rebalance(begun), _) = self.change? else { return None };
-            let streams = event.sent.iter().any(|id| keys_in(&trace.message(*id).envelope.message) > 0);
-            let first =
-                self.last.position == begun || self.last.subject != subject && self.is_lull(trace, event);
+            let (subject, _) = self.change?;
+            let has_keys = |id: MessageId| keys_in(&trace.message(id).envelope.message) > 0;
+            let streams = event.sent.iter().copied().any(has_keys);
+            let goes_on = streams || matches!(event.what, What::Delivered(id) if has_keys(id));
+            let is_resumed = goes_on && self.is_change_interrupted && !self.is_occupied(trace, event);
+            let Subject::Rebalance(begun) = subject else { return is_resumed.then_some(subject) };
             let complete = event.notes.iter().any(|note| matches!(note, Note::Complete { .. }));
-            (streams && first || complete).then_some(subject)
+            (streams && self.last.position == begun || is_resumed || complete).then_some(subject)
         })
     }
 
@@ -353,6 +366,7 @@ impl Reader {
             .min_by_key(|exchange| std::cmp::Reverse(rank(exchange)))
             .filter(|best| best.repaired.len() >= least)?;
         self.busy_until = best.end(trace).unwrap_or(self.position);
+        self.open_exchanges.push(best.root);
         Some(Subject::Exchange(best.root))
     }
 

@@ -7,6 +7,7 @@ use crate::facts::cause::Freshness;
 use crate::facts::client::standing_failures;
 use crate::facts::delivery::{self, Discard};
 use crate::facts::harm::Harm;
+use crate::facts::hint::HintState;
 use crate::facts::latency::Latencies;
 use crate::facts::probe::probed;
 use crate::facts::progress::Progress;
@@ -443,16 +444,31 @@ fn hints(view: &View<'_>, op: &Op) -> String {
         return String::new();
     }
     let stored = op.hinted.iter().filter(|(_, since)| *since <= view.position);
-    // A coordinator may hold hints for several replicas, so nodes can repeat.
-    let holders = distinct(stored.clone().map(|(hint, _)| hint.holder));
-    let owners = distinct(stored.map(|(hint, _)| hint.owner));
-    let stores = match (holders.len(), owners.len()) {
-        (0, _) => return String::new(),
-        (1, 1) => "stores it as a hint",
-        (1, _) => "stores it as hints",
-        _ => "store it as hints",
+    // A caption stays while the clock goes on, so its tense follows the snapshot.
+    let fates: Vec<_> = stored.map(|(hint, since)| (*hint, HintState::of(view, op, *hint, *since))).collect();
+    let sentence = |state: HintState| {
+        let hints = fates.iter().filter(|(_, own)| *own == state).map(|(hint, _)| hint);
+        // A coordinator may hold hints for several replicas, so nodes can repeat.
+        let holders = distinct(hints.clone().map(|hint| hint.holder));
+        let owners = distinct(hints.map(|hint| hint.owner));
+        let does = match (state, holders.len(), owners.len()) {
+            (_, 0, _) => return None,
+            (HintState::Held, 1, 1) => "stores it as a hint for",
+            (HintState::Held, 1, _) => "stores it as hints for",
+            (HintState::Held, ..) => "store it as hints for",
+            (HintState::Delivered, 1, 1) => "has handed its hint to",
+            (HintState::Delivered, 1, _) => "has handed its hints to",
+            (HintState::Delivered, ..) => "have handed their hints to",
+            (HintState::Gone, 1, _) => "no longer has a hint for",
+            (HintState::Gone, ..) => "no longer have hints for",
+        };
+        Some(text::of_node(format!("{} {does} {}.", text::few(view, &holders), text::few(view, &owners))))
     };
-    text::of_node(format!("{} {stores} for {}.", text::few(view, &holders), text::few(view, &owners)))
+    [HintState::Held, HintState::Delivered, HintState::Gone]
+        .into_iter()
+        .filter_map(sentence)
+        .collect::<Vec<_>>()
+        .join(" ")
 }
 
 /// The replicas that a write has missed: no message to them is in flight or has arrived, and no node keeps a hint for them.

@@ -12,10 +12,10 @@ use crate::narration::text;
 use crate::story::path::{self, Phase};
 use crate::story::violation::Violation;
 use crate::story::{Gesture, Scene, Subject, conclusions, opening, requests, stop_at};
-use ringside_core::{Change, Key, Message, Note};
+use ringside_core::{Key, Message, NodeId, Note};
 use ringside_sim::challenge::Tunable;
 use ringside_sim::tuning::Knob;
-use ringside_sim::{Act, MessageId, NodeState, Op, What};
+use ringside_sim::{Act, MessageId, NodeSnapshot, NodeState, Op, What};
 
 /// The most crashed nodes whose names fit into a headline.
 const MOST_NAMED_DOWN: usize = 3;
@@ -163,18 +163,19 @@ impl Scene<'_> {
             Subject::Request(request) => then.trace().op(request).map(|op| self.request_caption(&then, op)),
             Subject::Handoff(id) => handoff_caption(&then, id),
             Subject::Exchange(_) => merkle::caption(self),
-            Subject::Suspicion(_) => gossip::caption(self),
+            Subject::Suspicion(_) => gossip::caption_of_subject(self),
             Subject::Rebalance(_) => rebalancing::caption(self),
             Subject::Workload if self.view.snapshot.loads > 0 => {
                 Some(Sentence::new("A workload is running.", "Its requests are shown in fast forward."))
             }
             Subject::Workload => Some(Sentence::new("The workload has sent all its requests.", "")),
             Subject::Cluster if self.is_about_placement() => {
-                placement_caption(&self.view).or_else(|| raised_n_caption(&then))
+                placement_caption(&self.view).or_else(|| rebalancing::of_raised_n(self))
             }
-            Subject::Cluster => {
-                self.action().and_then(|act| fault_caption(&then, act)).or_else(|| raised_n_caption(&then))
-            }
+            Subject::Cluster => self
+                .action()
+                .and_then(|act| fault_caption(&then, act))
+                .or_else(|| rebalancing::of_raised_n(self)),
         };
         let caption = caption.unwrap_or_else(|| narrate::sentence(&then));
         match self.harm().map(|harm| harm.sentence(&then).whole()) {
@@ -261,7 +262,7 @@ fn fault_caption(view: &View<'_>, act: &Act) -> Option<Sentence> {
     if let Act::Crash(node) = act {
         return Some(Sentence::new(
             text::of_node(format!("{} crashes.", view.name(*node))),
-            "The others do not know yet.",
+            beliefs_at_crash(view, *node),
         ));
     }
     if *act == Act::Heal {
@@ -279,21 +280,16 @@ fn fault_caption(view: &View<'_>, act: &Act) -> Option<Sentence> {
     Some(Sentence::new("The network splits.", format!("{} cannot reach the others.", text::few(view, side))))
 }
 
-/// The caption for the start or the end of raising N. A higher N takes effect only when the new replicas have their copies.
-fn raised_n_caption(view: &View<'_>) -> Option<Sentence> {
-    view.trace().event(view.position)?.notes.iter().rev().find_map(|note| {
-        if let Note::Switched { change: Change::Replicas(n), .. } = note {
-            return Some(Sentence::new(
-                format!("N is now {n}."),
-                "The new replicas have received their copies.",
-            ));
-        }
-        let Note::ChangeBegun { change: Change::Replicas(n), .. } = note else { return None };
-        Some(Sentence::new(
-            format!("N is being raised to {n}."),
-            "The new replicas fetch their copies first.",
-        ))
-    })
+/// What the other running members believe about a node that has just crashed. They may still suspect it from an earlier outage.
+fn beliefs_at_crash(view: &View<'_>, crashed: NodeId) -> String {
+    let others = view.snapshot.nodes.iter().filter(|node| node.id != crashed && view.is_up(node.id));
+    let suspects = |node: &&NodeSnapshot| node.mind.as_ref().is_some_and(|mind| !mind.detector.up(crashed));
+    match (others.clone().filter(suspects).count(), others.count()) {
+        (_, 0) => String::new(),
+        (0, _) => "The others do not know yet.".to_owned(),
+        (some, all) if some == all => "The others already suspect it.".to_owned(),
+        (some, all) => format!("It is already suspected by {some} of the {all} others."),
+    }
 }
 
 /// The caption of a message that replays hints: while it is in flight, or once it has arrived or been lost.

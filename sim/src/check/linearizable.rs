@@ -8,7 +8,7 @@ use super::Finding;
 use super::history::{Due, Get, History, Missed, grouped};
 use super::reason::{self, Reason};
 use super::register::{self, Access, Call, Conflict};
-use super::words::{content, found, quoted, returned, who, written};
+use super::words::{content, found, preloaded, quoted, returned, who, written};
 use crate::history::trace::Op;
 use crate::model::claim::Claim;
 use crate::model::references::OpOutcome;
@@ -226,13 +226,15 @@ impl<'a> Register<'a> {
         let write = self.ops[newer];
         let saw = self.ops[witness];
         let missed = self.ops[stale_read];
-        let began = format!(
-            "{} began to write {} to {} at {}.",
-            who(setup, write),
-            content(write),
-            self.key(),
-            write.start
-        );
+        let began = preloaded(write).unwrap_or_else(|| {
+            format!(
+                "{} began to write {} to {} at {}",
+                who(setup, write),
+                content(write),
+                self.key(),
+                write.start
+            )
+        });
         let seen = if witness == newer {
             format!("It had ended at {}.", self.ended(witness))
         } else {
@@ -254,6 +256,11 @@ impl<'a> Register<'a> {
                 )
             }
         };
+        if saw.is_preloaded() {
+            let why =
+                format!("{began}. {} began at {} and returned {gave}.", who(setup, missed), missed.start);
+            return (vec![write, missed], why);
+        }
         let then = format!(
             "{} began at {}, after {} had ended, and returned {gave}.",
             who(setup, missed),
@@ -261,7 +268,7 @@ impl<'a> Register<'a> {
             saw.id
         );
         let ops = if witness == newer { vec![write, missed] } else { vec![write, saw, missed] };
-        (ops, format!("{began} {seen} {then} A register never goes back."))
+        (ops, format!("{began}. {seen} {then} A register never goes back."))
     }
 
     /// The operations and the explanation for two writes of which each must come before the other. `x_first` and `y_first` are the

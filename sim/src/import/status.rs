@@ -87,13 +87,30 @@ pub(super) fn rows(text: &str) -> Read<Vec<Row>> {
         // A JSON log holds the whole output in one line.
         for part in line.split("\\n") {
             let (words, before) = (words(part), reader.rows.len());
-            reader.line(number, &words).map_err(|message| at_line(number, message))?;
+            reader.line(number, part, &words).map_err(|message| at_line(number, message))?;
             reader.check_source(number, &words, reader.rows.len() > before)?;
         }
     }
+    remove_annotations(&mut reader.rows);
     match reader.other_command {
         Some((line, message)) if reader.rows.is_empty() => Err(at_line(line, message.to_owned())),
         Some(_) | None => Ok(reader.rows),
+    }
+}
+
+/// Shortens a rack such as `r1 DOWN`, which one row has, to the rack `r1` of other rows. A rack of its own would make the cluster
+/// seem to survive more than it does.
+fn remove_annotations(rows: &mut [Row]) {
+    for index in 0..rows.len() {
+        let Row { rack, datacenter, .. } = &rows[index];
+        let racks = || rows.iter().filter(|row| row.datacenter == *datacenter).map(|row| &row.rack);
+        let is_beginning =
+            |other: &&String| rack.strip_prefix(*other).is_some_and(|rest| rest.starts_with(' '));
+        if let Some(shorter) = racks().find(is_beginning)
+            && racks().filter(|other| *other == rack).count() == 1
+        {
+            rows[index].rack = shorter.clone();
+        }
     }
 }
 
@@ -172,7 +189,8 @@ fn after_load<'w, 't>(words: &'w [&'t str]) -> Option<&'w [&'t str]> {
 }
 
 /// The number of tokens and the rack, from `Tokens Owns Host-ID Rack` or, without vnodes, `Owns Host-ID Token Rack`.
-fn columns(words: &[&str]) -> Result<(Option<u32>, String), String> {
+/// `words` are the last words of `line`.
+fn columns(line: &str, words: &[&str]) -> Result<(Option<u32>, String), String> {
     let (tokens, rest) = match words {
         [] => return Err("is cut off after its load".to_owned()),
         ["?", owns, rest @ ..] if is_share(owns) => (None, rest),
@@ -189,26 +207,54 @@ fn columns(words: &[&str]) -> Result<(Option<u32>, String), String> {
         }
     };
     let rack = match rest {
-        [_, rack, number, ..] if same_word(rack, "rack") && number.starts_with(char::is_alphanumeric) => {
-            format!("{rack} {number}")
-        }
-        [_, rack, ..] => rack.trim_end_matches(['*', '.']).to_owned(),
-        // The host ID was removed before sharing.
-        [rack] if !is_host_id(rack) => (*rack).to_owned(),
-        _ => String::new(),
+        [] => String::new(),
+        [only] if is_host_id(only) => String::new(),
+        // In the next two cases, the host ID was removed before sharing.
+        [rack] => (*rack).to_owned(),
+        [first, second, ..] if begins_a_name(line, first, second) => rack_name(line, rest),
+        [_, rack @ ..] => rack_name(line, rack),
     };
     Ok((tokens, rack))
 }
 
+/// Whether a rack's name begins with the first of two words, so that this is no masked host ID. It does if the second begins an
+/// annotation, or if the first has only letters and is closer to the second than to the column before it, as in `East 1`.
+fn begins_a_name(line: &str, first: &str, second: &str) -> bool {
+    let is_mask = is_host_id(first) || first.chars().all(|letter| matches!(letter, 'x' | 'X'));
+    let is_apart = ["  ", "\t", "| "].iter().any(|gap| line.contains(&format!("{gap}{first} {second}")));
+    let is_annotated = first.starts_with(char::is_alphanumeric) && !second.contains(char::is_alphanumeric);
+    !is_mask && (is_annotated || is_apart && first.chars().all(char::is_alphabetic))
+}
+
+/// The name with which `words`, the last words of `line`, begin. It goes on over single spaces, up to an annotation such as
+/// `<-- this one` or `(down)`.
+fn rack_name(line: &str, words: &[&str]) -> String {
+    let mut before = line;
+    let mut gaps = Vec::new();
+    for word in words.iter().rev() {
+        let (earlier, gap) = before.rsplit_once(word).unwrap_or_default();
+        gaps.push(gap);
+        before = earlier;
+    }
+    let goes_on = |(pair, gap): &(&[&str], &str)| {
+        // A mail program may have turned the space into a no-break space. The word "rack" alone is no name, whatever follows it.
+        let is_close = matches!(*gap, " " | "\u{a0}") && !pair[0].ends_with(['*', '.', ':'])
+            || same_word(pair[0], "rack");
+        is_close && pair[1].starts_with(char::is_alphanumeric) && !pair[1].contains(['=', ':'])
+    };
+    let further = words.windows(2).zip(gaps.into_iter().rev()).take_while(goes_on).count();
+    words[..=further].join(" ").trim_end_matches(['*', '.']).to_owned()
+}
+
 impl Reader {
-    fn line(&mut self, line: u32, words: &[&str]) -> Result<(), String> {
+    fn line(&mut self, line: u32, text: &str, words: &[&str]) -> Result<(), String> {
         let mut starts = (0..words.len().saturating_sub(1)).filter(|at| is_code(words[*at]));
         let mut rows = starts.clone().filter_map(|at| Some((at, after_load(&words[at + 2..])?)));
         if let Some((at, rest)) = rows.next() {
             if rows.next().is_some() {
                 return Err("this line has several nodes; paste the output with its line breaks".to_owned());
             }
-            return self.row(line, bare(words[at]), words[at + 1], rest);
+            return self.row(line, text, bare(words[at]), words[at + 1], rest);
         }
         let has = |name: &str| words.iter().any(|word| same_word(word, name));
         if let Some(at) =
@@ -272,9 +318,10 @@ impl Reader {
         self.rows.iter().find(|row| row.address == address)
     }
 
-    fn row(&mut self, line: u32, code: &str, address: &str, rest: &[&str]) -> Result<(), String> {
+    fn row(&mut self, line: u32, text: &str, code: &str, address: &str, rest: &[&str]) -> Result<(), String> {
         let wrong = |why: &str| format!("the row of {} {why}", quoted(address));
-        let (tokens, rack) = columns(rest).map_err(|why| wrong(&format!("{why}; expected {EXAMPLE}")))?;
+        let (tokens, rack) =
+            columns(text, rest).map_err(|why| wrong(&format!("{why}; expected {EXAMPLE}")))?;
         if rack.is_empty() && self.has_racks && !self.is_unnamed {
             return Err(wrong("has no rack; put each node on one line that ends with its rack"));
         }

@@ -267,3 +267,38 @@ fn nodes_own_as_much_as_their_token_counts_suggest() {
     assert_eq!([0, 1].map(|node| file.ring().tokens_of(NodeId(node)).count()), [1, 32]);
     assert!(Availability::of_file(&file).ownership[0].1.fraction() < 0.1);
 }
+
+#[test]
+fn a_rack_has_the_words_that_single_spaces_separate_up_to_an_annotation() {
+    for name in ["rackA", "Zone A", "Rack 1", "Hall 2 Row 2", "Süd 1"] {
+        for after in [
+            "",
+            " ",
+            "   <-- this one",
+            " <-- this one",
+            "  is down",
+            " (down)",
+            " # A",
+            " | up",
+            "\tdown",
+            ", down",
+            "** down",
+            " pod=a",
+        ] {
+            let setup = read(&format!("UN  db1  4 KiB  16  ?  0a0a0a0a-01  {name}{after}")).scenario.setup;
+            assert_eq!(setup.zone(NodeId(0)), Some(name), "{name}{after}");
+        }
+        for host_id in ["", "xxxx ", "<id> ", "redacted  "] {
+            let setup = read(&format!("UN  db1  4 KiB  16  ?  {host_id}{name}")).scenario.setup;
+            assert_eq!(setup.zone(NodeId(0)), Some(name), "{host_id}{name}");
+        }
+    }
+}
+
+#[test]
+fn a_note_after_one_row_makes_no_further_rack() {
+    for annotated in ["0a0a0a0a-01  r1 DOWN", "0a0a0a0a-01  r1 is the new one", "r1  <-- this one"] {
+        let setup = read(&format!("UN db1 4 KiB 16 ?  {annotated}\nUN db2 4 KiB 16 ?  r1")).scenario.setup;
+        assert_eq!(setup.zone(NodeId(0)), Some("r1"), "{annotated}");
+    }
+}

@@ -84,14 +84,19 @@ impl World {
             let mut remains = Siblings::new();
             all().for_each(|versions| Rules::of(&self.config).merge(&mut remains, versions));
             let has_it = |id: &NodeId| {
-                // A node that has left keeps data that it has handed over, and that no longer counts.
+                // A node that has left keeps data that it has handed over, and that no longer counts. One that went down before it
+                // heard of its departure has yet to find out what it must hand over.
                 let disk = self.hosts[id.index()].disk();
-                let held = copies(disk, key, is_evicted(self.plan(), *id) || disk.owed.has(key));
+                let is_unaware = disk.members.plan().is_none_or(|plan| plan.has(*id));
+                let held =
+                    copies(disk, key, is_unaware || is_evicted(self.plan(), *id) || disk.owed.has(key));
                 held.flat_map(Siblings::versions).any(|version| keeps(version.request))
             };
             let abandoned =
                 self.scenario.setup.nodes().filter(has_it).filter(|id| self.is_abandoned(*id)).collect();
-            let is_outside = |id: &NodeId| self.hosts[id.index()].state(*id, self.plan()) == NodeState::Left;
+            let is_outside = |id: &NodeId| {
+                self.is_abandoned(*id) || self.hosts[id.index()].state(*id, self.plan()) == NodeState::Left
+            };
             let outsiders = self.scenario.setup.nodes().filter(is_outside).collect();
             lost.push(LostWrite {
                 request: earlier.request,

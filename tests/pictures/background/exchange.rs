@@ -19,7 +19,7 @@ pub(super) struct Exchange<'a> {
     pub(super) id: ExchangeId,
     pub(super) between: [NodeId; 2],
     pub(super) shape: Shape,
-    /// The messages so far, without duplicates and the answers to those.
+    /// The messages so far, without duplicates and the answers to those, unless a duplicate stands in for its original.
     pub(super) messages: Vec<&'a MessageRecord>,
     /// The cluster when the first message was sent, and after each arrival, by position.
     pub(super) moments: BTreeMap<u64, Snapshot>,
@@ -39,6 +39,27 @@ fn roots<'a>(reading: &Reading<'a>) -> Vec<(MessageId, &'a MessageRecord)> {
     let sent =
         all.filter(|(_, message)| message.sent_at <= reading.now.position && message.copy_of.is_none());
     sent.filter(|(_, message)| matches!(step(message), Some((_, Comparison::Root(_))))).collect()
+}
+
+/// The message itself, unless the exchange has broken off after it and not after one of its duplicates.
+fn carrier<'a>(reading: &Reading<'a>, original: &'a MessageRecord) -> &'a MessageRecord {
+    let trace = reading.run.trace();
+    let together =
+        trace.event(original.sent_at).into_iter().flat_map(|event| &event.sent).map(|id| trace.message(*id));
+    let duplicates =
+        together.filter(|copy| copy.copy_of.is_some_and(|id| std::ptr::eq(trace.message(id), original)));
+    [original].into_iter().chain(duplicates).find(|it| gets_through(reading, it)).unwrap_or(original)
+}
+
+fn gets_through(reading: &Reading<'_>, message: &MessageRecord) -> bool {
+    let trace = reading.run.trace();
+    let Some(fate) = message.fate.filter(|fate| fate.position <= reading.now.position) else { return true };
+    let sent = &trace.event(fate.position).expect("it has happened").sent;
+    let first = |id: &MessageId| trace.message(*id).copy_of.unwrap_or(*id);
+    let answers = || sent.iter().filter(|id| step(trace.message(**id)).is_some());
+    let through: Vec<_> =
+        answers().filter(|id| gets_through(reading, trace.message(**id))).map(first).collect();
+    fate.lost.is_none() && answers().all(|id| through.contains(&first(id)))
 }
 
 impl<'a> Exchange<'a> {
@@ -66,7 +87,7 @@ impl<'a> Exchange<'a> {
             id: step(root).expect("it is a root").0,
             between: [root.envelope.from, root.envelope.to],
             shape: reading.now.plan.ring().merkle(),
-            messages: vec![root],
+            messages: vec![carrier(reading, root)],
             moments: [(root.sent_at, reading.run.snapshot_from(&mut cursor, root.sent_at))].into(),
             hashes: BTreeMap::new(),
         };
@@ -74,7 +95,11 @@ impl<'a> Exchange<'a> {
             let What::Delivered(id) = event.what else { continue };
             if exchange.messages.iter().any(|known| std::ptr::eq(*known, trace.message(id))) {
                 let answers = event.sent.iter().map(|id| trace.message(*id));
-                exchange.messages.extend(answers.filter(|it| it.copy_of.is_none() && step(it).is_some()));
+                exchange.messages.extend(
+                    answers
+                        .filter(|it| it.copy_of.is_none() && step(it).is_some())
+                        .map(|it| carrier(reading, it)),
+                );
                 exchange.moments.insert(position, reading.run.snapshot_from(&mut cursor, position));
                 if event.notes.iter().any(|note| matches!(note, Note::HashesCompared { .. })) {
                     exchange.compare(trace.message(id), position);
@@ -106,7 +131,10 @@ impl<'a> Exchange<'a> {
     pub(super) fn hash(&self, then: &Snapshot, side: usize, (depth, index): Place) -> u128 {
         let node = &then.nodes[self.between[side].index()];
         let from_store = || {
-            let entries = node.store.iter().filter(|(key, _)| self.is_shared(then, key));
+            // A node hashes the keys that are shared by its own plan, which may lag behind.
+            let mut own = then.clone();
+            own.plan = node.members.plan().unwrap_or(&then.plan).clone();
+            let entries = node.store.iter().filter(|(key, _)| self.is_shared(&own, key));
             Tree::build(
                 entries.map(|(key, held)| (self.shape.bucket(then.plan.ring().leaf(key)), entry(key, held))),
             )
@@ -231,16 +259,6 @@ impl<'a> Exchange<'a> {
             _ if self.in_flight().any(|it| it.way(now.position).is_none()) => "a message is held".to_owned(),
             _ if self.is_ignored() => "the ring was changing".to_owned(),
             _ => return None,
-        })
-    }
-
-    /// Whether a duplicate of the lost message is in flight, and so may still continue the exchange.
-    pub(super) fn awaits_duplicate(&self) -> bool {
-        let Some((lost, _)) = self.lost() else { return false };
-        let trace = self.reading.run.trace();
-        trace.messages.iter().any(|copy| {
-            copy.copy_of.is_some_and(|original| std::ptr::eq(trace.message(original), lost))
-                && copy.fate.is_none_or(|fate| fate.position > self.reading.now.position)
         })
     }
 

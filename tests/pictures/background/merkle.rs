@@ -72,7 +72,17 @@ const PROGRESS: &[Rule] = &[
         let roots = |then| [0, 1].map(|side| exchange.hash(then, side, (0, 0)));
         Some(exchange.moments.values().any(|then| roots(then) != roots(exchange.last())))
     }),
-    ("The repair missed {}", missed),
+    ("The repair {}", |s, said| {
+        let stuck = s.exchange?.of_same_repair().into_iter().filter(|part| part.obstacle().is_some());
+        let (over, waiting): (Vec<_>, Vec<_>) =
+            stuck.partition(|part| part.lost().is_some() || part.is_ignored());
+        let verb = match (over.len(), waiting.len()) {
+            (_, 0) => "missed ",
+            (0, _) => "waits for ",
+            _ => "is incomplete for ",
+        };
+        said[0].strip_prefix(verb).map_or(Some(false), |peers| missed(s, &[peers]))
+    }),
     ("{} past exchange, before the latest write", |s, _| is_past(s)),
 ];
 
@@ -254,11 +264,10 @@ const LABELS: &[Rule] = &[
 
 /// A fault if the exchange's repair has missed a peer, and the caption or the picture is silent about that.
 pub(super) fn untold(exchange: &Exchange<'_>, caption: &str, texts: &[(&str, Point)]) -> Option<String> {
-    let is_told = caption.contains("The repair missed")
-        && texts.iter().any(|(text, _)| text.starts_with("The repair missed"));
-    (!is_told
-        && exchange.of_same_repair().iter().any(|part| part.obstacle().is_some() && !part.awaits_duplicate()))
-    .then(|| "a missed peer is not named".to_owned())
+    let is_told =
+        caption.contains("The repair ") && texts.iter().any(|(text, _)| text.starts_with("The repair "));
+    (!is_told && exchange.of_same_repair().iter().any(|part| part.obstacle().is_some()))
+        .then(|| "a missed peer is not named".to_owned())
 }
 
 /// `C (down) and D (cut off)`, or only the peers.
@@ -267,7 +276,6 @@ fn missed(s: &Shown<'_>, said: &[&str]) -> Option<bool> {
         .exchange?
         .of_same_repair()
         .iter()
-        .filter(|part| !part.awaits_duplicate())
         .filter_map(|part| Some((part.between[1], part.obstacle()?)))
         .collect();
     let with = |cause: &str| {

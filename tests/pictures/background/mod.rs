@@ -1,13 +1,16 @@
-//! Every text of the Merkle, Gossip and Rebalancing views is checked against the run. A text without a rule fails the test, unless it
-//! is listed as stating neither a result nor a cause.
+//! Every text of the Merkle, Gossip and Rebalancing views, and of the cluster's work on the ring, is checked against the run. A text
+//! without a rule fails the test, unless it is listed as stating neither a result nor a cause.
 
 mod exchange;
 mod gossip;
 mod hashes;
 mod merkle;
+mod playground;
 mod rebalancing;
 mod ring;
 mod stories;
+mod transfers;
+mod work;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
@@ -106,6 +109,8 @@ fn count(text: &str, noun: &str) -> Option<usize> {
 struct Examiner {
     view: StageView,
     rules: &'static [&'static [Rule]],
+    /// Further rules, whose texts need not occur in these stories.
+    borrowed: Vec<&'static [Rule]>,
     /// The patterns of titles and legends.
     plain: &'static [&'static str],
     /// By kind, the first text that is untrue or has no rule.
@@ -117,19 +122,31 @@ struct Examiner {
 
 impl Examiner {
     const fn new(view: StageView, rules: &'static [&'static [Rule]], plain: &'static [&'static str]) -> Self {
-        Self { view, rules, plain, faults: BTreeMap::new(), applied: BTreeSet::new(), place: String::new() }
+        Self {
+            view,
+            rules,
+            borrowed: Vec::new(),
+            plain,
+            faults: BTreeMap::new(),
+            applied: BTreeSet::new(),
+            place: String::new(),
+        }
     }
 
     fn assert_true(mut self, files: impl Iterator<Item = String>) {
         files.for_each(|file| self.story(&file));
-        self.faults.iter().for_each(|(kind, fault)| println!("{kind}: {fault}\n"));
-        assert_eq!(self.faults.len(), 0);
+        self.assert_no_fault();
         let patterns = self.rules.iter().copied().flatten().map(|(pattern, _)| pattern);
         let unused: Vec<_> = patterns.filter(|pattern| !self.applied.contains(*pattern)).collect();
         assert!(
             chosen_seeds().is_some() || unused.is_empty(),
             "no figure has these texts; has their wording changed? {unused:?}"
         );
+    }
+
+    fn assert_no_fault(&self) {
+        self.faults.iter().for_each(|(kind, fault)| println!("{kind}: {fault}\n"));
+        assert_eq!(self.faults.len(), 0);
     }
 
     /// Checks a story at every beat, and at its end.
@@ -146,6 +163,10 @@ impl Examiner {
             self.place = format!("at {}, after {position} events, in:\n{file}", reading.now.at);
             let view =
                 View { recording: &run, snapshot: &reading.now, position, now: reading.now.at, selection };
+            if self.view == StageView::RING {
+                story.show(&view, false, |scene| self.work(scene, &story, reading));
+                continue;
+            }
             let exchange =
                 (self.view == StageView::MERKLE).then(|| Exchange::shown(&story, reading)).flatten();
             story.show(&view, false, |scene| {
@@ -186,6 +207,13 @@ impl Examiner {
                     &nodes_beside(*at, &marks, &discs),
                 );
             }
+            if self.view == StageView::REBALANCING {
+                let is_drawn = texts.iter().any(|(text, _)| text.ends_with(" short"));
+                self.expect(
+                    is_drawn == caption.contains(" short"),
+                    "only the caption has a key that is a copy short",
+                );
+            }
             if let Some(exchange) = exchange {
                 let faults = hashes::untrue(exchange, &marks, room).into_iter();
                 for fault in faults.chain(merkle::untold(exchange, &caption, &texts)) {
@@ -209,7 +237,7 @@ impl Examiner {
             return;
         }
         let verdict = |beside| {
-            let mut rules = self.rules.iter().copied().flatten();
+            let mut rules = self.rules.iter().chain(&self.borrowed).copied().flatten();
             rules.find_map(|(pattern, rule)| {
                 Some((*pattern, rule(&Shown { beside, ..*shown }, &parts(pattern, clause)?)?))
             })
@@ -252,6 +280,21 @@ fn the_rebalancing_view_shows_where_the_keys_are() {
         .map(balance::story)
         .chain(seeds().step_by(4).map(stories::troubled_change))
         .chain([stories::LOST_KEY.to_owned()]);
-    Examiner::new(StageView::REBALANCING, &rebalancing::RULES, rebalancing::PLAIN)
-        .assert_true(files.chain(balance::rare_stories()));
+    let examiner = Examiner::new(StageView::REBALANCING, &rebalancing::RULES, rebalancing::PLAIN);
+    let overlaps = overlaps().filter(|file| file.contains("join") || file.contains("leave")).step_by(2);
+    Examiner { borrowed: vec![transfers::SHORTFALLS], ..examiner }
+        .assert_true(files.chain(overlaps).chain(balance::rare_stories()));
+}
+
+fn overlaps() -> impl Iterator<Item = String> {
+    // In the two further seeds, one event ends two changes, and two nodes compare their trees under different plans.
+    chosen_seeds().unwrap_or(0..stories::PAIRS * 3).chain([40_206, 40_780]).map(stories::overlap)
+}
+
+#[test]
+fn the_ring_reports_what_the_cluster_has_done() {
+    let undisturbed = seeds()
+        .step_by(8)
+        .flat_map(|seed| [ring::change, ring::quiet_repair, stories::outage].map(|story| story(seed)));
+    Examiner::of_work().assert_true(overlaps().chain(undisturbed));
 }

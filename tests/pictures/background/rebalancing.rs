@@ -103,7 +103,7 @@ const KEYS: &[Rule] = &[
     ("on {}", |s, said| {
         let key = key_above(s)?;
         let reading = s.reading();
-        s.subject.all(said[0], |node| {
+        s.subject.all(&said[0].replace('/', ", "), |node| {
             if reading.run.trace().ops.is_empty() {
                 reading.replicas(&key).contains(&node)
             } else {

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 use std::f64::consts::TAU;
 
-use ringside_core::{Change, Key, NodeId, Note};
+use ringside_core::{Key, Note};
 use ringside_scene::{Ink, Mark, Presentation, Scene, Selection, Shape, Size, StageView, Story, View};
 use ringside_sim::{Recording, ScenarioFile};
 
@@ -64,7 +64,7 @@ fn tint(marks: &[Mark], position: u64) -> Option<f64> {
 }
 
 /// Puts that miss a replica, and a repair that nothing disturbs.
-fn quiet_repair(seed: u64) -> String {
+pub(super) fn quiet_repair(seed: u64) -> String {
     let dice = &mut Dice::new(seed);
     let put = |key| format!("{{ drop.kind = 'write' }}, {{ put = {{ key = '{key}', value = 'tea' }} }}, ");
     let puts: String = ["cart", "mail", "news"].into_iter().take(1 + dice.below(3)).map(put).collect();
@@ -111,7 +111,7 @@ fn an_exchange_narrows_the_shared_ranges_and_counts_what_it_skips() {
     assert!(checked > seeds().count(), "{checked}");
 }
 
-fn is_skipped(exchange: &Exchange<'_>, key: &Key) -> bool {
+pub(super) fn is_skipped(exchange: &Exchange<'_>, key: &Key) -> bool {
     (0..=exchange.shape.depth()).any(|depth| exchange.matches(exchange.above(key, depth)))
 }
 
@@ -195,7 +195,7 @@ fn check_ring(exchange: &Exchange<'_>, reading: &Reading<'_>, marks: &[Mark]) {
     );
 }
 
-fn change(seed: u64) -> String {
+pub(super) fn change(seed: u64) -> String {
     let dice = &mut Dice::new(seed);
     format!(
         "ringside = 2\nseed = {seed}\nfiller = {}\n{}\ncluster.anti_entropy = 'off'\nstep = [{{ at = '1s', {} }}]",
@@ -206,12 +206,12 @@ fn change(seed: u64) -> String {
 }
 
 #[test]
-fn a_change_tints_the_ranges_with_a_new_replica_and_counts_the_copies() {
+fn a_change_tints_the_ranges_with_a_new_replica() {
     let checked = at_each_beat(seeds().step_by(4).map(change), |scene, _, reading| {
         let mut notes = reading.run.trace().event(reading.now.position).into_iter().flat_map(|it| &it.notes);
-        let Some(Note::Switched { change, .. }) = notes.find(|it| matches!(it, Note::Switched { .. })) else {
+        if !notes.any(|it| matches!(it, Note::Switched { .. })) {
             return false;
-        };
+        }
         let ends = [&reading.run.snapshot(0), &reading.now];
         let replicas =
             |at| ends.map(|it| BTreeSet::from_iter(it.plan.ring().preference_at(at, it.replicas())));
@@ -220,49 +220,7 @@ fn a_change_tints_the_ranges_with_a_new_replica_and_counts_the_copies() {
             let [old, new] = replicas(position);
             assert_eq!(tint(&marks, position).is_some(), !new.is_subset(&old), "at {position}");
         }
-        let keys = reading.run.trace().ops.iter().map(|op| replicas(reading.run.ring().position(&op.key)));
-        let stayed: usize = keys.clone().map(|[old, new]| (&new & &old).len()).sum();
-        let moved: usize = keys.map(|[old, new]| (&new - &old).len()).sum();
-        let verb = if matches!(change, Change::Replicas(_)) { "added" } else { "moved" };
-        let texts = written(&marks);
-        assert!(texts.contains(&&*format!("{stayed} copies stayed, {moved} {verb}")), "{texts:?}");
-        let sum = |verb| {
-            texts
-                .iter()
-                .flat_map(|it| it.split(", "))
-                .filter_map(|it| number(it.strip_prefix(verb)?))
-                .sum::<usize>()
-        };
-        assert_eq!(["keeps ", "gets "].map(sum), [stayed, moved], "{texts:?}");
         true
     });
     assert_eq!(checked, seeds().step_by(4).count());
-}
-
-#[test]
-fn each_observer_has_its_last_heartbeat_and_its_suspicion() {
-    let checked = at_each_beat(seeds().step_by(3).map(stories::outage), |scene, _, reading| {
-        let marks = StageView::RING.marks(scene, WIDE);
-        let texts = written(&marks);
-        let Some(name) = texts.iter().find_map(|text| text.strip_prefix("last heartbeat of ")) else {
-            return false;
-        };
-        let member: NodeId = reading.run.setup().node(name).expect("it is a node");
-        let mut suspecting = 0;
-        for node in reading.now.nodes.iter().filter(|node| node.runs() && node.id != member) {
-            let belief =
-                node.beliefs(reading.now.at).find(|it| it.member == member).expect("it knows the member");
-            let row = &texts[texts.iter().rposition(|text| **text == *node.name).expect("it has a row")..];
-            assert!(row[1].starts_with(&format!("no. {}, ", belief.pulse.heartbeat)), "{row:?}");
-            assert_eq!(row.get(2) == Some(&"suspects"), !belief.up, "{row:?}");
-            suspecting += usize::from(!belief.up);
-        }
-        assert_eq!(
-            texts.iter().filter(|text| **text == format!("suspects {name}")).count(),
-            suspecting,
-            "{texts:?}"
-        );
-        true
-    });
-    assert!(checked > 0);
 }

@@ -142,3 +142,55 @@ pub(super) fn troubled_change(seed: u64) -> String {
         &[format!("at = '1s', {change}"), format!("at = '{begins}ms', {fault}"), format!("at = '3s', {end}")],
     )
 }
+
+/// What can go on at the same time.
+const ACTIVITIES: usize = 9;
+/// The number of seeds in which [`overlap`] has each ordered pair of activities once.
+pub(super) const PAIRS: u64 = (ACTIVITIES * ACTIVITIES) as u64;
+
+/// The step that begins an activity, and the one that ends it if it is a fault. `joiner` is a name that no node has.
+fn activity(kind: usize, joiner: &str, dice: &mut Dice) -> (String, Option<String>) {
+    let node = dice.pick(&NODES[..4]);
+    match kind {
+        0 if dice.below(3) == 0 => ("get.key = 'cart'".to_owned(), None),
+        0 => (format!("put = {{ key = '{}', value = 'jam{joiner}' }}", dice.pick(&["cart", "news"])), None),
+        1 => (format!("repair = '{node}'"), None),
+        2 => (format!("join = '{joiner}'"), None),
+        3 => (format!("leave = '{node}'"), None),
+        4 => (format!("set.n = {}", dice.pick(&[2, 4, 4, 5])), None),
+        5 => (format!("crash = '{node}'"), Some(format!("restart = '{node}'"))),
+        6 => (format!("pause = '{node}'"), Some(format!("resume = '{node}'"))),
+        7 => (format!("wipe = '{node}'"), None),
+        _ => (format!("partition = [['{node}']]"), Some("heal = true".to_owned())),
+    }
+}
+
+/// Two activities, of which the second begins during the first: a request, a repair, a join, a leave, a change of N, a crash, a pause,
+/// a wipe or a partition. Most stories have a replica that has missed a put. The others begin with their first activity.
+pub(super) fn overlap(seed: u64) -> String {
+    let dice = &mut Dice::new(seed);
+    let kinds = [seed as usize / ACTIVITIES % ACTIVITIES, seed as usize % ACTIVITIES];
+    let start = dice.pick(&[0, 1_000, 1_000, 1_000]);
+    let mut steps = Vec::new();
+    if start > 0 {
+        steps.push("drop.kind = 'write'".to_owned());
+        steps.push(format!("put = {{ key = '{}', value = 'tea' }}", dice.pick(&["cart", "mail"])));
+    }
+    // A request or an exchange takes a few hops of 30 ms, and the other activities a few rounds of gossip.
+    let lag = dice.below([60, 150].get(kinds[0]).copied().unwrap_or(600));
+    for (kind, joiner, at) in [(kinds[0], "X", start), (kinds[1], "Y", start + lag)] {
+        let (begin, end) = activity(kind, joiner, dice);
+        steps.push(format!("at = '{at}ms', {begin}"));
+        let lasts = dice.pick(&[Some(700), Some(2_500), None]);
+        steps.extend(end.zip(lasts).map(|(end, lasts)| format!("at = '{}ms', {end}", at + lasts)));
+    }
+    let settings = format!(
+        "filler = {}\ndata.cart = 'milk'\nuntil = '5s'\nnetwork = {{ delay = '30ms'{} }}\ncluster = {{ nodes = 4, vnodes = {}, gossip = '200ms', \
+         quorum = 'strict', hinted_handoff = false, anti_entropy = 'off', failure_detector = '{}', merkle = {{ width = 2, depth = 2 }} }}",
+        dice.pick(&[0, 0, 8, 60]),
+        dice.pick(&["", "", ", loss = '10%', duplicate = '20%'"]),
+        dice.pick(&[1, 4]),
+        dice.pick(&["timeout 1s", "phi 3", "off"]),
+    );
+    file(seed, &settings, &steps)
+}

@@ -6,7 +6,7 @@ use ringside_core::ring::Placement;
 use ringside_core::{Change, Key, Move, NodeId, Ring};
 
 use super::number;
-use super::placement::{Rebalance, clockwise, percent, replicas};
+use super::placement::{Rebalance, clockwise, percent, stores};
 use crate::pictures::reading::value;
 use crate::pictures::statement::{Rule, Subject, parts};
 
@@ -21,12 +21,13 @@ pub(super) const CHANGES: &[Rule] = &[
     }),
     ("The other {} stayed.", |s, said| {
         let change = latest(s)?;
-        Some(number(said[0])? == change.total() - change.reassigned().len())
+        Some(number(said[0])? == change.stayed().len())
     }),
     ("{} took over {} from {}.", |s, said| {
         let change = latest(s)?;
-        let [old, new] = change.replicas(change.old.position(&Key::new(said[1].trim_start_matches("key "))));
-        Some((&new - &old).contains(&s.node(said[0])?) && (&old - &new).contains(&s.node(said[2])?))
+        let key = Key::new(said[1].trim_start_matches("key "));
+        let [old, new] = change.replicas(change.old.position(&key));
+        Some(change.moving().contains(&(&key, s.node(said[0])?)) && (&old - &new).contains(&s.node(said[2])?))
     }),
     ("{}: {} moved.", |s, said| {
         if is_done(s, said[0])? { counts_moved(s, said[1]) } else { counts_arrived(s, said[1]) }
@@ -88,10 +89,16 @@ pub(super) const CHANGES: &[Rule] = &[
     }),
     ("The previous owners stream {} to {}.", |s, said| {
         let change = latest(s)?;
-        let reaches =
-            |moved: &Move| moved.owners.iter().any(|owner| s.reading.now.reachable(*owner, moved.to));
-        let is_open = change.planned.iter().any(reaches);
-        Some(is_open && number(said[0])? == change.moving().len() && are_receivers(s, said[1])?)
+        let arrived = change.arrived(&s.reading.now);
+        let can_come = |(key, to): &(&Key, NodeId)| {
+            let [owners, _] = change.replicas(change.old.position(key));
+            owners
+                .iter()
+                .any(|owner| stores(&s.reading.now, *owner, key) && s.reading.now.reachable(*owner, *to))
+        };
+        let moving = change.moving();
+        let is_open = moving.iter().filter(|copy| !arrived.contains(copy)).all(can_come);
+        Some(is_open && number(said[0])? == moving.len() && are_receivers(s, said[1], &moving)?)
     }),
     ("{} received {} cop{}.", received),
     ("{} received {} key{}.", received),
@@ -306,7 +313,7 @@ fn counts_moved(s: &Subject<'_>, count: &str) -> Option<bool> {
 fn counts_arrived(s: &Subject<'_>, count: &str) -> Option<bool> {
     let change = latest(s)?;
     let moving = change.moving();
-    let arrived = moving.iter().filter(|(key, node)| !s.reading.stored(*node, key).is_empty()).count();
+    let arrived = change.arrived(&s.reading.now).len();
     Some(number(count)? == arrived && number(count.rsplit(" of ").next()?)? == moving.len())
 }
 
@@ -326,13 +333,13 @@ fn names_moved(s: &Subject<'_>, keys: &str, way: &str) -> Option<bool> {
     Some(are_named && moving.iter().all(goes_that_way))
 }
 
-fn are_receivers(s: &Subject<'_>, nodes: &str) -> Option<bool> {
-    let receivers: BTreeSet<NodeId> = latest(s)?.moving().into_iter().map(|(_, node)| node).collect();
+fn are_receivers(s: &Subject<'_>, nodes: &str, copies: &[(&Key, NodeId)]) -> Option<bool> {
+    let receivers: BTreeSet<NodeId> = copies.iter().map(|(_, node)| *node).collect();
     s.are(nodes, &Vec::from_iter(receivers))
 }
 
 fn received(s: &Subject<'_>, said: &[&str]) -> Option<bool> {
-    Some(are_receivers(s, said[0])? && counts_arrived(s, said[1])?)
+    Some(are_receivers(s, said[0], &latest(s)?.arrived(&s.reading.now))? && counts_arrived(s, said[1])?)
 }
 
 fn moves_share(s: &Subject<'_>, share: &str) -> Option<bool> {
@@ -359,7 +366,7 @@ fn are_successors(s: &Subject<'_>, n: &str) -> Option<bool> {
     let (change, n) = (latest(s)?, number(n)?);
     let follow = |position| {
         let next: BTreeSet<NodeId> = clockwise(&change.new, position).into_iter().take(n).collect();
-        next.len() == n && next == replicas(change.setup, &change.new, position)
+        next.len() == n && next == change.replicas(position)[1]
     };
     Some(change.boundaries().all(follow))
 }

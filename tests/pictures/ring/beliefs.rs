@@ -20,6 +20,8 @@ struct Shown {
     distrust: Distrust,
     /// `None` if the line only gives their number.
     members: Option<Vec<NodeId>>,
+    /// Whether it is in the present tense.
+    is_present: bool,
 }
 
 /// A node's choice of nodes for a request.
@@ -57,6 +59,11 @@ pub(super) fn check(picture: &Picture<'_>, op: &Op, checked: &mut Checked) {
         };
         let case = if line.distrust == Distrust::Avoids { "an avoided node" } else { "a suspected node" };
         checked.expect(case, line.members.iter().flatten().all(is_held), detail);
+        let now = Choice { node: line.holder, then: reading.now.clone(), chosen: Vec::new() };
+        let lasts = |member: &NodeId| {
+            now.distrust(*member).is_some_and(|it| it == line.distrust || it == Distrust::Suspects)
+        };
+        checked.expect(case, !line.is_present || line.members.iter().flatten().all(lasts), detail);
     }
 
     let is_named = |choice: &Choice, member: NodeId| {
@@ -145,14 +152,22 @@ fn shown(picture: &Picture<'_>) -> Vec<Shown> {
     let kinds = [
         (Distrust::Avoids, "no response from "),
         (Distrust::Avoids, "avoids "),
+        (Distrust::Avoids, "avoided "),
         (Distrust::Suspects, "suspects "),
+        (Distrust::Suspects, "suspected "),
     ];
     let lines = bubbles.iter().flat_map(|(holder, words)| {
         kinds.into_iter().filter_map(|(distrust, before)| {
             let (_, rest) = words.split_once(before)?;
-            let ends = [" last time", ":", " suspects "].into_iter().filter_map(|end| rest.find(end));
+            let ends =
+                [" last time", " at the time", ":", " suspect"].into_iter().filter_map(|end| rest.find(end));
             let list = rest[..ends.min().unwrap_or(rest.len())].trim_end();
-            Some(Shown { holder: *holder, distrust, members: members(list) })
+            Some(Shown {
+                holder: *holder,
+                distrust,
+                members: members(list),
+                is_present: ["avoids ", "suspects "].contains(&before),
+            })
         })
     });
     lines.collect()

@@ -1,6 +1,6 @@
 //! The entries that several views offer for the table below their pictures.
 
-use super::Entry;
+use super::{Entry, Quote};
 use crate::View;
 use crate::draw::mark::{Ink, Lettering};
 use crate::draw::needs::{Part, Parts};
@@ -8,8 +8,9 @@ use crate::draw::parts::{broken, wrapped};
 use crate::facts::answer::{Flaw, Reply};
 use crate::facts::small;
 use crate::narration::{label, text};
+use crate::views::common::cards::Line;
 use crate::views::common::chips::Chips;
-use crate::views::common::clients::Answered;
+use crate::views::common::clients::{self, Answered};
 use crate::views::common::row::Row;
 use crate::views::common::{node, verdict};
 use ringside_core::{Key, NodeId, Value};
@@ -31,7 +32,7 @@ pub(in crate::views) fn names(view: &View<'_>, is_drawn: impl Fn(NodeId) -> bool
         let written =
             lines.iter().filter(|_| view.label(node) != name).map(|line| Row::text(line, PLAIN, Ink::Text));
         let pieces = [node::head(view, node, RADIUS)].into_iter().chain(written.reduce(Row::above)).collect();
-        Entry { part: Part::Names, pieces, texts: if is_drawn(node) { lines } else { Vec::new() } }
+        Entry { texts: if is_drawn(node) { lines } else { Vec::new() }, ..Entry::new(Part::Names, pieces) }
     };
     view.setup().nodes().map(entry).collect()
 }
@@ -67,14 +68,10 @@ pub(in crate::views) fn holdings(view: &View<'_>, held: impl Iterator<Item = (No
             None => groups.push((vec![node], chips)),
         }
     }
-    let entry = |(nodes, held): (Vec<NodeId>, Chips)| Entry {
-        part: Part::Values,
-        pieces: nodes
-            .iter()
-            .map(|node| node::head(view, *node, RADIUS))
-            .chain(held.pieces(view, FONT - 0.5))
-            .collect(),
-        texts: held.values().map(str::to_owned).collect(),
+    let entry = |(nodes, held): (Vec<NodeId>, Chips)| {
+        let heads = nodes.iter().map(|node| node::head(view, *node, RADIUS));
+        let pieces = heads.chain(held.pieces(view, FONT - 0.5)).collect();
+        Entry { values: held.values().map(str::to_owned).collect(), ..Entry::new(Part::Values, pieces) }
     };
     groups.into_iter().map(entry).collect()
 }
@@ -85,7 +82,11 @@ pub(in crate::views) fn hint(view: &View<'_>, node: NodeId, held: &Chips, note: 
     pieces.extend(held.pieces(view, FONT - 0.5));
     let lines = wrapped(note, PLAIN, width);
     pieces.extend(lines.iter().map(|line| Row::text(line, PLAIN, Ink::Muted)));
-    Entry { part: Part::Values, pieces, texts: held.values().map(str::to_owned).chain(lines).collect() }
+    Entry {
+        texts: lines,
+        values: held.values().map(str::to_owned).collect(),
+        ..Entry::new(Part::Values, pieces)
+    }
 }
 
 /// An entry with a node's disc, and words about it.
@@ -94,7 +95,7 @@ pub(in crate::views) fn of_node(view: &View<'_>, part: Part, node: NodeId, words
     let lines = wrapped(words, PLAIN, width - head.width - super::GAP)
         .into_iter()
         .map(|line| Row::text(line, PLAIN, Ink::Text));
-    Entry { part, pieces: [head].into_iter().chain(lines).collect(), texts: Vec::new() }
+    Entry::new(part, [head].into_iter().chain(lines).collect())
 }
 
 /// An entry for a key, followed by `notes` such as its position.
@@ -102,7 +103,7 @@ pub(in crate::views) fn key(part: Part, key: &Key, notes: impl IntoIterator<Item
     let name = Row::text(text::visible(key.as_str()), PLAIN.mono().bold(), Ink::Text);
     let notes =
         notes.into_iter().filter(|note| !note.is_empty()).map(|note| Row::text(note, PLAIN, Ink::Muted));
-    Entry { part, pieces: [name].into_iter().chain(notes).collect(), texts: vec![key.to_string()] }
+    Entry { texts: vec![key.to_string()], ..Entry::new(part, [name].into_iter().chain(notes).collect()) }
 }
 
 /// An entry for a request that has begun: its client, what it asks, and its answer so far.
@@ -112,9 +113,55 @@ pub(in crate::views) fn request(view: &View<'_>, op: &Op, width: f64) -> Entry {
     pieces.extend(asked(view, op, Lettering::plain(FONT - 0.5).mono(), width));
     pieces.extend(answer(view, op));
     pieces.retain(|piece| piece.width > 0.0);
-    let written = if let OpKind::Put(value) = &op.kind { Some(value) } else { None };
-    let values = written.into_iter().chain(returned(view, op)).map(|value| value.as_str().to_owned());
-    Entry { part: Part::Requests, pieces, texts: values.chain([client]).collect() }
+    let values = written(op).into_iter().chain(returned(view, op)).map(|value| text::visible(value.as_str()));
+    Entry {
+        part: Part::Requests,
+        pieces,
+        texts: vec![client],
+        values: values.collect(),
+        quotes: quotes(view, op),
+    }
+}
+
+const fn written(op: &Op) -> Option<&Value> {
+    if let OpKind::Put(value) = &op.kind { Some(value) } else { None }
+}
+
+/// The wordings of a request and of its answer in which the views have their values whole.
+fn quotes(view: &View<'_>, op: &Op) -> Vec<Quote> {
+    let mut requests = Vec::new();
+    let answer = Answered::of(view, op, text::LONGEST);
+    let mut answers: Vec<String> =
+        answer.into_iter().flat_map(|answer| [answer.whole(view), answer.words]).collect();
+    for line in clients::whole_lines(view, op) {
+        match line {
+            Line::Request(words) => requests.push(words),
+            Line::Answer(words) => answers.push(words),
+            Line::Remark(_) => {}
+        }
+    }
+    for value in written(op)
+        .into_iter()
+        .flat_map(|value| [text::visible, text::typed].map(|form| form(value.as_str())))
+    {
+        requests.push(view.say("put {value}", &[&value]));
+        requests.push(view.say("put {key} = {value}", &[&text::visible(op.key.as_str()), &value]));
+        let action = view.say("{client} puts {value}", &[&label::client(view, &op.client), &value]);
+        requests.extend([format!("{action} → {}", view.word("ok")), action]);
+    }
+    if let Some(level) = label::own_level(view, op) {
+        requests.extend(requests.clone().iter().map(|words| format!("{words} ({level})")));
+    }
+    let quote = |words: String, values: &[&Value]| {
+        // Even with room, an answer only counts many siblings.
+        let has_all = values.iter().all(|value| words.contains(value.as_str()));
+        has_all.then(|| Quote {
+            words,
+            values: values.iter().map(|value| text::visible(value.as_str())).collect(),
+        })
+    };
+    let requests = requests.into_iter().filter_map(|words| quote(words, written(op).as_slice()));
+    requests.chain(answers.into_iter().filter_map(|words| quote(words, &returned(view, op)))).collect()
 }
 
 /// What a request asks, such as `put cart = milk`, in pieces of at most this width.

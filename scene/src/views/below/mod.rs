@@ -7,7 +7,7 @@ pub(in crate::views) mod entries;
 
 use crate::Size;
 use crate::draw::canvas::Canvas;
-use crate::draw::mark::{Ink, Mark, Point, Shape};
+use crate::draw::mark::{Ink, Lettering, Mark, Point, Shape};
 use crate::draw::needs::{Part, Parts};
 use crate::draw::parts::transform;
 use crate::views::common::row::Row;
@@ -31,12 +31,22 @@ pub(super) struct Entry {
     pub(super) part: Part,
     /// What is drawn, from left to right. A line may break between two pieces.
     pub(super) pieces: Vec<Row>,
-    /// The names, keys and values that a reader has to find in the picture, or else here.
+    /// The names and keys that a reader has to find in the picture, or else here.
     pub(super) texts: Vec<String>,
+    /// The values that a reader has to find. A value can be any text, so it counts only on a chip of its own, or in a quote.
+    pub(super) values: Vec<String>,
+    pub(super) quotes: Vec<Quote>,
+}
+
+/// A request or an answer as a view words it if it has room, and the values that are whole in it.
+#[derive(Clone)]
+pub(super) struct Quote {
+    pub(super) words: String,
+    pub(super) values: Vec<String>,
 }
 
 /// The texts of a drawing.
-pub(super) struct Written<'m>(Vec<&'m str>);
+pub(super) struct Written<'m>(Vec<(&'m str, Lettering)>);
 
 /// The laid-out table.
 pub(super) struct Table {
@@ -45,6 +55,10 @@ pub(super) struct Table {
 }
 
 impl Entry {
+    pub(super) const fn new(part: Part, pieces: Vec<Row>) -> Self {
+        Self { part, pieces, texts: Vec::new(), values: Vec::new(), quotes: Vec::new() }
+    }
+
     fn width(&self) -> f64 {
         self.pieces.iter().map(|piece| piece.width + GAP).sum::<f64>() - GAP
     }
@@ -56,20 +70,47 @@ impl Entry {
 
 impl<'m> Written<'m> {
     pub(super) fn of(marks: impl IntoIterator<Item = &'m Mark>) -> Self {
-        let text =
-            |mark: &'m Mark| if let Shape::Text { text, .. } = &mark.shape { Some(&**text) } else { None };
+        let text = |mark: &'m Mark| {
+            if let Shape::Text { text, lettering, .. } = &mark.shape {
+                Some((&**text, *lettering))
+            } else {
+                None
+            }
+        };
         Self(marks.into_iter().filter_map(text).collect())
     }
 
     /// Whether a text has nothing but these words.
     pub(super) fn has_alone(&self, words: &str) -> bool {
-        self.0.contains(&words)
+        self.0.iter().any(|(text, _)| *text == words)
+    }
+
+    /// Whether a value is on a chip of its own, with or without its timestamp.
+    fn has_chip(&self, value: &str) -> bool {
+        let chips = self.0.iter().filter(|(_, lettering)| lettering.mono && !lettering.bold);
+        chips
+            .filter_map(|(text, _)| text.strip_prefix(value))
+            .any(|rest| rest.is_empty() || rest.starts_with(" @ "))
+    }
+
+    /// Whether a text is this quote, or successive texts are its lines.
+    fn has_quote(&self, quote: &Quote) -> bool {
+        (0..self.0.len()).any(|first| {
+            let mut rest = quote.words.as_str();
+            self.0[first..]
+                .iter()
+                .map_while(|(line, _)| {
+                    rest = rest.strip_prefix(line)?.trim_start();
+                    Some(rest)
+                })
+                .any(str::is_empty)
+        })
     }
 
     /// Whether a text has these words, other than as a part of a longer word: `db-10` does not have `db-1`.
     pub(super) fn has(&self, words: &str) -> bool {
         let is_edge = |letter: Option<char>| letter.is_none_or(|it| !it.is_ascii_alphanumeric() && it != '-');
-        self.0.iter().any(|text| {
+        self.0.iter().any(|(text, _)| {
             text.match_indices(words).any(|(at, _)| {
                 is_edge(text[..at].chars().next_back()) && is_edge(text[at + words.len()..].chars().next())
             })
@@ -79,11 +120,17 @@ impl<'m> Written<'m> {
 
 /// The parts that have to go below a picture with these texts. `below` has those that go there in any case.
 pub(super) fn lacking<'m>(entries: &'m [Entry], mut written: Written<'m>, mut below: Parts) -> Parts {
+    let quotes = entries.iter().flat_map(|entry| &entry.quotes).filter(|quote| written.has_quote(quote));
+    let quoted: Vec<&String> = quotes.flat_map(|quote| &quote.values).collect();
     for part in Part::ALL {
         let own = || entries.iter().filter(|entry| entry.part == part);
-        // An author may have hidden a label, and with it the text that it would have had.
-        let is_lacking =
-            |entry: &Entry| entry.texts.iter().any(|text| !written.has(text) && entry.written().has(text));
+        let is_lacking = |entry: &Entry| {
+            let texts = entry.texts.iter().filter(|text| !written.has(text));
+            let values =
+                entry.values.iter().filter(|value| !written.has_chip(value) && !quoted.contains(value));
+            // An author may have hidden a label, and with it the text that it would have had.
+            texts.chain(values).any(|text| entry.written().has(text))
+        };
         if own().any(is_lacking) {
             below = below.with(part);
         }
@@ -136,7 +183,7 @@ pub(super) fn section(entries: &[Entry], width: f64) -> Row {
 
 /// Pieces as one block, like a [`section`] with a single entry.
 pub(super) fn flowed(pieces: Vec<Row>, width: f64) -> Row {
-    section(&[Entry { part: Part::Values, pieces, texts: Vec::new() }], width)
+    section(&[Entry::new(Part::Values, pieces)], width)
 }
 
 /// Breaks a section into lines of at most this width, and gives each piece its left edge. Entries that are short enough share
@@ -168,17 +215,22 @@ fn lines(section: Vec<Entry>, width: f64) -> Vec<Vec<(f64, Row)>> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::draw::mark::Lettering;
 
     fn entry(part: Part, words: &[&str]) -> Entry {
         let piece = |words: &&str| Row::text(*words, Lettering::plain(10.0).mono(), Ink::Text);
-        Entry { part, pieces: words.iter().map(piece).collect(), texts: vec![words[0].to_owned()] }
+        Entry { texts: vec![words[0].to_owned()], ..Entry::new(part, words.iter().map(piece).collect()) }
     }
 
     #[test]
     fn a_part_goes_below_unless_the_picture_or_an_earlier_part_has_its_texts() {
         let entries = [entry(Part::Values, &["milk", "db-1"]), entry(Part::Names, &["db-1"])];
-        let below = |texts: &[&'static str]| lacking(&entries, Written(texts.to_vec()), Parts::NONE);
+        let below = |texts: &[&'static str]| {
+            lacking(
+                &entries,
+                Written(texts.iter().map(|text| (*text, Lettering::plain(10.0))).collect()),
+                Parts::NONE,
+            )
+        };
         assert_eq!(below(&["put milk", "hint for db-1"]), Parts::NONE);
         assert_eq!(below(&["put milk", "db-10"]), Parts::NONE.with(Part::Names));
         assert_eq!(below(&["buttermilk"]), Parts::NONE.with(Part::Values));

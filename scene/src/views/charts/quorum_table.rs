@@ -1,11 +1,12 @@
 //! The text of the table of all R and W for the current N: what each pair waits for, how many nodes may be down, and how often
 //! a get misses the preceding put.
 
+use crate::facts::reach;
 use crate::narration::explain::{gets_need, has_fallbacks, notices_failures};
 use crate::narration::text;
-use ringside_core::{Config, Span};
+use ringside_core::{Config, Key, Span};
 use ringside_sim::guarantee::quorums_overlap;
-use ringside_sim::{Delay, Delays, Scenario, Setup};
+use ringside_sim::{Delay, Delays, Scenario, Setup, Snapshot};
 
 const STALE_BY_FALLBACK: &str = "a get may be stale if a fallback stands in for a slow replica";
 
@@ -29,6 +30,8 @@ pub struct QuorumTable<'a> {
     /// `None` while the predictions are being computed.
     figures: Option<&'a Figures>,
     has_slow_replicas: bool,
+    /// The most nodes that can count for a request under the current faults.
+    reachable: u32,
 }
 
 impl Figures {
@@ -48,7 +51,7 @@ impl<'a> QuorumTable<'a> {
     /// Creates the table. Without `figures` it has the same cells, with a placeholder wherever a prediction is needed.
     #[must_use]
     pub const fn new(config: &'a Config, members: u32, figures: Option<&'a Figures>) -> Self {
-        Self { config, members, figures, has_slow_replicas: false }
+        Self { config, members, figures, has_slow_replicas: false, reachable: u32::MAX }
     }
 
     /// Sets whether the network's [delays bring in fallbacks](ringside_sim::guarantee::Settings::delays_bring_in_fallbacks). If
@@ -56,6 +59,18 @@ impl<'a> QuorumTable<'a> {
     #[must_use]
     pub const fn with_slow_replicas(self, are_slow: bool) -> Self {
         Self { has_slow_replicas: are_slow, ..self }
+    }
+
+    /// Sets how many nodes that count can be reached: see [`reachable`]. A request that needs more gets no time.
+    #[must_use]
+    pub const fn with_reachable(self, reachable: u32) -> Self {
+        Self { reachable, ..self }
+    }
+
+    /// Whether a request that waits for this many responses cannot get them under the current faults.
+    #[must_use]
+    pub const fn fails(&self, responses: u32) -> bool {
+        responses > self.reachable
     }
 
     /// How many replicas a key has, which is the highest R and W of the table.
@@ -67,6 +82,9 @@ impl<'a> QuorumTable<'a> {
     /// How long a get takes that waits for `r` answers: `at once`, `4.3 ms`.
     #[must_use]
     pub fn get_takes(&self, r: u32) -> String {
+        if self.fails(r) {
+            return FAILS.to_owned();
+        }
         let need = gets_need(self.config.read_repair, r, self.replicas());
         self.figures.map_or_else(unknown, |figures| takes(&figures.gets, need))
     }
@@ -74,6 +92,9 @@ impl<'a> QuorumTable<'a> {
     /// How long a put takes that waits for `w` acks.
     #[must_use]
     pub fn put_takes(&self, w: u32) -> String {
+        if self.fails(w) {
+            return FAILS.to_owned();
+        }
         self.figures.map_or_else(unknown, |figures| takes(&figures.puts, w))
     }
 
@@ -177,11 +198,18 @@ impl<'a> QuorumTable<'a> {
         if self.figures.is_none() {
             return Some(format!("{missed}."));
         }
-        let after = |takes: String| if takes == AT_ONCE { takes } else { format!("after {takes}") };
+        let after =
+            |takes: String| if takes == AT_ONCE || takes == FAILS { takes } else { format!("after {takes}") };
         let get = after(self.get_takes(r));
         let put = after(self.put_takes(w));
         Some(format!("a get answers {get}, a put {put}, and {missed}."))
     }
+}
+
+/// The most nodes that can count for a request of `key` under the faults of a snapshot, fallbacks included.
+#[must_use]
+pub fn reachable(snapshot: &Snapshot, config: &Config, key: &Key) -> u32 {
+    reach::countable(snapshot, config, key)
 }
 
 /// The input for the prediction model: a scenario without steps, with these message delays.
@@ -208,6 +236,8 @@ pub fn conditions(delays: &Delays) -> String {
 }
 
 const AT_ONCE: &str = "at once";
+/// In place of the time of a request that cannot succeed.
+const FAILS: &str = "with an error";
 /// A shorter latency, in µs, is called [`AT_ONCE`], since `text::rounded` cannot distinguish it from zero.
 const SHORTEST_MICROS: f64 = 50.0;
 
@@ -380,5 +410,15 @@ mod tests {
             assert_eq!(table.misses(1, 3), expected, "{text}");
             assert_eq!(table.name(1, 3).contains("never"), expected == "never", "{text}");
         }
+    }
+
+    #[test]
+    fn a_request_that_cannot_succeed_gets_no_time() {
+        let config = Config::default();
+        let figures = Figures::from_numbers(3, &[1_000.0; 15]).unwrap();
+        let healthy = QuorumTable::new(&config, 5, Some(&figures));
+        let table = QuorumTable::new(&config, 5, Some(&figures)).with_reachable(2);
+        assert_eq!([table.put_takes(3), table.get_takes(3)], [FAILS; 2]);
+        assert_eq!(table.put_takes(2), healthy.put_takes(2));
     }
 }

@@ -191,6 +191,13 @@ fn largest_form(view: &View<'_>, op: &Op, Verbosity { letters, shape }: Verbosit
     Form { last: kept.chain(answer).chain(remark).collect(), first: now.clone(), now }
 }
 
+/// The lines of those cards of `op` that shorten nothing.
+pub(crate) fn whole_lines(view: &View<'_>, op: &Op) -> Vec<Line> {
+    [Shape::Wide, Shape::Narrow]
+        .map(|shape| card(view, op, Verbosity { letters: text::LONGEST, shape }))
+        .concat()
+}
+
 /// The lines of the card of `op`: its request, its own consistency level if it has one, and its answer once that has arrived.
 fn card(view: &View<'_>, op: &Op, Verbosity { letters, shape }: Verbosity) -> Vec<Line> {
     // Where space is short, a put's own value matters more than a long value of its sibling.

@@ -13,7 +13,7 @@ use crate::draw::needs::Part;
 use crate::draw::parts::SMALLEST_TEXT;
 use crate::draw::parts::broken;
 use crate::draw::placer::Placer;
-use crate::facts::movement::Whereabouts;
+use crate::facts::whereabouts::Whereabouts;
 use crate::narration::{label, text};
 use crate::story::Scene;
 use crate::story::detail::{Detail, Hidden};

@@ -45,7 +45,11 @@ pub(in crate::views) fn holdings_and_requests(
     for op in staging.other_clients(view).into_iter().rev() {
         let entry = entries::request(view, op, width);
         // Another client's success is not worth a table by itself.
-        entries.push(if client::has_failed(view, op) { entry } else { Entry { texts: Vec::new(), ..entry } });
+        entries.push(if client::has_failed(view, op) {
+            entry
+        } else {
+            Entry { texts: Vec::new(), values: Vec::new(), ..entry }
+        });
     }
     entries.extend(own.map(|op| entries::request(view, op, width)));
     entries

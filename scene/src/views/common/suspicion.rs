@@ -5,11 +5,11 @@ use crate::View;
 use crate::draw::canvas::Canvas;
 use crate::draw::mark::{Ink, Point};
 use crate::draw::parts::bar;
-use crate::facts::news::{News, Report, counter_at, first_fault};
+use crate::facts::news::{News, Report, counter_at, first_fault, raises};
 use crate::story::member::Member;
 use crate::story::{Scene, Subject};
 use ringside_core::{Detector, NodeId, Pulse, Span};
-use ringside_sim::NodeSnapshot;
+use ringside_sim::{NodeSnapshot, What};
 
 /// The member that the Gossip view watches, and what each other running node (an observer) believes about it.
 pub(in crate::views) struct Suspicion {
@@ -35,7 +35,8 @@ pub(in crate::views) struct Observer {
     pub(in crate::views) knows_request: bool,
     /// The member's highest heartbeat counter that has reached the node.
     pub(in crate::views) counter: Pulse,
-    /// The time since the node last saw the member's counter rise, and the time after which the node suspects the member.
+    /// The time on the detector's timer, and the time after which the node suspects the member. A heartbeat restarts that timer, but
+    /// so does the node's own start or the end of its pause.
     pub(in crate::views) silence: Option<(Span, Span)>,
     /// The suspicion level phi, in thousandths; `None` unless the detector is phi accrual.
     phi: Option<u64>,
@@ -62,13 +63,25 @@ impl Suspicion {
             .filter(|member| selected.is_none_or(|node| node == member.node));
         let member =
             narrated.map(|member| member.node).or(selected).or(snapshot.plan.members().first().copied())?;
-        let news = narrated.and_then(|member| member.news);
+        Some(Self::about(view, member, narrated.and_then(|member| member.news)))
+    }
+
+    /// The beliefs about the node whose silence is the scene's subject, or about the one that the author names. The Gossip view may
+    /// still be following a join or a leave, which no other view draws.
+    pub(in crate::views) fn of_subject(scene: &Scene<'_>) -> Option<Self> {
+        let Subject::Suspicion(silent) = scene.beat.subject else { return None };
+        let view = &scene.view;
+        let chosen = scene.presentation.member.filter(|node| node.index() < view.snapshot.nodes.len());
+        view.snapshot.config.gossip.map(|_| Self::about(view, chosen.unwrap_or(silent), None))
+    }
+
+    fn about(view: &View<'_>, member: NodeId, news: Option<News>) -> Self {
         let observers: Vec<Observer> =
-            snapshot.nodes.iter().filter_map(|node| Observer::of(view, node, member, news)).collect();
+            view.snapshot.nodes.iter().filter_map(|node| Observer::of(view, node, member, news)).collect();
         let suspects = observers.iter().filter(|observer| !observer.up).count();
         let shows_suspicion =
             suspects > 0 || first_fault(view.recording).is_none_or(|fault| fault <= view.position);
-        Some(Self { member, observers, suspects, news, shows_suspicion })
+        Self { member, observers, suspects, news, shows_suspicion }
     }
 
     /// Whether the member runs after a restart, with which its heartbeat counter began again.
@@ -101,6 +114,25 @@ impl Observer {
             phi: detector.phi_thousandths(view.now, member).filter(|_| is_phi_accrual),
             usual_gap: detector.mean_gap(member).filter(|_| is_phi_accrual),
         })
+    }
+
+    /// Whether any heartbeat of the member has reached the node.
+    pub(in crate::views) fn has_heartbeat(&self) -> bool {
+        self.is_aware && self.counter != Pulse::default()
+    }
+
+    /// The time since the member's last heartbeat arrived; `None` unless that is what the detector's timer measures.
+    pub(in crate::views) fn heartbeat_age(&self, view: &View<'_>, member: NodeId) -> Option<Span> {
+        let heard = view.snapshot.nodes[self.node.index()].mind.as_ref()?.detector.heard(member)?;
+        let trace = view.trace();
+        let events =
+            (1..=view.recording.position_at(heard)).rev().map_while(|position| trace.event(position));
+        let mut arrivals = events.take_while(|event| event.at == heard).filter_map(|event| {
+            if let What::Delivered(id) = event.what { Some(trace.message(id)) } else { None }
+        });
+        let is_heartbeat = self.has_heartbeat()
+            && arrivals.any(|message| message.envelope.to == self.node && raises(trace, message, member));
+        is_heartbeat.then(|| view.now.since(heard))
     }
 
     /// Phi with one decimal. It is rounded down, so that it never shows the threshold too early.

@@ -7,6 +7,7 @@ use crate::draw::label::Label;
 use crate::draw::mark::{Ink, Lettering, Point, Stroke};
 use crate::draw::parts::SMALLEST_TEXT;
 use crate::facts::race::{Case, Outcome};
+use crate::facts::reach::{Blocked, countable};
 use crate::narration::narrate::Sentence;
 use crate::narration::{label, text};
 use crate::story::Scene;
@@ -16,7 +17,9 @@ use crate::views::common::node;
 use crate::views::common::panel::{Heading, Panel};
 use crate::views::common::row::Row;
 use crate::{Size, View};
-use ringside_core::NodeId;
+use ringside_core::{NodeId, Quorum};
+use ringside_sim::Claim;
+use ringside_sim::guarantee::Settings;
 
 /// The strip at the top of the put's box and at the bottom of the get's, which has the box's label.
 const STRIP: f64 = 17.0;
@@ -38,7 +41,8 @@ pub(in crate::views) fn panel(scene: &Scene<'_>, width: f64) -> Panel {
         &|node| above(pair(node, LETTERED)),
         &|node| chips(node).dot(view),
     ];
-    let diagrams = forms.iter().filter(|_| case.result != Outcome::Unavailable).filter_map(|replica| {
+    let can_happen = case.result != Outcome::Unavailable && shortage(view, &case).is_none();
+    let diagrams = forms.iter().filter(|_| can_happen).filter_map(|replica| {
         boxes(view, &case, case.replicas.iter().map(|node| replica(*node)).collect(), width)
     });
     Panel {
@@ -49,7 +53,29 @@ pub(in crate::views) fn panel(scene: &Scene<'_>, width: f64) -> Panel {
     }
 }
 
+/// Which requests the run's faults rule out under these settings, and why; `None` if they rule out none.
+fn shortage(view: &View<'_>, case: &Case) -> Option<[String; 2]> {
+    let config = &view.snapshot.config;
+    let key = view.key().filter(|_| case.result != Outcome::Unavailable)?;
+    let countable = countable(view.snapshot, config, key);
+    let [r, w] = levels(view);
+    let (request, levels) = match Blocked::of(config, countable)? {
+        Blocked::Puts => ("put", w),
+        Blocked::Gets => ("get", r),
+        Blocked::Both => ("request", format!("{r} and {w}")),
+    };
+    let noun = if config.quorum == Quorum::Sloppy { "node" } else { "replica" };
+    let reached = match countable {
+        0 => format!("no {noun}"),
+        some => format!("only {}", text::counted(some as usize, noun)),
+    };
+    Some([format!("No {request} can succeed"), format!("{levels}, but {reached} can be reached")])
+}
+
 fn heading(view: &View<'_>, case: &Case) -> Heading {
+    if let Some([verdict, cause]) = shortage(view, case) {
+        return Heading { wordings: vec![format!("✕ {verdict}")], is_alarm: true, cause };
+    }
     let has_fault =
         view.snapshot.needs_healing() || view.snapshot.plan.members().iter().any(|node| !view.runs(*node));
     let cause = match case.result {
@@ -115,11 +141,19 @@ fn levels(view: &View<'_>) -> [String; 2] {
 pub(in crate::views) fn caption(scene: &Scene<'_>) -> Sentence {
     let view = &scene.view;
     let case = Case::of(scene);
+    if let Some([verdict, cause]) = shortage(view, &case) {
+        return Sentence::new(format!("{verdict} for this key."), format!("{cause}."));
+    }
     let [r, w] = levels(view);
+    let guarantee =
+        Settings::at(view.setup(), view.snapshot, &view.snapshot.config).guarantee(Claim::FreshReads);
+    // A put under earlier settings may have reached too few replicas.
+    let exceptions = format!("For new puts, that is {guarantee}.");
     let (result, rest) = match case.result {
         Outcome::Stale => {
             ("a get can miss the latest put", "The boxes show how. The ring is still your cluster.")
         }
+        Outcome::Fresh if guarantee.is_given() => ("a get sees the latest put", &*exceptions),
         Outcome::Fresh => ("a get sees the latest put while no node fails", ""),
         Outcome::Unavailable => ("requests fail", Case::UNAVAILABLE_ADVICE),
     };
@@ -133,8 +167,9 @@ pub(in crate::views) fn describe(scene: &Scene<'_>) -> Vec<String> {
     let view = &scene.view;
     let case = Case::of(scene);
     let Heading { wordings, cause, .. } = heading(view, &case);
-    let quorums =
-        [("Written", &case.written), ("Read", &case.read)].into_iter().filter(|(_, it)| !it.is_empty());
+    let quorums = [("Written", &case.written), ("Read", &case.read)]
+        .into_iter()
+        .filter(|(_, it)| !it.is_empty() && shortage(view, &case).is_none());
     let quorums = quorums.map(|(name, nodes)| format!("{name}: {}", text::nodes(view, nodes)));
     wordings.into_iter().chain([text::capital(&cause)]).chain(quorums).map(|line| line + ".").collect()
 }

@@ -166,7 +166,13 @@ impl Card<'_> {
                 Label::new(self.view.word("new"), lettering.bold(), Ink::Text).down_to(SMALLEST_TEXT),
             );
         }
-        let (silent, _) = self.observer.silence?;
+        // A counter that has never risen has stood still for as long as the node has watched it.
+        let (watched, _) = self.observer.silence?;
+        let silent = if self.observer.has_heartbeat() {
+            self.observer.heartbeat_age(self.view, self.beliefs.member)?
+        } else {
+            watched
+        };
         let round = self.view.snapshot.config.gossip?.as_micros();
         // The time is rounded down to a coarse unit, since digits that changed in every frame could not be read.
         let unit = if silent.as_micros() >= 2 * MINUTE { round.max(MINUTE) } else { round.clamp(1, SECOND) };

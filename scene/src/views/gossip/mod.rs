@@ -28,7 +28,7 @@ use crate::views::highlight::Highlight;
 use layout::Layout;
 use opening::Opening;
 use picture::Picture;
-pub(super) use words::{caption, headline};
+pub(super) use words::{caption, caption_of_subject, headline};
 
 /// Why the Gossip and Members views are empty in a cluster without gossip.
 pub(super) const OFF: &str = "gossip is off, so nodes have no beliefs about each other";

@@ -73,25 +73,32 @@ pub(super) fn counter(view: &View<'_>, member: NodeId, pulse: Pulse) -> String {
 }
 
 pub(crate) fn headline(scene: &Scene<'_>) -> Option<[String; 2]> {
-    Some(Suspicion::of(scene)?.summary(&scene.view))
+    Some(Suspicion::of_subject(scene)?.summary(&scene.view))
 }
 
 pub(crate) fn caption(scene: &Scene<'_>) -> Option<Sentence> {
-    let view = &scene.view;
-    let beliefs = Suspicion::of(scene)?;
+    Some(caption_for(&scene.view, &Suspicion::of(scene)?))
+}
+
+/// The caption of any view while a suspicion is the story's subject.
+pub(crate) fn caption_of_subject(scene: &Scene<'_>) -> Option<Sentence> {
+    Some(caption_for(&scene.view, &Suspicion::of_subject(scene)?))
+}
+
+fn caption_for(view: &View<'_>, beliefs: &Suspicion) -> Sentence {
     let name = view.name(beliefs.member);
     if let Some((know, news)) = beliefs.spread(view, name) {
         let lead =
             format!("Gossip: {know} of {} know {news}.", text::counted(beliefs.observers.len(), "node"));
-        let arrows = if beliefs.observers.len() <= MOST_LISTED {
+        let arrows = if beliefs.observers.len() <= MOST_LISTED && know > 0 {
             "An arrow shows where a node got the news."
         } else {
             ""
         };
-        return Some(Sentence::new(lead, rounds(view)).and(arrows));
+        return Sentence::new(lead, rounds(view)).and(arrows);
     }
     if !beliefs.shows_suspicion {
-        return Some(Sentence::new("Gossip spreads the heartbeat counters.", rounds(view)));
+        return Sentence::new("Gossip spreads the heartbeat counters.", rounds(view));
     }
     let (lead, rest) = match (beliefs.suspects, view.runs(beliefs.member)) {
         _ if view.snapshot.config.failure_detector == Detector::Off => {
@@ -101,7 +108,7 @@ pub(crate) fn caption(scene: &Scene<'_>) -> Option<Sentence> {
             (format!("{name} {}.", text::condition(view, beliefs.member)), "")
         }
         _ if beliefs.observers.is_empty() => (format!("No node is left to watch {name}’s heartbeats."), ""),
-        (0, true) => return Some(unsuspected(view, &beliefs)),
+        (0, true) => return unsuspected(view, beliefs),
         (0, false) => (format!("{name}’s heartbeats have stopped."), "Suspicion rises with the silence."),
         (_, true) => (
             format!("{name} is suspected, although it is running."),
@@ -112,11 +119,11 @@ pub(crate) fn caption(scene: &Scene<'_>) -> Option<Sentence> {
                 view.setup().nodes().filter(|node| view.state(*node) == NodeState::Down).collect();
             let several = (crashed.len() > 1).then(|| format!("{} have crashed.", text::few(view, &crashed)));
             let lead = format!("All running nodes now consider {name} down.");
-            return Some(Sentence::new(lead, several.unwrap_or_default()));
+            return Sentence::new(lead, several.unwrap_or_default());
         }
         (_, false) => (format!("{name} is now suspected, but not by all."), "Each decides for itself."),
     };
-    Some(Sentence::new(lead, rest))
+    Sentence::new(lead, rest)
 }
 
 /// The caption for a running member that no node suspects.
@@ -167,7 +174,9 @@ pub(super) fn describe(scene: &Scene<'_>) -> Vec<String> {
     }
     let observers = || beliefs.observers.iter().take(MOST_LISTED);
     lines.extend(
-        observers().filter(|_| beliefs.shows_suspicion).map(|observer| belief(view, observer, member)),
+        observers()
+            .filter(|_| beliefs.shows_suspicion)
+            .map(|observer| belief(view, observer, beliefs.member)),
     );
     let counter = |observer: &Observer| {
         format!("At {}, the counter of {member} is {}.", view.name(observer.node), observer.counter.heartbeat)
@@ -178,13 +187,15 @@ pub(super) fn describe(scene: &Scene<'_>) -> Vec<String> {
     lines
 }
 
-fn belief(view: &View<'_>, observer: &Observer, member: &str) -> String {
+fn belief(view: &View<'_>, observer: &Observer, member: NodeId) -> String {
     let name = view.name(observer.node);
+    let age = observer.heartbeat_age(view, member);
+    let member = view.name(member);
     if !observer.is_aware {
         return format!("{name} has not heard of {member}.");
     }
     let belief = format!("{name} considers {member} {}", if observer.up { "up" } else { "down" });
-    let tenths = observer.silence.map(|(silent, _)| silent.as_micros() / 100_000);
+    let tenths = age.map(|age| age.as_micros() / 100_000);
     let heard = tenths.map(|tenths| format!("last heartbeat {}.{} s ago", tenths / 10, tenths % 10));
     let facts = [Some(belief), observer.phi().map(|phi| format!("phi {phi}")), heard];
     format!("{}.", facts.into_iter().flatten().collect::<Vec<_>>().join(", "))

@@ -10,6 +10,7 @@ use crate::draw::mark::{Ink, Lettering, Mark, Point};
 use crate::draw::parts::{SMALLEST_TEXT, arrow, is_narrow, left, right};
 use crate::facts::exchange::Exchange;
 use crate::facts::replicas::{Hash, Replicas};
+use crate::narration::shortfalls;
 use crate::narration::text::{counted, few, grouped};
 use crate::views::common::hashes::short;
 use crate::views::common::node;
@@ -85,7 +86,7 @@ pub(super) fn missed_peers(view: &View<'_>, exchange: &Exchange) -> Option<[Stri
         few(view, &peers),
         counted(peers.len(), "node"),
     ];
-    Some(forms.map(|peers| format!("The repair missed {peers}")))
+    Some(forms.map(|peers| shortfalls::of_repair(&repair, &peers)))
 }
 
 impl Picture<'_> {

@@ -14,7 +14,7 @@ use crate::facts::difference::Difference;
 use crate::facts::replicas::Replicas;
 use crate::facts::small;
 use crate::narration::{shorten, text};
-use crate::views::below::{Entry, entries};
+use crate::views::below::{Entry, Quote, entries};
 use crate::views::common::chips::Chips;
 use ringside_core::{Content, NodeId, Siblings};
 
@@ -104,8 +104,13 @@ pub(super) fn entries(view: &View<'_>, nodes: [NodeId; 2], replicas: &Replicas) 
         };
         for held in entries::holdings(view, nodes.into_iter().zip(sides.iter().map(chips))) {
             entry.pieces.extend(held.pieces);
-            entry.texts.extend(held.texts);
+            entry.values.extend(held.values);
         }
+        let quote = |value: &String| Quote {
+            words: format!("{value}{}", more(&sides[0])),
+            values: vec![value.clone()],
+        };
+        entry.quotes = entry.values.iter().filter(|_| sides[0].others > 0).map(quote).collect();
         entry
     };
     let keys = small::keys(view.recording);
@@ -129,11 +134,16 @@ pub(super) fn held(
     width: f64,
     canvas: &Canvas,
 ) -> Option<String> {
-    let more = if difference.others > 0 { format!(" +{}", difference.others) } else { String::new() };
+    let more = more(difference);
     let cells =
         (width - Chip::new(&more, font_size).size.width) / Lettering::plain(font_size).mono().width("0");
     let shown = value(view, &difference.held, cells as usize)?;
     (!canvas.is_whole() || shown == value(view, &difference.held, usize::MAX)?).then(|| shown + &more)
+}
+
+/// What follows the value on a chip: ` +2` if two more keys of the leaf differ.
+fn more(difference: &Difference<'_>) -> String {
+    if difference.others > 0 { format!(" +{}", difference.others) } else { String::new() }
 }
 
 /// A text such as `was milk` with the value that a node had before a repair or a write. `None` if the value is unchanged, or the

@@ -6,7 +6,7 @@ use crate::draw::geometry::Rect;
 use crate::draw::label::Label;
 use crate::draw::mark::{Ink, Lettering, Mark, Point};
 use crate::draw::parts::headline;
-use crate::facts::movement::{Movement, Phase, Sample, holds};
+use crate::facts::movement::{Movement, Phase, Sample};
 use crate::facts::walk::Strategy;
 use crate::narration::text::capital;
 use crate::views::common::dial::Dial;
@@ -76,11 +76,12 @@ impl Belt {
 
 pub(super) fn draw_on_ring(view: &View<'_>, dial: &Dial, movement: &Movement, canvas: &mut Canvas) {
     let belt = Belt::around(dial);
-    let is_done = movement.phase(view) == Phase::Done;
+    let arrived = movement.arrived(view);
     for sample in belt.samples(movement) {
-        let is_settled = is_done && movement.stranded.binary_search(&sample.key).is_err();
+        let from_own = &arrived[arrived.partition_point(|copy| copy.key < sample.key)..];
+        let own = || from_own.iter().take_while(|copy| copy.key == sample.key);
         let dot = |to: &Option<NodeId>| match *to {
-            Some(to) if is_settled || holds(view, to, &sample.key) => Dot::Moved(to),
+            Some(to) if own().any(|copy| copy.to == to) => Dot::Moved(to),
             Some(to) => Dot::Moves(to),
             None => Dot::Stays,
         };
@@ -112,7 +113,7 @@ pub(super) fn draw_modulo_ring(
     let width = dial.size.width;
     let font_size = if width < SMALL_FONT_BELOW { 12.0 } else { 15.0 };
     let [ring, modulo] = match movement.phase(view) {
-        _ if !movement.stranded.is_empty() => ["reassigned", "would be"],
+        _ if !movement.moves_its_share() => ["reassigned", "would be"],
         Phase::Done => ["moved", "would move"],
         Phase::Pending | Phase::Aborted => ["moves", "would move"],
     };
@@ -129,7 +130,7 @@ pub(super) fn draw_modulo_ring(
         &modulo_headline(view, movement),
     );
 
-    let large = if movement.stranded.is_empty() {
+    let large = if movement.moves_its_share() {
         "Large dots move, and have the colour of their new node."
     } else {
         "Large dots get a new node, and have its colour."

@@ -10,6 +10,7 @@
 //! A *placed* key or token has a ring position that the scenario's author chose, instead of a hashed one.
 
 mod bars;
+mod captions;
 mod copies;
 mod curve;
 mod layout;
@@ -27,15 +28,16 @@ use crate::draw::parts::{SMALLEST_HEADING, is_narrow};
 use crate::facts::actions;
 use crate::facts::balance::{Balance, percent};
 use crate::facts::modulo::Reassignment;
-use crate::facts::movement::{Movement, NAMED, Phase, Shares, ranges_in};
-use crate::narration::narrate::Sentence;
+use crate::facts::movement::{Movement, NAMED, Phase, Shares};
+use crate::narration::shortfalls;
 use crate::narration::text::{self, counted, few, grouped};
 use crate::story::{Scene, Subject};
 use crate::views::highlight::Highlight;
+pub(super) use captions::{caption, of_raised_n};
 use layout::Layout;
 use ringside_core::{Change, Key, NodeId};
-use ringside_sim::Act;
 use ringside_sim::tuning::Knob;
+use ringside_sim::{Act, NodeState};
 use std::rc::Rc;
 
 pub(super) const ROW: Row = Row {
@@ -139,7 +141,8 @@ fn loads(view: &View<'_>, movement: Option<&Movement>) -> Vec<Load> {
     let load = |node: &ringside_sim::NodeSnapshot| {
         let before = movement.map_or(node.store.len(), |movement| movement.before[node.id.index()]);
         let now = node.store.len();
-        (view.snapshot.plan.has(node.id) || node.state.is_moving() || before > 0).then_some(Load {
+        // A node that left with an earlier change may not know that yet, but its keys no longer count.
+        (view.snapshot.plan.has(node.id) || node.state == NodeState::Joining || before > 0).then_some(Load {
             node: node.id,
             before,
             now,
@@ -215,7 +218,7 @@ fn summary(scene: &Scene<'_>, names: fn(&View<'_>, &[NodeId]) -> String) -> [Str
         Phase::Done => [format!("{} {after}", names(view, &nodes)), format!("{all} moved")],
         Phase::Pending => [
             format!("{} {during}", names(view, &nodes)),
-            format!("{} of {all} moved", grouped(movement.arrived(view))),
+            format!("{} of {all} moved", grouped(movement.arrived(view).len())),
         ],
     }
 }
@@ -238,162 +241,6 @@ fn copies(movement: &Movement, number: usize) -> String {
         1 => "1 copy".to_owned(),
         _ => format!("{} copies", grouped(number)),
     }
-}
-
-pub(super) fn caption(scene: &Scene<'_>) -> Option<Sentence> {
-    let view = &scene.view;
-    let Some(movement) = movement(scene) else {
-        if let Some(balance) = balance(scene) {
-            return Some(if has_many_keys(view) && !tunes_tokens(scene) {
-                curve::caption(scene, balance)
-            } else {
-                // The caption states only the facts: on one particular ring, more tokens do not always give more even shares.
-                Sentence::new(format!("Each node has {}.", tokens(balance)), curve::largest(view, balance))
-            });
-        }
-        let mut loads = loads(view, None);
-        loads.retain(|load| view.snapshot.plan.has(load.node));
-        let least = loads.iter().map(|load| load.now).min()?;
-        let most = loads.iter().map(|load| load.now).max()?;
-        let lead = if least == most {
-            format!("Every node holds {}.", counted(most, "key"))
-        } else {
-            format!("The nodes hold between {} and {}.", grouped(least), counted(most, "key"))
-        };
-        return Some(Sentence::new(
-            lead,
-            if most <= NAMED { "" } else { "Each dot is a key, in the colour of its first replica." },
-        ));
-    };
-    let [heading, _] = summary(scene, few);
-    let receivers = few(view, &movement.receivers_of_copies());
-    let keys = copies(&movement, movement.copies.len());
-    let named = moved_keys(view, &movement);
-    Some(match movement.phase(view) {
-        Phase::Aborted => Sentence::new("The change was aborted.", "The ring stays as it was."),
-        Phase::Done if movement.keys == 0 => {
-            let gainers = movement.gainers(view.snapshot.plan.ring());
-            let rest = (!gainers.is_empty())
-                .then(|| format!("More of the ring now belongs to {}.", few(view, &gainers)));
-            Sentence::new(format!("{heading}."), rest.unwrap_or_default())
-        }
-        Phase::Done if let Some(why) = why_nothing_moved(view, &movement) => {
-            Sentence::new(format!("{heading}, and no key moved."), why)
-        }
-        Phase::Done => {
-            let own = own_move(view, &movement).filter(|_| named.is_none() && movement.shares().is_none());
-            outcome(&movement, &heading, named).and(&own.unwrap_or_default())
-        }
-        Phase::Pending
-            if scene.beat.position == movement.begun || movement.copies.is_empty() || !movement.has_data =>
-        {
-            let with = named.map(|(keys, _)| format!(", with {keys},")).unwrap_or_default();
-            Sentence::new(
-                format!(
-                    "{}{with} will move to {}.",
-                    counted(ranges_in(&movement.ranges), "range"),
-                    few(view, &movement.receivers)
-                ),
-                if movement.respaces {
-                    "Even spacing also moves tokens of other nodes."
-                } else {
-                    "No other range moves."
-                },
-            )
-        }
-        Phase::Pending if movement.arrived(view) == movement.copies.len() => {
-            Sentence::new(format!("{receivers} received {keys}."), "The ring has not switched yet.")
-        }
-        Phase::Pending if movement.can_stream(view) => {
-            Sentence::new(format!("The previous owners stream {keys} to {receivers}."), "")
-        }
-        Phase::Pending => Sentence::new(
-            format!("{receivers} received {} of {keys}.", grouped(movement.arrived(view))),
-            "A previous or new owner is unreachable.",
-        ),
-    })
-}
-
-/// A sentence on the one copy of the selected key that has changed its node, if there is one.
-fn own_move(view: &View<'_>, movement: &Movement) -> Option<String> {
-    let (key, moves) = movement.named.iter().find(|(key, _)| Some(key) == view.key())?;
-    let [only] = &moves[..] else { return None };
-    Some(format!("{} took over {} from {}.", view.name(only.to), key_name(key), view.name(only.from?)))
-}
-
-/// Why a node that has joined got no copy of the selected key. `None` if any copy moved, or if the picture is not about that
-/// one key.
-fn why_nothing_moved(view: &View<'_>, movement: &Movement) -> Option<String> {
-    let Some(Change::Join(new)) = &movement.change else { return None };
-    // With enough keys, the caption compares the change with `hash mod nodes` instead.
-    let is_about_one_key = movement.listed.is_empty() && movement.shares().is_none();
-    let key = view.key().filter(|_| is_about_one_key && movement.copies.is_empty() && !movement.respaces)?;
-    let replicas = Some(view.snapshot.owners(key)).filter(|replicas| !replicas.contains(&new.node))?;
-    let key = key_name(key);
-    let joiner = view.name(new.node);
-    Some(format!("{key} lies outside {joiner}’s ranges, and stays on {}.", few(view, &replicas)))
-}
-
-/// The caption of a membership change that has taken effect. `named` is the result of [`moved_keys`].
-fn outcome(movement: &Movement, heading: &str, named: Option<(String, String)>) -> Sentence {
-    let is_counted = named.is_none() && !movement.copies.is_empty();
-    let moved = match (named, movement.shares()) {
-        (Some((keys, way)), _) if movement.total <= movement.keys => format!("{keys} moved{way}"),
-        (Some((keys, way)), _) => {
-            format!("{} of {keys} moved{way}", if movement.copies.len() == 1 { "a copy" } else { "copies" })
-        }
-        (None, Some(Shares { ring, .. })) if movement.stranded.is_empty() => {
-            format!("{ring} % of the data moved")
-        }
-        (None, _) if movement.copies.is_empty() => "no key moved".to_owned(),
-        (None, _) => {
-            format!("{} moved", copies(movement, movement.copies.len()))
-        }
-    };
-    let rest = match (&movement.stranded[..], movement.shares()) {
-        ([key], _) => format!("No other node had a copy of {}.", text::brief(key.as_str())),
-        (many @ [_, ..], _) => format!("No other node had a copy of {}.", counted(many.len(), "key")),
-        _ if movement.respaces => {
-            "Even spacing also moved tokens of other nodes; consistent hashing would not.".to_owned()
-        }
-        (_, Some(Shares { modulo, .. })) => format!("With hash mod nodes, {modulo} % would have moved."),
-        _ if !movement.listed.is_empty() => {
-            format!(
-                "With hash mod nodes, {} of {} keys would have moved.",
-                movement.listed_moves_by_modulo(),
-                movement.keys
-            )
-        }
-        _ if is_counted => format!("The other {} stayed.", grouped(movement.staying())),
-        _ if (1..movement.keys).contains(&movement.moved().len()) => {
-            "All other keys stay where they are.".to_owned()
-        }
-        _ => String::new(),
-    };
-    Sentence::new(format!("{heading}, and {moved}."), rest)
-}
-
-/// The names of the keys that move, and a suffix such as `, from C to E`, which is empty unless all move between the same two
-/// nodes. `None` if no key moves, or too many to name.
-fn moved_keys(view: &View<'_>, movement: &Movement) -> Option<(String, String)> {
-    /// The most keys that a caption lists.
-    const MOST_LISTED: usize = 5;
-    let keys = Some(movement.moved())
-        .filter(|keys| movement.keys <= NAMED && (1..=MOST_LISTED).contains(&keys.len()))?;
-    let mut moves = movement.named.iter().filter(|(key, _)| keys.contains(&key)).flat_map(|(_, moves)| moves);
-    let first = moves.next()?;
-    let way = match first.from.filter(|_| moves.all(|other| (other.from, other.to) == (first.from, first.to)))
-    {
-        Some(from) => format!(", from {} to {}", view.name(from), view.name(first.to)),
-        None => String::new(),
-    };
-    Some((text::list(keys.into_iter().map(key_name).collect()), way))
-}
-
-/// A key's name for a caption. A numeric name gets the prefix `key`, since `200 moved` would read as a count.
-fn key_name(key: &Key) -> String {
-    let name = text::brief(key.as_str());
-    if name.bytes().all(|byte| byte.is_ascii_digit()) { format!("key {name}") } else { name }
 }
 
 fn describe(scene: &Scene<'_>) -> Vec<String> {
@@ -420,9 +267,10 @@ fn describe(scene: &Scene<'_>) -> Vec<String> {
         }
     }
     if let Some(movement) = movement.filter(|movement| movement.phase(view) != Phase::Aborted) {
+        lines.extend(shortfalls::of_transfer(view, &movement).into_iter().map(|line| line + "."));
         if let Some(Shares { ring, modulo }) = movement.shares() {
             let method = text::capital(movement.method());
-            let verb = if movement.stranded.is_empty() { "move" } else { "reassign" };
+            let verb = if movement.moves_its_share() { "move" } else { "reassign" };
             lines.push(format!(
                 "{method} {verb}s {ring} % of the copies; hash mod nodes would {verb} {modulo} %."
             ));

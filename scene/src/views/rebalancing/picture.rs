@@ -7,12 +7,14 @@ use super::{balance, copies, curve, is_about_shares, movement, names, table};
 use crate::draw::canvas::Canvas;
 use crate::draw::chip::{Chip, Finish};
 use crate::draw::geometry::Rect;
+use crate::draw::label::Label;
 use crate::draw::mark::{Ink, Lettering, Mark, arrowhead};
 use crate::draw::needs::Part;
 use crate::draw::parts::{SMALLEST_HEADING, headline};
 use crate::facts::movement::{DOTS, Movement, NAMED, Phase, keys_in};
 use crate::facts::transit::Stand;
 use crate::narration::label;
+use crate::narration::text::grouped;
 use crate::story::Scene;
 use crate::views::common::course::Course;
 use crate::views::common::dial::Dial;
@@ -105,6 +107,7 @@ pub(super) fn still(scene: &Scene<'_>, canvas: &mut Canvas) {
     }
     let earlier = canvas.texts().len();
     draw_headline(scene, &layout, canvas);
+    draw_shortfall(dial, movement.map_or(0, |movement| movement.missing(view).count()), canvas);
     // A key's label right beside the headline would read as a part of it.
     canvas.texts().into_iter().skip(earlier).for_each(|line| canvas.placer().take(line.padded(10.0, 2.0)));
     draw_charts(scene, &layout, movement, canvas);
@@ -173,12 +176,31 @@ fn draw_headline(scene: &Scene<'_>, layout: &Layout, canvas: &mut Canvas) {
     }
 }
 
+/// Writes inside the ring, below any headline, how many copies a change has left missing.
+fn draw_shortfall(dial: &Dial, missing: usize, canvas: &mut Canvas) {
+    if missing == 0 || dial.bare {
+        return;
+    }
+    let count = grouped(missing);
+    let noun = if missing == 1 { "copy" } else { "copies" };
+    let forms = [format!("✕ {count} {noun} short"), format!("✕ {count} short")];
+    let label = Label::of_forms(forms, Lettering::plain(dial.small).bold().halo(), Ink::Alarm);
+    canvas.place(&label, |placer, size| {
+        let places = (0..).map(|step| Rect::new(dial.centre.moved(0.0, 4.0 * f64::from(step)), size));
+        let mut inside =
+            places.take_while(|rect| (rect.bottom() - dial.centre.y).hypot(size.width / 2.0) < dial.orbit);
+        inside.find(|rect| !placer.is_solid(rect.grown(2.0)))
+    });
+}
+
 /// The keys that get labels. A label names the key's holders or, if the membership change moves the key, its moves.
 fn labelled<'a>(view: &View<'a>, dial: &Dial, movement: Option<&'a Movement>) -> Labelled<'a> {
     let Some(movement) = movement else { return labelled_without_change(view, dial) };
     let named = |(key, moves): &'a (Key, Vec<Move>)| {
         if moves.is_empty() {
-            Named { key, notes: places::holders(view, dial, key), matters: movement.stranded.contains(key) }
+            let matters =
+                movement.stranded.contains(key) || movement.missing(view).any(|(short, _)| short == key);
+            Named { key, notes: places::holders(view, dial, key), matters }
         } else {
             moving_key(view, dial, key, moves)
         }

@@ -126,8 +126,9 @@ pub(super) fn of(scene: &Scene<'_>, width: f64, place: Place) -> Panel {
     let expects_cuts =
         !scene.presentation.is_whole() && staging.follows_key && has_long_value(view, &staging);
     let lacking = if expects_cuts { below.with(Part::Values) } else { below };
-    let is_new =
-        |entry: &Entry| !table.is_some_and(Table::has_stored) && !entry.texts.iter().all(is_in_table);
+    let is_new = |entry: &Entry| {
+        !table.is_some_and(Table::has_stored) && !entry.texts.iter().chain(&entry.values).all(is_in_table)
+    };
     let mut notes = if lacking == Parts::NONE { Vec::new() } else { super::entries(scene, width) };
     notes.retain(|entry| lacking.has(entry.part) && (entry.part != Part::Values || is_new(entry)));
     for note in notes.iter_mut().filter(|note| note.part == Part::Values) {

@@ -58,9 +58,9 @@ impl Work {
                 scene,
                 Exchange::of(view.trace(), root, view.position),
             )))),
-            Subject::Suspicion(_) => Suspicion::of(scene)
-                .filter(|it| it.news.is_none() && !it.observers.is_empty())
-                .map(Self::Detection),
+            Subject::Suspicion(_) => {
+                Suspicion::of_subject(scene).filter(|it| !it.observers.is_empty()).map(Self::Detection)
+            }
             Subject::Rebalance(_) | Subject::Cluster => Some(scene.movement(scene.change_begun()?))
                 .filter(|it| it.has_data && !it.ranges.is_empty() && it.phase(view) != Phase::Aborted)
                 .map(Self::Transfer),
@@ -119,7 +119,7 @@ impl Work {
         match self {
             Self::Repair(repair) => repair.describe(view),
             Self::Detection(beliefs) => detection::describe(view, beliefs),
-            Self::Transfer(movement) => vec![transfer::count(view, movement) + "."],
+            Self::Transfer(movement) => transfer::describe(view, movement),
         }
     }
 }

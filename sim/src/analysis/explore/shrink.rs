@@ -6,11 +6,20 @@ use crate::model::scenario::{Extras, Scenario, ScenarioFile, Step, When};
 use crate::model::setup::Network;
 use crate::model::vocabulary::{ConfigChange, SETTINGS};
 use crate::model::workload::{self, Workload};
+use crate::recording::Recording;
 use crate::support::delay::{Delay, Delays};
 use crate::support::ratio::Ratio;
 use ringside_core::ring::{Placement, RingOptions};
 use ringside_core::{Config, NodeId, Span, Time};
+use std::cell::Cell;
 use std::collections::BTreeSet;
+use std::panic::{AssertUnwindSafe, catch_unwind};
+
+/// The most events that all candidates for one file are run for together.
+const EVENTS: u64 = 3_000_000;
+/// A candidate may have this many events more than twice those of the original run. One that lacks a restart or a heal may
+/// otherwise run for a simulated hour.
+const SPARE_EVENTS: u64 = 2_000;
 
 /// As [`shrink_file`].
 #[must_use]
@@ -18,14 +27,37 @@ pub fn shrink(scenario: &Scenario, broken: &Break, tries: u32) -> Scenario {
     shrink_file(&scenario.clone().into(), broken, tries).scenario().clone()
 }
 
-/// The smallest file found that fails in the same way as `file`, after at most `tries` runs.
+/// The smallest file found that fails in the same way as `file`, after at most `tries` runs. The search also ends after
+/// three million events, and gives up a candidate that runs much longer than `file`.
 #[must_use]
 pub fn shrink_file(file: &ScenarioFile, broken: &Break, tries: u32) -> ScenarioFile {
     let thorough = matches!(broken, Break::Repeat | Break::Seek(_));
+    let left = Cell::new(EVENTS);
+    let longest = events_of(file, EVENTS) * 2 + SPARE_EVENTS;
     let same = |candidate: &ScenarioFile| {
-        examine_file(candidate, thorough).0.broken.is_some_and(|found| found.is_like(broken))
+        let most = longest.min(left.get());
+        let events = events_of(candidate, most);
+        left.set(left.get().saturating_sub(events));
+        events < most && examine_file(candidate, thorough).0.broken.is_some_and(|found| found.is_like(broken))
     };
     smallest(file, tries, &same)
+}
+
+/// The number of events until a file's run ends or panics, but at most `most`.
+fn events_of(file: &ScenarioFile, most: u64) -> u64 {
+    /// After a panic, the count lacks at most this many events.
+    const SLICE: u64 = 256;
+    let mut events = 0;
+    let count = AssertUnwindSafe(|| {
+        let mut recording = Recording::open(file.clone(), Vec::new());
+        while events < most && !recording.finished() {
+            recording.run((most - events).min(SLICE));
+            events = recording.len();
+        }
+    });
+    // A panic is one of the failures that are shrunk, and `examine_file` reports it.
+    drop(catch_unwind(count));
+    events
 }
 
 /// The smallest scenario found for which `fails` is true, as it is for `scenario`. `fails` is called at most `tries`
@@ -269,6 +301,13 @@ mod tests {
             assert!(small.steps.len() <= large.steps.len() && keeps(&small));
             assert_eq!(Scenario::parse(&small.to_toml()), Ok(small));
         }
+    }
+
+    #[test]
+    fn a_candidate_is_run_for_no_more_than_its_share_of_events() {
+        let file = |until: &str| ScenarioFile::parse(&format!("ringside = 2\nuntil = '{until}'")).unwrap();
+        assert_eq!(events_of(&file("1h"), 500), 500);
+        assert_eq!(events_of(&file("3s"), 500), examine_file(&file("3s"), false).0.events);
     }
 
     #[test]

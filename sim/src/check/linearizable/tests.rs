@@ -164,3 +164,14 @@ fn without_an_answer_nobody_has_seen_an_order() {
     story.get("r1", "carol", "C").at(3, 4).failed();
     assert_eq!(checked(&story).verdict, Verdict::NotApplicable);
 }
+
+#[test]
+fn a_preloaded_value_is_not_worded_as_a_request() {
+    let file = "ringside = 2\ndata.photo = 'bytes'\ncluster.preset = 'riak'
+        step = [{ crash = 'photo#1' }, { at = '90s', get = { key = 'photo', r = 1, via = 'photo#4' } }]";
+    let mut run = crate::Recording::open(crate::ScenarioFile::parse(file).unwrap(), Vec::new());
+    run.run_to_end();
+    let why = run.judge(run.len()).into_iter().find(|it| it.claim == Claim::Linearizable).unwrap().why;
+    assert!(why.starts_with("\"photo\" was preloaded with \"bytes\". op1 "), "{why}");
+    assert!(why.contains(" and returned nothing") && !why.contains("had ended"), "{why}");
+}

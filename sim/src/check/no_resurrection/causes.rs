@@ -122,7 +122,7 @@ fn older_messages(evidence: Evidence<'_>, first: u64) -> bool {
         collected.entry(key).or_default().push(position);
     }
     arrived(evidence).any(|(message, fate)| {
-        let across = |position: &u64| message.sent_at < *position && *position <= fate;
+        let across = |position: &u64| original(evidence, message).sent_at < *position && *position <= fate;
         let mut keys = brings(evidence, &message.envelope.message).into_iter();
         keys.any(|key| collected.get(key).is_some_and(|positions| positions.iter().any(across)))
     })
@@ -137,6 +137,14 @@ fn outsiders(evidence: Evidence<'_>, first: u64) -> bool {
         let outside = || !was_member(evidence, &changes, message.envelope.from, message.sent_at);
         first < fate && outside() && !brings(evidence, &message.envelope.message).is_empty()
     })
+}
+
+/// The message of which this one is a duplicate, or else itself. A duplicate of a held message has that message's old versions.
+fn original<'a>(evidence: Evidence<'a>, mut message: &'a MessageRecord) -> &'a MessageRecord {
+    while let Some(earlier) = message.copy_of {
+        message = evidence.trace.message(earlier);
+    }
+    message
 }
 
 /// The messages that have been delivered, each with the position of its delivery.

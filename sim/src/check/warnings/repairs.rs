@@ -28,8 +28,9 @@ pub struct IncompleteRepair {
 enum Cause {
     PeerDown,
     PeerPaused,
-    /// The repairing node crashed or was paused meanwhile.
-    Interrupted,
+    /// The repairing node has crashed meanwhile.
+    OwnCrash,
+    OwnPause,
     Cut,
     Lost,
     Held,
@@ -58,14 +59,21 @@ impl IncompleteRepair {
         self.missed.values().flatten().copied().collect()
     }
 
-    /// Those peers with the causes, as in `C (down) and D (cut off)`. `names` words the peers of one cause.
+    /// Those of the [peers](Self::peers) whose exchange only waits, and goes on after a resume or a release.
+    #[must_use]
+    pub fn awaited(&self) -> Vec<NodeId> {
+        let waits = [Cause::PeerPaused, Cause::OwnPause, Cause::Held];
+        waits.iter().filter_map(|cause| self.missed.get(cause)).flatten().copied().collect()
+    }
+
+    /// The peers with the causes, as in `C (down) and D (cut off)`. `names` words the peers of one cause.
     #[must_use]
     pub fn describe(&self, setup: &Setup, names: &dyn Fn(&[NodeId]) -> String) -> String {
         let group = |(cause, peers): (&Cause, &Vec<NodeId>)| {
             let cause = match cause {
                 Cause::PeerDown => "down",
                 Cause::PeerPaused => "paused",
-                Cause::Interrupted => &format!("{} stopped", setup.name(self.node)),
+                Cause::OwnCrash | Cause::OwnPause => &format!("{} stopped", setup.name(self.node)),
                 Cause::Cut => "cut off",
                 Cause::Lost => "a message was lost",
                 Cause::Held => "a message is held",
@@ -103,15 +111,15 @@ impl Exchanges<'_> {
     fn failure(&self, id: MessageId) -> Option<Cause> {
         let message = self.trace.message(id);
         let receiver = message.envelope.to;
-        let unless_own = |cause| if receiver == self.node { Cause::Interrupted } else { cause };
+        let is_own = receiver == self.node;
         let Some(fate) = message.fate.filter(|fate| fate.position <= self.snapshot.position) else {
             if self.snapshot.nodes[receiver.index()].state == NodeState::Paused {
-                return Some(unless_own(Cause::PeerPaused));
+                return Some(if is_own { Cause::OwnPause } else { Cause::PeerPaused });
             }
             return message.way(self.snapshot.position).is_none().then_some(Cause::Held);
         };
         match fate.lost {
-            Some(Loss::Down) => Some(unless_own(Cause::PeerDown)),
+            Some(Loss::Down) => Some(if is_own { Cause::OwnCrash } else { Cause::PeerDown }),
             Some(Loss::Cut) => Some(Cause::Cut),
             Some(Loss::Chance | Loss::Dropped | Loss::Corrupted) => Some(Cause::Lost),
             None => {

@@ -24,7 +24,7 @@ const LABELS: &[&str] = &[
     "acked", "stored", "answered", "not asked", "no copy", "{actor} is {node} after a restart",
     // What a node believes.
     "no response from {nodes} last time", "avoids {nodes}", "suspects {node}: its heartbeat stopped",
-    "suspects {nodes}: their heartbeats stopped",
+    "suspects {nodes}: their heartbeats stopped", "suspected {nodes} at the time", "avoided {nodes}",
     // Keys on the ring.
     "hash({key})", "{key} at {position}", "on {nodes}", "maps to {nodes}", "lost", "skipped",
     "skipped: {name} again", "Ring, from {key}",

@@ -9,10 +9,10 @@ use crate::handle::Handle;
 use crate::hooks::use_page;
 use crate::judges;
 use crate::paint::after_layout;
-use ringside_core::Config;
+use ringside_core::{Config, Key};
 use ringside_player::{Action, Setting};
 use ringside_scene::explain;
-use ringside_scene::quorum_table::{Figures, QuorumTable as Table, conditions, question};
+use ringside_scene::quorum_table::{Figures, QuorumTable as Table, conditions, question, reachable};
 use ringside_sim::Delays;
 use ringside_sim::guarantee::Settings;
 use wasm_bindgen::JsCast;
@@ -45,6 +45,7 @@ pub(crate) fn TradeOffs(&TradeOffsProps { folded }: &TradeOffsProps) -> Html {
     let members = snapshot.plan.members().len() as u32;
     let has_slow_replicas =
         Settings::at(page.session().recording().setup(), &snapshot, &config).delays_bring_in_fallbacks();
+    let reachable = reachable(&snapshot, &config, &Key::new(page.session().key()));
     let in_use = page.session().replicas_in_use();
     let mut failures = explain::failures(&config, in_use, members);
     if !ring.any_node_coordinates() && members > config.n {
@@ -56,7 +57,7 @@ pub(crate) fn TradeOffs(&TradeOffsProps { folded }: &TradeOffsProps) -> Html {
     let explained = help::explained(&failures.join(" "));
     html! {
         <div class="trade-offs" role="group" aria-label="Trade-offs" tabindex="0">
-            <QuorumTable handle={page.handle.clone()} {config} {members} {reads_only_needed} {has_slow_replicas} {folded} delays={snapshot.network.delay}/>
+            <QuorumTable handle={page.handle.clone()} {config} {members} {reachable} {reads_only_needed} {has_slow_replicas} {folded} delays={snapshot.network.delay}/>
             <Disclosure title="When nodes fail" class="failures"><p>{ explained }</p></Disclosure>
         </div>
     }
@@ -70,6 +71,8 @@ struct QuorumTableProps {
     config: Config,
     /// How many nodes are members.
     members: u32,
+    /// How many nodes can count for a request under the current faults.
+    reachable: u32,
     /// Whether gets ask fewer replicas than the model assumes.
     reads_only_needed: bool,
     /// Whether a fallback can count in place of a replica that is only slow.
@@ -84,8 +87,9 @@ fn QuorumTable(props: &QuorumTableProps) -> Html {
     let (config, pane) = (&props.config, use_node_ref());
     let replicas = config.n.min(props.members);
     let figures = use_figures(props.delays, replicas);
-    let table =
-        Table::new(config, props.members, figures.as_ref()).with_slow_replicas(props.has_slow_replicas);
+    let table = Table::new(config, props.members, figures.as_ref())
+        .with_slow_replicas(props.has_slow_replicas)
+        .with_reachable(props.reachable);
     {
         let pane = pane.clone();
         use_effect_with((replicas, config.r, config.w), move |_| after_layout(move || show_choice(&pane)));
@@ -162,8 +166,8 @@ fn costs(table: &Table<'_>, &Config { r, w, .. }: &Config) -> [Html; 2] {
             <h2>{ "What you get" }</h2>
             <dl class="costs">
                 { line("Stale, without faults", table.misses(r, w), table.may_miss(r, w)) }
-                { line("A put answers", table.put_takes(w), false) }
-                { line("A get answers", table.get_takes(r), false) }
+                { line("A put answers", table.put_takes(w), table.fails(w)) }
+                { line("A get answers", table.get_takes(r), table.fails(r)) }
             </dl>
         </>
     };

@@ -40,11 +40,13 @@ fn table(view: &View<'_>, beliefs: &Suspicion, rows: usize, row: Size) -> Row {
         let title = format!("last heartbeat of {}", view.name(beliefs.member));
         let title = Label::new(title, left(SMALL.size), Ink::Muted).or("last heartbeat");
         canvas.label(&title, Point::new(first, HEAD / 2.0), heartbeat);
-        canvas.text(Point::new(second, HEAD / 2.0), "suspicion", left(SMALL.size), Ink::Muted);
+        if shown.iter().any(|observer| observer.silence.is_some()) {
+            canvas.text(Point::new(second, HEAD / 2.0), "suspicion", left(SMALL.size), Ink::Muted);
+        }
         for (index, (observer, head)) in (0..).zip(shown.iter().zip(heads)) {
             let at = |x: f64| Point::new(x, HEAD + row.height * (f64::from(index) + 0.5));
             canvas.draw_all(head.starting_at(at(0.0)));
-            let heard = Label::of_forms(last_heartbeat(observer), left(PLAIN.size), Ink::Text);
+            let heard = Label::of_forms(last_heartbeat(view, beliefs, observer), left(PLAIN.size), Ink::Text);
             canvas.label(&heard.down_to(SMALLEST_TEXT), at(first), heartbeat);
             if !observer.up {
                 canvas.text(at(second), "suspects", left(PLAIN.size).bold(), Ink::Text);
@@ -59,9 +61,14 @@ fn table(view: &View<'_>, beliefs: &Suspicion, rows: usize, row: Size) -> Row {
 }
 
 /// The wordings for the latest heartbeat that has reached an observer, the longest first.
-fn last_heartbeat(observer: &Observer) -> [String; 2] {
-    let Some((silent, limit)) = observer.silence.filter(|_| observer.is_aware) else {
+fn last_heartbeat(view: &View<'_>, beliefs: &Suspicion, observer: &Observer) -> [String; 2] {
+    if !observer.has_heartbeat() {
         return ["none yet", "none"].map(str::to_owned);
+    }
+    let number = format!("no. {}", observer.counter.heartbeat);
+    let Some((silent, (_, limit))) = observer.heartbeat_age(view, beliefs.member).zip(observer.silence)
+    else {
+        return [number.clone(), number];
     };
     // Digits that changed with every event could not be read.
     let unit = match silent.max(limit).as_micros() {
@@ -73,13 +80,13 @@ fn last_heartbeat(observer: &Observer) -> [String; 2] {
         0 => "just now".to_owned(),
         whole => format!("{} ago", Span::from_micros(whole)),
     };
-    [format!("no. {}, {ago}", observer.counter.heartbeat), ago]
+    [format!("{number}, {ago}"), ago]
 }
 
 pub(super) fn describe(view: &View<'_>, beliefs: &Suspicion) -> Vec<String> {
     let sentence = |observer: &Observer| {
         let verb = if observer.up { "does not suspect" } else { "suspects" };
-        let [heard, _] = last_heartbeat(observer);
+        let [heard, _] = last_heartbeat(view, beliefs, observer);
         format!("{} {verb} {}; last heartbeat: {heard}.", view.name(observer.node), view.name(beliefs.member))
     };
     beliefs.observers.iter().take(MOST_ROWS).map(sentence).collect()

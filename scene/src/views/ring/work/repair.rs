@@ -8,6 +8,7 @@ use crate::facts::delivery::{carried, was_lost};
 use crate::facts::descent::{Descent, complement, intersection, shared_spans};
 use crate::facts::exchange::Exchange;
 use crate::facts::replicas::Replicas;
+use crate::narration::shortfalls;
 use crate::narration::text::{self, counted, grouped};
 use crate::story::Scene;
 use crate::story::detail::Detail;
@@ -80,11 +81,15 @@ impl Repair {
             vec![tint(shared.clone(), STRONG / 2.0, "shared")]
         } else {
             let open = descent.open_spans();
+            // Writes and other exchanges may have changed the two nodes since their hashes were compared.
+            let (in_skipped, in_open): (Vec<&Key>, Vec<&Key>) =
+                exchange.differing_keys(view.snapshot).partition(|key| descent.skips(ring.leaf(key).into()));
             // A verb alone would seem to be about the node beside it.
-            let word = if exchange.has_outdated_roots() { "range differed" } else { "range differs" };
+            let differs = if in_open.is_empty() { "range differed" } else { "range differs" };
+            let matches = if in_skipped.is_empty() { "range matches" } else { "range matched" };
             vec![
-                tint(intersection(&shared, &open), STRONG, word),
-                tint(intersection(&shared, &complement(open.iter().cloned())), FAINT, "range matches"),
+                tint(intersection(&shared, &open), STRONG, differs),
+                tint(intersection(&shared, &complement(open.iter().cloned())), FAINT, matches),
             ]
         };
         Belt { concerned: shared, tints, ..belt }
@@ -150,14 +155,21 @@ impl Repair {
     /// What would make the tree alone mislead.
     fn fault(&self, view: &View<'_>) -> Option<String> {
         let missed = self.exchange.incomplete_repair(view);
-        let missed = missed.map(|repair| format!("The repair missed {}", text::few(view, &repair.peers())));
+        let missed = missed.map(|repair| shortfalls::of_repair(&repair, &text::few(view, &repair.peers())));
         missed.or_else(|| self.exchange.lost.then(|| "The exchange broke off".to_owned()))
     }
 
+    /// The repair's other exchanges that are in flight, or else those that have come to their end.
     fn other_peers(&self, view: &View<'_>) -> Option<String> {
-        let peers: Vec<NodeId> = self.others.iter().filter(|it| !it.lost).map(|it| it.between[1]).collect();
+        let missed = self.exchange.incomplete_repair(view).map(|repair| repair.peers()).unwrap_or_default();
+        let others = self.others.iter().filter(|it| !missed.contains(&it.between[1]));
+        let (ended, in_flight): (Vec<Exchange>, Vec<Exchange>) = others
+            .map(|it| Exchange::of(view.trace(), it.root, view.position))
+            .partition(|it| it.in_flight.is_empty());
+        let (verb, named) = if in_flight.is_empty() { ("compared", ended) } else { ("compares", in_flight) };
+        let peers: Vec<NodeId> = named.iter().map(|it| it.between[1]).collect();
         let node = view.name(self.exchange.between[0]);
-        (!peers.is_empty()).then(|| format!("{node} also compares with {}", text::few(view, &peers)))
+        (!peers.is_empty()).then(|| format!("{node} also {verb} with {}", text::few(view, &peers)))
     }
 
     pub(super) fn describe(&self, view: &View<'_>) -> Vec<String> {

@@ -4,9 +4,10 @@ use super::{MOST_ROWS, PLAIN, SMALL};
 use crate::draw::mark::{Ink, Point};
 use crate::draw::parts::{bar, left};
 use crate::facts::descent::spans;
-use crate::facts::movement::{Movement, Phase, holds, keys_in};
+use crate::facts::movement::{Movement, MovingCopy, Phase, keys_in};
 use crate::facts::news::sent_by;
-use crate::narration::text::{self, grouped};
+use crate::narration::shortfalls;
+use crate::narration::text::grouped;
 use crate::views::common::layout::LETTERED;
 use crate::views::common::node;
 use crate::views::common::panel::Heading;
@@ -63,11 +64,31 @@ struct Copies {
 }
 
 impl Copies {
-    fn of(view: &View<'_>, movement: &Movement, staying: usize, is_counted: impl Fn(NodeId) -> bool) -> Self {
-        let is_done = movement.phase(view) == Phase::Done;
-        let moving = || movement.copies.iter().filter(|(_, to)| is_counted(*to));
-        let arrived = moving().filter(|(key, to)| is_done || holds(view, *to, key)).count();
+    fn of(
+        view: &View<'_>,
+        movement: &Movement,
+        staying: usize,
+        is_counted: impl Fn(&MovingCopy) -> bool,
+    ) -> Self {
+        let moving = || movement.copies.iter().filter(|copy| is_counted(copy));
+        let arrived = moving().filter(|copy| movement.has_arrived(view, copy)).count();
         Self { staying, arrived, awaited: moving().count() - arrived }
+    }
+
+    /// The moving copies after a verb: `to get 27`, `gets 5 of 27`, and at last `gets 27`. `None` if there are none.
+    fn after(self, verb: &str) -> Option<String> {
+        match (self.arrived, self.awaited) {
+            (0, 0) => None,
+            (all, 0) => Some(format!("{verb}s {}", grouped(all))),
+            (0, all) => Some(format!("to {verb} {}", grouped(all))),
+            (some, rest) => Some(format!("{verb}s {} of {}", grouped(some), grouped(some + rest))),
+        }
+    }
+
+    /// The same copies while only one is awaited.
+    fn before_the_last(self) -> Self {
+        let moving = self.arrived + self.awaited;
+        Self { arrived: moving.saturating_sub(1), awaited: moving.min(1), ..self }
     }
 
     const fn total(self) -> usize {
@@ -91,8 +112,7 @@ impl Copies {
 }
 
 /// The one count of the change, such as `117 copies stayed, 27 moved`.
-pub(super) fn count(view: &View<'_>, movement: &Movement) -> String {
-    let Copies { staying, arrived, awaited } = Copies::of(view, movement, movement.staying(), |_| true);
+fn count(movement: &Movement, Copies { staying, arrived, awaited }: Copies) -> String {
     let staying = format!("{} {}", grouped(staying), if staying == 1 { "copy" } else { "copies" });
     let verb = if matches!(movement.change, Some(Change::Replicas(_))) { "added" } else { "moved" };
     match (arrived, awaited) {
@@ -102,44 +122,58 @@ pub(super) fn count(view: &View<'_>, movement: &Movement) -> String {
     }
 }
 
+pub(super) fn describe(view: &View<'_>, movement: &Movement) -> Vec<String> {
+    let all = Copies::of(view, movement, movement.keepers(view).len(), |_| true);
+    let lines = [count(movement, all)].into_iter().chain(shortfalls::of_transfer(view, movement));
+    lines.map(|line| line + ".").collect()
+}
+
 pub(super) fn diagrams(view: &View<'_>, movement: &Movement, width: f64, place: Place) -> Vec<Row> {
-    let mut lines = vec![Row::paragraph(&count(view, movement), PLAIN.bold(), Ink::Text, width)];
-    if !movement.stranded.is_empty() {
-        let lost = format!("No other node had a copy of {}", text::counted(movement.stranded.len(), "key"));
-        lines.push(Row::paragraph(&lost, PLAIN, Ink::Text, width));
-    }
-    let all = Copies::of(view, movement, movement.staying(), |_| true);
+    let keepers = movement.keepers(view);
+    let all = Copies::of(view, movement, keepers.len(), |_| true);
+    let mut lines = vec![Row::paragraph(&count(movement, all), PLAIN.bold(), Ink::Text, width)];
+    let shortfalls = shortfalls::of_transfer(view, movement);
+    lines
+        .extend(shortfalls.iter().map(|line| Row::paragraph(&format!("✕ {line}"), PLAIN, Ink::Alarm, width)));
     let ink = if let [only] = movement.receivers[..] { Ink::Node(only) } else { Ink::Text };
     let whole = all.bar((width - 1.0) / all.total().max(1) as f64, ink);
-    let by_node = (place == Place::Beside).then(|| by_node(view, movement, width)).flatten();
+    let by_node = (place == Place::Beside).then(|| by_node(view, movement, &keepers, width)).flatten();
     // The count stands below the bars, which would otherwise move whenever it wraps.
     by_node.into_iter().chain([whole]).map(|bars| Row::stacked([&[bars], &lines[..]].concat(), 8.0)).collect()
 }
 
 /// A bar for each node that is a member after the change; `None` if they are too many.
-fn by_node(view: &View<'_>, movement: &Movement, width: f64) -> Option<Row> {
+fn by_node(view: &View<'_>, movement: &Movement, keepers: &[NodeId], width: f64) -> Option<Row> {
     const PITCH: f64 = 24.0;
     const GAP: f64 = 6.0;
+    /// The least length of the longest bar.
+    const SHORTEST: f64 = BAR * 3.0;
     let plan = &view.snapshot.plan;
     let next = plan.next_ring().filter(|_| movement.phase(view) == Phase::Pending).unwrap_or(plan.ring());
     let members = Some(next.members()).filter(|members| members.len() <= MOST_ROWS)?;
+    // The bars leave room for the widest words of the whole transfer, so that they keep their length.
+    let mut widest: f64 = 0.0;
     let row = |node: &NodeId| {
-        let given = movement.released.iter().filter(|(_, from)| from == node).count();
-        let copies =
-            Copies::of(view, movement, movement.before[node.index()].saturating_sub(given), |to| to == *node);
-        let parts = [("keeps", copies.staying), ("gives", given), ("gets", copies.arrived + copies.awaited)];
-        let words: Vec<_> = parts
-            .iter()
-            .filter(|(_, it)| *it > 0)
-            .map(|(verb, it)| format!("{verb} {}", grouped(*it)))
-            .collect();
-        (node::head(view, *node, LETTERED), copies, words.join(", "))
+        let kept = keepers.iter().filter(|keeper| *keeper == node).count();
+        let given = Copies::of(view, movement, 0, |copy| copy.released_by == Some(*node));
+        let own = Copies::of(view, movement, kept, |copy| copy.to == *node);
+        let words = |given: Copies, own: Copies| {
+            let keeps = (kept > 0).then(|| format!("keeps {}", grouped(kept)));
+            [keeps, given.after("give"), own.after("get")]
+                .into_iter()
+                .flatten()
+                .collect::<Vec<_>>()
+                .join(", ")
+        };
+        widest = widest.max(SMALL.width(&words(given.before_the_last(), own.before_the_last())));
+        (node::head(view, *node, LETTERED), own, words(given, own))
     };
     let rows: Vec<_> = members.iter().map(row).collect();
     let start = rows.iter().map(|(head, ..)| head.width).fold(0.0, f64::max) + GAP;
-    let end = width - rows.iter().map(|(.., words)| SMALL.width(words)).fold(0.0, f64::max);
+    let needed = rows.iter().map(|(.., words)| SMALL.width(words)).fold(0.0, f64::max);
+    let end = (width - widest).max(start + GAP + SHORTEST).min(width - needed);
     let most = rows.iter().map(|(_, copies, _)| copies.total()).max()?.max(1);
-    let scale = Some(end - GAP - start).filter(|length| *length >= BAR * 3.0)? / most as f64;
+    let scale = (end >= start + GAP + SHORTEST).then_some(end - GAP - start)? / most as f64;
     Some(Row::drawn(Size::new(width, PITCH * rows.len() as f64), |canvas| {
         for (index, (node, (head, copies, words))) in (0..).zip(members.iter().zip(rows)) {
             let at = |x: f64| Point::new(x, PITCH * (f64::from(index) + 0.5));

@@ -153,7 +153,7 @@ impl Tree<'_> {
         let keys = counted(branch.keys, "key");
         let forms = match branch.keys {
             _ if branch.depth == 0 => return vec![format!("root hashes of {keys}"), keys],
-            0 => ["no shared key", "no key"].map(str::to_owned),
+            0 => ["no shared key", "0 shared"].map(str::to_owned),
             _ if branch.differs => [keys.clone(), keys],
             count => [format!("{keys} skipped"), format!("{} skipped", grouped(count))],
         };
