@@ -88,7 +88,7 @@ impl Reason {
             ),
             Self::OldMessage { message } => format!(
                 "a message sent at {}, before the collection, arrived after it",
-                history.trace.message(*message).sent
+                history.trace.original(history.trace.message(*message)).sent
             ),
             Self::Repeated { node, write } => {
                 format!("{} had lost its record of {}, and wrote it again", name(node), id(write))

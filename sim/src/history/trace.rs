@@ -124,6 +124,14 @@ impl Trace {
         &self.ops[self.ops.partition_point(Op::is_preloaded)..]
     }
 
+    /// The message of which this one is a duplicate, or else itself. A duplicate carries versions that are as old as its original's.
+    pub(crate) fn original<'a>(&'a self, mut message: &'a MessageRecord) -> &'a MessageRecord {
+        while let Some(earlier) = message.copy_of {
+            message = self.message(earlier);
+        }
+        message
+    }
+
     /// The preloaded writes, each once for every replica that has it.
     pub(crate) fn preloaded_copies(&self) -> impl Iterator<Item = (&Op, NodeId)> {
         let ops = self.ops.iter().take_while(|op| op.is_preloaded());

@@ -39,7 +39,7 @@ pub(super) fn reason(evidence: Evidence<'_>, gain: &Gain<'_>, collected: u64) ->
     let mut sources = Vec::new();
     if let What::Delivered(id) = trace.event(gain.position)?.what {
         let message = trace.message(id);
-        if message.sent_at < collected && !has_grace {
+        if trace.original(message).sent_at < collected && !has_grace {
             return Some(Reason::OldMessage { message: id });
         }
         from = message.envelope.from;
@@ -122,7 +122,8 @@ fn older_messages(evidence: Evidence<'_>, first: u64) -> bool {
         collected.entry(key).or_default().push(position);
     }
     arrived(evidence).any(|(message, fate)| {
-        let across = |position: &u64| original(evidence, message).sent_at < *position && *position <= fate;
+        let across =
+            |position: &u64| evidence.trace.original(message).sent_at < *position && *position <= fate;
         let mut keys = brings(evidence, &message.envelope.message).into_iter();
         keys.any(|key| collected.get(key).is_some_and(|positions| positions.iter().any(across)))
     })
@@ -137,14 +138,6 @@ fn outsiders(evidence: Evidence<'_>, first: u64) -> bool {
         let outside = || !was_member(evidence, &changes, message.envelope.from, message.sent_at);
         first < fate && outside() && !brings(evidence, &message.envelope.message).is_empty()
     })
-}
-
-/// The message of which this one is a duplicate, or else itself. A duplicate of a held message has that message's old versions.
-fn original<'a>(evidence: Evidence<'a>, mut message: &'a MessageRecord) -> &'a MessageRecord {
-    while let Some(earlier) = message.copy_of {
-        message = evidence.trace.message(earlier);
-    }
-    message
 }
 
 /// The messages that have been delivered, each with the position of its delivery.

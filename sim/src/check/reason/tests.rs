@@ -106,7 +106,7 @@ impl Facts<'_> {
             Reason::OldMessage { message } => {
                 let message = self.recording.trace().message(*message);
                 message.fate.is_some_and(|fate| fate.position <= self.shown)
-                    && self.collected(|at| message.sent_at < at)
+                    && self.collected(|at| self.recording.trace().original(message).sent_at < at)
             }
             Reason::Outsider { node, position } => self.is_outside(*node, *position),
             Reason::Repeated { node, write } => {
