@@ -192,6 +192,7 @@ fn members<'r>(
         row.code.starts_with('?') || row.code == "US"
     });
     note("Nodes without a datacenter are in datacenter1", &|row| row.unplaced);
+    note("Words that follow the rack of another node are taken for a note", &|row| row.is_annotated);
     note("Nodes without a rack share one", &|row| row.rack.is_empty());
     let Some(first) = rows.first() else {
         let example = status::EXAMPLE;

@@ -35,6 +35,8 @@ pub(super) struct Row {
     pub(super) datacenter: String,
     /// Whether no heading named its datacenter.
     pub(super) unplaced: bool,
+    /// Whether the last words of its rack were taken for a note.
+    pub(super) is_annotated: bool,
     /// The node's rack; empty if the column is missing.
     pub(super) rack: String,
 }
@@ -110,6 +112,7 @@ fn remove_annotations(rows: &mut [Row]) {
             && racks().filter(|other| *other == rack).count() == 1
         {
             rows[index].rack = shorter.clone();
+            rows[index].is_annotated = true;
         }
     }
 }
@@ -358,6 +361,7 @@ impl Reader {
             effective: self.effective,
             datacenter,
             unplaced,
+            is_annotated: false,
             rack,
         });
         Ok(())

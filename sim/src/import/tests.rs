@@ -301,4 +301,6 @@ fn a_note_after_one_row_makes_no_further_rack() {
         let setup = read(&format!("UN db1 4 KiB 16 ?  {annotated}\nUN db2 4 KiB 16 ?  r1")).scenario.setup;
         assert_eq!(setup.zone(NodeId(0)), Some("r1"), "{annotated}");
     }
+    let assumed = read("UN db1 4 KiB 16 ?  0a0a0a0a-01  East 2\nUN db2 4 KiB 16 ?  East").assumptions;
+    assert!(assumed.iter().any(|line| line.ends_with("taken for a note: db1.")), "{assumed:?}");
 }
