@@ -39,6 +39,7 @@ pub(super) fn Actions(&ActionsProps { room, panel }: &ActionsProps) -> Html {
     // Cache the obstacles during playback. Otherwise the card would jump around to avoid the moving parts of the picture.
     let seen = use_mut_ref(|| None::<(String, Rc<[Obstacle]>)>);
     let is_playing = page.session().playing();
+    use_closing(&page);
     let kept =
         seen.take().filter(|(name, _)| is_playing && subject.as_ref().is_some_and(|it| it.name == *name));
     seen.replace(kept.or_else(|| {
@@ -67,6 +68,21 @@ pub(super) fn Actions(&ActionsProps { room, panel }: &ActionsProps) -> Html {
     }
     let Some(Subject { name, buttons, .. }) = subject else { return Html::default() };
     html! { <div class="actions" ref={card} role="group" aria-label={format!("Actions of {name}")}>{ buttons }</div> }
+}
+
+/// Closes a node's card when playback starts or the view changes, since it would cover what the visitor has asked to see.
+#[hook]
+fn use_closing(page: &Page) {
+    let node = page.selection().node.filter(|_| page.mode() == Mode::Playground);
+    let now = (node, page.view(), page.session().playing());
+    let last = use_mut_ref(|| now);
+    let page = page.clone();
+    use_effect_with(now, move |&(node, view, is_playing)| {
+        let (last_node, last_view, was_playing) = last.replace(now);
+        if node.is_some() && node == last_node && (view != last_view || is_playing && !was_playing) {
+            page.dispatch(UiAction::Deselect);
+        }
+    });
 }
 
 fn subject(page: &Page, room: Size) -> Option<Subject> {
