@@ -78,7 +78,7 @@ enum Shape {
 }
 
 /// The levels of detail that are tried for a card, in order of preference. `TERSEST` is the last resort.
-const VERBOSITIES: [Verbosity; 9] = [
+const VERBOSITIES: [Verbosity; 10] = [
     Verbosity { letters: text::LONGEST, shape: Shape::Wide },
     Verbosity { letters: text::LONGEST, shape: Shape::Narrow },
     Verbosity { letters: 22, shape: Shape::Narrow },
@@ -86,6 +86,8 @@ const VERBOSITIES: [Verbosity; 9] = [
     Verbosity { letters: LETTERS, shape: Shape::Narrow },
     Verbosity { letters: text::LONGEST, shape: Shape::Low },
     Verbosity { letters: LETTERS, shape: Shape::Low },
+    // The answer is the subject, so the request goes before the answer is cut to a few letters.
+    Verbosity { letters: text::LONGEST, shape: Shape::Least },
     Verbosity { letters: FEWEST_LETTERS, shape: Shape::Narrow },
     Verbosity { letters: FEWEST_LETTERS, shape: Shape::Low },
 ];
@@ -118,10 +120,11 @@ pub(crate) fn client(view: &View<'_>, op: &Op, canvas: &Canvas) -> Client {
     };
     let mut forms: Vec<Form> = Vec::new();
     let is_allowed = |verbosity: &Verbosity| !canvas.is_whole() || !verbosity.cuts([&earlier, &later], op);
-    for form in VERBOSITIES.into_iter().filter(is_allowed).map(form) {
+    let mut tersest = form(TERSEST);
+    let is_fuller = |verbosity: &Verbosity| verbosity.shape != Shape::Least || form(*verbosity) != tersest;
+    for form in VERBOSITIES.into_iter().filter(is_allowed).filter(is_fuller).map(form) {
         forms.extend(Some(form).filter(|form| !forms.contains(form)));
     }
-    let mut tersest = form(TERSEST);
     // Only the answer to the picture's own request is also written whole.
     if !is_allowed(&TERSEST) && view.op() != Some(op) {
         let lines = [&mut tersest.first, &mut tersest.now, &mut tersest.last].into_iter().flatten();

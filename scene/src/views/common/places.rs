@@ -62,9 +62,9 @@ pub(crate) fn dots(view: &View<'_>, dial: &Dial) -> impl Iterator<Item = Circle>
         .map(|key| Circle::new(dial.key_dot(view, key), dial.small * 0.4))
 }
 
-/// The note below a key's name that says which nodes hold it, in a long and a short form.
+/// The note below a key's name that says which nodes hold it, in a long and a short form. There is none if the keys are listed below.
 pub(crate) fn holders(view: &View<'_>, dial: &Dial, key: &Key) -> Vec<Row> {
-    if view.selection.asked || dial.bare {
+    if view.selection.asked || dial.bare || dial.below.has(Part::Keys) {
         return Vec::new();
     }
     let forms = [listed, briefly].map(|names| whereabouts(view, key, names));
@@ -228,7 +228,10 @@ pub(crate) fn keys(view: &View<'_>, dial: &Dial, keys: &[Named<'_>], canvas: &mu
     // Labelling every key matters more than the notes below the names, so the notes are shortened until all names fit.
     let all_have_room =
         |notes: &Notes| canvas.placer().trying(|placer| reserve_labels(view, dial, &keys, *notes, placer));
-    let notes = if keys.len() > 1 { Notes::ALL.into_iter().find(all_have_room) } else { Some(Notes::All) };
+    // Among equals, a long note beside a short one would be two notations for one thing.
+    let second = if keys.iter().all(|named| named.matters) { Notes::Brief } else { Notes::Important };
+    let tried = [Notes::All, second, Notes::Short, Notes::None];
+    let notes = if keys.len() > 1 { tried.into_iter().find(all_have_room) } else { Some(Notes::All) };
     let mut unlabelled = Vec::new();
     let mut has_notes = true;
     for named in keys {
@@ -277,14 +280,11 @@ enum Notes {
     All,
     /// Only the keys that the picture is about.
     Important,
-    /// Only the keys that the picture is about, with their shortest notes. No key shows its position.
+    /// The same keys, with their shortest notes.
+    Brief,
+    /// As `Brief`, and no key shows its position.
     Short,
     None,
-}
-
-impl Notes {
-    /// All variants, from the most detailed to the least.
-    const ALL: [Self; 4] = [Self::All, Self::Important, Self::Short, Self::None];
 }
 
 impl Named<'_> {
@@ -296,16 +296,16 @@ impl Named<'_> {
             if self.matters { (lettering.bold(), Ink::Text) } else { (lettering, Ink::Muted) };
         let row = |words: &str| Row::text(words, lettering, ink);
         let ring = view.snapshot.plan.ring();
-        let has_position =
-            matches!(notes, Notes::All | Notes::Important) && shows_positions(view, dial.hidden);
+        let has_position = matches!(notes, Notes::All | Notes::Important | Notes::Brief)
+            && shows_positions(view, dial.hidden);
         let position = text::position(ring, ring.position(self.key)).filter(|_| has_position);
         let full =
             row(&position.map_or_else(|| name.clone(), |at| view.say("{key} at {position}", &[&name, &at])));
         let notes = match notes {
             Notes::All => &self.notes[..],
             Notes::Important if self.matters => &self.notes[..],
-            Notes::Short if self.matters => &self.notes[self.notes.len().saturating_sub(1)..],
-            Notes::Important | Notes::Short | Notes::None => &[],
+            Notes::Brief | Notes::Short if self.matters => &self.notes[self.notes.len().saturating_sub(1)..],
+            Notes::Important | Notes::Brief | Notes::Short | Notes::None => &[],
         };
         let with_notes = notes.iter().map(|note| vec![full.clone(), note.clone()]);
         let halves = broken(&name, (text::cells(&name) * 2 / 3).max(SHORT_NAME / 2));
