@@ -38,6 +38,8 @@ pub(crate) struct NodeLabel {
     /// The alternatives for the node's value chips, with the node's name if that does not fit into its disc.
     pub(crate) values: Vec<Form>,
     pub(crate) has_value: bool,
+    /// The texts of the chips, before any is shortened.
+    pub(crate) spelling: Vec<String>,
     /// The alternatives for the notes beside the value.
     pub(crate) notes: Vec<Form>,
     /// The rows of the notes that give the node's role as a fallback or in a read repair.
@@ -119,6 +121,7 @@ impl NodeLabel {
             radius,
             values: Vec::new(),
             has_value: false,
+            spelling: Vec::new(),
             notes: Vec::new(),
             role: Vec::new(),
             allotted: None,
@@ -269,8 +272,10 @@ impl Allotted {
 /// Places and draws the nodes' labels, in the room that was [allotted](Allotted) to them and whatever else is still free.
 pub(crate) fn draw(dial: &Dial, labels: &[NodeLabel], canvas: &mut Canvas) {
     canvas.placer().release();
-    let values = arrange_values(dial, labels, canvas.placer());
-    let is_cut = |placed: Placed<'_>| placed.form.rows.iter().any(|row| row.is_cut);
+    let mut values = arrange_values(dial, labels, canvas.placer());
+    if dial.below.has(Part::Values) {
+        shorten_alike(dial, labels, &mut values);
+    }
     if labels.iter().zip(&values).any(|(label, placed)| label.has_value && placed.is_none_or(is_cut)) {
         canvas.need_below(Part::Values);
     }
@@ -298,6 +303,29 @@ pub(crate) fn draw(dial: &Dial, labels: &[NodeLabel], canvas: &mut Canvas) {
             Alignment { down: 1.0, ..Alignment::facing(dial.node(label.node), rect) },
             canvas,
         );
+    }
+}
+
+fn is_cut(placed: Placed<'_>) -> bool {
+    placed.form.rows.iter().any(|row| row.is_cut)
+}
+
+/// Shortens a value at every node as much as at any. In two spellings, it would look like two values.
+fn shorten_alike<'a>(dial: &Dial, labels: &'a [NodeLabel], values: &mut [Option<Placed<'a>>]) {
+    let cut_form = |(label, placed): (&NodeLabel, &Option<Placed<'_>>)| {
+        let placed = placed.filter(|placed| is_cut(*placed))?;
+        label.values.iter().position(|form| form == placed.form)
+    };
+    let cuts: Vec<Option<usize>> = labels.iter().zip(&*values).map(cut_form).collect();
+    for (label, placed) in labels.iter().zip(values) {
+        let alike = labels.iter().zip(&cuts).filter(|(other, _)| other.spelling == label.spelling);
+        let shortest = alike.filter_map(|(_, cut)| *cut).min().and_then(|index| label.values.get(index));
+        if let Some((form, placed)) =
+            shortest.zip(placed.as_mut()).filter(|(form, it)| form.size.width < it.form.size.width)
+        {
+            *placed =
+                Placed { form, rect: Rect::new(dial.node(label.node), form.size).kept_within(placed.rect) };
+        }
     }
 }
 

@@ -44,7 +44,8 @@ pub(crate) fn label(
         }
         _ => vec![with_name(chips.map(|chips| chips.dot(view)))],
     };
-    NodeLabel { values, has_value: chips.is_some(), ..NodeLabel::new(node, radius) }
+    let spelling = chips.into_iter().flat_map(Chips::values).map(str::to_owned).collect();
+    NodeLabel { values, spelling, has_value: chips.is_some(), ..NodeLabel::new(node, radius) }
 }
 
 /// A node's complete label: its versions of the selected key, its state, and its role in the request.
