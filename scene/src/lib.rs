@@ -152,7 +152,7 @@ impl<'a> View<'a> {
     }
 
     /// The word for the condition of the node: as in JSON, except that `left` is only for a node that left by
-    /// itself, not for one that was removed or has not joined yet.
+    /// itself, not for one that was removed or has not joined yet. A leaving node has left once the ring lacks it.
     #[must_use]
     pub fn condition(&self, node: NodeId) -> &'static str {
         let state = self.state(node);
@@ -162,7 +162,13 @@ impl<'a> View<'a> {
         if state == NodeState::Left && self.snapshot.is_removed(node) {
             return "removed";
         }
-        state.name()
+        if self.has_left(node) { NodeState::Left } else { state }.name()
+    }
+
+    /// Whether the node is outside the cluster. A leaving node is the last to learn that, so its own state is not enough to tell.
+    pub(crate) fn has_left(&self, node: NodeId) -> bool {
+        self.state(node) == NodeState::Left
+            || self.state(node) == NodeState::Leaving && !self.snapshot.plan.has(node)
     }
 
     /// Whether the node is not an initial member of the cluster, and has not asked to join yet.

@@ -206,3 +206,31 @@ fn on_a_phone_a_card_is_whole_and_frees_the_requests_after_a_crash() {
     visit.page.get("group", "Actions of C").wait_gone();
     assert_in_sight(&visit.page.button("Get"));
 }
+
+#[test]
+#[ignore = "needs dist/ and Chromium: cargo xtask test"]
+fn play_or_another_tab_closes_the_card_of_a_node() {
+    let visit = Visit::to("");
+    visit.ask("Put");
+    visit.select_node("C", "up");
+    visit.page.button("Crash C").click();
+    visit.page.button("Restart C").wait();
+    visit.page.button("Play").click();
+    visit.page.get("group", "Actions of C").wait_gone();
+    visit.select_node("B", "up");
+    visit.pick("Gossip");
+    visit.page.get("group", "Actions of B").wait_gone();
+}
+
+#[test]
+#[ignore = "needs dist/ and Chromium: cargo xtask test"]
+fn the_panel_grows_for_the_rows_of_fallbacks() {
+    let visit = Visit::to("");
+    let is_high = |pixels: u32| format!("document.querySelector('.ring-panel').offsetHeight === {pixels}");
+    visit.ask("Put");
+    visit.page.wait_until("the panel has room for three rows", &is_high(200));
+    visit.select_node("C", "up");
+    visit.page.button("Crash C").click();
+    visit.ask("Put");
+    visit.page.wait_until("the panel has room for five rows", &is_high(260));
+}

@@ -18,7 +18,13 @@ use super::story;
 const SEEDS: u64 = 100;
 
 /// What the rules must have met in some story.
-const CASES: [&str; 30] = [
+const CASES: [&str; 36] = [
+    "down",
+    "cut off",
+    "lost",
+    "ack lost",
+    "a fallback's row",
+    "the clocks of siblings",
     "a straight line",
     "a late reply",
     "a stale reply",

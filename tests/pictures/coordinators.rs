@@ -1,6 +1,6 @@
 //! The sentences about which node coordinates a request, and what makes each true.
 
-use ringside_core::{Kind, Message, NodeId, Quorum};
+use ringside_core::{FailureDetector, Kind, Message, NodeId, Quorum};
 use ringside_sim::Op;
 
 use super::reading::{Reading, replies};
@@ -60,6 +60,8 @@ pub(crate) const RULES: &[Rule] = &[
     ("Node {} skipped {}.", |s, said| {
         believes(s, s.node(said[0])?, &said[1].replace("suspected", "suspects"))
     }),
+    ("Node {} still suspects {}.", |s, said| distrusts(s, said, |detector, node| !detector.up(node))),
+    ("Node {} still avoids {}.", |s, said| distrusts(s, said, FailureDetector::avoids)),
     ("Node {} suspects {}.", |s, said| believes(s, s.node(said[0])?, &format!("suspects {}", said[1]))),
     ("No replica replied in time.", |s, _| Some(nobody_replied(s.reading, s.op?))),
     ("{} still believed {} to be up, and only a put turns to fallbacks while it waits.", |s, said| {
@@ -123,4 +125,12 @@ fn first_reply(reading: &Reading<'_>, write: &Op) -> Option<(u64, NodeId)> {
     served
         .filter_map(|sent| Some((sent.fate.filter(|fate| fate.lost.is_none())?.position, sent.envelope.from)))
         .min()
+}
+
+/// Whether the first node of a sentence holds a belief about the others, which it can reach.
+fn distrusts(s: &Subject<'_>, said: &[&str], holds: fn(&FailureDetector, NodeId) -> bool) -> Option<bool> {
+    let holder = s.node(said[0])?;
+    let now = &s.reading.now;
+    let detector = &now.nodes[holder.index()].mind.as_ref()?.detector;
+    s.all(said[1], |node| holds(detector, node) && now.reachable(holder, node))
 }

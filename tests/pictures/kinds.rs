@@ -317,6 +317,9 @@ fn the_fallback_of_a_get_replaces_that_of_the_put_before_it() {
         step = [{ partition = [['A', 'E'], ['B', 'C', 'D']] }, { put = { key = 'cart', value = 'salt', via = 'A' } },
           { at = '2s', partition = [['A', 'B', 'D'], ['C', 'E']] }, { at = '25s', get = { key = 'cart', via = 'A' } }]";
     let figure = figure("view=ring at=25.1s", file);
-    assert!(figure.contains("|D|no copy|E|"), "D answered the get, and E acked the put: {figure}");
+    assert!(
+        figure.contains("|D|for C|no copy|E|the quorums"),
+        "D answered the get, and E acked the put: {figure}"
+    );
     assert_eq!(figure.matches("fallback for C|").count(), 1, "{figure}");
 }

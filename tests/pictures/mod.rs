@@ -26,6 +26,7 @@ mod merges;
 mod motion;
 mod outlooks;
 mod overlap;
+mod panel;
 mod reading;
 mod repairs;
 mod ring;

@@ -44,7 +44,11 @@ pub(crate) fn untrue(scene: &Scene<'_>, subject: &Subject<'_>) -> Vec<String> {
 impl<'a> Figure<'a> {
     /// The heading and the cause are the last texts of the drawing.
     fn of_overlap(drawn: &[&str], subject: &Subject<'a>) -> Self {
-        let is_heading = |text: &&str| text.starts_with("Fresh read") || text.starts_with("✕ ");
+        let is_heading = |text: &&str| {
+            text.starts_with("Fresh read")
+                || parts("{} siblings", text).is_some_and(|said| said[0].len() == 1)
+                || text.starts_with("✕ ")
+        };
         let heading = drawn.iter().rposition(is_heading).unwrap_or(drawn.len());
         let name = drawn.iter().find_map(|text| {
             let put = text.split_once(" puts ").map(|(_, value)| value.trim_end_matches(" → ok"));
@@ -74,6 +78,12 @@ impl<'a> Figure<'a> {
             return succeeded(write, get.start_at)
                 && reading.reflects(get, write)
                 && subject.all(nodes, is_in_both) == Some(true);
+        }
+        if let Some(count) =
+            verdict.split_once(" siblings").and_then(|(count, _)| count.parse::<usize>().ok())
+        {
+            return reading.missed(get).is_empty()
+                && reading.returned(get).into_iter().filter_map(super::reading::value).count() == count;
         }
         if verdict.starts_with("Stale read") || verdict.starts_with("Deleted data came back") {
             return reading.missed(get).contains(&write);

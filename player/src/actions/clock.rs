@@ -30,6 +30,9 @@ pub(crate) fn play(deck: &mut Deck, activity: &mut Activity) {
     } else if rests_when_settled(deck, activity)
         && let Some(end) = deck.run.last_consequence()
     {
+        if end <= deck.run.position() && awaits_manual_repair(deck, activity) {
+            return deck.playback.notify("Real clusters repair on a schedule. This one waits for you.");
+        }
         return deck.playback.play_until_settled(&deck.run, end);
     }
     deck.playback.play(&mut deck.run);
@@ -45,6 +48,13 @@ fn rests_when_settled(deck: &Deck, activity: &Activity) -> bool {
         && (run.is_preloaded() || !run.recording().acts().is_empty())
         && run.recording().finished()
         && !run.story().at(u64::MAX).is_workload()
+}
+
+/// Whether the playground has a stale copy that only stays because anti-entropy is off.
+fn awaits_manual_repair(deck: &Deck, activity: &Activity) -> bool {
+    let scenes = Scenes::of(deck, activity);
+    deck.run.snapshot().config.anti_entropy.is_none()
+        && scenes.offered_repair(&scenes.selection(&Selection::default())).is_some()
 }
 
 /// Stops the clock and the guide's tour.

@@ -7,6 +7,7 @@ use super::{clock, guide, views};
 use crate::activity::Activity;
 use crate::deck::Deck;
 use crate::playback::Motion;
+use crate::playback::outcome::Outcome;
 use crate::refusal::Refusal;
 use crate::scenes::Scenes;
 use crate::stage::sliders::Quorum;
@@ -98,11 +99,12 @@ pub(super) fn change_setting(
             let replicas = deck.run.snapshot().replicas();
             turn::act_and_play(deck, activity, motion, |deck, _| change.make(deck))?;
             if response == Response::WorstCase
+                && motion == Motion::Plays
                 && activity.keeps_tab(&deck.run)
                 && deck.run.snapshot().replicas() > replicas
                 && deck.run.position() > before + 1
             {
-                replay_transfer(deck, before + 1, motion);
+                replay_transfer(deck, before + 1);
                 return Ok(());
             }
         }
@@ -114,10 +116,10 @@ pub(super) fn change_setting(
 }
 
 /// Plays the transfer for a higher N, which the clock has skipped since position `from`, so that the new copies are seen to travel.
-fn replay_transfer(deck: &mut Deck, from: u64, motion: Motion) {
+fn replay_transfer(deck: &mut Deck, from: u64) {
     let to = deck.run.position();
     deck.playback.go_to(&mut deck.run, from);
-    guide::play_to_stop(deck, to, motion);
+    deck.playback.play_to(&mut deck.run, Outcome::Raised(to), Motion::Plays);
 }
 
 /// Ends a comparison before an action. The controls show the right side's settings, so the run takes those.

@@ -4,7 +4,9 @@ use super::Deck;
 use crate::playback::outcome::{Extent, Outcome, end_of_rebalancing};
 use crate::playback::{Advance, Departure, Motion};
 use crate::run::verdicts::Verdicts;
+use crate::stage::Picture;
 use ringside_core::Span;
+use ringside_scene::StageView;
 use ringside_sim::Act;
 use ringside_sim::lesson::{Deed, Spot};
 
@@ -19,7 +21,15 @@ impl Deck {
             }
         } else if self.playback.advance(&mut self.run, verdicts, frame_ms) == Advance::ReachesOutcome {
             let before = self.run.position();
+            let has_raised_n = matches!(self.playback.aim(), Some(Outcome::Raised(_)));
             self.arrive();
+            // The visitor may have turned to another tab during the transfer.
+            if has_raised_n
+                && self.stage.shows_run()
+                && self.stage.view().is_none_or(|view| view == StageView::RING)
+            {
+                self.stage.show(Picture::WorstCase);
+            }
             if let Some(violation) = verdicts.violation_between(&self.run, before, self.run.position()) {
                 self.playback.prepend_status(violation);
             }

@@ -23,6 +23,8 @@ pub(crate) enum Outcome {
     Finished { request: RequestId, to: u64 },
     /// At this position, the hints for a node that is reachable again are delivered and deleted.
     HandedOff(u64),
+    /// At this position, the nodes also trust each other again.
+    Recovered(u64),
     /// The messages that the action sent or released have arrived or are lost. With no messages, the outcome is immediate.
     Arrived(Vec<MessageId>),
     /// Since position `from`, this many requests of workloads have ended.
@@ -36,6 +38,8 @@ pub(crate) enum Outcome {
     CaughtUp { from: u64, to: u64 },
     /// The membership change is complete at this position.
     Rebalanced(u64),
+    /// At this position, a higher N is in effect, and the stage turns to its worst case.
+    Raised(u64),
     /// The clock has reached this position, such as a stop of an experiment or the failure of a requirement.
     Reached(u64),
     /// At this position, nodes have noticed a change, or the cluster has nothing more to do by itself.
@@ -92,6 +96,8 @@ impl Outcome {
             }
             Self::Finished { to, .. }
             | Self::HandedOff(to)
+            | Self::Recovered(to)
+            | Self::Raised(to)
             | Self::CaughtUp { to, .. }
             | Self::Rebalanced(to)
             | Self::Noticed(to)
@@ -124,6 +130,8 @@ impl Outcome {
             )),
             Self::Arrived(_)
             | Self::HandedOff(_)
+            | Self::Recovered(_)
+            | Self::Raised(_)
             | Self::Due(_)
             | Self::Rebalanced(_)
             | Self::Noticed(_)
@@ -141,7 +149,8 @@ impl Outcome {
             Self::Served { .. } => "Playing: the workload begins.",
             Self::HandedOff(_) => "Playing until the hints are delivered.",
             Self::CaughtUp { .. } => "Playing until the replicas have caught up.",
-            Self::Rebalanced(_) => "Playing until the keys have moved.",
+            Self::Recovered(_) => "Playing until the nodes have noticed the change.",
+            Self::Rebalanced(_) | Self::Raised(_) => "Playing until the keys have moved.",
             Self::Due(_) | Self::Noticed(_) | Self::Reached(_) => "Playing.",
         }
     }

@@ -21,7 +21,7 @@ const GOSSIP_FOLLOWED: usize = 12;
 const SKIP: f64 = 700.0;
 /// Idle time below this many simulated µs passes without notice.
 const IDLE: f64 = 20_000.0;
-/// While keys move, a skip of less than this is not announced.
+/// While keys move or suspicions end, a skip of less than this is not announced.
 const BETWEEN_BURSTS: Span = Span::from_millis(5_000);
 /// The time to notice a new caption, the time per new word, and the least time for any caption.
 const NOTICE: f64 = 400.0;
@@ -170,8 +170,9 @@ impl Playback {
         self.pace.spent += frame_ms;
         let (now, last) = Leg::advance(&mut self.pace.legs, now, left);
         self.skips = last.map_or(self.skips, |leg| leg.skips);
-        // Keys move in bursts, between rounds of gossip. A notice for each of those pauses would blink.
-        self.skips.take_if(|span| *span < BETWEEN_BURSTS && run.story().at(position).is_rebalancing());
+        // Keys and heartbeats move in bursts, between rounds of gossip. A notice for each of those pauses would blink.
+        let beat = run.story().at(position);
+        self.skips.take_if(|span| *span < BETWEEN_BURSTS && (beat.is_rebalancing() || beat.is_recovery()));
         let passed = run.recording().position_at(Time::from_micros(now as u64));
         position = position.max(if self.pace.legs.is_empty() {
             self.pace.to

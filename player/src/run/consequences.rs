@@ -1,7 +1,7 @@
 //! What a cluster still does by itself once its story is over: gossip shows the nodes a fault, or its end.
 
 use super::Run;
-use super::facts::has_unnoticed_change;
+use super::facts::{has_distrust, has_unnoticed_change};
 use ringside_sim::recording::Effect;
 
 /// The most events that are simulated for that, as a multiple of [`Run::at_once`]. Under heavy loss, nodes may never agree.
@@ -32,6 +32,23 @@ impl Run {
             end = (end + STRIDE).min(self.recording().len());
         }
         None
+    }
+
+    /// The first position from `from` on at which no node suspects or avoids one that it can reach; `None` if that is too far away.
+    pub(crate) fn end_of_distrust(&mut self, from: u64) -> Option<u64> {
+        let limit = from + self.at_once() * MOST_SLICES;
+        let is_over = |run: &Self, position: u64| !has_distrust(&run.snapshot_at(position));
+        let mut last = from;
+        let mut end = from;
+        while !is_over(self, end) {
+            if end > limit || end == self.recording().len() && !self.run_on(STRIDE) && !self.go_beyond(STRIDE)
+            {
+                return None;
+            }
+            last = end;
+            end = (end + STRIDE).min(self.recording().len());
+        }
+        (last..=end).find(|position| is_over(self, *position))
     }
 
     /// Whether the nodes have noticed everything by now, but had not when the caption last changed.

@@ -131,13 +131,26 @@ pub(super) fn has_unnoticed_change(now: &Snapshot) -> bool {
     let detects = now.config.failure_detector != Detector::Off;
     let members = || now.nodes.iter().filter(|node| now.plan.has(node.id));
     let has_yet_to_notice = |observer: &NodeSnapshot| {
-        let Some(mind) = &observer.mind else { return false };
         members().filter(|peer| peer.id != observer.id).any(|peer| {
-            let is_used = mind.detector.believes_up(now.at, peer.id) && !mind.detector.avoids(peer.id);
+            let is_used = uses(now, observer, peer.id);
             let is_gone = !peer.runs() || now.side(peer.id) != now.side(observer.id);
             if is_gone { is_used && detects } else { !is_used && now.reachable(observer.id, peer.id) }
         })
     };
     now.config.gossip.is_some()
         && members().filter(|node| node.runs()).take(MOST_OBSERVERS).any(has_yet_to_notice)
+}
+
+/// Whether a running member suspects or avoids another one that it can reach.
+pub(super) fn has_distrust(now: &Snapshot) -> bool {
+    let members = || now.nodes.iter().filter(|node| node.runs() && now.plan.has(node.id));
+    members().take(MOST_OBSERVERS).any(|observer| {
+        members().any(|peer| !uses(now, observer, peer.id) && now.reachable(observer.id, peer.id))
+    })
+}
+
+/// Whether a running node would send a request to a peer.
+fn uses(now: &Snapshot, observer: &NodeSnapshot, peer: NodeId) -> bool {
+    let detector = observer.mind.as_ref().map(|mind| &mind.detector);
+    observer.id == peer || detector.is_some_and(|it| it.believes_up(now.at, peer) && !it.avoids(peer))
 }

@@ -205,8 +205,8 @@ impl<'a> Scenes<'a> {
         self.now(selection, |scene| {
             if is_playgrounds_run {
                 playground::caption(self.deck, self.activity, scene, view)
-            } else if self.has_worst_case_in_panel() && self.deck.stage.slider().is_none() {
-                self.deck.run.hindsight(scene.beat().position()).unwrap_or_else(|| view.caption(scene))
+            } else if self.has_worst_case_in_panel() {
+                playground::worst_case_caption(self.deck, scene, view)
             } else {
                 view.caption(scene)
             }

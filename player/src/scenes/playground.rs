@@ -51,6 +51,32 @@ pub(super) fn caption(deck: &Deck, activity: &Activity, scene: &Scene<'_>, view:
     caption.and(&advice.unwrap_or_default())
 }
 
+/// The caption beside the worst case. After a fault, it says instead how the last request would have ended.
+pub(super) fn worst_case_caption(deck: &Deck, scene: &Scene<'_>, view: StageView) -> Sentence {
+    let hindsight =
+        deck.stage.slider().is_none().then(|| deck.run.hindsight(scene.beat().position())).flatten();
+    let Sentence { lead, rest } = hindsight.unwrap_or_else(|| view.caption(scene));
+    Sentence { lead, rest: lowered_by_n(deck).unwrap_or_default().to_owned() }.and(&rest)
+}
+
+/// Says which of R and W the slider of N has taken down with it, during its drag or in the last action.
+fn lowered_by_n(Deck { run, stage, .. }: &Deck) -> Option<&'static str> {
+    let now = stage.shown_config(run);
+    let before = if stage.slider().is_some() {
+        stage.tuned_config(run)
+    } else {
+        let last = run.recording().acts().iter().rfind(|placed| placed.after < run.position())?;
+        let changes_n = matches!(&last.act, Act::Set(change) if change.n.is_some());
+        changes_n.then(|| run.snapshot_at(last.after).config.clone())?
+    };
+    match (now.n < before.n).then_some([now.r < before.r, now.w < before.w])? {
+        [true, true] => Some("N lowered R and W."),
+        [true, false] => Some("N lowered R."),
+        [false, true] => Some("N lowered W."),
+        [false, false] => None,
+    }
+}
+
 /// Whether the clock rests where the cluster will do nothing more by itself.
 pub(super) fn is_settled(deck: &Deck, activity: &Activity) -> bool {
     let Deck { run, playback, stage, .. } = deck;

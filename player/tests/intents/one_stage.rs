@@ -39,7 +39,7 @@ fn on_any_seed_the_second_replica_misses_the_write_and_either_cure_mends_it() {
             session.handle(miss()).unwrap();
             assert_eq!(
                 caption(&session),
-                "The put succeeded, but B missed it. With hints off, it is not resent. A get or a repair can mend the stale copy on B."
+                "The put succeeded, but B missed it. This demo turns hints off. A get or a repair can mend the stale copy on B."
             );
             assert!(is_stale(&session, B) && offered(&session) == Some(B));
             assert_eq!(session.tuned_config(), start.link.file.setup().config);

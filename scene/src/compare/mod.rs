@@ -333,7 +333,10 @@ fn periods(runs: [&Recording; 2], stops: &[Stop]) -> Option<[Vec<Period>; 2]> {
     let is_plain = |side: usize| {
         let story = Story::of(runs[side]);
         story.around(stops[0].spots[side].position).1.iter().all(|beat| {
-            matches!(beat.subject, Subject::Cluster | Subject::Request(_) | Subject::Suspicion(_))
+            matches!(
+                beat.subject,
+                Subject::Cluster | Subject::Request(_) | Subject::Suspicion(_) | Subject::Recovery(_)
+            )
         })
     };
     (is_plain(0) && is_plain(1)).then_some(periods)

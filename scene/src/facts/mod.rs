@@ -23,6 +23,7 @@ pub(crate) mod probe;
 pub mod progress;
 pub(crate) mod race;
 pub(crate) mod reach;
+pub(crate) mod recovery;
 pub(crate) mod relay;
 pub(crate) mod replicas;
 pub(crate) mod siblings;

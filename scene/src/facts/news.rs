@@ -122,6 +122,22 @@ impl<'a> Report<'a> {
     }
 }
 
+/// For each node that has the member's latest heartbeat to have spread, the message that first brought it.
+pub(crate) fn path_of_heartbeat<'a>(view: &View<'a>, member: NodeId) -> Vec<&'a MessageRecord> {
+    let trace = view.trace();
+    let others = || view.snapshot.nodes.iter().filter(|node| node.id != member && view.is_up(node.id));
+    let highest = others().filter_map(|node| counter_at(node, member)).max();
+    let bringer = |node: &NodeSnapshot| {
+        sent_by(trace, view.position).iter().rev().take(SEARCHED).find(|message| {
+            message.envelope.to == node.id
+                && counter_in(message, member) == highest
+                && arrival(message, view.position).is_some()
+                && raises(trace, message, member)
+        })
+    };
+    others().filter(|node| counter_at(node, member) == highest).filter_map(bringer).collect()
+}
+
 /// The nodes that a member's heartbeats cannot reach, not even through other nodes. A node adopts counters only from an answer to its
 /// own message, so gossip needs both directions of a link.
 pub(crate) fn out_of_reach(snapshot: &Snapshot, member: NodeId) -> Vec<NodeId> {

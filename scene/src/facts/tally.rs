@@ -4,6 +4,7 @@ use super::delivery::{delivered_at, fan_out, has_own_copy, is_lost_by};
 use super::probe::is_probe;
 use crate::View;
 use ringside_core::{Kind, Message, NodeId, Note, Siblings};
+use ringside_sim::trace::Loss;
 use ringside_sim::{MessageRecord, Op, What};
 
 /// The state of a node's response to a request, as the coordinator sees it.
@@ -20,6 +21,19 @@ pub(crate) enum Response {
     Missing,
     /// A fallback acked a hint, which does not count towards W.
     Hint,
+}
+
+/// What became of the message whose loss leaves a response [missing](Response::Missing).
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Mishap {
+    /// The write or read found the node down.
+    Down,
+    /// A partition or a cut link stopped the write or read.
+    CutOff,
+    /// The write or read was lost in another way.
+    Lost,
+    /// The node did respond.
+    ResponseLost,
 }
 
 /// A node that a request uses in place of a replica.
@@ -107,6 +121,20 @@ impl Tally {
 
     pub(crate) fn reply(&self, node: NodeId) -> Option<&ReadReply> {
         self.replies.iter().find(|reply| reply.node == node)
+    }
+
+    /// Why a node's response to `op` is missing; `None` if it is not, or if a message is merely slow or held.
+    pub(crate) fn mishap(&self, view: &View<'_>, op: &Op, node: NodeId) -> Option<Mishap> {
+        self.response(node).filter(|response| *response == Response::Missing)?;
+        let traffic = Some(Traffic::of(view, op, node)).filter(Traffic::cannot_respond)?;
+        if !traffic.responses.is_empty() {
+            return Some(Mishap::ResponseLost);
+        }
+        Some(match traffic.asks.last()?.fate?.lost? {
+            Loss::Down => Mishap::Down,
+            Loss::Cut => Mishap::CutOff,
+            Loss::Chance | Loss::Dropped | Loss::Corrupted => Mishap::Lost,
+        })
     }
 
     /// Whether a node is a replica that the coordinator has not asked so far.

@@ -61,6 +61,12 @@ pub enum Standing {
     Collected,
 }
 
+impl Version {
+    pub(crate) fn is_of(&self, op: &Op) -> bool {
+        op.id == self.op && op.dot.is_some_and(|(dot, _)| dot == self.dot)
+    }
+}
+
 impl Versions {
     /// The versions of `key`.
     #[must_use]

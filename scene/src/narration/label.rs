@@ -63,6 +63,18 @@ pub(crate) fn nodes(view: &View<'_>, nodes: &[NodeId]) -> String {
     list(view, nodes.iter().map(|node| view.name(*node)))
 }
 
+/// A few nodes by the labels on their discs, or else their number. Shortened names are joined as in `c2/c3`.
+pub(crate) fn few(view: &View<'_>, some: &[NodeId]) -> String {
+    const MOST: usize = 3;
+    if some.len() > MOST {
+        view.count(some.len(), NODES)
+    } else if some.iter().all(|node| view.label(*node) == view.name(*node)) {
+        nodes(view, some)
+    } else {
+        joined(some.iter().map(|node| view.label(*node).to_owned()), "/")
+    }
+}
+
 /// Joins the non-empty parts with `separator`. A label that the author has hidden is empty.
 pub(crate) fn joined(parts: impl IntoIterator<Item = String>, separator: &str) -> String {
     parts.into_iter().filter(|part| !part.is_empty()).collect::<Vec<_>>().join(separator)

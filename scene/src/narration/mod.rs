@@ -7,6 +7,7 @@ pub(crate) mod label;
 pub mod markdown;
 pub mod narrate;
 pub mod next;
+mod recovery;
 pub(crate) mod shorten;
 pub(crate) mod shortfalls;
 pub mod sift;

@@ -8,7 +8,7 @@ use ringside_core::{Content, Dot, Exchange, Kind, Level, NodeId, Pulse, Siblings
 use ringside_sim::check::words;
 use ringside_sim::trace::OpKind;
 use ringside_sim::vocabulary::level_name;
-use ringside_sim::{Claim, Delay, NodeState, Op, Preset, Recording, Trace, plural};
+use ringside_sim::{Claim, Delay, Op, Preset, Recording, Trace, plural};
 
 /// Formats a span as in the settings: `10 s`. This wraps the function of `ringside_sim`, because cargo-semver-checks would report
 /// a re-export as a removal.
@@ -115,7 +115,7 @@ pub fn nodes(view: &View<'_>, nodes: &[NodeId]) -> String {
 
 /// The state of a node as the words that follow its name in a sentence: `is up`, `has left`.
 pub(crate) fn condition(view: &View<'_>, node: NodeId) -> String {
-    let verb = match view.state(node) == NodeState::Left {
+    let verb = match view.has_left(node) {
         true if view.snapshot.is_removed(node) => "has been",
         true => "has",
         false => "is",

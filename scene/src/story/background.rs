@@ -5,6 +5,7 @@ use crate::View;
 use crate::facts::delivery;
 use crate::facts::exchange::Exchange;
 use crate::facts::movement::{Baseline, Movement};
+use crate::facts::recovery::{MOST_NODES, Tiding};
 use crate::facts::replicas::Replicas;
 use crate::facts::stale::{Cure, StaleCopies};
 use crate::narration::text;
@@ -51,7 +52,7 @@ impl Scene<'_> {
         let event = trace.event(self.beat.position).filter(|_| self.beat.subject == Subject::Cluster)?;
         let mut messages = event.sent.iter().copied().chain(message_of(event));
         let goes_on = matches!(self.view.snapshot.plan.pending(), Some(Change::Replicas(_)))
-            && messages.any(|id| self.beat.follows(trace, id));
+            && messages.any(|id| self.beat.subject.follows(trace, id));
         if !goes_on && !event.notes.iter().any(|note| begins(note) || ends(note)) {
             return None;
         }
@@ -61,6 +62,38 @@ impl Scene<'_> {
             .iter()
             .rfind(|beat| notes(beat).any(begins))
             .map(Beat::position)
+    }
+
+    /// Whether the scene may show what nodes believe about each other between requests.
+    pub(crate) fn shows_beliefs(&self) -> bool {
+        self.view.setup().names.len() <= MOST_NODES
+            && !self.view.selection.quiz
+            && !self.presentation.bare
+            && !self.presentation.hidden.has(Detail::Background)
+    }
+
+    /// The gossip that has ended a suspicion during the scene's subject, or is in flight to end one.
+    pub(crate) fn tidings(&self) -> Vec<Tiding> {
+        let view = &self.view;
+        let has_other_subject =
+            self.gesture.is_some() || self.has_worst_case || !self.beat.subject.has_tidings();
+        if has_other_subject || !self.shows_beliefs() {
+            return Vec::new();
+        }
+        let trace = view.trace();
+        // A handoff only interrupts a recovery, whose arrows stay meanwhile.
+        let mut beats = self.story.around(view.position).0.iter().chain([&self.beat]).rev();
+        let since = match beats.find(|beat| !matches!(beat.subject, Subject::Handoff(_))) {
+            Some(Beat { subject: Subject::Recovery(begun), .. }) => *begun,
+            _ => self.tiding_of_beat().map_or(self.beat.position, |own| trace.message(own.id).sent_at),
+        };
+        Tiding::between(trace, since, view.position).filter(|tiding| !tiding.is_outdated(view)).collect()
+    }
+
+    /// The gossip that the beat's event delivers, if that ends a suspicion.
+    pub(crate) fn tiding_of_beat(&self) -> Option<Tiding> {
+        let trace = self.view.trace();
+        Tiding::of(trace, message_of(trace.event(self.beat.position)?)?)
     }
 
     /// What brought one of two nodes with equal roots the latest write of the scene's key, since the exchange before this one.
@@ -91,7 +124,7 @@ impl Scene<'_> {
                     }
                 }
                 Subject::Exchange(_) | Subject::Workload | Subject::Rebalance(_) => return None,
-                Subject::Cluster | Subject::Request(_) | Subject::Suspicion(_) => {}
+                Subject::Cluster | Subject::Request(_) | Subject::Suspicion(_) | Subject::Recovery(_) => {}
             }
         }
         None

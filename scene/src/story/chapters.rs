@@ -177,6 +177,7 @@ impl Story {
             | Subject::Handoff(_)
             | Subject::Exchange(_)
             | Subject::Suspicion(_)
+            | Subject::Recovery(_)
             | Subject::Rebalance(_) => Units::Events(first.position..last + 1),
         }
     }
@@ -201,7 +202,7 @@ impl Story {
             (Subject::Workload, _) => plain("workload"),
             (Subject::Handoff(_), _) => plain("handoff"),
             (Subject::Exchange(_), _) => plain("anti-entropy"),
-            (Subject::Suspicion(_), _) => plain("gossip"),
+            (Subject::Suspicion(_) | Subject::Recovery(_), _) => plain("gossip"),
             (Subject::Rebalance(_), _) => plain("rebalance"),
             (Subject::Cluster | Subject::Request(_), _) => plain("cluster"),
         }

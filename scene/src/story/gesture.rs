@@ -82,7 +82,10 @@ impl Scene<'_> {
     #[must_use]
     pub const fn has_own_key(&self) -> bool {
         self.phase.is_some()
-            || !matches!(self.beat.subject, Subject::Cluster | Subject::Suspicion(_) | Subject::Rebalance(_))
+            || !matches!(
+                self.beat.subject,
+                Subject::Cluster | Subject::Suspicion(_) | Subject::Recovery(_) | Subject::Rebalance(_)
+            )
     }
 }
 

@@ -82,6 +82,7 @@ impl Landmark {
             | Subject::Handoff(_)
             | Subject::Exchange(_)
             | Subject::Suspicion(_)
+            | Subject::Recovery(_)
             | Subject::Rebalance(_) => {
                 let kind = discriminant(&beat.subject);
                 let alike = beats_of_kind(&story, telling, actions, kind);

@@ -48,6 +48,7 @@ use crate::facts::exchange::exchange_of;
 use crate::facts::harm::Harm;
 use crate::facts::movement::{Movement, keys_in};
 use crate::facts::race::Case;
+use crate::facts::recovery::Tiding;
 use crate::facts::replicas::Replicas;
 use reader::Reader;
 use ringside_core::{Config, Kind, Message, NodeId, Note, RequestId};
@@ -114,6 +115,8 @@ pub(crate) enum Subject {
     Exchange(MessageId),
     /// The other nodes' detection that this node has failed, or is back.
     Suspicion(NodeId),
+    /// The gossip that ends suspicions after the restart or heal at this position.
+    Recovery(u64),
     /// The membership change that begins at this position.
     Rebalance(u64),
 }
@@ -272,6 +275,12 @@ impl Beat {
         matches!(self.subject, Subject::Rebalance(_))
     }
 
+    /// Whether the beat's event is gossip that ends a suspicion, after a manual restart or heal.
+    #[must_use]
+    pub const fn is_recovery(&self) -> bool {
+        matches!(self.subject, Subject::Recovery(_))
+    }
+
     /// Whether the beat's event compares one level of two Merkle trees.
     #[must_use]
     pub fn compares_hashes(&self, trace: &Trace) -> bool {
@@ -293,14 +302,20 @@ impl Beat {
             && trace.time_of(self.position) == trace.time_of(next.position)
     }
 
-    /// Whether a message belongs to the beat's subject, such as its request or its anti-entropy exchange.
+    /// Whether a message belongs to the beat's subject, such as its request or its anti-entropy exchange. Between those, a
+    /// beat also follows gossip that ends a suspicion.
     #[must_use]
     pub fn follows(&self, trace: &Trace, id: MessageId) -> bool {
-        self.subject.follows(trace, id)
+        self.subject.follows(trace, id) || self.subject.has_tidings() && Tiding::of(trace, id).is_some()
     }
 }
 
 impl Subject {
+    /// Whether the picture of this subject also has the gossip that ends a suspicion.
+    const fn has_tidings(self) -> bool {
+        matches!(self, Self::Cluster | Self::Handoff(_) | Self::Suspicion(_) | Self::Recovery(_))
+    }
+
     pub(crate) fn follows(self, trace: &Trace, id: MessageId) -> bool {
         let envelope = &trace.message(id).envelope;
         match self {
@@ -316,7 +331,7 @@ impl Subject {
             Self::Rebalance(_) | Self::Cluster => {
                 envelope.message.kind() == Kind::Transfer && keys_in(&envelope.message) > 0
             }
-            Self::Workload | Self::Suspicion(_) => false,
+            Self::Workload | Self::Suspicion(_) | Self::Recovery(_) => false,
         }
     }
 }

@@ -4,6 +4,7 @@
 //! a tombstone or an expired hint.
 
 mod interruptions;
+mod recovery;
 
 use super::{Beat, Experiment, Performed, Subject, message_of};
 use crate::facts::delivery::is_lost_by;
@@ -52,6 +53,8 @@ pub(super) struct Reader {
     suspected: bool,
     /// Whether the last action was a manual restart or heal, and its hinted handoff is still to come.
     awaits_handoff: bool,
+    /// The position of the latest restart or heal, if the story follows its gossip.
+    recovery: Option<u64>,
     /// The number of the story's own steps so far.
     steps: usize,
     /// Whether the last action was the story's last step.
@@ -79,6 +82,7 @@ impl Reader {
             silent: None,
             suspected: false,
             awaits_handoff: false,
+            recovery: None,
             steps: 0,
             is_after_last_step: false,
             change: None,
@@ -118,6 +122,7 @@ impl Reader {
                 is_step && self.steps == actions(recording).count() - recording.own_acts().len();
             let recovers = step.is_none() && matches!(act, Act::Restart(_) | Act::Heal);
             self.awaits_handoff = recovers && holds_hints(trace, self.position);
+            self.note_recovery(recording, act);
             let is_scaffolding = matches!(act, Act::Link(_) | Act::Heal | Act::Set(_) | Act::Drop { .. })
                 && Performed::restores_at(recording, self.position).is_some();
             let subject = if is_scaffolding { None } else { self.action(trace, event, act, *request) };
@@ -157,6 +162,7 @@ impl Reader {
             .or(change)
             .or(resumed)
             .or_else(|| self.episode(trace, event))
+            .or_else(|| self.end_of_suspicion(recording, event))
             .or(suspicion.filter(|_| is_free))
             .or_else(|| self.background(trace, event))
             .or_else(|| self.heartbeats(recording, event))
@@ -321,8 +327,7 @@ impl Reader {
         if arrived.is_some_and(continues) || breaks_off_same_repair(trace, event, subject) {
             return Some(subject).filter(|_| !only_asks_for_keys(trace, event));
         }
-        let is_under_load = self.last_workload_request.is_some_and(|at| event.at.since(at) < LULL);
-        if self.position <= self.busy_until || self.episodes >= MAX_EPISODES || is_under_load {
+        if self.position <= self.busy_until || self.episodes >= MAX_EPISODES || self.is_under_load(event) {
             return None;
         }
         let delivered = |id| Some((id, trace.message(id).fate.filter(|fate| fate.lost.is_none())?.position));
@@ -383,6 +388,7 @@ impl Reader {
             _ if asked && self.change.is_none() => Subject::Workload,
             Some((node, _))
                 if matches!(event.what, What::Woke(_, Wake::Gossip))
+                    && !self.last.is_recovery()
                     && self.last_workload_request.is_none_or(|at| event.at.since(at) > LULL) =>
             {
                 Subject::Suspicion(*node)
@@ -423,6 +429,10 @@ impl Reader {
                 && op.hinted.iter().all(|(_, stored)| *stored > self.position)
                 && op.sent.iter().any(|id| is_lost_by(trace.message(*id), self.position))
         })
+    }
+
+    fn is_under_load(&self, event: &Event) -> bool {
+        self.last_workload_request.is_some_and(|at| event.at.since(at) < LULL)
     }
 
     fn is_lull(&self, trace: &Trace, event: &Event) -> bool {

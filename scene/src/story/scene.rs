@@ -226,7 +226,11 @@ impl<'a> Scene<'a> {
                 Harm::of_exchange(&then, &Exchange::of(then.trace(), root, then.position))
             }
             Subject::Rebalance(begun) => Harm::of_transfers(&then, begun),
-            Subject::Cluster | Subject::Request(_) | Subject::Workload | Subject::Suspicion(_) => None,
+            Subject::Cluster
+            | Subject::Request(_)
+            | Subject::Workload
+            | Subject::Suspicion(_)
+            | Subject::Recovery(_) => None,
         };
         self.story.harm.get(self.beat, find).as_ref().clone()
     }
@@ -245,7 +249,7 @@ impl<'a> Scene<'a> {
                 SiblingCause::of_messages(&then, then.key()?, messages.map(|id| trace.message(id)))
             }
             Subject::Rebalance(begun) => SiblingCause::of_transfers(&then, then.key()?, begun),
-            Subject::Cluster | Subject::Workload | Subject::Suspicion(_) => None,
+            Subject::Cluster | Subject::Workload | Subject::Suspicion(_) | Subject::Recovery(_) => None,
         }
     }
 
@@ -284,7 +288,9 @@ fn subject_of(view: &View<'_>, event: &Event, current: Subject) -> Subject {
         Some((id, _)) if current.follows(trace, id) => current,
         Some((id, Kind::Merkle)) => Exchange::root_of(trace, id).map_or(Subject::Cluster, Subject::Exchange),
         Some((id, Kind::Hint)) => Subject::Handoff(id),
-        _ if matches!(current, Subject::Suspicion(_) | Subject::Rebalance(_)) => current,
+        _ if matches!(current, Subject::Suspicion(_) | Subject::Recovery(_) | Subject::Rebalance(_)) => {
+            current
+        }
         _ => Subject::Cluster,
     }
 }

@@ -56,7 +56,11 @@ impl Scene<'_> {
             Subject::Request(_) if stop.is_some() && !view.snapshot.is_split() && has_conflict(view) => {
                 StageView::VERSIONS
             }
-            Subject::Cluster | Subject::Request(_) | Subject::Workload | Subject::Handoff(_) => home,
+            Subject::Cluster
+            | Subject::Request(_)
+            | Subject::Workload
+            | Subject::Handoff(_)
+            | Subject::Recovery(_) => home,
         }
     }
 

@@ -164,6 +164,7 @@ impl Scene<'_> {
             Subject::Handoff(id) => handoff_caption(&then, id),
             Subject::Exchange(_) => merkle::caption(self),
             Subject::Suspicion(_) => gossip::caption_of_subject(self),
+            Subject::Recovery(_) => self.tiding_of_beat().map(|tiding| tiding.caption(&self.view)),
             Subject::Rebalance(_) => rebalancing::caption(self),
             Subject::Workload if self.view.snapshot.loads > 0 => {
                 Some(Sentence::new("A workload is running.", "Its requests are shown in fast forward."))
@@ -228,6 +229,7 @@ impl Scene<'_> {
             (Subject::Handoff(id), _) => ("Hinted handoff".to_owned(), ends(id, "to")),
             (Subject::Exchange(id), _) => ("Anti-entropy".to_owned(), ends(id, "and")),
             (Subject::Suspicion(_), _) => return gossip::headline(self),
+            (Subject::Recovery(_), _) => ("Gossip".to_owned(), "a new heartbeat ends a suspicion".to_owned()),
             (Subject::Rebalance(_), _) => return Some(rebalancing::headline(self)),
             (_, Some(Act::Crash(_))) if (2..=MOST_NAMED_DOWN).contains(&down().count()) => {
                 let names = down().map(|node| view.name(node).to_string()).collect();
@@ -248,9 +250,10 @@ impl Scene<'_> {
             ) => (condition(*node), String::new()),
             (_, Some(Act::Partition(_))) => ("Partition".to_owned(), String::new()),
             (_, Some(Act::Heal)) => ("Network healed".to_owned(), String::new()),
-            _ if view.has_single_copies() => {
-                (text::counted(view.snapshot.plan.members().len(), "node"), "one copy of each key".to_owned())
-            }
+            _ if view.has_single_copies() => (
+                text::counted(view.snapshot.plan.members().len(), "node"),
+                "each key has one owner".to_owned(),
+            ),
             _ => (text::counted(view.snapshot.plan.members().len(), "node"), text::setting(view)),
         };
         Some([heading, below])

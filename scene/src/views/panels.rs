@@ -17,6 +17,7 @@ pub(super) struct Panelled {
     pub(super) contents: fn(&Scene<'_>) -> Contents,
     /// The panel of a scene, for this width and place.
     pub(super) of: fn(&Scene<'_>, f64, Place) -> Panel,
+    pub(super) is_tall: fn(&Scene<'_>) -> bool,
 }
 
 impl StageView {
@@ -24,6 +25,12 @@ impl StageView {
     #[must_use]
     pub fn has_panel(self, scene: &Scene<'_>) -> bool {
         self.contents(scene) != Contents::Nothing
+    }
+
+    /// Whether the panel needs more height than for three replicas at some time during the scene's request.
+    #[must_use]
+    pub fn has_tall_panel(self, scene: &Scene<'_>) -> bool {
+        self.0.panel.as_ref().is_some_and(|panel| (panel.is_tall)(scene))
     }
 
     /// The view's panel by itself, for a host that shows it [apart](crate::Presentation::with_panel_apart) from the picture.

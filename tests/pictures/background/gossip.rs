@@ -14,6 +14,7 @@ pub(super) const PLAIN: &[&str] = &[
     "Each node has a table{}",
     "of heartbeat counters",
     "{}’s table",
+    "heartbeat",
     "Gossip spreads the heartbeat counters",
     "An arrow shows where a node got the news",
 ];
@@ -93,19 +94,14 @@ const CARDS: &[Rule] = &[
     ("heartbeat {}", |s, said| {
         Some(s.beside == s.member && on_card(s)?.pulse.heartbeat as usize == number(said[0])?)
     }),
-    // A counter on a card, or on a message.
+    ("{}’s heartbeat", |s, said| Some(s.node(said[0]) == s.member)),
+    ("no. {}", |s, said| is_counter(s, said[0], on_card(s)?.pulse)),
+    // A counter on a message.
     ("{}: {}", |s, said| {
-        let shown = number(said[1])?;
-        let says_restarted = s.texts.iter().any(|(text, _)| text.ends_with("restarted"));
-        let mut pulses = on_card(s).map(|belief| belief.pulse).into_iter().chain(carried(s));
+        number(said[1])?;
         Some(
             s.node(said[0]) == s.member
-                && pulses.any(|pulse| {
-                    pulse.heartbeat as usize == shown
-                        && (pulse.boot == 0
-                            || says_restarted
-                            || s.member.is_some_and(|it| s.state(it).state != NodeState::Up))
-                }),
+                && carried(s).into_iter().any(|it| is_counter(s, said[1], it) == Some(true)),
         )
     }),
     // A counter on a small card. In a table, it must be one that the text alternative has.
@@ -131,7 +127,10 @@ const CONDITIONS: &[Rule] = &[
 ];
 
 pub(super) fn is_in_condition(s: &Shown<'_>, node: NodeId, words: &str) -> Option<bool> {
-    let state = s.state(node).state;
+    let state = match s.state(node).state {
+        NodeState::Leaving if !s.reading().now.plan.has(node) => NodeState::Left,
+        state => state,
+    };
     let log = s.reading().now.plan.log();
     Some(match words {
         "restarted" => s.state(node).mind.as_ref()?.membership.pulse(node).boot > 0,
@@ -144,6 +143,13 @@ pub(super) fn is_in_condition(s: &Shown<'_>, node: NodeId, words: &str) -> Optio
         "up" | "down" | "paused" | "joining" | "leaving" | "left" => state.name() == words,
         _ => return None,
     })
+}
+
+/// A counter that has begun again needs a word for that.
+fn is_counter(s: &Shown<'_>, shown: &str, pulse: Pulse) -> Option<bool> {
+    let says_restarted = s.texts.iter().any(|(text, _)| text.ends_with("restarted"));
+    let is_explained = pulse.boot == 0 || says_restarted || s.state(s.member?).state != NodeState::Up;
+    Some(pulse.heartbeat as usize == number(shown)? && is_explained)
 }
 
 const fn detector(s: &Shown<'_>) -> Detector {

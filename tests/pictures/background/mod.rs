@@ -7,6 +7,7 @@ mod hashes;
 mod merkle;
 mod playground;
 mod rebalancing;
+mod recovery;
 mod ring;
 mod stories;
 mod transfers;

@@ -3,7 +3,7 @@
 use ringside_core::{NodeId, Quorum};
 use ringside_player::Quorum::{N, R, W};
 use ringside_player::{Action, Bookmark, Intent, Past, Request, Seek, Session, Setting, Until};
-use ringside_scene::{Experiment, Scene, Selection, StageView, Story};
+use ringside_scene::{Experiment, Ink, Scene, Selection, StageView, Story};
 use ringside_sim::scenario::{PLAYGROUND, builtin};
 use ringside_sim::trace::HintFact;
 use ringside_sim::{Act, ConfigChange, OpOutcome, ScenarioFile};
@@ -26,7 +26,7 @@ fn open(bookmark: &Bookmark) -> Session {
     session
 }
 
-fn playground() -> Session {
+pub(super) fn playground() -> Session {
     let mut bookmark = Bookmark::default();
     bookmark.link.name = Some(PLAYGROUND.to_owned());
     bookmark.link.file =
@@ -35,7 +35,7 @@ fn playground() -> Session {
 }
 
 /// Sends an intent, and plays until the clock stops. Returns whether it was accepted.
-fn rest_after(session: &mut Session, intent: Intent) -> bool {
+pub(super) fn rest_after(session: &mut Session, intent: Intent) -> bool {
     /// *Play* on a quiet cluster goes on for ever.
     const MOST_FRAMES: usize = 400;
     let is_accepted = session.handle(intent).is_ok();
@@ -50,11 +50,11 @@ fn rest_after(session: &mut Session, intent: Intent) -> bool {
     is_accepted
 }
 
-fn act(act: Act) -> Intent {
+pub(super) fn act(act: Act) -> Intent {
     Action::Act(act).into()
 }
 
-fn put(value: &str) -> Intent {
+pub(super) fn put(value: &str) -> Intent {
     Action::Ask(Request::put("cart", value)).into()
 }
 
@@ -85,12 +85,12 @@ fn any_intent(dice: &mut Dice, value: &str) -> Intent {
     }
 }
 
-fn look<T>(session: &Session, look: impl FnOnce(&Scene<'_>) -> T) -> T {
+pub(super) fn look<T>(session: &Session, look: impl FnOnce(&Scene<'_>) -> T) -> T {
     session.scene(&session.selection(&Selection::default()), look)
 }
 
 /// The caption and the texts of the picture with its panel, each followed by `|`.
-fn said(session: &Session) -> String {
+pub(super) fn said(session: &Session) -> String {
     let caption = session.caption(&session.selection(&Selection::default())).whole();
     let marks = look(session, |scene| {
         [StageView::RING.marks(scene, PANEL), StageView::RING.panel(scene, PANEL)].concat()
@@ -188,9 +188,17 @@ fn assert_says(intents: &[Intent], expected: &[&str]) {
 
 #[test]
 fn a_belief_is_worded_as_it_is_now() {
-    let returned = [act(Act::Crash(C)), Seek::Play.into(), act(Act::Restart(C))];
+    let mut session = playground();
+    rest_after(&mut session, act(Act::Crash(C)));
+    rest_after(&mut session, Seek::Play.into());
+    // The visitor goes back to the restart, before any node has heard of it.
+    let restart = Seek::Position(session.position() + 1);
+    let returned = [act(Act::Crash(C)), Seek::Play.into(), act(Act::Restart(C)), restart.into()];
     assert_says(&[&returned[..], &[act(Act::Crash(C))]].concat(), &["The others already suspect it."]);
-    assert_says(&[&returned[..], &[put("tea"), Seek::Play.into()]].concat(), &["!suspects C"]);
+    assert_says(
+        &[&returned[..], &[put("tea"), Seek::Play.into()]].concat(),
+        &["Now no node suspects C.", "!|suspects C"],
+    );
 }
 
 #[test]
@@ -205,4 +213,34 @@ fn the_worst_case_follows_the_guarantees_and_the_faults() {
         &[&one_down[..], &[quorum(Quorum::Strict)]].concat(),
         &["✕ No put can succeed|W = 3, but only 2 replicas can be reached", "!|new|"],
     );
+}
+
+#[test]
+fn a_higher_n_plays_its_transfer_and_rests_on_the_worst_case() {
+    let mut session = playground();
+    session.reduce_motion(false);
+    session.handle(slide(N, 5)).expect("there are five nodes");
+    assert!(session.playing() && !session.shows_worst_case());
+    while session.playing() {
+        session.frame(100.0);
+    }
+    assert!(session.shows_worst_case() && session.snapshot().replicas() == 5);
+    let panel = look(&session, |scene| StageView::RING.panel(scene, PANEL));
+    assert!(panel.iter().all(|mark| !matches!(mark.fill, Some(Ink::Node(_) | Ink::OnNode(_)))));
+    assert_says(&[slide(N, 5)], &["✕ A read can be stale", "!lowered"]);
+}
+
+#[test]
+fn a_lower_n_says_what_else_it_has_lowered() {
+    assert_says(&[slide(N, 1)], &["N lowered R and W."]);
+    assert_says(&[slide(W, 3), slide(N, 2)], &["N lowered W."]);
+    assert_says(&[slide(N, 2), slide(R, 1)], &["!lowered"]);
+}
+
+#[test]
+fn play_says_why_a_stale_copy_stays() {
+    let mut session = playground();
+    rest_after(&mut session, Action::MissWrite(Request::put("cart", "tea")).into());
+    rest_after(&mut session, Seek::Play.into());
+    assert_eq!(session.notice(), Some("Real clusters repair on a schedule. This one waits for you."));
 }

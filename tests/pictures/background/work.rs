@@ -4,7 +4,7 @@ use ringside_core::{Key, NodeId, Note, Pulse, Span};
 use ringside_scene::{Scene, Size, StageView, Story};
 use ringside_sim::scenario::span;
 use ringside_sim::snapshot::Belief;
-use ringside_sim::{Act, NodeState, What};
+use ringside_sim::{Act, NodeSnapshot, NodeState, What};
 
 use super::exchange::Exchange;
 use super::hashes::shows;
@@ -196,7 +196,10 @@ impl Examiner {
         if watched.is_some() {
             let labels = texts(&marks).filter(|(text, _)| text.starts_with("suspects ")).count();
             let rows = panel.iter().filter(|(text, _)| *text == "suspects").count();
-            self.expect([labels, rows] == [suspecting(&shown)[0]; 2], "a suspicion is not shown");
+            self.expect(
+                [labels, rows] == [labelled(&shown), suspecting(&shown)[0]],
+                "a suspicion is not shown",
+            );
         }
     }
 
@@ -242,6 +245,17 @@ fn suspecting(s: &Shown<'_>) -> [usize; 2] {
         .iter()
         .filter(|it| it.runs() && it.state != NodeState::Left && Some(it.id) != s.member);
     [others.clone().filter(|node| belief(s, node.id).is_some_and(|it| !it.up)).count(), others.count()]
+}
+
+/// How many nodes suspect the member, or another one that they can reach.
+fn labelled(s: &Shown<'_>) -> usize {
+    let now = &s.reading().now;
+    let is_labelled = |node: &&NodeSnapshot| {
+        let is_named = |peer| Some(peer) == s.member || now.plan.has(peer) && now.reachable(node.id, peer);
+        node.beliefs(now.at).any(|it| !it.up && it.member != node.id && is_named(it.member))
+    };
+    let running = now.nodes.iter().filter(|it| it.runs() && it.state != NodeState::Left);
+    running.filter(is_labelled).count()
 }
 
 fn is_heartbeat(s: &Shown<'_>, shown: &str) -> Option<bool> {

@@ -40,6 +40,10 @@ pub(super) struct End {
     /// A clock or a timestamp.
     pub(super) decider: Option<String>,
     pub(super) remark: Option<String>,
+    /// The word after a ✕.
+    pub(super) mishap: Option<String>,
+    /// The label of the replica that the node stands in for.
+    pub(super) owner: Option<String>,
 }
 
 #[derive(Debug)]
@@ -145,6 +149,14 @@ fn read_row(marks: &[Mark]) -> (Vec<(f64, Sign)>, End) {
                 plate = None;
             }
             (Shape::Text { text, .. }, None) if text == "reply" => {}
+            (Shape::Text { text, .. }, None) if let Some(owner) = text.strip_prefix("for ") => {
+                end.owner = Some(owner.to_owned());
+            }
+            (Shape::Text { text, .. }, None)
+                if ["down", "cut off", "lost", "ack lost", "reply lost"].contains(&&**text) =>
+            {
+                end.mishap = Some(text.clone());
+            }
             _ if let Some(sign) = sign(mark) => signs.push((middle(mark).x, sign)),
             (Shape::Text { text, .. }, None) if end.chips.is_empty() => end.remark = Some(text.clone()),
             (Shape::Text { text, .. }, None) => end.decider = Some(text.clone()),

@@ -83,6 +83,7 @@ pub(crate) fn check(scene: &Scene<'_>, reading: &Reading<'_>, checked: &mut Chec
     if op.coordinator.is_some_and(|(_, since)| since <= reading.now.position) {
         tally::check(&picture, op, checked);
         replies::check(&picture, op, checked);
+        replies::check_siblings(&picture, op, checked);
     }
 }
 

@@ -1,6 +1,8 @@
 //! A get shows what each replica said, and what decides between replies that differ.
 
-use ringside_core::{Kind, Message, NodeId, Siblings};
+use ringside_core::{Dot, Kind, Message, NodeId, Siblings};
+use ringside_scene::Shape;
+use ringside_scene::mark::Anchor;
 use ringside_sim::check::words::primes;
 use ringside_sim::scenario::span;
 use ringside_sim::{Op, OpOutcome};
@@ -43,8 +45,12 @@ pub(super) fn check(picture: &Picture<'_>, op: &Op, checked: &mut Checked) {
     let decider =
         |node: NodeId| drawn.ends[drawn.nodes.iter().position(|own| *own == node)?].decider.as_ref();
     let that_counted: Vec<&Reply<'_>> = copies().filter(|reply| counted.contains(&reply.node)).collect();
+    // `check_siblings` finds the clocks of these below the rows.
+    let is_listed = |reply: &Reply<'_>| {
+        reading.writers(Some(reply.versions)).iter().all(|write| listed(reading, op).contains(write))
+    };
     if differ(&that_counted) {
-        let are_decided = that_counted.iter().all(|reply| decider(reply.node).is_some());
+        let are_decided = that_counted.iter().all(|reply| decider(reply.node).is_some() != is_listed(reply));
         checked.expect("replies that differ", are_decided, || format!("{:?}", drawn.ends));
     } else if !differ(&arrived.iter().collect::<Vec<_>>()) {
         let has_decider = drawn.ends.iter().any(|end| end.decider.is_some());
@@ -53,6 +59,46 @@ pub(super) fn check(picture: &Picture<'_>, op: &Op, checked: &mut Checked) {
     if drawn.ends.iter().filter_map(|end| end.decider.as_ref()).any(|clock| clock.contains('′')) {
         let is_explained = picture.texts().any(|text| text.ends_with("after a restart"));
         checked.expect("a clock with a restart", is_explained, || "it has no note".to_owned());
+    }
+}
+
+/// The first three siblings of a request's answer.
+fn listed<'a>(reading: &Reading<'a>, op: &Op) -> Vec<&'a Op> {
+    let all = reading.writers(op.end_by(reading.now.position).and_then(|end| end.returned.as_ref()));
+    if all.len() > 1 { all.into_iter().take(3).collect() } else { Vec::new() }
+}
+
+/// Below the rows, each sibling has one clock. It has the write's own dot, and of each other sibling only what the writer had seen.
+pub(super) fn check_siblings(picture: &Picture<'_>, op: &Op, checked: &mut Checked) {
+    let reading = picture.reading;
+    let listed = listed(reading, op);
+    let pieces = picture.marks.iter().filter_map(|mark| match &mark.shape {
+        Shape::Text { text, lettering, .. }
+            if lettering.mono && lettering.size == 12.5 && lettering.anchor == Anchor::Start =>
+        {
+            Some(text.as_str())
+        }
+        _ => None,
+    });
+    let pieces: String = pieces.collect();
+    let clocks: Vec<&str> = pieces.split('[').skip(1).collect();
+    let actor = |dot: Dot| format!("{}{}:", reading.run.labels().get(dot.actor.node), primes(dot.actor));
+    let is_true = |(write, clock): (&&Op, &&str)| {
+        let (vector, _) = clock.split_once(']').expect("a clock is whole");
+        let own = write.dot.expect("it was stored").0;
+        let covers = |dot: Dot| {
+            vector
+                .split(", ")
+                .any(|it| it.strip_prefix(&actor(dot)).and_then(|it| it.parse().ok()) >= Some(dot.counter))
+        };
+        let has_seen = |dot: Dot| write.carried.as_ref().is_some_and(|context| context.vector().covers(dot));
+        let mut others = listed.iter().filter_map(|it| Some(it.dot?.0)).filter(|dot| *dot != own);
+        clock.contains(&format!("{}{}", actor(own), own.counter))
+            && others.all(|dot| covers(dot) == has_seen(dot))
+    };
+    if !listed.is_empty() && reading.now.replicas() > 1 {
+        let are_true = clocks.len() == listed.len() && listed.iter().zip(&clocks).all(is_true);
+        checked.expect("the clocks of siblings", are_true, || format!("{clocks:?}"));
     }
 }
 

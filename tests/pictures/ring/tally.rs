@@ -2,6 +2,7 @@
 
 use ringside_core::{Kind, NodeId, Note};
 use ringside_sim::Op;
+use ringside_sim::trace::Loss;
 
 use super::super::reading::{Reading, replies, shows, succeeded, value};
 use super::drawn_tally::{Drawn, Sign};
@@ -36,6 +37,20 @@ fn check_signs(reading: &Reading<'_>, drawn: &Drawn, op: &Op, checked: &mut Chec
     };
     let is_right = own.heading.starts_with(op.kind.name()) && agrees(op, &own.signs);
     checked.expect("the signs of a request", is_right, || format!("{own:?} for {:?}", drawn.nodes));
+    for ((node, sign), end) in drawn.nodes.iter().zip(&own.signs).zip(&drawn.ends) {
+        let detail = || format!("{node:?} has {end:?}");
+        let fate = fate(reading, op, *node).filter(|_| *sign == Sign::Cross);
+        checked.expect(fate.unwrap_or("no fate"), end.mishap.as_deref() == fate, detail);
+        if reading.preference(op).contains(node) {
+            checked.expect("a replica's row", end.owner.is_none(), detail);
+        } else if let Some(owner) = owner(reading, op, *node) {
+            checked.expect(
+                "a fallback's row",
+                end.owner.as_deref() == Some(reading.run.labels().get(owner)),
+                detail,
+            );
+        }
+    }
     let mut both = Vec::new();
     for earlier in earlier {
         let is_named = |write: &Op| {
@@ -54,6 +69,43 @@ fn check_signs(reading: &Reading<'_>, drawn: &Drawn, op: &Op, checked: &mut Chec
     checked.expect("the overlap", both == drawn.shaded, || {
         format!("the tally shades {:?}, and {both:?} counted twice", drawn.shaded)
     });
+}
+
+/// The word for what became of a node's write or read, or of its response; `None` while one of them is still on its way.
+fn fate(reading: &Reading<'_>, op: &Op, node: NodeId) -> Option<&'static str> {
+    let now = reading.now.position;
+    let (kinds, response_lost) = match op.kind.is_write() {
+        true => ([Kind::Write, Kind::WriteAck], "ack lost"),
+        false => ([Kind::Read, Kind::ReadReply], "reply lost"),
+    };
+    let [asks, responses] = kinds.map(|kind| {
+        let own = reading
+            .messages(op, kind)
+            .into_iter()
+            .filter(|it| it.sent_at <= now && [it.envelope.from, it.envelope.to].contains(&node));
+        own.map(|it| it.fate.filter(|fate| fate.position <= now).map(|fate| fate.lost))
+            .collect::<Option<Vec<_>>>()
+    });
+    let asks = asks?;
+    if !responses?.is_empty() {
+        return Some(response_lost);
+    }
+    Some(match (*asks.last()?)? {
+        Loss::Down => "down",
+        Loss::Cut => "cut off",
+        _ => "lost",
+    })
+}
+
+/// The replica that the coordinator has last let a node stand in for.
+fn owner(reading: &Reading<'_>, op: &Op, node: NodeId) -> Option<NodeId> {
+    let owners = reading.events().flat_map(|(_, event)| &event.notes).filter_map(|note| match note {
+        Note::StandsIn { request, fallback, owner, .. } if (*request, *fallback) == (op.request, node) => {
+            Some(*owner)
+        }
+        _ => None,
+    });
+    owners.last()
 }
 
 /// The nodes that have counted so far: those of the answer, or else those that the coordinator has noted.

@@ -225,7 +225,7 @@ fn a_row_of_the_panel_has_the_whole_name_and_the_whole_value() {
     let texts = drawn(open("long-hint"), "ring", "358").join("|");
     for row in [
         "c02|cass-prod-02|expires=18:30",
-        "c03|cass-prod-03|nothing",
+        "c03|cass-prod-03|down|nothing",
         "c05|cass-prod-05|expires=18:30|hint for c03",
     ] {
         assert!(texts.contains(row), "{row}: {texts}");

@@ -68,18 +68,22 @@ impl Playback {
         }
     }
 
-    /// The outcome of an action that brings nodes back: their hints are delivered, or they have caught up in another way, if that is later.
+    /// The outcome of an action that brings nodes back: their hints are delivered and the others trust them again, or they have caught
+    /// up in another way, if that is later.
     fn recovery(&mut self, run: &mut Run, from: u64) -> Option<Outcome> {
         let caught_up = self.catching_up(run, from);
         if !run.action_at(from).is_some_and(recovers) {
             return caught_up;
         }
-        let handed_off = run.end_of(Effect::Handoffs, from).filter(|end| *end > from);
-        let handed_off = handed_off.map(|end| after_hints_in_flight(run, from, end));
-        let is_last = |end: &u64| {
-            caught_up.as_ref().and_then(|outcome| outcome.position(run.recording())) <= Some(*end)
+        let handed_off = end_of_handoffs(run, from, from);
+        // The reader of an embed has no use for the wait, since its author has chosen what it is about.
+        let trusted = if run.is_scripted() { None } else { run.end_of_distrust(handed_off) };
+        let outcome = match trusted.filter(|trusted| *trusted > handed_off) {
+            Some(trusted) => Some(Outcome::Recovered(end_of_handoffs(run, from, trusted))),
+            None => (handed_off > from).then_some(Outcome::HandedOff(handed_off)),
         };
-        handed_off.filter(is_last).map(Outcome::HandedOff).or(caught_up)
+        let end = |outcome: &Outcome| outcome.position(run.recording());
+        outcome.filter(|own| caught_up.as_ref().and_then(end) <= end(own)).or(caught_up)
     }
 
     /// The outcome of an action that brings back nodes which have missed writes. `None` if they do not catch up soon, and in
@@ -185,6 +189,12 @@ impl Playback {
 fn end_of_request(run: &mut Run, request: RequestId, from: u64) -> Option<Outcome> {
     let end = run.end_of(Effect::Request(request), from)?;
     Some(Outcome::Finished { request, to: after_hints_in_flight(run, from, end) })
+}
+
+/// The first position from `earliest` on at which the hints are delivered that the action at `from` has made deliverable.
+fn end_of_handoffs(run: &mut Run, from: u64, earliest: u64) -> u64 {
+    let end = run.end_of(Effect::Handoffs, earliest).unwrap_or(earliest);
+    after_hints_in_flight(run, from, end)
 }
 
 /// The first position from `end` on at which the hints that were replayed since `from`, and their acks, have arrived or are lost.

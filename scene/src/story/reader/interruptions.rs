@@ -26,7 +26,11 @@ impl Reader {
             }
             Subject::Handoff(id) => trace.message(id).fate.is_none_or(|fate| fate.position > self.position),
             Subject::Exchange(root) => self.open_exchanges.contains(&root),
-            Subject::Cluster | Subject::Workload | Subject::Suspicion(_) | Subject::Rebalance(_) => false,
+            Subject::Cluster
+            | Subject::Workload
+            | Subject::Suspicion(_)
+            | Subject::Recovery(_)
+            | Subject::Rebalance(_) => false,
         };
         is_in_flight && !self.is_lull(trace, event)
     }

@@ -9,6 +9,7 @@ use crate::draw::needs::Part;
 use crate::draw::parts::wrapped;
 use crate::draw::placer::{ANY_LINES, Placer};
 use crate::facts::belief::Beliefs;
+use crate::facts::recovery::Distrust;
 use crate::views::below::{Entry, entries};
 use crate::{Size, View};
 use ringside_core::{Kind, NodeId};
@@ -66,6 +67,16 @@ pub(crate) fn shown<'a>(view: &View<'a>, staging: &Staging<'a>) -> Vec<Beliefs> 
             Vec::from_iter(hint.and_then(|(_, hint)| Beliefs::behind_handoff(view, hint)))
         }
     }
+}
+
+/// Whom each node distrusts in a scene without a request. A node with a bubble is left out, since it would say that twice.
+pub(crate) fn between_requests<'a>(view: &View<'a>, staging: &Staging<'a>) -> Vec<(NodeId, Distrust)> {
+    if !staging.shows_distrust {
+        return Vec::new();
+    }
+    let bubbles = shown(view, staging);
+    let others = view.setup().nodes().filter(|node| bubbles.iter().all(|bubble| bubble.holder != *node));
+    others.map(|node| (node, Distrust::of(view, node))).collect()
 }
 
 /// Draws the bubbles. Each has its place from the start of the request, so that it displaces nothing when it appears.

@@ -26,6 +26,7 @@ pub(crate) mod suspicion;
 pub(crate) mod symbols;
 pub(crate) mod tally;
 pub mod values;
+pub(crate) mod vector;
 pub mod verdict;
 pub mod walk;
 pub(super) mod worst_case;

@@ -19,7 +19,7 @@ use crate::views::common::layout::LETTERED;
 use crate::views::common::reach;
 use crate::{Size, View};
 use ringside_core::{Key, NodeId};
-use ringside_sim::{NodeSnapshot, NodeState};
+use ringside_sim::NodeSnapshot;
 
 /// The largest cluster in which every node gets notes beside its disc.
 const MOST_WITH_NOTES: u32 = 24;
@@ -50,9 +50,7 @@ enum Condition {
 
 impl Condition {
     fn of(view: &View<'_>, node: NodeId) -> Self {
-        // A leaving node is the last to learn that the ring no longer contains it, so its own state is not enough to tell.
-        let has_left = view.state(node) == NodeState::Leaving && !view.snapshot.plan.has(node);
-        if has_left || view.state(node) == NodeState::Left {
+        if view.has_left(node) {
             Self::Absent
         } else if view.is_up(node) {
             Self::Up
@@ -136,14 +134,6 @@ pub(crate) fn head(view: &View<'_>, node: NodeId, radius: f64) -> Row {
         small_disc(view, node, Circle::new(Point::default(), radius), size.width, canvas);
     };
     Row::of_marks(Canvas::layer_of(size, draw).marks, size)
-}
-
-/// As [`head`], for a picture in which every node is running.
-pub(crate) fn running_head(view: &View<'_>, node: NodeId, radius: f64) -> Row {
-    let size = Size::new(column_width(view, [node].into_iter(), radius).max(radius * 2.0), radius * 2.0);
-    Row::drawn(size, |canvas| {
-        running_disc(view, node, Circle::new(size.centre(), radius), size.width, canvas);
-    })
 }
 
 /// The column width that the name tags of these nodes need; 0 if every name fits inside a disc of this radius.

@@ -110,13 +110,18 @@ impl Panel {
             bottom = form.height();
         }
         let fits = |notes: &Row| form.notes_top() + notes.height <= height;
-        if let Some(notes) = (1..=narrow.len()).rev().map(notes).find(fits) {
+        if !fits(&notes(narrow.len()))
+            && let Some((start, notes)) = form.notes_aside(&narrow, height)
+        {
+            bottom = bottom.max(start.y + notes.height / 2.0);
+            canvas.draw_all(notes.starting_at(corner.moved(start.x, start.y)));
+        } else if let Some(notes) = (1..=narrow.len()).rev().map(notes).find(fits) {
             bottom = form.notes_top() + notes.height;
             let start = corner.moved(0.0, bottom - notes.height / 2.0);
             // Without a rule, the notes would read as further rows.
             let rule = corner.moved(0.0, form.notes_top() - GAP);
             canvas.draw_all(
-                (form.rows.is_some() || form.diagram.is_some())
+                ((form.rows.is_some() || form.diagram.is_some()) && !notes.marks.is_empty())
                     .then(|| Mark::line(rule, rule.moved(width, 0.0)).line_of(Ink::Hair, 0.8)),
             );
             canvas.draw_all(notes.starting_at(start));
@@ -166,7 +171,8 @@ impl Panel {
             form.diagram = Some((Point::new(0.0, top + diagram.height / 2.0), diagram.clone()));
         } else if let Some(table) = table {
             let rows = Rows::of(view, table, room.width - left, density)?;
-            if rows.wraps && (is_across || density == Density::Roomy) {
+            let has_fuller_form = density == Density::Roomy || is_across && density == Density::Usual;
+            if rows.wraps && (is_across || density == Density::Roomy) || rows.is_terse() && has_fuller_form {
                 return None;
             }
             // A cause that is not about a request explains the heading rather than the table.
@@ -187,6 +193,15 @@ impl Panel {
 impl Measured {
     fn height(&self) -> f64 {
         self.least_height.max(self.cause_top + self.cause.size().height)
+    }
+
+    /// All notes below a verdict that stands to the left of its table, with the middle of their left edge; `None` if they do not fit.
+    fn notes_aside(&self, notes: &[Entry], height: f64) -> Option<(Point, Row)> {
+        let width = self.rows.as_ref()?.0.x - GAP;
+        let top = self.cause_top + self.cause.size().height;
+        let section = below::section(notes, Some(width).filter(|width| *width > 0.0)?);
+        (section.width <= width && top + section.height <= height)
+            .then(|| (Point::new(0.0, top + section.height / 2.0), section))
     }
 
     fn notes_top(&self) -> f64 {

@@ -6,6 +6,7 @@ use crate::facts::answer::counterpart;
 use crate::facts::cause::acked_before;
 use crate::facts::harm::Harm;
 use crate::facts::progress::{Answered, Progress, Slot};
+use crate::facts::recovery::Distrust;
 use crate::facts::tally::{Fallback, Response, Tally};
 use ringside_core::NodeId;
 use ringside_sim::Op;
@@ -69,18 +70,18 @@ fn responders_except(progress: Option<&Progress>, known: &[NodeId]) -> Vec<NodeI
 }
 
 /// A node's roles in a request that the table of responses does not show: coordinator, fallback, or target of a read repair.
-#[derive(Clone, Copy, Default)]
+#[derive(Clone, Default)]
 pub(crate) struct Role {
     pub(crate) coordinates: bool,
     /// The label to show if a read repair of the request has reached the node.
     repair: Option<&'static str>,
     fallback: Option<Fallback>,
-    /// The node that this one suspects, in a scene about failure detection.
-    pub(crate) suspects: Option<NodeId>,
+    /// The nodes that this one suspects or avoids, in a scene without a request.
+    pub(crate) distrust: Distrust,
 }
 
 impl Role {
-    pub(crate) const fn without_coordinating(self) -> Self {
+    pub(crate) fn without_coordinating(self) -> Self {
         Self { coordinates: false, ..self }
     }
 
@@ -94,7 +95,7 @@ impl Role {
         }
         words.extend(self.coordinates.then(|| view.word("coordinator")));
         words.extend(self.repair.map(|label| view.word(label)));
-        words.extend(self.suspects.map(|node| view.say("suspects {node}", &[view.label(node)])));
+        words.extend(Some(self.distrust.label(view)).filter(|label| !label.is_empty()));
         words
     }
 }

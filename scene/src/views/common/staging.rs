@@ -4,6 +4,7 @@ use crate::View;
 use crate::facts::answer::counterpart;
 use crate::facts::delivery::{carried, carries_value, delivered_at};
 use crate::facts::exchange::{Exchange, exchange_of};
+use crate::facts::recovery::Tiding;
 use crate::facts::transit::Stand;
 use crate::facts::{before, client};
 use crate::story::detail::Hidden;
@@ -28,6 +29,10 @@ pub(crate) struct Staging<'a> {
     pub(crate) is_violation: bool,
     /// The messages to show without a request: those of a hinted handoff, or those of an anti-entropy repair that carry the key.
     background: Vec<MessageId>,
+    /// The gossip that ends suspicions, which the ring shows between requests.
+    pub(crate) tidings: Vec<Tiding>,
+    /// Whether nodes are labelled with the running, reachable nodes that they distrust.
+    pub(crate) shows_distrust: bool,
     pub(crate) hidden: Hidden,
     /// Whether the scene is about one key. If so, the key's walk to its replicas and the messages that carry the key are highlighted.
     pub(crate) follows_key: bool,
@@ -57,6 +62,8 @@ impl<'a> Staging<'a> {
             is_asking: matches!(scene.phase, Some((_, Phase::Asks))),
             is_violation: scene.headline_violation().is_some(),
             background: Vec::new(),
+            tidings: Vec::new(),
+            shows_distrust: false,
             hidden: scene.presentation.hidden,
             // While a node is being dragged, the picture is about token ranges, not about the key.
             follows_key: view.key().is_some() && !matches!(scene.gesture, Some(Gesture::Node { .. })),
@@ -76,7 +83,11 @@ impl<'a> Staging<'a> {
             Subject::Cluster if scene.action().is_some() && scene.gesture.is_none() && coming.is_none() => {
                 staging.request = Self::of_view(view).request.filter(|op| is_interrupted(view, op));
             }
-            Subject::Cluster | Subject::Suspicion(_) | Subject::Rebalance(_) => {}
+            Subject::Cluster | Subject::Suspicion(_) | Subject::Recovery(_) | Subject::Rebalance(_) => {}
+        }
+        if staging.request.is_none() {
+            staging.tidings = scene.tidings();
+            staging.shows_distrust = scene.shows_beliefs();
         }
         staging
     }
@@ -90,6 +101,8 @@ impl<'a> Staging<'a> {
             is_asking: false,
             is_violation: false,
             background: Vec::new(),
+            tidings: Vec::new(),
+            shows_distrust: false,
             hidden: Hidden::NONE,
             follows_key: view.key().is_some(),
             tune: Tune::default(),
@@ -103,7 +116,7 @@ impl<'a> Staging<'a> {
 
     /// A copy that shows `request` instead, without a headline or background messages.
     pub(crate) fn about(&self, request: &'a Op) -> Self {
-        Self { request: Some(request), headline: None, background: Vec::new(), ..*self }
+        Self { request: Some(request), headline: None, background: Vec::new(), tidings: Vec::new(), ..*self }
     }
 
     /// A copy that shows these messages of the cluster's own work.

@@ -2,6 +2,7 @@
 //! responses to the put before it. The panel draws it.
 
 mod replies;
+pub(in crate::views) mod siblings;
 
 pub(crate) use replies::Said;
 
@@ -11,10 +12,12 @@ use crate::View;
 use crate::draw::canvas::Pinned;
 use crate::draw::geometry::{Circle, Rect};
 use crate::draw::mark::{Ink, Mark, Stroke, cross};
-use crate::facts::tally::{Response, Tally};
+use crate::facts::tally::{Mishap, Response, Tally};
 use crate::narration::{label, text};
 use ringside_core::NodeId;
 use ringside_sim::Op;
+use siblings::Listed;
+use std::collections::BTreeMap;
 
 /// The most characters of a request in a heading: `put `, and a value of the default length. A longer request shows only its kind.
 const LONGEST_REQUEST: usize = clients::LETTERS + 4;
@@ -36,6 +39,10 @@ pub(crate) struct Table {
     pub(crate) requests: Vec<Series>,
     /// What each node has said in the scene's request.
     pub(crate) said: Vec<Said>,
+    /// The word after each ✕ of the scene's request, such as `cut off`.
+    pub(crate) mishaps: BTreeMap<NodeId, String>,
+    /// The replica that each fallback stands in for.
+    pub(crate) owners: BTreeMap<NodeId, NodeId>,
     /// A line that explains the notation of a clock.
     pub(crate) note: Option<String>,
     /// Whether the nodes that counted for both requests are shaded.
@@ -69,6 +76,16 @@ impl Table {
     /// The table of responses to the scene's request and, for a get, to the write that it is compared with. `None` if there is no
     /// quorum to show.
     pub(crate) fn of<'a>(view: &View<'a>, staging: &Staging<'a>) -> Option<Self> {
+        Self::beside(view, staging, Listed::of(view, staging.request?, staging.hidden).as_ref())
+    }
+
+    /// The same with the clock of every reply, for which a layout must have room until the siblings are listed.
+    pub(crate) fn widest<'a>(view: &View<'a>, staging: &Staging<'a>) -> Option<Self> {
+        Self::beside(view, staging, None)
+    }
+
+    /// The table without the clocks that are `listed` below it.
+    fn beside<'a>(view: &View<'a>, staging: &Staging<'a>, listed: Option<&Listed<'_>>) -> Option<Self> {
         let request = staging.request?;
         let own = Tally::of(view, request).filter(|_| !view.has_single_copies())?;
         // A write that was refused has no responses to show.
@@ -103,9 +120,16 @@ impl Table {
             }
         };
         let requests = tallies().map(series).collect();
-        let said = Said::all(view, request, &own, &nodes, staging.hidden);
+        let said = Said::all(view, request, &own, &nodes, staging.hidden, listed);
         let note = replies::restart_note(view, &own, &nodes, &said);
-        Some(Self { nodes, requests, said, note, shows_overlap: !view.selection.quiz })
+        let mishap = |node: &NodeId| Some((*node, mishap(view, request, own.mishap(view, request, *node)?)));
+        let mishaps = nodes.iter().filter_map(mishap).filter(|(_, word)| !word.is_empty()).collect();
+        // A replica must not seem to have two fallbacks in the get.
+        let of_write = earlier.iter().flat_map(|(_, tally)| &tally.fallbacks);
+        let of_write = of_write.filter(|it| own.fallbacks.iter().all(|own| own.owner != it.owner));
+        let fallbacks = of_write.chain(&own.fallbacks).filter(|it| !own.replicas.contains(&it.node));
+        let owners = fallbacks.map(|it| (it.node, it.owner)).collect();
+        Some(Self { nodes, requests, said, mishaps, owners, note, shows_overlap: !view.selection.quiz })
     }
 
     pub(crate) fn index_of(&self, node: NodeId) -> Option<usize> {
@@ -148,7 +172,13 @@ impl Table {
             format!("{}.", label::joined([heading].into_iter().chain(series.counts().map(clause)), "; "))
         };
         let said = self.nodes.iter().zip(&self.said).filter_map(|(node, said)| {
-            Some(format!("{}: {}", view.name(*node), said.describe().filter(|words| !words.is_empty())?))
+            Some(format!(
+                "{}: {}",
+                view.name(*node),
+                said.describe()
+                    .or_else(|| self.mishaps.get(node).cloned())
+                    .filter(|words| !words.is_empty())?
+            ))
         });
         let said = Some(label::joined(said, "; ")).filter(|said| !said.is_empty());
         let notes = said.map(|said| format!("In the tally, {said}")).into_iter().chain(self.note.clone());
@@ -166,6 +196,16 @@ pub(crate) fn level(view: &View<'_>, op: &Op) -> String {
     let level = label::level(view, view.trace().level(view.setup(), op));
     let letter = if op.kind.is_write() { "W" } else { "R" };
     if level.is_empty() { level } else { format!("{letter} = {level}") }
+}
+
+fn mishap(view: &View<'_>, op: &Op, mishap: Mishap) -> String {
+    view.word(match mishap {
+        Mishap::Down => "down",
+        Mishap::CutOff => "cut off",
+        Mishap::Lost => "lost",
+        Mishap::ResponseLost if op.kind.is_write() => "ack lost",
+        Mishap::ResponseLost => "reply lost",
+    })
 }
 
 const fn description(response: Response) -> &'static str {

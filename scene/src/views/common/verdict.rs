@@ -59,9 +59,9 @@ pub(crate) fn flaw(view: &View<'_>, op: &Op) -> Option<Flaw> {
 }
 
 fn heading(view: &View<'_>, op: &Op, part: &Part<'_>) -> Vec<String> {
-    let said = |words: &[&str]| words.iter().map(|words| (*words).to_owned()).collect::<Vec<_>>();
+    let said = |labels: &[&'static str]| labels.iter().map(|label| view.word(label)).collect::<Vec<_>>();
     if view.selection.quiz && view.has_single_copies() {
-        return said(&["One copy of each key", "One copy"]);
+        return said(&["Each key has one owner", "One owner"]);
     }
     if view.selection.quiz {
         let config = &view.snapshot.config;
@@ -70,23 +70,23 @@ fn heading(view: &View<'_>, op: &Op, part: &Part<'_>) -> Vec<String> {
         let w = level_name(config.writes());
         return vec![format!("N = {n}, R = {r}, W = {w}"), format!("R {r} · W {w}"), format!("N = {n}")];
     }
-    let kind = op.kind.name();
+    let of_kind = |long, short| vec![view.say(long, &[&view.word(op.kind.name())]), view.word(short)];
     let progress = Progress::outline(view, op).filter(|progress| !progress.slots.is_empty());
     let count = || match &progress {
         Some(progress) if op.kind.is_write() && view.has_single_copies() => {
             said(&[if progress.have() == 0 { "Not stored yet" } else { "Stored" }])
         }
         Some(progress) => {
-            let unit = if op.kind.is_write() { "ack" } else { "answer" };
-            let count = format!("{} of {}", progress.have(), progress.need);
-            vec![format!("{} of {}", progress.have(), text::counted(progress.need as usize, unit)), count]
+            let unit = if op.kind.is_write() { ["1 ack", "{n} acks"] } else { ["1 answer", "{n} answers"] };
+            let needs = [view.count(progress.need as usize, unit), progress.need.to_string()];
+            needs.map(|need| view.say("{n} of {all}", &[&progress.have().to_string(), &need])).into()
         }
         None if is_probing(view, op) => said(&["Which replica is up?", "Who is up?", "probing"]),
-        None => vec![format!("{kind}: no coordinator yet"), "waiting".to_owned()],
+        None => of_kind("{request}: no coordinator yet", "waiting"),
     };
     match (flaw(view, op), op.end_by(view.position)) {
-        (Some(Flaw::Failed), _) => vec![format!("The {kind} failed"), "Failed".to_owned()],
-        (Some(Flaw::TimedOut), _) => vec![format!("The {kind} timed out"), "Timeout".to_owned()],
+        (Some(Flaw::Failed), _) => of_kind("The {request} failed", "Failed"),
+        (Some(Flaw::TimedOut), _) => of_kind("The {request} timed out", "Timeout"),
         (Some(Flaw::Stale), _) if matches!(staleness(view, part), Some(Staleness::Resurrected { .. })) => {
             said(&["Deleted data came back", "Resurrected data", "Stale"])
         }
@@ -97,6 +97,9 @@ fn heading(view: &View<'_>, op: &Op, part: &Part<'_>) -> Vec<String> {
         (Some(Flaw::Older), _) => said(&["Older than the last read", "Older read", "Older"]),
         (None, None) if progress.as_ref().is_some_and(|progress| progress.crashed) => {
             said(&["The coordinator crashed", "coordinator down", "down"])
+        }
+        (None, Some(end)) if let Some(count) = siblings(op, end) => {
+            vec![view.say_number("{n} siblings", count)]
         }
         (None, Some(end))
             if part.get.and(part.put).is_some_and(|put| !misses_unacknowledged(view, end, put)) =>
@@ -143,7 +146,13 @@ fn remark_on_correct_get(view: &View<'_>, get: &Op, part: &Part<'_>) -> Option<S
         return Some(format!("{new} supersedes {old}, which {} sent", view.name(replica)));
     }
     let write = part.put.filter(|put| !put.is_preloaded())?;
-    Some(Freshness::of(view, write, get)?.clause(view, write))
+    // Below "2 siblings", the reason for a fresh answer would read as the reason for the siblings.
+    Some(Freshness::of(view, write, get).filter(|_| siblings(get, end).is_none())?.clause(view, write))
+}
+
+/// The number of values that a get has returned; `None` unless there are several.
+fn siblings(op: &Op, end: &OpEnd) -> Option<usize> {
+    Some(end.returned.as_ref()?.values().count()).filter(|count| *count > 1 && !op.kind.is_write())
 }
 
 /// Whether a get's answer lacks a write that had not succeeded when the get ended. Such a read is not stale, but it is not called

@@ -1,10 +1,10 @@
-//! The worst case for N, R and W in the ring's panel: the replicas in a row, with a box around each quorum. Its values are only "new"
-//! and "old", so that none can be taken for a value of the ring beside it.
+//! The worst case for N, R and W in the ring's panel: the replicas in a row, with a box around each quorum. The replicas have no
+//! letter or hue, and their values are only "new" and "old", so that none can be taken for a node or a value of the ring beside it.
 
 use crate::draw::canvas::Canvas;
 use crate::draw::geometry::Rect;
 use crate::draw::label::Label;
-use crate::draw::mark::{Ink, Lettering, Point, Stroke};
+use crate::draw::mark::{Ink, Lettering, Mark, Point, Stroke};
 use crate::draw::parts::SMALLEST_TEXT;
 use crate::facts::race::{Case, Outcome};
 use crate::facts::reach::{Blocked, countable};
@@ -13,7 +13,6 @@ use crate::narration::{label, text};
 use crate::story::Scene;
 use crate::views::common::chips::Chips;
 use crate::views::common::layout::LETTERED;
-use crate::views::common::node;
 use crate::views::common::panel::{Heading, Panel};
 use crate::views::common::row::Row;
 use crate::{Size, View};
@@ -31,14 +30,19 @@ pub(in crate::views) fn panel(scene: &Scene<'_>, width: f64) -> Panel {
     let case = Case::of(scene);
     let chips = |node: NodeId| {
         let is_reached = case.reached.contains(&node);
-        Chips::of_value(if is_reached { "new" } else { "old" }.to_owned(), is_reached)
+        Chips::of_value(view.word(if is_reached { "new" } else { "old" }), is_reached)
     };
-    let pair = |node, radius| [node::running_head(view, node, radius), chips(node).whole_row(view, 11.0)];
-    let above = |[head, value]: [Row; 2]| Row { height: head.height + 6.0, ..head }.above(value);
-    let forms: [&dyn Fn(NodeId) -> Row; 4] = [
-        &|node| above(pair(node, 14.0)),
-        &|node| Row::joined(pair(node, LETTERED), 4.0),
-        &|node| above(pair(node, LETTERED)),
+    let value = |node| chips(node).whole_row(view, 11.0);
+    let name = || Row::text(view.word("replica"), Lettering::plain(SMALLEST_TEXT + 0.5), Ink::Muted);
+    let disc = || {
+        let disc = Mark::circle(Point::default(), LETTERED).fill(Ink::Hair).line_of(Ink::Muted, 1.2);
+        Row::of_marks(vec![disc], Size::new(LETTERED * 2.0, LETTERED * 2.0 + 2.0))
+    };
+    let forms: [&dyn Fn(NodeId) -> Row; 5] = [
+        &|node| disc().above(name()).above(value(node)),
+        &|node| name().above(value(node)),
+        &|node| Row::joined([name(), value(node)], 4.0),
+        &value,
         &|node| chips(node).dot(view),
     ];
     let can_happen = case.result != Outcome::Unavailable && shortage(view, &case).is_none();
@@ -84,8 +88,11 @@ fn heading(view: &View<'_>, case: &Case) -> Heading {
         Outcome::Fresh | Outcome::Stale => "Worst case: a get right after a put".to_owned(),
     };
     let is_alarm = case.result != Outcome::Fresh;
-    let verdict =
-        if is_alarm { format!("✕ {}", case.headline()) } else { "The quorums overlap".to_owned() };
+    let verdict = if is_alarm {
+        format!("✕ {}", view.word(case.headline()))
+    } else {
+        view.word("The quorums overlap")
+    };
     Heading { wordings: vec![verdict], is_alarm, cause }
 }
 
@@ -105,14 +112,14 @@ fn boxes(view: &View<'_>, case: &Case, replicas: Vec<Row>, width: f64) -> Option
         draw_box(
             written,
             Stroke::solid(Ink::Text, 1.3),
-            [format!("put: {w}"), w],
+            [format!("{}: {w}", view.word("put")), w],
             written.top() + STRIP / 2.0,
             canvas,
         );
         draw_box(
             read,
             Stroke::dashed(Ink::Text, 1.3),
-            [format!("get: {r}"), r],
+            [format!("{}: {r}", view.word("get")), r],
             read.bottom() - STRIP / 2.0,
             canvas,
         );
@@ -170,6 +177,8 @@ pub(in crate::views) fn describe(scene: &Scene<'_>) -> Vec<String> {
     let quorums = [("Written", &case.written), ("Read", &case.read)]
         .into_iter()
         .filter(|(_, it)| !it.is_empty() && shortage(view, &case).is_none());
-    let quorums = quorums.map(|(name, nodes)| format!("{name}: {}", text::nodes(view, nodes)));
+    let quorums = quorums.map(|(name, nodes)| {
+        format!("{name}: {} of {}", nodes.len(), text::counted(case.replicas.len(), "replica"))
+    });
     wordings.into_iter().chain([text::capital(&cause)]).chain(quorums).map(|line| line + ".").collect()
 }

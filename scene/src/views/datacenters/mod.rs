@@ -84,7 +84,11 @@ fn ownership(scene: &Scene<'_>) -> Rc<Vec<(NodeId, Share)>> {
     let snapshot = scene.view.snapshot;
     let is_about_requests = match scene.beat.subject {
         Subject::Request(_) | Subject::Workload | Subject::Handoff(_) => true,
-        Subject::Cluster | Subject::Exchange(_) | Subject::Suspicion(_) | Subject::Rebalance(_) => {
+        Subject::Cluster
+        | Subject::Exchange(_)
+        | Subject::Suspicion(_)
+        | Subject::Recovery(_)
+        | Subject::Rebalance(_) => {
             scene.phase.is_some() || !scene.presentation.tune.is_empty() && !scene.view.begun().is_empty()
         }
     };

@@ -10,7 +10,7 @@ use crate::draw::chip::{Chip, Finish};
 use crate::draw::geometry::Rect;
 use crate::draw::mark::{Ink, Point, Stroke, arrowhead, cross};
 use crate::facts::delivery::is_lost_by;
-use crate::facts::news::{News, Report, is_digest, sent_by};
+use crate::facts::news::{News, Report, is_digest, path_of_heartbeat, sent_by};
 use crate::facts::swap::Swap;
 use crate::facts::transit::Stand;
 use crate::views::common::course::Course;
@@ -48,11 +48,22 @@ impl Arrows<'_> {
     /// Draws an arrow for each of the latest `reports`, and the content of the last one.
     pub(super) fn draw(&self, beliefs: &Suspicion, reports: &[Report<'_>], canvas: &mut Canvas) {
         let Some((latest, earlier)) = reports.split_last() else { return };
-        let most = if latest.counter.is_some() { MOST_EARLIER } else { MOST_LISTED };
-        for report in earlier.iter().rev().take(most) {
+        if latest.counter.is_none() {
             // The arrows of a join or leave request do not fade, so they show the path along which the request has spread.
-            let opacity = if report.counter.is_some() { self.freshness(report.message) - FADED } else { 1.0 };
-            self.draw_pale(report.message, opacity, canvas);
+            earlier
+                .iter()
+                .rev()
+                .take(MOST_LISTED)
+                .for_each(|report| self.draw_pale(report.message, 1.0, canvas));
+        } else if self.is_spreading(beliefs) {
+            let path = path_of_heartbeat(self.view, beliefs.member).into_iter();
+            for message in path.filter(|message| !std::ptr::eq(*message, latest.message)) {
+                self.draw_pale(message, 1.0, canvas);
+            }
+        } else {
+            for report in earlier.iter().rev().take(MOST_EARLIER) {
+                self.draw_pale(report.message, self.freshness(report.message) - FADED, canvas);
+            }
         }
         let message = latest.message;
         let is_over = self.freshness(message) == 0.0;
@@ -60,6 +71,14 @@ impl Arrows<'_> {
         if !is_over && !self.is_lost(message) {
             self.draw_chip(beliefs, latest, canvas);
         }
+    }
+
+    /// Whether the member's heartbeats spread among few enough nodes for an arrow each. Once a fault stops them, an arrow that stayed
+    /// would seem to pass that fault.
+    fn is_spreading(&self, beliefs: &Suspicion) -> bool {
+        beliefs.observers.len() <= MOST_LISTED
+            && self.view.runs(beliefs.member)
+            && !self.view.snapshot.needs_healing()
     }
 
     /// Draws the latest message in each direction of the exchange that the opening shows, as two parallel arrows.

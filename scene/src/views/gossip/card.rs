@@ -4,16 +4,16 @@
 
 use super::words;
 use crate::draw::canvas::Canvas;
-use crate::draw::geometry::Rect;
+use crate::draw::geometry::{Circle, Rect, Segment};
 use crate::draw::label::Label;
-use crate::draw::mark::{Ink, Lettering, Point};
+use crate::draw::mark::{Ink, Lettering, Mark, Point};
 use crate::draw::parts::{SMALLEST_TEXT, left, right};
 use crate::narration::{label, text};
 use crate::story::Scene;
 use crate::views::common::suspicion::draw_bar;
 use crate::views::common::suspicion::{Observer, Suspicion};
 use crate::{Size, View};
-use ringside_core::{Detector, Span};
+use ringside_core::{Detector, NodeId, Span};
 
 /// How many characters fit on a card after the member's name: the `: 100` of `C: 100`.
 const COUNTER_CHARACTERS: usize = 5;
@@ -25,6 +25,7 @@ const COUNTER_LINE: f64 = 0.32;
 const SUSPICION_LINE: f64 = 0.72;
 
 const USUAL_GAP: &str = "usual gap {time}";
+const TITLE: &str = "{node}’s heartbeat";
 
 /// A second and a minute, in µs.
 const SECOND: u64 = 1_000_000;
@@ -44,15 +45,38 @@ pub(super) struct CardStyle {
     height: f64,
     /// The height of the line for the usual gap below them; 0 if there is none.
     gap_line: f64,
+    /// The height of the line above them that says what the counter is; 0 if there is none.
+    title_line: f64,
 }
 
 impl CardStyle {
-    const LARGE: Self =
-        Self { counter: 15.0, small: 12.5, padding: 9.0, age: 58.0, height: 52.0, gap_line: 0.0 };
-    const MEDIUM: Self =
-        Self { counter: 12.5, small: 11.0, padding: 5.0, age: 22.0, height: 38.0, gap_line: 0.0 };
-    const SMALL: Self =
-        Self { counter: 12.0, small: SMALLEST_TEXT, padding: 4.0, age: 0.0, height: 30.0, gap_line: 0.0 };
+    const LARGE: Self = Self {
+        counter: 15.0,
+        small: 12.5,
+        padding: 9.0,
+        age: 58.0,
+        height: 52.0,
+        gap_line: 0.0,
+        title_line: 0.0,
+    };
+    const MEDIUM: Self = Self {
+        counter: 12.5,
+        small: 11.0,
+        padding: 5.0,
+        age: 30.0,
+        height: 38.0,
+        gap_line: 0.0,
+        title_line: 0.0,
+    };
+    const SMALL: Self = Self {
+        counter: 12.0,
+        small: SMALLEST_TEXT,
+        padding: 4.0,
+        age: 0.0,
+        height: 30.0,
+        gap_line: 0.0,
+        title_line: 0.0,
+    };
 
     /// The styles that suit a scene, from the largest and most detailed to the smallest.
     pub(super) fn all(scene: &Scene<'_>) -> Vec<Self> {
@@ -69,13 +93,23 @@ impl CardStyle {
             Some(Self::MEDIUM),
             Some(Self::SMALL),
         ];
-        styles.into_iter().flatten().collect()
+        let has_title = view.has_word_like(TITLE, "heartbeat {n}") && !view.say(TITLE, &[""]).is_empty();
+        let with_title =
+            |style: Self| Self { title_line: if has_title { style.small + 1.0 } else { 0.0 }, ..style };
+        styles.into_iter().flatten().map(with_title).chain([Self::SMALL]).collect()
     }
 
     /// The size of a card, whichever member it is about.
     pub(super) fn size(self, view: &View<'_>) -> Size {
-        let name = if self.has_name() { view.recording.labels().longest_label() } else { 0 };
+        let name = match (self.has_name(), self.has_title()) {
+            (true, false) => view.recording.labels().longest_label(),
+            // `no. 10` is as long as `C: 100`.
+            (true, true) => 1,
+            (false, _) => 0,
+        };
         let counter = self.lettering().width("0") * (name + COUNTER_CHARACTERS) as f64;
+        let titles = view.setup().nodes().filter_map(|member| self.title(view, member));
+        let title = titles.map(|title| left(self.smallest_verdict()).width(&title)).fold(0.0, f64::max);
         // The verdict is what the view is about, so even the smallest card has room for it.
         let verdict = left(self.smallest_verdict()).bold().width("suspects");
         let gap = if self.gap_line > 0.0 {
@@ -84,9 +118,19 @@ impl CardStyle {
             0.0
         };
         Size::new(
-            (counter + self.age).max(verdict.max(gap) + 1.0) + self.padding * 2.0,
-            self.height + self.gap_line,
+            (counter + self.age).max(verdict.max(gap).max(title) + 1.0) + self.padding * 2.0,
+            self.title_line + self.height + self.gap_line,
         )
+    }
+
+    const fn has_title(self) -> bool {
+        self.title_line > 0.0
+    }
+
+    fn title(self, view: &View<'_>, member: NodeId) -> Option<String> {
+        self.has_title().then(|| {
+            if self.has_name() { view.say(TITLE, &[view.label(member)]) } else { view.word("heartbeat") }
+        })
     }
 
     const fn smallest_verdict(self) -> f64 {
@@ -94,7 +138,7 @@ impl CardStyle {
     }
 
     fn is_largest(self) -> bool {
-        Self { gap_line: 0.0, ..self } == Self::LARGE
+        Self { gap_line: 0.0, title_line: 0.0, ..self } == Self::LARGE
     }
 
     const fn has_name(self) -> bool {
@@ -116,17 +160,34 @@ pub(super) struct Card<'a> {
 }
 
 impl Card<'_> {
-    pub(super) fn draw(&self, rect: Rect, canvas: &mut Canvas) {
-        let (rim, width) = if self.observer.up { (Ink::Hair, 1.3) } else { (Ink::Text, 1.8) };
+    /// Draws the card in `rect`, joined to its node's disc at `node`.
+    pub(super) fn draw(&self, rect: Rect, node: Circle, canvas: &mut Canvas) {
+        let (rim, width) =
+            if self.observer.up { (Ink::Node(self.observer.node), 1.3) } else { (Ink::Text, 1.8) };
         let inner = rect.padded(-self.style.padding, 0.0);
-        let line = |part: f64| Point::new(inner.left(), rect.top() + self.style.height * part);
+        let line = |part: f64| {
+            Point::new(inner.left(), rect.top() + self.style.title_line + self.style.height * part)
+        };
         let counter = if self.observer.silence.is_some() { COUNTER_LINE } else { 0.5 };
         // A card without the suspicion's line is cut off below the counter, so the counter does not move when that line
         // appears.
-        let height =
-            if self.beliefs.shows_suspicion { rect.size.height } else { self.style.height * counter * 2.0 };
+        let height = if self.beliefs.shows_suspicion {
+            rect.size.height
+        } else {
+            self.style.title_line + self.style.height * counter * 2.0
+        };
         let card = Rect::from_corner(rect.corner(), Size { height, ..rect.size });
         canvas.draw(card.plaque().fill(Ink::Ground).line_of(rim, width));
+        let leader = Segment::new(node.centre, card.nearest(node.centre));
+        canvas.draw_all(
+            (leader.length() > node.radius)
+                .then(|| Mark::line(leader.along(node.radius), leader.to).line_of(rim, width)),
+        );
+        if let Some(title) = self.style.title(self.view, self.beliefs.member) {
+            let title = Label::new(title, left(self.style.small), Ink::Muted).down_to(SMALLEST_TEXT);
+            let at = line(counter).moved(0.0, -self.style.small - 3.0);
+            canvas.draw_all(title.whole_within(inner.size.width).map(|text| text.at(at)));
+        }
         self.draw_counter(line(counter), inner.size.width, canvas);
         if !self.beliefs.shows_suspicion {
             return;
@@ -146,7 +207,13 @@ impl Card<'_> {
 
     fn draw_counter(&self, at: Point, width: f64, canvas: &mut Canvas) {
         let pulse = self.observer.counter;
-        let named = self.style.has_name().then(|| words::counter(self.view, self.beliefs.member, pulse));
+        let named = self.style.has_name().then(|| {
+            if self.style.has_title() {
+                self.view.say("no. {n}", &[&pulse.heartbeat.to_string()])
+            } else {
+                words::counter(self.view, self.beliefs.member, pulse)
+            }
+        });
         let forms = named.into_iter().chain([pulse.heartbeat.to_string()]);
         let Some(counter) = Label::of_forms(forms, self.style.lettering(), Ink::Text).whole_within(width)
         else {

@@ -9,15 +9,16 @@ use super::layout::Layout;
 use super::words::threshold;
 use crate::draw::canvas::Canvas;
 use crate::draw::chip::{Chip, Finish};
+use crate::draw::geometry::Circle;
 use crate::draw::label::Label;
 use crate::draw::mark::{Ink, Lettering, Mark, Point};
 use crate::draw::parts::{SMALLEST_TEXT, headline, left};
 use crate::facts::news::{Report, counter_at, is_digest};
 use crate::narration::label;
 use crate::story::Scene;
-use crate::views::common::reach;
 use crate::views::common::suspicion::draw_bar;
 use crate::views::common::suspicion::{Observer, Suspicion};
+use crate::views::common::{node, reach};
 use crate::views::split;
 use crate::{Size, View};
 use ringside_core::NodeId;
@@ -74,7 +75,10 @@ impl<'a> Picture<'a> {
                 Some(style) => {
                     let is_fresh = reports.last().is_some_and(|latest| self.has_raised(latest, observer));
                     let card = Card { view, beliefs, observer, style, is_fresh };
-                    card.draw(layout.slots()[observer.node.index()], canvas);
+                    let reach =
+                        layout.dial.disc.max(node::labelled_width(view, &layout.dial, observer.node) / 2.0);
+                    let disc = Circle::new(layout.dial.node(observer.node), reach);
+                    card.draw(layout.slots()[observer.node.index()], disc, canvas);
                 }
             }
         }

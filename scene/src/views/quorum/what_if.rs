@@ -38,6 +38,7 @@ pub(in crate::views) const ROW: Row = Row {
         with_hypothetical_scene(scene, |hypothetical| draw(hypothetical, &Case::of(scene), canvas));
     },
     panel: Some(Panelled {
+        is_tall: |_| false,
         contents: |_| Contents::Table,
         of: |scene, _, _| {
             with_hypothetical_scene(scene, |it| panel(&it.view, &Case::of(scene), &Roles::of(&it.view)))
@@ -108,7 +109,7 @@ fn panel(view: &View<'_>, case: &Case, roles: &Roles) -> Panel {
     ];
     let reply = |node: &NodeId| case.read.contains(node).then(|| case.held_value(view, roles, *node));
     let said = nodes.iter().map(|node| reply(node).map_or(Said::Blank, |it| Said::Value(it, None))).collect();
-    let table = Table { nodes, requests, said, note: None, shows_overlap: true };
+    let table = Table { nodes, requests, said, shows_overlap: true, ..Table::default() };
     let (short, cause) = match case.result {
         Outcome::Fresh => ("Fresh", format!("{}: the quorums overlap", case.reason(view))),
         Outcome::Stale => ("Can be stale", format!("{}: no node is in both", case.reason(view))),
@@ -117,7 +118,7 @@ fn panel(view: &View<'_>, case: &Case, roles: &Roles) -> Panel {
     let is_alarm = case.result != Outcome::Fresh;
     let sign = if is_alarm { "✕ " } else { "" };
     let heading = Heading {
-        wordings: [case.headline(), short].map(|words| format!("{sign}{words}")).into(),
+        wordings: [case.headline(), short].map(|label| format!("{sign}{}", view.word(label))).into(),
         is_alarm,
 
         cause: if super::are_counts(view) { cause } else { case.reason(view) },

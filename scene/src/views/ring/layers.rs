@@ -343,8 +343,15 @@ fn draw_clients<'a>(
 
 fn roles<'a>(view: &View<'a>, staging: &Staging<'a>, work: Option<&Work>) -> BTreeMap<NodeId, part::Role> {
     let mut roles = part::roles(view, staging);
+    for (node, distrust) in beliefs::between_requests(view, staging) {
+        roles.entry(node).or_default().distrust = distrust;
+    }
+    // While a failure is being detected, the label also names the node that has really gone.
     for (observer, member) in work.map(Work::suspicions).unwrap_or_default() {
-        roles.entry(observer).or_default().suspects = Some(member);
+        let suspected = &mut roles.entry(observer).or_default().distrust.suspected;
+        if let Err(index) = suspected.binary_search(&member) {
+            suspected.insert(index, member);
+        }
     }
     roles
 }
@@ -360,7 +367,7 @@ fn draw_labels(
     let values = Values::of_key(view);
 
     let label = |(node, radius): &(NodeId, f64)| {
-        let role = roles.get(node).filter(|_| !dial.bare).copied().unwrap_or_default();
+        let role = roles.get(node).filter(|_| !dial.bare).cloned().unwrap_or_default();
         let label = node::whole_label(view, dial, *node, *radius, values.as_ref(), role);
         labels::NodeLabel { allotted: allotted.notes_of(*node), ..label }
     };

@@ -1,6 +1,6 @@
 //! The lines for the request, handoff or repair that a scene is about. Each link that it uses gets one line. At rest, the line shows
 //! the last message on that link that carried a value or was lost. An ack travels back along the line of its write, and does not
-//! turn it.
+//! turn it. Gossip that ends a suspicion has a thinner line, one for each direction.
 
 use super::routes::{Lane, Routes};
 use crate::draw::canvas::Canvas;
@@ -10,6 +10,7 @@ use crate::draw::mark::{Ink, Lettering, Mark, Point, arrowhead, cross};
 use crate::draw::placer::Weight;
 use crate::facts::delivery::{carries_value, delivered_at, is_lost_by};
 use crate::facts::probe;
+use crate::facts::recovery::Tiding;
 use crate::facts::transit::part;
 use crate::views::common::course::{Course, Link};
 use crate::views::common::dial::Dial;
@@ -26,6 +27,8 @@ use std::collections::BTreeMap;
 pub(super) const BOLD: f64 = 2.4;
 /// The width of the line of a probe, a read that only looks for a live replica.
 const PROBE_WIDTH: f64 = 1.0;
+/// The width of the line of delivered gossip, which carries no value.
+const GOSSIP_WIDTH: f64 = 1.4;
 /// The length of a bold line's arrowhead.
 pub(super) const HEAD: f64 = 11.0;
 /// Half the width of the cross of a lost message.
@@ -42,6 +45,8 @@ pub(super) struct Lines<'a> {
     latest: BTreeMap<Link, (MessageId, &'a MessageRecord)>,
     /// The acks of writes that have been sent so far.
     acks: Vec<MessageId>,
+    /// The gossip that ends suspicions, in the order of sending.
+    gossip: Vec<(Tiding, Lane)>,
 }
 
 pub(super) fn link(message: &MessageRecord) -> Link {
@@ -57,7 +62,13 @@ impl<'a> Lines<'a> {
             message.envelope.message.kind() == Kind::Write && message.sent_at <= began && arrives_later
         });
         let earlier = in_flight.map(link).collect();
-        let mut lines = Self { links: Vec::new(), earlier, latest: BTreeMap::new(), acks: Vec::new() };
+        let mut lines = Self {
+            links: Vec::new(),
+            earlier,
+            latest: BTreeMap::new(),
+            acks: Vec::new(),
+            gossip: Vec::new(),
+        };
         for (id, message) in staging.messages(view).filter(|(_, sent)| sent.envelope.from != sent.envelope.to)
         {
             lines.links.extend(Some(link(message)).filter(|link| !lines.links.contains(link)));
@@ -69,7 +80,21 @@ impl<'a> Lines<'a> {
                 lines.latest.insert(link(message), (id, message));
             }
         }
+        for tiding in &staging.tidings {
+            let link = Link::new(tiding.from, tiding.to);
+            let lane =
+                match lines.gossip.iter().find(|(earlier, _)| Link::new(earlier.from, earlier.to) == link) {
+                    Some((first, _)) if first.from != tiding.from => Lane::Second,
+                    Some(_) | None => lines.other_lane(link),
+                };
+            lines.gossip.push((tiding.clone(), lane));
+        }
         lines
+    }
+
+    /// The lane of a gossip message that ends a suspicion; `None` for any other message.
+    pub(super) fn lane_of_gossip(&self, id: MessageId) -> Option<Lane> {
+        self.gossip.iter().find(|(tiding, _)| tiding.id == id).map(|(_, lane)| *lane)
     }
 
     /// Whether a message takes over its link's line from the messages that were sent before it.
@@ -106,6 +131,11 @@ impl<'a> Lines<'a> {
 
     /// Reserves the lines and the space that messages need along them, so that labels avoid both.
     pub(super) fn reserve(&self, routes: &Routes<'_>, canvas: &mut Canvas) {
+        for (tiding, lane) in &self.gossip {
+            canvas
+                .placer()
+                .take_mark(&routes.course(tiding.from, tiding.to, *lane).mark().line_of(Ink::Text, HEAD));
+        }
         let own = self.links.iter().map(|link| routes.of_link(*link, Lane::First));
         for course in own.chain(self.earlier.iter().map(|link| routes.of_link(*link, self.other_lane(*link))))
         {
@@ -162,6 +192,26 @@ impl<'a> Lines<'a> {
             canvas.underlay([course.until(end).mark().line_of(ink, width)]);
             canvas.underlay(cross(course.at(end), CROSS, ink, 1.0));
         }
+        self.draw_gossip(view, dial, routes, canvas);
+    }
+
+    /// Draws who has told whom. Only the latest arrow is dark and named.
+    fn draw_gossip(&self, view: &View<'_>, dial: &Dial, routes: &Routes<'_>, canvas: &mut Canvas) {
+        let mut delivered =
+            self.gossip.iter().filter(|(tiding, _)| tiding.arrival <= view.position).peekable();
+        while let Some((tiding, lane)) = delivered.next() {
+            let is_latest = delivered.peek().is_none();
+            let ink = if is_latest { Ink::Text } else { Ink::Muted };
+            let course = routes.course(tiding.from, tiding.to, *lane);
+            let shaft = course.until(shaft(course));
+            canvas.underlay([
+                shaft.mark().line_of(ink, GOSSIP_WIDTH),
+                arrowhead(shaft.to, course.to, HEAD, ink),
+            ]);
+            if is_latest {
+                label_line(view, dial, Kind::Gossip, course, canvas);
+            }
+        }
     }
 }
 
@@ -183,9 +233,9 @@ fn draw_on_line(chip: Row, course: Course, canvas: &mut Canvas) {
     }
 }
 
-/// Names the line of a read repair or a hinted handoff, which would otherwise look like that of a write.
+/// Names the line of a read repair, a hinted handoff or gossip, which would otherwise look like that of a write.
 fn label_line(view: &View<'_>, dial: &Dial, kind: Kind, course: Course, canvas: &mut Canvas) {
-    let named = [(Kind::Repair, "repair"), (Kind::Hint, "hinted handoff")];
+    let named = [(Kind::Repair, "repair"), (Kind::Hint, "hinted handoff"), (Kind::Gossip, "gossip")];
     let Some((_, word)) = named.into_iter().find(|(of, _)| *of == kind) else { return };
     let word = view.word(word);
     let size = dial.small - 0.5;

@@ -62,8 +62,8 @@ pub(super) fn draw<'a>(view: &View<'a>, dial: &Dial, staging: &Staging<'a>, canv
         // A message that will be lost is not highlighted just for carrying the key: retries to an unreachable node would only
         // distract.
         let arrives = message.fate.is_none_or(|fate| fate.lost.is_none());
-        if has_line
-            || is_carried
+        let own_lane = (has_line || is_carried).then_some(Lane::First).or_else(|| lines.lane_of_gossip(id));
+        if own_lane.is_some()
             || is_selected_or_hovered(view, id)
             || staging.follows_key
                 && !is_crowded
@@ -71,8 +71,7 @@ pub(super) fn draw<'a>(view: &View<'a>, dial: &Dial, staging: &Staging<'a>, canv
                 && carries_key(view, message)
                 && !staging.is_of_other_exchange(view, id)
         {
-            let lane =
-                if has_line || is_carried { Lane::First } else { lines.other_lane(lines::link(message)) };
+            let lane = own_lane.unwrap_or_else(|| lines.other_lane(lines::link(message)));
             let course = lines::course(view, routes, &partition, message, lane);
             let is_blocked = is_blocked(view, message);
             let stand = until_loss(view, message, stand);

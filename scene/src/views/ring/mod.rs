@@ -75,7 +75,7 @@ pub(super) const ROW: Row = Row {
     grips: |scene, size| Some(grips::Grips::on_dial(&scene.view, &Dial::of(scene, size), scene.view.key())),
     caption,
     describe,
-    panel: Some(Panelled { contents: panel::contents, of: panel::of }),
+    panel: Some(Panelled { contents: panel::contents, of: panel::of, is_tall: panel::is_tall }),
     below: entries,
     // A taller picture has room for the clients and the keys above and below the ring.
     roomy: |_, size, below| match below.has(Part::Requests) || below.has(Part::Keys) {
@@ -131,6 +131,14 @@ fn describe(scene: &Scene<'_>) -> Vec<String> {
         lines.splice(..1, worst_case::describe(scene));
     } else if let Some(work) = Work::of(scene) {
         lines.splice(1..1, work.describe(&scene.view));
+    }
+    let view = &scene.view;
+    let staging = Staging::of(scene);
+    lines.extend(panel::siblings(view, &staging).and_then(|siblings| siblings.describe(view)));
+    let delivered = staging.tidings.iter().filter(|tiding| tiding.arrival <= view.position);
+    lines.extend(delivered.map(|tiding| tiding.sentence(view)));
+    for (node, distrust) in beliefs::between_requests(view, &staging) {
+        lines.extend(distrust.sentences(view, node));
     }
     lines
 }

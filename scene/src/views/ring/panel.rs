@@ -18,6 +18,7 @@ use crate::views::common::panel::place::{Contents, Place};
 use crate::views::common::panel::{Heading, Panel};
 use crate::views::common::row::Row;
 use crate::views::common::staging::Staging;
+use crate::views::common::tally::siblings::Listed;
 use crate::views::common::tally::{Said, Table};
 use crate::views::common::values::Values;
 use crate::views::common::verdict::{self, Verdict};
@@ -71,11 +72,9 @@ fn has_work(scene: &Scene<'_>) -> bool {
             || matches!(act, Act::Set(change) if change.n.is_some())
     };
     actions(scene.view.recording).any(|act| matches!(act, Act::Repair(_)) || has_data && moves_keys(act))
-        || scene
-            .story
-            .beats()
-            .iter()
-            .any(|beat| matches!(beat.subject, Subject::Exchange(_) | Subject::Suspicion(_)))
+        || scene.story.beats().iter().any(|beat| {
+            matches!(beat.subject, Subject::Exchange(_) | Subject::Suspicion(_) | Subject::Recovery(_))
+        })
 }
 
 /// Whether the heading stands in the ring's middle: in a picture without messages, and in a story without a panel.
@@ -86,6 +85,7 @@ pub(super) fn is_heading_in_middle<'a>(scene: &Scene<'a>, staging: &Staging<'a>)
 fn is_calm<'a>(scene: &Scene<'a>, staging: &Staging<'a>) -> bool {
     staging.request.is_none()
         && staging.messages(&scene.view).next().is_none()
+        && staging.tidings.is_empty()
         && !scene.beat.is_workload()
         && !scene.has_worst_case
         && Work::of(scene).is_none()
@@ -134,10 +134,24 @@ pub(super) fn of(scene: &Scene<'_>, width: f64, place: Place) -> Panel {
     for note in notes.iter_mut().filter(|note| note.part == Part::Values) {
         note.pieces.insert(0, Row::text(view.word("stored"), Lettering::plain(entries::FONT), Ink::Muted));
     }
+    if let Some(siblings) = siblings(view, &staging).filter(|_| has_table) {
+        notes.splice(0..0, siblings.entries(view, width));
+    }
     let has_row = |node| table.is_some_and(|it| it.index_of(node).is_some());
     notes.extend(entries::other_names(view, has_row, below));
     let diagrams = work.map(|work| work.diagrams(view, width, place)).unwrap_or_default();
     Panel { heading, tables, diagrams, notes }
+}
+
+pub(super) fn siblings<'a>(view: &View<'a>, staging: &Staging<'a>) -> Option<Listed<'a>> {
+    Listed::of(view, staging.request?, staging.hidden)
+}
+
+/// Whether the scene's request ends with more than the usual three rows, or with siblings below them.
+pub(super) fn is_tall(scene: &Scene<'_>) -> bool {
+    let staging = Staging::of(scene);
+    siblings(&scene.view, &staging).is_some()
+        || last_tally(&scene.view, &staging).is_some_and(|table| table.nodes.len() > 3)
 }
 
 /// The scene's headline if it has one, and otherwise the progress or the outcome of its request.
@@ -154,9 +168,13 @@ pub(super) fn heading(view: &View<'_>, staging: &Staging<'_>) -> Option<Heading>
 /// The tally now, and once the scene's request has ended and all its messages are delivered or lost.
 fn tallies<'a>(view: &View<'a>, staging: &Staging<'a>) -> Option<[Table; 2]> {
     let now = Table::of(view, staging).filter(|_| !view.selection.asked && !staging.is_asking)?;
+    Some([now, last_tally(view, staging)?])
+}
+
+fn last_tally<'a>(view: &View<'a>, staging: &Staging<'a>) -> Option<Table> {
     let selection = Selection { request: Some(staging.request?.request), ..view.selection.clone() };
     let later = View { position: staging.last_position(view), selection: &selection, ..*view };
-    Some([now, Table::of(&later, staging)?])
+    Table::widest(&later, staging)
 }
 
 /// Whether the scene's requests put a long value, or a replica holds one.
@@ -193,7 +211,9 @@ fn with_stored(
             let Some(chips) = values.chips(view, node) else { continue };
             let widest = coming.iter().chain([&chips]).max_by_key(|it| it.letters()).unwrap_or(&chips);
             let state = (!view.is_up(node)).then(|| view.word(view.condition(node)));
-            let state = state.filter(|word| !word.is_empty()).map(|word| format!("({word})"));
+            let state = state
+                .filter(|word| !word.is_empty() && now.mishaps.get(&node) != Some(word))
+                .map(|word| format!("({word})"));
             let note = values.hint_note(view, node, View::label).or(state);
             last.set(node, Said::Stored(widest.clone(), note.clone()));
             now.set(node, Said::Stored(chips, note));

@@ -1,7 +1,8 @@
-//! The cluster's own *work* as the subject of the ring: an anti-entropy exchange, the detection of a failure, or keys that move. Each
-//! marks the ring, and has a diagram for the panel.
+//! The cluster's own *work* as the subject of the ring: an anti-entropy exchange, the detection of a failure or of its end, or keys
+//! that move. Each marks the ring, and has a diagram for the panel.
 
 mod detection;
+mod recovery;
 mod repair;
 mod transfer;
 mod tree;
@@ -11,6 +12,7 @@ use crate::View;
 use crate::draw::mark::Lettering;
 use crate::facts::exchange::Exchange;
 use crate::facts::movement::{Movement, Phase};
+use crate::facts::recovery::Tiding;
 use crate::story::detail::Detail;
 use crate::story::{Scene, Subject};
 use crate::views::common::course::Link;
@@ -32,6 +34,7 @@ const MOST_ROWS: usize = 12;
 pub(super) enum Work {
     Repair(Box<Repair>),
     Detection(Suspicion),
+    Recovery(Vec<Tiding>),
     Transfer(Rc<Movement>),
 }
 
@@ -61,6 +64,7 @@ impl Work {
             Subject::Suspicion(_) => {
                 Suspicion::of_subject(scene).filter(|it| !it.observers.is_empty()).map(Self::Detection)
             }
+            Subject::Recovery(_) => Some(Self::Recovery(scene.tidings())),
             Subject::Rebalance(_) | Subject::Cluster => Some(scene.movement(scene.change_begun()?))
                 .filter(|it| it.has_data && !it.ranges.is_empty() && it.phase(view) != Phase::Aborted)
                 .map(Self::Transfer),
@@ -72,7 +76,7 @@ impl Work {
     pub(super) fn messages(&self, view: &View<'_>) -> Vec<MessageId> {
         match self {
             Self::Repair(repair) => repair.messages(view),
-            Self::Detection(_) => Vec::new(),
+            Self::Detection(_) | Self::Recovery(_) => Vec::new(),
             Self::Transfer(movement) => transfer::batches(view, movement),
         }
     }
@@ -91,7 +95,7 @@ impl Work {
     pub(super) fn belt(&self, view: &View<'_>) -> Belt {
         match self {
             Self::Repair(repair) => repair.belt(view),
-            Self::Detection(_) => Belt::of_filler(view),
+            Self::Detection(_) | Self::Recovery(_) => Belt::of_filler(view),
             Self::Transfer(movement) => transfer::belt(view, movement),
         }
     }
@@ -100,7 +104,7 @@ impl Work {
     pub(super) fn heading(&self, view: &View<'_>, usual: Heading) -> Heading {
         match self {
             Self::Repair(repair) => repair.heading(view, usual),
-            Self::Detection(_) => usual,
+            Self::Detection(_) | Self::Recovery(_) => usual,
             Self::Transfer(movement) => transfer::heading(view, movement, usual),
         }
     }
@@ -110,6 +114,7 @@ impl Work {
         match self {
             Self::Repair(repair) => repair.diagrams(view, width, place),
             Self::Detection(beliefs) => detection::diagrams(view, beliefs, width),
+            Self::Recovery(tidings) => recovery::diagrams(view, tidings, width),
             Self::Transfer(movement) => transfer::diagrams(view, movement, width, place),
         }
     }
@@ -119,6 +124,8 @@ impl Work {
         match self {
             Self::Repair(repair) => repair.describe(view),
             Self::Detection(beliefs) => detection::describe(view, beliefs),
+            // The sentences for the ring's arrows and labels say the same.
+            Self::Recovery(_) => Vec::new(),
             Self::Transfer(movement) => transfer::describe(view, movement),
         }
     }

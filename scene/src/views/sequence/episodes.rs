@@ -91,7 +91,7 @@ impl Topic {
             Subject::Handoff(hint) => Some(Self::Round(hint)),
             Subject::Exchange(root) => Some(Self::Exchange(root)),
             Subject::Rebalance(begun) => Some(Self::Rebalance(begun)),
-            Subject::Cluster | Subject::Workload | Subject::Suspicion(_) => None,
+            Subject::Cluster | Subject::Workload | Subject::Suspicion(_) | Subject::Recovery(_) => None,
         }
     }
 

@@ -7,7 +7,6 @@
 pub(super) mod card;
 pub(super) mod graph;
 pub(super) mod tree;
-mod vector;
 
 pub use crate::facts::versions::{MOST_VERSIONS, Standing, Version, Versions};
 pub use graph::graph;
@@ -19,7 +18,6 @@ use crate::facts::writes as fates;
 use crate::facts::writes::{Defeat, Fate, Write};
 use crate::narration::{label, text};
 use ringside_core::{NodeId, Span};
-use ringside_sim::Op;
 
 impl Versions {
     /// A sentence for each version: its value, its dot, its parents, its fate and the nodes that hold it.
@@ -61,12 +59,6 @@ impl Versions {
 /// A number of nodes, such as `3 nodes`, for a caption that has no space for their names.
 fn node_count(view: &View<'_>, nodes: &[NodeId]) -> String {
     view.count(nodes.len(), label::NODES)
-}
-
-impl Version {
-    fn is_of(&self, op: &Op) -> bool {
-        op.id == self.op && op.dot.is_some_and(|(dot, _)| dot == self.dot)
-    }
 }
 
 impl Write<'_> {

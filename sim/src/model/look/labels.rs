@@ -25,6 +25,28 @@ const LABELS: &[&str] = &[
     // What a node believes.
     "no response from {nodes} last time", "avoids {nodes}", "suspects {node}: its heartbeat stopped",
     "suspects {nodes}: their heartbeats stopped", "suspected {nodes} at the time", "avoided {nodes}",
+    // The verdicts of the ring's panel, each before its shorter wordings.
+    "Fresh read", "Fresh", "Stale read", "Stale", "Deleted data came back", "Resurrected data",
+    "The get missed the tombstone", "Missed the tombstone", "Missed it", "Older than the last read", "Older read", "Older",
+    "The {request} failed", "Failed", "The {request} timed out", "The coordinator crashed", "coordinator down",
+    "{n} of {all}", "1 ack", "{n} acks", "1 answer", "{n} answers", "Not stored yet", "Stored",
+    "Which replica is up?", "Who is up?", "probing", "{request}: no coordinator yet", "waiting",
+    "Each key has one owner", "One owner",
+    // Its tally, and its worst case.
+    "for {node}", "ack lost", "reply lost", "and {n} more",
+    "The quorums overlap", "The read is fresh", "A read can be stale", "Can be stale", "Requests fail", "Fails", "replica", "old",
+    // Failure detection and gossip on the ring.
+    "last heartbeat of {node}", "last heartbeat", "suspicion", "none yet", "no. {n}", "just now", "{time} ago",
+    "{node}’s heartbeat", "heartbeat", "heard of {nodes} from {senders}", "heard from {nodes}",
+    // Anti-entropy on the ring.
+    "shared", "range differs", "range differed", "range matches", "range matched", "root", "level {n}", "empty",
+    "root hashes of {keys}", "no shared key", "0 shared", "{keys} skipped", "{n} of {all} differs", "{n} of {all} differ",
+    "They share {keys}", "{n} sent", "{keys} compared: {which} differed", "Each parent is a hash of its children",
+    "The exchange broke off", "{node} also compares with {nodes}", "{node} also compared with {nodes}",
+    // Transfers on the ring.
+    "new for {node}", "new replicas", "N is rising to {n}", "N is now {n}", "1 copy", "{n} copies", "{copies} staying",
+    "{copies} stayed", "{n} to be moved", "{n} moved", "{n} to be added", "{n} added", "{n} to go", "keeps {n}",
+    "to give {n}", "gives {n}", "to get {n}", "gets {n}",
     // Keys on the ring.
     "hash({key})", "{key} at {position}", "on {nodes}", "maps to {nodes}", "lost", "skipped",
     "skipped: {name} again", "Ring, from {key}",

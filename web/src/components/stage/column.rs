@@ -28,7 +28,13 @@ pub(super) fn Column(&ColumnProps { has_panel }: &ColumnProps) -> Html {
         ("column", html! { <div class="what-if">{ buttons }<TradeOffs folded=true/></div> })
     } else if has_request_path(&page) {
         let path = page.path();
-        (if path.is_some() { "column" } else { "column without-path" }, html! { <RequestPath {path}/> })
+        let view = page.view();
+        let class = match path {
+            Some(_) if page.with_staged_scene(|scene| view.has_tall_panel(scene)) => "column tall-panel",
+            Some(_) => "column",
+            None => "column without-path",
+        };
+        (class, html! { <RequestPath {path}/> })
     } else if has_trade_offs {
         ("column", html! { <TradeOffs/> })
     } else if has_panel {

@@ -23,6 +23,8 @@ const MARGIN: f64 = 3.0;
 const LINE: f64 = 1.2;
 /// The least width of a shortened value, as a multiple of the font size.
 const NARROWEST_END: f64 = 5.0;
+/// The radius of a sign, at any density.
+const SIGN: f64 = 9.0;
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Density {
@@ -32,9 +34,17 @@ pub(super) enum Density {
     Tight,
 }
 
+/// Whether the rows say whom a fallback stands in for, and why a response is missing.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Wording {
+    Full,
+    Terse,
+}
+
 /// The layout of a table. Distances are from its top left corner.
 pub(super) struct Rows {
     density: Density,
+    wording: Wording,
     width: f64,
     /// The heading and the centre of each column of signs.
     columns: Vec<(String, f64)>,
@@ -87,10 +97,15 @@ impl Density {
 impl Rows {
     /// The layout for `table` at this width; `None` if it does not fit. A heading loses its value before the rows wrap.
     pub(super) fn of(view: &View<'_>, table: &Table, width: f64, density: Density) -> Option<Self> {
-        let with = |heading| Self::with_headings(view, table, width, density, heading);
-        let full = with(|series| &series.request)
+        let with = |wording, heading| Self::with_headings(view, table, width, density, wording, heading);
+        let full = with(Wording::Full, |series| &series.request)
             .filter(|rows| !rows.wraps && !table.has_stored() && density != Density::Tight);
-        full.or_else(|| with(|series| &series.kind))
+        full.or_else(|| with(Wording::Full, |series| &series.kind))
+            .or_else(|| with(Wording::Terse, |series| &series.kind))
+    }
+
+    pub(super) fn is_terse(&self) -> bool {
+        self.wording == Wording::Terse
     }
 
     fn with_headings(
@@ -98,9 +113,14 @@ impl Rows {
         table: &Table,
         width: f64,
         density: Density,
+        wording: Wording,
         heading: fn(&Series) -> &String,
     ) -> Option<Self> {
-        let mut left = table.nodes.iter().map(|node| head(view, *node, density).width).fold(0.0, f64::max)
+        let mut left = table
+            .nodes
+            .iter()
+            .map(|node| head(view, table, *node, density, wording).width)
+            .fold(0.0, f64::max)
             + GAP
             + density.gap();
         let mut headings_right = 0.0_f64;
@@ -115,16 +135,23 @@ impl Rows {
             left = centre + cell / 2.0 + GAP;
             headings_right = centre + above / 2.0 + GAP * 1.5;
         }
-        let ends_left = if table.has_stored() { left.max(headings_right) } else { left };
+        let mishaps = table.mishaps.values().filter(|_| wording == Wording::Full);
+        let mishap_left = columns.last().map_or(0.0, |(_, centre)| centre + SIGN);
+        let mishaps_right =
+            mishaps.map(|word| mishap_left + density.small().width(word) + GAP).fold(left, f64::max);
+        // A node with a mishap has no reply, but may store something.
+        let ends_left = if table.has_stored() { mishaps_right.max(headings_right) } else { left };
         let mut layout =
-            Self { density, width, columns, ends_left, wraps: false, rows: Vec::new(), height: 0.0 };
+            Self { density, wording, width, columns, ends_left, wraps: false, rows: Vec::new(), height: 0.0 };
         let ends = table.said.iter().map(|said| Row::joined(layout.end(view, said), GAP).width);
         let mut right = ends_left + ends.fold(0.0, f64::max);
         if right > width {
             layout.wraps = true;
             right = width;
         }
-        if left.max(headings_right - GAP / 2.0) - GAP > width || layout.wraps && density == Density::Tight {
+        if mishaps_right.max(headings_right - GAP / 2.0) - GAP > width
+            || layout.wraps && density == Density::Tight
+        {
             return None;
         }
         let lines = 1 + usize::from(table.requests.iter().any(|series| !series.level.is_empty()));
@@ -174,13 +201,19 @@ impl Rows {
     fn draw_row(&self, view: &View<'_>, table: &Table, index: usize, rect: Rect, canvas: &mut Canvas) {
         let density = self.density;
         let at = |x: f64| rect.corner().moved(x, density.pitch() / 2.0);
-        canvas.draw_all(head(view, table.nodes[index], density).starting_at(at(0.0)));
+        let node = table.nodes[index];
+        canvas.draw_all(head(view, table, node, density, self.wording).starting_at(at(0.0)));
         for (series, (_, centre)) in table.requests.iter().zip(&self.columns) {
             let Some(response) = series.cells[index] else { continue };
             canvas.draw_all(match word(view, response) {
                 Some(word) => Row::text(word, density.small(), Ink::Muted).at(at(*centre)),
-                None => sign(response, Circle::new(at(*centre), density.radius() - 1.0)),
+                None => sign(response, Circle::new(at(*centre), SIGN)),
             });
+        }
+        if let Some((word, (_, centre))) =
+            table.mishaps.get(&node).zip(self.columns.last()).filter(|_| !self.is_terse())
+        {
+            canvas.draw_all(Row::text(word, density.small(), Ink::Muted).starting_at(at(centre + SIGN)));
         }
         if let (Said::Unasked(words), Some((_, centre))) = (&table.said[index], self.columns.last()) {
             let words = Row::text(words, density.small(), Ink::Muted);
@@ -245,12 +278,15 @@ impl Rows {
     }
 }
 
-/// A node's disc, and its whole name if the disc has only a short label.
-fn head(view: &View<'_>, node: NodeId, density: Density) -> Row {
+/// A node's disc, its whole name if the disc has only a short label, and the replica that it stands in for.
+fn head(view: &View<'_>, table: &Table, node: NodeId, density: Density, wording: Wording) -> Row {
     let has_name = view.label(node) != view.name(node)
         && below::entries::fits_a_row(view, node)
         && density != Density::Tight;
     let name =
         has_name.then(|| Row::text(view.name(node), Lettering::plain(density.font_size() - 0.5), Ink::Text));
-    Row::joined([node::head(view, node, density.radius())].into_iter().chain(name), GAP - 1.0)
+    let owner = table.owners.get(&node).filter(|_| wording == Wording::Full);
+    let owner = owner
+        .map(|owner| Row::text(view.say("for {node}", &[view.label(*owner)]), density.small(), Ink::Muted));
+    Row::joined([node::head(view, node, density.radius())].into_iter().chain(name).chain(owner), GAP - 1.0)
 }

@@ -1,5 +1,6 @@
 //! What the tally says after a node's signs: its reply to a get, and the clock or timestamp by which that reply is compared.
 
+use super::siblings::Listed;
 use crate::View;
 use crate::facts::tally::{ReadReply, Tally};
 use crate::facts::writes::{made, newest};
@@ -32,6 +33,7 @@ impl Said {
         tally: &Tally,
         nodes: &[NodeId],
         hidden: Hidden,
+        listed: Option<&Listed<'_>>,
     ) -> Vec<Self> {
         let newest = if tally.replies.is_empty() { Siblings::new() } else { newest(view.snapshot, &op.key) };
         let said = |node: &NodeId| match tally.reply(*node) {
@@ -45,7 +47,8 @@ impl Said {
             }
             Some(reply) => {
                 let chips = Chips { is_pale: reply.is_late, ..Chips::of(view, &reply.versions, &newest) };
-                Self::Value(chips, decider(view, tally, reply, hidden))
+                let is_listed = listed.is_some_and(|it| it.covers(view, &reply.versions));
+                Self::Value(chips, decider(view, tally, reply, hidden).filter(|_| !is_listed))
             }
         };
         nodes.iter().map(said).collect()

@@ -90,7 +90,7 @@ pub(super) fn draw<'a>(
     }
     let notes = |node: NodeId| {
         let share = ownership.iter().find(|(owner, _)| *owner == node).map(|(_, share)| *share);
-        notes(view, floor, &holders, node, roles.get(&node).copied().unwrap_or_default(), share)
+        notes(view, floor, &holders, node, roles.get(&node).cloned().unwrap_or_default(), share)
     };
     let notes: Vec<Vec<Vec<String>>> = spaces.iter().map(|space| notes(space.node)).collect();
     // Every node writes its first note before any writes its second, since a long note takes room from its neighbours.

@@ -10,6 +10,7 @@ use crate::draw::mark::{Ink, Lettering, Mark, Point, Stroke, Thing, arrowhead, c
 use crate::draw::placer::Placer;
 use crate::facts::delivery;
 use crate::facts::movement::keys_in;
+use crate::facts::recovery::Tiding;
 use crate::facts::transit::Stand;
 use crate::narration::{label, text};
 use crate::views::common::chips::Chips;
@@ -113,6 +114,12 @@ impl Flight<'_> {
             .and_then(|request| view.trace().op(request))
             .is_some_and(|op| Some(&op.key) == view.key());
         let versions = replied.filter(|_| is_of_key).or_else(|| delivery::carried(message, view.key()?));
+        if let Some(tiding) = Tiding::of(view.trace(), self.id) {
+            let named = (tiding.about.len() == 1)
+                .then(|| view.say("{node}’s heartbeat", &[view.label(tiding.about[0])]));
+            let wordings = named.into_iter().chain([view.word("gossip")]);
+            return wordings.filter(|words| !words.is_empty()).map(|words| Row::word(&words, size)).collect();
+        }
         let word = word(view, message);
         let word = (!word.is_empty()).then(|| Row::word(&word, size));
         let Some(versions) = versions.filter(|_| keys_in(message) <= 1) else { return Vec::from_iter(word) };

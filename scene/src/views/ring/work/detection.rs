@@ -4,6 +4,7 @@ use super::{MOST_ROWS, PLAIN, SMALL};
 use crate::draw::label::Label;
 use crate::draw::mark::{Ink, Point};
 use crate::draw::parts::{SMALLEST_TEXT, left};
+use crate::narration::label;
 use crate::views::common::layout::LETTERED;
 use crate::views::common::node;
 use crate::views::common::row::Row;
@@ -37,11 +38,12 @@ fn table(view: &View<'_>, beliefs: &Suspicion, rows: usize, row: Size) -> Row {
     let second = first + heartbeat + GAP;
     let suspicion = (row.width - second).clamp(SUSPICION[0], SUSPICION[1]);
     let table = Row::drawn(Size::new(second + suspicion, HEAD + row.height * rows as f64), |canvas| {
-        let title = format!("last heartbeat of {}", view.name(beliefs.member));
-        let title = Label::new(title, left(SMALL.size), Ink::Muted).or("last heartbeat");
+        let title = view.say("last heartbeat of {node}", &[view.name(beliefs.member)]);
+        let title = Label::new(title, left(SMALL.size), Ink::Muted).or(view.word("last heartbeat"));
         canvas.label(&title, Point::new(first, HEAD / 2.0), heartbeat);
         if shown.iter().any(|observer| observer.silence.is_some()) {
-            canvas.text(Point::new(second, HEAD / 2.0), "suspicion", left(SMALL.size), Ink::Muted);
+            let title = Label::new(view.word("suspicion"), left(SMALL.size), Ink::Muted);
+            canvas.label(&title.down_to(SMALLEST_TEXT), Point::new(second, HEAD / 2.0), suspicion);
         }
         for (index, (observer, head)) in (0..).zip(shown.iter().zip(heads)) {
             let at = |x: f64| Point::new(x, HEAD + row.height * (f64::from(index) + 0.5));
@@ -49,23 +51,24 @@ fn table(view: &View<'_>, beliefs: &Suspicion, rows: usize, row: Size) -> Row {
             let heard = Label::of_forms(last_heartbeat(view, beliefs, observer), left(PLAIN.size), Ink::Text);
             canvas.label(&heard.down_to(SMALLEST_TEXT), at(first), heartbeat);
             if !observer.up {
-                canvas.text(at(second), "suspects", left(PLAIN.size).bold(), Ink::Text);
+                let verdict = Label::new(view.word("suspects"), left(PLAIN.size).bold(), Ink::Text);
+                canvas.label(&verdict.down_to(SMALLEST_TEXT), at(second), suspicion);
             } else if let Some(share) = observer.share() {
                 draw_bar(at(second), Size::new(suspicion, 7.0), share, canvas);
             }
         }
     });
-    let more =
-        (!others.is_empty()).then(|| Row::text(format!("and {} more", others.len()), SMALL, Ink::Muted));
+    let more = (!others.is_empty())
+        .then(|| Row::text(view.say_number("and {n} more", others.len()), SMALL, Ink::Muted));
     Row::stacked([table].into_iter().chain(more).collect(), 1.0)
 }
 
 /// The wordings for the latest heartbeat that has reached an observer, the longest first.
 fn last_heartbeat(view: &View<'_>, beliefs: &Suspicion, observer: &Observer) -> [String; 2] {
     if !observer.has_heartbeat() {
-        return ["none yet", "none"].map(str::to_owned);
+        return ["none yet", "none"].map(|label| view.word(label));
     }
-    let number = format!("no. {}", observer.counter.heartbeat);
+    let number = view.say("no. {n}", &[&observer.counter.heartbeat.to_string()]);
     let Some((silent, (_, limit))) = observer.heartbeat_age(view, beliefs.member).zip(observer.silence)
     else {
         return [number.clone(), number];
@@ -77,10 +80,10 @@ fn last_heartbeat(view: &View<'_>, beliefs: &Suspicion, observer: &Observer) -> 
         _ => 60_000_000,
     };
     let ago = match silent.as_micros() / unit * unit {
-        0 => "just now".to_owned(),
-        whole => format!("{} ago", Span::from_micros(whole)),
+        0 => view.word("just now"),
+        whole => view.say("{time} ago", &[&Span::from_micros(whole).to_string()]),
     };
-    [format!("{number}, {ago}"), ago]
+    [label::joined([number, ago.clone()], ", "), ago]
 }
 
 pub(super) fn describe(view: &View<'_>, beliefs: &Suspicion) -> Vec<String> {

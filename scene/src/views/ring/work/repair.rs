@@ -8,8 +8,8 @@ use crate::facts::delivery::{carried, was_lost};
 use crate::facts::descent::{Descent, complement, intersection, shared_spans};
 use crate::facts::exchange::Exchange;
 use crate::facts::replicas::Replicas;
-use crate::narration::shortfalls;
-use crate::narration::text::{self, counted, grouped};
+use crate::narration::text::{self, grouped};
+use crate::narration::{label, shortfalls};
 use crate::story::Scene;
 use crate::story::detail::Detail;
 use crate::views::common::course::Link;
@@ -23,6 +23,8 @@ use std::rc::Rc;
 
 /// On a ring with more tokens, a range is thinner than a pixel.
 const MOST_TOKENS: usize = 4_096;
+/// The most peers that are named. More are only counted.
+const MOST_PEERS: usize = 4;
 
 pub(in crate::views::ring) struct Repair {
     exchange: Exchange,
@@ -74,8 +76,7 @@ impl Repair {
             return belt;
         }
         let shared = shared_spans(ring, view.snapshot.replicas(), exchange.between);
-        let tint =
-            |spans, opacity, word: &str| Tint { spans, ink: Ink::Text, opacity, word: word.to_owned() };
+        let tint = |spans, opacity, label| Tint { spans, ink: Ink::Text, opacity, word: view.word(label) };
         // The leaves of the default trees are not ranges of the ring, so their descent rules out only keys.
         let tints = if ring.options().merkle().is_none() || exchange.levels.is_empty() {
             vec![tint(shared.clone(), STRONG / 2.0, "shared")]
@@ -103,7 +104,7 @@ impl Repair {
             return usual;
         }
         Heading {
-            wordings: vec![format!("Anti-entropy: {one} and {other}")],
+            wordings: vec![label::joined([view.word("Anti-entropy"), label::list(view, [one, other])], ": ")],
             is_alarm: false,
             cause: String::new(),
         }
@@ -115,9 +116,9 @@ impl Repair {
         let tree = Tree { view, exchange, replicas, descent, has_positions: *has_positions, width };
         let line = |words: &str| Row::paragraph(words, PLAIN.bold(), Ink::Text, width);
         let note = |words: &str| Row::paragraph(words, SMALL, Ink::Muted, width);
-        let count = line(&self.count(descent));
+        let count = line(&self.count(view, descent));
         let faults: Vec<Row> = self.fault(view).iter().map(|fault| line(fault)).collect();
-        let rule = (!exchange.have_equal_roots()).then(|| "Each parent is a hash of its children".to_owned());
+        let rule = (!exchange.have_equal_roots()).then(|| view.word("Each parent is a hash of its children"));
         let notes = self.keys(view).into_iter().chain(rule).chain(self.other_peers(view));
         let notes: Vec<Row> = notes.map(|words| note(&words)).collect();
         let with = |levels: Row, notes: &[Row], gap| {
@@ -132,13 +133,14 @@ impl Repair {
     }
 
     /// The keys that have been skipped and sent.
-    fn count(&self, descent: &Descent) -> String {
-        let shared = counted(self.replicas.shared.len(), "key");
-        let skipped = format!("{} of {shared} skipped", grouped(descent.skipped_keys()));
+    fn count(&self, view: &View<'_>, descent: &Descent) -> String {
+        let shared = view.count(self.replicas.shared.len(), label::KEYS);
+        let some = view.say("{n} of {all}", &[&grouped(descent.skipped_keys()), &shared]);
+        let skipped = view.say("{keys} skipped", &[&some]);
         match self.exchange.sent.len() {
-            0 if descent.skipped_keys() == 0 => format!("They share {shared}"),
+            0 if descent.skipped_keys() == 0 => view.say("They share {keys}", &[&shared]),
             0 => skipped,
-            sent => format!("{skipped}, {} sent", grouped(sent)),
+            sent => label::joined([skipped, view.say_number("{n} sent", sent)], ", "),
         }
     }
 
@@ -149,14 +151,16 @@ impl Repair {
         let compared = replicas.shared.iter().filter(|(leaf, _)| leaves.binary_search(leaf).is_ok()).count();
         let named = view.key().filter(|key| exchange.differing == 1 && exchange.sent.contains_key(*key));
         let differing = named.map_or_else(|| grouped(exchange.differing), |key| text::brief(key.as_str()));
-        (compared > 0).then(|| format!("{} compared: {differing} differed", counted(compared, "key")))
+        (compared > 0).then(|| {
+            view.say("{keys} compared: {which} differed", &[&view.count(compared, label::KEYS), &differing])
+        })
     }
 
     /// What would make the tree alone mislead.
     fn fault(&self, view: &View<'_>) -> Option<String> {
         let missed = self.exchange.incomplete_repair(view);
         let missed = missed.map(|repair| shortfalls::of_repair(&repair, &text::few(view, &repair.peers())));
-        missed.or_else(|| self.exchange.lost.then(|| "The exchange broke off".to_owned()))
+        missed.or_else(|| self.exchange.lost.then(|| view.word("The exchange broke off")))
     }
 
     /// The repair's other exchanges that are in flight, or else those that have come to their end.
@@ -166,17 +170,26 @@ impl Repair {
         let (ended, in_flight): (Vec<Exchange>, Vec<Exchange>) = others
             .map(|it| Exchange::of(view.trace(), it.root, view.position))
             .partition(|it| it.in_flight.is_empty());
-        let (verb, named) = if in_flight.is_empty() { ("compared", ended) } else { ("compares", in_flight) };
+        let (words, named) = if in_flight.is_empty() {
+            ("{node} also compared with {nodes}", ended)
+        } else {
+            ("{node} also compares with {nodes}", in_flight)
+        };
         let peers: Vec<NodeId> = named.iter().map(|it| it.between[1]).collect();
         let node = view.name(self.exchange.between[0]);
-        (!peers.is_empty()).then(|| format!("{node} also {verb} with {}", text::few(view, &peers)))
+        let names = if peers.len() > MOST_PEERS {
+            view.count(peers.len(), label::NODES)
+        } else {
+            label::nodes(view, &peers)
+        };
+        (!peers.is_empty()).then(|| view.say(words, &[node, &names]))
     }
 
     pub(super) fn describe(&self, view: &View<'_>) -> Vec<String> {
         let levels = self.exchange.levels.iter().enumerate().skip(1).map(|(depth, level)| {
             format!("Level {depth}: {} of {} hashes {}", level.different, level.compared, level.verb())
         });
-        let count = self.count(&Descent::of(&self.exchange, &self.replicas));
+        let count = self.count(view, &Descent::of(&self.exchange, &self.replicas));
         let lines = levels.chain([count]).chain(self.keys(view)).chain(self.fault(view));
         lines.map(|line| line + ".").collect()
     }

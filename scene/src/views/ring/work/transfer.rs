@@ -6,8 +6,8 @@ use crate::draw::parts::{bar, left};
 use crate::facts::descent::spans;
 use crate::facts::movement::{Movement, MovingCopy, Phase, keys_in};
 use crate::facts::news::sent_by;
-use crate::narration::shortfalls;
 use crate::narration::text::grouped;
+use crate::narration::{label, shortfalls};
 use crate::views::common::layout::LETTERED;
 use crate::views::common::node;
 use crate::views::common::panel::Heading;
@@ -39,8 +39,8 @@ pub(super) fn batches(view: &View<'_>, movement: &Movement) -> Vec<MessageId> {
 pub(super) fn belt(view: &View<'_>, movement: &Movement) -> Belt {
     let concerned = spans(movement.ranges.iter().map(|range| (range.start, range.end)));
     let (ink, word) = match movement.receivers[..] {
-        [only] => (Ink::Node(only), format!("new for {}", view.label(only))),
-        _ => (Ink::Text, "new replicas".to_owned()),
+        [only] => (Ink::Node(only), view.say("new for {node}", &[view.label(only)])),
+        _ => (Ink::Text, view.word("new replicas")),
     };
     let tints = vec![Tint { spans: concerned.clone(), ink, opacity: STRONG, word }];
     Belt { concerned, tints, ..Belt::of_filler(view).with_keys(view, &movement.moved(), |_| Dot::Strong) }
@@ -48,8 +48,10 @@ pub(super) fn belt(view: &View<'_>, movement: &Movement) -> Belt {
 
 pub(super) fn heading(view: &View<'_>, movement: &Movement, usual: Heading) -> Heading {
     let wordings = match movement.change {
-        Some(Change::Replicas(n)) if movement.phase(view) == Phase::Done => vec![format!("N is now {n}")],
-        Some(Change::Replicas(n)) => vec![format!("N is rising to {n}")],
+        Some(Change::Replicas(n)) if movement.phase(view) == Phase::Done => {
+            vec![view.say_number("N is now {n}", n as usize)]
+        }
+        Some(Change::Replicas(n)) => vec![view.say_number("N is rising to {n}", n as usize)],
         _ => usual.wordings,
     };
     Heading { wordings, cause: String::new(), ..usual }
@@ -76,12 +78,14 @@ impl Copies {
     }
 
     /// The moving copies after a verb: `to get 27`, `gets 5 of 27`, and at last `gets 27`. `None` if there are none.
-    fn after(self, verb: &str) -> Option<String> {
+    fn after(self, view: &View<'_>, [planned, done]: [&'static str; 2]) -> Option<String> {
         match (self.arrived, self.awaited) {
             (0, 0) => None,
-            (all, 0) => Some(format!("{verb}s {}", grouped(all))),
-            (0, all) => Some(format!("to {verb} {}", grouped(all))),
-            (some, rest) => Some(format!("{verb}s {} of {}", grouped(some), grouped(some + rest))),
+            (all, 0) => Some(view.say_number(done, all)),
+            (0, all) => Some(view.say_number(planned, all)),
+            (some, rest) => {
+                Some(view.say(done, &[&view.say("{n} of {all}", &[&grouped(some), &grouped(some + rest)])]))
+            }
         }
     }
 
@@ -112,26 +116,32 @@ impl Copies {
 }
 
 /// The one count of the change, such as `117 copies stayed, 27 moved`.
-fn count(movement: &Movement, Copies { staying, arrived, awaited }: Copies) -> String {
-    let staying = format!("{} {}", grouped(staying), if staying == 1 { "copy" } else { "copies" });
-    let verb = if matches!(movement.change, Some(Change::Replicas(_))) { "added" } else { "moved" };
-    match (arrived, awaited) {
-        (_, 0) => format!("{staying} stayed, {} {verb}", grouped(arrived)),
-        (0, _) => format!("{staying} staying, {} to be {verb}", grouped(awaited)),
-        _ => format!("{staying} staying, {} {verb}, {} to go", grouped(arrived), grouped(awaited)),
-    }
+fn count(view: &View<'_>, movement: &Movement, Copies { staying, arrived, awaited }: Copies) -> String {
+    let [planned, done] = if matches!(movement.change, Some(Change::Replicas(_))) {
+        ["{n} to be added", "{n} added"]
+    } else {
+        ["{n} to be moved", "{n} moved"]
+    };
+    let moving = match (arrived, awaited) {
+        (_, 0) => vec![view.say_number(done, arrived)],
+        (0, _) => vec![view.say_number(planned, awaited)],
+        _ => vec![view.say_number(done, arrived), view.say_number("{n} to go", awaited)],
+    };
+    let copies = view.count(staying, ["1 copy", "{n} copies"]);
+    let staying = view.say(if awaited == 0 { "{copies} stayed" } else { "{copies} staying" }, &[&copies]);
+    label::joined([staying].into_iter().chain(moving), ", ")
 }
 
 pub(super) fn describe(view: &View<'_>, movement: &Movement) -> Vec<String> {
     let all = Copies::of(view, movement, movement.keepers(view).len(), |_| true);
-    let lines = [count(movement, all)].into_iter().chain(shortfalls::of_transfer(view, movement));
+    let lines = [count(view, movement, all)].into_iter().chain(shortfalls::of_transfer(view, movement));
     lines.map(|line| line + ".").collect()
 }
 
 pub(super) fn diagrams(view: &View<'_>, movement: &Movement, width: f64, place: Place) -> Vec<Row> {
     let keepers = movement.keepers(view);
     let all = Copies::of(view, movement, keepers.len(), |_| true);
-    let mut lines = vec![Row::paragraph(&count(movement, all), PLAIN.bold(), Ink::Text, width)];
+    let mut lines = vec![Row::paragraph(&count(view, movement, all), PLAIN.bold(), Ink::Text, width)];
     let shortfalls = shortfalls::of_transfer(view, movement);
     lines
         .extend(shortfalls.iter().map(|line| Row::paragraph(&format!("✕ {line}"), PLAIN, Ink::Alarm, width)));
@@ -158,12 +168,10 @@ fn by_node(view: &View<'_>, movement: &Movement, keepers: &[NodeId], width: f64)
         let given = Copies::of(view, movement, 0, |copy| copy.released_by == Some(*node));
         let own = Copies::of(view, movement, kept, |copy| copy.to == *node);
         let words = |given: Copies, own: Copies| {
-            let keeps = (kept > 0).then(|| format!("keeps {}", grouped(kept)));
-            [keeps, given.after("give"), own.after("get")]
-                .into_iter()
-                .flatten()
-                .collect::<Vec<_>>()
-                .join(", ")
+            let keeps = (kept > 0).then(|| view.say_number("keeps {n}", kept));
+            let gives = given.after(view, ["to give {n}", "gives {n}"]);
+            let gets = own.after(view, ["to get {n}", "gets {n}"]);
+            label::joined([keeps, gives, gets].into_iter().flatten(), ", ")
         };
         widest = widest.max(SMALL.width(&words(given.before_the_last(), own.before_the_last())));
         (node::head(view, *node, LETTERED), own, words(given, own))

@@ -9,7 +9,8 @@ use crate::draw::parts::{SMALLEST_TEXT, left};
 use crate::facts::descent::{Branch, Descent};
 use crate::facts::exchange::{Exchange, range_of};
 use crate::facts::replicas::Replicas;
-use crate::narration::text::{counted, grouped};
+use crate::narration::label;
+use crate::narration::text::grouped;
 use crate::views::common::layout::LETTERED;
 use crate::views::common::row::Row;
 use crate::views::common::{hashes, node};
@@ -81,7 +82,7 @@ impl Tree<'_> {
     }
 
     fn awaited_root(&self) -> String {
-        format!("{} = ?", digits(self.replicas.root(0)))
+        format!("{} = ?", digits(self.view, self.replicas.root(0)))
     }
 
     /// Divides a row among the hashes of a level. Boxes that are too narrow for a text get one count below them all.
@@ -89,7 +90,7 @@ impl Tree<'_> {
         if row.size.width / level.len() as f64 >= LOW_BOX.width + 4.0 {
             return cells(level.len(), row, BOX.width);
         }
-        let [hashes, keys] = counts(level);
+        let [hashes, keys] = counts(self.view, level);
         let label =
             Label::new(format!("{hashes}, {keys}"), SMALL, Ink::Muted).or(keys).down_to(SMALLEST_TEXT);
         canvas.label(&label, Point::new(row.centre.x, row.bottom() - 7.0), self.width);
@@ -106,15 +107,16 @@ impl Tree<'_> {
             let width = (self.width - NAME).min((LONG_BOX + 4.0) * 2.0);
             let row =
                 |depth| Rect::new(start(depth).moved(NAME + width / 2.0, 0.0), Size { width, ..LOW_BOX });
-            canvas.text(start(0), "root", left(SMALL.size), Ink::Muted);
+            let name = |words| Label::new(words, left(SMALL.size), Ink::Muted).down_to(SMALLEST_TEXT);
+            canvas.label(&name(self.view.word("root")), start(0), NAME);
             if self.descent.levels.is_empty() {
                 canvas.text(row(0).centre, self.awaited_root(), HASHES, Ink::Text);
             }
             for (depth, level) in self.descent.levels.iter().enumerate() {
                 if depth > 0 {
-                    canvas.text(start(depth), format!("level {depth}"), left(SMALL.size), Ink::Muted);
+                    canvas.label(&name(self.view.say_number("level {n}", depth)), start(depth), NAME);
                 }
-                let [hashes, _] = counts(level);
+                let [hashes, _] = counts(self.view, level);
                 let boxes = cells(level.len(), row(depth), LONG_BOX);
                 level.iter().zip(&boxes).for_each(|(branch, rect)| self.draw_box(branch, *rect, canvas));
                 let hashes =
@@ -130,11 +132,11 @@ impl Tree<'_> {
         canvas.draw(rect.plaque().fill(Ink::Text).faded(opacity));
         canvas.draw(rect.plaque().line_of(if branch.differs { Ink::Text } else { Ink::Hair }, 1.0));
         let both = match branch.hashes(self.replicas) {
-            [0, 0] => "empty".to_owned(),
-            [one, other] => format!("{} {sign} {}", digits(one), digits(other)),
+            [0, 0] => self.view.word("empty"),
+            [one, other] => format!("{} {sign} {}", digits(self.view, one), digits(self.view, other)),
         };
         if rect.size.height <= LOW_BOX.height
-            && let Some(line) = with_keys(&both, branch, ink, rect.size.width - 8.0)
+            && let Some(line) = with_keys(self.view, &both, branch, ink, rect.size.width - 8.0)
         {
             return canvas.draw_all(line.at(rect.centre));
         }
@@ -150,12 +152,13 @@ impl Tree<'_> {
 
     /// The wordings for what lies below a hash, the longest first.
     fn below(&self, branch: &Branch) -> Vec<String> {
-        let keys = counted(branch.keys, "key");
+        let view = self.view;
+        let keys = view.count(branch.keys, label::KEYS);
         let forms = match branch.keys {
-            _ if branch.depth == 0 => return vec![format!("root hashes of {keys}"), keys],
-            0 => ["no shared key", "0 shared"].map(str::to_owned),
+            _ if branch.depth == 0 => return vec![view.say("root hashes of {keys}", &[&keys]), keys],
+            0 => ["no shared key", "0 shared"].map(|label| view.word(label)),
             _ if branch.differs => [keys.clone(), keys],
-            count => [format!("{keys} skipped"), format!("{} skipped", grouped(count))],
+            count => [keys, grouped(count)].map(|keys| view.say("{keys} skipped", &[&keys])),
         };
         let range = range_of(self.view.snapshot.plan.ring(), branch.leaves(self.descent.shape));
         let range = range.filter(|[first, last]| self.has_positions && first != last);
@@ -167,11 +170,11 @@ impl Tree<'_> {
 }
 
 /// The hashes of a branch with the count of its keys, at the ends of one line. Outside the box, a count would seem to belong to its neighbour.
-fn with_keys(hashes: &str, branch: &Branch, ink: Ink, width: f64) -> Option<Row> {
+fn with_keys(view: &View<'_>, hashes: &str, branch: &Branch, ink: Ink, width: f64) -> Option<Row> {
     let keys = match branch.keys {
         0 => return None,
-        count if branch.differs => counted(count, "key"),
-        count => format!("{} skipped", grouped(count)),
+        count if branch.differs => view.count(count, label::KEYS),
+        count => view.say_number("{keys} skipped", count),
     };
     let small = Lettering::plain(SMALLEST_TEXT);
     let ends = [Row::text(hashes, small.mono(), ink), Row::text(keys, small, ink)];
@@ -179,8 +182,8 @@ fn with_keys(hashes: &str, branch: &Branch, ink: Ink, width: f64) -> Option<Row>
     (gap >= 6.0).then(|| Row::joined(ends, gap))
 }
 
-fn digits(hash: u128) -> String {
-    if hash == 0 { "empty".to_owned() } else { hashes::short(hash) }
+fn digits(view: &View<'_>, hash: u128) -> String {
+    if hash == 0 { view.word("empty") } else { hashes::short(hash) }
 }
 
 /// Equal boxes side by side in a row; none if they would be too narrow to see.
@@ -203,8 +206,11 @@ fn skipped(level: &[Branch]) -> usize {
 }
 
 /// How many hashes of a level differ, and how many keys it skips.
-fn counts(level: &[Branch]) -> [String; 2] {
+fn counts(view: &View<'_>, level: &[Branch]) -> [String; 2] {
     let differing = level.iter().filter(|branch| branch.differs).count();
-    let verb = if differing == 1 { "differs" } else { "differ" };
-    [format!("{differing} of {} {verb}", level.len()), format!("{} skipped", counted(skipped(level), "key"))]
+    let hashes = if differing == 1 { "{n} of {all} differs" } else { "{n} of {all} differ" };
+    [
+        view.say(hashes, &[&differing.to_string(), &level.len().to_string()]),
+        view.say("{keys} skipped", &[&view.count(skipped(level), label::KEYS)]),
+    ]
 }

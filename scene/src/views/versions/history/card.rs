@@ -1,7 +1,6 @@
 //! The texts that describe one version (a [`Card`]), and the version's box in the compact graph.
 
 use super::node_count;
-use super::vector::Vector;
 use crate::View;
 use crate::draw::canvas::{Canvas, Pinned};
 use crate::draw::geometry::Rect;
@@ -12,6 +11,7 @@ use crate::facts::versions::{Version, Versions};
 use crate::facts::writes::{Fate, Write};
 use crate::narration::{label, shorten, text};
 use crate::story::detail::{Detail, Hidden};
+use crate::views::common::vector::Vector;
 use ringside_core::{NodeId, RequestId};
 
 const VALUE: Lettering = left(13.0).mono().bold();

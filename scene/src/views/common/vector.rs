@@ -8,10 +8,10 @@ use crate::facts::versions::writes;
 use crate::facts::versions::{MOST_VERSIONS, Version};
 use crate::narration::text;
 use crate::story::detail::{Detail, Hidden};
-use ringside_core::{Dot, VersionVector};
+use ringside_core::{Actor, Dot, VersionVector};
 use ringside_sim::Op;
 
-pub(super) const LETTERING: Lettering = left(12.5).mono();
+pub(crate) const LETTERING: Lettering = left(12.5).mono();
 
 /// A version's vector: `[A:2, B:1]` if its dot directly follows its context. That notation implies that the writer saw every
 /// earlier write of the key by these nodes, so a dot after a gap is written separately: `[B:1] + A:2`.
@@ -26,10 +26,12 @@ pub(crate) struct Vector {
     counters: VersionVector,
     /// The text of the entry that this write incremented, which is underlined.
     raised: String,
+    /// A node that the text names as it was after a restart, such as `B′`.
+    restarted: Option<Actor>,
 }
 
 impl Vector {
-    pub(super) fn all(
+    pub(crate) fn all(
         view: &View<'_>,
         versions: &[Version],
         name: fn(&View<'_>, Dot) -> String,
@@ -63,11 +65,19 @@ impl Vector {
             |entry: Dot| entry != dot && version.forgotten.contains(&(entry.actor.node, entry.counter));
         let entries = seen.iter().map(|entry| (name(view, entry), forgotten(entry))).collect();
         let raised = name(view, dot);
-        Self { entries, dot: is_separate.then(|| raised.clone()), timestamp: None, counters: seen, raised }
+        let restarted = seen.iter().chain([dot]).map(|entry| entry.actor).find(|actor| actor.boot > 0);
+        Self {
+            entries,
+            dot: is_separate.then(|| raised.clone()),
+            timestamp: None,
+            counters: seen,
+            raised,
+            restarted,
+        }
     }
 
     /// The vector or timestamp itself, or an empty text if the author hides that detail.
-    pub(super) fn without(self, hidden: Hidden) -> Self {
+    pub(crate) fn without(self, hidden: Hidden) -> Self {
         let detail = if self.timestamp.is_some() { Detail::Timestamps } else { Detail::Vectors };
         if hidden.has(detail) { Self::of_timestamp(String::new()) } else { self }
     }
@@ -79,6 +89,7 @@ impl Vector {
             timestamp: Some(timestamp),
             counters: VersionVector::new(),
             raised: String::new(),
+            restarted: None,
         }
     }
 
@@ -94,6 +105,10 @@ impl Vector {
     /// or a lost entry.
     pub(crate) fn textbook(&self) -> Option<&VersionVector> {
         (self.dot.is_none() && self.timestamp.is_none() && !self.has_forgotten()).then_some(&self.counters)
+    }
+
+    pub(crate) const fn restarted(&self) -> Option<Actor> {
+        self.restarted
     }
 
     pub(crate) fn has_forgotten(&self) -> bool {
