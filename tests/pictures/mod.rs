@@ -6,6 +6,7 @@
     reason = "each match looks for one kind of event, note or message"
 )]
 
+mod arrows;
 mod authored;
 mod background;
 mod balance;

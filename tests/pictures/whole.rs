@@ -2,7 +2,7 @@
 //! writes its subject's values and its nodes'
 //! names whole, and is legible. There is no list of exceptions.
 
-mod story;
+pub(super) mod story;
 mod written;
 
 use ringside_scene::compare::{Comparison, Progress};

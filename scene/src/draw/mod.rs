@@ -2,6 +2,7 @@
 
 pub(crate) mod advances;
 pub mod board;
+pub(crate) mod bow;
 pub(crate) mod breaks;
 pub(crate) mod canvas;
 pub(crate) mod chip;

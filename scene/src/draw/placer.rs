@@ -3,6 +3,7 @@
 
 mod obstacles;
 
+use super::bow::Bow;
 use super::gaps::Line;
 use super::geometry::{Circle, Rect, Segment};
 use super::mark::{Ink, Mark, Point, Shape};
@@ -111,6 +112,11 @@ impl Placer {
     /// Adds a line as an obstacle that a label may cover at this cost.
     pub(crate) fn take_line(&mut self, line: Segment, cost: u32) {
         self.add(Outline::Line { line, half_width: 0.0 }, Weight::Line(cost));
+    }
+
+    /// As [`Self::take_line`], for a line that may bend. A label names it as its own line by its chord.
+    pub(crate) fn take_bow(&mut self, bow: Bow, cost: u32) {
+        self.add(Outline::Bow(bow), Weight::Line(cost));
     }
 
     /// Adds a mark as an obstacle. Texts, discs and coloured shapes block their whole area; a background shape blocks only its

@@ -97,7 +97,7 @@ pub(super) fn with_long_texts(seed: u64) -> String {
     LONGER.iter().fold(small(seed), |file, (short, long)| file.replace(short, long))
 }
 
-pub(super) fn small(seed: u64) -> String {
+pub(crate) fn small(seed: u64) -> String {
     let mut dice = Dice::new(seed);
     let names = NODES[seed as usize % NODES.len()];
     let plot = dice.pick(&PLOTS);

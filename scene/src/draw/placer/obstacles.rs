@@ -2,6 +2,7 @@
 
 use super::Weight;
 use crate::Size;
+use crate::draw::bow::Bow;
 use crate::draw::geometry::{Circle, Rect, Segment};
 use crate::draw::mark::Point;
 use std::ops::RangeInclusive;
@@ -17,6 +18,7 @@ pub(super) enum Outline {
     Disc(Circle),
     Band { outer: Circle, inner: f64 },
     Line { line: Segment, half_width: f64 },
+    Bow(Bow),
 }
 
 #[derive(Clone, Copy, Debug)]
@@ -47,6 +49,7 @@ impl Obstacle {
             Outline::Box(rect) => rect,
             Outline::Disc(outer) | Outline::Band { outer, .. } => outer.bounds(),
             Outline::Line { line, half_width } => Rect::between(line.from, line.to).grown(half_width),
+            Outline::Bow(bow) => bow.bounds(),
         };
         Self { outline, bounds, weight }
     }
@@ -61,11 +64,13 @@ impl Obstacle {
                     rect.distance(outer.centre) < outer.radius && rect.corners().into_iter().any(is_beyond)
                 }
                 Outline::Line { line, half_width } => line.crosses(rect.grown(half_width)),
+                Outline::Bow(bow) => bow.pieces().any(|piece| piece.crosses(rect)),
             }
     }
 
     pub(super) fn is_line(&self, wanted: Segment) -> bool {
         matches!(self.outline, Outline::Line { line, .. } if line == wanted)
+            || matches!(self.outline, Outline::Bow(bow) if bow.chord() == wanted)
     }
 
     /// Roughly the area of this obstacle that a box hides, given that the box touches it.
@@ -75,6 +80,7 @@ impl Obstacle {
             Outline::Box(_) | Outline::Disc(_) => self.bounds.shared_area(rect),
             Outline::Band { outer, inner } => (outer.radius - inner) * rect.size.height * 2.0,
             Outline::Line { half_width, .. } => half_width * 2.0 * rect.size.height,
+            Outline::Bow(_) => rect.size.height,
         }
     }
 }

@@ -1,6 +1,7 @@
 //! The horizontal time axis. Events keep their order but are not to scale: each arrow gets the width that its label needs, and the
 //! remaining width is divided by elapsed time. Long idle time is replaced by a *cut*, a marked break in the axis.
 
+mod crowds;
 mod scaled;
 
 pub(super) use scaled::Ruler;
@@ -10,6 +11,7 @@ use super::changes::Change;
 use super::episodes::Tick;
 use super::labels::Style;
 use super::lanes::Lanes;
+use crowds::{crowding, fan_width};
 use ringside_core::order::by_number;
 use ringside_core::{Span, Time};
 use ringside_sim::Trace;
@@ -28,8 +30,6 @@ const STRETCH: f64 = 110.0;
 const STRETCH_PRECISION: f64 = 0.3;
 /// A message is drawn as slow if it spans a gap of more than this many median message delays.
 const SLOW: f64 = 3.0;
-/// The most pixels that concurrent messages add to an arrow, so that a burst of messages does not use up the whole width.
-const MOST_CROWDING: f64 = 80.0;
 
 /// An earlier tick, a later tick, and the minimum distance between them in pixels.
 type Distance = (Tick, Tick, f64);
@@ -106,7 +106,8 @@ impl Axis {
         // The labels of the clients above the nodes, and of the clients below them.
         let mut client_labels = [Vec::new(), Vec::new()];
         for arrow in arrows {
-            distances.push((arrow.start, arrow.end, style.length(arrow) + crowding(arrow, arrows)));
+            let length = style.length(arrow) + crowding(arrow, arrows);
+            distances.push((arrow.start, arrow.end, length.max(fan_width(arrow, arrows, lanes))));
             if let Role::Answer(op) = arrow.role {
                 distances.push((Tick::at(op.start_at), arrow.end, 12.0));
             }
@@ -328,25 +329,6 @@ fn centred<'s, 'a: 's>(
 /// The spacing of a column that follows a cut in the axis.
 fn gap_after_cut(style: Style) -> Gap {
     Gap { least: style.size * 2.6, share: 0.3 }
-}
-
-/// The extra length in pixels that the arrow of a message needs so that its value chips stay clear of other messages in flight at
-/// the same time. Messages of the same request rarely cross the arrow, so they add less.
-fn crowding(arrow: &Arrow<'_>, arrows: &[Arrow<'_>]) -> f64 {
-    let request = |arrow: &Arrow<'_>| {
-        let Role::Message(message) = arrow.role else { return None };
-        message.fate.filter(|fate| fate.lost.is_none()).map(|_| message.envelope.message.request())
-    };
-    let Some(own) = request(arrow).filter(|_| arrow.label.has_chips()) else { return 0.0 };
-    let room = |other: &Arrow<'_>| match (request(other)? == own, other.label.has_chips()) {
-        (true, false) => None,
-        (true, true) => Some(5.0),
-        (false, false) => Some(8.0),
-        (false, true) => Some(26.0),
-    };
-    let overlaps =
-        |other: &&Arrow<'_>| other.thing != arrow.thing && other.start < arrow.end && arrow.start < other.end;
-    arrows.iter().filter(overlaps).filter_map(room).sum::<f64>().min(MOST_CROWDING)
 }
 
 /// Makes one column for each tick that `distances` mentions. The x coordinates are left for [`Axis::solve`] to set.

@@ -4,11 +4,13 @@
 mod backdrop;
 mod playhead;
 mod responses;
+mod routes;
 
 use super::arrows::{Arrow, Role, Tone};
 use super::diagram::Diagram;
 use super::episodes::{Party, Tick};
 use super::labels::{LINE, beside};
+use crate::draw::bow::Bow;
 use crate::draw::canvas::{Canvas, Pinned};
 use crate::draw::geometry::{Rect, Segment};
 use crate::draw::label::Label;
@@ -46,7 +48,7 @@ struct Picture<'d, 'a> {
     view: &'d View<'a>,
     diagram: &'d Diagram<'a>,
     /// The line of each arrow.
-    lines: Vec<Segment>,
+    lines: Vec<Bow>,
     /// For each arrow that is an answer: its flaw, such as a stale read or a failure, if it has one.
     flaws: Vec<Option<Flaw>>,
 }
@@ -168,7 +170,7 @@ impl<'d, 'a> Picture<'d, 'a> {
         };
         let mut picture =
             Self { view, diagram, lines: Vec::new(), flaws: diagram.arrows.iter().map(flaw).collect() };
-        picture.lines = diagram.arrows.iter().map(|arrow| picture.line(arrow)).collect();
+        picture.lines = picture.routes();
         picture
     }
 
@@ -187,7 +189,7 @@ impl<'d, 'a> Picture<'d, 'a> {
             if line.from == line.to {
                 continue;
             }
-            placer.take_line(*line, ARROW);
+            placer.take_bow(*line, ARROW);
             placer.take(if matches!(arrow.role, Role::Message(message) if self.is_lost(message)) {
                 Rect::new(line.to, Size::new(4.0, 8.0))
             } else {
@@ -254,28 +256,6 @@ impl<'d, 'a> Picture<'d, 'a> {
         was_lost(message) && (self.has_ended(message) || !self.view.selection.quiz)
     }
 
-    /// The line of an arrow. That of a lost message stops at the partition, or just before the receiver's lane.
-    fn line(&self, arrow: &Arrow<'_>) -> Segment {
-        let Diagram { lanes, axis, .. } = self.diagram;
-        let at = |tick, party| Point::new(axis.x(tick), lanes.y(party).unwrap_or(lanes.top));
-        let from = at(arrow.start, arrow.from);
-        let mut to = at(arrow.end, arrow.to);
-        // In a comparison, the second run may end while a message is in flight. No event then marks the arrival, so use the time at
-        // which the message is due.
-        if let Role::Message(MessageRecord { fate: None, travel: Some(way), .. }) = arrow.role {
-            to.x = axis.scaled_x(way.from, way.due).map_or(to.x, |due| due.max(to.x));
-        }
-        if let Some(wall) = self.wall_before(arrow).filter(|wall| (from.y - wall) * (to.y - wall) < 0.0) {
-            return Segment::new(from, from.towards(to, (wall - from.y) / (to.y - from.y)));
-        }
-        let short =
-            matches!(arrow.role, Role::Message(message) if self.is_lost(message) || message.travel.is_none());
-        Segment::new(
-            from,
-            if short { to.moved(0.0, (self.half_band_height() + 3.0).copysign(from.y - to.y)) } else { to },
-        )
-    }
-
     /// Candidate centres for the main label of an arrow, the best first.
     fn places(&self, index: usize, arrow: &Arrow<'_>, size: Size) -> Vec<Point> {
         let line = self.lines[index];
@@ -300,7 +280,7 @@ impl<'d, 'a> Picture<'d, 'a> {
     }
 
     /// Candidate centres for the label of a request or an answer. `side` is -1 for a client above the nodes, and 1 for one below.
-    fn places_at_client(&self, arrow: &Arrow<'_>, line: Segment, side: f64, size: Size) -> Vec<Point> {
+    fn places_at_client(&self, arrow: &Arrow<'_>, line: Bow, side: f64, size: Size) -> Vec<Point> {
         let style = self.diagram.style;
         let half = size.centre();
         let (before, after) = style.reach(arrow);
@@ -341,14 +321,14 @@ impl<'d, 'a> Picture<'d, 'a> {
 
     /// Candidate centres for the label of a message, along its line. The best are midway between two lanes and near the replica,
     /// where the arrows of a request are furthest apart.
-    fn places_along(&self, arrow: &Arrow<'_>, Segment { from, to }: Segment, size: Size) -> Vec<Point> {
+    fn places_along(&self, arrow: &Arrow<'_>, line: Bow, size: Size) -> Vec<Point> {
         let half = size.centre();
-        let gaps = ((to.y - from.y).abs() / self.diagram.lanes.step.max(1.0)).round().max(1.0);
+        let gaps = (line.bounds().size.height / self.diagram.lanes.step.max(1.0)).round().max(1.0);
         let mut places = Vec::new();
         for offset in [0.5, 0.35, 0.65, 0.22] {
             for gap in 0..gaps as u32 {
                 let part = (f64::from(gap) + offset) / gaps;
-                let at = from.towards(to, if is_response(arrow) { part } else { 1.0 - part });
+                let at = line.at_height(if is_response(arrow) { part } else { 1.0 - part });
                 places.extend([0.0, 0.4, -0.4, 0.8, -0.8].map(|by| at.moved(by * half.x, 0.0)));
             }
         }
@@ -380,7 +360,7 @@ impl<'d, 'a> Picture<'d, 'a> {
             Role::Request | Role::Answer(_) | Role::Message(_) | Role::Local | Role::Counted => ANY_LINES,
         };
         let own = match arrow.role {
-            Role::Message(_) => Some(self.lines[index]),
+            Role::Message(_) => Some(line.chord()),
             Role::Local => Some(lanes.line(self.lines[index].from.y)),
             Role::Request | Role::Answer(_) | Role::Counted => None,
         };
@@ -453,7 +433,7 @@ impl<'d, 'a> Picture<'d, 'a> {
     fn annotate(&self, index: usize, label: Option<Rect>, labels: &mut Labels<'_>) {
         let style = self.diagram.style;
         let arrow = &self.diagram.arrows[index];
-        let Segment { from, to } = self.lines[index];
+        let Bow { from, to, .. } = self.lines[index];
         let is_answer = matches!(arrow.role, Role::Answer(_));
         let has_one_label = !arrow.label.has_chips() || arrow.label.words.is_empty();
         let (words, lettering, ink) = match self.flaws[index].filter(|flaw| !flaw.is_failure()) {
@@ -488,7 +468,7 @@ impl<'d, 'a> Picture<'d, 'a> {
 
     fn draw_arrow(&self, index: usize, canvas: &mut Canvas) {
         let arrow = &self.diagram.arrows[index];
-        let line @ Segment { from, to } = self.lines[index];
+        let line @ Bow { from, to, .. } = self.lines[index];
         let selection = self.view.selection;
         let message = if let Role::Message(message) = arrow.role { Some(message) } else { None };
         let begun = self.has_reached(arrow.start);
@@ -527,7 +507,7 @@ impl<'d, 'a> Picture<'d, 'a> {
         let usual =
             if message.is_some_and(|message| is_probe(self.view.trace(), message)) { 0.8 } else { 1.5 };
         let stroke = stroke(arrow, ink, if marked || arrow.is_folded { 2.6 } else { usual });
-        let shaft = Mark::line(from, if lost { to } else { line.reversed().along(4.0) });
+        let shaft = if lost { line.mark_until(1.0) } else { line.mark_short_by(4.0) };
         canvas.underlay([shaft.stroke(stroke).faded(opacity)]);
         if begun && !over && message.is_some_and(|message| message.way(self.view.position).is_none()) {
             canvas.draw_all(bars(line.along(BARS)));
@@ -535,8 +515,9 @@ impl<'d, 'a> Picture<'d, 'a> {
         if lost && over {
             canvas.draw_all(cross(to, 4.0, Ink::Text, 1.0));
         } else if !lost {
-            canvas.underlay([arrowhead(from, to, self.diagram.style.size * 0.7, ink).faded(opacity)]);
+            let head = self.diagram.style.size * 0.7;
+            canvas.underlay([arrowhead(line.reversed().along(head), to, head, ink).faded(opacity)]);
         }
-        canvas.area(arrow.thing.clone(), line, 6.0);
+        line.pieces().for_each(|piece| canvas.area(arrow.thing.clone(), piece, 6.0));
     }
 }

@@ -47,13 +47,17 @@ impl Picture<'_, '_> {
         Some(lanes.y(Party::Node(above))? + lanes.step / 2.0)
     }
 
-    /// If this message is lost to a partition that is drawn as a dashed line between two lanes: the y coordinate of that line.
-    pub(super) fn wall_before(&self, arrow: &Arrow<'_>) -> Option<f64> {
+    /// If this message is lost to a partition that is drawn as a dashed line between two lanes: the left end of that line.
+    pub(super) fn wall_before(&self, arrow: &Arrow<'_>) -> Option<Point> {
         let Role::Message(message) = arrow.role else { return None };
         let fate = message.fate.filter(|fate| fate.lost == Some(Loss::Cut) && self.is_lost(message))?;
         let stands =
             |band: &&Band| band.from <= fate.position && band.to.is_none_or(|to| fate.position <= to);
-        self.diagram.bands.iter().filter(stands).find_map(|band| self.wall(band))
+        self.diagram
+            .bands
+            .iter()
+            .filter(stands)
+            .find_map(|band| Some(Point::new(self.edges(band).0, self.wall(band)?)))
     }
 
     /// The boxes of the faults' bands: one on each affected lane, or a single one for a partition that is drawn between two lanes.

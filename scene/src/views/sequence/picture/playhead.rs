@@ -4,8 +4,9 @@
 use super::super::arrows::Role;
 use super::super::axis::Axis;
 use super::{Picture, stroke};
+use crate::draw::bow::Bow;
 use crate::draw::canvas::{Canvas, Motion};
-use crate::draw::geometry::{Rect, Segment};
+use crate::draw::geometry::Rect;
 use crate::draw::mark::{Ink, Mark, Point, Stroke, arrowhead};
 use ringside_core::Time;
 
@@ -24,7 +25,7 @@ pub(super) struct Playhead {
 
 #[derive(Debug)]
 struct Flight {
-    line: Segment,
+    line: Bow,
     stroke: Stroke,
 }
 
@@ -60,11 +61,13 @@ impl Playhead {
         let playhead = Mark::line(Point::new(x, self.top), Point::new(x, self.bottom));
         canvas.underlay([playhead.line_of(Ink::Muted, 1.0).faded(0.7)]);
         for Flight { line, stroke } in &self.flights {
-            let head = line.at(((x - line.from.x) / (line.to.x - line.from.x).max(1.0)).clamp(0.0, 1.0));
-            canvas.underlay([Mark::line(line.from, head).stroke(*stroke)]);
+            let part =
+                line.part_at_width(((x - line.from.x) / (line.to.x - line.from.x).max(1.0)).clamp(0.0, 1.0));
+            let head = line.at(part);
+            canvas.underlay([line.mark_until(part).stroke(*stroke)]);
             if !canvas.hides_a_text(Rect::square(head, 16.0)) {
                 // A message that was just sent has no length yet, so its direction comes from a point behind its start.
-                let behind = line.to.towards(line.from, 2.0);
+                let behind = line.at(part - 0.05);
                 canvas.draw_all([arrowhead(behind, head, HEAD, Ink::Text)]);
             }
         }

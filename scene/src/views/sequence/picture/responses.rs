@@ -2,7 +2,7 @@
 
 use super::{Labels, Picture};
 use crate::Size;
-use crate::draw::geometry::Segment;
+use crate::draw::bow::Bow;
 use crate::draw::mark::{Ink, Lettering, Mark, Point};
 use crate::draw::placer::ANY_LINES;
 use crate::facts::{delivery, timing};
@@ -54,7 +54,7 @@ impl Picture<'_, '_> {
         } else {
             (plain, Ink::Muted, 1)
         };
-        for (arrow, Segment { from, to }) in self.diagram.arrows.iter().zip(&self.lines) {
+        for (arrow, Bow { from, to, .. }) in self.diagram.arrows.iter().zip(&self.lines) {
             let Role::Answer(op) = arrow.role else { continue };
             let Some(took) = timing::duration(op) else { continue };
             let words = text::rounded(took);
@@ -76,7 +76,7 @@ impl Picture<'_, '_> {
     /// the axis is to scale.
     pub(super) fn waits(&self) -> Vec<Mark> {
         let axis = &self.diagram.axis;
-        let bar = |(arrow, line): (&super::Arrow<'_>, &Segment)| {
+        let bar = |(arrow, line): (&super::Arrow<'_>, &Bow)| {
             let Role::Answer(op) = arrow.role else { return None };
             let start = Point::new(axis.x(Tick::at(op.start_at)), line.to.y);
             self.has_reached(arrow.end).then(|| Mark::line(start, line.to).line_of(Ink::Text, 5.0))
