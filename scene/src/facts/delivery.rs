@@ -101,6 +101,11 @@ pub(crate) const fn carries_value(message: &Message) -> bool {
     )
 }
 
+/// Whether a message acknowledges a write, a repair or a handoff.
+pub(crate) fn is_ack(message: &MessageRecord) -> bool {
+    matches!(message.envelope.message.kind(), Kind::WriteAck | Kind::RepairAck | Kind::HintAck)
+}
+
 /// The nodes that discard a write under last-write-wins, in the order in which they do. All simulated events are searched.
 pub(crate) fn discards<'a>(recording: &'a Recording, op: &'a Op) -> Vec<Discard<'a>> {
     let trace = recording.trace();

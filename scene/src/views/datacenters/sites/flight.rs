@@ -7,7 +7,7 @@ use super::routes;
 use crate::View;
 use crate::draw::canvas::Canvas;
 use crate::draw::geometry::Rect;
-use crate::draw::mark::{Ink, Mark, Point, Stroke, Thing, cross};
+use crate::draw::mark::{Ink, Mark, Point, Stroke, Thing, arrowhead, cross};
 use crate::draw::placer::Weight;
 use crate::facts::delivery::carried;
 use crate::facts::transit::Stand;
@@ -46,6 +46,8 @@ pub(in crate::views::datacenters) fn draw<'a>(
         let message = view.trace().message(id);
         if let Some(line) = lines.iter().find(|line| line.id == id) {
             dots.extend(on_its_line(view, floor, line, stand, canvas));
+        } else if let Some(line) = lines.iter().find(|line| line.carries(message)) {
+            dots.extend(returning_ack(view, floor, id, line, stand, canvas));
         } else if (stand == Stand::Held || !staging.is_stray(view, id))
             && (staging.has_specks || !is_speck(message, stand))
         {
@@ -82,6 +84,34 @@ fn on_its_line(
     }
     let radius = if line.is_pale { SMALL_DOT } else { LARGE_DOT };
     (!canvas.hides_a_text(Rect::square(at, radius * 2.0))).then(|| Mark::circle(at, radius).fill(line.ink()))
+}
+
+/// The hollow arrowhead of an ack on the line of its write; `None` while it would cover a text.
+fn returning_ack(
+    view: &View<'_>,
+    floor: &Floor<'_>,
+    id: MessageId,
+    line: &Line<'_>,
+    stand: Stand,
+    canvas: &mut Canvas,
+) -> Option<Mark> {
+    /// The length of the arrowhead.
+    const HEAD: f64 = 10.0;
+    let flown = match stand {
+        Stand::Absent | Stand::Lost(..) => return None,
+        Stand::Held => HELD,
+        Stand::Moving(part) => part,
+    };
+    let ack = view.trace().message(id);
+    let whole = line.course.reversed();
+    let course = if is_blocked(view, ack) { lines::until_wall(floor, ack, whole) } else { whole };
+    // The ack sets out in front of its write's arrowhead, which it would otherwise hide.
+    let start = (HEAD * 2.0 / course.from.distance(course.to)).min(0.5);
+    let part = start + flown * (1.0 - start);
+    let tip = course.at(part);
+    canvas.spot(Thing::Message(id), tip, 12.0);
+    let head = arrowhead(course.at(part - start / 2.0), tip, HEAD, Ink::Ground).line_of(Ink::Text, 1.2);
+    (!canvas.hides_a_text(Rect::square(tip, HEAD))).then_some(head)
 }
 
 /// Draws a chip with the versions of the view's key that a message carries, unless the chip would cover a text or

@@ -1,6 +1,6 @@
 //! Draws the messages of the current requests as lines between nodes. As in the Ring view, each pair of nodes has
-//! at most one line, which points in the direction of their latest message. A line is pale if its node's response
-//! cannot count towards the consistency level.
+//! at most one line. At rest it shows their last message that carried a value or was lost, so an ack does not turn it. A line is pale
+//! if its node's response cannot count towards the consistency level.
 
 use super::floor::Floor;
 use super::routes;
@@ -8,9 +8,10 @@ use crate::View;
 use crate::draw::canvas::Canvas;
 use crate::draw::mark::{Ink, Mark, cross};
 use crate::facts::client::is_outdated;
+use crate::facts::delivery::{carries_value, is_ack, is_lost_by};
 use crate::facts::probe::is_probe;
 use crate::facts::transit::part;
-use crate::views::common::course::Course;
+use crate::views::common::course::{Course, Link};
 use crate::views::common::flights::is_blocked;
 use crate::views::common::staging::Staging;
 use ringside_core::{Kind, NodeId};
@@ -27,7 +28,7 @@ const PALE: f64 = 0.5;
 /// The range of fractions of a line at which the cross of a lost message may be drawn, so that the cross stays off the nodes.
 const LOSS: Range<f64> = 0.3..0.9;
 
-/// The line for the latest message between two nodes.
+/// The line between two nodes, with the message that it shows.
 pub(super) struct Line<'a> {
     pub(super) id: MessageId,
     pub(super) message: &'a MessageRecord,
@@ -62,13 +63,14 @@ pub(super) fn followed<'a>(view: &View<'a>, floor: &Floor<'a>, staging: &Staging
 pub(super) fn all<'a>(view: &View<'a>, floor: &Floor<'a>, followed: &[Staging<'a>]) -> Vec<Line<'a>> {
     let mut latest = BTreeMap::new();
     for (rank, staging) in followed.iter().enumerate().rev() {
+        let mut own = BTreeMap::new();
         for (id, message) in staging.messages(view).filter(|(_, message)| message.sent_at <= view.position) {
             let from = message.envelope.from;
             let to = message.envelope.to;
             let counts = |op: &Op| can_count(view, op, from) && can_count(view, op, to);
             let is_pale = !staging.request.is_none_or(counts);
             // Writes always get a line, but reads, replies and acks only if they can count towards the consistency level. The ack of
-            // a repair gets none: it would reverse the repair's line, and so hide which node was repaired.
+            // a repair gets none even if it is lost, since that would hide which node was repaired.
             let has_line = match message.envelope.message.kind() {
                 Kind::RepairAck => false,
                 Kind::WriteAck | Kind::Read | Kind::ReadReply => !is_pale,
@@ -79,10 +81,13 @@ pub(super) fn all<'a>(view: &View<'a>, floor: &Floor<'a>, followed: &[Staging<'a
             let is_local = view.setup().centre(from) == view.setup().centre(to);
             let is_in_flight = message.fate.is_none_or(|fate| fate.position > view.position);
             let matters = rank == 0 || is_local || is_in_flight;
-            if has_line && matters && from != to && !is_probe(view.trace(), message) {
-                latest.insert((from.min(to), from.max(to)), (id, message, is_pale));
+            let link = Link::new(from, to);
+            let is_shown = has_line && matters && from != to && !is_probe(view.trace(), message);
+            if is_shown && (!own.contains_key(&link) || turns_line(view, message)) {
+                own.insert(link, (id, message, is_pale));
             }
         }
+        latest.extend(own);
     }
     let line = |(id, message, is_pale): (MessageId, &'a MessageRecord, bool)| {
         let whole = routes::between(floor, message.envelope.from, message.envelope.to)?;
@@ -91,6 +96,13 @@ pub(super) fn all<'a>(view: &View<'a>, floor: &Floor<'a>, followed: &[Staging<'a
         Some(Line { id, message, course, is_pale, is_blocked })
     };
     latest.into_values().filter_map(line).collect()
+}
+
+/// Whether a message takes over its line from the messages that were sent on it before.
+fn turns_line(view: &View<'_>, message: &MessageRecord) -> bool {
+    let content = &message.envelope.message;
+    let is_in_flight = message.fate.is_none_or(|fate| fate.position > view.position);
+    carries_value(content) || is_lost_by(message, view.position) || is_in_flight && !is_ack(message)
 }
 
 /// The part of a message's curve before the partition that stops it: up to the first gap between datacenters, or the first half of
@@ -138,6 +150,15 @@ fn place_of_loss(floor: &Floor<'_>, course: Course, flown: f64) -> f64 {
 }
 
 impl Line<'_> {
+    /// Whether a message is an ack that can count, and returns along this line.
+    pub(super) fn carries(&self, message: &MessageRecord) -> bool {
+        let own = &self.message.envelope;
+        let back = &message.envelope;
+        let answers =
+            (own.from, own.to) == (back.to, back.from) && own.message.request() == back.message.request();
+        answers && is_ack(message) && !self.is_pale && !self.is_blocked
+    }
+
     pub(super) const fn ink(&self) -> Ink {
         if self.is_pale { Ink::Muted } else { Ink::Text }
     }

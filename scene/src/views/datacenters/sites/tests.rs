@@ -168,3 +168,30 @@ fn a_large_cluster_is_summed_up_by_rack() {
         assert!(said("15 nodes"));
     });
 }
+
+#[test]
+fn a_line_follows_the_data_while_its_ack_returns_and_afterwards() {
+    let run = Run::of_file(
+        "ringside = 2
+        cluster = { datacenters = { home = ['A', 'B'], away = ['C', 'D'] }, n = 2, quorum = 'strict' }
+        step = [{ partition = [['home'], ['away']] }, { put = { key = 'k', value = 'v', via = 'A', w = 'local-quorum' } }, { heal = true }]",
+    );
+    let story = crate::story::Story::of(&run.recording);
+    let mut kinds = Vec::new();
+    let mut hollow_heads = 0;
+    for position in 0..=run.end() {
+        run.at(position, |view| {
+            story.show(view, false, |scene| {
+                let floor = Floor::new(&scene.view, Size::new(640.0, 400.0));
+                let lines = lines::all(&scene.view, &floor, &[Staging::of(scene)]);
+                kinds.extend(lines.iter().map(|line| line.message.envelope.message.kind()));
+                let marks = crate::views::StageView::DATACENTERS.moving(scene, floor.size).marks;
+                hollow_heads +=
+                    marks.iter().filter(|mark| mark.fill == Some(crate::draw::mark::Ink::Ground)).count();
+            });
+        });
+    }
+    kinds.dedup();
+    assert_eq!(kinds, [ringside_core::Kind::Write, ringside_core::Kind::Hint]);
+    assert!(hollow_heads > 0);
+}
