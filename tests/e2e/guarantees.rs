@@ -31,7 +31,7 @@ fn a_counterexample_is_watched_and_shared_and_the_own_run_comes_back() {
 
     page.button("Back to your run").click();
     page.button("Compare with w = 2, r = 2").click();
-    page.status().wait_text("The violation is gone.");
+    page.status().wait_text("Only one side has the violation.");
     page.slider("R").wait_value("2");
     page.button("Back to your run").click();
     page.slider("R").wait_value("1");

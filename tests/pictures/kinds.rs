@@ -132,6 +132,22 @@ fn a_comparison_compares_whole_answers_and_names_only_causes_that_it_shows() {
 }
 
 #[test]
+fn a_comparison_has_one_lead_for_both_orders_and_blames_no_timing_for_a_lost_write() {
+    for (own, other) in [(1, 2), (2, 1)] {
+        let file = format!(
+            "RING\nnetwork.delay = '1ms'\ncluster = {{ r = {own}, w = {own}, quorum = 'strict', hinted_handoff = false }}
+             step = [{{ drop = {{ kind = 'write', to = 'C' }} }}, {{ put = {{ key = 'cart', value = 'tea', via = 'A' }} }},
+                     {{ get = {{ key = 'cart', via = 'C' }} }}]"
+        );
+        says(
+            &format!("versus='r={other} w={other}'"),
+            &file,
+            &["stale on the side without quorum overlap", "!earlier"],
+        );
+    }
+}
+
+#[test]
 fn rebalancing_counts_the_copies_that_really_move() {
     let options = "view=rebalancing at=end";
     let leave = "data = { a = '1', b = '2' }\nstep = [{ leave = 'D' }]

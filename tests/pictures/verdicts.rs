@@ -187,13 +187,9 @@ pub(crate) const COMPARISONS: &[Rule] = &[
         let [left, right] = Side::both(s)?;
         Some(left.is_stale() != right.is_stale())
     }),
-    ("Overlapping quorums make this read fresh.", |s, _| {
+    ("This read is stale on the side without quorum overlap.", |s, _| {
         let [left, right] = Side::both(s)?;
-        Some(left.is_stale_without_the_overlap_of(&right))
-    }),
-    ("Without overlapping quorums, this read is stale.", |s, _| {
-        let [left, right] = Side::both(s)?;
-        Some(right.is_stale_without_the_overlap_of(&left))
+        Some(left.is_stale_without_the_overlap_of(&right) || right.is_stale_without_the_overlap_of(&left))
     }),
     ("This request succeeds on one side only.", |s, _| {
         let [left, right] = Side::both(s)?;

@@ -29,7 +29,7 @@ fn a_stale_read_gets_its_fresh_twin_and_the_sliders_act_on_that() {
     assert_eq!(versus, "r=2 w=2");
     assert_eq!(
         point,
-        "Overlapping quorums make this read fresh. With R = 1 and W = 1, the get returns eggs, which is stale; with R = 2 and \
+        "This read is stale on the side without quorum overlap. With R = 1 and W = 1, the get returns eggs, which is stale; with R = 2 and \
          W = 2, it returns tea."
     );
     for (r, w) in (1..=3).flat_map(|r| (1..=3).map(move |w| (r, w))) {
@@ -45,7 +45,7 @@ fn a_stale_read_gets_its_fresh_twin_and_the_sliders_act_on_that() {
 #[test]
 fn it_opens_with_the_change_that_teaches_most() {
     for (settings, experiments, versus, point) in [
-        ("", &[Race][..], "r=1 w=1", "Without overlapping quorums, this read is stale."),
+        ("", &[Race][..], "r=1 w=1", "This read is stale on the side without quorum overlap."),
         ("", &[Split], "quorum=strict", "CAP: the same partition, two choices."),
         ("", &[Race, Split, Heal], "quorum=strict", "CAP: the same partition, two choices."),
         ("quorum = 'strict'", &[Split], "quorum=sloppy", "CAP: the same partition, two choices."),
@@ -66,7 +66,10 @@ fn settings_chosen_since_the_story_are_the_right_side() {
     jump(&mut session, Race);
     set_quorum(&mut session, Quorum::R, 3);
     let (versus, point) = compare(&mut session, None);
-    assert!(versus == "r=3" && point.starts_with("Overlapping quorums"), "{versus}: {point}");
+    assert!(
+        versus == "r=3" && point.starts_with("This read is stale on the side without quorum overlap."),
+        "{versus}: {point}"
+    );
 }
 
 #[test]
@@ -141,7 +144,10 @@ fn the_remedy_of_a_counterexample_says_that_the_violation_is_gone() {
     session.send(Intent::Counterexample(found.scenario.into(), Some(remedy.setting)));
     session.send_still(Seek::AllSteps);
     let (_, point) = compare(&mut session, None);
-    assert!(point.starts_with("The violation is gone. These steps violate “fresh reads” with"), "{point}");
+    assert!(
+        point.starts_with("Only one side has the violation. These steps violate “fresh reads” with"),
+        "{point}"
+    );
     assert!(compare(&mut session, Some("gossip_fanout=2")).1.starts_with("The violation remains."));
 }
 

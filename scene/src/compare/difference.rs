@@ -1,5 +1,5 @@
 //! The sentence that states how the two sides of a comparison differ. It describes only these two runs, and does not
-//! generalise.
+//! generalise. A phone stacks the sides and may show only one, so each sentence must be true beside either.
 
 use super::hindsight::untried_fault;
 use super::sides::Side;
@@ -81,7 +81,8 @@ impl Point {
         }
         if omitted > 0 {
             sentence = sentence.and(&format!(
-                "The right side omits {} on messages that it does not send.",
+                "The side with {} omits {} on messages that it does not send.",
+                names[1],
                 text::counted(omitted, "action")
             ));
         }
@@ -114,11 +115,10 @@ pub(super) fn differs(runs: Runs<'_>, ops: [&Op; 2]) -> bool {
 fn topic(runs: Runs<'_>, ops: [&Op; 2], flaws: [Option<Flaw>; 2]) -> &'static str {
     let is_failure = flaws.map(|flaw| flaw.is_some_and(Flaw::is_failure));
     match flaws {
-        [Some(Flaw::Stale), None] if overlap_decides(runs, ops, 0) => {
-            "Overlapping quorums make this read fresh."
-        }
-        [None, Some(Flaw::Stale)] if overlap_decides(runs, ops, 1) => {
-            "Without overlapping quorums, this read is stale."
+        [Some(Flaw::Stale), None] | [None, Some(Flaw::Stale)]
+            if overlap_decides(runs, ops, usize::from(flaws[1].is_some())) =>
+        {
+            "This read is stale on the side without quorum overlap."
         }
         [Some(Flaw::Stale), None] | [None, Some(Flaw::Stale)] => "This read is stale on one side only.",
         _ if is_failure[0] == is_failure[1] => "The answers differ.",
@@ -193,7 +193,10 @@ fn head_start(runs: Runs<'_>, gets: [&Op; 2], flaws: [Option<Flaw>; 2], names: &
     let lead = |op: &Op, get: &Op| Some(get.start.since(op.end.as_ref()?.at));
     (sooner > Span::ZERO
         && other.start == write.start
-        && lead(write, gets[stale]) == lead(other, gets[1 - stale]))
+        && lead(write, gets[stale]) == lead(other, gets[1 - stale])
+        && [(runs[stale], write), (runs[1 - stale], other)]
+            .into_iter()
+            .any(|(run, write)| timing::arrives_just_after(run.trace(), write, gets[stale], sooner)))
     .then(|| {
         let earlier = text::rounded(sooner);
         let kind = write.kind.name();
@@ -292,7 +295,7 @@ fn remedy(runs: Runs<'_>, checked: [u64; 2], [left, right]: &[Side; 2]) -> (Sent
         [0, 1].map(|side| runs[side].trace().requests().len() - failures(runs[side], 0, u64::MAX));
     let cost = if ok_after < ok_before { "Instead, a request fails or times out." } else { "" };
     let rest = format!("These steps violate {} with {left}, but not with {right}.", listed(&expected));
-    (Sentence::new("The violation is gone.", rest).and(cost), true)
+    (Sentence::new("Only one side has the violation.", rest).and(cost), true)
 }
 
 fn failures(run: &Recording, from: u64, to: u64) -> usize {

@@ -268,7 +268,7 @@ impl Comparison {
             }
             _ => Sentence::new(
                 "The same steps under other settings.",
-                format!("Left: {}. Right: {}.", self.point.names[0], self.point.names[1]),
+                format!("One side has {}; the other has {}.", self.point.names[0], self.point.names[1]),
             ),
         }
     }

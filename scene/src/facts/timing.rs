@@ -2,6 +2,7 @@
 //! the index of a run.
 
 use super::answer::{Flaw, Reply};
+use super::{cause, delivery, writes};
 use ringside_core::{Kind, NodeId, RequestId, Span, Time};
 use ringside_sim::warnings::unsuspected;
 use ringside_sim::{Op, Recording, Trace};
@@ -88,9 +89,31 @@ impl TooSoon {
     }
 }
 
+/// Whether a write reaches a node of a get's quorum while the get runs, or at most `delay` after it. The get might have seen the
+/// write if it had begun that much later. A read repair does not count, since the get itself may have caused it.
+pub(crate) fn arrives_just_after(trace: &Trace, write: &Op, get: &Op, delay: Span) -> bool {
+    let Some(end) = &get.end else { return false };
+    trace.messages.iter().any(|sent| {
+        sent.travel.is_some_and(|way| (get.start..=end.at + delay).contains(&way.due))
+            && !delivery::was_lost(sent)
+            && sent.envelope.message.kind() != Kind::Repair
+            && cause::counted(get).contains(&sent.envelope.to)
+            && delivery::carried(&sent.envelope.message, &write.key)
+                .is_some_and(|versions| writes::has(versions, write))
+    })
+}
+
 /// How long the client waited for its answer.
 pub(crate) fn duration(op: &Op) -> Option<Span> {
     op.end.as_ref().map(|end| end.at.since(op.start))
+}
+
+/// How long a picture of an answered request waits for its messages in flight. A slower message is a story of its own.
+pub(crate) fn settling_time(op: &Op) -> Span {
+    /// The wait, as a multiple of the request's latency.
+    const LATENCIES: u64 = 4;
+    const LEAST_WAIT: Span = Span::from_millis(20);
+    duration(op).unwrap_or(Span::ZERO).times(LATENCIES).max(LEAST_WAIT)
 }
 
 /// The position at which a request has its answer, and its last message has arrived or is lost.
