@@ -12,6 +12,7 @@ mod markers;
 mod moment;
 mod offer;
 mod request;
+mod rest;
 mod screen;
 mod still;
 mod tuned;

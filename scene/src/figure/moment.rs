@@ -1,5 +1,6 @@
 //! Finds the moment that best shows what a run demonstrates, using its checkers and its story.
 
+use super::rest;
 use crate::facts::exchange::Exchange;
 use crate::story::violation::{self, Violation};
 use crate::story::{Beat, Scene, Story, Subject};
@@ -24,16 +25,27 @@ const MAX_CANDIDATES: usize = 16;
 /// The moment that a run's figure shows, best seen in [`Scene::best_view`]. It is the first of these that the run has: a
 /// lesson's measurement, a violated property, a membership change, a false suspicion, a failed request, a repair by
 /// anti-entropy, siblings, a stored hint, a read repair, a get that asked a further replica, a detected failure, an answer.
+/// Acks that are then in flight arrive first, if nothing else happens meanwhile.
 ///
 /// Runs the recording as far as it is searched, which is at most 20,000 events.
 pub fn moment(recording: &mut Recording) -> Spot {
-    Search::new(recording).point()
+    let search = Search::new(recording);
+    search.at_rest(search.point())
 }
 
 /// The moment at which `view` has the most to show. If `view` is the best view at [`moment`], it is that moment, except that the
 /// Versions view advances to the last write of the key shown.
 pub fn moment_for(recording: &mut Recording, view: StageView) -> Spot {
     let search = Search::new(recording);
+    search.at_rest(highlight(&search, view))
+}
+
+/// As [`moment_for`], without waiting for acks in flight.
+pub(super) fn exact_moment_for(recording: &mut Recording, view: StageView) -> Spot {
+    highlight(&Search::new(recording), view)
+}
+
+fn highlight(search: &Search<'_>, view: StageView) -> Spot {
     let point = search.point();
     if view.highlight() == Highlight::LastWrite
         && search.violation.is_none()
@@ -100,6 +112,15 @@ impl<'a> Search<'a> {
             .or_else(|| self.last_answer())
             .or_else(|| self.stops().next())
             .unwrap_or_else(|| self.spot(self.story.at(self.end).position))
+    }
+
+    /// The moment at which the acks in flight at `spot` have arrived. A violation and a lesson's stop keep their moments.
+    fn at_rest(&self, spot: Spot) -> Spot {
+        if self.stops().chain(self.violation).any(|fixed| fixed == spot) {
+            return spot;
+        }
+        rest::after_acks(self.recording, &self.story, spot.position, self.end)
+            .map_or(spot, |position| self.spot(position))
     }
 
     /// The first read that shows a violation, or else the event that causes it. Properties that the scenario expects to

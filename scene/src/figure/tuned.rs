@@ -1,6 +1,6 @@
 //! The view and the moment with which a figure opens if it has controls for its reader (the `tune` option).
 
-use super::moment_for;
+use super::moment::exact_moment_for;
 use crate::facts::answer::Flaw;
 use crate::story::{Story, Subject};
 use crate::views::StageView;
@@ -26,14 +26,15 @@ pub fn view_to_tune(tune: Tune, setup: &Setup) -> Option<StageView> {
     (!tune.is_empty()).then_some(view)
 }
 
-/// The moment at which a figure with controls opens: that of [`moment_for`], or else the answer to the last request.
+/// The moment at which a figure with controls opens: that of [`moment_for`](super::moment_for), or else the answer to the last request.
 ///
-/// The last answer shows the effect of a control better if [`moment_for`] finds:
+/// The last answer shows the effect of a control better if `moment_for` finds:
 /// - an earlier request without a flaw, which a control might not change;
 /// - periodic anti-entropy, unless the view is Merkle, since it would hide what a control does to the requests;
 /// - in the Datacenters view, an earlier failure of another client, since both clients have their answers only at the end.
 pub fn moment_to_tune(recording: &mut Recording, view: StageView) -> Spot {
-    let usual = moment_for(recording, view);
+    // Under a reader's choices, a moment after the answer becomes the arrival of the last message. That would hide what a low W risks.
+    let usual = exact_moment_for(recording, view);
     let trace = recording.trace();
     let subject = Story::of(recording).at(usual.position).subject;
     let is_routine = matches!(subject, Subject::Exchange(_))
