@@ -24,6 +24,8 @@ const NOTE_HEIGHT: f64 = 16.0;
 const LOW: f64 = 260.0;
 /// The least space above and below the history.
 const MARGIN: f64 = 6.0;
+/// The least space between the rows of the compact graph at which its arrows are easy to follow.
+const CLEAR_SPACING: f64 = USUAL_SPACING * 0.7;
 /// The smallest scale of the compact graph before versions are left out.
 const LEAST_SCALE: f64 = 0.9;
 /// The scales that are tried for the compact graph, the largest first.
@@ -151,11 +153,12 @@ impl Picture<'_> {
         };
         let needed = |versions: &Versions, cards: &[Card], scale: f64| {
             // The graph is enlarged only as far as that leaves generous spacing between its rows.
-            let spacing = if scale > 1.0 { USUAL_SPACING * 0.7 } else { LEAST_SPACING };
+            let spacing = if scale > 1.0 { CLEAR_SPACING } else { LEAST_SPACING };
             Graph::new(&versions.shown, cards, size.width / scale).height(spacing) * scale
         };
-        if needed(&versions, &cards, LEAST_SCALE) > room(&versions, &cards) {
-            let roomy = Graph::new(&versions.shown, &cards, size.width).height(USUAL_SPACING);
+        let unscaled = Graph::new(&versions.shown, &cards, size.width);
+        if unscaled.height(CLEAR_SPACING) > room(&versions, &cards) {
+            let roomy = unscaled.height(USUAL_SPACING);
             canvas.need_height(size.height + roomy - room(&versions, &cards));
         }
         while needed(&versions, &cards, LEAST_SCALE) > room(&versions, &cards) {

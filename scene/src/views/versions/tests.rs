@@ -209,3 +209,19 @@ fn no_fork_is_foretold_during_a_question_or_if_the_write_will_replace_the_other(
         assert!(has(&run, "cart has 1 current version") && !has(&run, "Bob"));
     }
 }
+
+#[test]
+fn each_version_names_its_client_at_every_width() {
+    let run = Run::of_file(
+        "ringside = 2
+        step = [{ put = { key = 'k', value = 'espresso-beans', client = 'checkout-api', id = 'base' } },
+                { put = { key = 'k', value = 'espresso-beans, oat-milk', client = 'checkout-api', context = 'base' } },
+                { put = { key = 'k', value = 'espresso-beans, paper-filters', client = 'account-web', context = 'base' } }]",
+    );
+    for width in (320..1_000).step_by(40) {
+        let marks = marks(&run, run.end(), Size::new(f64::from(width), 480.0)).unwrap();
+        let count =
+            |client| marks.iter().filter_map(extent).filter(|(text, _)| text.starts_with(client)).count();
+        assert!(count("checkout-api") >= 2 && count("account-web") >= 1, "{width}");
+    }
+}

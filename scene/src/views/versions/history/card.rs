@@ -15,6 +15,7 @@ use crate::views::common::vector::Vector;
 use ringside_core::{NodeId, RequestId};
 
 const VALUE: Lettering = left(13.0).mono().bold();
+const CLIENT: Lettering = left(11.5);
 pub(super) const HOLDERS: Lettering = Lettering::plain(11.5);
 /// The height of a box with one line.
 const BOX_HEIGHT: f64 = 22.0;
@@ -43,18 +44,21 @@ pub(crate) struct Card {
     pub(super) is_lost: bool,
     pub(crate) request: RequestId,
     coordinator: NodeId,
+    /// The client that wrote the version, if it has a name.
+    client: Option<String>,
     // The widths of the texts are cached, since a graph is laid out many times to find what fits.
+    client_width: f64,
     value_width: f64,
     vector_width: f64,
     pub(crate) holders_width: f64,
 }
 
-/// Where a version's box shows the version vector.
+/// Where a version's box shows its client and its version vector.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum BoxStyle {
-    /// The vector follows the value on the same line.
+    /// The value, the vector and the client share a line.
     OneLine,
-    /// The vector is on a second line, below the value.
+    /// The client is on a line above the value, and the vector on a line below it.
     Stacked,
     /// As `Stacked`, with the value on this many `lines` of at most `letters` cells, so that siblings fit side by side.
     Wrapped { letters: usize, lines: usize },
@@ -69,7 +73,8 @@ impl BoxStyle {
         (letters >= FEWEST_LETTERS).then_some(Self::Wrapped { letters, lines })
     }
 
-    pub(super) const fn height(self) -> f64 {
+    /// The height of the value and the vector.
+    const fn height(self) -> f64 {
         match self {
             Self::OneLine => BOX_HEIGHT,
             Self::Stacked => BOX_HEIGHT + LINE,
@@ -97,7 +102,7 @@ impl Card {
                 Some(value) => text::visible(&shorten::value(view.trace(), value, text::LONGEST)),
                 None => view.word("deleted"),
             };
-            // A box does not name its writer. But a wrong wall clock explains the version's fate, so the caption then names the
+            // A box does not name its coordinator. But a wrong wall clock explains the version's fate, so the caption then names the
             // coordinator and its clock offset.
             let clock = write.clock_offset_label(view).filter(|_| !hidden.has(Detail::Timestamps));
             let coordinator = view.name(version.dot.actor.node);
@@ -114,7 +119,11 @@ impl Card {
             };
             let fitting = within(siblings as f64).or_else(|| within(1.0)).cloned();
             let holders = fitting.or(shortest).filter(|words| !words.is_empty());
+            // An author who hides the writers of the tree hides them here too.
+            let client = write.client().filter(|client| write.writer(view).contains(client));
             Self {
+                client_width: client.map_or(0.0, |client| CLIENT.width(client)),
+                client: client.map(str::to_owned),
                 value_width: VALUE.width(&value),
                 vector_width: vector.width(),
                 holders_width: holders.as_ref().map_or(0.0, |holders| HOLDERS.width(holders)),
@@ -138,13 +147,25 @@ impl Card {
 
     pub(crate) fn width(&self, style: BoxStyle) -> f64 {
         let words = match style {
-            BoxStyle::OneLine => self.value_width + VECTOR_GAP + self.vector_width,
+            BoxStyle::OneLine => {
+                let client = if self.client.is_some() { VECTOR_GAP + self.client_width } else { 0.0 };
+                self.value_width + VECTOR_GAP + self.vector_width + client
+            }
             BoxStyle::Stacked => self.value_width.max(self.vector_width),
             BoxStyle::Wrapped { letters, .. } => {
                 self.value_width.min(VALUE.width("m") * letters as f64).max(self.vector_width)
             }
         };
-        LEFT_PADDING + RIGHT_PADDING + words
+        LEFT_PADDING + RIGHT_PADDING + words.max(self.client_width)
+    }
+
+    pub(super) fn height(&self, style: BoxStyle) -> f64 {
+        self.client_height(style) + style.height()
+    }
+
+    /// The height of the line with the client's name; 0 if it has no line of its own.
+    fn client_height(&self, style: BoxStyle) -> f64 {
+        if self.client.is_some() && style != BoxStyle::OneLine { LINE } else { 0.0 }
     }
 
     /// Whether this version is neither current nor lost, so that a graph that is too tall may omit it.
@@ -172,7 +193,17 @@ impl Card {
     pub(super) fn draw(&self, rect: Rect, style: BoxStyle, canvas: &mut Canvas) {
         let ink = if self.fate.is_current() { Ink::Text } else { Ink::Muted };
         canvas.draw(rect.plaque().fill(Ink::Ground).stroke(self.outline()));
-        let start = rect.corner().moved(LEFT_PADDING, BOX_HEIGHT / 2.0);
+        let first = rect.corner().moved(LEFT_PADDING, BOX_HEIGHT / 2.0);
+        if let Some(client) = &self.client {
+            let at_the_end = Point::new(rect.right() - RIGHT_PADDING - self.client_width, first.y);
+            canvas.text(
+                if style == BoxStyle::OneLine { at_the_end } else { first },
+                client,
+                CLIENT,
+                Ink::Muted,
+            );
+        }
+        let start = first.moved(0.0, self.client_height(style));
         let end = start.moved(self.value_width, 0.0);
         let dot = Mark::circle(start.moved(-9.5, 0.0), 4.5);
         canvas.draw(dot.fill(Ink::Node(self.coordinator)).line_of(Ink::Rim, 1.0));

@@ -31,6 +31,7 @@ pub(crate) struct Graph<'a> {
 struct Row {
     cells: Vec<Cell>,
     style: BoxStyle,
+    box_height: f64,
     /// Whether the row has a line of captions below its boxes. If not, a single box has its caption beside it.
     captioned: bool,
 }
@@ -63,7 +64,7 @@ pub fn graph(view: &View<'_>, versions: &Versions, width: f64) -> (Vec<Mark>, Si
 
 impl Row {
     fn height(&self) -> f64 {
-        self.style.height() + if self.captioned { LINE } else { 0.0 }
+        self.box_height + if self.captioned { LINE } else { 0.0 }
     }
 }
 
@@ -121,7 +122,8 @@ impl<'a> Graph<'a> {
             [only] => self.cards[only.version].holders_width > (only.left - GAP).max(0.0),
             _ => members.iter().any(|version| self.cards[*version].holders.is_some()),
         };
-        Row { cells, style, captioned }
+        let box_height = members.iter().map(|version| self.cards[*version].height(style)).fold(0.0, f64::max);
+        Row { cells, style, box_height, captioned }
     }
 
     /// The graph's height with `spacing` pixels between rows.
@@ -147,7 +149,7 @@ impl<'a> Graph<'a> {
         for (index, row) in self.rows.iter().enumerate() {
             for cell in &row.cells {
                 let corner = Point::new(cell.left, self.top(index, spacing));
-                let rect = Rect::from_corner(corner, Size::new(cell.width, row.style.height()));
+                let rect = Rect::from_corner(corner, Size::new(cell.width, row.box_height));
                 places[cell.version] = Place { row: index, rect };
             }
         }
