@@ -2,7 +2,7 @@
 
 use super::Cluster;
 use ringside_core::order::inserted;
-use ringside_core::{Key, NodeId};
+use ringside_core::{Key, Level, NodeId};
 use ringside_scene::board::Board;
 use ringside_scene::mark::Lettering;
 use ringside_scene::sites::{self, Does, Floor, Frame, Handle};
@@ -10,6 +10,7 @@ use ringside_scene::{Size, StageView, View, svg, text};
 use ringside_sim::Act;
 use ringside_sim::look::Words;
 use ringside_sim::trace::OpKind;
+use ringside_sim::vocabulary::level_name;
 use serde_json::{Map, json};
 
 /// The values that clients put, one after the other.
@@ -68,7 +69,21 @@ impl Cluster {
         let mut options: Map<_, _> =
             inserted([("client".to_owned(), json!(of)), ("via".to_owned(), json!(via))]);
         options.extend(value.map(|value| ("value".to_owned(), json!(value))));
+        if let Some(level) = self.own_level(&of, value.is_some()) {
+            let level = if let Level::Count(count) = level { json!(count) } else { json!(level_name(level)) };
+            options.insert(if value.is_some() { "w" } else { "r" }.to_owned(), level);
+        }
         self.request(kind, key.as_str(), options)
+    }
+
+    /// The level that a client gave its latest write or get; before it has made one, the level of its first in the story.
+    fn own_level(&self, client: &str, is_write: bool) -> Option<Level> {
+        let requests = self.session.recording().trace().requests().iter();
+        let mut own = requests.filter(|op| op.client == client && op.kind.is_write() == is_write);
+        let latest = own.clone().rfind(|op| op.start_at <= self.session.position());
+        // N may have been lowered since.
+        let is_possible = |level: &Level| !matches!(level, Level::Count(count) if *count > self.session.snapshot().config.n);
+        latest.or_else(|| own.next())?.level.filter(is_possible)
     }
 
     /// The entry of [`VALUES`] after the key's last put value, so that the next put visibly changes it.

@@ -119,3 +119,23 @@ fn the_still_has_the_authors_text_once() {
         assert_eq!(format!("{} {}", words["lead"], words["rest"]).matches("Mine.").count(), 1, "W = {w}");
     }
 }
+
+#[test]
+fn the_buttons_of_a_client_keep_its_own_levels() {
+    use ringside_core::Level;
+    let mut cluster = open(
+        "ringside = 2
+        cluster = { datacenters = { home = ['A', 'B'], away = ['C', 'D'] }, n = 2 }
+        step = [{ put = { key = 'k', value = 'v', via = 'A', client = 'ann', w = 'local-quorum' } },
+                { get = { key = 'k', via = 'C', client = 'bob', r = 3 } }]",
+    );
+    for (button, level) in [
+        ("Put as ann", Some(Level::LocalQuorum)),
+        ("Get as ann", None),
+        ("Get as bob", Some(Level::Count(3))),
+    ] {
+        cluster.run(None).unwrap();
+        let id = cluster.press(button).unwrap().unwrap();
+        assert_eq!(cluster.session.recording().trace().op_named(&id).unwrap().level, level, "{button}");
+    }
+}
