@@ -30,14 +30,14 @@ static ADVANCES: LazyLock<[Vec<f32>; 3]> = LazyLock::new(|| {
 
 /// The box of a text's letters.
 #[derive(Clone, Copy)]
-struct Letters {
+pub(super) struct Letters {
     middle: Point,
     half: (f64, f64),
 }
 
 impl Letters {
     /// In DejaVu, the font of PNG figures. It is wider than the usual fonts of browsers.
-    fn of(at: Point, text: &str, lettering: Lettering) -> Self {
+    pub(super) fn of(at: Point, text: &str, lettering: Lettering) -> Self {
         let [mono, bold, regular] = &*ADVANCES;
         let advances = match (lettering.mono, lettering.bold) {
             (true, _) => mono,
@@ -55,7 +55,7 @@ impl Letters {
         Self { middle: at.moved(shift, 0.0), half: (half - lettering.size * 0.05, lettering.size * 0.4) }
     }
 
-    fn touches(self, other: Point, half: (f64, f64)) -> bool {
+    pub(super) fn touches(self, other: Point, half: (f64, f64)) -> bool {
         (self.middle.x - other.x).abs() < self.half.0 + half.0
             && (self.middle.y - other.y).abs() < self.half.1 + half.1
     }

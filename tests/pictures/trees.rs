@@ -1,8 +1,9 @@
 //! Merkle trees that are drawn whole: in every shape they are legible, and show the hashes, ranges and counts of the run.
 
+use ringside_core::merkle::{Tree, entry};
 use ringside_core::node::anti_entropy::Comparison;
 use ringside_core::{Key, Message, NodeId};
-use ringside_scene::{Ink, Mark, Presentation, Scene, Selection, Size, StageView, Story, View};
+use ringside_scene::{Ink, Mark, Presentation, Scene, Selection, Shape, Size, StageView, Story, View};
 use ringside_sim::tuning::Tune;
 use ringside_sim::{Recording, ScenarioFile};
 
@@ -178,5 +179,58 @@ fn a_write_changes_the_hashes_from_its_leaf_to_the_root_before_they_are_compared
             assert!(!texts(&marks).any(|(text, _)| text.contains("compared") || text.starts_with("Roots")));
         });
         assert!(pictures > 0, "{shape:?}");
+    }
+}
+
+#[test]
+fn the_trees_are_drawn_from_the_start_and_claim_no_comparison_before_the_first() {
+    for shape in SHAPES {
+        let mut next = 0;
+        throughout(&story(shape, ["A", "B"], "filler = 40", &[("cart", "eggs")]), |scene| {
+            let view = scene.view();
+            assert_eq!(view.position, next, "{shape:?}");
+            next += 1;
+            let lines = StageView::MERKLE.describe(scene).join(" ");
+            if view.trace().acts.last().is_some_and(|repair| *repair <= view.position) {
+                assert!(!lines.contains("not been compared"), "{lines}");
+                return;
+            }
+            let marks = draw(scene, DESKTOP);
+            assert!(!texts(&marks).any(|(text, _)| text.contains("compared") || text.contains("match")));
+            for node in &view.snapshot.nodes {
+                let ring = view.snapshot.plan.ring();
+                let entries = node
+                    .store
+                    .iter()
+                    .map(|(key, held)| (ring.merkle().bucket(ring.leaf(key)), entry(key, held)));
+                let root = &format!("{:032x}", Tree::build(entries).root())[..4];
+                assert!(lines.contains(root) && texts(&marks).any(|(text, _)| text == root), "{lines}");
+            }
+        });
+        assert!(next > 0);
+    }
+}
+
+#[test]
+fn the_arrow_of_a_message_touches_no_label() {
+    for (shape, key) in SHAPES
+        .into_iter()
+        .flat_map(|shape| ["cart", "mail", "news", "shop", "team", "user"].map(|key| (shape, key)))
+    {
+        throughout(&story(shape, ["A", "B"], "filler = 8", &[(key, "eggs")]), |scene| {
+            for room in [Size { width: 656.0, height: 394.0 }, Size { width: 688.0, height: 450.0 }, DESKTOP]
+            {
+                let moving = StageView::MERKLE.moving(scene, room).marks;
+                let arrow: Vec<_> = moving.iter().flat_map(super::layout::points).collect();
+                for mark in StageView::MERKLE.still(scene, room).marks {
+                    let Shape::Text { at, text, lettering } = mark.shape else { continue };
+                    let letters = super::layout::Letters::of(at, &text, lettering);
+                    assert!(
+                        !arrow.iter().any(|at| letters.touches(*at, (0.0, 0.0))),
+                        "{text}, {shape:?}, {key}, {room:?}"
+                    );
+                }
+            }
+        });
     }
 }

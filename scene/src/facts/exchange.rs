@@ -189,6 +189,10 @@ impl Exchange {
             && since.take(super::SEARCHED).any(|op| op.kind.is_write() && !op.is_of_workload())
     }
 
+    pub(crate) fn has_begun(&self, view: &View<'_>) -> bool {
+        view.trace().message(self.root).sent_at <= view.position
+    }
+
     /// The side that has sent keys, if exactly one has.
     pub(crate) fn sender(&self) -> Option<usize> {
         let mut senders = (0..2).filter(|side| self.sent.values().any(|by| by[*side]));

@@ -118,6 +118,14 @@ impl Replicas {
         }
     }
 
+    /// The two nodes of `exchange` at a moment before it begins.
+    pub(crate) fn at(snapshot: &Snapshot, exchange: &Exchange) -> Self {
+        let now = pair(snapshot, exchange.between);
+        let shared = shared_keys(snapshot, exchange.between, now.iter());
+        let keys = count_held(&shared, &now);
+        Self { keys, latest_keys: keys, shared, ..Self::new(snapshot, now) }
+    }
+
     fn new(snapshot: &Snapshot, first: Pair) -> Self {
         let ring = Arc::clone(snapshot.plan.ring());
         Self {

@@ -182,9 +182,11 @@ impl Examiner {
 
     fn scene(&mut self, scene: &Scene<'_>, reading: &Reading<'_>, exchange: Option<&Exchange<'_>>) {
         let lines = self.view.describe(scene);
-        // `trees.rs` checks the picture of a write that comes before its exchange.
-        if self.view.empty(scene).is_some() || lines.iter().any(|line| line.starts_with("The write changed"))
-        {
+        // `trees.rs` checks the pictures that come before an exchange.
+        let is_before = |line: &String| {
+            line.starts_with("The write changed") || line == "The trees have not been compared yet."
+        };
+        if self.view.empty(scene).is_some() || lines.iter().any(is_before) {
             return;
         }
         let subject = &Subject { reading, op: scene.view().op(), key: scene.view().key(), other: None };

@@ -110,10 +110,13 @@ impl Flight {
         }
     }
 
-    /// The rectangle that the message's chip sweeps during its flight.
-    pub(super) fn track(&self) -> Rect {
+    /// Keeps labels off the arrow, and out of the rectangle that the message's chip sweeps during its flight.
+    pub(super) fn reserve(&self, canvas: &mut Canvas) {
         let half = self.chip().size.centre();
-        Rect::between(self.travel().from, self.travel().to).padded(half.x, half.y)
+        canvas.placer().take(Rect::between(self.travel().from, self.travel().to).padded(half.x, half.y));
+        if let Way::Between { arrow, .. } = self.way {
+            canvas.placer().take(Rect::between(arrow.from, arrow.to).grown(1.0));
+        }
     }
 
     pub(super) fn draw(&self, canvas: &mut Canvas) {

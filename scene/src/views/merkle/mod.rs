@@ -49,7 +49,9 @@ pub(super) const ROW: Row = Row {
     highlight: Highlight::Exchange,
     shows_requests: false,
     empty: |scene| {
-        let is_empty = latest(scene).is_none() && write::before_exchange(scene).is_none();
+        let is_empty = latest(scene).is_none()
+            && write::before_exchange(scene).is_none()
+            && write::first_exchange(scene).is_none();
         is_empty.then_some("no Merkle trees have been compared yet")
     },
     offer: |scene| narrated(scene).is_none().then_some(Experiment::Repair),
@@ -76,7 +78,7 @@ pub(super) const ROW: Row = Row {
 fn still(scene: &Scene<'_>, canvas: &mut Canvas) {
     let Some((exchange, replicas)) = shown(scene) else { return };
     if let Some(flight) = flight(scene, &exchange, canvas.size()) {
-        canvas.placer().take(flight.track());
+        flight.reserve(canvas);
     }
     // Large trees leave a strip below them for explaining how a parent's hash is computed. Small trees explain
     // that in their own footer.
@@ -134,10 +136,10 @@ fn narrated(scene: &Scene<'_>) -> Option<ringside_sim::MessageId> {
 }
 
 /// The exchange to draw, with the trees and stores of its two nodes: the next exchange if it will repair the
-/// current write, or else the latest one.
+/// current write, or else the latest one, or else the first that is to come.
 fn shown(scene: &Scene<'_>) -> Option<(Exchange, Rc<Replicas>)> {
     write::before_exchange(scene).or_else(|| {
-        let exchange = latest(scene)?;
+        let Some(exchange) = latest(scene) else { return write::uncompared(scene) };
         let replicas = scene.replicas(&exchange);
         Some((exchange, replicas))
     })
@@ -297,6 +299,10 @@ fn describe(scene: &Scene<'_>, exchange: &Exchange, replicas: &Replicas) -> Vec<
     }
     if replicas.written.is_some() {
         lines.push(format!("{}.", write::effect(exchange, replicas, |node| view.name(node))));
+        return lines;
+    }
+    if !exchange.has_begun(view) {
+        lines.push("The trees have not been compared yet.".to_owned());
         return lines;
     }
     for (key, by) in exchange.sent.iter().take(MOST_NAMED) {

@@ -227,6 +227,8 @@ impl Trees<'_> {
         let forms = if self.replicas.written.is_some() {
             let effect = write::effect(self.exchange, self.replicas, |node| self.view.name(node));
             vec![effect, format!("{} changed", write::changed_hashes(self.replicas))]
+        } else if !self.exchange.has_begun(self.view) {
+            Vec::new()
         } else if let Some(forms) = caveat(self.view, self.exchange) {
             forms
         } else {

@@ -30,7 +30,7 @@ pub(super) fn draw_between(trees: &Trees<'_>, canvas: &mut Canvas) {
     let of_leaf = |leaf| Some((mirror.leaf(leaf).centre.x, Difference::in_leaf(view, replicas, leaf)?));
     let all: Vec<_> = (0..replicas.shape.leaves()).filter_map(of_leaf).collect();
     // While no message is in flight, the values may extend into the column that is reserved for messages.
-    let is_quiet = replicas.written.is_some() || exchange.in_flight.is_empty();
+    let is_quiet = !exchange.has_begun(view) || exchange.in_flight.is_empty();
     let [left, right] = if is_quiet { mirror.edges() } else { mirror.edges_without_messages() };
     for (index, (x, sides)) in all.iter().enumerate() {
         // Two neighbouring values split the space between them equally.

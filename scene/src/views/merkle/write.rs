@@ -1,5 +1,5 @@
-//! The write that comes before an anti-entropy exchange. Small trees highlight the hashes that the write changes, which are the ones
-//! that the exchange will later find to differ.
+//! Small trees before an anti-entropy exchange. They highlight the hashes that a write changes, which are the ones that the exchange
+//! will later find to differ.
 
 use super::mirror::is_small;
 use crate::facts::exchange::Exchange;
@@ -7,6 +7,7 @@ use crate::facts::replicas::Replicas;
 use crate::narration::text;
 use crate::story::{Scene, Subject};
 use ringside_core::NodeId;
+use ringside_sim::MessageId;
 use std::rc::Rc;
 
 /// How many of the story's upcoming captions are searched for the next exchange.
@@ -20,9 +21,7 @@ pub(super) fn before_exchange(scene: &Scene<'_>) -> Option<(Exchange, Rc<Replica
     let ring = view.snapshot.plan.ring();
     let Subject::Request(request) = scene.beat.subject else { return None };
     let write = trace.op(request).filter(|op| op.kind.is_write() && is_small(ring.merkle()))?;
-    let mut ahead = scene.story.around(view.position).1.iter().take(AHEAD);
-    let root =
-        ahead.find_map(|beat| if let Subject::Exchange(root) = beat.subject { Some(root) } else { None })?;
+    let root = next_exchange(scene)?;
     let has_begun = trace.message(root).sent_at <= view.position;
     if has_begun || !Exchange::of(trace, root, u64::MAX).sent.contains_key(&write.key) {
         return None;
@@ -31,6 +30,30 @@ pub(super) fn before_exchange(scene: &Scene<'_>) -> Option<(Exchange, Rc<Replica
     let key = [root.0.into(), write.start_at, view.position];
     let replicas = scene.story.rehashed.get(key, || Replicas::around(view, &exchange, write));
     replicas.are_changed_only_by(write, ring).then_some((exchange, replicas))
+}
+
+/// The first message of the next exchange that the story has a caption for.
+fn next_exchange(scene: &Scene<'_>) -> Option<MessageId> {
+    let mut ahead = scene.story.around(scene.view.position).1.iter().take(AHEAD);
+    ahead.find_map(|beat| if let Subject::Exchange(root) = beat.subject { Some(root) } else { None })
+}
+
+/// The exchange whose trees are drawn until it begins. Large trees would show only their roots, and what a visitor will do is not
+/// known in advance, so neither has one.
+pub(super) fn first_exchange(scene: &Scene<'_>) -> Option<MessageId> {
+    let view = &scene.view;
+    next_exchange(scene)
+        .filter(|_| is_small(view.snapshot.plan.ring().merkle()) && view.recording.own_acts().is_empty())
+}
+
+/// The [`first_exchange`], with the trees of its two nodes as they are now.
+pub(super) fn uncompared(scene: &Scene<'_>) -> Option<(Exchange, Rc<Replicas>)> {
+    let view = &scene.view;
+    let exchange = Exchange::of(view.trace(), first_exchange(scene)?, view.position);
+    // No write begins at the last position, so this key is none of those of `before_exchange`.
+    let key = [exchange.root.0.into(), u64::MAX, view.position];
+    let replicas = scene.story.rehashed.get(key, || Replicas::at(view.snapshot, &exchange));
+    Some((exchange, replicas))
 }
 
 /// How many hashes of a tree one key changes: `4 of 15 hashes`.
