@@ -2,8 +2,8 @@
 
 use std::collections::BTreeMap;
 
-use ringside_scene::StageView;
-use ringside_scene::figure::{Extent, Request};
+use ringside_scene::figure::{Extent, Request, Space};
+use ringside_scene::{Mark, Presentation, Selection, Shape, Size, StageView, View};
 use ringside_sim::{Recording, ScenarioFile};
 
 use super::story::Story;
@@ -132,6 +132,37 @@ fn the_default_figure_of_a_cluster_with_a_node_down_shows_the_answer_and_the_hin
             let count = |text: &str| visible(&svg).matches(&format!(">{text}<")).count();
             let found = [count("ok").min(1), count(&format!("hint for {down}")), count("milk")];
             assert_eq!(found, [1, 1, nodes - 1], "{file}");
+        }
+    }
+}
+
+#[test]
+fn a_join_of_nodes_with_long_names_has_a_large_ring_and_one_shape_for_each_node() {
+    let file = "ringside = 2\nfiller = 200\nstep = [{ join = 'kv-use1-05' }]
+        cluster.nodes = ['kv-use1-01', 'kv-use1-02', 'kv-use1-03', 'kv-use1-04']";
+    let mut run = Recording::open(ScenarioFile::parse(file).expect("it is valid"), Vec::new());
+    run.run_story(20_000);
+    let runs = [(run, Presentation::default())];
+    let run = &runs[0].0;
+    let shown = StageView::REBALANCING;
+    let room = Size { width: 656.0, height: 394.0 };
+    let extent = Extent::of_story(&runs, &|_| shown, Space::new(&|_| room, room)).expect("it is small");
+    let size = extent.fit(shown).map_or(room, |(size, _)| size);
+    let position = run.len();
+    let view = View {
+        recording: run,
+        snapshot: &run.snapshot(position),
+        position,
+        now: run.ended(),
+        selection: &Selection::default(),
+    };
+    let draw = |size| ringside_scene::Story::of(run).show(&view, false, |scene| shown.marks(scene, size));
+    assert!(draw(size).iter().any(|mark| matches!(mark.shape, Shape::Arc { inner, .. } if inner > 90.0)));
+    for marks in [room, size].map(draw) {
+        for mark in &marks {
+            let Shape::Circle { centre, .. } = mark.shape else { continue };
+            let is_tag = |other: &Mark| matches!(&other.shape, Shape::Path { points, closed: true } if points[0].towards(points[points.len() / 2], 0.5).distance(centre) < 1.0);
+            assert!(!marks.iter().any(is_tag), "a tag lies across the disc at {centre:?}");
         }
     }
 }

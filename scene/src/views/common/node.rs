@@ -89,7 +89,14 @@ pub(crate) fn running_disc(view: &View<'_>, node: NodeId, circle: Circle, width:
 pub(crate) fn labelled_disc(view: &View<'_>, node: NodeId, circle: Circle, width: f64, canvas: &mut Canvas) {
     let width = if view.setup().names.len() <= MOST_TAGS { width } else { 0.0 };
     let naming = Naming::within(view, node, circle.radius, width);
-    disc_as(view, node, circle, Condition::of(view, node), naming, canvas);
+    let condition = Condition::of(view, node);
+    // A small disc would only peep out from behind its tag. A node that is not up needs the disc for its slash or its dashes.
+    if matches!(naming, Naming::Across) && condition == Condition::Up && circle.radius < TAG_HEIGHT {
+        canvas.pin(Pinned::Node(node), circle.bounds());
+        draw_tag(view, node, circle.centre, condition, canvas);
+    } else {
+        disc_as(view, node, circle, condition, naming, canvas);
+    }
 }
 
 /// The width of the name tag that [`labelled_disc`] draws for a node in this layout; 0 if it draws no tag.

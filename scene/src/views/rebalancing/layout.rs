@@ -25,6 +25,10 @@ const WIDTH_FOR_TWO_RINGS: f64 = 510.0;
 const BARS_WITHOUT_NAMES: f64 = 170.0;
 /// The height of one of two stacked rings, with its title and its legend.
 const RING_WITH_TEXTS: f64 = 330.0;
+/// The height of two rings side by side, with their titles and legend, at which their ranges can be told apart.
+const RINGS_ABOVE_BARS: f64 = 390.0;
+/// The greatest height of the bars below two such rings.
+const TALLEST_BARS_BELOW: f64 = 130.0;
 /// The height of the balance chart below the bars on a phone.
 const CURVE_HEIGHT: f64 = 160.0;
 
@@ -235,7 +239,7 @@ impl Layout {
             let corner = Point::new(width - bars.width - 14.0, 8.0);
             (Size::new(corner.x - 14.0, height), Rect::from_corner(corner, bars))
         } else {
-            let bars = Size::new(width.min(460.0) - 24.0, (height * 0.3).min(130.0));
+            let bars = Size::new(width.min(460.0) - 24.0, (height * 0.3).min(TALLEST_BARS_BELOW));
             let corner = Point::new((width - bars.width) / 2.0, height - bars.height);
             (Size::new(width, corner.y), Rect::from_corner(corner, bars))
         };
@@ -243,10 +247,15 @@ impl Layout {
         // The radius leaves space for the titles above the rings and for the legend below them.
         let outer = (room.width / 2.0 - 3.0).min(room.height / 2.0 - 42.0);
         let centre = room.centre().moved(0.0, 4.0);
+        let needed_height = match bars_beside_two_rings(view, size) {
+            _ if is_narrow(size) => stacked,
+            Some(_) => 0.0,
+            None => RINGS_ABOVE_BARS + TALLEST_BARS_BELOW,
+        };
         Self {
             bars: Some(bars),
             modulo_centre: Some(centre.moved(room.width, 0.0)),
-            needed_height: if is_narrow(size) { stacked } else { 0.0 },
+            needed_height,
             ..Self::of(Dial::around(view, room, centre, ring_within(outer)))
         }
     }
