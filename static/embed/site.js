@@ -7,6 +7,8 @@ import { stillKey, stillPath } from "./key.js";
 
 /** How long a still that has arrived waits for earlier ones, in milliseconds. */
 const PATIENCE = 1000;
+/** The wait is counted in ticks of this length. A busy page misses ticks, and so does not take its own work for a stalled download. */
+const TICK = 50;
 
 /**
  * @param {string} site
@@ -68,7 +70,11 @@ function queue() {
     await new Promise((resolve) => {
       turn.proceed = () => resolve(undefined);
       advance(0);
-      if (turns.includes(turn)) setTimeout(() => advance(turns.indexOf(turn) + 1), PATIENCE);
+      const wait = (/** @type {number} */ left) => {
+        if (left <= 0) advance(turns.indexOf(turn) + 1);
+        else if (turns.includes(turn)) setTimeout(() => wait(left - TICK), TICK);
+      };
+      wait(PATIENCE);
     });
   };
 }

@@ -184,6 +184,26 @@ fn a_stalled_still_holds_up_no_other_and_those_keep_their_order() {
 
 #[test]
 #[ignore = "needs dist/ and Chromium: cargo xtask test"]
+fn a_busy_page_keeps_its_stills_in_order() {
+    let all = &fences()[..2];
+    // The first still and the page's timers wait for the test.
+    let gates = "<script>
+        const gate = Promise.withResolvers(), original = fetch, later = setTimeout, timers = [];
+        let asked = 0;
+        window.fetch = async (url) => (asked++ || await gate.promise, original(url));
+        window.setTimeout = (run, ...rest) => new Error().stack.includes('site.js') ? timers.push(run) : later(run, ...rest);
+    </script>";
+    let blocks: String = all.iter().map(|fence| block(fence)).collect();
+    let host = Host::in_handbook(&drawn("busy", all), gates, &blocks, false);
+    host.page.wait_until("the second still waits", "timers.length > 0");
+    // After a long task, every timer that was set before it is due.
+    host.value("(timers.splice(0).forEach((run) => run()), gate.resolve())");
+    host.wait_figures(2);
+    assert_eq!(host.value("told.filter((it) => it.event === 'ready').map((it) => it.of)"), json!([0, 1]));
+}
+
+#[test]
+#[ignore = "needs dist/ and Chromium: cargo xtask test"]
 fn a_tag_gets_the_still_of_its_attributes_on_a_board_as_wide_as_its_player() {
     let scenario = "#:player view=ring\nringside = 2\ntitle = 'A put'\nstep = [{ put = { key = 'cart', value = 'tea' } }]";
     let tag = |attributes: &str| {
