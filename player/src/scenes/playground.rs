@@ -7,7 +7,7 @@ use crate::playback::Direction;
 use crate::run::{CLIENT, Run};
 use ringside_core::Key;
 use ringside_scene::narrate::Sentence;
-use ringside_scene::{Opening, Scene, StageView, text};
+use ringside_scene::{Beat, Opening, Scene, StageView, text};
 use ringside_sim::{Act, Placed, What};
 
 /// The most preloaded keys on the ring. The names of more would leave no room for the visitor's own.
@@ -37,7 +37,7 @@ pub(super) fn caption(deck: &Deck, activity: &Activity, scene: &Scene<'_>, view:
     let is_home = view == StageView::home(deck.run.recording().setup());
     let caption = if is_home { home_caption(deck, activity, scene, view) } else { view.caption(scene) };
     let follows_nodes = is_home || [StageView::SEQUENCE, StageView::GOSSIP].contains(&view);
-    if follows_nodes && scene.step().is_none() && waits_for_play(deck) {
+    if follows_nodes && scene.step().is_none() && !is_within_recovery(deck) && waits_for_play(deck) {
         return caption.and("Time stands still; Play lets it go on.");
     }
     let advice = if !view.shows_requests() && deck.playback.playing() && scene.path_of_subject().is_some() {
@@ -84,6 +84,13 @@ pub(super) fn is_settled(deck: &Deck, activity: &Activity) -> bool {
         && !playback.playing()
         && !playback.has_step(run, Direction::Forward, activity.steps(run))
         && !run.has_unnoticed_change()
+}
+
+/// Whether the clock stands between two steps of gossip, where only the visitor can have stopped it.
+fn is_within_recovery(deck: &Deck) -> bool {
+    let story = deck.run.story();
+    let (past, ahead) = story.around(deck.run.position());
+    [past.last(), ahead.first()].into_iter().all(|beat| beat.is_some_and(Beat::is_recovery))
 }
 
 /// Whether the clock rests after the visitor's last action, while the cluster has yet to notice something.

@@ -164,9 +164,10 @@ pub(in crate::views) fn caption(scene: &Scene<'_>) -> Sentence {
         Outcome::Fresh => ("a get sees the latest put while no node fails", ""),
         Outcome::Unavailable => ("requests fail", Case::UNAVAILABLE_ADVICE),
     };
-    // Without N, the verdict on R = 1 and W = 1 would read as a rule for any cluster.
-    let n =
-        if case.result == Outcome::Fresh { format!("N = {}, ", case.replicas.len()) } else { String::new() };
+    // Without N, the verdict on R = 1 and W = 1 would read as a rule for any cluster, and a changed N would seem not to matter.
+    let names_n = case.result == Outcome::Fresh
+        || case.result == Outcome::Stale && view.snapshot.config.n != view.setup().config.n;
+    let n = if names_n { format!("N = {}, ", case.replicas.len()) } else { String::new() };
     case.and_caveats(view, Sentence::new(format!("With {n}{r} and {w}, {result}."), rest))
 }
 

@@ -1,7 +1,6 @@
 //! A recovery in the ring's panel: each node that has had a suspicion, and who has ended it.
 
 use super::PLAIN;
-use crate::View;
 use crate::draw::label::Label;
 use crate::draw::mark::Ink;
 use crate::draw::parts::SMALLEST_TEXT;
@@ -10,6 +9,7 @@ use crate::narration::label;
 use crate::views::common::layout::LETTERED;
 use crate::views::common::node;
 use crate::views::common::row::Row;
+use crate::{Size, View};
 use ringside_core::NodeId;
 use std::collections::BTreeSet;
 
@@ -26,8 +26,17 @@ pub(super) fn diagrams(view: &View<'_>, tidings: &[Tiding], width: f64) -> Vec<R
         Some(Row::joined([head, Row::text(words.words, words.lettering, Ink::Text)], GAP))
     };
     let rows: Vec<Row> = view.setup().nodes().filter_map(row).collect();
+    let mut columns = rows.clone();
+    // With as many rows as the first, the second column is level with it.
+    columns.resize(rows.len().next_multiple_of(2), Row::of_marks(Vec::new(), Size::new(0.0, LETTERED * 2.0)));
+    let (first, second) = columns.split_at(columns.len() / 2);
+    let in_columns = Row::joined([first, second].map(|rows| Row::stacked(rows.to_vec(), GAP)), GAP * 2.0);
     // The ring has the same in its labels and arrows, so a panel without room keeps only its heading.
-    SPACINGS.map(|spacing| Row::stacked(rows.clone(), spacing)).into_iter().chain([Row::default()]).collect()
+    SPACINGS
+        .map(|spacing| Row::stacked(rows.clone(), spacing))
+        .into_iter()
+        .chain([in_columns, Row::default()])
+        .collect()
 }
 
 /// Whom a node still distrusts, or else who has told it of whom; `None` if it has had no suspicion.
