@@ -11,7 +11,7 @@ use super::changes::Change;
 use super::episodes::Tick;
 use super::labels::Style;
 use super::lanes::Lanes;
-use crowds::{crowding, fan_width};
+use crowds::{crowding, fan_width, width_to_pass};
 use ringside_core::order::by_number;
 use ringside_core::{Span, Time};
 use ringside_sim::Trace;
@@ -107,7 +107,11 @@ impl Axis {
         let mut client_labels = [Vec::new(), Vec::new()];
         for arrow in arrows {
             let length = style.length(arrow) + crowding(arrow, arrows);
-            distances.push((arrow.start, arrow.end, length.max(fan_width(arrow, arrows, lanes))));
+            distances.push((
+                arrow.start,
+                arrow.end,
+                length.max(fan_width(arrow, arrows, lanes)).max(width_to_pass(arrow, arrows)),
+            ));
             if let Role::Answer(op) = arrow.role {
                 distances.push((Tick::at(op.start_at), arrow.end, 12.0));
             }

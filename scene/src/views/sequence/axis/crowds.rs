@@ -1,5 +1,6 @@
 //! The width that an arrow needs because other messages are in flight with it.
 
+use crate::facts::delivery::was_lost;
 use crate::views::sequence::arrows::{Arrow, Role};
 use crate::views::sequence::lanes::Lanes;
 
@@ -34,4 +35,15 @@ pub(super) fn fan_width(arrow: &Arrow<'_>, arrows: &[Arrow<'_>], lanes: &Lanes<'
     let goes_down = |arrow: &Arrow<'_>| lanes.y(arrow.to) > lanes.y(arrow.from);
     let fan = arrows.iter().filter(|other| start(other) == Some(own) && goes_down(other) == goes_down(arrow));
     (fan.skip(1).count() as f64 * FAN_PITCH).min(MOST_CROWDING)
+}
+
+/// The least width of an arrow that is in flight when another message is lost. A steeper one could not bend around that ✕.
+pub(super) fn width_to_pass(arrow: &Arrow<'_>, arrows: &[Arrow<'_>]) -> f64 {
+    const WIDTH: f64 = 28.0;
+    let is_lost_meanwhile = |other: &Arrow<'_>| {
+        arrow.start < other.end
+            && other.end < arrow.end
+            && matches!(other.role, Role::Message(message) if was_lost(message))
+    };
+    if arrows.iter().any(is_lost_meanwhile) { WIDTH } else { 0.0 }
 }

@@ -24,7 +24,9 @@ const BEND_COST: f64 = 0.06;
 /// The further cost of a bend, by its square.
 const STRONG_BEND_COST: f64 = 0.35;
 /// The cost of two arrows from one point that cross each other.
-const CROSSING_COST: f64 = 0.3;
+const TANGLE_COST: f64 = 0.3;
+/// The cost of a ✕ in the middle of another arrow. It is the highest, since that picture is false and not only unclear.
+const CROSS_COST: f64 = 5.0;
 /// The cost of each pixel by which a ✕ moves.
 const MOVE_COST: f64 = 0.003;
 /// How often each arrow may give way. One arrow's bend can make room for another.
@@ -147,11 +149,11 @@ impl Route {
         } else {
             0.0
         };
-        let own = if self.has_cross { lack(other.line.distance(line.to), AROUND_CROSS) } else { 0.0 };
-        let theirs = if other.has_cross { lack(line.distance(other.line.to), AROUND_CROSS) } else { 0.0 };
+        let own = if self.has_cross { nearness(line.to, other.line) } else { 0.0 };
+        let theirs = if other.has_cross { nearness(other.line.to, line) } else { 0.0 };
         let outgoing = other.outgoing();
         let fan = if leave_together(line, outgoing) { overlap(line, outgoing) } else { 0.0 };
-        (between + own + theirs) * 2.0 + fan
+        (between + own + theirs) * CROSS_COST + fan
     }
 }
 
@@ -201,9 +203,17 @@ fn overlap(one: Bow, other: Bow) -> f64 {
             [short, long].map(|line| line.at_height(part * height / line.bounds().size.height).x);
         own < other
     };
-    let crossing = if is_left(0.1) == is_left(1.0) { 0.0 } else { CROSSING_COST };
+    let crossing = if is_left(0.1) == is_left(1.0) { 0.0 } else { TANGLE_COST };
     let passing = lack_at(short.to, AROUND_TIP);
     midway + lack_at(short.to, BETWEEN_LINES) * 2.0 + passing * passing * 0.5 + crossing
+}
+
+/// How near a line comes to a ✕; 0 if it keeps its distance. One touch counts for more than several near misses.
+fn nearness(cross: Point, line: Bow) -> f64 {
+    /// The distance from the middle of a ✕ within which a line may touch its arms, in pixels.
+    const TOUCHING: f64 = 7.5;
+    let gap = line.distance(cross);
+    lack(gap, AROUND_CROSS) + if gap < TOUCHING { 1.0 } else { 0.0 }
 }
 
 /// The fraction of the wanted width that a gap lacks.
