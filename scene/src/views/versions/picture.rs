@@ -163,6 +163,8 @@ impl Picture<'_> {
         }
         while needed(&versions, &cards, LEAST_SCALE) > room(&versions, &cards) {
             if !drop_oldest(&mut versions, &mut cards) {
+                // The graph has to shrink into a given height, and with the clients its values would become illegible.
+                cards.iter_mut().for_each(Card::omit_client);
                 break;
             }
         }

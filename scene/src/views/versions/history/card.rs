@@ -163,6 +163,11 @@ impl Card {
         self.client_height(style) + style.height()
     }
 
+    pub(crate) fn omit_client(&mut self) {
+        self.client = None;
+        self.client_width = 0.0;
+    }
+
     /// The height of the line with the client's name; 0 if it has no line of its own.
     fn client_height(&self, style: BoxStyle) -> f64 {
         if self.client.is_some() && style != BoxStyle::OneLine { LINE } else { 0.0 }
