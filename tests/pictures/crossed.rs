@@ -156,8 +156,15 @@ impl Figure {
         found.handles += handles.len();
         let is_on_it = |(what, at): &&(Movable, Point)| {
             marks.iter().any(|mark| {
-                let is_here =
-                    matches!(mark.shape, Shape::Circle { centre, .. } if centre.distance(*at) < 1.0);
+                let centre = match &mark.shape {
+                    Shape::Circle { centre, .. } => *centre,
+                    // A node whose name does not fit into its disc is a tag.
+                    Shape::Path { points, closed: true } if matches!(mark.fill, Some(Ink::Node(_))) => {
+                        points[0].towards(points[points.len() / 2], 0.5)
+                    }
+                    _ => return false,
+                };
+                let is_here = centre.distance(*at) < 1.0;
                 let inks = [mark.fill, mark.stroke.map(|stroke| stroke.ink)];
                 // A node that is no member is dashed, and has no hue.
                 let is_absent = mark.stroke.is_some_and(|stroke| stroke.dashed);
