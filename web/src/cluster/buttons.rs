@@ -81,9 +81,7 @@ impl Cluster {
         let requests = self.session.recording().trace().requests().iter();
         let mut own = requests.filter(|op| op.client == client && op.kind.is_write() == is_write);
         let latest = own.clone().rfind(|op| op.start_at <= self.session.position());
-        // N may have been lowered since.
-        let is_possible = |level: &Level| !matches!(level, Level::Count(count) if *count > self.session.snapshot().config.n);
-        latest.or_else(|| own.next())?.level.filter(is_possible)
+        latest.or_else(|| own.next())?.level
     }
 
     /// The entry of [`VALUES`] after the key's last put value, so that the next put visibly changes it.
