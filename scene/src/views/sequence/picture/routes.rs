@@ -101,8 +101,10 @@ impl Picture<'_, '_> {
         } else {
             vec![to]
         };
+        // The crosses on a wall begin at their last places, so that the first to choose leaves room for the others.
+        let end = wall.map_or(ends[0], |wall| Point::new(to.x, wall.y));
         Route {
-            line: Bow::straight(from, ends[0]),
+            line: Bow::straight(from, end),
             ends,
             has_cross,
             is_request: matches!(arrow.role, Role::Request),
