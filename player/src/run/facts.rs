@@ -132,9 +132,11 @@ pub(super) fn has_unnoticed_change(now: &Snapshot) -> bool {
     let members = || now.nodes.iter().filter(|node| now.plan.has(node.id));
     let has_yet_to_notice = |observer: &NodeSnapshot| {
         members().filter(|peer| peer.id != observer.id).any(|peer| {
-            let is_used = uses(now, observer, peer.id);
-            let is_gone = !peer.runs() || now.side(peer.id) != now.side(observer.id);
-            if is_gone { is_used && detects } else { !is_used && now.reachable(observer.id, peer.id) }
+            if peer.runs() && now.side(peer.id) == now.side(observer.id) {
+                return !uses(now, observer, peer.id) && now.reachable(observer.id, peer.id);
+            }
+            // A node that only avoids the peer has yet to suspect it.
+            detects && observer.mind.as_ref().is_some_and(|mind| mind.detector.believes_up(now.at, peer.id))
         })
     };
     now.config.gossip.is_some()

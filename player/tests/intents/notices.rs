@@ -87,12 +87,7 @@ fn a_status_that_the_picture_does_not_show_leads_the_caption() {
 
 #[test]
 fn time_stands_still_until_play_has_let_the_cluster_notice() {
-    for moves in [
-        &[Crash(1)][..],
-        &[Cut(1)],
-        &[Crash(2), Put("jam")],
-        &[Crash(1), Go(Seek::Play), Move::Wait(150), Go(Seek::Pause), Restart(1)],
-    ] {
+    for moves in [&[Crash(1)][..], &[Cut(1)], &[Crash(2), Put("jam")], &[Crash(1), Put("jam")]] {
         let mut session = after(moves);
         assert!(caption(&session).ends_with(STANDS_STILL), "{moves:?}: {}", caption(&session));
         session.handle(Seek::Play).unwrap();
@@ -106,7 +101,12 @@ fn time_stands_still_until_play_has_let_the_cluster_notice() {
         assert!(is_told && !session.playing(), "{moves:?}: {}", caption(&session));
         assert!(!caption(&session).contains(STANDS_STILL), "{moves:?}: {}", caption(&session));
     }
-    for moves in [&[Put("jam")][..], &[Crash(1), Restart(1)], &[Crash(1), Put("jam"), BACK, BACK]] {
+    for moves in [
+        &[Put("jam")][..],
+        &[Crash(1), Restart(1)],
+        &[Crash(1), Go(Seek::Play), Move::Wait(150), Go(Seek::Pause), Restart(1)],
+        &[Crash(1), Put("jam"), BACK, BACK],
+    ] {
         assert!(!caption(&after(moves)).contains(STANDS_STILL), "{moves:?}");
     }
 }

@@ -139,7 +139,11 @@ fn playback_rests_once_nothing_will_mend_a_stale_copy_and_says_what_would() {
         caption(&session)
     );
     session.handle(Seek::Play).unwrap();
-    assert_eq!((session.playing(), session.notice()), (false, Some("Nothing more will happen by itself.")));
+    assert_eq!(
+        (session.playing(), session.notice()),
+        (false, Some("Real clusters repair on a schedule. This one waits for you."))
+    );
+    assert_eq!(after(&[Put("tea"), Go(Seek::Play)]).notice(), Some("Nothing more will happen by itself."));
     session.handle(Action::Act(Act::Restart(NodeId(3)))).unwrap();
     assert!(!is_stale(&session, B));
     assert!(
@@ -158,6 +162,8 @@ fn the_copies_for_a_higher_n_are_seen_to_travel() {
         frames_with_keys += usize::from(written(&session).iter().any(|text| text.ends_with(" keys")));
     }
     assert!(frames_with_keys >= 15, "{frames_with_keys}");
+    assert!(session.shows_worst_case());
+    session.handle(Seek::Back(None)).unwrap();
     assert!(written(&session).contains(&"144 copies stayed, 96 added".to_owned()));
 }
 

@@ -6,6 +6,8 @@ use super::common::{places, worst_case};
 use super::{gossip, merkle, rebalancing};
 use crate::View;
 use crate::facts::belief::Beliefs;
+use crate::facts::is_manual;
+use crate::facts::recovery::Distrust;
 use crate::narration::markdown::Styled;
 use crate::narration::narrate::{self, Sentence};
 use crate::narration::text;
@@ -183,8 +185,20 @@ impl Scene<'_> {
             // A rebalancing's caption may already report another loss, so the harm is appended and replaces nothing.
             Some(harm) if matches!(self.beat.subject, Subject::Rebalance(_)) => caption.and(&harm),
             Some(harm) => Sentence::new(caption.lead, harm),
+            None if self.reveals_avoidance() => {
+                caption.and("After a timeout, a node’s requests avoid that peer until it is heard from.")
+            }
             None => caption,
         }
+    }
+
+    /// Whether a visitor's restart or heal has brought the label `avoids`, which nothing else explains.
+    fn reveals_avoidance(&self) -> bool {
+        let view = &self.view;
+        matches!(self.action(), Some(Act::Heal | Act::Restart(_)))
+            && is_manual(view.recording, self.beat.position)
+            && self.shows_beliefs()
+            && view.setup().nodes().any(|node| !Distrust::of(view, node).avoided.is_empty())
     }
 
     /// The caption of a request, as seen at the beat's position (`then`). If the reader can change the versioning or read

@@ -236,11 +236,3 @@ fn a_lower_n_says_what_else_it_has_lowered() {
     assert_says(&[slide(W, 3), slide(N, 2)], &["N lowered W."]);
     assert_says(&[slide(N, 2), slide(R, 1)], &["!lowered"]);
 }
-
-#[test]
-fn play_says_why_a_stale_copy_stays() {
-    let mut session = playground();
-    rest_after(&mut session, Action::MissWrite(Request::put("cart", "tea")).into());
-    rest_after(&mut session, Seek::Play.into());
-    assert_eq!(session.notice(), Some("Real clusters repair on a schedule. This one waits for you."));
-}

@@ -175,3 +175,25 @@ fn at_the_topics_second_stop_each_node_has_the_arrow_of_its_heartbeat() {
         }
     });
 }
+
+#[test]
+fn a_node_that_avoids_a_crashed_peer_comes_to_suspect_it_too() {
+    for node in (0..3).map(NodeId) {
+        let mut session = playground();
+        for intent in [act(Act::Crash(node)), put("tea"), Seek::Play.into()] {
+            rest_after(&mut session, intent);
+        }
+        assert_has(&said(&session), &["4 of 4 suspect"]);
+    }
+}
+
+#[test]
+fn a_heal_says_what_avoiding_is() {
+    let mut session = playground();
+    for intent in [act(Act::Partition(vec![vec![NodeId(2)]])), put("tea"), act(Act::Heal)] {
+        rest_after(&mut session, intent);
+    }
+    let heal = *session.recording().trace().acts.last().unwrap();
+    rest_after(&mut session, Seek::Position(heal).into());
+    assert_has(&said(&session), &["|avoids C|", "After a timeout, a node’s requests avoid that peer"]);
+}

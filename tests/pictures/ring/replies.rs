@@ -94,7 +94,7 @@ pub(super) fn check_siblings(picture: &Picture<'_>, op: &Op, checked: &mut Check
         let has_seen = |dot: Dot| write.carried.as_ref().is_some_and(|context| context.vector().covers(dot));
         let mut others = listed.iter().filter_map(|it| Some(it.dot?.0)).filter(|dot| *dot != own);
         clock.contains(&format!("{}{}", actor(own), own.counter))
-            && others.all(|dot| covers(dot) == has_seen(dot))
+            && others.all(|dot| covers(dot) == has_seen(dot) || !covers(dot) && !has_exact_clocks(reading))
     };
     if !listed.is_empty() && reading.now.replicas() > 1 {
         let are_true = clocks.len() == listed.len() && listed.iter().zip(&clocks).all(is_true);
@@ -148,9 +148,7 @@ fn check_reply(
         checked.expect(case, end.chips.iter().all(|chip| chip.is_pale == is_late), detail);
     }
     let others = || arrived.iter().flat_map(|other| reading.writers(Some(other.versions)));
-    let is_exact =
-        reading.now.config.versions != ringside_core::Versions::Plain && reading.now.config.clock_limit == 0;
-    if is_exact
+    if has_exact_clocks(reading)
         && !writes.is_empty()
         && writes.iter().all(|own| others().any(|other| reading.beats(other, own)))
     {
@@ -185,4 +183,8 @@ fn clock(reading: &Reading<'_>, versions: &Siblings) -> String {
         format!("{}{}:{}", reading.run.labels().get(dot.actor.node), primes(dot.actor), dot.counter)
     });
     format!("[{}]", entries.collect::<Vec<_>>().join(", "))
+}
+
+fn has_exact_clocks(reading: &Reading<'_>) -> bool {
+    reading.now.config.versions != ringside_core::Versions::Plain && reading.now.config.clock_limit == 0
 }

@@ -82,6 +82,12 @@ impl Vector {
         if hidden.has(detail) { Self::of_timestamp(String::new()) } else { self }
     }
 
+    /// The vector as the replicas have it, without the entries that they have lost.
+    pub(crate) fn without_forgotten(mut self) -> Self {
+        self.entries.retain(|(_, forgotten)| !forgotten);
+        self
+    }
+
     fn of_timestamp(timestamp: String) -> Self {
         Self {
             entries: Vec::new(),

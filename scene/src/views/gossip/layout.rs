@@ -32,8 +32,13 @@ const DISC_MARGIN: f64 = 22.0;
 const GAP: f64 = 6.0;
 /// The margins around the ring that are tried, in order: the height kept for a headline above the ring, and the space on either
 /// side of the ring in card widths. Less than one card width can suffice, since a card may go above or below its node.
-const RING_MARGINS: [(f64, f64); 4] =
-    [(0.0, 1.0), (HEADLINE_HEIGHT, 0.7), (HEADLINE_HEIGHT, 1.0), (HEADLINE_HEIGHT, 1.4)];
+const RING_MARGINS: [(f64, f64); 5] = [
+    (0.0, 1.0),
+    (HEADLINE_HEIGHT, 0.7),
+    (HEADLINE_HEIGHT, 1.0),
+    (HEADLINE_HEIGHT, 1.15),
+    (HEADLINE_HEIGHT, 1.4),
+];
 /// How many directions from a node are tried for its card: up to a right angle on either side of the preferred one.
 const DIRECTIONS: usize = 13;
 
@@ -85,10 +90,11 @@ impl Layout {
     /// view will use for its cards later. Otherwise the tables share a row below the ring.
     pub(super) fn for_tables(scene: &Scene<'_>, size: Size, nodes: [NodeId; 2], table: Size) -> Self {
         let fitted = [0.0, HEADLINE_HEIGHT].map(|head| Self::fitted(scene, size, head, table, 1.0));
-        let rings = [Self::of(scene, size).dial]
-            .into_iter()
-            .chain(fitted)
-            .filter(|dial| dial.orbit >= SMALLEST_RADIUS);
+        let rings = [Self::of(scene, size).dial].into_iter().chain(fitted);
+        // The headline explains the two arrows, so a ring that has it beside them comes first.
+        let (large, small): (Vec<Dial>, Vec<Dial>) =
+            rings.partition(|dial| dial.orbit >= RADIUS_FOR_HEADLINE);
+        let rings = large.into_iter().chain(small).filter(|dial| dial.orbit >= SMALLEST_RADIUS);
         let mut layouts =
             rings.map(|dial| Self { legend: Rect::point(Point::default()), ..Self::around(scene, dial) });
         layouts

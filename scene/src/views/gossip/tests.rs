@@ -48,7 +48,10 @@ fn topic() -> Run {
 fn counters(marks: &[Mark], is_on_card: bool) -> Vec<u32> {
     let counter = |mark: &Mark| {
         let Shape::Text { text, lettering, .. } = &mark.shape else { return None };
-        text.strip_prefix("C: ").filter(|_| lettering.bold == is_on_card)?.parse().ok()
+        text.strip_prefix(if is_on_card { "no. " } else { "C: " })
+            .filter(|_| lettering.bold == is_on_card)?
+            .parse()
+            .ok()
     };
     marks.iter().filter_map(counter).collect()
 }
@@ -182,4 +185,10 @@ fn only_a_message_in_flight_has_a_chip() {
         marks(&run, now, ROOMS[2]).iter().any(is_on_chip)
     };
     assert!(has_chip(ms(2_392)) && !has_chip(ms(2_400)));
+}
+
+#[test]
+fn on_a_phone_the_topic_has_the_gaps_that_its_text_compares() {
+    let texts = texts(&topic(), ms(10_400), Size::new(390.0, 405.0));
+    assert_eq!(texts.iter().filter(|text| text.starts_with("usual gap")).count(), 4, "{texts:?}");
 }

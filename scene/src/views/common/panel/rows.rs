@@ -123,6 +123,10 @@ impl Rows {
             .fold(0.0, f64::max)
             + GAP
             + density.gap();
+        // Without more space, `for C` and `late` would read as one phrase.
+        if wording == Wording::Full && !table.owners.is_empty() {
+            left += GAP;
+        }
         let mut headings_right = 0.0_f64;
         let mut columns = Vec::new();
         for series in &table.requests {

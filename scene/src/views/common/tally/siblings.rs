@@ -50,7 +50,7 @@ impl<'a> Listed<'a> {
             let version: &Version =
                 history.iter().rfind(|it| view.trace().op(write).is_some_and(|op| it.is_of(op)))?;
             let vector = Vector::all(then, std::slice::from_ref(version), text::dot_label).pop()?;
-            Some((Chips { versions: vec![chip], ..chips }, vector))
+            Some((Chips { versions: vec![chip], ..chips }, vector.without_forgotten()))
         };
         self.writes().zip(chips.versions.clone()).filter_map(clock).collect()
     }
