@@ -1,5 +1,8 @@
 //! Turns the frames of an animation into a GIF that loops. The `gif` crate writes the format; this one chooses each frame's
 //! rectangle and colours.
+//!
+//! The command line rasterises the frames with resvg, and the page with a canvas. The page loads this crate as a second wasm, and only
+//! for a GIF.
 
 use gif::{DisposalMethod, EncodingError, Frame, Repeat};
 use std::{fmt, io};

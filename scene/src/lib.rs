@@ -24,7 +24,7 @@ mod testing;
 mod views;
 
 pub use board::{Board, Fit};
-pub use compat::{pictures, spacetime};
+pub use compat::{exchange, pictures, spacetime};
 pub use draw::inks::Inks;
 pub use draw::{board, hit, mark, palette, runs, scale};
 pub use facts::balance::instructive_salt;
@@ -44,7 +44,6 @@ pub use views::common::grips::{Grip, Grips, Movable};
 pub use views::common::{band, layout, part, reach, values, verdict, walk};
 pub use views::datacenters::sites;
 pub use views::gossip::rumour;
-pub use views::merkle::exchange;
 pub use views::ring::{layers as ring, legend, messages, overlap, stretch};
 pub use views::versions::history as versions;
 

@@ -3,6 +3,8 @@
 //!
 //! Events at the same time always run in this order: manually delivered messages, scenario steps in file order, workload
 //! requests, messages in order of departure, node timers, and client timeouts.
+//!
+//! Each purpose has a random stream of its own. The only floats in the state are the constants of a workload's Zipf distribution.
 
 mod acts;
 mod client;

@@ -1,4 +1,7 @@
 // Shows a still: the first moment of a fence, as `ringside-player copy --stills` has recorded it.
+//
+// That command records what display.js asks a `Cluster`, on a few boards of different widths. This module gives the same display those
+// answers. A still is named by the release and by the hash of its fence (key.js), so it is never out of date.
 
 import { Display } from "./display.js";
 

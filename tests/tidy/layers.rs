@@ -186,10 +186,17 @@ fn every_file_imports_from_lower_layers_by_their_real_paths() {
 }
 
 #[test]
-fn no_other_view_imports_from_the_ring() {
-    let is_other = |source: &Source| matches!(source.module()[..], ["views", view, ..] if view != "ring");
-    for source in SCENE.sources().into_iter().filter(is_other) {
-        let found = source.paths().into_iter().find(|(path, _)| path.join("::").starts_with("views::ring"));
+fn no_view_imports_from_another_and_their_common_parts_from_none() {
+    let sources = SCENE.sources();
+    let is_view = |source: &&Source| source.code.contains("const ROW: Row");
+    let mut views: Vec<&str> = sources.iter().filter(is_view).map(|source| source.module()[1]).collect();
+    views.dedup();
+    assert!(views.len() >= 10, "{views:?}");
+    // The table of views and the captions choose among the views.
+    for source in sources.iter().filter(|source| source.file != "views/captions.rs") {
+        let ["views", own, ..] = source.module()[..] else { continue };
+        let is_of_another = |path: &Vec<String>| matches!(&path[..], [first, view, ..] if first == "views" && view != own && views.contains(&&**view));
+        let found = source.paths().into_iter().map(|(path, _)| path).find(is_of_another);
         assert_eq!(found, None, "{}: move it to `views::common`", source.file);
     }
 }

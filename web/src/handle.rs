@@ -1,5 +1,7 @@
 //! The page's handle to a session: shared, outside the virtual DOM, with one listener for changes. Components can
 //! only read it and send it intents.
+//!
+//! The panels are rendered again only on a new revision. While the clock runs, they take turns, one in each frame.
 
 pub(crate) mod busy;
 mod kept;

@@ -1,4 +1,7 @@
 //! The node's routing for client requests: it coordinates one, or passes it on, once, and takes the responses.
+//!
+//! A second forward could give a write two dots. So after a decline, only probes, reads and writes that already have their dot are sent
+//! again. No node sends a message to itself.
 
 use super::coordinator::refuse;
 use super::message::{Kind, Message, Unserved};

@@ -4,6 +4,9 @@
 //! A [`Dot`] identifies a write, and a [`VersionVector`] summarises a set of writes. A replica stores [`Siblings`] for each
 //! key, and a client sends a [`Context`] to say which of them its put supersedes. [`Rules`] applies the configured versioning
 //! mode.
+//!
+//! Dots are unique, except under the unsafe `counters = "per-key"`: an actor is a node with a boot number, so each start creates a new
+//! one. A node rejects versions that carry dots of its own that it never issued.
 
 mod context;
 mod dot;

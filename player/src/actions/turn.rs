@@ -1,4 +1,6 @@
 //! When an action happens in the playground: after the end of the action before it, unless the visitor has paused midway for it.
+//!
+//! `Effect` in `ringside-sim` says when a request has finished, as it does for the untimed steps of a file.
 
 use super::requests::Request;
 use super::{guide, response};

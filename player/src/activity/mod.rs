@@ -1,5 +1,7 @@
 //! What the visitor is doing. Each mode holds its own data, which goes when the mode ends. This layer only reads the deck: a mode
 //! returns the step that it wants, and `actions` carries that out.
+//!
+//! The file chooses among free play, a lesson and a challenge. The workbench covers any mode but a topic.
 
 pub(crate) mod answers;
 pub(crate) mod challenge;

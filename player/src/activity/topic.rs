@@ -1,4 +1,6 @@
 //! A topic: a lesson without its questions and tasks.
+//!
+//! No topic has code of its own. Its file names its stops, its views and its `tune`.
 
 use super::{Activity, Mode};
 use ringside_scene::text;

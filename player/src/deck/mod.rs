@@ -1,5 +1,8 @@
 //! The run, its clock and the stage. Replacing the run's recording, opening a comparison and playing each change all three, so this
 //! layer holds them together. It knows nothing of what the visitor is doing, nor of Undo.
+//!
+//! `Deck::change_run` ends whatever referred to the recording that it replaces: it resets the stage and playback, and an `OfRecording`
+//! value of a higher layer lapses. The generation changes then too, and hosts key their caches by it.
 
 mod comparison;
 mod manual;

@@ -1,5 +1,14 @@
 //! What the stage shows in place of the run, and the values of the controls beside it. This layer never replaces the run's
 //! recording; only a comparison moves its clock.
+//!
+//! ```text
+//! Run --- a slider --------> WorstCase  --+
+//!     --- a typed key -----> Lookup     --+-- an action, or a move of the clock --> Run
+//!     --- a gesture -------> Dragging   --+
+//!     --- an embed opens --> Still      --+
+//!     --- Compare ---------> Compared   ----- an action, or Compare again -------> Run
+//!     --- its tab ---------> Guarantees ----- a request, or another tab ---------> Run
+//! ```
 
 pub(crate) mod compared;
 pub(crate) mod control;

@@ -1,6 +1,7 @@
-//! Released items that are deprecated. The modules that had them re-export them; nothing else imports from here.
+//! Released items that the product no longer uses. The modules that had them re-export them; nothing else imports from here.
 
 pub(crate) mod documents;
+pub mod exchange;
 pub(crate) mod faults;
 pub(crate) mod layout;
 pub mod pictures;

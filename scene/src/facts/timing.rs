@@ -11,7 +11,7 @@ use ringside_sim::{Op, Recording, Trace};
 const MOST_REQUESTS: usize = 4;
 
 /// A group of requests that overlap in time in at least one of two compared runs.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Period {
     pub(crate) requests: Vec<RequestId>,
     pub(crate) start: Time,

@@ -2,6 +2,9 @@
 //!
 //! A figure first tries the size that its host would give it. If a view lacks something there, its picture gets the height that it
 //! asks for, and what it still lacks goes into a table below it.
+//!
+//! On a canvas that may grow, a view leaves a text out rather than cut it, and that table then has the text. Only a value may also
+//! stand shortened.
 
 use crate::draw::board::Fit;
 use crate::draw::mark::{Mark, Point};

@@ -1,4 +1,6 @@
 //! An author's choices of how a figure or an embed presents a run.
+//!
+//! A view draws its generated sentences with `Canvas::comment`, which a bare canvas ignores.
 
 use super::Scene;
 use super::detail::Hidden;

@@ -5,7 +5,8 @@ use super::path::Phase;
 use super::{Beat, Gesture, Presentation, Scene};
 use crate::draw::canvas::Canvas;
 use crate::draw::mark::{Mark, Point};
-use crate::{Selection, Size};
+use crate::facts::timing::Period;
+use crate::{Selection, Size, View};
 use ringside_core::{Config, Key, RequestId};
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -33,9 +34,11 @@ pub(crate) struct Stamp {
     gesture: Option<Gesture>,
     keys: Vec<Key>,
     phase: Option<(RequestId, Phase)>,
+    has_earlier_answers: bool,
     is_introduction: bool,
     has_worst_case: bool,
     stop: Option<usize>,
+    periods: Vec<Period>,
     presentation: Presentation,
     selection: Selection,
     /// The settings. They can differ at one position, because a slider previews a change before it is part of the run.
@@ -50,23 +53,48 @@ pub(crate) struct Stills(RefCell<Vec<(Stamp, Still)>>);
 
 impl Stamp {
     pub(crate) fn new(view: &'static str, scene: &Scene<'_>, size: Size, callouts: Vec<usize>) -> Self {
+        // Without `..`, a new field does not compile until it is either compared or explained here.
+        let Scene {
+            // Between two events, only the moving layer depends on the time.
+            view: View { recording, snapshot, position, selection, now: _ },
+            beat,
+            exact,
+            phase,
+            presentation,
+            side,
+            gesture,
+            keys,
+            has_earlier_answers,
+            is_introduction,
+            has_worst_case,
+            stop,
+            periods,
+            // The cache belongs to this story.
+            story: _,
+            // This only adds messages in flight, which are on the moving layer.
+            has_every_message: _,
+            // This changes only the moving layer and the caption.
+            is_in_motion: _,
+        } = *scene;
         Self {
             view,
-            side: scene.side,
+            side,
             size,
-            position: scene.view.position,
-            events: scene.view.recording.len(),
-            beat: scene.beat,
-            exact: scene.exact,
-            gesture: scene.gesture,
-            keys: scene.keys.to_vec(),
-            phase: scene.phase,
-            is_introduction: scene.is_introduction,
-            has_worst_case: scene.has_worst_case,
-            stop: scene.stop,
-            presentation: scene.presentation,
-            selection: scene.view.selection.clone(),
-            config: scene.view.snapshot.config.clone(),
+            position,
+            events: recording.len(),
+            beat,
+            exact,
+            gesture,
+            keys: keys.to_vec(),
+            phase,
+            has_earlier_answers,
+            is_introduction,
+            has_worst_case,
+            stop,
+            periods: periods.to_vec(),
+            presentation,
+            selection: selection.clone(),
+            config: snapshot.config.clone(),
             callouts,
         }
     }

@@ -3,7 +3,8 @@
 //! The view is the inspector's table, centred and scaled as a whole to the available space. A cluster with too many nodes for a
 //! table is drawn as a bitmap instead.
 
-use super::{Row, gossip};
+use super::Row;
+use super::common::suspicion::GOSSIP_IS_OFF;
 use crate::Size;
 use crate::draw::canvas::Canvas;
 use crate::draw::mark::Point;
@@ -21,7 +22,7 @@ pub(super) const ROW: Row = Row {
     highlight: Highlight::Suspicion,
     has_tab: |_| false,
     size: Size { width: 560.0, height: 320.0 },
-    empty: |scene| scene.view.snapshot.config.gossip.is_none().then_some(gossip::OFF),
+    empty: |scene| scene.view.snapshot.config.gossip.is_none().then_some(GOSSIP_IS_OFF),
     still: draw,
     describe: |scene| Bitmap::of(&scene.view).map(|bitmap| bitmap.told(&scene.view)).unwrap_or_default(),
     ..Row::BLANK

@@ -3,6 +3,8 @@
 //!
 //! A *position* is a point in a run, given as the number of events so far. An *excuse* is a setting or fault that explains a
 //! violation, so that the violation is not a bug. A *clause* is part of a sentence of the report, without a full stop.
+//!
+//! Only `threats` asks the world itself, to learn whether a crash lost unsynced writes.
 
 mod breaches;
 mod causal_siblings;

@@ -1,5 +1,7 @@
 //! Repeats a run's steps under other settings, or on another ring. A step that followed a request still follows it, after the
 //! same pause, however long that request takes.
+//!
+//! Comparisons, challenges, a figure's choices and dragged rings all repeat their stories here.
 
 mod retell;
 

@@ -1,4 +1,7 @@
 //! The search for counterexamples, as the page and its workers run it (`static/search.js`).
+//!
+//! Each task is one cell of the Guarantees view, and the result does not depend on the order of the replies. To cancel a search, the
+//! page terminates its workers.
 
 mod reply;
 mod schedule;

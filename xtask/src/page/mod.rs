@@ -1,6 +1,10 @@
 //! Building the page. `build`, `serve` and trunk's hook all call [`assemble`].
 //!
 //! xtask does not call trunk: where trunk cannot be downloaded, compiling it takes longer than all the rest.
+//!
+//! `build` adds the manual. `serve` builds that on a second thread once the page is served, and until then answers its URLs with a note
+//! that reloads itself. A `<link rel="help">` tells the page that it has a manual. Trunk's hook and the npm package drop the lines of
+//! `index.html` that link to it.
 
 mod article;
 mod editor;

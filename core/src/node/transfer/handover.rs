@@ -7,6 +7,9 @@
 //!
 //! Invariant: if a node holds a key that it neither owns nor receives, either a handover of that key is pending or the owners
 //! already have all its versions. So no copy is dropped before another exists, in whatever order plans arrive.
+//!
+//! Without gossip, handovers are recorded but not sent. The unsafe `stream_from = "any"` passes no writes on during a transfer, and so
+//! can lose one.
 
 use super::{ALL_REPLICAS, KeyRole, Roles, Transfer, Transfers, merge};
 use crate::config::StreamFrom;

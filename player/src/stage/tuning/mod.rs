@@ -1,5 +1,7 @@
 //! A story that its reader may change: an embed with `tune` or `cases`, or the last stop of a lesson with a `tune`. The picture is a
 //! function of the story and the choices, so choices have no history.
+//!
+//! Each choice repeats the original story, and a `Landmark` finds the corresponding moment.
 
 mod figure;
 mod last_stop;

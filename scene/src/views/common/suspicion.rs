@@ -11,6 +11,9 @@ use crate::story::{Scene, Subject};
 use ringside_core::{Detector, NodeId, Pulse, Span};
 use ringside_sim::{NodeSnapshot, What};
 
+/// Why the Gossip and Members views are empty in a cluster without gossip.
+pub(in crate::views) const GOSSIP_IS_OFF: &str = "gossip is off, so nodes have no beliefs about each other";
+
 /// The member that the Gossip view watches, and what each other running node (an observer) believes about it.
 pub(in crate::views) struct Suspicion {
     pub(in crate::views) member: NodeId,

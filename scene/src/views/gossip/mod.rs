@@ -23,15 +23,12 @@ use super::{Disc, Experiment, Row};
 use crate::Size;
 use crate::draw::canvas::Canvas;
 use crate::story::Scene;
-use crate::views::common::suspicion::Suspicion;
+use crate::views::common::suspicion::{GOSSIP_IS_OFF, Suspicion};
 use crate::views::highlight::Highlight;
 use layout::Layout;
 use opening::Opening;
 use picture::Picture;
 pub(super) use words::{caption, caption_of_subject, headline};
-
-/// Why the Gossip and Members views are empty in a cluster without gossip.
-pub(super) const OFF: &str = "gossip is off, so nodes have no beliefs about each other";
 
 /// The limit on the nodes that a text alternative lists, and on the earlier arrows that are drawn for a join or leave.
 const MOST_LISTED: usize = 12;
@@ -54,7 +51,7 @@ pub(super) const ROW: Row = Row {
 /// Why there is nothing to draw. The view is drawn even if every node is down, since a reader restarts nodes by clicking them.
 fn empty(scene: &Scene<'_>) -> Option<&'static str> {
     match scene.view.snapshot.config.gossip {
-        None => Some(OFF),
+        None => Some(GOSSIP_IS_OFF),
         Some(_) => (scene.view.setup().names.len() < 2).then_some("no other node is running to gossip with"),
     }
 }

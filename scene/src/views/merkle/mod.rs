@@ -9,7 +9,6 @@
 //!
 //! A *side* is 0 for the node that began the exchange, and 1 for its peer. A *chip* is a small box that shows a value or a message.
 
-pub mod exchange;
 mod flight;
 mod grid;
 mod large_trees;
@@ -87,7 +86,7 @@ fn still(scene: &Scene<'_>, canvas: &mut Canvas) {
     rule::draw(&scene.view, &exchange, &replicas, room.height, canvas);
 }
 
-fn draw_trees(
+pub(crate) fn draw_trees(
     view: &View<'_>,
     exchange: &Exchange,
     replicas: &Replicas,

@@ -8,7 +8,7 @@ use crate::draw::geometry::{Circle, Rect};
 use crate::draw::label::Label;
 use crate::draw::mark::{Ink, Lettering, Mark, Point, arrowhead, cross};
 use crate::draw::placer::Weight;
-use crate::facts::delivery::{carries_value, delivered_at, is_lost_by};
+use crate::facts::delivery::{carries_value, delivered_at, is_ack, is_lost_by};
 use crate::facts::probe;
 use crate::facts::recovery::Tiding;
 use crate::facts::transit::part;
@@ -100,10 +100,9 @@ impl<'a> Lines<'a> {
     /// Whether a message takes over its link's line from the messages that were sent before it.
     fn is_turned_by(&self, view: &View<'_>, message: &MessageRecord) -> bool {
         let content = &message.envelope.message;
-        let is_ack = matches!(content.kind(), Kind::WriteAck | Kind::RepairAck | Kind::HintAck);
         let has_arrived = delivered_at(message).is_some_and(|position| position <= view.position);
         is_lost_by(message, view.position)
-            || !is_ack
+            || !is_ack(message)
                 && (carries_value(content)
                     || content.kind() == Kind::Merkle
                     || !has_arrived

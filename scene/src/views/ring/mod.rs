@@ -19,8 +19,8 @@
 //! show.
 //!
 //! Each part owns its space. The panel gets its room before the ring is laid out, and the ring's middle belongs to the messages.
-//! Around the ring, [`layers::draw_still`] allots room to the values, the hints and the coordinator's label, and then places the keys,
-//! the clients and the bubbles. All are measured for the end of the request, so that nothing moves during playback.
+//! Around the ring, [`still`] places the labels by priority. All are measured for the end of the request, so that nothing moves during
+//! playback.
 //!
 //! # When space is short
 //!
@@ -38,6 +38,7 @@ pub mod messages;
 pub mod overlap;
 mod panel;
 mod routes;
+mod still;
 pub mod stretch;
 #[cfg(test)]
 mod tests;
@@ -101,7 +102,7 @@ fn draw_still(scene: &Scene<'_>, canvas: &mut Canvas) {
     let staging = staging(scene, work.as_ref());
     let has_heading = !dial.bare && panel::is_heading_in_middle(scene, &staging);
     let heading = has_heading.then(|| panel::heading(&scene.view, &staging)).flatten();
-    layers::draw_still(&scene.view, &dial, &staging, work.as_ref(), heading.as_ref(), canvas);
+    still::Painter::new(&scene.view, &dial, &staging, work.as_ref()).draw(heading.as_ref(), canvas);
     if let Some(gesture) = scene.gesture {
         grips::draw_trace(&scene.view, &dial, gesture, canvas);
     }

@@ -2,9 +2,13 @@
 
 use super::*;
 use crate::draw::board::Board;
+use crate::draw::geometry::Circle;
 use crate::draw::mark::{Point, Shape};
 use crate::testing::{Run, builtin, extent, overlap, setup};
+use crate::views::common::node;
+use ringside_core::NodeId;
 use ringside_sim::Setup;
+use std::collections::BTreeMap;
 
 #[test]
 fn no_words_lie_on_one_another_or_outside_of_any_board() {

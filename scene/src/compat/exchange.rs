@@ -1,10 +1,12 @@
 //! Statistics of the latest anti-entropy exchange, for programs that use this crate. The Merkle trees view may show another
 //! exchange: the one that the story's captions describe.
 
-use super::{Exchange, Replicas};
 use crate::draw::canvas::Canvas;
 use crate::draw::mark::Mark;
+use crate::facts::exchange::Exchange;
+use crate::facts::replicas::Replicas;
 use crate::story::Presentation;
+use crate::views::merkle;
 use crate::{Size, View};
 use ringside_core::node::anti_entropy::{Comparison, ExchangeId};
 use ringside_core::{Key, Message, NodeId, Note, Ring};
@@ -179,7 +181,7 @@ pub fn trees(view: &View<'_>, compared: &Compared, width: f64) -> (Vec<Mark>, Si
         let exchange = Exchange::of(view.trace(), root, view.position);
         let replicas = Replicas::of(view.recording, &exchange);
         Canvas::layer_of(size, |canvas| {
-            super::draw_trees(view, &exchange, &replicas, Presentation::default(), size, canvas);
+            merkle::draw_trees(view, &exchange, &replicas, Presentation::default(), size, canvas);
         })
         .marks
     };

@@ -1,0 +1,197 @@
+//! The ring's still layer, which changes only from one event to the next.
+//!
+//! Each part avoids the parts before it, and is shortened or left out if it finds no room. So the order of the phases in
+//! [`Painter::draw`] is their priority. A new word about a node belongs in `common/node/notes.rs`, and any other new label usually in
+//! [`Painter::place_minor_labels`].
+
+mod cast;
+mod nodes;
+
+use super::belt::Belt;
+use super::lines::Lines;
+use super::panel;
+use super::routes::{Lane, Routes};
+use super::work::Work;
+use crate::View;
+use crate::draw::canvas::Canvas;
+use crate::draw::geometry::Segment;
+use crate::views::common::cards::{Client, FixedPlace};
+use crate::views::common::course::Course;
+use crate::views::common::dial::Dial;
+use crate::views::common::labels::Allotted;
+use crate::views::common::panel::Heading;
+use crate::views::common::partition::Partition;
+use crate::views::common::reach::FaultyLink;
+use crate::views::common::staging::Staging;
+use crate::views::common::{beliefs, cards, node, places, reach, walk};
+use ringside_core::{Key, NodeId};
+use ringside_sim::Op;
+
+/// What the phases of the still layer share.
+pub(super) struct Painter<'p, 'a> {
+    view: &'p View<'a>,
+    dial: &'p Dial,
+    staging: &'p Staging<'a>,
+    work: Option<&'p Work>,
+    belt: Belt,
+    partition: Partition,
+    walls: Vec<Segment>,
+    lines: Lines<'a>,
+    faulty_links: Vec<FaultyLink<'a>>,
+    routes: Routes<'p>,
+}
+
+/// What the first phase has put in place.
+struct Fixtures<'a> {
+    /// The nodes that have a disc rather than a dot, with their radii.
+    discs: Vec<(NodeId, f64)>,
+    /// The keys that have a dot besides the scene's own.
+    further_keys: Vec<&'a Key>,
+    /// The places of the clients in a figure with controls.
+    clients: Option<Vec<(&'a Op, FixedPlace)>>,
+}
+
+impl<'p, 'a> Painter<'p, 'a> {
+    pub(super) fn new(
+        view: &'p View<'a>,
+        dial: &'p Dial,
+        staging: &'p Staging<'a>,
+        work: Option<&'p Work>,
+    ) -> Self {
+        let partition = Partition::of(view, dial);
+        Self {
+            view,
+            dial,
+            staging,
+            work,
+            belt: work.map_or_else(|| Belt::of_filler(view), |work| work.belt(view)),
+            walls: partition.walls(dial.picture()),
+            partition,
+            lines: Lines::of(view, staging),
+            faulty_links: reach::faulty_links(view),
+            routes: Routes::new(view, dial),
+        }
+    }
+
+    /// Draws the layer, with any `heading` in the ring's middle.
+    pub(super) fn draw(&self, heading: Option<&Heading>, canvas: &mut Canvas) {
+        let fixtures = self.place_fixtures(canvas);
+        let mut allotted = nodes::allot_labels(self.view, self.dial, self.staging, canvas.placer());
+        let own_clients = self.place_subject(heading, &fixtures, canvas);
+        let other_clients = self.place_causes_and_failures(&own_clients, &mut allotted, canvas);
+        self.label_nodes(&fixtures, &allotted, canvas);
+        self.place_minor_labels(&fixtures, &other_clients, canvas);
+        self.underlay(&fixtures, canvas);
+    }
+
+    /// Places what cannot give way: the band, a partition, the ways of the messages, the nodes and the keys' dots.
+    fn place_fixtures(&self, canvas: &mut Canvas) -> Fixtures<'a> {
+        let Self { view, dial, staging, partition, lines, routes, .. } = self;
+        dial.reserve(canvas.placer());
+        node::badges(view, dial).iter().for_each(|mark| canvas.placer().take_mark(mark));
+        mark_ranges(view, dial, staging, &self.belt, canvas);
+        let clients = (!staging.tune.is_empty())
+            .then(|| cast::reserve_fixed_places(view, dial, staging, partition, canvas));
+        partition.draw_walls(dial.picture(), canvas);
+        lines.reserve(routes, canvas);
+        Lines::reserve_crosses(view, staging, routes, partition, canvas);
+        // Each link gets only one line, and a message's line takes precedence over the line that shows a link fault.
+        for faulty in self.faulty_links.iter().filter(|faulty| !lines.is_drawn(faulty.link())) {
+            faulty.draw_line(self.course(faulty), canvas);
+        }
+        let discs = nodes::draw_discs(view, dial, canvas);
+        places::further_tokens(view, dial, canvas);
+        Fixtures { discs, further_keys: places::further_dots(view, dial, staging.keys, canvas), clients }
+    }
+
+    /// Places what the scene is about: its heading, its key with the walk, and its clients. Returns the names of those clients.
+    fn place_subject(
+        &self,
+        heading: Option<&Heading>,
+        fixtures: &Fixtures<'a>,
+        canvas: &mut Canvas,
+    ) -> Vec<String> {
+        let Self { view, dial, staging, walls, .. } = self;
+        if let Some(heading) = heading {
+            panel::draw_in_middle(heading, dial, canvas);
+        }
+        let way_out = cast::way_to_client(dial, staging);
+        way_out.into_iter().for_each(|rect| canvas.placer().allot(rect));
+        walk::key_and_walk_except(view, dial, &fixtures.further_keys, canvas);
+        way_out.into_iter().for_each(|rect| canvas.placer().release_one(rect));
+        match &fixtures.clients {
+            Some(places) => cast::draw_in_fixed_places(view, dial, staging, walls, places, canvas),
+            None => cast::draw_clients(view, dial, staging, walls, canvas),
+        }
+    }
+
+    /// Finds room for who coordinates, why a node was skipped, and other clients with a failed or wrong answer. Returns the
+    /// clients that are still to be placed.
+    fn place_causes_and_failures(
+        &self,
+        own_clients: &[String],
+        allotted: &mut Allotted,
+        canvas: &mut Canvas,
+    ) -> Vec<Client> {
+        let Self { view, dial, staging, walls, .. } = self;
+        if let Some((node, lines)) = nodes::coordinator_notes(view, dial, staging) {
+            allotted.add_notes(dial, node, &lines, canvas.placer());
+        }
+        if !dial.bare {
+            beliefs::draw(view, dial, staging, walls, canvas);
+        }
+        let left_out = staging.other_clients(view).into_iter().filter(|op| !own_clients.contains(&op.client));
+        let (failed, others): (Vec<_>, Vec<_>) = left_out
+            .map(|op| cast::staged_client(view, staging, walls, op, canvas))
+            .partition(|client| client.is_alarm);
+        failed.iter().for_each(|client| cards::draw_aside(dial, client, canvas));
+        others
+    }
+
+    /// Draws the nodes' values and notes, in their allotted room and whatever else is free.
+    fn label_nodes(&self, fixtures: &Fixtures<'a>, allotted: &Allotted, canvas: &mut Canvas) {
+        let roles = nodes::roles(self.view, self.staging, self.work);
+        nodes::draw_labels(self.view, self.dial, &roles, &fixtures.discs, allotted, canvas);
+    }
+
+    /// Places the labels that the picture can do without, the most useful first.
+    fn place_minor_labels(&self, fixtures: &Fixtures<'a>, clients: &[Client], canvas: &mut Canvas) {
+        let Self { view, dial, belt, .. } = self;
+        belt.reserve(dial, canvas);
+        belt.draw_words(dial, canvas);
+        places::numbers(view, dial, canvas);
+        self.partition.name(view, dial, dial.picture(), canvas);
+        self.faulty_links
+            .iter()
+            .for_each(|faulty| faulty.draw_label(view, dial, self.course(faulty), canvas));
+        places::further_names(view, dial, &fixtures.further_keys, canvas);
+        clients.iter().for_each(|client| cards::draw_aside(dial, client, canvas));
+    }
+
+    /// Draws the selection and the lines below the labels. They come last, so that no label moves when a node is selected.
+    fn underlay(&self, fixtures: &Fixtures<'a>, canvas: &mut Canvas) {
+        let Self { view, dial, lines, routes, .. } = self;
+        for (node, radius) in &fixtures.discs {
+            canvas.underlay(node::halo(view, dial, *node, *radius));
+        }
+        self.belt.draw_dots(dial, canvas);
+        lines.draw_pale(&self.work.map(Work::pale_links).unwrap_or_default(), routes, canvas);
+        lines.draw(view, dial, routes, canvas);
+        walk::spokes(view, dial, canvas);
+    }
+
+    fn course(&self, faulty: &FaultyLink<'_>) -> Course {
+        self.routes.course(faulty.from, faulty.to, Lane::First)
+    }
+}
+
+/// Fades the ranges outside the cluster's work, or else outside the key's walk. With N = 1 and no request, none fades: such a picture
+/// is about the ranges themselves.
+fn mark_ranges(view: &View<'_>, dial: &Dial, staging: &Staging<'_>, belt: &Belt, canvas: &mut Canvas) {
+    if !belt.concerned.is_empty() {
+        belt.draw_ranges(dial, canvas);
+        belt.reserve(dial, canvas);
+    } else if staging.follows_key && (staging.request.is_some() || !view.has_single_copies()) {
+        walk::pale_rest(view, dial, canvas);
+    }
+}
