@@ -16,7 +16,7 @@ use std::process::ExitCode;
 
 const NOTES: &str = "\
 The file's #:player lines give the defaults of these options.
-Without --at, the figure shows the point of the run or of the view, such as a violation, a repair or a join.
+Without --at, the figure shows the main event of the run or of the view, such as a violation, a repair or a join.
 Without --view, it uses the view that shows that moment best; with --at, cluster if there are datacenters, else ring.
 An SVG without --size and --theme fits any size and follows its reader's theme. It is the still for
 <ringside-player figure=\"FIGURE.svg\">.

@@ -29,6 +29,7 @@ pub use draw::inks::Inks;
 pub use draw::{board, hit, mark, palette, runs, scale};
 pub use facts::balance::instructive_salt;
 pub use facts::latency::Latencies;
+pub use facts::timing::settling_time;
 pub use facts::{progress as quorum, spells};
 pub use layout::Layout;
 pub use mark::{Area, Ink, Mark, Point, Shape, Thing};

@@ -159,11 +159,8 @@ impl Outcome {
 /// The position at which a request is answered and its messages have arrived; `None` while it is pending. Messages that
 /// take much longer than the answer are left out.
 pub(crate) fn settled(recording: &Recording, op: &Op) -> Option<u64> {
-    /// A message still counts if it ends within this multiple of the request's latency after the answer, or within [`LEAST_WAIT`].
-    const LATENCIES: u64 = 4;
-    const LEAST_WAIT: Span = Span::from_millis(20);
     let end = op.end.as_ref()?;
-    let long = end.at.since(op.start).times(LATENCIES).max(LEAST_WAIT);
+    let long = ringside_scene::settling_time(op);
     let fates = op.sent.iter().filter_map(|id| recording.trace().message(*id).fate);
     let near = fates.filter(|fate| fate.at <= end.at + long).map(|fate| fate.position);
     near.chain([end.position]).max()

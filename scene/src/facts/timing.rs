@@ -109,7 +109,8 @@ pub(crate) fn duration(op: &Op) -> Option<Span> {
 }
 
 /// How long a picture of an answered request waits for its messages in flight. A slower message is a story of its own.
-pub(crate) fn settling_time(op: &Op) -> Span {
+#[must_use]
+pub fn settling_time(op: &Op) -> Span {
     /// The wait, as a multiple of the request's latency.
     const LATENCIES: u64 = 4;
     const LEAST_WAIT: Span = Span::from_millis(20);

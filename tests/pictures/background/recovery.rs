@@ -190,10 +190,11 @@ fn a_node_that_avoids_a_crashed_peer_comes_to_suspect_it_too() {
 #[test]
 fn a_heal_says_what_avoiding_is() {
     let mut session = playground();
-    for intent in [act(Act::Partition(vec![vec![NodeId(2)]])), put("tea"), act(Act::Heal)] {
+    for intent in [act(Act::Partition(vec![vec![NodeId(2)]])), put("tea")] {
         rest_after(&mut session, intent);
     }
-    let heal = *session.recording().trace().acts.last().unwrap();
-    rest_after(&mut session, Seek::Position(heal).into());
+    session.reduce_motion(false);
+    session.handle(act(Act::Heal)).unwrap();
+    session.frame(100.0);
     assert_has(&said(&session), &["|avoids C|", "After a timeout, a node’s requests avoid that peer"]);
 }
