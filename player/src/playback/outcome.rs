@@ -5,7 +5,7 @@ mod aim;
 pub(super) use aim::Aim;
 pub(crate) use aim::{Extent, end_of_rebalancing};
 
-use ringside_core::{Kind, RequestId, Span, Time};
+use ringside_core::{Kind, RequestId, Time};
 use ringside_scene::text;
 use ringside_sim::{Act, MessageId, MessageRecord, Op, Recording, What};
 

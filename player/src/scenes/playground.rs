@@ -70,9 +70,9 @@ fn lowered_by_n(Deck { run, stage, .. }: &Deck) -> Option<&'static str> {
         changes_n.then(|| run.snapshot_at(last.after).config.clone())?
     };
     match (now.n < before.n).then_some([now.r < before.r, now.w < before.w])? {
-        [true, true] => Some("N lowered R and W."),
-        [true, false] => Some("N lowered R."),
-        [false, true] => Some("N lowered W."),
+        [true, true] => Some("R and W dropped to N."),
+        [true, false] => Some("R dropped to N."),
+        [false, true] => Some("W dropped to N."),
         [false, false] => None,
     }
 }

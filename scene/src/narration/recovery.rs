@@ -14,7 +14,14 @@ impl Distrust {
         label::joined(held.map(|(words, nodes)| view.say(words, &[&label::few(view, nodes)])), ", ")
     }
 
-    /// The same for a text alternative: `Node A still suspects B.`
+    /// A second line for the label of a node that only avoids. Nothing else on the ring says what avoiding is.
+    pub(crate) fn cause(&self, view: &View<'_>) -> Option<String> {
+        let only_avoids = self.suspected.is_empty() && !self.avoided.is_empty();
+        (only_avoids && view.has_word_like("after a timeout", "avoids {nodes}"))
+            .then(|| view.word("after a timeout"))
+    }
+
+    /// The label for a text alternative: `Node A still suspects B.`
     pub(crate) fn sentences(&self, view: &View<'_>, holder: NodeId) -> Vec<String> {
         let kinds = [("suspects", &self.suspected), ("avoids", &self.avoided)];
         let held = kinds.into_iter().filter(|(_, nodes)| !nodes.is_empty());

@@ -6,8 +6,7 @@ use super::common::{places, worst_case};
 use super::{gossip, merkle, rebalancing};
 use crate::View;
 use crate::facts::belief::Beliefs;
-use crate::facts::is_manual;
-use crate::facts::recovery::Distrust;
+use crate::facts::recovery::Tiding;
 use crate::narration::markdown::Styled;
 use crate::narration::narrate::{self, Sentence};
 use crate::narration::text;
@@ -163,7 +162,9 @@ impl Scene<'_> {
         let caption = match self.beat.subject {
             Subject::Request(_) if matches!(self.action(), Some(Act::Release(_))) => None,
             Subject::Request(request) => then.trace().op(request).map(|op| self.request_caption(&then, op)),
-            Subject::Handoff(id) => handoff_caption(&then, id),
+            Subject::Handoff(id) => {
+                handoff_caption(&then, id, self.tiding_of_beat().filter(|_| self.shows_beliefs()))
+            }
             Subject::Exchange(_) => merkle::caption(self),
             Subject::Suspicion(_) => gossip::caption_of_subject(self),
             Subject::Recovery(_) => self.tiding_of_beat().map(|tiding| tiding.caption(&self.view)),
@@ -185,20 +186,8 @@ impl Scene<'_> {
             // A rebalancing's caption may already report another loss, so the harm is appended and replaces nothing.
             Some(harm) if matches!(self.beat.subject, Subject::Rebalance(_)) => caption.and(&harm),
             Some(harm) => Sentence::new(caption.lead, harm),
-            None if self.reveals_avoidance() => {
-                caption.and("After a timeout, a node’s requests avoid that peer until it is heard from.")
-            }
             None => caption,
         }
-    }
-
-    /// Whether a visitor's restart or heal has brought the label `avoids`, which nothing else explains.
-    fn reveals_avoidance(&self) -> bool {
-        let view = &self.view;
-        matches!(self.action(), Some(Act::Heal | Act::Restart(_)))
-            && is_manual(view.recording, self.beat.position)
-            && self.shows_beliefs()
-            && view.setup().nodes().any(|node| !Distrust::of(view, node).avoided.is_empty())
     }
 
     /// The caption of a request, as seen at the beat's position (`then`). If the reader can change the versioning or read
@@ -310,7 +299,7 @@ fn beliefs_at_crash(view: &View<'_>, crashed: NodeId) -> String {
 }
 
 /// The caption of a message that replays hints: while it is in flight, or once it has arrived or been lost.
-fn handoff_caption(view: &View<'_>, id: MessageId) -> Option<Sentence> {
+fn handoff_caption(view: &View<'_>, id: MessageId, tiding: Option<Tiding>) -> Option<Sentence> {
     let message = view.trace().message(id);
     let Message::Hint { hints, .. } = &message.envelope.message else { return None };
     let holder = view.name(message.envelope.from);
@@ -319,8 +308,14 @@ fn handoff_caption(view: &View<'_>, id: MessageId) -> Option<Sentence> {
     let Some(fate) = message.fate.filter(|fate| fate.position <= view.position) else {
         let is_back = view.snapshot.reachable(message.envelope.from, message.envelope.to);
         let skipped = Beliefs::behind_handoff(view, message).map(|beliefs| beliefs.in_retrospect(view));
-        let rest =
-            skipped.or_else(|| is_back.then(|| format!("{owner} is reachable again."))).unwrap_or_default();
+        // The gossip that sets off a handoff has no beat of its own.
+        let hearsay = tiding
+            .filter(|it| it.about.contains(&message.envelope.to) && it.from != message.envelope.to)
+            .map(|it| format!("{holder} has heard of {owner} from {}.", view.name(it.from)));
+        let rest = skipped
+            .or(hearsay)
+            .or_else(|| is_back.then(|| format!("{owner} is reachable again.")))
+            .unwrap_or_default();
         return Some(Sentence::new(format!("{holder} replays {kept} to {owner}."), rest));
     };
     let notes = &view.trace().event(fate.position)?.notes;

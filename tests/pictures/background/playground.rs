@@ -227,12 +227,12 @@ fn a_higher_n_plays_its_transfer_and_rests_on_the_worst_case() {
     assert!(session.shows_worst_case() && session.snapshot().replicas() == 5);
     let panel = look(&session, |scene| StageView::RING.panel(scene, PANEL));
     assert!(panel.iter().all(|mark| !matches!(mark.fill, Some(Ink::Node(_) | Ink::OnNode(_)))));
-    assert_says(&[slide(N, 5)], &["✕ A read can be stale", "!lowered"]);
+    assert_says(&[slide(N, 5)], &["✕ A read can be stale", "!dropped to N"]);
 }
 
 #[test]
 fn a_lower_n_says_what_else_it_has_lowered() {
-    assert_says(&[slide(N, 1)], &["N lowered R and W."]);
-    assert_says(&[slide(W, 3), slide(N, 2)], &["N lowered W."]);
-    assert_says(&[slide(N, 2), slide(R, 1)], &["!lowered"]);
+    assert_says(&[slide(N, 1)], &["R and W dropped to N."]);
+    assert_says(&[slide(W, 3), slide(N, 2)], &["W dropped to N."]);
+    assert_says(&[slide(N, 2), slide(R, 1)], &["!dropped to N"]);
 }

@@ -97,6 +97,7 @@ fn recover(session: &mut Session, dice: &mut Dice) -> u64 {
 #[test]
 fn a_recovery_plays_to_its_end_and_shows_who_told_whom() {
     let mut told = 0;
+    let mut handoffs_on_hearsay = 0;
     for seed in seeds().step_by(4) {
         println!("seed {seed}");
         let mut session = playground();
@@ -129,10 +130,16 @@ fn a_recovery_plays_to_its_end_and_shows_who_told_whom() {
                     assert_eq!(caption.rest.starts_with("Now no node suspects"), is_over, "{caption:?}");
                     told += 1;
                 }
+                let rest = scene.caption().rest;
+                if rest.contains(" has heard of ") && scene.beat().position() == position {
+                    let [from, to] = trusts.last().unwrap().map(|node| view.name(node));
+                    assert!(rest.starts_with(to) && rest.contains(&format!(" from {from}.")), "{rest}");
+                    handoffs_on_hearsay += 1;
+                }
             });
         }
     }
-    assert!(told > 40, "{told}");
+    assert!(told > 40 && handoffs_on_hearsay > 0, "{told}, {handoffs_on_hearsay}");
 }
 
 #[test]
@@ -188,13 +195,14 @@ fn a_node_that_avoids_a_crashed_peer_comes_to_suspect_it_too() {
 }
 
 #[test]
-fn a_heal_says_what_avoiding_is() {
+fn a_node_that_avoids_a_peer_says_why() {
     let mut session = playground();
-    for intent in [act(Act::Partition(vec![vec![NodeId(2)]])), put("tea")] {
+    for intent in
+        [act(Act::Partition(vec![vec![NodeId(2)]])), put("tea"), put("jam"), put("rice"), act(Act::Heal)]
+    {
         rest_after(&mut session, intent);
     }
-    session.reduce_motion(false);
-    session.handle(act(Act::Heal)).unwrap();
-    session.frame(100.0);
-    assert_has(&said(&session), &["|avoids C|", "After a timeout, a node’s requests avoid that peer"]);
+    let heal = *session.recording().trace().acts.last().unwrap();
+    rest_after(&mut session, Seek::Position(heal).into());
+    assert_has(&said(&session), &["|avoids C|after a timeout|"]);
 }

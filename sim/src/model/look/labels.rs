@@ -23,7 +23,7 @@ const LABELS: &[&str] = &[
     "coordinator", "fallback", "fallback for {node}", "does not count", "late", "acked late", "repaired",
     "acked", "stored", "answered", "not asked", "no copy", "{actor} is {node} after a restart",
     // What a node believes.
-    "no response from {nodes} last time", "avoids {nodes}", "suspects {node}: its heartbeat stopped",
+    "no response from {nodes} last time", "avoids {nodes}", "after a timeout", "suspects {node}: its heartbeat stopped",
     "suspects {nodes}: their heartbeats stopped", "suspected {nodes} at the time", "avoided {nodes}",
     // The verdicts of the ring's panel, each before its shorter wordings.
     "Fresh read", "Fresh", "Stale read", "Stale", "Deleted data came back", "Resurrected data",

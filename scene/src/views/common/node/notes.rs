@@ -84,6 +84,7 @@ pub(crate) fn whole_label(
     let has_hint = chips.as_ref().is_some_and(|chips| chips.is_hint);
     let role = if dial.around { role } else { Role::default() };
     let coordinator = Vec::from_iter(role.coordinates.then(|| view.word("coordinator")));
+    let cause = role.distrust.cause(view);
     let role = role.without_coordinating().words(view, has_hint);
     let stamp =
         values.filter(|_| !dial.hidden.has(Detail::Timestamps)).and_then(|it| it.timestamp(view, node));
@@ -93,7 +94,7 @@ pub(crate) fn whole_label(
 
     let form = |groups: &[&[String]]| Form::of_notes(dial, &groups.concat());
     let first = &state[..state.len().min(1)];
-    let notes = vec![
+    let mut notes = vec![
         form(&[&coordinator]),
         form(&[if has_hint || coordinator.is_empty() { first } else { &[] }]),
         form(&[first, &coordinator]),
@@ -103,6 +104,7 @@ pub(crate) fn whole_label(
         form(&[deciding, &state, &coordinator, &role]),
         form(&[&whole_name, &stamp, &state, &coordinator, &role]),
     ];
+    notes.extend(cause.map(|cause| form(&[&whole_name, &stamp, &state, &coordinator, &role, &[cause]])));
     NodeLabel { notes, role: form(&[&role]).rows, ..label(view, dial, node, radius, chips.as_ref(), name) }
 }
 
