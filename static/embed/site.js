@@ -69,7 +69,8 @@ function queue() {
     if (!turns.includes(turn)) return;
     await new Promise((resolve) => {
       turn.proceed = () => resolve(undefined);
-      advance(0);
+      // This turn is not awaited yet. If it proceeded now, the later ones would resume before it.
+      queueMicrotask(() => advance(0));
       const wait = (/** @type {number} */ left) => {
         if (left <= 0) advance(turns.indexOf(turn) + 1);
         else if (turns.includes(turn)) setTimeout(() => wait(left - TICK), TICK);
