@@ -339,3 +339,30 @@ fn the_fallback_of_a_get_replaces_that_of_the_put_before_it() {
     );
     assert_eq!(figure.matches("fallback for C|").count(), 1, "{figure}");
 }
+
+#[test]
+fn two_nodes_share_their_keys_until_they_hear_that_one_has_left() {
+    let file = "#:player view=merkle at=531618us\nringside = 2\nseed = 70433\ndata = { cart = '6' }
+        step = [{ put = { key = 'cart', value = '1', client = 'Bob', via = 'cass-3', w = 'all' } }, { wipe = 'cass-4' },
+                { get = { key = 'cart', client = 'Bob', via = 'cass-4', r = 'one' } }, { leave = 'cass-3' }]
+        [cluster]
+        datacenters = { east = ['cass-1', 'cass-2'], west = ['cass-3', 'cass-4'] }
+        n = { east = 2, west = 2 }\nr = 'quorum'\nw = 'quorum'\nquorum = 'strict'\nread_repair = 'off'";
+    assert_has(&figure_of(file, "900x500"), &["Roots differ", "1 shared key|"]);
+}
+
+pub(super) const DELETE_BESIDE_A_PUT: &str = "ringside = 2
+    cluster = { nodes = 3, r = 1, w = 1, quorum = 'strict' }
+    step = [{ partition = [['A']] }, { put = { key = 'x', value = 'eggs', client = 'Carol', via = 'B' } },
+            { delete = { key = 'x', client = 'Bob', via = 'B' } }, { get = { key = 'x', via = 'A' } }]";
+
+#[test]
+fn a_get_that_finds_nothing_misses_the_value_rather_than_its_concurrent_delete() {
+    assert_has(&figure_of(DELETE_BESIDE_A_PUT, "900x500"), &["misses eggs"]);
+}
+
+#[test]
+fn equal_answers_with_different_verdicts_are_not_called_different() {
+    let file = format!("#:player versus=\"versions=lww\"\n{DELETE_BESIDE_A_PUT}");
+    assert_has(&figure_of(&file, "900x500"), &["The same answer gets different verdicts."]);
+}

@@ -60,8 +60,9 @@ const SEEDS: Range<u64> = 0..160;
 const LAID_OUT: usize = 2;
 
 /// Stories for sentences that generated ones hardly ever have: a datacenter without a quorum, an ack before a sync, a forward to
-/// a fallback, stale reads by a hint, a pending owner and a lower N, a refusal, and a hint that comes after a repair.
-const RARE: [&str; 9] = [
+/// a fallback, stale reads by a hint, a pending owner and a lower N, a refusal, a hint that comes after a repair, a put of another
+/// key beside a get, and a sibling whose client has hardly any room.
+const RARE: [&str; 11] = [
     "ringside = 1
     cluster = { preset = 'cassandra', datacenters = { east = ['A', 'B', 'C'], west = ['D', 'E', 'F'] }, n = 3 }
     step = [{ partition = [['east'], ['west']] }, { put = { key = 'cart', value = 'tea', w = 'each-quorum', via = 'A' } }]",
@@ -99,6 +100,20 @@ const RARE: [&str; 9] = [
     cluster = { nodes = 3, r = 3, quorum = 'strict' }
     step = [{ crash = 'C' }, { put = { key = 'cart', value = 'tea', via = 'A' } }, { plus = '1s', restart = 'C' },
             { get = { key = 'cart', via = 'C' } }, { plus = '30s', get = { key = 'cart', via = 'B' } }]",
+    "ringside = 2
+    data = { cart = 'milk' }
+    ring = { tokens = { A = 10, B = 50, C = 90 }, keys = { cart = 5, user = 40 } }
+    step = [{ put = { key = 'user', value = 'eggs', client = 'Bob', via = 'B' } }, { get = { key = 'cart', via = 'A' } }]",
+    "ringside = 2
+    data = { 'user:42' = '[salt, rice]' }
+    ring = { tokens = { A = 0, B = 35, C = 5, D = 65, E = 85, F = 80 }, keys = { 'user:42' = 8, 'session:1187' = 93 } }
+    step = [{ put = { key = 'user:42', value = '[rice]', client = 'Carol', via = 'A' } }, { partition = [['east'], ['west']] },
+            { put = { key = 'user:42', value = '[rice, beans, oats, lemon]', client = 'Bob', via = 'A' } }]
+    [cluster]
+    datacenters = { east = ['A', 'B', 'C'], west = ['D', 'E', 'F'] }
+    n = { east = 2, west = 2 }
+    w = 'local-quorum'
+    hint_holder = 'coordinator'",
 ];
 
 /// With W = 1, its put does not wait for the replicas that are cut off, so its get begins before A avoids them.
@@ -353,6 +368,7 @@ fn generated_stories_are_drawn_truthfully_and_legibly() {
     for (index, file) in RARE.iter().chain([&TOO_SOON, &trees::ONE_KEY]).enumerate() {
         findings.examine(&format!("rare {index}"), file, "w=1");
     }
+    findings.examine("delete beside a put", kinds::DELETE_BESIDE_A_PUT, "versions=lww");
     for (index, file) in merges::files().iter().enumerate() {
         findings.examine(&format!("merge {index}"), file, "r=2 w=2");
     }

@@ -92,7 +92,7 @@ fn of_shared_keys(s: &Subject<'_>, names: &[&str], holds: fn(&[&Op], &[&Op]) -> 
         };
         let (sender, receiver) = (Reading::at(run, sent.sent_at), Reading::at(run, arrival.position));
         let keys = run.trace().ops.iter().map(|op| &op.key);
-        let mut shared = keys.filter(|key| pair.iter().all(|node| receiver.replicas(key).contains(node)));
+        let mut shared = keys.filter(|key| super::reading::share(&receiver.now, pair, key));
         results.push(shared.all(|key| holds(&sender.stored(from, key), &receiver.stored(to, key))));
     }
     Some(results)

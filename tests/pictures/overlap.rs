@@ -22,7 +22,11 @@ pub(crate) fn untrue(scene: &Scene<'_>, subject: &Subject<'_>) -> Vec<String> {
     let marks = StageView::OVERLAP.marks(scene, ROOM);
     let drawn: Vec<&str> = texts(&marks).map(|(text, _)| text).collect();
     let overlap = Figure::of_overlap(&drawn, subject);
-    let ring = Figure::of_ring(&StageView::RING.describe(scene), subject);
+    let mut ring = Figure::of_ring(&StageView::RING.describe(scene), subject);
+    // Preloaded data has no card. A failed write beside a get that misses such data is there for its own sake.
+    if subject.reading.missed(get).iter().any(|write| write.is_preloaded()) {
+        ring.writes.retain(|write| succeeded(write, subject.reading.now.position));
+    }
     let mut faults = Vec::new();
     for (view, figure) in [("Overlap", &overlap), ("Ring", &ring)] {
         if !figure.writes.is_empty() && !figure.writes.iter().any(|write| figure.fits(write, get, subject)) {

@@ -257,3 +257,17 @@ pub(crate) fn shows(shown: &str, value: &str) -> bool {
         _ => false,
     }
 }
+
+/// Whether two nodes both own a key: by the plan that both know, or else by the latest.
+pub(crate) fn share(then: &Snapshot, pair: [NodeId; 2], key: &Key) -> bool {
+    let [one, other] = pair.map(|node| then.nodes[node.index()].members.plan());
+    let owners = match one.filter(|plan| one == other && **plan != then.plan) {
+        Some(plan) => {
+            let mut earlier = then.clone();
+            earlier.plan = plan.clone();
+            earlier.owners(key)
+        }
+        None => then.owners(key),
+    };
+    pair.iter().all(|node| owners.contains(node))
+}

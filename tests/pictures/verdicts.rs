@@ -173,7 +173,11 @@ pub(crate) const COMPARISONS: &[Rule] = &[
     }),
     ("The answers differ.", |s, _| {
         let [left, right] = Side::both(s)?;
-        Some(outcome(left.op) != outcome(right.op) || left.writers() != right.writers())
+        Some(outcome(left.op) != outcome(right.op) || left.values() != right.values())
+    }),
+    ("The same answer gets different verdicts.", |s, _| {
+        let [left, right] = Side::both(s)?;
+        Some(left.values() == right.values() && (left.is_stale() || right.is_stale()))
     }),
     ("Only one side violates “{}”.", |s, said| {
         let is_violated = |reading: &Reading<'_>| {
@@ -220,10 +224,11 @@ impl<'a> Side<'a> {
         !self.reading.missed(self.op).is_empty()
     }
 
-    /// The names of the writes that it returned and missed.
-    fn writers(&self) -> [Vec<&'a str>; 2] {
-        let both = [self.reading.returned(self.op), self.reading.missed(self.op)];
-        both.map(|writes| writes.iter().map(|write| write.id.as_str()).collect())
+    /// The values that it returned, sorted.
+    fn values(&self) -> Vec<&'a str> {
+        let mut values: Vec<&str> = self.reading.returned(self.op).into_iter().filter_map(value).collect();
+        values.sort_unstable();
+        values
     }
 
     /// `succeeds`, `returns milk, which is stale`.

@@ -99,7 +99,7 @@ fn keeps_its_level(op: &Op, versus: &Versus) -> bool {
 /// The caption that compares the two sides' answers to one request.
 pub(super) fn of_request(runs: Runs<'_>, ops: [&Op; 2], names: &[Side; 2]) -> Sentence {
     if differs(runs, ops) {
-        Sentence::new("The answers differ.", contrast(runs, ops, names))
+        Sentence::new(kind_of_difference(ops), contrast(runs, ops, names))
     } else {
         Sentence::new(on_both_sides(runs[0], ops[0]), speeds(ops, names).unwrap_or_default())
     }
@@ -107,8 +107,21 @@ pub(super) fn of_request(runs: Runs<'_>, ops: [&Op; 2], names: &[Side; 2]) -> Se
 
 /// Whether the two sides give a request different answers, or the same answer is flawed on one side only.
 pub(super) fn differs(runs: Runs<'_>, ops: [&Op; 2]) -> bool {
-    Flaw::of(runs[0], ops[0]) != Flaw::of(runs[1], ops[1])
-        || Reply::of(ops[0]).zip(Reply::of(ops[1])).is_some_and(|(left, right)| left.differs(&right))
+    Flaw::of(runs[0], ops[0]) != Flaw::of(runs[1], ops[1]) || answers_differ(ops) == Some(true)
+}
+
+/// `None` until both sides have answered.
+fn answers_differ(ops: [&Op; 2]) -> Option<bool> {
+    Some(Reply::of(ops[0])?.differs(&Reply::of(ops[1])?))
+}
+
+/// The lead for a request that [`differs`], without a cause.
+fn kind_of_difference(ops: [&Op; 2]) -> &'static str {
+    if answers_differ(ops) == Some(false) {
+        "The same answer gets different verdicts."
+    } else {
+        "The answers differ."
+    }
 }
 
 /// The lead of the caption for a request whose answers differ: the cause of the difference, as far as the runs show one.
@@ -121,7 +134,7 @@ fn topic(runs: Runs<'_>, ops: [&Op; 2], flaws: [Option<Flaw>; 2]) -> &'static st
             "This read is stale on the side without quorum overlap."
         }
         [Some(Flaw::Stale), None] | [None, Some(Flaw::Stale)] => "This read is stale on one side only.",
-        _ if is_failure[0] == is_failure[1] => "The answers differ.",
+        _ if is_failure[0] == is_failure[1] => kind_of_difference(ops),
         _ => match lack_of_replicas(runs, ops, usize::from(is_failure[1])) {
             Some(Reach::CutOff) => "CAP: the same partition, two choices.",
             Some(Reach::Down) => "Too many replicas are down for a strict quorum.",

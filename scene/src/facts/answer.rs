@@ -98,17 +98,11 @@ impl Flaw {
             OpOutcome::Ok => {}
         }
         let missed = missed(recording, op);
-        let order = recording.write_order();
         if missed.is_empty() {
             return goes_back(recording, op).then_some(Self::Older);
         }
-        let changes_nothing = |write: &&Op| {
-            let replaces = |found: &Op| order.supersedes(write, found) || order.outranks(write, found);
-            write.kind == OpKind::Delete
-                && !writers(recording.trace(), end)
-                    .any(|found| found.kind != OpKind::Delete && replaces(found))
-        };
-        Some(if missed.iter().all(changes_nothing) { Self::MissedTombstone } else { Self::Stale })
+        let is_harmless = missed.iter().all(|write| changes_nothing(recording, write, end));
+        Some(if is_harmless { Self::MissedTombstone } else { Self::Stale })
     }
 
     /// Whether an answer with this flaw is drawn in red.
@@ -154,8 +148,16 @@ pub(crate) fn writers<'a>(trace: &'a Trace, end: &'a OpEnd) -> impl Iterator<Ite
     versions(end).iter().filter_map(|version| trace.op(version.request))
 }
 
-/// The acknowledged writes that a stale get missed, the last to succeed first. A write is left out if another write in the list
-/// supersedes it.
+/// Whether `write` is a delete that would remove no value from the answer `end`.
+fn changes_nothing(recording: &Recording, write: &Op, end: &OpEnd) -> bool {
+    let order = recording.write_order();
+    let replaces = |found: &Op| order.supersedes(write, found) || order.outranks(write, found);
+    write.kind == OpKind::Delete
+        && !writers(recording.trace(), end).any(|found| found.kind != OpKind::Delete && replaces(found))
+}
+
+/// The acknowledged writes that a stale get missed, the last to succeed first. Deletes that would not have changed its answer come
+/// at the end. A write is left out if another write in the list supersedes it.
 pub(crate) fn missed<'a>(recording: &'a Recording, get: &'a Op) -> Vec<&'a Op> {
     let Some(end) = get.end.as_ref().filter(|end| end.outcome == OpOutcome::Ok) else { return Vec::new() };
     // The checker reads all earlier requests, which is too slow for every get of a workload.
@@ -175,7 +177,9 @@ pub(crate) fn missed<'a>(recording: &'a Recording, get: &'a Op) -> Vec<&'a Op> {
         }
     }
     ringside_core::order::by_number(&mut missed, |write| !write.end.as_ref().map_or(0, |end| end.position));
-    missed
+    let (harmless, decisive): (Vec<&Op>, Vec<&Op>) =
+        missed.into_iter().partition(|write| changes_nothing(recording, write, end));
+    [decisive, harmless].concat()
 }
 
 /// The last write of a get's key to succeed before the get began.

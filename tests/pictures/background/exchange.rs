@@ -153,7 +153,7 @@ impl<'a> Exchange<'a> {
     }
 
     fn is_shared(&self, then: &Snapshot, key: &Key) -> bool {
-        self.between.iter().all(|node| then.owners(key).contains(node))
+        crate::pictures::reading::share(then, self.between, key)
     }
 
     pub(super) fn last(&self) -> &Snapshot {

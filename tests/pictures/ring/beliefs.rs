@@ -50,7 +50,7 @@ impl Choice {
 pub(super) fn check(picture: &Picture<'_>, op: &Op, checked: &mut Checked) {
     let reading = picture.reading;
     let shown = shown(picture);
-    let detail = || format!("the bubbles are {shown:?}");
+    let detail = || format!("the bubbles are {shown:?}, among {:?}", Vec::from_iter(picture.texts()));
     let [forwarder, coordinator] = choices(picture, op);
     let choices = || forwarder.iter().chain(&coordinator);
     for line in &shown {
@@ -132,21 +132,32 @@ fn shown(picture: &Picture<'_>) -> Vec<Shown> {
     let run = picture.reading.run;
     let mut bubbles: Vec<(NodeId, String)> = Vec::new();
     let mut is_in_bubble = false;
+    let mut middle = 0.0;
     for mark in &picture.marks {
         match (&mark.shape, bubbles.last_mut()) {
             (Shape::Circle { centre, radius }, _) if *radius == TAIL => {
                 bubbles.push((picture.nearest_node(*centre), String::new()));
                 is_in_bubble = true;
             }
-            (Shape::Text { text, .. }, Some((_, words))) if is_in_bubble => *words += &format!("{text} "),
+            // A bubble's lines share their centre. Another label may be drawn right after them.
+            (Shape::Text { text, at, .. }, Some((_, words)))
+                if is_in_bubble && (words.is_empty() || (at.x - middle).abs() < 1e-6) =>
+            {
+                middle = at.x;
+                *words += &format!("{text} ");
+            }
             (_, Some((_, words))) => is_in_bubble &= words.is_empty(),
             _ => {}
         }
     }
     let members = |list: &str| {
         let names = list.split(" and ").flat_map(|some| some.split(", "));
-        let node =
-            |name| run.setup().nodes().find(|node| run.labels().get(*node) == name).expect("it is a node");
+        let node = |name| {
+            let found = run.setup().nodes().find(|node| run.labels().get(*node) == name);
+            found.unwrap_or_else(|| {
+                panic!("{name:?} is no node, in the bubbles {bubbles:?} of {:?}", run.file())
+            })
+        };
         (!list.ends_with(" nodes")).then(|| names.map(node).collect())
     };
     let kinds = [

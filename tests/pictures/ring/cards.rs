@@ -55,9 +55,10 @@ pub(super) fn check(picture: &Picture<'_>, own: Option<&Op>, checked: &mut Check
             [only] => shows(shown, only),
             _ => shown == format!("{} siblings", others.len()),
         };
-        // A narrow card has the answer on two lines.
+        // A narrow card has the answer on two or three lines.
         let texts: Vec<&str> = picture.texts().collect();
-        let joined: Vec<String> = texts.windows(2).map(|lines| lines.join(" ")).collect();
+        let joined: Vec<String> =
+            texts.windows(2).chain(texts.windows(3)).map(|lines| lines.join(" ")).collect();
         let mut shown = picture.texts().chain(joined.iter().map(String::as_str)).filter_map(|text| {
             match reading.last_write_wins() {
                 true => text.strip_prefix("ok, but ")?.strip_suffix(" wins"),
@@ -65,12 +66,12 @@ pub(super) fn check(picture: &Picture<'_>, own: Option<&Op>, checked: &mut Check
             }
         });
         if !others.is_empty() && own == Some(*put) {
-            // A card without room for a long value leaves it to the nodes.
-            let is_unnamed = |text: &str| {
-                others[0].len() > 14 && ["ok, as a sibling", "ok, but discarded"].contains(&text)
-            };
-            let is_told = shown.any(shows_others) || picture.texts().any(is_unnamed);
-            checked.expect("a put beside other values", is_told, || format!("{others:?}"));
+            // A card without room for a long value leaves it to the nodes, and the narrowest card does so with any value.
+            let unnamed = if reading.last_write_wins() { "ok, but discarded" } else { "ok, as a sibling" };
+            let is_unnamed =
+                others[0].len() > 14 && texts.contains(&unnamed) || joined.iter().any(|it| it == unnamed);
+            let is_told = shown.any(shows_others) || is_unnamed;
+            checked.expect("a put beside other values", is_told, || format!("{others:?} among {texts:?}"));
         }
     }
 }

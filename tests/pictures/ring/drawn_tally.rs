@@ -71,9 +71,11 @@ impl Drawn {
         let mut rest = below.split(|mark| mark.stroke.is_some_and(|it| it.width == 0.8)).next()?;
         while let Some((node, at)) = rest.first().and_then(head) {
             let is_text = |mark: &Mark| matches!(mark.shape, Shape::Text { .. });
-            // A row may go on below its disc, but only with an indent.
-            let is_in_row =
-                |mark: &&Mark| head(mark).is_none() && (middle(mark).x > at.x - 2.0 || !is_text(mark));
+            // A row may go on below its disc, with an indent or with a reply that needs the whole width.
+            let is_reply = |mark: &Mark| matches!(&mark.shape, Shape::Text { text, .. } if text == "reply");
+            let is_in_row = |mark: &&Mark| {
+                head(mark).is_none() && (middle(mark).x > at.x - 2.0 || !is_text(mark) || is_reply(mark))
+            };
             let length = 1 + rest[1..].iter().take_while(is_in_row).count();
             let is_name = |mark: &&Mark| is_text(mark) && mark.fill != Some(Ink::Muted);
             let row = &rest[1 + rest[1..length].iter().take_while(is_name).count()..length];

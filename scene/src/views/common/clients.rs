@@ -12,13 +12,15 @@ use crate::facts::small::LONGEST_NAME;
 use crate::narration::{label, shorten, text};
 use crate::{Selection, View};
 use ringside_core::Value;
+use ringside_sim::Op;
 use ringside_sim::trace::OpKind;
-use ringside_sim::{Op, OpOutcome};
 
 /// The default number of characters of a value or key shown beside a client; more are shown where there is room.
 pub(crate) const LETTERS: usize = 14;
 /// The number of characters of a value or key on the smallest cards.
 const FEWEST_LETTERS: usize = 8;
+/// An earlier label for a write that has met other values. A translation may have only this one.
+const OLDER: &str = "ok, returns {value}";
 
 /// The answer to a request, as a picture shows it.
 pub(crate) struct Answered {
@@ -73,7 +75,7 @@ enum Shape {
     Narrow,
     /// Like `Narrow`, but the answer replaces the request, which saves a line.
     Low,
-    /// A single word or value: the kind of request while it is pending, and afterwards the answer or what is wrong with it.
+    /// The fewest words: the kind of request while it is pending, and afterwards the answer or what is wrong with it.
     Least,
 }
 
@@ -236,14 +238,24 @@ fn answer_lines(
     verbosity: Verbosity,
 ) -> Vec<Line> {
     let is_least = verbosity.shape == Shape::Least;
-    let has_succeeded = op.end.as_ref().is_some_and(|end| end.outcome == OpOutcome::Ok);
+    let within = |words: &str, letters: usize| {
+        let lines = wrapped(words, Lettering::plain(1.0).mono(), letters as f64 * MONO);
+        lines.into_iter().map(Line::Answer).collect()
+    };
     match flaw {
-        None if is_least && op.kind.is_write() && has_succeeded => vec![Line::Answer(view.word("ok"))],
-        // A write that has met another must not lose that part of its answer for lack of width.
-        None if op.kind.is_write() && verbosity.letters == FEWEST_LETTERS => {
-            let lines = wrapped(&words, Lettering::plain(1.0).mono(), LETTERS as f64 * MONO);
-            lines.into_iter().map(Line::Answer).collect()
+        None if is_least && let Some(Reply::Written(others)) = Reply::of(op) => {
+            let [named, unnamed] = labels_beside_others(view, op);
+            let is_told = !others.is_empty()
+                && view.has_word_like(unnamed, named)
+                && view.has_word_like(unnamed, OLDER);
+            if is_told {
+                within(&view.word(unnamed), FEWEST_LETTERS + 2)
+            } else {
+                vec![Line::Answer(view.word("ok"))]
+            }
         }
+        // A write that has met another must not lose that part of its answer for lack of width.
+        None if op.kind.is_write() && verbosity.letters == FEWEST_LETTERS => within(&words, LETTERS),
         None => vec![Line::Answer(words)],
         Some(flaw) if !flaw.is_alarm() => {
             let remark = (!is_least).then(|| Line::Remark(view.word(flaw.word())));
@@ -267,11 +279,7 @@ fn answer_lines(
 /// The answer to a write that has left `others` in place: as its siblings or, under last-write-wins, as the winner. A value of more
 /// than `most` characters is not named, since the nodes show it.
 fn beside_others(view: &View<'_>, write: &Op, others: &[&Value], most: usize) -> String {
-    const OLDER: &str = "ok, returns {value}";
-    let [named, unnamed] = match view.recording.write_order().timestamp(write) {
-        Some(_) => ["ok, but {value} wins", "ok, but discarded"],
-        None => ["ok, kept beside {value}", "ok, as a sibling"],
-    };
+    let [named, unnamed] = labels_beside_others(view, write);
     let is_long = matches!(others, [only] if text::cells(only.as_str()) > most);
     let others = values(view, others, most, "nothing");
     if !view.has_word_like(named, OLDER) {
@@ -280,6 +288,14 @@ fn beside_others(view: &View<'_>, write: &Op, others: &[&Value], most: usize) ->
         view.word(unnamed)
     } else {
         view.say(named, &[&others])
+    }
+}
+
+/// The labels for [`beside_others`], with and without the other value.
+fn labels_beside_others(view: &View<'_>, write: &Op) -> [&'static str; 2] {
+    match view.recording.write_order().timestamp(write) {
+        Some(_) => ["ok, but {value} wins", "ok, but discarded"],
+        None => ["ok, kept beside {value}", "ok, as a sibling"],
     }
 }
 

@@ -11,6 +11,7 @@ use crate::views::below::{Entry, entries};
 use crate::views::common::staging::Staging;
 use crate::views::common::tally::Table;
 use ringside_sim::Op;
+use ringside_sim::trace::OpKind;
 
 /// Whether a picture has to say for whom a node keeps a hint.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -113,6 +114,10 @@ pub(in crate::views) fn told(view: &View<'_>, op: &Op) -> String {
         label::joined([answer.whole(view)].into_iter().chain(missed), ", ")
     });
     let client = text::client_first(&op.client);
-    let asked = clients::asked(view, op, text::LONGEST);
+    let mut asked = clients::asked(view, op, text::LONGEST);
+    // Without its key, a put would pass for one of the picture's own key.
+    if matches!(op.kind, OpKind::Put(_)) && view.key().is_some_and(|key| *key != op.key) {
+        asked = format!("for {}: {asked}", text::typed(&text::clipped(op.key.as_str(), text::LONGEST)));
+    }
     format!("{client}, {asked}: {}.", answer.as_deref().unwrap_or("pending"))
 }
