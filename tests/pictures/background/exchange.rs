@@ -131,9 +131,7 @@ impl<'a> Exchange<'a> {
     pub(super) fn hash(&self, then: &Snapshot, side: usize, (depth, index): Place) -> u128 {
         let node = &then.nodes[self.between[side].index()];
         let from_store = || {
-            // A node hashes the keys that are shared by its own plan, which may lag behind.
-            let mut own = then.clone();
-            own.plan = node.members.plan().unwrap_or(&then.plan).clone();
+            let own = self.as_known_to(then, side);
             let entries = node.store.iter().filter(|(key, _)| self.is_shared(&own, key));
             Tree::build(
                 entries.map(|(key, held)| (self.shape.bucket(then.plan.ring().leaf(key)), entry(key, held))),
@@ -150,6 +148,13 @@ impl<'a> Exchange<'a> {
         } else {
             self.shape.children(&tree, depth - 1, index / width)[(index % width) as usize]
         }
+    }
+
+    /// A moment with the plan of one side. A node hashes the keys that are shared by its own plan, which may lag behind.
+    pub(super) fn as_known_to(&self, then: &Snapshot, side: usize) -> Snapshot {
+        let mut own = then.clone();
+        own.plan = then.nodes[self.between[side].index()].members.plan().unwrap_or(&then.plan).clone();
+        own
     }
 
     fn is_shared(&self, then: &Snapshot, key: &Key) -> bool {

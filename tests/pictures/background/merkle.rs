@@ -32,9 +32,9 @@ const PROGRESS: &[Rule] = &[
             let then = exchange.moments.values().nth(side)?;
             Some(
                 exchange
-                    .keys(then, side)
+                    .keys(&exchange.as_known_to(then, side), side)
                     .into_iter()
-                    .map(|key| (key, stored(s, then, side, key)))
+                    .map(|key| (key.clone(), stored(s, then, side, key)))
                     .collect::<Vec<_>>(),
             )
         };

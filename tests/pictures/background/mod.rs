@@ -290,8 +290,11 @@ fn the_rebalancing_view_shows_where_the_keys_are() {
 }
 
 fn overlaps() -> impl Iterator<Item = String> {
-    // In the two further seeds, one event ends two changes, and two nodes compare their trees under different plans.
-    chosen_seeds().unwrap_or(0..stories::PAIRS * 3).chain([40_206, 40_780]).map(stories::overlap)
+    // In the further seeds, one event ends two changes, a leave is aborted, and two nodes compare their trees under different plans.
+    chosen_seeds()
+        .unwrap_or(0..stories::PAIRS * 3)
+        .chain([40_206, 70_342, 40_780, 70_021])
+        .map(stories::overlap)
 }
 
 #[test]

@@ -114,6 +114,7 @@ const SUSPICIONS: &[Rule] = &[
 
 /// The texts that few stories have.
 const RARE: &[Rule] = &[
+    ("The ring stays as it was", |s, _| Some(**s.reading().now.plan.ring() == transfers::change(s)?.old)),
     ("The others already suspect it", |s, _| Some(matches!(suspecting(s), [some, all] if some == all))),
     ("It is already suspected by {} of the {} others", |s, said| {
         Some([number(said[0])?, number(said[1])?] == suspecting(s))
