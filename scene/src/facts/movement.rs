@@ -55,6 +55,8 @@ pub(crate) struct Movement {
     /// The number of copies that are assigned to a new node. That includes those for which no data moves, since their source
     /// lacks them.
     reassigned: usize,
+    /// Whether a key has fewer replicas after the change, as when a datacenter is left with too few nodes.
+    pub(crate) drops_replicas: bool,
     pub(crate) modulo: Modulo,
     baseline: Baseline,
     /// The number of keys. In a scenario without writes, the keys that its file places on the ring are counted instead.
@@ -260,6 +262,7 @@ impl Movement {
                 }
             }
             self.total += replicas.len();
+            self.drops_replicas |= replicas.len() < previous.len();
             let modulo = self.modulo.count(key);
             let best = &mut nearest[(position / slot) as usize];
             let off = (position % slot).abs_diff(slot / 2);

@@ -282,7 +282,8 @@ fn the_rebalancing_view_shows_where_the_keys_are() {
         .step_by(2)
         .map(balance::story)
         .chain(seeds().step_by(4).map(stories::troubled_change))
-        .chain([stories::LOST_KEY.to_owned()]);
+        // In the two further seeds, keys lose a replica without moving, and a ring is too small for its shortfall.
+        .chain([stories::LOST_KEY.to_owned(), balance::story(70_430), stories::overlap(70_018)]);
     let examiner = Examiner::new(StageView::REBALANCING, &rebalancing::RULES, rebalancing::PLAIN);
     let overlaps = overlaps().filter(|file| file.contains("join") || file.contains("leave")).step_by(2);
     Examiner { borrowed: vec![transfers::SHORTFALLS], ..examiner }

@@ -154,7 +154,7 @@ fn outcome(view: &View<'_>, movement: &Movement, heading: &str, named: Option<(S
             )
         }
         _ if is_counted => format!("The other {} stayed.", grouped(movement.stayed())),
-        _ if (1..movement.keys).contains(&movement.moved().len()) => {
+        _ if (1..movement.keys).contains(&movement.moved().len()) && !movement.drops_replicas => {
             "All other keys stay where they are.".to_owned()
         }
         _ => String::new(),

@@ -107,7 +107,7 @@ pub(super) fn still(scene: &Scene<'_>, canvas: &mut Canvas) {
     }
     let earlier = canvas.texts().len();
     draw_headline(scene, &layout, canvas);
-    draw_shortfall(dial, movement.map_or(0, |movement| movement.missing(view).count()), canvas);
+    draw_shortfall(&layout, movement.map_or(0, |movement| movement.missing(view).count()), canvas);
     // A key's label right beside the headline would read as a part of it.
     canvas.texts().into_iter().skip(earlier).for_each(|line| canvas.placer().take(line.padded(10.0, 2.0)));
     draw_charts(scene, &layout, movement, canvas);
@@ -176,8 +176,10 @@ fn draw_headline(scene: &Scene<'_>, layout: &Layout, canvas: &mut Canvas) {
     }
 }
 
-/// Writes inside the ring, below any headline, how many copies a change has left missing.
-fn draw_shortfall(dial: &Dial, missing: usize, canvas: &mut Canvas) {
+/// Writes inside the ring, below any headline, how many copies a change has left missing. A ring that is too small for that has it
+/// below.
+fn draw_shortfall(layout: &Layout, missing: usize, canvas: &mut Canvas) {
+    let dial = &layout.dial;
     if missing == 0 || dial.bare {
         return;
     }
@@ -185,12 +187,23 @@ fn draw_shortfall(dial: &Dial, missing: usize, canvas: &mut Canvas) {
     let noun = if missing == 1 { "copy" } else { "copies" };
     let forms = [format!("✕ {count} {noun} short"), format!("✕ {count} short")];
     let label = Label::of_forms(forms, Lettering::plain(dial.small).bold().halo(), Ink::Alarm);
-    canvas.place(&label, |placer, size| {
-        let places = (0..).map(|step| Rect::new(dial.centre.moved(0.0, 4.0 * f64::from(step)), size));
-        let mut inside =
-            places.take_while(|rect| (rect.bottom() - dial.centre.y).hypot(size.width / 2.0) < dial.orbit);
-        inside.find(|rect| !placer.is_solid(rect.grown(2.0)))
-    });
+    let is_inside = |rect: &Rect| (rect.bottom() - dial.centre.y).hypot(rect.size.width / 2.0) < dial.orbit;
+    let charts = [layout.bars, layout.curve, layout.table];
+    // The dots of the copies stand around the band.
+    let is_below = |rect: &Rect| {
+        rect.top() > dial.centre.y + dial.band_outer * 1.4
+            && charts.iter().flatten().all(|chart| !chart.overlaps(*rect))
+    };
+    let mut place = |suits: &dyn Fn(&Rect) -> bool| {
+        canvas.place(&label, |placer, size| {
+            let places = (0..).map(|step| Rect::new(dial.centre.moved(0.0, 4.0 * f64::from(step)), size));
+            let mut places = places.take_while(|rect| rect.bottom() < placer.size().height);
+            places.find(|rect| suits(rect) && !placer.is_solid(rect.grown(2.0)))
+        })
+    };
+    if place(&is_inside).is_none() {
+        place(&is_below);
+    }
 }
 
 /// The keys that get labels. A label names the key's holders or, if the membership change moves the key, its moves.
