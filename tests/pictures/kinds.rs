@@ -340,15 +340,18 @@ fn the_fallback_of_a_get_replaces_that_of_the_put_before_it() {
     assert_eq!(figure.matches("fallback for C|").count(), 1, "{figure}");
 }
 
+/// Two nodes compare their trees before they hear that one of them has left.
+pub(super) const UNHEARD_LEAVE: &str = "ringside = 2\nseed = 70433\ndata = { cart = '6' }
+    step = [{ put = { key = 'cart', value = '1', client = 'Bob', via = 'cass-3', w = 'all' } }, { wipe = 'cass-4' },
+            { get = { key = 'cart', client = 'Bob', via = 'cass-4', r = 'one' } }, { leave = 'cass-3' }]
+    [cluster]
+    datacenters = { east = ['cass-1', 'cass-2'], west = ['cass-3', 'cass-4'] }
+    n = { east = 2, west = 2 }\nr = 'quorum'\nw = 'quorum'\nquorum = 'strict'\nread_repair = 'off'";
+
 #[test]
 fn two_nodes_share_their_keys_until_they_hear_that_one_has_left() {
-    let file = "#:player view=merkle at=531618us\nringside = 2\nseed = 70433\ndata = { cart = '6' }
-        step = [{ put = { key = 'cart', value = '1', client = 'Bob', via = 'cass-3', w = 'all' } }, { wipe = 'cass-4' },
-                { get = { key = 'cart', client = 'Bob', via = 'cass-4', r = 'one' } }, { leave = 'cass-3' }]
-        [cluster]
-        datacenters = { east = ['cass-1', 'cass-2'], west = ['cass-3', 'cass-4'] }
-        n = { east = 2, west = 2 }\nr = 'quorum'\nw = 'quorum'\nquorum = 'strict'\nread_repair = 'off'";
-    assert_has(&figure_of(file, "900x500"), &["Roots differ", "1 shared key|"]);
+    let file = format!("#:player view=merkle at=531618us\n{UNHEARD_LEAVE}");
+    assert_has(&figure_of(&file, "900x500"), &["Roots differ", "1 shared key|"]);
 }
 
 pub(super) const DELETE_BESIDE_A_PUT: &str = "ringside = 2
@@ -365,4 +368,15 @@ fn a_get_that_finds_nothing_misses_the_value_rather_than_its_concurrent_delete()
 fn equal_answers_with_different_verdicts_are_not_called_different() {
     let file = format!("#:player versus=\"versions=lww\"\n{DELETE_BESIDE_A_PUT}");
     assert_has(&figure_of(&file, "900x500"), &["The same answer gets different verdicts."]);
+}
+
+#[test]
+fn a_put_of_another_key_names_that_key_at_any_width() {
+    let file = "#:player view=ring at=end\nringside = 2\ndata = { cart = 'milk' }
+        ring = { tokens = { A = 25, B = 50, C = 75 }, keys = { cart = 5, wishlist = 40 } }
+        step = [{ put = { key = 'wishlist', value = 'eggs', client = 'Bob', via = 'C' } }, { get = { key = 'cart', via = 'A' } }]";
+    let figures =
+        Vec::from_iter((340..1_100).step_by(60).map(|width| figure_of(file, &format!("{width}x500"))));
+    assert!(figures.iter().any(|figure| figure.contains("put wishlist = eggs")), "{figures:?}");
+    assert!(figures.iter().all(|figure| !figure.contains("put eggs")), "{figures:?}");
 }

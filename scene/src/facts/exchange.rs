@@ -1,5 +1,6 @@
 //! One anti-entropy exchange: the messages of its two nodes, and what they found.
 
+use super::sharing::Sharing;
 use crate::View;
 use ringside_core::node::anti_entropy::{Comparison, ExchangeId};
 use ringside_core::node::store::Store;
@@ -214,10 +215,8 @@ impl Exchange {
         let [one, other] = self.between.map(|node| &snapshot.nodes[node.index()].store);
         let hash = |store: &Store, key: &Key| store.get(key).map(|held| merkle::entry(key, held));
         let keys = one.iter().chain(other.iter()).map(|(key, _)| key);
-        keys.filter(move |key| hash(one, key) != hash(other, key)).filter(|key| {
-            let owners = snapshot.owners(key);
-            self.between.iter().all(|node| owners.contains(node))
-        })
+        let sharing = Sharing::of(snapshot, self.between);
+        keys.filter(move |key| hash(one, key) != hash(other, key) && sharing.has(key))
     }
 
     /// The repair that this exchange is a part of, if that has missed a peer.

@@ -26,6 +26,7 @@ pub(crate) mod reach;
 pub(crate) mod recovery;
 pub(crate) mod relay;
 pub(crate) mod replicas;
+pub(crate) mod sharing;
 pub(crate) mod siblings;
 pub(crate) mod small;
 pub mod spells;

@@ -4,6 +4,7 @@
 //! compared: each part of the trees is taken from the last comparison that covered it.
 
 use super::exchange::Exchange;
+use super::sharing::Sharing;
 use super::writes;
 use crate::View;
 use ringside_core::merkle::{self, Shape, Tree};
@@ -12,7 +13,6 @@ use ringside_core::node::store::Store;
 use ringside_core::order::{by_number, inserted};
 use ringside_core::{Key, Message, NodeId, Note, Ring, Siblings};
 use ringside_sim::{Cursor, Op, Recording, Snapshot};
-use std::borrow::Cow;
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 use std::sync::Arc;
@@ -286,8 +286,8 @@ fn pair(snapshot: &Snapshot, between: [NodeId; 2]) -> Pair {
             // Without periodic anti-entropy a node keeps no trees. It builds the same tree as this when the first root hash
             // arrives.
             None => {
-                let is_shared = sharing(snapshot, between);
-                let shared = node.store.iter().filter(|(key, _)| is_shared(key));
+                let sharing = Sharing::of(snapshot, between);
+                let shared = node.store.iter().filter(|(key, _)| sharing.has(key));
                 Tree::build(
                     shared
                         .map(|(key, held)| (ring.merkle().bucket(ring.leaf(key)), merkle::entry(key, held))),
@@ -298,18 +298,6 @@ fn pair(snapshot: &Snapshot, between: [NodeId; 2]) -> Pair {
     })
 }
 
-/// Tells whether both nodes own a key. They go by an earlier plan if neither has heard of the latest.
-fn sharing(snapshot: &Snapshot, between: [NodeId; 2]) -> impl Fn(&Key) -> bool {
-    let mut known = Cow::Borrowed(snapshot);
-    if let [Some(one), Some(other)] = between.map(|node| snapshot.nodes[node.index()].members.plan())
-        && one == other
-        && *one != snapshot.plan
-    {
-        known.to_mut().plan = one.clone();
-    }
-    move |key| between.iter().all(|node| known.plan.ring().owns(*node, key, known.replicas()))
-}
-
 /// The keys of these stores that both nodes own, each with its leaf, in ring order.
 fn shared_keys<'a>(
     snapshot: &Snapshot,
@@ -318,8 +306,8 @@ fn shared_keys<'a>(
 ) -> Vec<(u32, Key)> {
     let ring = snapshot.plan.ring();
     let all: BTreeSet<&Key> = inserted(held.flat_map(|held| held.store.iter().map(|(key, _)| key)));
-    let is_shared = sharing(snapshot, between);
-    let owned = all.into_iter().filter(|key| is_shared(key));
+    let sharing = Sharing::of(snapshot, between);
+    let owned = all.into_iter().filter(|key| sharing.has(key));
     let mut shared: Vec<(u32, Key)> = owned.map(|key| (ring.leaf(key).into(), key.clone())).collect();
     by_number(&mut shared, |(_, key)| ring.position(key));
     shared

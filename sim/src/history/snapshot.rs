@@ -145,13 +145,15 @@ impl Snapshot {
     /// have their copies.
     #[must_use]
     pub fn replicas(&self) -> u32 {
+        self.replicas_under(&self.plan)
+    }
+
+    /// As [`Self::replicas`], for a node that goes by this plan, which need not be the latest.
+    #[must_use]
+    pub fn replicas_under(&self, plan: &Plan) -> u32 {
         // Without gossip no membership plan spreads, so a new N applies at once.
-        let n = if self.config.gossip.is_some() {
-            self.config.n.min(self.plan.replicas())
-        } else {
-            self.config.n
-        };
-        let ring = self.plan.ring();
+        let n = if self.config.gossip.is_some() { self.config.n.min(plan.replicas()) } else { self.config.n };
+        let ring = plan.ring();
         // A datacenter may have fewer nodes than its replication factor.
         if ring.centres().is_empty() { n } else { ring.replicas(n) }
     }

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 use std::f64::consts::TAU;
 
-use ringside_core::{Key, Note};
+use ringside_core::{Key, NodeId, Note};
 use ringside_scene::{Ink, Mark, Presentation, Scene, Selection, Shape, Size, StageView, Story, View};
 use ringside_sim::{Recording, ScenarioFile};
 
@@ -109,6 +109,32 @@ fn an_exchange_narrows_the_shared_ranges_and_counts_what_it_skips() {
         true
     });
     assert!(checked > seeds().count(), "{checked}");
+}
+
+#[test]
+fn the_shared_ranges_are_tinted_until_the_two_nodes_hear_of_a_leave() {
+    let checked = at_each_beat(
+        [crate::pictures::kinds::UNHEARD_LEAVE.to_owned()].into_iter(),
+        |scene, story, reading| {
+            let is_shown =
+                StageView::RING.describe(scene).first().is_some_and(|line| line == "Anti-entropy.");
+            let is_unheard = |exchange: Exchange<'_>| {
+                let members = |node: NodeId| {
+                    reading.now.nodes[node.index()].members.plan().map(|plan| plan.members().len())
+                };
+                exchange.between.map(members) == [Some(4); 2]
+                    && exchange.between.iter().any(|node| !reading.now.plan.has(*node))
+            };
+            if !is_shown || !Exchange::shown(story, reading).is_some_and(is_unheard) {
+                return false;
+            }
+            // Each of the four nodes was a replica of every key.
+            let marks = StageView::RING.marks(scene, WIDE);
+            assert!(probes().all(|at| tint(&marks, at).is_some()));
+            true
+        },
+    );
+    assert!(checked > 0);
 }
 
 pub(super) fn is_skipped(exchange: &Exchange<'_>, key: &Key) -> bool {

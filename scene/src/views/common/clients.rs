@@ -71,7 +71,7 @@ struct Verbosity {
 enum Shape {
     /// A put names its key as well as its value, and a wrong answer shares one line with the reason.
     Wide,
-    /// A put names only its value, and the reason why an answer is wrong has its own line.
+    /// A put of the picture's key names only its value, and the reason why an answer is wrong has its own line.
     Narrow,
     /// Like `Narrow`, but the answer replaces the request, which saves a line.
     Low,
@@ -208,15 +208,16 @@ fn card(view: &View<'_>, op: &Op, Verbosity { letters, shape }: Verbosity) -> Ve
     // Where space is short, a put's own value matters more than a long value of its sibling.
     let spares_siblings = op.kind.is_write() && letters < text::LONGEST;
     let answer = Answered::of(view, op, if spares_siblings { letters.min(LETTERS) } else { letters });
+    let names_key = shape == Shape::Wide || is_put_of_other_key(view, op);
     let mut lines = Vec::new();
     match (&op.kind, shape) {
         (_, Shape::Least) => lines.extend(answer.is_none().then(|| Line::Request(view.word(op.kind.name())))),
-        (OpKind::Put(value), Shape::Wide) if view.has_word_like("put {key} = {value}", "put {value}") => {
+        (_, Shape::Low) if answer.is_some() => {}
+        (OpKind::Put(value), _) if names_key && view.has_word_like("put {key} = {value}", "put {value}") => {
             let key = text::typed(&text::clipped(op.key.as_str(), letters));
             let value = text::typed(&shorten::value(view.trace(), value.as_str(), letters));
             lines.push(Line::Request(view.say("put {key} = {value}", &[&key, &value])));
         }
-        (_, Shape::Low) if answer.is_some() => {}
         (_, Shape::Wide | Shape::Narrow | Shape::Low) => {
             lines.push(Line::Request(request(view, op, letters)));
         }
@@ -229,6 +230,11 @@ fn card(view: &View<'_>, op: &Op, Verbosity { letters, shape }: Verbosity) -> Ve
     );
     lines.retain(|line| !line.words().is_empty());
     lines
+}
+
+/// Such a put has to name its key, or it would pass for one of the picture's own key.
+pub(crate) fn is_put_of_other_key(view: &View<'_>, op: &Op) -> bool {
+    matches!(op.kind, OpKind::Put(_)) && view.key().is_some_and(|key| *key != op.key)
 }
 
 fn answer_lines(

@@ -11,7 +11,6 @@ use crate::views::below::{Entry, entries};
 use crate::views::common::staging::Staging;
 use crate::views::common::tally::Table;
 use ringside_sim::Op;
-use ringside_sim::trace::OpKind;
 
 /// Whether a picture has to say for whom a node keeps a hint.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -115,8 +114,7 @@ pub(in crate::views) fn told(view: &View<'_>, op: &Op) -> String {
     });
     let client = text::client_first(&op.client);
     let mut asked = clients::asked(view, op, text::LONGEST);
-    // Without its key, a put would pass for one of the picture's own key.
-    if matches!(op.kind, OpKind::Put(_)) && view.key().is_some_and(|key| *key != op.key) {
+    if clients::is_put_of_other_key(view, op) {
         asked = format!("for {}: {asked}", text::typed(&text::clipped(op.key.as_str(), text::LONGEST)));
     }
     format!("{client}, {asked}: {}.", answer.as_deref().unwrap_or("pending"))

@@ -8,6 +8,7 @@ use crate::facts::delivery::{carried, was_lost};
 use crate::facts::descent::{Descent, complement, intersection, shared_spans};
 use crate::facts::exchange::Exchange;
 use crate::facts::replicas::Replicas;
+use crate::facts::sharing::Sharing;
 use crate::narration::text::{self, grouped};
 use crate::narration::{label, shortfalls};
 use crate::story::Scene;
@@ -75,7 +76,8 @@ impl Repair {
         if ring.tokens().len() > MOST_TOKENS {
             return belt;
         }
-        let shared = shared_spans(ring, view.snapshot.replicas(), exchange.between);
+        let sharing = Sharing::of(view.snapshot, exchange.between);
+        let shared = shared_spans(sharing.ring, sharing.replicas, exchange.between);
         let tint = |spans, opacity, label| Tint { spans, ink: Ink::Text, opacity, word: view.word(label) };
         // The leaves of the default trees are not ranges of the ring, so their descent rules out only keys.
         let tints = if ring.options().merkle().is_none() || exchange.levels.is_empty() {
