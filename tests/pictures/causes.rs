@@ -16,6 +16,8 @@ use super::ring::{self, Checked};
 use super::story;
 
 const SEEDS: u64 = 100;
+/// Crowded rings: four with a bubble among near neighbours, two with a key's dot at a small token, and two with a label beside a ✕.
+const CROWDED: [u64; 8] = [70_438, 71_230, 71_728, 71_792, 70_690, 70_772, 71_458, 71_577];
 
 /// What the rules must have met in some story.
 const CASES: [&str; 36] = [
@@ -175,7 +177,7 @@ fn check_space(run: &Recording, story: &Story, checked: &mut Checked) {
 fn the_ring_shows_why() {
     let mut cases = BTreeSet::new();
     let mut faults = Vec::new();
-    for seed in super::chosen_seeds().unwrap_or(0..SEEDS) {
+    for seed in super::chosen_seeds().unwrap_or(0..SEEDS).chain(CROWDED) {
         let file = story::Story::of_causes(seed).file;
         let parsed = ScenarioFile::parse(&file).unwrap_or_else(|error| panic!("{error}\n{file}"));
         let mut run = Recording::open(parsed, Vec::new());
@@ -194,5 +196,6 @@ fn the_ring_shows_why() {
     }
     assert!(faults.is_empty(), "{} stories have faults:\n{}", faults.len(), faults.join("\n"));
     let untried: Vec<&str> = CASES.into_iter().filter(|case| !cases.contains(case)).collect();
-    assert!(untried.is_empty(), "no story has these cases: {untried:?}");
+    // Other seeds may lack a rare case.
+    assert!(super::chosen_seeds().is_some() || untried.is_empty(), "no story has these cases: {untried:?}");
 }

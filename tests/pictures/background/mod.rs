@@ -271,7 +271,9 @@ fn the_merkle_view_shows_what_was_compared() {
 
 #[test]
 fn the_gossip_view_shows_what_the_nodes_know() {
-    let files = seeds().step_by(3).flat_map(|seed| [stories::outage(seed), balance::story(seed)]);
+    // In the further seed, a bare counter lies between two nodes.
+    let files =
+        seeds().step_by(3).chain([70_000]).flat_map(|seed| [stories::outage(seed), balance::story(seed)]);
     Examiner::new(StageView::GOSSIP, &gossip::RULES, gossip::PLAIN)
         .assert_true(files.chain(balance::rare_stories()));
 }

@@ -40,10 +40,11 @@ struct Wording {
 struct Compromise<'a> {
     /// The greatest cost of the lines that it may cover.
     lines: u32,
-
     /// The lines of a partition that it must not be beyond.
     walls: &'a [Segment],
     may_be_short: bool,
+    /// Whether it may be nearer to another node than to its own. Its tail then tells whose it is.
+    may_stray: bool,
 }
 
 /// The place of one node's bubble.
@@ -93,13 +94,16 @@ pub(crate) fn draw<'a>(
     }
     let so_far = shown(view, staging);
     let compromises = [
-        Compromise { lines: 0, walls, may_be_short: false },
-        Compromise { lines: 0, walls: &[], may_be_short: true },
-        Compromise { lines: ANY_LINES, walls: &[], may_be_short: true },
+        Compromise { lines: 0, walls, may_be_short: false, may_stray: false },
+        Compromise { lines: 0, walls: &[], may_be_short: true, may_stray: false },
+        Compromise { lines: ANY_LINES, walls: &[], may_be_short: true, may_stray: false },
+        Compromise { lines: ANY_LINES, walls: &[], may_be_short: true, may_stray: true },
     ];
     for beliefs in last {
         let placer = canvas.placer();
-        let found = compromises.iter().find_map(|it| Bubble::find(view, dial, &beliefs, it, placer));
+        // A figure that may grow has the belief in its panel, rather than beside another node.
+        let mut allowed = compromises.iter().filter(|it| !(it.may_stray && dial.is_whole));
+        let found = allowed.find_map(|it| Bubble::find(view, dial, &beliefs, it, placer));
         let Some(bubble) = found else {
             canvas.need_below(Part::Beliefs);
             continue;
@@ -146,7 +150,7 @@ impl Bubble {
         view: &View<'_>,
         dial: &Dial,
         beliefs: &Beliefs,
-        &Compromise { lines, walls, may_be_short }: &Compromise<'_>,
+        &Compromise { lines, walls, may_be_short, may_stray }: &Compromise<'_>,
         placer: &Placer,
     ) -> Option<Self> {
         let lengths = [false, true].into_iter().filter(|is_short| may_be_short || !is_short);
@@ -163,12 +167,14 @@ impl Bubble {
         };
         wordings.find_map(|wording| {
             Self::places(dial, beliefs.holder, wording, wording.size(view, dial, beliefs)?, placer)
+                .filter(|bubble| may_stray || bubble.is_nearest_to(dial, beliefs.holder))
+                .filter(|bubble| bubble.rises_from(dial, beliefs.holder))
                 .find(is_free)
         })
     }
 
-    /// The places around a node that are nearer to it than to any other, the nearest first. Those above the node come before those
-    /// beside it, where its value and its client belong.
+    /// The places around a node, the nearest first. Those above the node come before those beside it, where its value and its
+    /// client belong.
     fn places(
         dial: &Dial,
         node: NodeId,
@@ -182,18 +188,26 @@ impl Bubble {
         let picture = dial.picture().grown(-MARGIN);
         let rects = GAPS.into_iter().flat_map(move |gap| placer.around(disc.grown(gap), away, size));
         let rects = rects.map(|rect| rect.kept_within(picture));
-        let others = (0..dial.nodes).map(NodeId).filter(move |other| dial.around && *other != node);
-        let is_its_own = move |rect: &Rect| {
-            let own = rect.distance(disc.centre);
-            own >= disc.radius + GAPS[0] - 2.0
-                && others.clone().all(|other| own < rect.distance(dial.node(other)))
-        };
+        let has_tail = |rect: &Rect| rect.distance(disc.centre) >= disc.radius + GAPS[0] - 2.0;
         let (outside, inside): (Vec<Rect>, Vec<Rect>) =
-            rects.filter(is_its_own).partition(|rect| rect.centre.distance(dial.centre) > dial.band_outer);
+            rects.filter(has_tail).partition(|rect| rect.centre.distance(dial.centre) > dial.band_outer);
         outside.into_iter().chain(inside).map(move |rect| {
             let end = rect.nearest(disc.centre);
             Self { wording, rect, tail: Segment::new(Segment::new(disc.centre, end).along(disc.radius), end) }
         })
+    }
+
+    fn is_nearest_to(&self, dial: &Dial, node: NodeId) -> bool {
+        let own = self.rect.distance(dial.node(node));
+        let mut others = (0..dial.nodes).map(NodeId).filter(|other| dial.around && *other != node);
+        others.all(|other| own < self.rect.distance(dial.node(other)))
+    }
+
+    /// Whether the tail begins nearer to this node than to a token of any other.
+    fn rises_from(&self, dial: &Dial, node: NodeId) -> bool {
+        let [first, _] = self.tail_circles();
+        let own = first.centre.distance(dial.node(node));
+        dial.tokens().all(|token| token.node == node || own < first.centre.distance(token.at))
     }
 
     fn tail_circles(&self) -> [Circle; 2] {

@@ -300,6 +300,8 @@ impl Dial {
     pub(crate) fn key_dot(&self, view: &View<'_>, key: &Key) -> Point {
         /// The least distance from the centre of the key's dot to the edge of a node's disc.
         const CLEAR: f64 = 4.0;
+        /// The corners of a name reach this far, even on a smaller disc.
+        const NAME: f64 = 9.5;
         let position = view.position_of(key);
         let at = self.on_band(position);
         // A name tag sticks out beyond its disc, but only to the left and right.
@@ -312,7 +314,7 @@ impl Dial {
                 || Rect::new(disc.at, tag).grown(CLEAR / 2.0).contains(at)
         };
         let Some(disc) = self.tokens().filter(is_near).find(is_covered) else { return at };
-        let beyond = disc.radius + overhang(&disc) * libm::sin(angle).abs() + CLEAR;
+        let beyond = disc.radius.max(NAME) + overhang(&disc) * libm::sin(angle).abs() + CLEAR;
         self.centre.polar(self.orbit + beyond, angle)
     }
 

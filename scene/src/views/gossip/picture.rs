@@ -9,7 +9,7 @@ use super::layout::Layout;
 use super::words::threshold;
 use crate::draw::canvas::Canvas;
 use crate::draw::chip::{Chip, Finish};
-use crate::draw::geometry::Circle;
+use crate::draw::geometry::{Circle, Rect};
 use crate::draw::label::Label;
 use crate::draw::mark::{Ink, Lettering, Mark, Point};
 use crate::draw::parts::{SMALLEST_TEXT, headline, left};
@@ -128,7 +128,10 @@ impl<'a> Picture<'a> {
             return;
         };
         for (row, line) in (0..).zip(lines) {
-            canvas.draw(line.at(Point::new(rect.centre.x, rect.top() + pitch * (f64::from(row) + 0.5))));
+            // In the middle of a longer line, a bare counter could be nearer to the next node.
+            let nearest =
+                Rect::new(self.layout.dial.node(node), Size::new(line.width(), pitch)).kept_within(rect);
+            canvas.draw(line.at(Point::new(nearest.centre.x, rect.top() + pitch * (f64::from(row) + 0.5))));
         }
     }
 

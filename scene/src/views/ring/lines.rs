@@ -4,6 +4,7 @@
 
 use super::routes::{Lane, Routes};
 use crate::draw::canvas::Canvas;
+use crate::draw::gaps;
 use crate::draw::geometry::{Circle, Rect};
 use crate::draw::label::Label;
 use crate::draw::mark::{Ink, Lettering, Mark, Point, arrowhead, cross};
@@ -157,7 +158,8 @@ impl<'a> Lines<'a> {
         for (_, message) in staging.messages(view).filter(|(_, it)| !probe::is_probe(view.trace(), it)) {
             let course = course(view, routes, partition, message, Lane::First);
             let place = point_of_loss(view, message).map(|part| Rect::square(course.at(part), CROSS * 2.0));
-            place.into_iter().for_each(|place| canvas.placer().take(place));
+            // A text that came nearer would cut a gap into the ✕.
+            place.into_iter().for_each(|place| canvas.placer().take(place.grown(gaps::MARGIN / 2.0)));
         }
     }
 
