@@ -19,8 +19,9 @@ use facts::Facts;
 
 /// The seeds of `cargo xtask test`.
 const SEEDS: Range<u64> = 0..600;
-/// Seeds in which a disk is wiped or an old snapshot is restored beside another possible cause.
-const RARE: [u64; 6] = [1_641, 1_821, 3_553, 5_919, 7_067, 7_163];
+/// Seeds in which a disk is wiped or an old snapshot is restored beside another possible cause. In the last, a tombstone is
+/// purged as a message arrives.
+const RARE: [u64; 7] = [1_641, 1_821, 3_553, 5_919, 7_067, 7_163, 70_090];
 /// In at least this many stories each property must hold, and in as many it must be violated.
 const FEWEST: usize = 20;
 
@@ -85,5 +86,6 @@ fn every_cause_that_is_named_has_mattered() {
     });
     println!("{named:?}");
     let missing: Vec<_> = causes::COMMON.iter().filter(|kind| !named.contains_key(*kind)).collect();
-    assert!(missing.is_empty(), "no story has {missing:?}");
+    // Other seeds may lack a rare cause.
+    assert!(chosen_seeds().is_some() || missing.is_empty(), "no story has {missing:?}");
 }

@@ -2,7 +2,7 @@
 //! violated.
 
 use ringside_core::node::anti_entropy::Comparison;
-use ringside_core::{Key, Message, NodeId, Note, Siblings, Transfer};
+use ringside_core::{Key, Message, NodeId, Note, Siblings, Tombstones, Transfer};
 use ringside_sim::{Act, Cursor, Event, Op, Snapshot, What};
 
 use super::facts::Facts;
@@ -11,13 +11,16 @@ pub(super) fn diverges(facts: &Facts<'_>) -> bool {
     let end = facts.run.snapshot(facts.run.len());
     let stored = |node: NodeId| end.nodes[node.index()].store.get(&facts.key);
     let purged = |node: NodeId| {
-        let timers = facts
-            .run
-            .trace()
-            .events
-            .iter()
-            .filter(|event| matches!(event.what, What::Woke(own, _) if own == node));
-        let mut notes = timers.flat_map(|event| &event.notes).rev();
+        let trace = facts.run.trace();
+        let turns = trace.events.iter().filter(|event| match event.what {
+            What::Woke(own, _) => own == node,
+            // A message may arrive just as a grace period ends.
+            What::Delivered(id) => {
+                trace.message(id).envelope.to == node && matches!(end.config.tombstones, Tombstones::Grace(_))
+            }
+            _ => false,
+        });
+        let mut notes = turns.flat_map(|event| &event.notes).rev();
         notes.find_map(|note| if let Note::Collected { versions, .. } = note { Some(versions) } else { None })
     };
     let agree = |one: NodeId, other: NodeId| {
