@@ -380,3 +380,17 @@ fn a_put_of_another_key_names_that_key_at_any_width() {
     assert!(figures.iter().any(|figure| figure.contains("put wishlist = eggs")), "{figures:?}");
     assert!(figures.iter().all(|figure| !figure.contains("put eggs")), "{figures:?}");
 }
+
+#[test]
+fn a_copy_is_stalled_while_its_new_owner_is_down() {
+    let file = |at: &str| {
+        format!(
+            "#:player view=rebalancing at={at}\nringside = 2\n{RING}\ndata = {{ cart = 'milk', user = 'ann' }}\ncluster.gossip = '100ms'
+            step = [{{ crash = 'D' }}, {{ leave = 'C' }}, {{ at = '5s', restart = 'D' }}]"
+        )
+    };
+    for size in ["900x500", "360x420"] {
+        assert_has(&figure_of(&file("4s"), size), &["1 of 2 copies moved", "✕ 1 copy stalled"]);
+        assert_has(&figure_of(&file("5001ms"), size), &["!stalled"]);
+    }
+}

@@ -216,7 +216,9 @@ impl Exchange {
         let hash = |store: &Store, key: &Key| store.get(key).map(|held| merkle::entry(key, held));
         let keys = one.iter().chain(other.iter()).map(|(key, _)| key);
         let sharing = Sharing::of(snapshot, self.between);
-        keys.filter(move |key| hash(one, key) != hash(other, key) && sharing.has(key))
+        keys.filter(move |key| {
+            one.get(key) != other.get(key) && sharing.has(key) && hash(one, key) != hash(other, key)
+        })
     }
 
     /// The repair that this exchange is a part of, if that has missed a peer.

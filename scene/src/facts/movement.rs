@@ -322,16 +322,20 @@ impl Movement {
 
     /// Why some copy that has yet to move cannot; `None` if all can.
     pub(crate) fn obstacle(&self, view: &View<'_>) -> Option<Obstacle> {
-        let snapshot = view.snapshot;
-        let of_copy = |copy: &MovingCopy| {
-            let moved = snapshot.plan.moving(&copy.key).iter().find(|moved| moved.to == copy.to)?;
-            let mut sources = sources_with(snapshot, moved, &copy.key).peekable();
-            if sources.peek().is_none() {
-                return Some(Obstacle::LostAtSource);
-            }
-            (!sources.any(|source| snapshot.reachable(source, copy.to))).then_some(Obstacle::Unreachable)
-        };
-        self.copies.iter().filter(|copy| !self.has_arrived(view, copy)).find_map(of_copy)
+        self.awaited(view).find_map(|copy| copy.obstacle(view.snapshot))
+    }
+
+    /// The copies that cannot move until a node is reachable again. A batch in flight may still bring its keys.
+    pub(crate) fn stalled(&self, view: &View<'_>) -> Vec<&MovingCopy> {
+        let in_flight = view.snapshot.under_way.iter().map(|id| &view.trace().message(*id).envelope);
+        let receiving: Vec<NodeId> =
+            in_flight.filter(|it| keys_in(&it.message) > 0).map(|it| it.to).collect();
+        let waiting = self.awaited(view).filter(|copy| !receiving.contains(&copy.to));
+        waiting.filter(|copy| copy.obstacle(view.snapshot) == Some(Obstacle::Unreachable)).collect()
+    }
+
+    fn awaited(&self, view: &View<'_>) -> impl Iterator<Item = &MovingCopy> {
+        self.copies.iter().filter(|copy| !self.has_arrived(view, copy))
     }
 
     /// Whether a previous owner still stores a key for which it has ceased to be a replica.
@@ -387,6 +391,17 @@ impl Movement {
             ring: percent(self.reassigned, self.total),
             modulo: percent(self.modulo.reassigned, self.modulo.total),
         })
+    }
+}
+
+impl MovingCopy {
+    fn obstacle(&self, snapshot: &Snapshot) -> Option<Obstacle> {
+        let moved = snapshot.plan.moving(&self.key).iter().find(|moved| moved.to == self.to)?;
+        let mut sources = sources_with(snapshot, moved, &self.key).peekable();
+        if sources.peek().is_none() {
+            return Some(Obstacle::LostAtSource);
+        }
+        (!sources.any(|source| snapshot.reachable(source, self.to))).then_some(Obstacle::Unreachable)
     }
 }
 

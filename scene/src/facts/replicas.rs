@@ -237,6 +237,14 @@ impl Replicas {
         self.later.as_ref().is_some_and(|[one, other]| one.tree.root() == other.tree.root())
     }
 
+    /// Whether the exchange found or made the roots equal, and the two nodes nevertheless differ in a later snapshot. A write may
+    /// have been in flight, or a disk wiped.
+    pub(crate) fn have_diverged(&self, exchange: &Exchange, later: &Snapshot) -> bool {
+        let were_equal =
+            exchange.levels.first().is_some_and(|roots| roots.compared > 0 && roots.different == 0);
+        (were_equal || self.have_converged()) && exchange.differing_keys(later).next().is_some()
+    }
+
     fn value(&self, both: &Pair, Hash { side, depth, index }: Hash) -> u128 {
         let width = self.shape.width();
         match depth {

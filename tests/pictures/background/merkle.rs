@@ -20,8 +20,12 @@ const PROGRESS: &[Rule] = &[
     ("Anti-entropy: {} sends {} its root hash", |s, said| {
         Some(are_its_nodes(s, said)? && s.exchange?.moments.len() == 1)
     }),
-    ("The root hashes of {} and {} match", |s, said| {
-        Some(are_its_nodes(s, said)? && s.exchange?.matches((0, 0)))
+    ("The root hashes of {} and {} match{}", |s, said| {
+        Some(
+            are_its_nodes(s, &said[..2])?
+                && s.exchange?.matches((0, 0))
+                && (said[2] == "ed") == differ_now(s)?,
+        )
     }),
     ("The roots of {} and {} differ", |s, said| {
         Some(are_its_nodes(s, said)? && s.exchange?.level(0) == [1, 1])
@@ -83,6 +87,7 @@ const PROGRESS: &[Rule] = &[
         };
         said[0].strip_prefix(verb).map_or(Some(false), |peers| missed(s, &[peers]))
     }),
+    ("The roots matched, but the data differs now", |s, _| Some(is_verdict(s, "matched")? && differ_now(s)?)),
     ("{} past exchange, before the latest write", |s, _| is_past(s)),
 ];
 
@@ -301,6 +306,11 @@ fn is_over(s: &Shown<'_>) -> Option<bool> {
     Some(s.exchange?.in_flight().next().is_none() && s.exchange?.lost().is_none())
 }
 
+/// Whether the two nodes differ in a shared key at the moment shown.
+fn differ_now(s: &Shown<'_>) -> Option<bool> {
+    Some(super::work::differs_now(s, true)? || super::work::differs_now(s, false)?)
+}
+
 fn is_past(s: &Shown<'_>) -> Option<bool> {
     let since = s.exchange?.last().position + 1..=s.reading().now.position;
     let has_write =
@@ -368,12 +378,13 @@ fn skips(s: &Shown<'_>, depth: u32, keys: &str) -> Option<bool> {
 fn is_verdict(s: &Shown<'_>, verdict: &str) -> Option<bool> {
     let exchange = s.exchange?;
     let [one, other] = [0, 1].map(|side| exchange.hash(exchange.last(), side, (0, 0)));
+    let has_converged = exchange.has_repaired() && one == other;
     match verdict {
-        "match" => Some(exchange.matches((0, 0))),
+        "match" => Some(exchange.matches((0, 0)) && !differ_now(s)?),
         "differ" => Some(exchange.level(0) == [1, 1] && !exchange.has_repaired()),
         "differed" => Some(exchange.level(0) == [1, 1]),
-        "matched" => Some(exchange.matches((0, 0)) && is_past(s)?),
-        "match now" => Some(exchange.has_repaired() && one == other && (s.at.is_none() || !is_past(s)?)),
+        "matched" => Some((exchange.matches((0, 0)) || has_converged) && (is_past(s)? || differ_now(s)?)),
+        "match now" => Some(has_converged && !differ_now(s)? && (s.at.is_none() || !is_past(s)?)),
         _ => None,
     }
 }

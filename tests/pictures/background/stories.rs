@@ -5,8 +5,15 @@ use crate::pictures::dice::Dice;
 const NODES: [&str; 5] = ["A", "B", "C", "D", "E"];
 
 /// Stories for texts that generated ones hardly ever have: an exchange that is split into several messages, a repair and a periodic
-/// exchange that arrive after their nodes have ceased to be peers, and periodic exchanges that are lost.
-pub(super) const RARE_REPAIRS: [&str; 4] = [
+/// exchange that arrive after their nodes have ceased to be peers, and periodic exchanges that are lost. In the first two, a put in flight
+/// and a wipe undo what a repair has found.
+pub(super) const RARE_REPAIRS: [&str; 6] = [
+    "ringside = 2\ndata.cart = 'milk'\nnetwork.delay = '10ms'\nring = { tokens = { A = 15, B = 45, C = 80 }, keys.cart = 5 }
+    cluster = { gossip = 'off', anti_entropy = 'off', quorum = 'strict', hinted_handoff = false, merkle = { width = 2, depth = 2 } }
+    step = [{ drop = { kind = 'write', to = 'C', count = 2 } }, { put = { key = 'cart', value = 'eggs', via = 'A' } },
+            { at = '400ms', repair = 'A' }, { at = '445ms', put = { key = 'cart', value = 'tea', via = 'B' } }]",
+    "ringside = 2\nfiller = 5\ncluster = { nodes = 2, n = 2, anti_entropy = 'off', gossip = 'off' }
+    step = [{ repair = 'A' }, { plus = '1s', wipe = 'B' }]",
     "ringside = 2\nfiller = 150\ncluster = { nodes = 2, n = 2, anti_entropy = 'off', gossip = 'off' }
     step = [{ wipe = 'B' }, { repair = 'B' }]",
     "ringside = 2\nfiller = 5\ncluster = { nodes = 3, n = 2, anti_entropy = 'off', gossip = 'off' }

@@ -226,7 +226,7 @@ fn are_hashes(s: &Shown<'_>, said: &[&str], are_equal: bool) -> Option<bool> {
 }
 
 /// Whether the two nodes now differ in a shared key that the exchange has skipped, or in one that it has not.
-fn differs_now(s: &Shown<'_>, among_skipped: bool) -> Option<bool> {
+pub(super) fn differs_now(s: &Shown<'_>, among_skipped: bool) -> Option<bool> {
     let exchange = s.exchange?;
     let keys = (0..2).flat_map(|side| exchange.keys(&s.reading().now, side));
     let differs = |key: &Key| matches!(exchange.between.map(|node| s.reading().stored(node, key)), [one, other] if one != other);

@@ -222,3 +222,42 @@ fn a_panel_that_is_too_low_for_its_rows_still_has_both_requests() {
         assert!(all.contains("put, W = 2|A|B|C|D|E|get, R = 3|A|B|C|D|E|"), "{all}");
     });
 }
+
+#[test]
+fn a_client_s_arrow_passes_behind_no_neighbour_of_its_node() {
+    /// The width of the arrow of the scene's own client.
+    const SHAFT: f64 = 2.2;
+    for first in (0..88).step_by(5) {
+        let [a, b, c, d, e] = [0, 3, 6, 9, 12].map(|offset| first + offset);
+        let file = format!(
+            "ringside = 2\nring = {{ tokens = {{ A = {a}, B = {b}, C = {c}, D = {d}, E = {e} }}, keys.cart = {b} }}
+            step = [{{ put = {{ key = 'cart', value = 'tea', via = 'C' }} }}]"
+        );
+        let mut run = Recording::open(ScenarioFile::parse(&file).expect("it is valid"), Vec::new());
+        run.run_story(6_000);
+        let end = moments(&run, &run.trace().requests()[0]).pop_last().expect("it has begun");
+        at(&run, &Story::of(&run), end, |scene, _| {
+            for (room, _) in ROOMS {
+                let marks = StageView::RING.still(scene, room).marks;
+                let shafts = marks.iter().filter(|mark| mark.stroke.is_some_and(|it| it.width == SHAFT));
+                let points = Vec::from_iter(shafts.flat_map(points_along));
+                assert!(!points.is_empty(), "no client in {room:?}: {file}");
+                for (node, centre, radius) in StageView::RING.discs(scene, room) {
+                    assert!(
+                        points.iter().all(|at| at.distance(centre) >= radius),
+                        "{node:?} in {room:?}: {file}"
+                    );
+                }
+            }
+        });
+    }
+}
+
+fn points_along(line: &Mark) -> Vec<Point> {
+    let (from, to) = match &line.shape {
+        Shape::Curve { from, to, .. } => (*from, *to),
+        Shape::Path { points, .. } => (points[0], points[points.len() - 1]),
+        _ => return Vec::new(),
+    };
+    (0..=60).map(|part| from.towards(to, f64::from(part) / 60.0)).collect()
+}

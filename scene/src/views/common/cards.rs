@@ -92,7 +92,7 @@ struct Place<'a> {
 enum Compromise {
     /// The client covers nothing, is nearer to its node than to any other, and its arrow crosses no disc or text.
     Clean,
-    /// The client's arrow may pass behind discs and texts.
+    /// The client's arrow may pass behind badges, values and texts.
     Passing,
     /// The client may also cover lines.
     Covering,
@@ -300,13 +300,16 @@ impl Client {
         };
         // An answer whose head is behind a badge would seem to end at that badge's node.
         let has_hidden_head = || !placer.is_open(Segment::new(arrow.from, arrow.along(SHORTEST_ARROW)));
+        // An arrow that comes out from behind another node would seem to be that node's.
+        let passes_a_node =
+            || dial.tokens().any(|token| token.node != self.via && arrow.distance(token.at) < token.radius);
         // An arrow across the ring would look like a message between nodes.
         let crosses_the_ring =
             arrow.distance(dial.centre) < dial.orbit - 3.0 && compromise != Compromise::Inside;
         if arrow.length() < SHORTEST_ARROW
             || crosses_the_ring
-            || has_hidden_head() && compromise != Compromise::Anywhere
-            || is_beyond_a_wall && compromise != Compromise::Anywhere
+            || compromise != Compromise::Anywhere
+                && (is_beyond_a_wall || has_hidden_head() || passes_a_node())
             || compromise == Compromise::Clean && !is_clean()
         {
             return None;

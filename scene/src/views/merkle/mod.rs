@@ -168,6 +168,9 @@ pub(super) fn caption(scene: &Scene<'_>) -> Option<Sentence> {
     if exchange.is_past(view) {
         return Some(Sentence::new("This is a past exchange, before the latest write.", lead));
     }
+    if scene.replicas(&exchange).have_diverged(&exchange, view.snapshot) {
+        return Some(Sentence::new(format!("{}.", picture::DIVERGED), ""));
+    }
     let earlier = scene.forerunner(&exchange).map(|forerunner| {
         let (how, node) = match forerunner {
             Forerunner::Hint(node) => ("A hint", node),
@@ -227,7 +230,12 @@ fn progress(scene: &Scene<'_>, exchange: &Exchange) -> (String, &'static str) {
                 Counters::PerActor => "One hash shows that all their shared keys were equal.",
                 Counters::PerKey => "With per-key counters, two different writes can have the same hash.",
             };
-            (format!("The root hashes of {one} and {other} match."), rest)
+            let verb = if scene.replicas(exchange).have_diverged(exchange, view.snapshot) {
+                "matched"
+            } else {
+                "match"
+            };
+            (format!("The root hashes of {one} and {other} {verb}."), rest)
         }
         _ if over => {
             let why = if exchange.has_lost_its_difference() {
@@ -308,7 +316,11 @@ fn describe(scene: &Scene<'_>, exchange: &Exchange, replicas: &Replicas) -> Vec<
         let senders: Vec<_> = (0..2).filter(|side| by[*side]).map(|side| exchange.between[side]).collect();
         lines.push(format!("{} sent {}.", text::nodes(view, &senders), text::brief(key.as_str())));
     }
-    lines.extend(replicas.have_converged().then(|| "After the repair, the root hashes match.".to_owned()));
+    if replicas.have_diverged(exchange, view.snapshot) {
+        lines.push(format!("{}.", picture::DIVERGED));
+    } else if replicas.have_converged() {
+        lines.push("After the repair, the root hashes match.".to_owned());
+    }
     lines.push(format!("{}.", picture::cost_in_one_line(exchange, replicas)[0]));
     lines.extend(missed_peers(view, exchange));
     lines

@@ -69,12 +69,15 @@ pub(super) fn cost_in_one_line(exchange: &Exchange, replicas: &Replicas) -> [Str
     [format!("{spent} {saved}").trim_end().to_owned(), spent.trim_end_matches([',', ':']).to_owned()]
 }
 
+pub(super) const DIVERGED: &str = "The roots matched, but the data differs now";
+
 /// The line that takes the place of the cost summary if the trees alone would mislead, in several wordings, the longest first.
-pub(super) fn caveat(view: &View<'_>, exchange: &Exchange) -> Option<Vec<String>> {
+pub(super) fn caveat(view: &View<'_>, exchange: &Exchange, replicas: &Replicas) -> Option<Vec<String>> {
     let changed =
         exchange.has_lost_its_difference().then(|| vec!["Their data changed during the exchange".to_owned()]);
     let past = exchange.is_past(view).then(|| vec!["A past exchange, before the latest write".to_owned()]);
-    missed_peers(view, exchange).map(Vec::from).or(past).or(changed)
+    let diverged = || replicas.have_diverged(exchange, view.snapshot).then(|| vec![DIVERGED.to_owned()]);
+    missed_peers(view, exchange).map(Vec::from).or(past).or_else(diverged).or(changed)
 }
 
 /// The wordings for the peers that the exchange's repair has missed, the longest first.
@@ -96,6 +99,7 @@ impl Picture<'_> {
         for (depth, level) in exchange.levels.iter().enumerate() {
             let (count, verb) = match depth {
                 0 if exchange.has_outdated_roots() => ("Roots".to_owned(), "differed"),
+                0 if replicas.have_diverged(exchange, self.view.snapshot) => ("Roots".to_owned(), "matched"),
                 0 => ("Roots".to_owned(), if level.different == 0 { "match" } else { "differ" }),
                 _ => (format!("{} of {}", level.different, level.compared), level.verb()),
             };
@@ -129,7 +133,7 @@ impl Picture<'_> {
     pub(super) fn draw_cost(&self, y: f64, canvas: &mut Canvas) {
         let grid = &self.grid;
         let lettering = Lettering::plain(grid.font_size + 1.5).bold();
-        let lines = match caveat(self.view, self.exchange) {
+        let lines = match caveat(self.view, self.exchange, self.replicas) {
             Some(forms) => vec![forms],
             None if is_narrow(grid.size) => {
                 cost(self.exchange, self.replicas).map(|part| vec![part]).to_vec()

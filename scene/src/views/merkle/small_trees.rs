@@ -204,6 +204,11 @@ impl Trees<'_> {
             Finding::Changed | Finding::NotCompared => return,
             Finding::Matches if self.exchange.is_past(self.view) => "matched",
             Finding::Differs if self.exchange.is_past(self.view) => "differed",
+            Finding::Matches | Finding::Differs
+                if self.replicas.have_diverged(self.exchange, self.view.snapshot) =>
+            {
+                "matched"
+            }
             Finding::Matches => "match",
             Finding::Differs if self.replicas.have_converged() => "match now",
             Finding::Differs if !self.exchange.has_outdated_roots() => "differ",
@@ -229,7 +234,7 @@ impl Trees<'_> {
             vec![effect, format!("{} changed", write::changed_hashes(self.replicas))]
         } else if !self.exchange.has_begun(self.view) {
             Vec::new()
-        } else if let Some(forms) = caveat(self.view, self.exchange) {
+        } else if let Some(forms) = caveat(self.view, self.exchange, self.replicas) {
             forms
         } else {
             cost_in_one_line(self.exchange, self.replicas).to_vec()

@@ -11,7 +11,7 @@ use crate::draw::label::Label;
 use crate::draw::mark::{Ink, Lettering, Mark, arrowhead};
 use crate::draw::needs::Part;
 use crate::draw::parts::{SMALLEST_HEADING, headline};
-use crate::facts::movement::{DOTS, Movement, NAMED, Phase, keys_in};
+use crate::facts::movement::{DOTS, Movement, MovingCopy, NAMED, Phase, keys_in};
 use crate::facts::transit::Stand;
 use crate::narration::label;
 use crate::narration::text::grouped;
@@ -86,7 +86,8 @@ pub(super) fn still(scene: &Scene<'_>, canvas: &mut Canvas) {
     let dial = &layout.dial;
     let movement = unaborted_movement(scene);
     let movement = movement.as_deref();
-    let labelled = labelled(view, dial, movement);
+    let stalled = movement.map(|movement| movement.stalled(view)).unwrap_or_default();
+    let labelled = labelled(view, dial, movement, &stalled);
     match movement {
         Some(movement) if labelled.are_all => mark_ranges(view, dial, movement, canvas),
         Some(movement) => {
@@ -107,7 +108,8 @@ pub(super) fn still(scene: &Scene<'_>, canvas: &mut Canvas) {
     }
     let earlier = canvas.texts().len();
     draw_headline(scene, &layout, canvas);
-    draw_shortfall(&layout, movement.map_or(0, |movement| movement.missing(view).count()), canvas);
+    draw_shortfall(&layout, movement.map_or(0, |movement| movement.missing(view).count()), "short", canvas);
+    draw_shortfall(&layout, stalled.len(), "stalled", canvas);
     // A key's label right beside the headline would read as a part of it.
     canvas.texts().into_iter().skip(earlier).for_each(|line| canvas.placer().take(line.padded(10.0, 2.0)));
     draw_charts(scene, &layout, movement, canvas);
@@ -176,16 +178,16 @@ fn draw_headline(scene: &Scene<'_>, layout: &Layout, canvas: &mut Canvas) {
     }
 }
 
-/// Writes inside the ring, below any headline, how many copies a change has left missing. A ring that is too small for that has it
-/// below.
-fn draw_shortfall(layout: &Layout, missing: usize, canvas: &mut Canvas) {
+/// Writes inside the ring, below any headline, how many copies are missing and in what `state`. A ring that is too small for that has
+/// it below.
+fn draw_shortfall(layout: &Layout, missing: usize, state: &str, canvas: &mut Canvas) {
     let dial = &layout.dial;
     if missing == 0 || dial.bare {
         return;
     }
     let count = grouped(missing);
     let noun = if missing == 1 { "copy" } else { "copies" };
-    let forms = [format!("✕ {count} {noun} short"), format!("✕ {count} short")];
+    let forms = [format!("✕ {count} {noun} {state}"), format!("✕ {count} {state}")];
     let label = Label::of_forms(forms, Lettering::plain(dial.small).bold().halo(), Ink::Alarm);
     let is_inside = |rect: &Rect| (rect.bottom() - dial.centre.y).hypot(rect.size.width / 2.0) < dial.orbit;
     let charts = [layout.bars, layout.curve, layout.table];
@@ -207,7 +209,12 @@ fn draw_shortfall(layout: &Layout, missing: usize, canvas: &mut Canvas) {
 }
 
 /// The keys that get labels. A label names the key's holders or, if the membership change moves the key, its moves.
-fn labelled<'a>(view: &View<'a>, dial: &Dial, movement: Option<&'a Movement>) -> Labelled<'a> {
+fn labelled<'a>(
+    view: &View<'a>,
+    dial: &Dial,
+    movement: Option<&'a Movement>,
+    stalled: &[&MovingCopy],
+) -> Labelled<'a> {
     let Some(movement) = movement else { return labelled_without_change(view, dial) };
     let named = |(key, moves): &'a (Key, Vec<Move>)| {
         if moves.is_empty() {
@@ -215,7 +222,8 @@ fn labelled<'a>(view: &View<'a>, dial: &Dial, movement: Option<&'a Movement>) ->
                 movement.stranded.contains(key) || movement.missing(view).any(|(short, _)| short == key);
             Named { key, notes: places::holders(view, dial, key), matters }
         } else {
-            moving_key(view, dial, key, moves)
+            let ink = if stalled.iter().any(|copy| copy.key == *key) { Ink::Alarm } else { Ink::Text };
+            moving_key(view, dial, key, moves, ink)
         }
     };
     Labelled { keys: movement.named.iter().map(named).collect(), are_all: names_all_keys(movement) }
@@ -237,11 +245,11 @@ fn labelled_without_change<'a>(view: &View<'a>, dial: &Dial) -> Labelled<'a> {
 }
 
 /// The label of a key that moves, with a long note such as `C → F` and a short one such as `→ F`.
-fn moving_key<'a>(view: &View<'_>, dial: &Dial, key: &'a Key, moves: &[Move]) -> Named<'a> {
+fn moving_key<'a>(view: &View<'_>, dial: &Dial, key: &'a Key, moves: &[Move], ink: Ink) -> Named<'a> {
     let long = moves.iter().map(|moved| from_and_to(view, moved)).collect::<Vec<_>>().join(", ");
     let short =
         format!("→ {}", moves.iter().map(|moved| view.label(moved.to)).collect::<Vec<_>>().join(", "));
-    let notes = [long, short].map(|words| Row::text(words, Lettering::plain(dial.small).bold(), Ink::Text));
+    let notes = [long, short].map(|words| Row::text(words, Lettering::plain(dial.small).bold(), ink));
     Named { key, notes: notes.into(), matters: true }
 }
 
