@@ -394,3 +394,40 @@ fn a_copy_is_stalled_while_its_new_owner_is_down() {
         assert_has(&figure_of(&file("5001ms"), size), &["!stalled"]);
     }
 }
+
+#[test]
+fn the_ring_s_panel_has_a_stalled_copy_too() {
+    let file = format!(
+        "#:player view=ring at=1500ms\nringside = 2\nuntil = '2s'\n{RING}\ndata = {{ cart = 'milk', user = 'ann' }}\ncluster.gossip = '100ms'
+        step = [{{ partition = [['D']] }}, {{ leave = 'C' }}]"
+    );
+    assert_has(&figure_of(&file, "900x500"), &["✕ 1 copy stalled"]);
+}
+
+#[test]
+fn a_node_that_has_lost_data_is_not_just_called_up() {
+    for (step, headline) in [
+        ("wipe = 'B'", "B lost its disk|"),
+        ("restart = { node = 'B', disk = 'old' }", "B restarted|from an old snapshot|"),
+    ] {
+        let file = format!(
+            "RING\nstep = [{{ put = {{ key = 'cart', value = 'tea' }} }}, {{ crash = 'B' }}, {{ at = '1s', {step} }}]"
+        );
+        says("view=ring at=1s", &file, &[headline, "!B is up"]);
+    }
+}
+
+#[test]
+fn a_repair_does_not_pass_for_complete_after_a_put_into_a_branch_that_it_has_skipped() {
+    let file = "#:player view=merkle at=end\nringside = 2\ndata = { cart = 'milk', user = 'ann' }
+        network.delay = '10ms'\nring.keys = { cart = 5, user = 80 }
+        step = [{ drop = { kind = 'write', count = 2 } }, { put = { key = 'user', value = 'bea', via = 'A' } },
+                { at = '500ms', repair = 'A' }, { at = '525ms', put = { key = 'cart', value = 'tea', via = 'A' } }]
+        [cluster]
+        nodes = 2\nn = 2\nw = 1\nquorum = 'strict'\nhinted_handoff = false\ngossip = 'off'\nanti_entropy = 'off'
+        merkle = { width = 2, depth = 2 }";
+    assert_has(
+        &figure_of(file, "900x500"),
+        &["Their data still differs|", "Their data still differs.", "!Each parent"],
+    );
+}

@@ -245,6 +245,17 @@ impl Replicas {
         (were_equal || self.have_converged()) && exchange.differing_keys(later).next().is_some()
     }
 
+    /// Whether the exchange has repaired all that it found, and has left a difference that lasts until a later snapshot. It missed a
+    /// write that came after the comparison.
+    pub(crate) fn still_differ(&self, exchange: &Exchange, later: &Snapshot) -> bool {
+        let is_done =
+            exchange.in_flight.is_empty() && !exchange.lost && exchange.sent.len() >= exchange.differing;
+        is_done
+            && !exchange.repaired.is_empty()
+            && !self.have_converged()
+            && exchange.differing_keys(later).next().is_some()
+    }
+
     fn value(&self, both: &Pair, Hash { side, depth, index }: Hash) -> u128 {
         let width = self.shape.width();
         match depth {

@@ -16,7 +16,7 @@ pub(crate) fn of_repair(repair: &IncompleteRepair, peers: &str) -> String {
     format!("The repair {verb} {peers}")
 }
 
-/// The keys that a change has left with fewer copies than replicas, as sentences without their full stops.
+/// The keys that a change has left with fewer copies than replicas, and its stalled copies, as sentences without their full stops.
 pub(crate) fn of_transfer(view: &View<'_>, movement: &Movement) -> Vec<String> {
     let stranded = match &movement.stranded[..] {
         [] => None,
@@ -39,5 +39,11 @@ pub(crate) fn of_transfer(view: &View<'_>, movement: &Movement) -> Vec<String> {
         }
         _ => Some(format!("{} keys are at least a copy short", text::grouped(keys.len()))),
     };
-    stranded.map(|keys| format!("No other node had a copy of {keys}")).into_iter().chain(short).collect()
+    let stalled = match movement.stalled(view).len() {
+        0 => None,
+        1 => Some("1 copy stalled".to_owned()),
+        many => Some(format!("{} copies stalled", text::grouped(many))),
+    };
+    let stranded = stranded.map(|keys| format!("No other node had a copy of {keys}"));
+    [stranded, short, stalled].into_iter().flatten().collect()
 }

@@ -243,14 +243,16 @@ impl Scene<'_> {
                 Some(
                     Act::Crash(node)
                     | Act::Restart(node)
-                    | Act::RestartOld(node)
-                    | Act::Wipe(node)
                     | Act::Pause(node)
                     | Act::Resume(node)
                     | Act::Join(node)
                     | Act::Leave(node),
                 ),
             ) => (condition(*node), String::new()),
+            (_, Some(Act::Wipe(node))) => (format!("{} lost its disk", view.name(*node)), String::new()),
+            (_, Some(Act::RestartOld(node))) => {
+                (format!("{} restarted", view.name(*node)), "from an old snapshot".to_owned())
+            }
             (_, Some(Act::Partition(_))) => ("Partition".to_owned(), String::new()),
             (_, Some(Act::Heal)) => ("Network healed".to_owned(), String::new()),
             _ if view.has_single_copies() => (

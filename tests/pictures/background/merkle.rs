@@ -88,6 +88,7 @@ const PROGRESS: &[Rule] = &[
         said[0].strip_prefix(verb).map_or(Some(false), |peers| missed(s, &[peers]))
     }),
     ("The roots matched, but the data differs now", |s, _| Some(is_verdict(s, "matched")? && differ_now(s)?)),
+    ("Their data still differs", |s, _| Some(is_over(s)? && s.exchange?.has_repaired() && differ_now(s)?)),
     ("{} past exchange, before the latest write", |s, _| is_past(s)),
 ];
 

@@ -27,6 +27,8 @@ const FAR: [f64; 4] = [72.0, 96.0, 130.0, 180.0];
 const DIRECTIONS: usize = 19;
 /// The least length of a client's arrow, in pixels. A shorter one would be little more than its head.
 const SHORTEST_ARROW: f64 = 14.0;
+/// About how far a badge reaches beyond its node's disc, in pixels.
+const BADGE_REACH: f64 = 9.0;
 /// A picture of less height than this, in pixels, cannot spare the usual margin around its clients.
 const LOW_PICTURE: f64 = 300.0;
 
@@ -92,7 +94,7 @@ struct Place<'a> {
 enum Compromise {
     /// The client covers nothing, is nearer to its node than to any other, and its arrow crosses no disc or text.
     Clean,
-    /// The client's arrow may pass behind badges, values and texts.
+    /// The client's arrow may pass behind values and texts.
     Passing,
     /// The client may also cover lines.
     Covering,
@@ -300,9 +302,11 @@ impl Client {
         };
         // An answer whose head is behind a badge would seem to end at that badge's node.
         let has_hidden_head = || !placer.is_open(Segment::new(arrow.from, arrow.along(SHORTEST_ARROW)));
-        // An arrow that comes out from behind another node would seem to be that node's.
-        let passes_a_node =
-            || dial.tokens().any(|token| token.node != self.via && arrow.distance(token.at) < token.radius);
+        // An arrow that comes out from behind another node or its badge would seem to be that node's.
+        let passes_a_node = || {
+            dial.tokens()
+                .any(|token| token.node != self.via && arrow.distance(token.at) < token.radius + BADGE_REACH)
+        };
         // An arrow across the ring would look like a message between nodes.
         let crosses_the_ring =
             arrow.distance(dial.centre) < dial.orbit - 3.0 && compromise != Compromise::Inside;

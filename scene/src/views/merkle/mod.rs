@@ -171,6 +171,9 @@ pub(super) fn caption(scene: &Scene<'_>) -> Option<Sentence> {
     if scene.replicas(&exchange).have_diverged(&exchange, view.snapshot) {
         return Some(Sentence::new(format!("{}.", picture::DIVERGED), ""));
     }
+    if scene.replicas(&exchange).still_differ(&exchange, view.snapshot) {
+        return Some(Sentence::new(lead, format!("{}.", picture::STILL_DIFFERS)));
+    }
     let earlier = scene.forerunner(&exchange).map(|forerunner| {
         let (how, node) = match forerunner {
             Forerunner::Hint(node) => ("A hint", node),

@@ -70,6 +70,7 @@ pub(super) fn cost_in_one_line(exchange: &Exchange, replicas: &Replicas) -> [Str
 }
 
 pub(super) const DIVERGED: &str = "The roots matched, but the data differs now";
+pub(super) const STILL_DIFFERS: &str = "Their data still differs";
 
 /// The line that takes the place of the cost summary if the trees alone would mislead, in several wordings, the longest first.
 pub(super) fn caveat(view: &View<'_>, exchange: &Exchange, replicas: &Replicas) -> Option<Vec<String>> {
@@ -77,7 +78,8 @@ pub(super) fn caveat(view: &View<'_>, exchange: &Exchange, replicas: &Replicas) 
         exchange.has_lost_its_difference().then(|| vec!["Their data changed during the exchange".to_owned()]);
     let past = exchange.is_past(view).then(|| vec!["A past exchange, before the latest write".to_owned()]);
     let diverged = || replicas.have_diverged(exchange, view.snapshot).then(|| vec![DIVERGED.to_owned()]);
-    missed_peers(view, exchange).map(Vec::from).or(past).or_else(diverged).or(changed)
+    let left = || replicas.still_differ(exchange, view.snapshot).then(|| vec![STILL_DIFFERS.to_owned()]);
+    missed_peers(view, exchange).map(Vec::from).or(past).or_else(diverged).or_else(left).or(changed)
 }
 
 /// The wordings for the peers that the exchange's repair has missed, the longest first.

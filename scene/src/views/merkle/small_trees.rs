@@ -243,7 +243,10 @@ impl Trees<'_> {
             .down_to(SMALLEST_TEXT + 0.5);
         let first = Point::new(footer.centre.x, footer.top() + font_size * 0.85);
         canvas.draw_all(summary.whole_within(footer.size.width).map(|text| text.at(first)));
-        if footer.size.height > font_size * 3.0 {
+        // After a write during the exchange, a root and its children are of different moments, and would seem to break the rule.
+        let is_mixed = self.exchange.has_lost_its_difference()
+            || self.replicas.still_differ(self.exchange, self.view.snapshot);
+        if footer.size.height > font_size * 3.0 && !is_mixed {
             let rule =
                 Label::new(rule::sentence(self.replicas), Lettering::plain(font_size - 1.0), Ink::Muted);
             canvas.draw_all(

@@ -40,6 +40,7 @@ const BESIDE_LINE: [f64; 3] = [8.0, 16.0, 24.0];
 const MOVING_HEAD: f64 = 10.0;
 
 /// A highlighted message in flight, with its curve and its progress.
+#[derive(Clone, Copy)]
 pub(super) struct Flight<'a> {
     pub(super) id: MessageId,
     pub(super) message: &'a MessageRecord,
@@ -88,17 +89,27 @@ pub(super) fn draw(
         // In motion, a chip keeps one width for its whole way. At rest, it may use the room that it has where it stands.
         let mut fuller = if is_in_motion { Vec::new() } else { flight.chips(view, dial, newest) };
         fuller.truncate(fuller.iter().position(|chip| Some(chip) == placement.chip.as_ref()).unwrap_or(0));
+        let mut drawn = *flight;
         if !fuller.is_empty() {
             taken.retain(|(other, _)| other.id != flight.id);
             let visible = canvas.visible();
-            let is_free = |chip: &Row| {
+            let is_free = |(chip, flight): &(&Row, Flight<'_>)| {
                 let rect = flight.rect(chip, placement.part);
                 flight.has_room(rect, &visible) && taken.iter().all(|(_, it)| !it.grown(1.0).overlaps(rect))
             };
-            placement.chip = fuller.into_iter().find(is_free).or(placement.chip);
-            taken.extend(flight.bounds(&placement).map(|rect| (flight, rect)));
+            // Only a whole value in place of a cut one is worth a chip that is off centre.
+            let is_cut = placement.chip.as_ref().is_some_and(|chip| chip.is_cut);
+            let mut choices = fuller.iter().flat_map(|chip| {
+                let nudged = flight.nudged().filter(move |_| is_cut && !chip.is_cut);
+                [*flight].into_iter().chain(nudged).map(move |flight| (chip, flight))
+            });
+            if let Some((chip, chosen)) = choices.find(is_free) {
+                placement.chip = Some(chip.clone());
+                drawn = chosen;
+            }
+            taken.extend(drawn.bounds(&placement).map(|rect| (flight, rect)));
         }
-        flight.draw(view, dial, placement, canvas);
+        drawn.draw(view, dial, placement, canvas);
     }
     canvas.underlay(heads);
 }
@@ -137,6 +148,12 @@ impl Flight<'_> {
         let word = word.filter(|_| message.kind() == Kind::Repair);
         let named = word.clone().zip(values.first()).map(|(word, value)| word.above(value.clone()));
         named.into_iter().chain(word).chain(values).collect()
+    }
+
+    /// The same flight with its track moved by a few pixels, the least first. A wide chip still covers the place that it had.
+    fn nudged(self) -> impl Iterator<Item = Self> {
+        let sideways = (1..=12).flat_map(|pixels| [-pixels, pixels]).map(f64::from);
+        sideways.flat_map(move |x| [0.0, -4.0, 4.0].map(|y| Self { track: self.track.moved(x, y), ..self }))
     }
 
     /// Whether the message's sender is not on the preference list of its request.
