@@ -15,6 +15,8 @@ use ringside_sim::MessageRecord;
 const BENDS: [f64; 11] = [0.0, 0.12, -0.12, 0.25, -0.25, 0.4, -0.4, 0.55, -0.55, 0.75, -0.75];
 /// The distance that the middle of a ✕ wants from other arrows, in pixels.
 const AROUND_CROSS: f64 = 10.0;
+/// How far a ✕ on a wall may stand after its last place, in pixels. Its arms still cover that place.
+const OVERSHOOT: f64 = 3.0;
 /// The gap at which two arrows from one point can be told apart.
 const BETWEEN_LINES: Gap = Gap { opening: 0.105, enough: 7.5 };
 /// The gap at which an arrow that passes another one's tip does not seem to continue it.
@@ -90,7 +92,7 @@ impl Picture<'_, '_> {
             let last = Point::new(to.x, wall.y);
             let straight = from.towards(to, (wall.y - from.y) / (to.y - from.y));
             let others = (1..=8).map(|eighths| first.towards(last, f64::from(eighths) / 8.0));
-            [straight].into_iter().chain(others).collect()
+            [straight].into_iter().chain(others).chain([last.moved(OVERSHOOT, 0.0)]).collect()
         } else if has_cross {
             // A ✕ stays after the previous event, and between its receiver's lane and the next.
             let slack = ((to.x - self.diagram.axis.x(Tick(arrow.end.0 - 1))) / 2.0).min(AROUND_CROSS * 1.5);
