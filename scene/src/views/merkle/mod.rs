@@ -188,6 +188,23 @@ fn missed_peers(view: &View<'_>, exchange: &Exchange) -> Option<String> {
     picture::missed_peers(view, exchange).map(|[whole, ..]| whole + ".")
 }
 
+/// The [`progress`] of an exchange that has found equal roots.
+fn equal_roots(scene: &Scene<'_>, exchange: &Exchange) -> (String, &'static str) {
+    let view = &scene.view;
+    let [one, other] = exchange.between.map(|node| view.name(node));
+    let replicas = scene.replicas(exchange);
+    if replicas.shared.is_empty() {
+        let lead = format!("Nodes {one} and {other} share no key.");
+        return (lead, "There is nothing to repair between them.");
+    }
+    let rest = match view.snapshot.config.counters {
+        Counters::PerActor => "One hash shows that all their shared keys were equal.",
+        Counters::PerKey => "With per-key counters, two different writes can have the same hash.",
+    };
+    let verb = if replicas.have_diverged(exchange, view.snapshot) { "matched" } else { "match" };
+    (format!("The root hashes of {one} and {other} {verb}."), rest)
+}
+
 /// The caption for the current step of an exchange: its main sentence, and a second sentence that may be empty.
 fn progress(scene: &Scene<'_>, exchange: &Exchange) -> (String, &'static str) {
     let view = &scene.view;
@@ -225,20 +242,7 @@ fn progress(scene: &Scene<'_>, exchange: &Exchange) -> (String, &'static str) {
         }
         _ if !exchange.sent.is_empty() => (format!("{one} and {other} exchange {sent} that differed."), ""),
         (Some(level), _) if level.different == 0 && exchange.levels.len() == 1 => {
-            if scene.replicas(exchange).shared.is_empty() {
-                let lead = format!("Nodes {one} and {other} share no key.");
-                return (lead, "There is nothing to repair between them.");
-            }
-            let rest = match view.snapshot.config.counters {
-                Counters::PerActor => "One hash shows that all their shared keys were equal.",
-                Counters::PerKey => "With per-key counters, two different writes can have the same hash.",
-            };
-            let verb = if scene.replicas(exchange).have_diverged(exchange, view.snapshot) {
-                "matched"
-            } else {
-                "match"
-            };
-            (format!("The root hashes of {one} and {other} {verb}."), rest)
+            equal_roots(scene, exchange)
         }
         _ if over => {
             let why = if exchange.has_lost_its_difference() {

@@ -331,11 +331,11 @@ impl Flight<'_> {
     /// How far a chip's centre rides behind the tip of the head, as a fraction of the line.
     fn lag(&self, chip: &Row) -> f64 {
         let length = self.course.from.distance(self.course.to).max(1.0);
-        (self.to_front(self.rect(chip, 0.5), 0.5) + MOVING_HEAD + 1.0) / length
+        (self.distance_to_front(self.rect(chip, 0.5), 0.5) + MOVING_HEAD + 1.0) / length
     }
 
     /// The distance from the centre of a chip at this fraction of the line to its edge, in the direction of travel.
-    fn to_front(&self, chip: Rect, part: f64) -> f64 {
+    fn distance_to_front(&self, chip: Rect, part: f64) -> f64 {
         let ahead = Segment::new(chip.centre, chip.centre.polar(chip.size.width, self.course.heading(part)));
         ahead.within(chip).map_or(0.0, Segment::length)
     }
@@ -357,8 +357,9 @@ impl Flight<'_> {
         match self.stand {
             Stand::Held => {
                 let rect = self.rect(chip, part);
-                let tip =
-                    rect.centre.polar(self.to_front(rect, part) + HEAD + 2.0, self.course.heading(part));
+                let tip = rect
+                    .centre
+                    .polar(self.distance_to_front(rect, part) + HEAD + 2.0, self.course.heading(part));
                 canvas.draw(arrowhead(rect.centre, tip, HEAD, Ink::Ground).line_of(Ink::Text, 1.2));
             }
             // The head takes this pointer's place when it comes out from under the chip.
