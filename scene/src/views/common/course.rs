@@ -100,11 +100,8 @@ impl Course {
     pub(crate) fn moved_towards(self, point: Point, distance: f64) -> Self {
         let middle = self.at(0.5);
         let nearer = middle.towards(point, distance / middle.distance(point).max(1.0));
-        self.moved(nearer.x - middle.x, nearer.y - middle.y)
-    }
-
-    pub(crate) fn moved(self, x: f64, y: f64) -> Self {
-        Self { from: self.from.moved(x, y), control: self.control.moved(x, y), to: self.to.moved(x, y) }
+        let moved = |at: Point| at.moved(nearer.x - middle.x, nearer.y - middle.y);
+        Self { from: moved(self.from), control: moved(self.control), to: moved(self.to) }
     }
 
     /// Line segments that approximate the curve.

@@ -36,11 +36,12 @@ const SYMBOL_SIZE: f64 = 12.0;
 const HELD_SYMBOL: f64 = 0.1;
 /// The distances beside its line at which a chip looks for room, if the line has none.
 const BESIDE_LINE: [f64; 3] = [8.0, 16.0, 24.0];
+/// The distance that a chip keeps from texts and discs.
+const MARGIN: f64 = 2.0;
 /// The length of the head of a message in flight. The arrowhead of a delivered one is longer.
 const MOVING_HEAD: f64 = 10.0;
 
 /// A highlighted message in flight, with its curve and its progress.
-#[derive(Clone, Copy)]
 pub(super) struct Flight<'a> {
     pub(super) id: MessageId,
     pub(super) message: &'a MessageRecord,
@@ -89,27 +90,21 @@ pub(super) fn draw(
         // In motion, a chip keeps one width for its whole way. At rest, it may use the room that it has where it stands.
         let mut fuller = if is_in_motion { Vec::new() } else { flight.chips(view, dial, newest) };
         fuller.truncate(fuller.iter().position(|chip| Some(chip) == placement.chip.as_ref()).unwrap_or(0));
-        let mut drawn = *flight;
         if !fuller.is_empty() {
             taken.retain(|(other, _)| other.id != flight.id);
             let visible = canvas.visible();
-            let is_free = |(chip, flight): &(&Row, Flight<'_>)| {
-                let rect = flight.rect(chip, placement.part);
-                flight.has_room(rect, &visible) && taken.iter().all(|(_, it)| !it.grown(1.0).overlaps(rect))
-            };
-            // Only a whole value in place of a cut one is worth a chip that is off centre.
             let is_cut = placement.chip.as_ref().is_some_and(|chip| chip.is_cut);
-            let mut choices = fuller.iter().flat_map(|chip| {
-                let nudged = flight.nudged().filter(move |_| is_cut && !chip.is_cut);
-                [*flight].into_iter().chain(nudged).map(move |flight| (chip, flight))
-            });
-            if let Some((chip, chosen)) = choices.find(is_free) {
-                placement.chip = Some(chip.clone());
-                drawn = chosen;
-            }
-            taken.extend(drawn.bounds(&placement).map(|rect| (flight, rect)));
+            let is_free = |chip: &Row| {
+                let rect = flight.rect(chip, placement.part);
+                // A whole value is worth the margin above and below its chip.
+                let spared = if is_cut && !chip.is_cut { MARGIN } else { 0.0 };
+                flight.has_room(rect.padded(0.0, -spared), &visible)
+                    && taken.iter().all(|(_, it)| !it.grown(1.0).overlaps(rect))
+            };
+            placement.chip = fuller.into_iter().find(is_free).or(placement.chip);
+            taken.extend(flight.bounds(&placement).map(|rect| (flight, rect)));
         }
-        drawn.draw(view, dial, placement, canvas);
+        flight.draw(view, dial, placement, canvas);
     }
     canvas.underlay(heads);
 }
@@ -148,12 +143,6 @@ impl Flight<'_> {
         let word = word.filter(|_| message.kind() == Kind::Repair);
         let named = word.clone().zip(values.first()).map(|(word, value)| word.above(value.clone()));
         named.into_iter().chain(word).chain(values).collect()
-    }
-
-    /// The same flight with its track moved by a few pixels, the least first. A wide chip still covers the place that it had.
-    fn nudged(self) -> impl Iterator<Item = Self> {
-        let sideways = (1..=12).flat_map(|pixels| [-pixels, pixels]).map(f64::from);
-        sideways.flat_map(move |x| [0.0, -4.0, 4.0].map(|y| Self { track: self.track.moved(x, y), ..self }))
     }
 
     /// Whether the message's sender is not on the preference list of its request.
@@ -225,7 +214,7 @@ impl Flight<'_> {
     fn has_room(&self, rect: Rect, placer: &Placer) -> bool {
         rect.distance(self.course.to) > HEAD * 0.6
             && placer.is_inside(rect)
-            && !placer.is_solid(rect.grown(2.0))
+            && !placer.is_solid(rect.grown(MARGIN))
     }
 
     /// The box of the message's chip or symbol; `None` if it has neither.
@@ -331,11 +320,11 @@ impl Flight<'_> {
     /// How far a chip's centre rides behind the tip of the head, as a fraction of the line.
     fn lag(&self, chip: &Row) -> f64 {
         let length = self.course.from.distance(self.course.to).max(1.0);
-        (self.distance_to_front(self.rect(chip, 0.5), 0.5) + MOVING_HEAD + 1.0) / length
+        (self.to_front(self.rect(chip, 0.5), 0.5) + MOVING_HEAD + 1.0) / length
     }
 
     /// The distance from the centre of a chip at this fraction of the line to its edge, in the direction of travel.
-    fn distance_to_front(&self, chip: Rect, part: f64) -> f64 {
+    fn to_front(&self, chip: Rect, part: f64) -> f64 {
         let ahead = Segment::new(chip.centre, chip.centre.polar(chip.size.width, self.course.heading(part)));
         ahead.within(chip).map_or(0.0, Segment::length)
     }
@@ -357,9 +346,8 @@ impl Flight<'_> {
         match self.stand {
             Stand::Held => {
                 let rect = self.rect(chip, part);
-                let tip = rect
-                    .centre
-                    .polar(self.distance_to_front(rect, part) + HEAD + 2.0, self.course.heading(part));
+                let tip =
+                    rect.centre.polar(self.to_front(rect, part) + HEAD + 2.0, self.course.heading(part));
                 canvas.draw(arrowhead(rect.centre, tip, HEAD, Ink::Ground).line_of(Ink::Text, 1.2));
             }
             // The head takes this pointer's place when it comes out from under the chip.
