@@ -3,9 +3,9 @@
 //!
 //! Figures are CPU time, the best of five. No two sides do exactly the same work; where a peer does less, its row says so.
 
+mod checking;
 mod echo;
 mod gossip;
-mod history;
 mod ours;
 mod queues;
 mod rings;
@@ -34,7 +34,7 @@ fn main() {
     transport::measure(&mut rows);
     gossip::measure(&mut rows);
     whole::measure(&mut rows);
-    history::measure(&mut rows);
+    checking::measure(&mut rows);
     rings::measure(&mut rows, 100);
     rings::measure(&mut rows, 1_000);
     trees::measure(&mut rows);
