@@ -39,6 +39,8 @@ pub(super) struct Copies<'a> {
     /// For each node, the time at which each lost write last arrived there. The write counts as present until the disk is wiped. A
     /// preloaded write has no time: it is already synced, on the disk that the node started with.
     arrivals: BTreeMap<NodeId, BTreeMap<RequestId, Option<Time>>>,
+    /// When each node last stored each key. A write that arrived earlier may have reached the disk only then, and so be unsynced.
+    last_stored: BTreeMap<(NodeId, &'a Key), Time>,
     /// For each lost write, the faults that may have destroyed a copy of it.
     excuses: BTreeMap<RequestId, Vec<Excuse>>,
     /// Nodes that lost data from their disks and so may have an outdated view of the ring, each with a description of the fault.
@@ -88,6 +90,7 @@ impl<'a> Copies<'a> {
             lost: inserted(lost.iter().map(|lost| (lost.op.request, (&lost.op.key, lost.position)))),
             copy_of: copy_of(history, lost),
             arrivals: BTreeMap::new(),
+            last_stored: BTreeMap::new(),
             excuses: BTreeMap::new(),
             forgetful: BTreeMap::new(),
             crashed: BTreeMap::new(),
@@ -165,7 +168,7 @@ impl<'a> Copies<'a> {
         let wiped = matches!(act, Act::Wipe(_));
         self.record_fault(
             node,
-            |_, arrival| arrival.map_or(wiped, |arrival| !(crashed && synced(every, arrival, at))),
+            |_, written| written.map_or(wiped, |written| !(crashed && synced(every, written, at))),
             &Excuse::of(what.clone()),
         );
         if wiped {
@@ -200,7 +203,7 @@ impl<'a> Copies<'a> {
             | Note::HintStored { key, .. }
             | Note::HintMerged { key, .. } = note
             {
-                self.renew_arrivals(node, key, event.at);
+                self.last_stored.insert((node, key), event.at);
             } else if let Note::RangeDropped { keys, .. } = note
                 && self.forgetful.contains_key(&node)
             {
@@ -245,16 +248,6 @@ impl<'a> Copies<'a> {
         }
     }
 
-    /// Resets the arrival time of the lost writes of `key` at a node that has just stored that key. They may have been written to
-    /// the disk only by this store, and so be unsynced.
-    fn renew_arrivals(&mut self, node: NodeId, key: &Key, at: Time) {
-        for (request, arrival) in self.arrivals.get_mut(&node).into_iter().flatten() {
-            if self.lost[request].0 == key {
-                *arrival = Some(at);
-            }
-        }
-    }
-
     /// Records an expired hint as an excuse for the lost writes of `key` that had reached the hint's holder.
     fn excuse_expired_hint(&mut self, holder: NodeId, owner: NodeId, key: &Key) {
         let name = |node| self.evidence.setup.name(node);
@@ -267,12 +260,13 @@ impl<'a> Copies<'a> {
         self.record_fault(holder, |of, _| of == key, &Excuse::of(what));
     }
 
-    /// Adds `excuse` to each lost write that had arrived at `node`, was not yet lost, and whose key and arrival time satisfy
-    /// `which`.
+    /// Adds `excuse` to each lost write that had arrived at `node`, was not yet lost, and satisfies `which`. That gets the
+    /// write's key, and the latest time at which the write may have reached the disk.
     fn record_fault(&mut self, node: NodeId, which: impl Fn(&Key, Option<Time>) -> bool, excuse: &Excuse) {
         for (request, arrival) in self.arrivals.get(&node).into_iter().flatten() {
             let (key, found_missing) = self.lost[request];
-            if self.position <= found_missing && which(key, *arrival) {
+            let written = || self.last_stored.get(&(node, key)).copied().max(*arrival);
+            if self.position <= found_missing && which(key, written()) {
                 let excuses = self.excuses.entry(*request).or_default();
                 if excuses.last() != Some(excuse) {
                     excuses.push(excuse.clone());
@@ -385,6 +379,20 @@ mod tests {
         assert!(!checked.owed && checked.why.ends_with(told), "{}", checked.why);
         assert!(crash(10, 10).owed, "the sync of that moment came first");
         assert!(crash(4, 9).owed);
+    }
+
+    #[test]
+    fn a_write_may_be_unsynced_after_its_key_is_stored_again() {
+        let crash_after_storing = |key: &str| {
+            let mut story = story();
+            story.sync(Span::from_millis(10));
+            let (owner, key) = (story.node("B"), Key::new(key));
+            story.notes(12, Note::HintStored { request: None, owner, key, superseded: false });
+            story.act(15, Act::Crash(story.node("A")));
+            lost(&story)
+        };
+        assert!(!crash_after_storing("cart").owed);
+        assert!(crash_after_storing("user").owed);
     }
 
     #[test]
