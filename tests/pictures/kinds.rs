@@ -431,3 +431,19 @@ fn a_repair_does_not_pass_for_complete_after_a_put_into_a_branch_that_it_has_ski
         &["Their data still differs|", "Their data still differs.", "!Each parent"],
     );
 }
+
+#[test]
+fn the_warning_on_an_exchange_does_not_come_and_go_with_the_puts_of_a_workload() {
+    for width in [2, 16] {
+        let file = format!(
+            "cluster = {{ nodes = 2, n = 2, anti_entropy = 'off', merkle = {{ width = {width}, depth = 2 }} }}
+            data = {{ cart = 'milk' }}\nnetwork.delay = '10ms'
+            step = [{{ repair = 'A' }}, {{ at = '100ms', workload = {{ rate = 20, for = '1s', reads = '0%' }} }}]"
+        );
+        says("view=merkle at=90ms", &file, &["Roots match|", "!past exchange"]);
+        for at in (105..300).step_by(10) {
+            let steady = ["Roots matched|", "A past exchange", "!differs now"];
+            says(&format!("view=merkle at={at}ms"), &file, &steady);
+        }
+    }
+}

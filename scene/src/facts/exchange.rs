@@ -186,8 +186,7 @@ impl Exchange {
     /// Whether a client has written since the exchange ended, so that its trees may no longer be those of the nodes.
     pub(crate) fn is_past(&self, view: &View<'_>) -> bool {
         let since = view.begun().iter().rev().take_while(|op| op.start_at > self.latest);
-        self.in_flight.is_empty()
-            && since.take(super::SEARCHED).any(|op| op.kind.is_write() && !op.is_of_workload())
+        self.in_flight.is_empty() && since.take(super::SEARCHED).any(|op| op.kind.is_write())
     }
 
     pub(crate) fn has_begun(&self, view: &View<'_>) -> bool {

@@ -58,6 +58,17 @@ pub(crate) struct Hash {
     pub(crate) index: u32,
 }
 
+/// Why the trees of a finished exchange do not show what its two nodes hold now.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Outdated {
+    /// A client has written since.
+    LaterWrite,
+    /// The exchange found or made the roots equal, and the data differs now. A write may have been in flight, or a disk wiped.
+    Diverged,
+    /// The repair has missed a write, and the data differs now.
+    StillDifferent,
+}
+
 impl Replicas {
     pub(crate) fn of(recording: &Recording, exchange: &Exchange) -> Self {
         let trace = recording.trace();
@@ -237,23 +248,26 @@ impl Replicas {
         self.later.as_ref().is_some_and(|[one, other]| one.tree.root() == other.tree.root())
     }
 
-    /// Whether the exchange found or made the roots equal, and the two nodes nevertheless differ in a later snapshot. A write may
-    /// have been in flight, or a disk wiped.
-    pub(crate) fn have_diverged(&self, exchange: &Exchange, later: &Snapshot) -> bool {
+    /// A later write comes first, because it stays true. Under a workload, the nodes differ and agree again with each put.
+    pub(crate) fn outdated(&self, exchange: &Exchange, view: &View<'_>) -> Option<Outdated> {
+        if exchange.is_past(view) {
+            return Some(Outdated::LaterWrite);
+        }
         let were_equal =
             exchange.levels.first().is_some_and(|roots| roots.compared > 0 && roots.different == 0);
-        (were_equal || self.have_converged()) && exchange.differing_keys(later).next().is_some()
+        let reason = if were_equal || self.have_converged() {
+            Some(Outdated::Diverged)
+        } else {
+            self.have_missed_a_write(exchange).then_some(Outdated::StillDifferent)
+        };
+        reason.filter(|_| exchange.differing_keys(view.snapshot).next().is_some())
     }
 
-    /// Whether the exchange has repaired all that it found, and has left a difference that lasts until a later snapshot. It missed a
-    /// write that came after the comparison.
-    pub(crate) fn still_differ(&self, exchange: &Exchange, later: &Snapshot) -> bool {
+    /// Whether the exchange has repaired all that it found, and has still left different roots: a write came after the comparison.
+    pub(crate) fn have_missed_a_write(&self, exchange: &Exchange) -> bool {
         let is_done =
             exchange.in_flight.is_empty() && !exchange.lost && exchange.sent.len() >= exchange.differing;
-        is_done
-            && !exchange.repaired.is_empty()
-            && !self.have_converged()
-            && exchange.differing_keys(later).next().is_some()
+        is_done && !exchange.repaired.is_empty() && !self.have_converged()
     }
 
     fn value(&self, both: &Pair, Hash { side, depth, index }: Hash) -> u128 {

@@ -24,7 +24,7 @@ const PROGRESS: &[Rule] = &[
         Some(
             are_its_nodes(s, &said[..2])?
                 && s.exchange?.matches((0, 0))
-                && (said[2] == "ed") == differ_now(s)?,
+                && (said[2] == "ed") == (is_past(s)? || differ_now(s)?),
         )
     }),
     ("The roots of {} and {} differ", |s, said| {

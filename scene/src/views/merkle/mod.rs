@@ -27,7 +27,7 @@ use crate::draw::canvas::Canvas;
 use crate::facts::exchange::{Exchange, range_of};
 use crate::facts::filler;
 use crate::facts::harm::Harm;
-use crate::facts::replicas::{Hash, Replicas};
+use crate::facts::replicas::{Hash, Outdated, Replicas};
 use crate::narration::narrate::Sentence;
 use crate::narration::text::{self, counted};
 use crate::story::background::Forerunner;
@@ -165,14 +165,13 @@ pub(super) fn caption(scene: &Scene<'_>) -> Option<Sentence> {
     if !faults.is_empty() {
         return Some(Sentence::new(lead, faults.join(" ")));
     }
-    if exchange.is_past(view) {
-        return Some(Sentence::new("This is a past exchange, before the latest write.", lead));
-    }
-    if scene.replicas(&exchange).have_diverged(&exchange, view.snapshot) {
-        return Some(Sentence::new(format!("{}.", picture::DIVERGED), ""));
-    }
-    if scene.replicas(&exchange).still_differ(&exchange, view.snapshot) {
-        return Some(Sentence::new(lead, format!("{}.", picture::STILL_DIFFERS)));
+    if let Some(outdated) = scene.replicas(&exchange).outdated(&exchange, view) {
+        let warning = format!("{}.", picture::warning(outdated));
+        return Some(match outdated {
+            Outdated::LaterWrite => Sentence::new("This is a past exchange, before the latest write.", lead),
+            Outdated::Diverged => Sentence::new(warning, ""),
+            Outdated::StillDifferent => Sentence::new(lead, warning),
+        });
     }
     let earlier = scene.forerunner(&exchange).map(|forerunner| {
         let (how, node) = match forerunner {
@@ -201,7 +200,7 @@ fn equal_roots(scene: &Scene<'_>, exchange: &Exchange) -> (String, &'static str)
         Counters::PerActor => "One hash shows that all their shared keys were equal.",
         Counters::PerKey => "With per-key counters, two different writes can have the same hash.",
     };
-    let verb = if replicas.have_diverged(exchange, view.snapshot) { "matched" } else { "match" };
+    let verb = if replicas.outdated(exchange, view).is_some() { "matched" } else { "match" };
     (format!("The root hashes of {one} and {other} {verb}."), rest)
 }
 
@@ -323,8 +322,8 @@ fn describe(scene: &Scene<'_>, exchange: &Exchange, replicas: &Replicas) -> Vec<
         let senders: Vec<_> = (0..2).filter(|side| by[*side]).map(|side| exchange.between[side]).collect();
         lines.push(format!("{} sent {}.", text::nodes(view, &senders), text::brief(key.as_str())));
     }
-    if replicas.have_diverged(exchange, view.snapshot) {
-        lines.push(format!("{}.", picture::DIVERGED));
+    if let Some(outdated) = replicas.outdated(exchange, view) {
+        lines.push(format!("{}.", picture::warning(outdated)));
     } else if replicas.have_converged() {
         lines.push("After the repair, the root hashes match.".to_owned());
     }

@@ -9,7 +9,7 @@ use crate::draw::label::Label;
 use crate::draw::mark::{Ink, Lettering, Mark, Point};
 use crate::draw::parts::{SMALLEST_TEXT, arrow, is_narrow, left, right};
 use crate::facts::exchange::Exchange;
-use crate::facts::replicas::{Hash, Replicas};
+use crate::facts::replicas::{Hash, Outdated, Replicas};
 use crate::narration::shortfalls;
 use crate::narration::text::{counted, few, grouped};
 use crate::views::common::hashes::short;
@@ -69,17 +69,21 @@ pub(super) fn cost_in_one_line(exchange: &Exchange, replicas: &Replicas) -> [Str
     [format!("{spent} {saved}").trim_end().to_owned(), spent.trim_end_matches([',', ':']).to_owned()]
 }
 
-pub(super) const DIVERGED: &str = "The roots matched, but the data differs now";
-pub(super) const STILL_DIFFERS: &str = "Their data still differs";
+pub(super) const fn warning(outdated: Outdated) -> &'static str {
+    match outdated {
+        Outdated::LaterWrite => "A past exchange, before the latest write",
+        Outdated::Diverged => "The roots matched, but the data differs now",
+        Outdated::StillDifferent => "Their data still differs",
+    }
+}
 
 /// The line that takes the place of the cost summary if the trees alone would mislead, in several wordings, the longest first.
 pub(super) fn caveat(view: &View<'_>, exchange: &Exchange, replicas: &Replicas) -> Option<Vec<String>> {
-    let changed =
-        exchange.has_lost_its_difference().then(|| vec!["Their data changed during the exchange".to_owned()]);
-    let past = exchange.is_past(view).then(|| vec!["A past exchange, before the latest write".to_owned()]);
-    let diverged = || replicas.have_diverged(exchange, view.snapshot).then(|| vec![DIVERGED.to_owned()]);
-    let left = || replicas.still_differ(exchange, view.snapshot).then(|| vec![STILL_DIFFERS.to_owned()]);
-    missed_peers(view, exchange).map(Vec::from).or(past).or_else(diverged).or_else(left).or(changed)
+    missed_peers(view, exchange).map(Vec::from).or_else(|| {
+        let changed = exchange.has_lost_its_difference().then_some("Their data changed during the exchange");
+        let line = replicas.outdated(exchange, view).map(warning).or(changed)?;
+        Some(vec![line.to_owned()])
+    })
 }
 
 /// The wordings for the peers that the exchange's repair has missed, the longest first.
@@ -101,8 +105,9 @@ impl Picture<'_> {
         for (depth, level) in exchange.levels.iter().enumerate() {
             let (count, verb) = match depth {
                 0 if exchange.has_outdated_roots() => ("Roots".to_owned(), "differed"),
-                0 if replicas.have_diverged(exchange, self.view.snapshot) => ("Roots".to_owned(), "matched"),
-                0 => ("Roots".to_owned(), if level.different == 0 { "match" } else { "differ" }),
+                0 if level.different > 0 => ("Roots".to_owned(), "differ"),
+                0 if replicas.outdated(exchange, self.view).is_some() => ("Roots".to_owned(), "matched"),
+                0 => ("Roots".to_owned(), "match"),
                 _ => (format!("{} of {}", level.different, level.compared), level.verb()),
             };
             let [first, second] = match replicas.skipped(exchange, depth) {

@@ -10,7 +10,7 @@ use crate::draw::label::Label;
 use crate::draw::mark::{Ink, Lettering, Mark, Point};
 use crate::draw::parts::{SMALLEST_TEXT, left, right};
 use crate::facts::exchange::Exchange;
-use crate::facts::replicas::{Hash, Replicas};
+use crate::facts::replicas::{Hash, Outdated, Replicas};
 use crate::narration::text::counted;
 use crate::story::Presentation;
 use crate::views::common::node;
@@ -200,16 +200,13 @@ impl Trees<'_> {
     /// Writes whether the two roots match or differ, to the right of the upper tree's root.
     fn draw_verdict(&self, canvas: &mut Canvas) {
         let root = Hash { side: 0, depth: 0, index: 0 };
+        let outdated = self.replicas.outdated(self.exchange, self.view);
         let verb = match self.finding(root) {
             Finding::Changed | Finding::NotCompared => return,
-            Finding::Matches if self.exchange.is_past(self.view) => "matched",
-            Finding::Differs if self.exchange.is_past(self.view) => "differed",
-            Finding::Matches | Finding::Differs
-                if self.replicas.have_diverged(self.exchange, self.view.snapshot) =>
-            {
-                "matched"
-            }
+            Finding::Matches if outdated.is_some() => "matched",
             Finding::Matches => "match",
+            Finding::Differs if outdated == Some(Outdated::LaterWrite) => "differed",
+            Finding::Differs if outdated == Some(Outdated::Diverged) => "matched",
             Finding::Differs if self.replicas.have_converged() => "match now",
             Finding::Differs if !self.exchange.has_outdated_roots() => "differ",
             Finding::Differs => "differed",
@@ -244,8 +241,8 @@ impl Trees<'_> {
         let first = Point::new(footer.centre.x, footer.top() + font_size * 0.85);
         canvas.draw_all(summary.whole_within(footer.size.width).map(|text| text.at(first)));
         // After a write during the exchange, a root and its children are of different moments, and would seem to break the rule.
-        let is_mixed = self.exchange.has_lost_its_difference()
-            || self.replicas.still_differ(self.exchange, self.view.snapshot);
+        let is_mixed =
+            self.exchange.has_lost_its_difference() || self.replicas.have_missed_a_write(self.exchange);
         if footer.size.height > font_size * 3.0 && !is_mixed {
             let rule =
                 Label::new(rule::sentence(self.replicas), Lettering::plain(font_size - 1.0), Ink::Muted);
