@@ -57,14 +57,21 @@ fn table(tools: &Toolbox, name: &str) -> Result<String, Failure> {
 }
 
 fn command(tools: &Toolbox, name: &str) -> Command {
-    let (root, mut command) = (tools.root(), tools.cargo(["run", "--release", "--locked"]));
+    let arguments = ["run", "--release", "--locked"];
     if name == "peers" {
-        // Its folder has the flags that madsim needs.
-        command.current_dir(root.join("bench").join("peers"));
-        command.arg("--target-dir").arg(root.join("target").join("peers"));
-    } else {
-        command.args(["--package", "ringside-bench", "--", name]).env("RINGSIDE_DIST", root.join("dist"));
+        return on_peers(tools, arguments);
     }
+    let mut command = tools.cargo(arguments);
+    command.args(["--package", "ringside-bench", "--", name]).env("RINGSIDE_DIST", tools.root().join("dist"));
+    command
+}
+
+/// A Cargo command for the benchmark of peers, which is outside the workspace.
+pub(crate) fn on_peers<const N: usize>(tools: &Toolbox, arguments: [&str; N]) -> Command {
+    let (root, mut command) = (tools.root(), tools.cargo(arguments));
+    // Its folder has the flags that madsim needs.
+    command.current_dir(root.join("bench").join("peers"));
+    command.arg("--target-dir").arg(root.join("target").join("peers"));
     command
 }
 

@@ -6,7 +6,7 @@ use crate::failure::Failure;
 use crate::report::Report;
 use crate::steps::run;
 use crate::tools::{Toolbox, WASM, python};
-use crate::{libtest, page};
+use crate::{bench, libtest, page};
 
 /// The tests that also run as wasm. Test the page in `tests/e2e/` instead: here, all of it would be compiled once more.
 const WASM_TESTS: [&str; 2] = ["--package=ringside-tests", "--test=parity"];
@@ -176,6 +176,8 @@ fn clippy(Run { tools, .. }: &mut Run<'_>) -> Result<(), Failure> {
     run(tools.cargo(["clippy", "--locked", "--workspace", "--all-targets", "--", "-D", "warnings"]))?;
     // Without libFuzzer itself, which needs a C++ compiler.
     run(tools.cargo(["clippy", "--locked", FUZZ, "--no-default-features", "--", "-D", "warnings"]))?;
+    // Only a benchmark runs this package, so nothing else would notice that it no longer compiles.
+    run(bench::on_peers(tools, ["check", "--locked"]))?;
     // Clippy also lints the packages of the workspace that these depend on: all that is compiled into the page.
     let wasm = ["clippy", "--locked", "--target", WASM, "--package=ringside-web", "--lib", "--bins"];
     run(tools.cargo(wasm).args(WASM_TESTS).args(["--", "-D", "warnings"]))
