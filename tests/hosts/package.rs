@@ -10,7 +10,7 @@ use ringside_tests::browser::{Site, root};
 
 use super::project::{manual, run, snippets};
 use super::reader::Reader;
-use super::tools::{install_player, npm_program};
+use super::tools::install_player;
 
 /// A temporary project, removed when dropped.
 struct Consumer(PathBuf);
@@ -37,10 +37,10 @@ impl Consumer {
         run(Command::new("node").arg(script).current_dir(&self.0))
     }
 
-    /// Runs one of the tools that `npm ci` installs in `web/package/`.
-    fn tool(&self, name: &str, arguments: &[&str]) {
-        let program = npm_program(&root().join("web/package"), name);
-        run(Command::new(program).args(arguments).current_dir(&self.0));
+    /// Runs a script of a tool that `npm ci` installs in `web/package/`. Node.js 18.17 cannot run `bin/tsc`, which has no extension.
+    fn tool(&self, script: &str, arguments: &[&str]) {
+        let script = root().join("web/package/node_modules").join(script);
+        run(Command::new("node").arg(script).args(arguments).current_dir(&self.0));
     }
 }
 
@@ -66,9 +66,9 @@ fn the_tarball_works_in_node_typescript_and_vite() {
     assert!(rendered == figure::of(&mut Recording::new(scenario)), "wasm and native figures differ");
 
     project.write("results.ts", &project.node("results.js"));
-    project.tool("tsc", &["--strict"]);
+    project.tool("typescript/lib/tsc.js", &["--strict"]);
 
-    project.tool("vite", &["build", "--base", "./"]);
+    project.tool("vite/bin/vite.js", &["build", "--base", "./"]);
     let site = Site::start(&project.0.join("dist"), &[]);
     let reader = Reader::at(&site.url(""));
     reader.page.wait_until("the cluster has run", "document.title === 'put: ok'");

@@ -13,8 +13,8 @@ const BINARYEN: &str = "132";
 const BINARYEN_PACKAGE: &str = "132.0.0";
 /// Version of the accessibility checker.
 const AXE: &str = "4.14.1";
-/// The oldest major version of Node.js that runs these tools and the npm package.
-const NODE: u32 = 18;
+/// The oldest major and minor version of Node.js that runs these tools and the npm package.
+const NODE: [u32; 2] = [18, 17];
 /// The npm program. On Windows it is a script, which is found only by its full name.
 pub(crate) const NPM: &str = if cfg!(windows) { "npm.cmd" } else { "npm" };
 
@@ -88,25 +88,29 @@ pub(super) fn node(why: &str) -> Result<(), Failure> {
         return Err(Failure::missing("npm (with Node.js)", why, "apt-get install nodejs npm"));
     }
     let version = output("node", &["--version"]).unwrap_or_default();
-    if major(&version).is_some_and(|major| major < NODE) {
+    if is_too_old(&version) {
+        let [major, minor] = NODE;
         return Err(Failure::unusable(format!(
-            "Node.js {} is too old; it {why}; get version {NODE} or a later one from https://nodejs.org",
+            "Node.js {} is too old; it {why}; get version {major}.{minor} or a later one from https://nodejs.org",
             version.trim().trim_start_matches('v')
         )));
     }
     Ok(())
 }
 
-/// The 12 of `v12.22.9`.
-fn major(version: &str) -> Option<u32> {
-    version.trim().strip_prefix('v')?.split('.').next()?.parse().ok()
+/// Whether a version such as `v12.22.9` is before [`NODE`]. One that cannot be read is given a try.
+fn is_too_old(version: &str) -> bool {
+    let mut numbers = version.trim().trim_start_matches('v').split('.').map_while(|part| part.parse().ok());
+    numbers.next().zip(numbers.next()).is_some_and(|(major, minor)| [major, minor] < NODE)
 }
 
 #[cfg(test)]
 mod tests {
+    use super::is_too_old;
+
     #[test]
-    fn the_major_version_of_node_is_its_first_number() {
-        assert_eq!(super::major("v12.22.9\n"), Some(12));
-        assert_eq!(super::major("12"), None);
+    fn the_minor_version_of_node_counts_too() {
+        assert!(["v12.22.9\n", "v18.9.0", "v18.16.1"].into_iter().all(is_too_old));
+        assert!(!["v18.17.0\n", "v20.0.0", "unknown"].into_iter().any(is_too_old));
     }
 }
