@@ -54,13 +54,15 @@ jobs:
       - name: Pictures of generated stories
         run: |
           from=$((GITHUB_RUN_NUMBER * 1000000))
-          RINGSIDE_STORIES="$from..$((from + 5000))" cargo test --locked --release -p ringside-tests --test native pictures::
+          RINGSIDE_STORIES="$from..$((from + 5000))" cargo xtask test --only native pictures::generated_stories
+          # The other tests take about 15 s of CPU for a seed, so more would not end within the job's timeout.
+          RINGSIDE_STORIES="$from..$((from + 200))" cargo xtask test --only native pictures::
       - name: Checkers against their definitions
         run: |
           from=$((GITHUB_RUN_NUMBER * 1000000))
-          RINGSIDE_STORIES="$from..$((from + 20000))" cargo test --locked --release -p ringside-tests --test native oracle::claims
+          RINGSIDE_STORIES="$from..$((from + 20000))" cargo xtask test --only native oracle::claims
       - name: Property tests
-        run: cargo test --locked --lib -p ringside-core -p ringside-sim
+        run: cargo test --locked --lib -p ringside-core -p ringside-sim -- --include-ignored
         env:
           PROPTEST_RNG_SEED: ${{ github.run_id }}
 

@@ -14,7 +14,7 @@ const ON_DEMAND: usize = 240_000;
 const FIGURE: usize = 60_000;
 
 #[test]
-#[ignore = "needs dist/ and Chromium: cargo xtask test"]
+#[ignore = "needs the release build and Chromium: cargo xtask test"]
 fn a_visit_is_within_the_budget() {
     let folder = dist();
     let site = Site::start(&folder, &[]);
@@ -40,7 +40,7 @@ fn a_visit_is_within_the_budget() {
 }
 
 #[test]
-#[ignore = "needs dist/ and Chromium: cargo xtask test"]
+#[ignore = "needs the release build and Chromium: cargo xtask test"]
 fn the_editor_and_its_exports_are_within_their_budget() {
     let folder = dist();
     let site = Site::start(&folder, &[]);

@@ -127,6 +127,7 @@ impl Dice {
 }
 
 #[test]
+#[ignore = "slow: cargo xtask test --only native"]
 fn no_random_run_violates_a_guaranteed_cell() {
     let mut checked = BTreeSet::new();
     for seed in 0..150 {
@@ -156,6 +157,7 @@ fn no_random_run_violates_a_guaranteed_cell() {
 }
 
 #[test]
+#[ignore = "slow: cargo xtask test --only native"]
 fn no_random_run_violates_a_guaranteed_remedy() {
     let (mut singles, mut pairs) = (0, 0);
     for seed in 0..36 {

@@ -38,6 +38,7 @@ fn found(setup: &Setup, property: Claim) -> Counterexample {
 }
 
 #[test]
+#[ignore = "slow: cargo xtask test --only native"]
 fn the_known_failures_are_found_with_their_remedies() {
     for (case, worst, setting) in [
         (include_str!("cases/classic.toml"), Fault::Timing, "read_repair = \"blocking\""),
@@ -95,6 +96,7 @@ fn a_counterexample_does_not_depend_on_lucky_delays() {
 }
 
 #[test]
+#[ignore = "slow: cargo xtask test --only native"]
 fn a_remedy_states_its_cost_or_is_missing() {
     let remedy = |lines, property| search(&cluster(lines)).remedy(&found(&cluster(lines), property));
     let slower = remedy("quorum = 'strict'; r = 1; w = 1", Claim::FreshReads).unwrap();
@@ -142,6 +144,7 @@ fn a_remedy_is_guaranteed_even_if_it_takes_two_settings_and_is_one_that_the_stor
 }
 
 #[test]
+#[ignore = "slow: cargo xtask test --only native"]
 fn what_takes_several_faults_or_a_very_late_message_is_found() {
     let quorum = "preset = 'cassandra'; r = 'QUORUM'; w = 'QUORUM'";
     for (lines, property, fault) in [
@@ -157,6 +160,7 @@ fn what_takes_several_faults_or_a_very_late_message_is_found() {
 }
 
 #[test]
+#[ignore = "slow: cargo xtask test --only native"]
 fn a_counterexample_says_when_it_comes_from_a_difference_to_the_store() {
     let difference = |lines, property| found(&cluster(lines), property).difference.unwrap_or_default();
     assert!(difference("preset = 'cassandra'", Claim::NoLostWrites).contains("stamps a forwarded write"));
@@ -222,6 +226,7 @@ fn the_result_depends_on_the_seed_and_not_on_the_threads() {
 }
 
 #[test]
+#[ignore = "slow: cargo xtask test --only native"]
 fn no_guaranteed_property_is_violated_in_100_000_runs() {
     let (mut runs, mut seed) = (0, 0);
     while runs < 100_000 {

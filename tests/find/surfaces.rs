@@ -127,6 +127,7 @@ fn every_surface_gives_the_same_answer() {
 }
 
 #[test]
+#[ignore = "slow: cargo xtask test --only native"]
 fn the_search_violates_a_guarantee_only_through_an_exception() {
     let mut used = BTreeSet::new();
     for (seed, case) in (0..48).map(|seed| (seed, Case::of(seed))) {

@@ -29,7 +29,7 @@ fn leads_somewhere(page: &Path, target: &str) -> bool {
 }
 
 #[test]
-#[ignore = "needs dist/: cargo xtask test"]
+#[ignore = "needs the manual: cargo xtask test"]
 fn none_is_broken() {
     let mut broken = Vec::new();
     let mut all = 0;

@@ -45,7 +45,7 @@ fn visit_players(page: &Browser, count: usize) {
 }
 
 #[test]
-#[ignore = "needs dist/ and Chromium: cargo xtask test"]
+#[ignore = "needs the manual and Chromium: cargo xtask test"]
 fn the_article_works_at_both_widths_and_in_both_themes() {
     let site = Site::start(&dist(), &[]);
     for (width, height, scheme) in [(1366, 641, "light"), (390, 664, "dark")] {
@@ -94,7 +94,7 @@ fn each_section_of_the_article_with_a_figure_ends_with_a_link_to_its_topic() {
 }
 
 #[test]
-#[ignore = "needs dist/ and Chromium: cargo xtask test"]
+#[ignore = "needs the manual and Chromium: cargo xtask test"]
 fn every_fence_becomes_a_figure() {
     let site = Site::start(&dist(), &[]);
     let mut all = 0;
@@ -143,7 +143,7 @@ fn the_web_page_of_the_tutorial_has_a_slider_that_makes_the_read_fresh() {
 }
 
 #[test]
-#[ignore = "needs dist/ and Chromium: cargo xtask test"]
+#[ignore = "needs the manual and Chromium: cargo xtask test"]
 fn the_page_links_to_the_manual_and_its_search_finds_a_setting() {
     let site = Site::start(&dist(), &[]);
     let page = Browser::start();
@@ -159,7 +159,7 @@ fn the_page_links_to_the_manual_and_its_search_finds_a_setting() {
 }
 
 #[test]
-#[ignore = "needs dist/ and Chromium: cargo xtask test"]
+#[ignore = "needs the manual and Chromium: cargo xtask test"]
 fn a_fence_shows_without_the_wasm_and_the_controls_of_a_tall_one_stay_in_view() {
     let site = Site::start(&dist(), &[]);
     site.withhold(".wasm", usize::MAX);
@@ -174,7 +174,7 @@ fn a_fence_shows_without_the_wasm_and_the_controls_of_a_tall_one_stay_in_view() 
 }
 
 #[test]
-#[ignore = "needs dist/ and Chromium: cargo xtask test"]
+#[ignore = "needs the manual and Chromium: cargo xtask test"]
 fn the_article_prints_in_light_colours_whatever_its_theme() {
     let site = Site::start(&dist(), &[]);
     let page = open(&site, "manual/how-it-works.html");

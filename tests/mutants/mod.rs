@@ -71,6 +71,7 @@ fn notices(mutant: Mutant) -> Notices {
 }
 
 #[test]
+#[ignore = "slow: cargo xtask test --only native"]
 fn every_mutant_is_detected() {
     // Some take minutes: as many at a time as there are cores.
     let (next, missed) = (AtomicUsize::new(0), Mutex::new(Vec::new()));

@@ -108,6 +108,7 @@ fn in_lock_step_push_takes_5_4_and_11_2_and_18_1_rounds_and_push_pull_3_1_and_6_
 }
 
 #[test]
+#[ignore = "slow: cargo xtask test --only native"]
 fn out_of_step_as_nodes_do_it_push_pull_takes_1_9_and_4_and_6_2_rounds() {
     for (count, trials, figure) in [(8, 2_000, 1.9), (64, 200, 4.0), (1_024, 12, 6.2)] {
         let founders = founders(count);

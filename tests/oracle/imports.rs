@@ -141,6 +141,7 @@ fn error_of_import(real: &ScenarioFile) -> Option<f64> {
 }
 
 #[test]
+#[ignore = "slow: cargo xtask test --only native"]
 fn an_imported_cluster_is_about_as_available_as_the_real_one() {
     let mut errors: BTreeMap<Option<usize>, Vec<f64>> = BTreeMap::new();
     for (seed, tokens) in chosen_seeds().unwrap_or(SEEDS).zip(TOKENS.into_iter().cycle()) {

@@ -154,6 +154,7 @@ fn arrows<'a>(run: &'a Recording, areas: &'a [Area]) -> Vec<Arrow<'a>> {
 }
 
 #[test]
+#[ignore = "slow: cargo xtask test --only native"]
 fn arrows_from_one_point_part_and_a_cross_touches_only_its_own() {
     let mut findings = Findings::default();
     for (index, file) in COLLINEAR.iter().enumerate() {

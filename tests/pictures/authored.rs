@@ -100,6 +100,7 @@ fn covered(marks: &[Mark]) -> Vec<String> {
 }
 
 #[test]
+#[ignore = "slow: cargo xtask test --only native"]
 fn generated_stories_stay_legible_with_callouts_and_words_of_twice_the_length() {
     let (mut findings, mut boxes) = (Findings::default(), 0);
     for seed in SEEDS.step_by(2) {
@@ -133,6 +134,7 @@ fn generated_stories_stay_legible_with_callouts_and_words_of_twice_the_length() 
 }
 
 #[test]
+#[ignore = "slow: cargo xtask test --only native"]
 fn generated_bare_figures_have_no_english_once_every_label_is_replaced() {
     let mut bare = Presentation::default();
     bare.bare = true;

@@ -120,6 +120,7 @@ fn number(text: &str) -> Option<usize> {
 }
 
 #[test]
+#[ignore = "slow: cargo xtask test --only native"]
 fn generated_rings_are_described_truthfully() {
     let mut findings = Findings::default();
     SEEDS.for_each(|seed| findings.examine(&story(seed)));
@@ -133,6 +134,7 @@ fn generated_rings_are_described_truthfully() {
 }
 
 #[test]
+#[ignore = "slow: cargo xtask test --only native"]
 fn wrong_facts_about_rings_are_noticed() {
     let forgeries: [(&str, Forgery); 6] = [
         ("racks as successors", |said| {

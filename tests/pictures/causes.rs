@@ -174,6 +174,7 @@ fn check_space(run: &Recording, story: &Story, checked: &mut Checked) {
 }
 
 #[test]
+#[ignore = "slow: cargo xtask test --only native"]
 fn the_ring_shows_why() {
     let mut cases = BTreeSet::new();
     let mut faults = Vec::new();

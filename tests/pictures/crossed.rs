@@ -224,6 +224,7 @@ fn missing_answers(scene: &Scene<'_>, shown: StageView, marks: &[Mark], found: &
 }
 
 #[test]
+#[ignore = "slow: cargo xtask test --only native"]
 fn every_control_works_in_every_view() {
     let generated = (0..16).map(|seed| {
         let story = if seed % 4 == 3 { story::Story::of_repairs(seed) } else { story::Story::of(seed) };

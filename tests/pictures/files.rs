@@ -42,6 +42,7 @@ fn visible(svg: &str) -> &str {
 }
 
 #[test]
+#[ignore = "slow: cargo xtask test --only native"]
 fn the_default_figure_of_a_small_story_cuts_nothing_and_warns_of_no_omission() {
     let mut drawn = 0;
     for (file, mut run) in stories(24).filter(|(_, run)| Extent::suits(run)) {
@@ -65,6 +66,7 @@ fn the_default_figure_of_a_small_story_cuts_nothing_and_warns_of_no_omission() {
 }
 
 #[test]
+#[ignore = "slow: cargo xtask test --only native"]
 fn at_its_own_size_the_default_figure_of_a_large_story_is_the_sized_one_with_the_same_warnings() {
     let mut compared = 0;
     for (file, mut run) in stories(600).filter(|(_, run)| !Extent::suits(run)).take(24) {

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 use std::fs;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 
 /// A figure with faults of layout.
 pub(super) struct Illegible {
@@ -25,7 +25,7 @@ impl Illegible {
 
 /// Fails unless `found` has exactly the faults of `known/NAME.txt`. With `RINGSIDE_WRITE`, it writes that list instead.
 pub(super) fn assert_listed(name: &str, found: &[Illegible]) {
-    let path = Path::new(env!("CARGO_MANIFEST_DIR")).join(format!("pictures/known/{name}.txt"));
+    let path = path_of(name);
     if std::env::var_os("RINGSIDE_WRITE").is_some() {
         let list: String = found.iter().flat_map(Illegible::lines).map(|line| line + "\n").collect();
         return fs::write(&path, list).expect("the list can be written");
@@ -39,13 +39,28 @@ pub(super) fn assert_listed(name: &str, found: &[Illegible]) {
     );
 }
 
+/// Fails if `found` has a fault that `known/NAME.txt` lacks. This is for a test that draws only some figures of that list.
+pub(super) fn assert_none_new(name: &str, found: &[Illegible]) {
+    let list = fs::read_to_string(path_of(name)).expect("the list exists");
+    let new = unlisted(&list.lines().collect(), found);
+    assert!(new.is_empty(), "{}", new.join("\n"));
+}
+
+fn path_of(name: &str) -> PathBuf {
+    Path::new(env!("CARGO_MANIFEST_DIR")).join(format!("pictures/known/{name}.txt"))
+}
+
+fn unlisted(known: &BTreeSet<&str>, found: &[Illegible]) -> Vec<String> {
+    let new = found.iter().filter(|figure| figure.lines().any(|line| !known.contains(line.as_str())));
+    new.map(Illegible::report).collect()
+}
+
 /// The figures with a fault that the list lacks, and the lines of the list that no longer hold.
 fn differences(list: &str, found: &[Illegible]) -> Vec<String> {
     let known: BTreeSet<&str> = list.lines().collect();
     let current: BTreeSet<String> = found.iter().flat_map(Illegible::lines).collect();
-    let new = found.iter().filter(|figure| figure.lines().any(|line| !known.contains(line.as_str())));
     let fixed = known.iter().filter(|line| !current.contains(**line));
-    new.map(Illegible::report).chain(fixed.map(|line| format!("fixed: {line}"))).collect()
+    unlisted(&known, found).into_iter().chain(fixed.map(|line| format!("fixed: {line}"))).collect()
 }
 
 #[test]

@@ -362,6 +362,15 @@ pub(crate) fn chosen_seeds() -> Option<Range<u64>> {
 }
 
 #[test]
+fn a_few_generated_stories_are_drawn_truthfully_and_legibly() {
+    let findings = examine(0..3);
+    assert_eq!(findings.untrue, [""; 0]);
+    assert!(findings.figures > 0 && !findings.checked.is_empty());
+    known::assert_none_new("stories", &findings.illegible);
+}
+
+#[test]
+#[ignore = "slow: cargo xtask test --only native"]
 fn generated_stories_are_drawn_truthfully_and_legibly() {
     let chosen = chosen_seeds();
     let mut findings = examine(chosen.clone().unwrap_or(SEEDS));

@@ -74,6 +74,7 @@ fn film(run: &Recording, story: &Story, id: MessageId, room: Size, cursor: &mut 
 }
 
 #[test]
+#[ignore = "slow: cargo xtask test --only native"]
 fn the_head_of_a_message_moves_only_forwards_and_covers_most_of_its_line() {
     let mut faults = Vec::new();
     let mut kinds = Vec::new();

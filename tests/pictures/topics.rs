@@ -131,6 +131,7 @@ impl Findings {
 }
 
 #[test]
+#[ignore = "slow: cargo xtask test --only native"]
 fn every_stop_of_every_topic_is_true_and_legible_under_every_choice() {
     let mut findings = Findings::default();
     let topics = topics();

@@ -57,6 +57,7 @@ fn draw(scene: &Scene<'_>, room: Size) -> Vec<Mark> {
 }
 
 #[test]
+#[ignore = "slow: cargo xtask test --only native"]
 fn every_shape_is_legible_with_long_names_and_many_differences() {
     let long = ("user:4711:shopping-cart", "oat milk, a dozen eggs and a loaf of rye bread");
     let many =

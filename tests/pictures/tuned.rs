@@ -114,6 +114,7 @@ impl Tuned {
 }
 
 #[test]
+#[ignore = "slow: cargo xtask test --only native"]
 fn a_tuned_figure_equals_the_right_side_of_its_comparison() {
     let mut compared = 0;
     for tuned in all() {
@@ -170,6 +171,7 @@ fn a_tuned_figure_equals_the_right_side_of_its_comparison() {
 }
 
 #[test]
+#[ignore = "slow: cargo xtask test --only native"]
 fn a_tuned_figure_is_true_and_legible() {
     let mut findings = Findings::default();
     for tuned in all() {
@@ -208,6 +210,7 @@ fn client(marks: &[Mark], name: &str) -> Option<Point> {
 }
 
 #[test]
+#[ignore = "slow: cargo xtask test --only native"]
 fn no_choice_moves_the_ring_or_the_client() {
     let mut clients = 0;
     for tuned in all().filter(|tuned| tuned.view() != StageView::DATACENTERS) {

@@ -223,6 +223,7 @@ fn faults_of(scene: &Scene<'_>, shown: StageView, marks: &[Mark], size: Size) ->
 }
 
 #[test]
+#[ignore = "slow: cargo xtask test --only native"]
 fn each_case_is_drawn_whole_at_one_height() {
     assert_whole(story::small, 0..6, |run, shown, player| {
         let cases = Cases::parse(super::crossed::CASES[0]).expect("they are valid");
@@ -239,6 +240,7 @@ fn each_case_is_drawn_whole_at_one_height() {
 }
 
 #[test]
+#[ignore = "slow: cargo xtask test --only native"]
 fn a_comparison_is_drawn_whole() {
     assert_whole(
         |seed| if seed % 2 == 0 { story::small(seed) } else { story::with_long_texts(seed) },
@@ -248,16 +250,19 @@ fn a_comparison_is_drawn_whole() {
 }
 
 #[test]
+#[ignore = "slow: cargo xtask test --only native"]
 fn a_small_story_is_drawn_whole_in_every_view() {
     assert_whole(story::small, 0..24, examine);
 }
 
 #[test]
+#[ignore = "slow: cargo xtask test --only native"]
 fn long_names_keys_and_values_are_drawn_whole() {
     assert_whole(story::with_long_texts, 0..24, examine);
 }
 
 #[test]
+#[ignore = "slow: cargo xtask test --only native"]
 fn a_value_that_other_texts_contain_needs_the_same_room_as_a_unique_one() {
     const LONG: &str = "milk, eggs, flour, bacon, tea";
     // The two values of a pair have the same letters, and so the same width.

@@ -39,6 +39,13 @@ fn count_verdicts(seeds: impl Iterator<Item = u64>) -> Counts {
 }
 
 #[test]
+fn a_few_configurations_meet_their_guarantees() {
+    let verdicts = count_verdicts((0..SEEDS).step_by(51));
+    assert_eq!(verdicts.len(), ringside_sim::Claim::ALL.len());
+}
+
+#[test]
+#[ignore = "slow: cargo xtask test --only native"]
 fn every_configuration_meets_its_guarantees() {
     let cores = std::thread::available_parallelism().map_or(1, |cores| cores.get() as u64);
     let of_core = |core| count_verdicts((core..SEEDS).step_by(usize::try_from(cores).expect("a few cores")));
@@ -65,6 +72,7 @@ fn every_configuration_meets_its_guarantees() {
 }
 
 #[test]
+#[ignore = "slow: cargo xtask test --only native"]
 fn a_run_is_the_same_twice_and_at_every_point_of_a_seek() {
     for seed in 0..300 {
         let (once, mut again) = (run(seed), Recording::open(draw::file(seed), Vec::new()));
@@ -95,6 +103,7 @@ fn every_operation_ends_and_every_message_has_a_fate() {
 }
 
 #[test]
+#[ignore = "slow: cargo xtask test --only native"]
 fn every_datacenter_keeps_its_replicas_while_members_come_and_go() {
     let (mut moves, mut lists) = (0, 0);
     for seed in 64..SEEDS {

@@ -4,6 +4,7 @@ use lexopt::prelude::*;
 
 use crate::checks::Scope;
 use crate::failure::Failure;
+use crate::page::Profile;
 
 /// What `cargo xtask --help` prints.
 pub(crate) const USAGE: &str = "\
@@ -14,6 +15,8 @@ usage: cargo xtask COMMAND
   serve [--release] [--port N]  build the page and serve it at http://127.0.0.1:8080/; its manual follows
   test [--quick]                all lints and tests; --quick leaves out the page, its scripts and the browsers
   test --only STEP [TEST]...    one of its steps; of native and browser, also single tests or modules
+  test --only browser --debug [TEST]...
+                                browser tests on the page of serve, which is quick to build
   build                         the page to host and its manual, into dist/
   manual                        only the manual again, into dist/manual/
   package                       the npm package, the site as a zip and the command line, into target/package/
@@ -87,11 +90,17 @@ pub(crate) fn parse(mut parser: lexopt::Parser) -> Result<Command, Failure> {
             (Some(Command::Test(Scope::All | Scope::Quick)), Long("quick")) => Command::Test(Scope::Quick),
             (Some(Command::Test(Scope::All)), Long("only")) => {
                 let step = parser.value().and_then(|value| value.string()).map_err(wrong)?;
-                Command::Test(Scope::Only { step, tests: Vec::new() })
+                Command::Test(Scope::Only { step, tests: Vec::new(), page: Profile::Release })
             }
-            (Some(Command::Test(Scope::Only { step, mut tests })), Value(test)) => {
+            (Some(Command::Test(Scope::Only { step, mut tests, page })), Value(test)) => {
                 tests.push(test.to_string_lossy().into_owned());
-                Command::Test(Scope::Only { step, tests })
+                Command::Test(Scope::Only { step, tests, page })
+            }
+            (Some(Command::Test(Scope::Only { step, tests, .. })), Long("debug")) => {
+                Command::Test(Scope::Only { step, tests, page: Profile::Debug })
+            }
+            (Some(Command::Test(_)), Long("debug")) => {
+                return Err(wrong("--debug follows --only browser".into()));
             }
             (Some(Command::Serve { port, .. }), Long("release")) => Command::Serve { release: true, port },
             (Some(Command::Serve { release, .. }), Long("port")) => {
@@ -143,8 +152,12 @@ mod tests {
     #[test]
     fn options_follow_their_command() {
         assert_eq!(read(&["test", "--quick"]), Ok(Command::Test(Scope::Quick)));
-        let only = Scope::Only { step: "native".to_owned(), tests: vec!["tidy".to_owned()] };
-        assert_eq!(read(&["test", "--only", "native", "tidy"]), Ok(Command::Test(only)));
+        let only = |page| {
+            Ok(Command::Test(Scope::Only { step: "browser".to_owned(), tests: vec!["e2e".to_owned()], page }))
+        };
+        assert_eq!(read(&["test", "--only", "browser", "e2e"]), only(Profile::Release));
+        assert_eq!(read(&["test", "--only", "browser", "--debug", "e2e"]), only(Profile::Debug));
+        assert_eq!(read(&["test", "--only", "browser", "e2e", "--debug"]), only(Profile::Debug));
         let names = vec!["small".to_owned(), "seeks".to_owned()];
         assert_eq!(read(&["bench", "small", "seeks"]), Ok(Command::Bench { names }));
         assert_eq!(read(&["serve"]), Ok(Command::Serve { release: false, port: 8080 }));
@@ -157,9 +170,13 @@ mod tests {
 
     #[test]
     fn what_is_not_understood_is_said_with_status_2() {
-        for words in
-            [&["build", "--quick"][..], &["serve", "--port", "70000"], &["paint"], &["test", "twice"]]
-        {
+        for words in [
+            &["build", "--quick"][..],
+            &["serve", "--port", "70000"],
+            &["paint"],
+            &["test", "twice"],
+            &["test", "--debug"],
+        ] {
             let failure = read(words).expect_err("not a call of xtask");
             assert_eq!(failure.status, 2, "{words:?}");
             assert!(failure.message.ends_with("see: cargo xtask --help"), "{}", failure.message);

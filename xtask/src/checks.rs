@@ -1,12 +1,13 @@
 //! The steps of `cargo xtask test`, in order.
 
 use crate::background::Background;
-use crate::browser_tests::BrowserTests;
+use crate::browser_tests::{BrowserTests, Need};
 use crate::failure::Failure;
+use crate::page::Profile;
 use crate::report::Report;
 use crate::steps::run;
-use crate::tools::{Toolbox, WASM, python};
-use crate::{bench, libtest, page};
+use crate::tools::{Engine, Toolbox, WASM, python};
+use crate::{bench, native_tests, page};
 
 /// The tests that also run as wasm. Test the page in `tests/e2e/` instead: here, all of it would be compiled once more.
 const WASM_TESTS: [&str; 2] = ["--package=ringside-tests", "--test=parity"];
@@ -25,6 +26,8 @@ pub(crate) enum Scope {
     Only {
         step: String,
         tests: Vec<String>,
+        /// The page on which browser tests run.
+        page: Profile,
     },
 }
 
@@ -33,47 +36,21 @@ struct Step {
     /// Its name for `--only`.
     name: &'static str,
     what: &'static str,
-    /// Its rough time on 2 cores: in a fresh clone, as `docs/contributing/testing.md` measures it, and when everything is compiled.
-    minutes: [u32; 2],
     /// Whether `--quick` runs it.
     quick: bool,
     run: fn(&mut Run<'_>) -> Result<(), Failure>,
 }
 
 const STEPS: [Step; 9] = [
-    Step {
-        name: "setup",
-        what: "tools, and a trial of the browser",
-        minutes: [1, 0],
-        quick: true,
-        run: setup,
-    },
-    Step { name: "format", what: "rustfmt", minutes: [0, 0], quick: true, run: format },
-    Step { name: "clippy", what: "lints, native and wasm32", minutes: [5, 0], quick: true, run: clippy },
-    Step { name: "native", what: "the native tests", minutes: [10, 4], quick: true, run: native },
-    Step { name: "docs", what: "rustdoc", minutes: [0, 0], quick: true, run: docs },
-    Step {
-        name: "page",
-        what: "the page, built beside the steps above",
-        minutes: [0, 0],
-        quick: false,
-        run: built_page,
-    },
-    Step {
-        name: "scripts",
-        what: "types and lints of the JavaScript",
-        minutes: [0, 0],
-        quick: false,
-        run: scripts,
-    },
-    Step { name: "wasm", what: "the wasm tests", minutes: [1, 0], quick: false, run: wasm },
-    Step {
-        name: "browser",
-        what: "the page and the player in browsers",
-        minutes: [9, 9],
-        quick: false,
-        run: browser,
-    },
+    Step { name: "setup", what: "tools, and a trial of the browser", quick: true, run: setup },
+    Step { name: "format", what: "rustfmt", quick: true, run: format },
+    Step { name: "clippy", what: "lints, native and wasm32", quick: true, run: clippy },
+    Step { name: "native", what: "the native tests, also the slow ones", quick: true, run: native },
+    Step { name: "docs", what: "rustdoc", quick: true, run: docs },
+    Step { name: "page", what: "the page, built beside the steps above", quick: false, run: built_page },
+    Step { name: "scripts", what: "types and lints of the JavaScript", quick: false, run: scripts },
+    Step { name: "wasm", what: "the wasm tests", quick: false, run: wasm },
+    Step { name: "browser", what: "the page and the player in browsers", quick: false, run: browser },
 ];
 
 /// The state that the steps share.
@@ -100,13 +77,20 @@ impl Scope {
                 let names = STEPS.map(|step| step.name).join(", ");
                 Err(Failure::unusable(format!("there is no step {step}; the steps are {names}")))
             }
-            (Self::Only { step, tests }, _)
+            (Self::Only { step, page: Profile::Debug, .. }, _) if step != "browser" => {
+                Err(Failure::unusable(format!("{step} takes no --debug; browser does")))
+            }
+            (Self::Only { step, tests, .. }, _)
                 if !tests.is_empty() && !["native", "browser"].contains(&&**step) =>
             {
                 Err(Failure::unusable(format!("{step} takes no names of tests; native and browser do")))
             }
             _ => Ok(steps),
         }
+    }
+
+    fn page(&self) -> Profile {
+        if let Self::Only { page, .. } = self { *page } else { Profile::Release }
     }
 
     fn tests(&self) -> &[String] {
@@ -120,8 +104,10 @@ impl Scope {
 /// The step that failed, or the tool that is missing.
 pub(crate) fn test(tools: &mut Toolbox, scope: &Scope) -> Result<(), Failure> {
     let steps = scope.steps()?;
-    print!("{}", plan(&steps));
-    let mut report = Report::of(steps.iter().map(|step| step.name).collect());
+    if steps.len() > 1 {
+        print!("{}", plan(&steps));
+    }
+    let mut report = Report::of(steps.iter().map(|step| step.name).collect(), scope.page());
     let mut state = Run { tools, scope, page: None, skipped: Vec::new() };
     for step in steps {
         report.step(|| (step.run)(&mut state))?;
@@ -129,17 +115,14 @@ pub(crate) fn test(tools: &mut Toolbox, scope: &Scope) -> Result<(), Failure> {
     report.finish(&state.skipped)
 }
 
-/// The steps with their rough times, and how to run fewer.
+/// The steps, and how to run fewer.
 fn plan(steps: &[&Step]) -> String {
-    let row = |[cold, warm]: [u32; 2], name: &str, what: &str| {
-        let [cold, warm] =
-            [cold, warm].map(|minutes| if minutes == 0 { "<1".into() } else { minutes.to_string() });
-        format!("{cold:>6} {warm:>6}  {name:<8} {what}\n")
-    };
-    let mut plan = "Rough minutes on 2 cores:\n first  later  step\n".to_owned();
-    plan.extend(steps.iter().map(|step| row(step.minutes, step.name, step.what)));
-    plan += &row([0, 1].map(|run| steps.iter().map(|step| step.minutes[run]).sum()), "in all", "");
-    plan + "--quick leaves out the page and the browsers; --only STEP runs one step.\n"
+    let rows: Vec<_> = steps.iter().map(|step| format!("  {:<8} {}\n", step.name, step.what)).collect();
+    format!(
+        "Steps:\n{}--quick leaves out the page and the browsers; --only STEP runs one step.\n\
+         docs/contributing/testing.md has measured times.\n",
+        rows.concat()
+    )
 }
 
 /// Installs the system packages first, so that any question about them comes at the start.
@@ -172,22 +155,29 @@ fn format(Run { tools, .. }: &mut Run<'_>) -> Result<(), Failure> {
     run(tools.cargo(["fmt", FUZZ, "--check"]))
 }
 
-fn clippy(Run { tools, .. }: &mut Run<'_>) -> Result<(), Failure> {
-    run(tools.cargo(["clippy", "--locked", "--workspace", "--all-targets", "--", "-D", "warnings"]))?;
+fn clippy(Run { tools, skipped, .. }: &mut Run<'_>) -> Result<(), Failure> {
+    // `--all-targets` leaves out a program with `test = false`.
+    for targets in ["--all-targets", "--test=browser"] {
+        run(tools.cargo(["clippy", "--locked", "--workspace", targets, "--", "-D", "warnings"]))?;
+    }
     // Without libFuzzer itself, which needs a C++ compiler.
     run(tools.cargo(["clippy", "--locked", FUZZ, "--no-default-features", "--", "-D", "warnings"]))?;
     // Only a benchmark runs this package, so nothing else would notice that it no longer compiles.
-    run(bench::on_peers(tools, ["check", "--locked"]))?;
+    if cfg!(unix) {
+        run(bench::on_peers(tools, ["check", "--locked"]))?;
+    } else {
+        skipped.push("bench/peers: madsim compiles only on Unix".to_owned());
+    }
     // Clippy also lints the packages of the workspace that these depend on: all that is compiled into the page.
     let wasm = ["clippy", "--locked", "--target", WASM, "--package=ringside-web", "--lib", "--bins"];
     run(tools.cargo(wasm).args(WASM_TESTS).args(["--", "-D", "warnings"]))
 }
 
 fn native(Run { tools, scope, .. }: &mut Run<'_>) -> Result<(), Failure> {
-    let cargo = |kind| tools.cargo(["test", "--locked", "--workspace", "--no-fail-fast", kind]);
-    // Without `--tests`, Cargo would also build the examples. A test includes one, and the page's build runs the other.
-    libtest::run(cargo("--tests").arg("--").args(scope.tests()))?;
-    if scope.tests().is_empty() { run(cargo("--doc")) } else { Ok(()) }
+    match scope.tests() {
+        [] => native_tests::run_all(tools),
+        names => native_tests::run_named(tools, names),
+    }
 }
 
 fn docs(Run { tools, .. }: &mut Run<'_>) -> Result<(), Failure> {
@@ -215,32 +205,53 @@ fn wasm(Run { tools, .. }: &mut Run<'_>) -> Result<(), Failure> {
 }
 
 fn browser(Run { tools, scope, skipped, .. }: &mut Run<'_>) -> Result<(), Failure> {
-    if **scope != Scope::All {
-        page::build_for_tests(tools)?;
-        tools.for_scripts()?;
+    let mut tests = chosen_browser_tests(tools, scope.tests())?;
+    if scope.page() == Profile::Debug {
+        skipped.extend(tests.skip(Need::Release, "run it without --debug")?);
     }
-    tools.for_browser()?;
-    let engines = tools.engines();
-    let mut tests = BrowserTests::list(tools)?;
-    if !scope.tests().is_empty() {
-        scope.tests().iter().try_for_each(|path| tests.choose_path(path))?;
-        return tests.run(tools);
-    }
-    for suite in ["budget", "e2e", "embed", "manual"] {
-        tests.choose(suite, &[])?;
-    }
-    for engine in ["firefox", "webkit"] {
-        if engines.contains(&engine) {
-            tests.choose("engines", &[engine])?;
-        } else {
-            skipped.push(format!(
-                "{engine}: the browser or its driver is not installed; see docs/contributing/testing.md"
-            ));
+    // A whole run has installed the system packages and built the page in earlier steps.
+    let is_alone = **scope != Scope::All;
+    for engine in Engine::ALL {
+        let need = Need::Engine(engine);
+        if tests.need(need) && is_alone {
+            engine.install();
+        }
+        if tests.need(need) && !engine.ready(tools) {
+            skipped.extend(
+                tests.skip(need, "it or its driver is not installed, see docs/contributing/testing.md")?,
+            );
         }
     }
-    // Sphinx is the quickest tool to install. `cargo xtask hosts` runs the others.
-    tests.choose("hosts", &["plain", "package", "player_line", "schema", "sphinx"])?;
-    tests.run(tools)
+    if tests.need(Need::Python) {
+        python::ready()?;
+    }
+    tools.for_browser()?;
+    tools.for_scripts()?;
+    if scope.page() == Profile::Debug {
+        let site = page::build_debug(tools)?;
+        if tests.need(Need::Manual) {
+            page::add_manual(tools, &site)?;
+        }
+        return tests.run(tools, &site);
+    }
+    if is_alone {
+        page::build_for_tests(tools)?;
+    }
+    tests.run(tools, &tools.root().join("dist"))
+}
+
+/// The browser tests with these names. Without names, those of a whole run.
+fn chosen_browser_tests(tools: &Toolbox, names: &[String]) -> Result<BrowserTests, Failure> {
+    let mut tests = BrowserTests::list(tools)?;
+    names.iter().try_for_each(|name| tests.choose_path(name))?;
+    if names.is_empty() {
+        for suite in ["budget", "e2e", "embed", "engines", "manual"] {
+            tests.choose(suite, &[])?;
+        }
+        // Sphinx is the quickest tool to install. `cargo xtask hosts` runs the others.
+        tests.choose("hosts", &["plain", "package", "player_line", "schema", "sphinx"])?;
+    }
+    Ok(tests)
 }
 
 #[cfg(test)]
@@ -248,7 +259,11 @@ mod tests {
     use super::*;
 
     fn only(step: &str, tests: &[&str]) -> Scope {
-        Scope::Only { step: step.to_owned(), tests: tests.iter().map(|&test| test.to_owned()).collect() }
+        Scope::Only {
+            step: step.to_owned(),
+            tests: tests.iter().map(|&test| test.to_owned()).collect(),
+            page: Profile::Release,
+        }
     }
 
     #[test]
@@ -264,6 +279,8 @@ mod tests {
     fn an_unknown_step_is_an_error_and_so_are_tests_for_a_step_without_any() {
         assert!(only("browsr", &[]).steps().unwrap_err().message.contains("wasm, browser"));
         assert_eq!(only("clippy", &["x"]).steps().unwrap_err().status, 2);
+        let debug = Scope::Only { step: "native".to_owned(), tests: Vec::new(), page: Profile::Debug };
+        assert!(debug.steps().unwrap_err().message.contains("--debug"));
     }
 
     #[test]

@@ -1,4 +1,4 @@
-//! Runs Rust tests, and reads from their output which ones failed.
+//! Lists and runs Rust tests, and reads their outcomes from the output.
 
 use std::io::{BufRead, BufReader};
 use std::process::{Command, Stdio};
@@ -6,11 +6,42 @@ use std::process::{Command, Stdio};
 use crate::failure::Failure;
 use crate::steps::shown;
 
-/// Runs a `cargo test` command with its output visible.
+/// The paths of the tests that a `cargo test … --` command selects, whether they are ignored or not.
+///
+/// # Errors
+/// When the tests do not compile.
+pub(crate) fn list(command: &mut Command) -> Result<Vec<String>, Failure> {
+    let listed = printed(command.args(["--list", "--format=terse"]))?;
+    Ok(listed.lines().filter_map(|line| line.strip_suffix(": test")).map(str::to_owned).collect())
+}
+
+/// The standard output of a Cargo command. The compiler's progress stays visible.
+///
+/// # Errors
+/// When the command fails.
+pub(crate) fn printed(command: &mut Command) -> Result<String, Failure> {
+    let line = shown(command);
+    let output = command.stderr(Stdio::inherit()).output();
+    let output = output.map_err(|error| Failure::unusable(format!("cannot run {line}: {error}")))?;
+    let text = String::from_utf8_lossy(&output.stdout).into_owned();
+    if output.status.success() {
+        return Ok(text);
+    }
+    print!("{text}");
+    Err(Failure::failed(format!("{}: {line}", output.status)))
+}
+
+/// The path of a test and its outcome, from a line such as `test a::b ... ok`.
+pub(crate) fn outcome(line: &str) -> Option<(&str, &str)> {
+    let (name, outcome) = line.trim_end().strip_prefix("test ")?.split_once(" ... ")?;
+    Some((name.trim_end_matches(" - should panic"), outcome))
+}
+
+/// Runs a `cargo test` command with its output visible, and returns the paths of the tests that ran.
 ///
 /// # Errors
 /// When a test fails, with the names of those that did. Also when no test ran, which Cargo takes for success.
-pub(crate) fn run(command: &mut Command) -> Result<(), Failure> {
+pub(crate) fn run(command: &mut Command) -> Result<Vec<String>, Failure> {
     let line = shown(command);
     println!("$ {line}");
     let unusable = |error: std::io::Error| Failure::unusable(format!("cannot run {line}: {error}"));
@@ -25,21 +56,28 @@ pub(crate) fn run(command: &mut Command) -> Result<(), Failure> {
     if !status.success() {
         return Err(Failure { tests: results.failed, ..Failure::failed(format!("{status}: {line}")) });
     }
-    if results.passed == 0 { Err(Failure::unusable(format!("no test matches: {line}"))) } else { Ok(()) }
+    if results.ran.is_empty() {
+        return Err(Failure::unusable(format!("no test matches: {line}")));
+    }
+    Ok(results.ran)
 }
 
 #[derive(Debug, Default)]
 struct Results {
-    passed: usize,
+    ran: Vec<String>,
     failed: Vec<String>,
 }
 
 impl Results {
     fn read(&mut self, line: &str) {
-        match line.trim_end().strip_prefix("test ").and_then(|rest| rest.rsplit_once(" ... ")) {
-            Some((_, "ok")) => self.passed += 1,
-            Some((name, "FAILED")) => self.failed.push(name.trim_end_matches(" - should panic").to_owned()),
-            _ => {}
+        // On one thread, a test's own output can stand in the place of "ok".
+        let Some((name, outcome)) = outcome(line).filter(|(_, outcome)| !outcome.starts_with("ignored"))
+        else {
+            return;
+        };
+        self.ran.push(name.to_owned());
+        if outcome == "FAILED" {
+            self.failed.push(name.to_owned());
         }
     }
 }
@@ -54,6 +92,7 @@ mod tests {
         let output = "test a::one ... ok\ntest a::two ... FAILED\r\ntest b ... ignored, needs dist/\n\
                       test c - should panic ... FAILED\ntest result: FAILED. 1 passed; 2 failed";
         output.split('\n').for_each(|line| results.read(line));
-        assert_eq!((results.passed, results.failed), (1, vec!["a::two".to_owned(), "c".to_owned()]));
+        assert_eq!(results.ran, ["a::one", "a::two", "c"]);
+        assert_eq!(results.failed, ["a::two", "c"]);
     }
 }

@@ -1,7 +1,7 @@
 //! `cargo xtask`: builds, serves and tests Ringside, and installs the tools that are needed for it.
 //!
-//! `cargo xtask serve` and `cargo xtask test` are the only two commands a newcomer needs, and CI runs the second
-//! one. So this crate has to compile in seconds on a fresh machine, and has few dependencies.
+//! `cargo xtask serve` is a newcomer's first command. So this crate has to compile quickly on a fresh machine, and has few
+//! dependencies.
 
 mod arguments;
 mod background;
@@ -14,6 +14,7 @@ mod figures;
 mod folders;
 mod libtest;
 mod licences;
+mod native_tests;
 mod package;
 mod page;
 mod preview;

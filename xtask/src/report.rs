@@ -3,20 +3,23 @@
 use std::time::{Duration, Instant};
 
 use crate::failure::Failure;
+use crate::page::Profile;
 
 /// Counts and times the steps.
 #[derive(Debug)]
 pub(crate) struct Report {
     begun: Instant,
     steps: Vec<&'static str>,
+    /// The page on which browser tests run.
+    page: Profile,
     /// The time of each step that has passed.
     times: Vec<Duration>,
 }
 
 impl Report {
     /// A report of these steps, none of which has run yet.
-    pub(crate) fn of(steps: Vec<&'static str>) -> Self {
-        Self { begun: Instant::now(), steps, times: Vec::new() }
+    pub(crate) fn of(steps: Vec<&'static str>, page: Profile) -> Self {
+        Self { begun: Instant::now(), steps, page, times: Vec::new() }
     }
 
     /// Runs the next step under its heading, and says how long it took.
@@ -41,10 +44,11 @@ impl Report {
     fn failed(&self, failure: &Failure) -> String {
         let passed = self.times.len();
         let tests: String = failure.tests.iter().flat_map(|test| [" ", test]).collect();
+        let debug = if self.page == Profile::Debug { " --debug" } else { "" };
         let later = self.steps[passed + 1..].join(", ");
         let later = if later.is_empty() { later } else { format!("Steps that did not run: {later}\n") };
         format!(
-            "{later}To repeat what failed: cargo xtask test --only {}{tests}\n{passed} passed, 1 failed",
+            "{later}To repeat what failed: cargo xtask test --only {}{debug}{tests}\n{passed} passed, 1 failed",
             self.steps[passed]
         )
     }
@@ -83,7 +87,7 @@ mod tests {
     use super::*;
 
     fn after_one_step(steps: &[&'static str]) -> Report {
-        let mut report = Report::of(steps.to_vec());
+        let mut report = Report::of(steps.to_vec(), Profile::Release);
         report.step(|| Ok(())).expect("it passes");
         report
     }
@@ -100,6 +104,9 @@ mod tests {
         assert_eq!(
             after_one_step(&["format", "native", "docs"]).failed(&failure),
             "Steps that did not run: docs\nTo repeat what failed: cargo xtask test --only native a::b c\n1 passed, 1 failed"
+        );
+        assert!(
+            Report::of(vec!["browser"], Profile::Debug).failed(&failure).contains("browser --debug a::b c")
         );
     }
 

@@ -2,7 +2,7 @@
 
 use std::process::Command;
 
-use crate::browser_tests::BrowserTests;
+use crate::browser_tests::{BrowserTests, Need};
 use crate::failure::Failure;
 use crate::page;
 use crate::tools::{Toolbox, python};
@@ -15,13 +15,13 @@ pub(crate) fn hosts(tools: &mut Toolbox, names: &[String]) -> Result<(), Failure
     let names: Vec<&str> = names.iter().map(String::as_str).collect();
     let mut tests = BrowserTests::list(tools)?;
     tests.choose("hosts", &names)?;
-    if names.is_empty() || names.iter().any(|name| ["mkdocs", "sphinx"].contains(name)) {
+    if tests.need(Need::Python) {
         python::ready()?;
     }
     page::build_for_tests(tools)?;
     tools.for_browser()?;
     tools.for_scripts()?;
-    tests.run(tools)
+    tests.run(tools, &tools.root().join("dist"))
 }
 
 /// Builds the page and takes pictures of every view in both themes and two sizes.
@@ -33,7 +33,7 @@ pub(crate) fn gallery(tools: &mut Toolbox) -> Result<(), Failure> {
     tools.for_browser()?;
     let mut tests = BrowserTests::list(tools)?;
     tests.choose("gallery", &[])?;
-    tests.run(tools)?;
+    tests.run(tools, &tools.root().join("dist"))?;
     println!("the pictures are in {}", tools.root().join("target").join("gallery").display());
     Ok(())
 }

@@ -122,6 +122,7 @@ mod tests {
     }
 
     #[test]
+    #[ignore = "slow: cargo xtask test --only native"]
     fn every_view_shows_its_labels_without_css() {
         let cases = [
             ("stale-read", "Stale read"),

@@ -150,6 +150,7 @@ fn a_node_that_has_left_keeps_its_keys() {
 }
 
 #[test]
+#[ignore = "slow: cargo xtask test --only native"]
 fn trees_save_nothing_if_all_keys_differ() {
     assert_has(
         &figure(&input("all-keys-differ.toml"), "merkle"),

@@ -19,6 +19,7 @@ fn the_printed_scenario_runs() {
 }
 
 #[test]
+#[ignore = "slow: cargo xtask test --only native"]
 fn results_name_an_assumed_factor_and_the_nodes_that_are_down() {
     let status = ["UN a", "DN b", "DN c"].map(|node| format!("{node} 1 GiB 8 ? 0a0a0a0a-01 r1\n")).concat();
     let (assumed, stated) =

@@ -224,6 +224,7 @@ fn player_lines_are_the_defaults_of_the_options() {
 }
 
 #[test]
+#[ignore = "slow: cargo xtask test --only native"]
 fn a_bare_figure_has_no_generated_sentence() {
     for (name, option, generated, kept) in [
         ("stale-read", "--view=ring", "Stale read", "oat milk<"),

@@ -300,6 +300,7 @@ mod tests {
     }
 
     #[test]
+    #[ignore = "slow: cargo xtask test --only native"]
     fn a_duration_is_kept_exactly_and_most_of_it_moves() {
         for options in ["duration=2s", "duration=8s", "duration=40s", "duration=6.5s versus=r=1"] {
             let animation = animation(&format!("scenario=read-path view=ring {options}")).unwrap();

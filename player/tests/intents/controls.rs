@@ -75,6 +75,7 @@ fn start_over_is_off_only_at_the_first_picture() {
 }
 
 #[test]
+#[ignore = "slow: cargo xtask test --only native"]
 fn a_slider_shows_the_worst_case_in_the_panel_and_leaves_the_rings_values_and_faults() {
     after_any_moves(400, |mut session| {
         let view = |session: &Session| session.staged_view(&Selection::default());

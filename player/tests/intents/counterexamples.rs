@@ -20,6 +20,7 @@ fn stale_read() -> (ScenarioFile, String) {
 }
 
 #[test]
+#[ignore = "slow: cargo xtask test --only native"]
 fn the_rules_hold_in_a_counterexample_and_leaving_it_restores_the_visitors_session() {
     let start = short_playground();
     let (file, remedy) = stale_read();

@@ -184,6 +184,7 @@ fn the_rules_hold_in_an_embedded_lesson_and_challenge() {
 }
 
 #[test]
+#[ignore = "slow: cargo xtask test --only native"]
 fn the_rules_hold_in_a_tuned_figure() {
     check(&story(), &[begin_tuning("n r w down keys tokens")], 300);
 }

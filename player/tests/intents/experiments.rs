@@ -110,6 +110,7 @@ fn experiment(jumps: bool, setting: Move, fault: &Fault, put: Move) -> TestCaseR
 }
 
 #[test]
+#[ignore = "slow: cargo xtask test --only native"]
 fn a_put_under_faults_leaves_hints_and_the_recovery_delivers_them() {
     let config =
         Config { cases: 120, rng_seed: RngSeed::Fixed(1), failure_persistence: None, ..Config::default() };

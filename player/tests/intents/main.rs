@@ -71,11 +71,20 @@ fn short_playground() -> Bookmark {
 }
 
 #[test]
+fn the_rules_hold_for_a_few_sequences() {
+    check(&short_playground(), 40);
+    check(&built_in("quorum-overlap"), 20);
+    check(&built_in("design-account"), 10);
+}
+
+#[test]
+#[ignore = "slow: cargo xtask test --only native"]
 fn the_rules_hold_in_the_playground() {
     check(&short_playground(), 1_500);
 }
 
 #[test]
+#[ignore = "slow: cargo xtask test --only native"]
 fn the_rules_hold_in_a_visitors_own_file() {
     let text = "ringside = 2
         cluster = { nodes = 5, vnodes = 1, quorum = 'strict', versions = 'lww', gossip = 'off', anti_entropy = 'off' }
@@ -87,16 +96,19 @@ fn the_rules_hold_in_a_visitors_own_file() {
 }
 
 #[test]
+#[ignore = "slow: cargo xtask test --only native"]
 fn the_rules_hold_in_a_lesson() {
     check(&built_in("quorum-overlap"), 300);
 }
 
 #[test]
+#[ignore = "slow: cargo xtask test --only native"]
 fn the_rules_hold_in_a_challenge() {
     check(&built_in("design-account"), 200);
 }
 
 #[test]
+#[ignore = "slow: cargo xtask test --only native"]
 fn no_move_changes_a_topics_run_or_the_cluster_behind_it() {
     let start = short_playground();
     let lesson = built_in("write-path").link.file;

@@ -23,6 +23,7 @@ fn notice(moves: &[Move]) -> Option<String> {
 }
 
 #[test]
+#[ignore = "slow: cargo xtask test --only native"]
 fn an_action_says_so_exactly_if_it_drops_later_actions_or_takes_other_settings() {
     for action in [Action::Ask(Request::get("cart")), Action::Act(Act::Crash(NodeId(3)))] {
         after_any_moves(250, |mut session| {
@@ -125,6 +126,7 @@ fn a_higher_n_after_a_crash_shows_the_copies_and_not_a_suspicion() {
 }
 
 #[test]
+#[ignore = "slow: cargo xtask test --only native"]
 fn a_put_leaves_no_hint_in_flight() {
     let healed = [Cut(1), Put("tea"), PutVia(0, "jam"), Heal, Get, Put("oats")];
     let restarted = [Crash(2), Put("tea"), Restart(2), Put("jam")];

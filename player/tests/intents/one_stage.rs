@@ -50,6 +50,7 @@ fn on_any_seed_the_second_replica_misses_the_write_and_either_cure_mends_it() {
 }
 
 #[test]
+#[ignore = "slow: cargo xtask test --only native"]
 fn after_any_moves_a_write_is_missed_unless_the_button_is_off_and_the_offered_repair_works() {
     after_any_moves(300, |mut session| {
         let is_rewound =

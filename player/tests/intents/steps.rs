@@ -44,6 +44,7 @@ fn step_through(session: &mut Session, first: Waypoint) -> TestCaseResult {
 }
 
 #[test]
+#[ignore = "slow: cargo xtask test --only native"]
 fn every_control_visits_the_same_steps_of_an_action_whatever_came_before() {
     let start = short_playground();
     let actions =

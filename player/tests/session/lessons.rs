@@ -40,6 +40,7 @@ fn where_nodes_are_to_be_selected_the_ring_shows_the_key_that_comes() {
 }
 
 #[test]
+#[ignore = "slow: cargo xtask test --only native"]
 fn playing_pauses_at_each_stop_and_goes_on_from_there() {
     for (name, file) in lessons() {
         let spots = file.scenario().lesson.as_ref().expect("it is a lesson").spots(&{

@@ -234,6 +234,7 @@ fn other_virtual_nodes_keep_the_writes_and_the_join() {
 }
 
 #[test]
+#[ignore = "slow: cargo xtask test --only native"]
 fn only_branches_that_the_current_one_continues_are_pruned() {
     // Its thousand puts make every branch large.
     let mut session = open("playground");

@@ -94,6 +94,7 @@ fn an_action_during_the_opening_comes_after_its_put() {
 }
 
 #[test]
+#[ignore = "slow: cargo xtask test --only native"]
 fn an_experiment_has_at_most_five_different_stops_and_the_same_under_reduced_motion() {
     for quorum in [[3, 2, 2], [3, 1, 1], [5, 1, 1], [2, 1, 1]] {
         for experiment in ALL {
@@ -118,6 +119,7 @@ fn play_runs_through_the_stops_to_the_last() {
 }
 
 #[test]
+#[ignore = "slow: cargo xtask test --only native"]
 fn any_experiment_can_follow_any_other_and_says_which_fault_it_ended() {
     for first in ALL.into_iter().chain([Balance]) {
         for second in ALL {

@@ -152,6 +152,7 @@ fn is_drawable(mark: &Mark) -> bool {
 }
 
 #[test]
+#[ignore = "slow: cargo xtask test --only native"]
 fn every_view_draws_at_any_moment_and_size() {
     let rooms = [DESKTOP, PHONE, Size { width: 0.0, height: 0.0 }, Size { width: 100.0, height: 100.0 }];
     let mut faults = std::collections::BTreeMap::new();

@@ -94,6 +94,7 @@ fn examine(session: &Session, name: &str, found: &mut BTreeSet<String>) {
 }
 
 #[test]
+#[ignore = "slow: cargo xtask test --only native"]
 fn the_ring_is_legible_in_every_built_in_scenario() {
     let mut found = BTreeSet::new();
     for (name, _) in builtins() {
@@ -112,6 +113,7 @@ fn the_ring_is_legible_in_every_built_in_scenario() {
 }
 
 #[test]
+#[ignore = "slow: cargo xtask test --only native"]
 fn the_ring_is_legible_while_the_experiments_play() {
     let (mut session, mut found) = (playground(), BTreeSet::new());
     for experiment in [Put, Race, Crash, Restart, Split, Heal, Repair, AddNode, AddNode, Put, Split] {

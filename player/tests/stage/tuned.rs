@@ -223,6 +223,7 @@ proptest! {
     #![proptest_config(ProptestConfig { cases: 150, failure_persistence: None, ..ProptestConfig::default() })]
 
     #[test]
+    #[ignore = "slow: cargo xtask test --only native"]
     fn a_figure_depends_on_its_choices_and_not_on_the_way_to_them(picks in vec(pick(), 1..6), at in proptest::option::of(0..20_u64)) {
         let open = || {
             let mut session = figure(STALE, "n,r,w,keys,tokens,down");

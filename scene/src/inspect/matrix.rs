@@ -143,6 +143,7 @@ mod tests {
     }
 
     #[test]
+    #[ignore = "slow: cargo xtask test --only native"]
     fn who_joins_or_leaves_or_has_left_but_runs_is_rightly_believed_up() {
         for at in (900..9_000).step_by(50) {
             assert_eq!(wrong(at, Act::Leave(NodeId(4))), 0, "E leaves: {at} ms");

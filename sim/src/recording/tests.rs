@@ -141,6 +141,7 @@ fn held_messages_wait_for_a_release_that_covers_their_hold() {
 }
 
 #[test]
+#[ignore = "slow: cargo xtask test --only native"]
 fn seeking_equals_replaying_at_random_points_also_after_branching() {
     for seed in 0..20 {
         let whole = run(busy(seed));
@@ -239,6 +240,7 @@ fn a_run_lasts_an_hour_beyond_the_last_step_even_if_that_step_waits_for_an_opera
 }
 
 #[test]
+#[ignore = "slow: cargo xtask test --only native"]
 fn checkpoints_of_a_crowded_world_are_few_and_lead_to_the_same_places() {
     let mut scenario = Scenario::default();
     scenario.steps = (0..3_000).map(|number| at(1, put(&format!("w{number}"), "alice", 0, "milk"))).collect();

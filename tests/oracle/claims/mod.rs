@@ -46,6 +46,7 @@ fn assert_no_faults(mut examine: impl FnMut(&Facts<'_>) -> Vec<String>) {
 }
 
 #[test]
+#[ignore = "slow: cargo xtask test --only native"]
 fn the_checkers_agree_with_a_second_reading_of_their_definitions() {
     let mut verdicts: BTreeMap<(&str, &str), usize> = BTreeMap::new();
     assert_no_faults(|facts| {
@@ -74,6 +75,7 @@ fn the_checkers_agree_with_a_second_reading_of_their_definitions() {
 }
 
 #[test]
+#[ignore = "slow: cargo xtask test --only native"]
 fn every_cause_that_is_named_has_mattered() {
     let mut named: BTreeMap<&str, usize> = BTreeMap::new();
     assert_no_faults(|facts| {

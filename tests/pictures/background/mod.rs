@@ -264,12 +264,14 @@ fn seeds() -> Range<u64> {
 }
 
 #[test]
+#[ignore = "slow: cargo xtask test --only native"]
 fn the_merkle_view_shows_what_was_compared() {
     let files = seeds().map(stories::repair).chain(stories::RARE_REPAIRS.map(str::to_owned));
     Examiner::new(StageView::MERKLE, &merkle::RULES, merkle::PLAIN).assert_true(files);
 }
 
 #[test]
+#[ignore = "slow: cargo xtask test --only native"]
 fn the_gossip_view_shows_what_the_nodes_know() {
     // In the further seed, a bare counter lies between two nodes.
     let files =
@@ -279,6 +281,7 @@ fn the_gossip_view_shows_what_the_nodes_know() {
 }
 
 #[test]
+#[ignore = "slow: cargo xtask test --only native"]
 fn the_rebalancing_view_shows_where_the_keys_are() {
     let files = seeds()
         .step_by(2)
@@ -301,6 +304,7 @@ fn overlaps() -> impl Iterator<Item = String> {
 }
 
 #[test]
+#[ignore = "slow: cargo xtask test --only native"]
 fn the_ring_reports_what_the_cluster_has_done() {
     let undisturbed = seeds()
         .step_by(8)

@@ -168,6 +168,7 @@ impl Examiner {
 }
 
 #[test]
+#[ignore = "slow: cargo xtask test --only native"]
 fn the_playground_is_true_wherever_it_rests() {
     let mut examiner = Examiner::of_work();
     for seed in seeds() {

@@ -95,6 +95,7 @@ fn recover(session: &mut Session, dice: &mut Dice) -> u64 {
 }
 
 #[test]
+#[ignore = "slow: cargo xtask test --only native"]
 fn a_recovery_plays_to_its_end_and_shows_who_told_whom() {
     let mut told = 0;
     let mut handoffs_on_hearsay = 0;

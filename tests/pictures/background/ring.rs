@@ -79,6 +79,7 @@ cluster.gossip = 'off'\ncluster.anti_entropy = 'off'\nstep = [{puts}{{ repair = 
 }
 
 #[test]
+#[ignore = "slow: cargo xtask test --only native"]
 fn an_exchange_narrows_the_shared_ranges_and_counts_what_it_skips() {
     let files = seeds().step_by(2).flat_map(|seed| [quiet_repair(seed), stories::repair(seed)]);
     let checked = at_each_beat(files, |scene, story, reading| {

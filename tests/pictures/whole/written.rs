@@ -65,6 +65,7 @@ fn a_figure_of_a_given_width_says_what_it_is_about() {
 }
 
 #[test]
+#[ignore = "slow: cargo xtask test --only native"]
 fn a_player_keeps_the_promise_throughout_each_story() {
     for (name, _) in FIGURES {
         let (request, mut run) = open(name);

@@ -17,6 +17,7 @@
 //! ```
 //!
 //! - **Declaring**: a test needs `#[ignore = "needs dist/ and Chromium: cargo xtask test"]`, or it runs with the native tests.
+//!   xtask reads that reason. If a test needs `the release build`, `the manual`, `Python`, `Firefox` or `WebKit`, say so in these words.
 //!   Most begin with `Visit::to` of `tests/e2e/visit.rs`, as those of `tests/e2e/workbench.rs` do. It reduces motion; a test
 //!   of playback uses `Visit::moving`.
 //! - **Finding**: by role and exact accessible name, both as Chromium's own accessibility tree has them: what a test

@@ -78,6 +78,7 @@ mod tests {
     }
 
     #[test]
+    #[ignore = "slow: cargo xtask test --only native"]
     fn the_bench_says_what_the_recording_says_wherever_one_looks() {
         let mut cache = RunCache::default();
         for (name, text) in builtins() {

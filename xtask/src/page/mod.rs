@@ -15,6 +15,7 @@ mod template;
 mod wasm;
 
 use std::env;
+use std::fs::{self, File};
 use std::path::{Path, PathBuf};
 
 use crate::failure::Failure;
@@ -28,7 +29,7 @@ const SHEETS_OF_EMBEDS: [&str; 2] = ["embed.css", "figure.css"];
 
 /// How the page is built.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-enum Profile {
+pub(crate) enum Profile {
     /// Quick to compile.
     Debug,
     /// As it is hosted: small, and with the licences.
@@ -62,6 +63,18 @@ pub(crate) fn build_for_tests(tools: &mut Toolbox) -> Result<(), Failure> {
     build_with(tools, figures::Build::OfTests)
 }
 
+/// Builds the page of `serve` for the browser tests, without the manual, and returns its folder.
+///
+/// # Errors
+/// As [`build`].
+pub(crate) fn build_debug(tools: &mut Toolbox) -> Result<PathBuf, Failure> {
+    // A running server empties its own folder at each change.
+    let site = tools.root().join("target").join("debug-page");
+    tools.for_page()?;
+    assemble(tools, Profile::Debug, figures::Build::OfTests, &site)?;
+    Ok(site)
+}
+
 fn build_with(tools: &mut Toolbox, native: figures::Build) -> Result<(), Failure> {
     let (profile, dist) = (Profile::ready(tools, true)?, tools.root().join("dist"));
     assemble(tools, profile, native, &dist)?;
@@ -79,8 +92,16 @@ pub(crate) fn build_manual(tools: &mut Toolbox) -> Result<(), Failure> {
     if !dist.join("index.html").is_file() {
         return Err(Failure::unusable("the manual needs the page; first run: cargo xtask build"));
     }
-    manual::write(tools, &dist.join("manual"))?;
-    stills::write(tools, &dist)
+    add_manual(tools, &dist)
+}
+
+/// Adds the manual and its stills to the page in `site`.
+///
+/// # Errors
+/// When the manual does not build.
+pub(crate) fn add_manual(tools: &mut Toolbox, site: &Path) -> Result<(), Failure> {
+    manual::write(tools, &site.join("manual"))?;
+    stills::write(tools, site)
 }
 
 /// Builds the page where trunk expects it, without the manual; see `Trunk.toml`.
@@ -99,6 +120,7 @@ pub(crate) fn stage(tools: &mut Toolbox) -> Result<(), Failure> {
 
 /// Replaces the content of `folder` by the page. A compiler error leaves the folder as it was.
 fn assemble(tools: &Toolbox, profile: Profile, native: figures::Build, folder: &Path) -> Result<(), Failure> {
+    let _lock = lock(tools, profile)?;
     let compiled = wasm::compile(tools, profile)?;
     folders::empty(folder)?;
     for source in [&compiled.folder, &tools.root().join("static")] {
@@ -115,6 +137,14 @@ fn assemble(tools: &Toolbox, profile: Profile, native: figures::Build, folder: &
         preview::complete_urls(folder)?;
     }
     Ok(())
+}
+
+/// Waits for any other build of this profile. After an edit, a server and a test would otherwise write the same glue at once.
+fn lock(tools: &Toolbox, profile: Profile) -> Result<File, Failure> {
+    let target = tools.target()?;
+    let path = target.join(format!("page-{profile:?}.lock"));
+    let file = fs::create_dir_all(target).and_then(|()| File::create(&path));
+    file.and_then(|file| file.lock().map(|()| file)).map_err(|error| Failure::at(&path, &error))
 }
 
 /// Where a file is served. A superseded scenario keeps the URL that it had before.

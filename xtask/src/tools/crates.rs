@@ -137,10 +137,7 @@ impl Crate {
 
     /// Builds from source.
     fn compile(&self, draft: &Path) -> bool {
-        println!(
-            "{} {}: building it from source, once; this takes about a minute",
-            self.folder, self.version
-        );
+        println!("{} {}: building it from source, once", self.folder, self.version);
         let mut command = Command::new("cargo");
         command.args(["install", self.name, "--version", &self.version, "--debug"]).args(self.options);
         command.arg("--root").arg(draft).current_dir(draft).stdin(Stdio::null());

@@ -2,35 +2,54 @@
 
 use super::{Toolbox, apt, crates, on_path};
 
-/// The programs of each engine.
-const FIREFOX: [&str; 1] = ["firefox"];
-const WEBKIT: [&str; 2] = ["WebKitWebDriver", "Xvfb"];
+/// A browser beside Chromium.
+#[derive(Debug, Clone, Copy)]
+pub(crate) enum Engine {
+    Firefox,
+    WebKit,
+}
 
-/// Installs the system packages of the engines that are missing, where that is permitted.
-pub(super) fn install() {
-    if !all(&FIREFOX) {
-        apt::install(&["firefox-esr"]);
+impl Engine {
+    pub(crate) const ALL: [Self; 2] = [Self::Firefox, Self::WebKit];
+
+    pub(crate) const fn name(self) -> &'static str {
+        match self {
+            Self::Firefox => "Firefox",
+            Self::WebKit => "WebKit",
+        }
     }
-    if !all(&WEBKIT) {
-        apt::install(&["webkit2gtk-driver", "xvfb"]);
+
+    /// Installs its system packages if they are missing, where that is permitted.
+    pub(crate) fn install(self) {
+        if !self.is_installed() {
+            apt::install(match self {
+                Self::Firefox => &["firefox-esr"],
+                Self::WebKit => &["webkit2gtk-driver", "xvfb"],
+            });
+        }
+    }
+
+    fn is_installed(self) -> bool {
+        match self {
+            Self::Firefox => is_there("FIREFOX", "firefox"),
+            Self::WebKit => on_path("WebKitWebDriver").is_some() && on_path("Xvfb").is_some(),
+        }
+    }
+
+    /// Makes its driver ready, and returns whether the tests can use it.
+    pub(crate) fn ready(self, tools: &mut Toolbox) -> bool {
+        self.is_installed()
+            && match self {
+                // No distribution has this driver, but its source is on the registry.
+                Self::Firefox => {
+                    is_there("GECKODRIVER", "geckodriver") || crates::geckodriver().ready(tools).is_ok()
+                }
+                Self::WebKit => true,
+            }
     }
 }
 
-impl Toolbox {
-    /// The engines that are installed with their drivers. Each is given by the name of its test.
-    pub(crate) fn engines(&mut self) -> Vec<&'static str> {
-        let mut found = Vec::new();
-        // No distribution has this driver, but its source is on the registry.
-        if all(&FIREFOX) && (all(&["geckodriver"]) || crates::geckodriver().ready(self).is_ok()) {
-            found.push("firefox");
-        }
-        if all(&WEBKIT) {
-            found.push("webkit");
-        }
-        found
-    }
-}
-
-fn all(programs: &[&str]) -> bool {
-    programs.iter().all(|name| on_path(name).is_some())
+/// Whether an environment variable names a program, or the search path has it.
+fn is_there(variable: &str, program: &str) -> bool {
+    std::env::var_os(variable).is_some() || on_path(program).is_some()
 }

@@ -4,7 +4,7 @@
 //! 1. the right version on the search path: it is the user's own, and costs nothing;
 //! 2. the cache, which outlives a clone and is shared by all of them;
 //! 3. the project's own release archive: seconds, where its host can be reached;
-//! 4. a build from source, unoptimised: about a minute, but it needs only the registry that Cargo needs anyway. An
+//! 4. a build from source, unoptimised: slower, but it needs only the registry that Cargo needs anyway. An
 //!    optimised build takes more than twice as long, and these tools run for seconds.
 //!
 //! A fetched tool must report its version before it is moved into the cache, so a partial download is never used.
@@ -28,6 +28,7 @@ use crate::chromium;
 use crate::failure::Failure;
 use crate::steps::run;
 
+pub(crate) use engines::Engine;
 pub(crate) use npm::NPM;
 
 /// The target of the page.
@@ -186,7 +187,7 @@ impl Toolbox {
     /// Chromium is missing. The other browsers are optional.
     pub(crate) fn browsers(&mut self) -> Result<(), Failure> {
         self.for_chromium()?;
-        engines::install();
+        Engine::ALL.into_iter().for_each(Engine::install);
         Ok(())
     }
 
@@ -207,21 +208,21 @@ impl Toolbox {
         self.install_locked("web/package", "checks the JavaScript")
     }
 
-    /// Installs CodeMirror and its bundler, unless that was done since their lock file last changed.
+    /// Installs CodeMirror and its bundler.
     ///
     /// # Errors
     /// When npm is missing or cannot get them.
     pub(crate) fn for_editor(&self) -> Result<(), Failure> {
-        let changed = |file| {
-            fs::metadata(self.root.join("web/editor").join(file)).and_then(|file| file.modified()).ok()
-        };
-        if changed("node_modules/.package-lock.json") >= changed("package-lock.json") {
-            return Ok(());
-        }
         self.install_locked("web/editor", "is part of the Editor")
     }
 
+    /// Installs the packages of a folder, unless that was done since their lock file last changed.
     fn install_locked(&self, folder: &str, why: &str) -> Result<(), Failure> {
+        let changed =
+            |file| fs::metadata(self.root.join(folder).join(file)).and_then(|file| file.modified()).ok();
+        if changed("node_modules/.package-lock.json") >= changed("package-lock.json") {
+            return Ok(());
+        }
         self.for_npm()?;
         let mut npm = self.npm(["ci", "--include=dev", "--ignore-scripts", "--prefer-offline"]);
         run(npm.args(["--no-audit", "--no-fund"]).current_dir(self.root.join(folder))).map_err(|_| {

@@ -179,6 +179,7 @@ fn a_violated_property_explains_its_witness_and_ends_with_the_checker() {
 }
 
 #[test]
+#[ignore = "slow: cargo xtask test --only native"]
 fn every_event_and_answer_of_every_scenario_has_a_few_whole_sentences() {
     for (name, _) in ringside_sim::scenario::builtins() {
         let run = run(name);

@@ -336,6 +336,7 @@ fn missing(scene: &Scene<'_>, arrows: &[Arrow<'_>], marks: &[Mark]) -> Option<St
 }
 
 #[test]
+#[ignore = "slow: cargo xtask test --only native"]
 fn no_text_is_covered_or_crossed_and_every_request_has_its_labels() {
     let sizes = [FENCE, PHONE, Size { width: 1_100.0, height: 560.0 }, Size { width: 400.0, height: 160.0 }];
     let mut faults = std::collections::BTreeMap::new();

@@ -98,6 +98,7 @@ const fn exact(positions: u128) -> Share {
 }
 
 #[test]
+#[ignore = "slow: cargo xtask test --only native"]
 fn the_table_equals_simulated_requests_on_random_topologies() {
     let (mut partial, mut blocking, mut partial_now) = (0, 0, 0);
     for seed in 0..64 {

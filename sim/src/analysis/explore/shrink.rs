@@ -281,6 +281,7 @@ mod tests {
     }
 
     #[test]
+    #[ignore = "slow: cargo xtask test --only native"]
     fn what_a_failure_does_not_need_is_left_out() {
         let mut drawn = (0..).map(draw::scenario);
         let large =
@@ -292,6 +293,7 @@ mod tests {
     }
 
     #[test]
+    #[ignore = "slow: cargo xtask test --only native"]
     fn what_is_left_is_what_its_file_says() {
         for large in (0..100).map(draw::scenario) {
             // The condition to keep is that some step has the same action as the last one.

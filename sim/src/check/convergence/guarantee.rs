@@ -223,6 +223,7 @@ mod tests {
     }
 
     #[test]
+    #[ignore = "slow: cargo xtask test --only native"]
     fn ring_agreement_is_guaranteed_where_gossip_arrives() {
         let joined = |more: &str| {
             let text = format!(

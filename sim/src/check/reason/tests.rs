@@ -280,6 +280,7 @@ impl Facts<'_> {
 }
 
 #[test]
+#[ignore = "slow: cargo xtask test --only native"]
 fn every_reason_is_a_fact_from_before_the_end_of_what_it_explains() {
     let check = |seed| holds_reasons_to_facts(&format!("seed {seed}"), &run(draw::scenario(seed)));
     let reasons: usize = (0..SEEDS).flat_map(check).count();

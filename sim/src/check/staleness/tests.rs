@@ -26,6 +26,7 @@ fn violations(cluster: &str, steps: &str) -> BTreeMap<&'static str, String> {
 }
 
 #[test]
+#[ignore = "slow: cargo xtask test --only native"]
 fn on_generated_runs_pictures_get_the_cause_of_the_report_and_no_cause_names_another_key() {
     let mut compared = 0;
     for seed in 0..400 {

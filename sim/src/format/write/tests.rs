@@ -23,6 +23,7 @@ fn every_built_in_scenario_comes_back() {
 }
 
 #[test]
+#[ignore = "slow: cargo xtask test --only native"]
 fn every_random_scenario_comes_back() {
     for seed in 0..2_000 {
         comes_back(&draw::scenario(seed), &format!("seed {seed}"));

@@ -11,6 +11,7 @@ use ringside_sim::Setup;
 use std::collections::BTreeMap;
 
 #[test]
+#[ignore = "slow: cargo xtask test --only native"]
 fn no_words_lie_on_one_another_or_outside_of_any_board() {
     let mut faults = BTreeMap::new();
     for (name, run) in builtin().filter(|(_, run)| run.recording.setup().names.len() <= 8) {

@@ -6,6 +6,7 @@ use crate::recording::Recording;
 use crate::support::rng::Rng;
 
 #[test]
+#[ignore = "slow: cargo xtask test --only native"]
 fn both_paths_give_the_same_verdicts_on_random_clusters_and_plans() {
     let mut violated = std::collections::BTreeSet::new();
     for seed in 0..660 {

@@ -137,6 +137,7 @@ fn ring_change(seed: u64) -> String {
 }
 
 #[test]
+#[ignore = "slow: cargo xtask test --only native"]
 fn in_a_healthy_cluster_a_ring_change_fails_a_request_only_if_its_forward_meets_a_moved_range() {
     let mut declined = 0;
     for seed in 0..SEEDS {
