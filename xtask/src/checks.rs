@@ -205,8 +205,17 @@ fn wasm(Run { tools, .. }: &mut Run<'_>) -> Result<(), Failure> {
 }
 
 fn browser(Run { tools, scope, skipped, .. }: &mut Run<'_>) -> Result<(), Failure> {
-    let mut tests = chosen_browser_tests(tools, scope.tests())?;
-    if scope.page() == Profile::Debug {
+    tools.for_page()?;
+    tools.for_scripts()?;
+    // After a small edit, the page and the tests each keep only one core busy.
+    let (tests, debug_page) = std::thread::scope(|threads| {
+        let page = (scope.page() == Profile::Debug).then(|| threads.spawn(|| page::build_debug(tools)));
+        let tests = chosen_browser_tests(tools, scope.tests());
+        (tests, page.map(|page| page.join().expect("a build does not panic")))
+    });
+    let mut tests = tests?;
+    let debug_page = debug_page.transpose()?;
+    if debug_page.is_some() {
         skipped.extend(tests.skip(Need::Release, "run it without --debug")?);
     }
     // A whole run has installed the system packages and built the page in earlier steps.
@@ -226,9 +235,7 @@ fn browser(Run { tools, scope, skipped, .. }: &mut Run<'_>) -> Result<(), Failur
         python::ready()?;
     }
     tools.for_browser()?;
-    tools.for_scripts()?;
-    if scope.page() == Profile::Debug {
-        let site = page::build_debug(tools)?;
+    if let Some(site) = debug_page {
         if tests.need(Need::Manual) {
             page::add_manual(tools, &site)?;
         }

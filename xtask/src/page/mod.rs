@@ -63,14 +63,13 @@ pub(crate) fn build_for_tests(tools: &mut Toolbox) -> Result<(), Failure> {
     build_with(tools, figures::Build::OfTests)
 }
 
-/// Builds the page of `serve` for the browser tests, without the manual, and returns its folder.
+/// Builds the page of `serve` for the browser tests, without the manual, and returns its folder. Call [`Toolbox::for_page`] first.
 ///
 /// # Errors
 /// As [`build`].
-pub(crate) fn build_debug(tools: &mut Toolbox) -> Result<PathBuf, Failure> {
+pub(crate) fn build_debug(tools: &Toolbox) -> Result<PathBuf, Failure> {
     // A running server empties its own folder at each change.
     let site = tools.root().join("target").join("debug-page");
-    tools.for_page()?;
     assemble(tools, Profile::Debug, figures::Build::OfTests, &site)?;
     Ok(site)
 }

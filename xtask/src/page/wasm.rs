@@ -80,7 +80,10 @@ fn cargo_build(tools: &Toolbox, profile: Profile) -> Result<PathBuf, Failure> {
     let mut cargo = tools.cargo(["build", "--locked", "--target", WASM]);
     cargo.args(PACKAGES.map(|package| format!("--package={package}")));
     let folder = match profile {
-        Profile::Debug => "debug",
+        Profile::Debug => {
+            cargo.arg("--profile=serve");
+            "serve"
+        }
         Profile::Release => {
             // Where `RUSTFLAGS` is set, Cargo ignores the flags of a target.
             let variable = if env::var_os("RUSTFLAGS").is_some() { "RUSTFLAGS" } else { WASM_FLAGS };
