@@ -10,6 +10,8 @@ use ringside_sim::Act;
 
 /// A press becomes a gesture once it has moved this far, in pixels.
 const THRESHOLD: f64 = 6.0;
+/// Every browser has decided whether a finger scrolls once it has moved this far, in pixels.
+const SCROLL_SLOP: f64 = 16.0;
 
 /// A pointer that is down on the ring. It turns its moves into intents. Its points are in the pixels of the element that holds the picture.
 #[derive(Clone, Debug)]
@@ -21,6 +23,8 @@ pub struct Press {
     line: [Point; 2],
     release: Release,
     has_moved: bool,
+    /// Whether the browser may take the pointer for a scroll.
+    may_scroll: bool,
 }
 
 /// What a release would do.
@@ -41,7 +45,13 @@ impl Press {
         let release = grips.near(from, Self::REACH / fit.scale).map_or(Release::Cut(None), |grip| {
             Release::Move { what: grip.of.clone(), from: grip.position, to: grip.position }
         });
-        Self { grips, fit, line: [from; 2], release, has_moved: false }
+        Self { grips, fit, line: [from; 2], release, has_moved: false, may_scroll: false }
+    }
+
+    /// The same press by a finger. Beside the grips a finger may be scrolling, so it has no effect until it has moved sideways.
+    #[must_use]
+    pub fn by_finger(self) -> Self {
+        Self { may_scroll: !self.holds_grip(), ..self }
     }
 
     /// Whether it has moved far enough to be a gesture, and not a click.
@@ -88,7 +98,7 @@ impl Press {
     pub fn follow(&mut self, at: Point) -> Vec<Intent> {
         let at = in_the_drawing(self.fit, at);
         let begins = !self.has_moved;
-        if begins && self.line[0].distance(at) * self.fit.scale < THRESHOLD {
+        if begins && !self.begins_gesture(at) {
             return Vec::new();
         }
         self.has_moved = true;
@@ -113,6 +123,16 @@ impl Press {
             .into_iter()
             .chain(is_new.then_some(Intent::Drag(drag)))
             .collect()
+    }
+
+    fn begins_gesture(&self, at: Point) -> bool {
+        let [from, _] = self.line;
+        let [across, down] = [at.x - from.x, at.y - from.y].map(|way| way.abs() * self.fit.scale);
+        if self.may_scroll {
+            across > down.max(SCROLL_SLOP)
+        } else {
+            from.distance(at) * self.fit.scale >= THRESHOLD
+        }
     }
 
     /// Ends it without an effect, as when the page scrolls instead.

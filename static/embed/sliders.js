@@ -3,6 +3,8 @@
 
 /** How far a pointer moves before it is no longer a tap, in pixels. */
 export const SLOP = 6;
+/** How far a finger moves before every browser has decided whether it scrolls, in pixels. `Press` in the wasm waits as long. */
+const SCROLL_SLOP = 16;
 
 /** One finger on a slider, from its landing until it lifts. */
 class SliderTouch {
@@ -38,9 +40,10 @@ class SliderTouch {
   move({ clientX, clientY }) {
     const across = Math.abs(clientX - this.#landing.clientX);
     const down = Math.abs(clientY - this.#landing.clientY);
-    if (this.#state !== "undecided" || Math.max(across, down) <= SLOP) return;
-    this.#state = across > down ? "dragging" : "over";
-    if (this.#state === "dragging") this.#set(this.#atFinger);
+    // A drag may begin with a dip, so only the browser's `pointercancel` tells that the finger scrolls.
+    if (this.#state !== "undecided" || across <= Math.max(SCROLL_SLOP, down)) return;
+    this.#state = "dragging";
+    this.#set(this.#atFinger);
   }
 
   /** Ends a tap or a drag. */

@@ -1,7 +1,7 @@
 //! Touching the playground's ring, with a mouse, a finger and the keyboard.
 
 use super::visit::Visit;
-use ringside_tests::browser::hand::{Hand, Place, between, middle};
+use ringside_tests::browser::hand::{Hand, Place, SWIPES_UP, between, middle};
 use ringside_tests::browser::{Browser, Locator, PHONE, keys};
 use serde_json::json;
 
@@ -130,17 +130,32 @@ fn a_line_across_the_ring_partitions_it_and_selecting_the_line_heals_it() {
 
 #[test]
 #[ignore = "needs dist/ and Chromium: cargo xtask test"]
-fn a_swipe_that_scrolls_cuts_nothing() {
+fn a_swipe_that_scrolls_changes_nothing() {
     let visit = playground(Hand::Finger);
     let page = &visit.page;
-    let across = between(place(page, "C"), place(page, "B"), 0.5)[0];
-    let (from, to) = ([across, place(page, "C")[1] + 10.0], [across, place(page, "cart")[1] - 10.0]);
-    let before = visit.moment();
-    Hand::Finger.pull(page, from, to);
-    Hand::Finger.release(page, to);
-    page.next_frame();
-    assert_eq!(visit.moment(), before);
+    let from = [between(place(page, "C"), place(page, "D"), 0.5)[0], place(page, "C")[1] + 10.0];
+    let keeps = |selector: &str| {
+        page.wait_until("it is there", &format!("document.querySelector('{selector}')"));
+        let count = format!("return document.querySelectorAll('{selector}').length");
+        let state = || (visit.moment(), page.status().text(), page.execute(&count, &[]));
+        let before = state();
+        for swipe in SWIPES_UP {
+            Hand::stroke(page, from, swipe);
+            page.wait_until("it has scrolled", "scrollY > 50");
+            page.execute("scrollTo(0, 0)", &[]);
+            page.next_frame();
+            assert_eq!(state(), before, "{selector}, {swipe:?}");
+        }
+    };
+    Hand::Finger.tap(page, &grip(page, "cart"));
+    keeps(".handles .selected");
+    page.slider("R").set_value("1");
+    keeps(".worst-case");
+    visit.pop_up("More controls");
+    keeps(".popover[open]");
     assert!(!page.button("Heal the partition").exists());
+    Hand::Finger.tap_at(page, from);
+    page.wait_until("a tap has closed both", "!document.querySelector('.worst-case, .popover[open]')");
 }
 
 #[test]

@@ -2,7 +2,7 @@
 
 use super::visit::{Visit, assert_in_sight};
 use ringside_scene::{Size, StageView};
-use ringside_tests::browser::hand::{Hand, middle};
+use ringside_tests::browser::hand::{DRAGS_RIGHT, Hand, SWIPES_UP, TAPS, middle};
 use ringside_tests::browser::{Browser, LAPTOP, PHONE, keys};
 use serde_json::json;
 
@@ -116,20 +116,24 @@ fn a_vertical_swipe_from_a_slider_only_scrolls_and_a_tap_or_a_drag_sets_it() {
     let page = &visit.page;
     Hand::Finger.prepare(page);
     let [x, y] = middle(&page.slider("R"));
-    Hand::Finger.tap_at(page, [x - 40.0, y]);
-    page.status().wait_text("R = 1");
-    Hand::Finger.pull(page, [x - 40.0, y], [x + 45.0, y - 10.0]);
-    Hand::Finger.release(page, [x + 45.0, y - 10.0]);
-    page.status().wait_text("R = 3");
+    for (tap, drag) in TAPS.into_iter().zip(DRAGS_RIGHT) {
+        Hand::stroke(page, [x - 40.0, y], tap);
+        page.status().wait_text("R = 1");
+        Hand::stroke(page, [x - 40.0, y], drag);
+        page.status().wait_text("R = 3");
+    }
 
     let state = || (visit.moment(), page.status().text(), page.slider("N").value());
     let before = state();
     for name in ["N", "Timeline"] {
-        let scrolled = page.execute("return scrollY", &[]);
-        let [x, y] = middle(&page.slider(name));
-        Hand::swipe_up(page, [x - 35.0, y]);
-        page.wait_until("it has scrolled", &format!("scrollY > {scrolled} + 50"));
-        assert_eq!(state(), before, "{name}");
+        for swipe in SWIPES_UP {
+            page.execute("scrollTo(0, 0)", &[]);
+            page.next_frame();
+            let [x, y] = middle(&page.slider(name));
+            Hand::stroke(page, [x - 35.0, y], swipe);
+            page.wait_until("it has scrolled", "scrollY > 50");
+            assert_eq!(state(), before, "{name}, {swipe:?}");
+        }
     }
     page.assert_no_errors();
 }

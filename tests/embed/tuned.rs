@@ -1,7 +1,7 @@
 //! The figures of `docs/guides/tuning.md`, with a mouse, a finger and the keyboard. `player/tests/stage/tuned.rs` has their rules.
 
 use super::Host;
-use ringside_tests::browser::hand::{Hand, middle};
+use ringside_tests::browser::hand::{DRAGS_RIGHT, Hand, SWIPES_UP, TAPS, middle};
 use ringside_tests::browser::{LAPTOP, PHONE, keys, root};
 use serde_json::json;
 
@@ -64,8 +64,12 @@ fn a_swipe_that_begins_on_a_control_other_than_a_handle_scrolls_and_changes_noth
     {
         let host = article(&[option]);
         Hand::Finger.prepare(&host.page);
-        Hand::swipe_up(&host.page, middle(&host.page.get(role, name)));
-        host.page.wait_until("it has scrolled", "scrollY > 100");
+        for swipe in SWIPES_UP {
+            host.page.execute("scrollTo(0, 0)", &[]);
+            host.page.next_frame();
+            Hand::stroke(&host.page, middle(&host.page.get(role, name)), swipe);
+            host.page.wait_until("it has scrolled", "scrollY > 100");
+        }
         assert_eq!(host.value("heard(0, 'change').length"), 0, "{option}");
         if option == "tune=r" {
             assert_eq!(host.value("part(0, 'knobs').querySelector('input').value"), "1");
@@ -76,17 +80,10 @@ fn a_swipe_that_begins_on_a_control_other_than_a_handle_scrolls_and_changes_noth
 #[test]
 #[ignore = "needs dist/ and Chromium: cargo xtask test"]
 fn a_finger_moves_a_slider_by_a_tap_or_sideways() {
-    for (offsets, r) in [(&[0.0][..], "2"), (&[0.0, 40.0, 80.0, 140.0], "3")] {
+    for (offsets, r) in TAPS.map(|tap| (tap, "2")).into_iter().chain(DRAGS_RIGHT.map(|drag| (drag, "3"))) {
         let host = article(&["tune=r"]);
         Hand::Finger.prepare(&host.page);
-        let [x, y] = middle(&host.page.get("slider", "R"));
-        let touch = |kind, points| {
-            host.page.cdp("Input.dispatchTouchEvent", &json!({ "type": kind, "touchPoints": points }));
-        };
-        for (index, offset) in offsets.iter().enumerate() {
-            touch(if index == 0 { "touchStart" } else { "touchMove" }, json!([{ "x": x + offset, "y": y }]));
-        }
-        touch("touchEnd", json!([]));
+        Hand::stroke(&host.page, middle(&host.page.get("slider", "R")), offsets);
         host.page.wait_until("it is chosen", &format!("heard(0, 'change').at(-1)?.detail.choices.r === {r}"));
     }
 }

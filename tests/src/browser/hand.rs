@@ -6,6 +6,22 @@ use serde_json::json;
 /// A place in the window, in CSS pixels.
 pub type Place = [f64; 2];
 
+/// Strokes that scroll a page: a straight one, a thumb's arc, one that first shakes sideways, and a flick.
+pub const SWIPES_UP: [&[[i16; 2]]; 4] = [
+    &[[1, -25], [2, -50], [4, -100], [6, -150], [8, -200]],
+    &[[1, -7], [4, -20], [20, -60], [50, -110], [100, -160]],
+    &[[8, 1], [-3, 2], [10, -4], [6, -30], [12, -90], [5, -160]],
+    &[[5, -180], [6, -200]],
+];
+/// Strokes that drag a slider to the right: a straight one, one that first dips, and a shaky one.
+pub const DRAGS_RIGHT: [&[[i16; 2]]; 3] = [
+    &[[40, 0], [80, 0], [140, 0]],
+    &[[3, 7], [12, 9], [32, 10], [140, 10]],
+    &[[0, -8], [-4, 7], [9, -3], [30, 8], [70, -30], [140, 20]],
+];
+/// A clean tap, and two that slip.
+pub const TAPS: [&[[i16; 2]]; 3] = [&[], &[[1, 8]], &[[7, -2], [2, -9]]];
+
 /// What presses and drags.
 #[derive(Clone, Copy, Debug)]
 pub enum Hand {
@@ -49,19 +65,23 @@ impl Hand {
         }
     }
 
-    /// Swipes a finger upwards, slightly askew, and rests it before it lifts, so that the page does not coast.
-    pub fn swipe_up(page: &Browser, [x, y]: Place) {
-        // The time stamps make it the same swipe on any machine.
-        let began = page.execute("return Date.now() / 1000", &[]).as_f64().expect("a number");
-        let touch = |kind: &str, points, seconds: f64| {
-            let event = json!({ "type": kind, "touchPoints": points, "timestamp": began + seconds });
-            page.cdp("Input.dispatchTouchEvent", &event);
+    /// Lands a finger at a place, and moves it through these offsets from there. It rests before it lifts, so that the page does
+    /// not coast.
+    pub fn stroke(page: &Browser, [x, y]: Place, offsets: &[[i16; 2]]) {
+        // The time stamps make it the same stroke on any machine.
+        let mut now = page.execute("return Date.now() / 1000", &[]).as_f64().expect("a number");
+        let mut touch = |kind: &str, points, seconds: f64| {
+            now += seconds;
+            page.cdp(
+                "Input.dispatchTouchEvent",
+                &json!({ "type": kind, "touchPoints": points, "timestamp": now }),
+            );
         };
         touch("touchStart", json!([{ "x": x, "y": y }]), 0.0);
-        for step in (1..=8).map(f64::from) {
-            touch("touchMove", json!([{ "x": x + step, "y": y - 25.0 * step }]), 0.016 * step);
+        for [right, down] in offsets.iter().map(|offset| offset.map(f64::from)) {
+            touch("touchMove", json!([{ "x": x + right, "y": y + down }]), 0.016);
         }
-        touch("touchEnd", json!([]), 0.3);
+        touch("touchEnd", json!([]), 0.2);
     }
 
     /// Lets go.

@@ -95,11 +95,14 @@ pub(super) fn use_gestures(page: &Page, stage: &NodeRef, room: Size) -> Gestures
             let is_on_a_card = event
                 .target_dyn_into::<Element>()
                 .is_some_and(|it| matches!(it.closest("button, .actions"), Ok(Some(_))));
-            let pans = is_zoomed && event.pointer_type() == "touch";
+            let is_finger = event.pointer_type() == "touch";
+            let pans = is_zoomed && is_finger;
             if event.is_primary() && event.button() == 0 && !is_on_a_card && !pans {
                 let fit = page.view().fit(room).1;
-                let pressed = place(&event).zip(grips(&page, room));
-                press.replace(pressed.map(|(at, grips)| (event.pointer_id(), Press::new(at, grips, fit))));
+                let pressed =
+                    place(&event).zip(grips(&page, room)).map(|(at, grips)| Press::new(at, grips, fit));
+                let pressed = if is_finger { pressed.map(Press::by_finger) } else { pressed };
+                press.replace(pressed.map(|pressed| (event.pointer_id(), pressed)));
             }
         })
     };
@@ -129,11 +132,12 @@ pub(super) fn use_gestures(page: &Page, stage: &NodeRef, room: Size) -> Gestures
             let ended = press.borrow_mut().take_if(|(pointer, _)| *pointer == event.pointer_id());
             let Some((_, press)) = ended else { return };
             line.set(None);
-            let tapped = press.selects().filter(|what| is_released && selected.as_ref() != Some(*what));
-            selection.set(tapped.filter(|what| !crashes(&page, what)).map(|what| (what.clone(), generation)));
             if !is_released {
-                send(&page, press.cancel());
-            } else if let Some(action) = selected.as_ref().and_then(|what| press.places(what)) {
+                return send(&page, press.cancel());
+            }
+            let tapped = press.selects().filter(|what| selected.as_ref() != Some(*what));
+            selection.set(tapped.filter(|what| !crashes(&page, what)).map(|what| (what.clone(), generation)));
+            if let Some(action) = selected.as_ref().and_then(|what| press.places(what)) {
                 page.dispatch(UiAction::Deselect);
                 page.send(action);
             } else {

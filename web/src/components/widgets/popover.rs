@@ -22,13 +22,19 @@ pub(crate) fn Popover(props: &PopoverProps) -> Html {
     {
         let details = details.clone();
         use_effect_with((), move |()| {
+            // A finger that lands may be about to scroll. If it does, it ends without a `pointerup`.
+            let close_outside = move |event: &Event| {
+                let is_finger =
+                    event.dyn_ref::<PointerEvent>().is_some_and(|it| it.pointer_type() == "touch");
+                let is_press = event.type_() == if is_finger { "pointerup" } else { "pointerdown" };
+                let target = event.target().and_then(|target| target.dyn_into::<Node>().ok());
+                if is_press && details.get().is_some_and(|details| !details.contains(target.as_ref())) {
+                    close(&details);
+                }
+            };
             let listening = web_sys::window().map(|window| {
-                EventListener::new(&window, "pointerdown", move |event| {
-                    let target = event.target().and_then(|target| target.dyn_into::<Node>().ok());
-                    if details.get().is_some_and(|details| !details.contains(target.as_ref())) {
-                        close(&details);
-                    }
-                })
+                ["pointerdown", "pointerup"]
+                    .map(|kind| EventListener::new(&window, kind, close_outside.clone()))
             });
             move || drop(listening)
         });
