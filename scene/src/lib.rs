@@ -25,6 +25,7 @@ mod views;
 
 pub use board::{Board, Fit};
 pub use compat::{exchange, pictures, spacetime};
+pub use draw::breaks::quantities;
 pub use draw::inks::Inks;
 pub use draw::{board, hit, mark, palette, runs, scale};
 pub use facts::balance::instructive_salt;

@@ -1,6 +1,7 @@
 //! Explains keys and terms: all of them in one dialog, and each term where a text first uses it.
 
 use crate::components::widgets::dialog::Dialog;
+use crate::components::widgets::markdown::plain;
 use crate::hooks::use_page;
 use crate::state::{OpenDialog, UiAction};
 use yew::prelude::*;
@@ -102,11 +103,11 @@ pub(crate) fn explained(text: &str) -> Html {
         let next = next.min_by_key(|((from, to), _)| (*from, usize::MAX - to));
         let Some(((from, to), at)) = next else { break };
         let (_, meaning) = left.remove(at);
-        parts.push(rest[..from].to_owned().into());
+        parts.push(plain(&rest[..from]));
         parts.push(html! { <dfn title={meaning}>{ rest[from..to].to_owned() }</dfn> });
         rest = &rest[to..];
     }
-    parts.push(rest.to_owned().into());
+    parts.push(plain(rest));
     html! { <>{ for parts }</> }
 }
 

@@ -2,10 +2,21 @@
 
 use crate::hooks::Page;
 use ringside_scene::markdown::Styled;
+use ringside_scene::quantities;
+use std::ops::Range;
 use yew::prelude::*;
 
 pub(crate) fn markdown(text: &str) -> Html {
-    Styled::parse(text).spans().iter().map(|(text, tags)| span(text, tags, plain)).collect()
+    let spans = Styled::parse(text).spans();
+    // A quantity may lie across two spans, as in `**N** = 3`.
+    let whole: String = spans.iter().map(|(text, _)| text.as_str()).collect();
+    let mut start = 0;
+    let mut pieces = Vec::new();
+    for (text, tags) in &spans {
+        pieces.push(tagged(unbroken(&whole, start..start + text.len()), tags));
+        start += text.len();
+    }
+    pieces.into_iter().collect()
 }
 
 /// A text of the scenario on the page, marked with that scenario's `lang`.
@@ -60,15 +71,34 @@ pub(crate) fn caption(
     [part(&lead, 0, plain), part(&rest, rest_begins, explained)]
 }
 
-/// Wraps `text` in the HTML elements `tags`, innermost first. `unstyled` renders a text without tags.
+/// A text inside its `tags`. `unstyled` renders a text without tags.
 fn span(text: &str, tags: &[&'static str], unstyled: fn(&str) -> Html) -> Html {
     if text.is_empty() {
         return Html::default();
     }
-    let inner = if tags.is_empty() { unstyled(text) } else { plain(text) };
-    tags.iter().fold(inner, |inner, tag| html! { <@{*tag}>{ inner }</@> })
+    tagged(if tags.is_empty() { unstyled(text) } else { plain(text) }, tags)
 }
 
-fn plain(text: &str) -> Html {
-    text.into()
+/// Wraps content in the HTML elements `tags`, innermost first.
+fn tagged(content: Html, tags: &[&'static str]) -> Html {
+    tags.iter().fold(content, |inner, tag| html! { <@{*tag}>{ inner }</@> })
+}
+
+/// A text without Markdown, whose quantities stay on one line.
+pub(crate) fn plain(text: &str) -> Html {
+    unbroken(text, 0..text.len())
+}
+
+/// A part of a text, with each quantity in an element that does not wrap. No-break spaces would end up in what a reader copies.
+fn unbroken(text: &str, part: Range<usize>) -> Html {
+    let inside = quantities(text).map(|quantity| quantity.start.max(part.start)..quantity.end.min(part.end));
+    let mut pieces: Vec<Html> = Vec::new();
+    let mut end = part.start;
+    for quantity in inside.filter(|quantity| !quantity.is_empty()) {
+        pieces.push(text[end..quantity.start].into());
+        end = quantity.end;
+        pieces.push(html! { <span class="quantity">{ &text[quantity] }</span> });
+    }
+    pieces.push(text[end..part.end].into());
+    pieces.into_iter().collect()
 }
