@@ -176,6 +176,7 @@ export class Panels {
       ...task.actions.map(({ index, label }) => this.#button(this.#named(label), ["action", String(index)], "primary")),
       ...(task.done ? [] : [this.#control("Do it for me", ["solve"])]),
     ];
-    return [this.#explained(task.text), make("div", { class: "row actions" }, ...controls, task.note && this.#named(task.note))];
+    const note = task.note ? [paragraph(make("b", {}, this.#named(task.note)))] : [];
+    return [this.#explained(task.text), ...note, make("div", { class: "row actions" }, ...controls)];
   }
 }

@@ -3,7 +3,7 @@
 use super::visit::Visit;
 use ringside_tests::browser::{PHONE, keys};
 
-const TITLES: [&str; 10] = [
+pub(super) const TITLES: [&str; 10] = [
     "Consistent hashing",
     "Virtual nodes",
     "Replication",
@@ -16,7 +16,7 @@ const TITLES: [&str; 10] = [
     "Gossip",
 ];
 
-fn cards(visit: &Visit) -> Vec<String> {
+pub(super) fn cards(visit: &Visit) -> Vec<String> {
     visit.page.get("heading", "The essentials").wait();
     visit.page.get("list", "Essentials").all("link").names()
 }
@@ -24,37 +24,6 @@ fn cards(visit: &Visit) -> Vec<String> {
 fn next(visit: &Visit, step: usize) {
     visit.page.button("Next").click();
     visit.page.region("Lesson").wait_text(&format!("step {step} of"));
-}
-
-#[test]
-#[ignore = "needs dist/ and Chromium: cargo xtask test"]
-fn one_key_leads_through_all_essentials_on_a_phone() {
-    let visit = Visit::to("#lessons");
-    let page = &visit.page;
-    page.resize_to(PHONE);
-    assert!(cards(&visit).iter().zip(TITLES).all(|(card, title)| card.starts_with(title)));
-    page.wait_until("the first still is there", "document.querySelector('.essentials img').naturalWidth > 0");
-    assert_eq!(page.accessibility_violations(), Vec::<String>::new());
-    page.get("link", "Start: Consistent hashing").press(keys::ENTER);
-    page.wait_until("Next has the focus", "document.activeElement.textContent === 'Next'");
-    for (number, title) in (1..).zip(TITLES) {
-        let panel = page.region("Lesson");
-        panel.wait_text(&format!("Lesson {number} of 10"));
-        panel.get("heading", title).wait();
-        for step in 1.. {
-            page.press(keys::PAGE_DOWN);
-            panel.wait_text(&format!("step {step} of"));
-            if panel.text().contains(&format!("step {step} of {step}")) {
-                break;
-            }
-        }
-        panel.get("heading", "To remember").wait();
-        page.button(if number < 10 { "Next lesson" } else { "Design challenges" }).press(keys::ENTER);
-    }
-    page.region("Challenge").get("heading", "A shopping cart").wait();
-    page.button("Lessons").click();
-    assert_eq!(cards(&visit), TITLES.map(|title| format!("{title} ✓ done")));
-    page.assert_no_errors();
 }
 
 #[test]

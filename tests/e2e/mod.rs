@@ -24,6 +24,7 @@ mod keyboard;
 mod layout;
 mod lecture;
 mod lessons;
+mod lessons_on_a_phone;
 mod links;
 mod log;
 mod manual_actions;

@@ -1,7 +1,7 @@
 //! Small windows: the focused element stays visible, and the ring keeps its space.
 
-use super::visit::Visit;
-use ringside_tests::browser::{LAPTOP, PHONE, keys};
+use super::visit::{Visit, assert_in_sight};
+use ringside_tests::browser::{LAPTOP, PHONE};
 use serde_json::json;
 
 /// Focuses every control outside the fixed parts, and gives the names of those that are covered then.
@@ -156,37 +156,38 @@ fn a_phone_shows_one_panel_at_a_time_and_unfolds_the_rest_of_its_controls() {
     page.assert_no_errors();
 }
 
-/// The answers, and the verdict on one, that are not wholly in sight.
-const UNSEEN: &str = "return [...document.querySelectorAll('.choice, .lesson-because')].filter((e) => {
-      const { left, top, bottom } = e.getBoundingClientRect();
-      return ![top + 4, bottom - 4].every((y) => e.contains(document.elementFromPoint(left + 8, y)));
-    }).map((e) => e.textContent);";
+#[test]
+#[ignore = "needs dist/ and Chromium: cargo xtask test"]
+fn sideways_a_topics_comparison_takes_the_whole_width_below_its_caption() {
+    let visit = Visit::to("#topic=quorum-overlap&stop=3");
+    let page = &visit.page;
+    for (width, height) in [(844, 340), (683, 320)] {
+        page.resize(width, height);
+        page.button("Next").click();
+        let comparison = page.region("Comparison");
+        comparison.wait();
+        page.wait_until(
+            "the caption is at the top",
+            "Math.abs(document.querySelector('.narration').getBoundingClientRect().top) < 1",
+        );
+        assert!(comparison.bounds().width > f64::from(width) * 0.95, "{:?}", comparison.bounds());
+        [page.region("Narration"), comparison, page.button("Next")].iter().for_each(assert_in_sight);
+        page.button("Back").click();
+        page.region("Ring").wait();
+        page.wait_until("the picture's top is in view again", "scrollY === 0");
+    }
+}
 
 #[test]
 #[ignore = "needs dist/ and Chromium: cargo xtask test"]
-fn a_phone_shows_all_answers_of_a_question_and_the_verdict() {
-    let visit = Visit::to("#s=stale-read&stage=story");
+fn on_a_laptop_the_editors_first_example_is_whole_below_one_row_of_tabs() {
+    let visit = Visit::to("#editor");
     let page = &visit.page;
-    page.resize_to(PHONE);
-    for step in 1..=2 {
-        page.press(keys::PAGE_DOWN);
-        page.region("Lesson").wait_text(&format!("step {step} of "));
-    }
-    page.next_frame();
-    assert_eq!(page.execute(UNSEEN, &[]), json!([]));
-    page.button("Oat milk").click();
-    page.region("Lesson").wait_text("Not quite.");
-    page.poll(|| match page.execute(UNSEEN, &[]) {
-        unseen if unseen == json!([]) => Ok(()),
-        unseen => Err(format!("out of sight: {unseen}")),
-    });
-    // These answers take three rows.
-    visit.reload_at("#s=unknown&stage=story");
-    page.button("Next").click();
-    page.region("Lesson").wait_text("What result will Alice receive?");
-    page.next_frame();
-    assert_eq!(page.execute(UNSEEN, &[]), json!([]));
-    page.assert_no_errors();
+    page.resize_to(LAPTOP);
+    super::editor::settled(page);
+    let excess = "const [tabs, room] = document.querySelector('.preview').children;
+        return [tabs.lastChild.offsetTop - tabs.firstChild.offsetTop, tabs.scrollWidth - tabs.clientWidth, room.scrollHeight - room.clientHeight];";
+    assert_eq!(page.execute(excess, &[]), json!([0, 0, 0]));
 }
 
 #[test]

@@ -19,7 +19,9 @@ pub struct LessonStep<'a> {
     pub number: usize,
     /// The stop.
     pub stop: &'a Stop,
-    /// The result of the previous step's task, which may not have been shown yet.
+    /// The stop's name. It may state an outcome, so it is absent once the reader's choice has changed the run.
+    pub heading: Option<&'a str>,
+    /// The result of the previous step's task, which may not have been shown yet. That of a selection is shown at once, and not again.
     pub previous_result: Option<&'a str>,
     /// The stop's text. It is true only of the stop's moment, so it is absent once the clock has moved on or a choice is made.
     pub say: Option<&'a str>,
@@ -76,13 +78,16 @@ impl<'a> Reader<'a, '_> {
         let stops = &run.lesson()?.stops;
         let is_here = run.stop_here().is_some() || run.tunes_quorums();
         let previous = number.checked_sub(1).filter(|before| self.is_task_done(*before) == Some(true));
-        let previous_result = previous.and_then(|before| Some(stops[before].task.as_ref()?.then.as_str()));
+        let is_selection = |task: &Task| matches!(task, Task { way: Way::Select(_), done: None, .. });
+        let previous_task = previous.and_then(|before| stops[before].task.as_ref());
+        let previous_result = previous_task.filter(|task| !is_selection(task)).map(|task| task.then.as_str());
         let is_shown = |text: &&str| is_here && !text.is_empty();
         let has_chosen = self.deck.stage.tuning().is_some_and(|tuning| !tuning.choices().is_empty());
         let concludes = number + 1 == stops.len() && !has_open_question(number, stop, self.answers);
         Some(LessonStep {
             number,
             stop,
+            heading: (!has_chosen).then_some(stop.name.as_str()),
             previous_result: previous_result.filter(is_shown),
             say: Some(stop.say.as_str()).filter(|say| is_shown(say) && !has_chosen),
             is_here,

@@ -2,7 +2,7 @@
 
 use crate::common::{Visit, described, look, open, resume_lesson, total, watch};
 use ringside_core::NodeId;
-use ringside_player::{Action, Answer, Answers, Seek, Session};
+use ringside_player::{Action, Answer, Answers, Intent, Seek, Session};
 use ringside_scene::{Ink, Mark, Selection, Shape as Drawn, Size, StageView};
 use ringside_sim::ScenarioFile;
 use ringside_sim::scenario::{PLAYGROUND, builtins, format};
@@ -272,4 +272,21 @@ fn a_wrong_selection_gets_a_note_and_the_right_one_completes_the_task() {
     };
     assert_eq!(pick(4), (false, Some("Selected: E. Not quite: select again.".to_owned())));
     assert_eq!(pick(0), (true, None));
+    session.send(Seek::Stop(2));
+    assert_eq!(session.current_step(&answers).unwrap().previous_result, None, "the reader has seen it");
+}
+
+#[test]
+fn a_choice_removes_the_heading_with_its_text() {
+    let mut session = open("write-path");
+    session.send(Seek::Stop(5));
+    let told = |session: &Session| {
+        let step = session.current_step(session.answers()).unwrap();
+        [step.heading.is_some(), step.say.is_some()]
+    };
+    assert_eq!(told(&session), [true; 2]);
+    session.send(Intent::Touch(Some(NodeId(1))));
+    assert_eq!(told(&session), [false; 2]);
+    session.send(Intent::ResetChoices);
+    assert_eq!(told(&session), [true; 2]);
 }

@@ -6,7 +6,12 @@
 use super::dialogs::{self, drop_target::DropTarget};
 use super::editor::Editor;
 use super::header::{bar::Header, lecture::Lecture};
-use super::lessons::{challenge::Challenge, index::Index, recap::Recap, step::Lesson};
+use super::lessons::{
+    challenge::Challenge,
+    index::Index,
+    recap::Recap,
+    step::{self, Lesson},
+};
 use super::playground::Playground;
 use super::stage::{narration::Narration, tabs::ViewTabs, views::Theatre};
 use super::topic::{TopicBar, TopicHead, Topics};
@@ -70,8 +75,8 @@ impl Part {
             (Mode::Playground, _) => &[Tabs, Caption, Stage, Transport, Playground],
             (Mode::Topic, Width::Narrow) => &[TopicHead, Tabs, Caption, Stage, TopicList, TopicBar],
             (Mode::Topic, _) => &[Tabs, Caption, Stage, TopicBar, TopicColumn],
-            // A lesson's caption comes and goes. Above the picture, it would move the picture.
-            (Mode::Lesson, Width::Narrow) => &[Tabs, Stage, Caption, Lesson, Transport],
+            // A lesson's caption comes and goes. Above the picture, it would move the picture. The lesson has the transport, below its text.
+            (Mode::Lesson, Width::Narrow) => &[Tabs, Stage, Caption, Lesson],
             (Mode::Lesson, _) => &[Lesson, Tabs, Caption, Stage, Transport],
             (Mode::Challenge, _) => &[Challenge, Tabs, Caption, Stage, Transport],
             (Mode::Workbench, Width::Narrow) => {
@@ -115,13 +120,15 @@ pub(super) fn layout(page: &Page, width: Width) -> Html {
         Mode::Screen(screen) => return with_screen(page, screen),
         Mode::Playground | Mode::Lecture => "main story",
         Mode::Topic => "main story topic",
-        Mode::Lesson => "main story taught",
+        Mode::Lesson if step::pins_picture(page) => "main story taught learning picture-pinned",
+        Mode::Lesson => "main story taught learning",
         Mode::Challenge => "main story taught designing",
         Mode::Workbench if is_taught => "main bench taught",
         Mode::Workbench => "main bench",
     };
+    let is_topic_compared = mode == Mode::Topic && page.shows_two_runs();
     html! {
-        <div class={if is_lecture { "page lecture" } else { "page" }}>
+        <div class={classes!("page", is_lecture.then_some("lecture"), is_topic_compared.then_some("topic-compared"))}>
             <Staggered turn=4>if is_lecture { <Lecture/> } else { <Header/> }</Staggered>
             <main {class} data-panel={Panel::shown(page.ui.panel, is_taught).name()}
                 aria-busy={page.handle.busy().then_some("true")}>

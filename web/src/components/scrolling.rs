@@ -1,11 +1,14 @@
-//! When the page scrolls by itself. It scrolls as little as it must, so a window that shows everything never moves.
+//! When the page scrolls by itself. A window that shows everything never moves.
 
 use super::elements::{find, focus};
-use crate::hooks::Page;
+use crate::hooks::{Page, use_media};
 use crate::paint::after_layout;
 use crate::state::Mode;
 use web_sys::{Element, ScrollIntoViewOptions, ScrollLogicalPosition};
 use yew::prelude::*;
+
+/// A phone on its side, as in static/sideways.css.
+const SIDEWAYS: &str = "(min-width: 41em) and (max-width: 56.24em) and (max-height: 31.99em)";
 
 /// Shows each new place from its top, and the controls that a caption asks the visitor to use.
 #[hook]
@@ -18,6 +21,14 @@ pub(super) fn use_scrolling(page: &Page) {
             && let Some(window) = web_sys::window()
         {
             window.scroll_to_with_x_and_y(0.0, 0.0);
+        }
+    });
+    let is_sideways = use_media(SIDEWAYS);
+    let fills_window = is_sideways && page.mode() == Mode::Topic && page.shows_two_runs();
+    let filled_window = use_mut_ref(|| false);
+    use_effect_with(fills_window, move |&fills| {
+        if filled_window.replace(fills) != fills {
+            show_at_top(if fills { ".narration" } else { ".page" });
         }
     });
     use_effect_with(invited_controls(page), |controls| {
@@ -61,6 +72,16 @@ pub(super) fn show_picture() {
         let to_middle = top(&stage) - top(upper) + stage.get_bounding_client_rect().height() / 2.0;
         let first = if to_middle > window_height() { &stage } else { upper };
         first.scroll_into_view();
+    });
+}
+
+/// Brings a part to the top of this window. A document that has the page in a frame does not move.
+pub(super) fn show_at_top(selector: &'static str) {
+    after_layout(move || {
+        if let Some((window, part)) = web_sys::window().zip(find(selector)) {
+            // A picture that had scrolled too far by a fraction of a pixel would move back when it is pinned.
+            window.scroll_by_with_x_and_y(0.0, part.get_bounding_client_rect().top().floor());
+        }
     });
 }
 

@@ -114,6 +114,11 @@ impl Page {
         self.session().comparison().is_some()
     }
 
+    /// Whether the stage shows two runs: the visitor's comparison, or that of a lesson's stop.
+    pub(crate) fn shows_two_runs(&self) -> bool {
+        self.session().pair(|_| ()).is_some()
+    }
+
     /// Whether steps go by exact events, as in the workbench, instead of following the story.
     pub(crate) fn steps_by_events(&self) -> bool {
         self.mode() == Mode::Workbench && !self.compares()

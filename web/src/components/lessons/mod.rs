@@ -7,3 +7,4 @@ pub(super) mod marks;
 pub(super) mod recap;
 pub(super) mod step;
 mod store;
+mod ways;

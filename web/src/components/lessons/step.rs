@@ -1,19 +1,20 @@
-//! The current step of a lesson: its text, its question and its task, and the way to the next step.
+//! The current step of a lesson: its text, its question and its task.
 
+use super::ways::{self, Ways};
 use super::{controls, store};
-use crate::components::opening;
+use crate::components::layout::{Width, use_width};
 use crate::components::scrolling::{show_picture, use_revealed};
+use crate::components::transport::bar::Transport;
 use crate::components::widgets::about::About;
 use crate::components::widgets::markdown::{authored, markdown};
-use crate::handle::Handle;
-use crate::hooks::{Page, use_page, use_window_keys};
+use crate::hooks::{Page, use_page};
 use crate::scenarios;
 use crate::state::progress::Reached;
-use crate::state::{Depth, Screen, UiAction};
+use crate::state::{Depth, Mode, UiAction};
 use ringside_player::{Action, Intent, LessonStep, Seek, TaskState};
 
 use ringside_scene::Thing;
-use ringside_scene::markdown::plain;
+use ringside_scene::markdown::{Styled, plain};
 use ringside_sim::lesson::{self, Question, Task, Way};
 
 use yew::prelude::*;
@@ -62,52 +63,38 @@ pub(crate) fn Lesson() -> Html {
             store::note(name, if step == count { Reached::Done } else { Reached::Step(*step) });
         }
     });
-    let (onward, depth) = (Onward::of(&page), page.depth());
-    {
-        let handle = page.handle.clone();
-        use_window_keys((onward, depth), move |(onward, depth), key| {
-            if !matches!(key, "PageDown" | "PageUp") || handle.read().lesson().is_none() {
-                return false;
-            }
-            if key == "PageDown" {
-                go_on(&handle, onward, depth);
-            } else {
-                handle.send(Seek::PreviousStop);
-            }
-            true
-        });
-    }
+    let width = use_width();
     let Some(lesson) = lesson else { return Html::default() };
-    let mut place = scenarios::place(page.scenario().as_deref());
-    place.push_str(&match step {
-        0 => format!(", {count} steps"),
-        step => format!(", step {step} of {count}"),
-    });
     let body = match session.current_step(session.answers()) {
         Some(current) => at_stop(&page, &current, step == count),
         None => beginning(&page),
     };
-    let next = {
-        let handle = page.handle.clone();
-        Callback::from(move |_: MouseEvent| go_on(&handle, onward, depth))
-    };
-    let back = page.on(Seek::PreviousStop).reform(|_| show_picture());
-    let forward = session.forward_label(session.answers(), onward.map_or("", Onward::label));
     let judged = session.is_judged();
     html! {
         <section class="lesson" aria-label="Lesson" data-judged={judged.to_string()}>
-            <div class="lesson-head">
-                if step > 0 { <b class="lesson-title">{ authored(&page, &session.recording().scenario().title) }</b> }
-                <span class="lesson-place">{ place }</span>
-                { steps(&page, lesson, step) }
-            </div>
+            if width != Width::Narrow {
+                <div class="lesson-head">
+                    if step > 0 { <b class="lesson-title">{ authored(&page, &session.recording().scenario().title) }</b> }
+                    { ways::place(&page) }
+                    { steps(&page, lesson, step) }
+                </div>
+            }
             <div class="lesson-body" role="group" aria-label="This step" tabindex="0" key={step}>{ body }</div>
-            <div class="lesson-ways">
-                <button type="button" onclick={back}>{ "Back" }</button>
-                <button type="button" class="primary" data-leads-on="" onclick={next}>{ forward }</button>
-            </div>
+            if width == Width::Narrow && page.mode() == Mode::Lesson { <Transport/> }
+            <Ways/>
         </section>
     }
+}
+
+/// Whether a phone keeps the picture in place, so that feedback pushes the text under it and not the picture out of the window.
+/// A comparison is too high for that, and the takeaways need the whole window.
+pub(crate) fn pins_picture(page: &Page) -> bool {
+    let session = page.session();
+    session.current_step(session.answers()).is_some_and(|step| {
+        let has_feedback = session.answers().answer(step.number).is_some()
+            || step.task.is_some_and(|task| task.is_done || task.note.is_some());
+        has_feedback && step.takeaways.is_empty() && !page.shows_two_runs()
+    })
 }
 
 /// The panel before the first stop: the title and an introduction.
@@ -130,7 +117,7 @@ fn at_stop(page: &Page, step: &LessonStep<'_>, is_last: bool) -> Html {
     html! {
         <>
             <div class="lesson-told">
-                <h2>{ authored(page, &step.stop.name) }</h2>
+                { heading(page, step) }
                 if let Some(result) = step.previous_result { <p class="lesson-seen">{ authored(page, result) }</p> }
                 if let Some(say) = step.say { <p>{ authored(page, say) }</p> }
             </div>
@@ -141,12 +128,23 @@ fn at_stop(page: &Page, step: &LessonStep<'_>, is_last: bool) -> Html {
     }
 }
 
+fn heading(page: &Page, step: &LessonStep<'_>) -> Html {
+    let Some(name) = step.heading else {
+        // The takeaways still need a heading above their own.
+        return html! { <h2 class="off-screen">{ authored(page, &page.session().recording().scenario().title) }</h2> };
+    };
+    let begins_in_bold =
+        Styled::parse(&step.stop.say).spans().first().is_some_and(|(_, tags)| tags.contains(&"strong"));
+    let class = (begins_in_bold || step.stop.question.is_some()).then_some("redundant");
+    html! { <h2 {class}>{ authored(page, name) }</h2> }
+}
+
 fn question(page: &Page, number: usize, question: &Question) -> Html {
     let chosen = page.session().answers().answer(number);
     let choices = (1..).zip(&question.choices).map(|(choice, text): (u32, &String)| {
         let text = authored(page, text);
-let is_right = choice == question.answer;
-let onclick = page.on(Intent::Answer(choice));
+        let is_right = choice == question.answer;
+        let onclick = page.on(Intent::Answer(choice));
         let class = classes!("choice", (chosen.is_some() && is_right).then_some("right"));
         let pressed = (chosen == Some(choice)).to_string();
         html! { <button key={choice} type="button" {class} aria-pressed={pressed} {onclick}>{ text }</button> }
@@ -156,7 +154,7 @@ let onclick = page.on(Intent::Answer(choice));
             <h3 id="lesson-question">{ authored(page, &question.ask) }</h3>
             <Choices>{ for choices }</Choices>
             if let Some(chosen) = chosen {
-                <Because verdict={LessonStep::verdict(question, chosen)} because={question.because.clone()}/>
+                <Because key={chosen} verdict={LessonStep::verdict(question, chosen)} because={question.because.clone()}/>
             }
         </div>
     }
@@ -202,14 +200,22 @@ fn task(page: &Page, number: usize, task: &TaskState<'_>) -> Html {
         })
     };
     let [lead, text] = task.text;
+    let text = html! { <><b>{ lead }{ " " }</b>{ authored(page, text) }</> };
     html! {
         <div class="lesson-task">
-            <p class={task.is_done.then_some("lesson-seen")}><b>{ lead }{ " " }</b>{ authored(page, text) }</p>
+            if task.is_done { <Note>{ text }</Note> } else { <p>{ text }</p> }
             if task.has_controls && page.depth() == Depth::Story { { controls::of_task(page, task) } }
+            if let Some(note) = &task.note { <Note key={note.as_str()}><b>{ note }</b></Note> }
             if !task.is_done { <button type="button" {onclick}>{ "Do it for me" }</button> }
-            if let Some(note) = &task.note { <p class="quiet">{ note }</p> }
         </div>
     }
+}
+
+/// The feedback on a task. It is scrolled into view, since a small window may hide it.
+#[function_component]
+fn Note(props: &html::ChildrenProps) -> Html {
+    let note = use_revealed();
+    html! { <p ref={note} class="lesson-note">{ props.children.clone() }</p> }
 }
 
 /// A button for each step, which goes to where the step begins.
@@ -237,46 +243,6 @@ fn steps(page: &Page, lesson: &lesson::Lesson, step: usize) -> Html {
         }
     });
     html! { <ol class="lesson-steps" aria-label="Steps">{ for steps }</ol> }
-}
-
-/// Where the forward button leads at the end of a lesson.
-#[derive(Clone, Copy, PartialEq)]
-enum Onward {
-    Lesson(&'static str),
-    Index,
-    /// Back to the start of the same lesson, since a visitor's own file has no next lesson.
-    Beginning,
-}
-
-impl Onward {
-    /// `None` until the lesson is over.
-    fn of(page: &Page) -> Option<Self> {
-        let session = page.session();
-        let after = |name: &str| scenarios::lesson_after(name).map_or(Self::Index, Self::Lesson);
-        session
-            .is_lesson_over(session.answers())
-            .then(|| page.scenario().as_deref().map_or(Self::Beginning, after))
-    }
-
-    fn label(self) -> &'static str {
-        match self {
-            Self::Lesson(name) if scenarios::CHALLENGES.contains(&name) => "Design challenges",
-            Self::Lesson(_) => "Next lesson",
-            Self::Index => "All lessons",
-            Self::Beginning => "Start again",
-        }
-    }
-}
-
-/// What the forward button and Page Down do.
-fn go_on(handle: &Handle, onward: Option<Onward>, depth: Depth) {
-    show_picture();
-    match onward {
-        None => handle.send(Seek::NextStop),
-        Some(Onward::Lesson(name)) => opening::go_to(name, depth),
-        Some(Onward::Index) => opening::show(Screen::Lessons),
-        Some(Onward::Beginning) => handle.send(Action::StartOver),
-    }
 }
 
 /// What to remember of the lesson, and what comes after it.

@@ -26,7 +26,7 @@ pub(crate) fn Narration() -> Html {
     let session = page.session();
     let (mode, view) = (page.mode(), page.view());
     let at_stop = !session.playing() && session.stop_here().is_some();
-    let compares = session.pair(|_| ()).is_some();
+    let compares = page.shows_two_runs();
     let departure = session.departure();
     let mut sentence =
         departure.map_or_else(|| session.caption(&page.selection()), |from| from.caption.clone());

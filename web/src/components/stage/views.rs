@@ -33,7 +33,7 @@ pub(crate) fn Theatre() -> Html {
         <div class="theatre" id={tabs::panel_id()} role={tab.is_some().then_some("tabpanel")} aria-labelledby={tab}>
             if page.session().shows_guarantees() {
                 <Guarantees {memory}/>
-            } else if page.session().pair(|_| ()).is_some() {
+            } else if page.shows_two_runs() {
                 <Compared/>
             } else {
                 <Stage/>
