@@ -89,10 +89,11 @@ pub(super) fn change_setting(
         turn::wait_for(deck, activity, &Turn::Next);
         // The clock has moved, so other settings than the shown ones may be in force.
         let now = deck.run.snapshot().config.clone();
-        if is_playground && change.change.apply(&now) != wanted {
+        let replaces_attempt = deck.run.attempted_config().is_some();
+        if (is_playground || replaces_attempt) && change.change.apply(&now) != wanted {
             change.change = ConfigChange::between(&now, &wanted);
         }
-        if change.change.apply(&now) == now {
+        if change.change.apply(&now) == now && !replaces_attempt {
             deck.playback.say(change.sentence());
         } else {
             let before = deck.run.position();

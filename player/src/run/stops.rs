@@ -2,7 +2,7 @@
 //! special case for lessons.
 
 use super::{AT_ONCE, Run};
-use ringside_core::{Key, Span, Time};
+use ringside_core::{Config, Key, Span, Time};
 use ringside_scene::StageView;
 use ringside_sim::Act;
 use ringside_sim::lesson::{Deed, Lesson, Spot, Stop, Way};
@@ -111,6 +111,25 @@ impl Run {
         let Some(spot) = self.spots().get(number).copied().flatten() else { return false };
         let since = self.recording().acts().iter().filter(|done| done.after >= spot.position);
         stop.deeds().next().is_some() && stop.undone(since.map(|done| &done.act)).is_none()
+    }
+
+    /// The settings that the reader has chosen for the current task, if the clock has since gone back to its stop. The lesson will go
+    /// on with these, so the task's controls show them.
+    pub(crate) fn attempted_config(&self) -> Option<Config> {
+        let (_, stop) = self.stop_here().and(self.stop())?;
+        let asks_for_setting = stop.deeds().any(|deed| matches!(deed.act, Act::Set(_)));
+        // In the Quorum view, the sliders have to agree with the picture.
+        if !asks_for_setting || self.tunes_quorums() {
+            return None;
+        }
+        let next_stop = self.first_spot_from(self.lesson_step()).map_or(u64::MAX, |spot| spot.position);
+        let now = &self.snapshot().config;
+        let ahead =
+            self.recording().acts().iter().filter(|done| (self.position()..next_stop).contains(&done.after));
+        let changes =
+            ahead.filter_map(|done| if let Act::Set(change) = &done.act { Some(change) } else { None });
+        Some(changes.fold(now.clone(), |config, change| change.apply(&config)))
+            .filter(|attempted| attempted != now)
     }
 
     /// The key of the scenario's next request, if the current task is to select nodes; otherwise `None`.

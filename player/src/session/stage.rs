@@ -153,7 +153,8 @@ impl Session {
         self.deck.stage.slider()
     }
 
-    /// The settings that the controls change: those where the clock stands, or those of the right side of a comparison.
+    /// The settings that the controls change: those where the clock stands, those of the right side of a comparison, or those
+    /// that the reader has chosen for a lesson's task.
     pub fn tuned_config(&self) -> Config {
         self.deck.stage.tuned_config(&self.deck.run)
     }

@@ -94,9 +94,13 @@ impl Stage {
         self.slider = None;
     }
 
-    /// The settings that the controls change: those where the clock stands, or those of the right side of a comparison.
+    /// The settings that the controls change: those where the clock stands, those of the right side of a comparison, or those
+    /// that the reader has chosen for a lesson's task.
     pub(crate) fn tuned_config(&self, run: &Run) -> Config {
-        self.comparison().map_or_else(|| run.next_config(), Comparison::config)
+        self.comparison()
+            .map(Comparison::config)
+            .or_else(|| run.attempted_config())
+            .unwrap_or_else(|| run.next_config())
     }
 
     /// [`Stage::tuned_config`], with the value of the slider that is being dragged.

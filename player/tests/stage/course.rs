@@ -2,11 +2,11 @@
 
 use crate::common::{Visit, described, look, open, resume_lesson, total, watch};
 use ringside_core::NodeId;
-use ringside_player::{Action, Answer, Answers, Intent, Seek, Session};
+use ringside_player::{Action, Answer, Answers, Intent, Seek, Session, Setting};
 use ringside_scene::{Ink, Mark, Selection, Shape as Drawn, Size, StageView};
-use ringside_sim::ScenarioFile;
 use ringside_sim::scenario::{PLAYGROUND, builtins, format};
 use ringside_sim::vocabulary::Shape;
+use ringside_sim::{ConfigChange, ScenarioFile};
 
 fn course() -> Vec<(&'static str, Session)> {
     let all = builtins().map(|(name, _)| (name, open(name)));
@@ -289,4 +289,23 @@ fn a_choice_removes_the_heading_with_its_text() {
     assert_eq!(told(&session), [false; 2]);
     session.send(Intent::ResetChoices);
     assert_eq!(told(&session), [true; 2]);
+}
+
+#[test]
+fn after_going_back_a_task_shows_the_setting_with_which_the_lesson_goes_on() {
+    let mut session = open("deleted-data-comes-back");
+    session.send(Seek::Stop(2));
+    let original = session.tuned_config();
+    session.send_still(Action::SolveTask(2));
+    let solved = session.tuned_config();
+    assert_ne!(solved, original);
+    session.send_still(Seek::NextStop);
+    assert!(session.current_step(session.answers()).is_some_and(|step| step.number == 3));
+    session.send(Seek::Stop(2));
+    assert_eq!(session.tuned_config(), solved);
+
+    let change = ConfigChange::between(&solved, &original);
+    session.send_still(Action::Set(Setting::Named("Tombstones".into(), "for 2 s".into(), change)));
+    session.send_still(Seek::NextStop);
+    assert_eq!(session.snapshot().config, original);
 }

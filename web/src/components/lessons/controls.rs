@@ -29,7 +29,7 @@ pub(super) fn of_task(page: &Page, task: &TaskState<'_>) -> Html {
 
 /// The controls for the settings in this change.
 fn setting(page: &Page, change: &ConfigChange) -> Html {
-    let config = page.session().snapshot().config.clone();
+    let config = page.session().tuned_config();
     let slider = |which: Quorum| {
         let (handle, [value, max]) =
             (page.handle.clone(), which.slider(&config, page.session().recording().setup()));
