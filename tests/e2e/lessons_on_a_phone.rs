@@ -150,7 +150,7 @@ fn a_student_sees_each_text_first_answer_and_feedback_of_the_course() {
             }
             match stop.task.as_ref().map(|task| &task.way) {
                 Some(Way::Select(nodes)) => {
-                    student.selects(&nodes.iter().map(|node| run.setup().name(*node)).collect::<Vec<_>>())
+                    student.selects(&nodes.iter().map(|node| run.setup().name(*node)).collect::<Vec<_>>());
                 }
                 Some(Way::Deeds(_) | Way::Vnodes(_)) => {
                     student.taps(".by-hand button");
@@ -184,4 +184,18 @@ fn back_shows_an_answered_step_from_its_top() {
     assert_eq!(page.accessibility_violations(), Vec::<String>::new());
     student.taps(".lesson-ways > button:first-of-type");
     student.reads_step(2, 6);
+}
+
+#[test]
+#[ignore = "needs dist/ and Chromium: cargo xtask test"]
+fn between_two_steps_the_caption_and_the_transport_are_in_view() {
+    let visit = Visit::to("#s=write-path&stage=story&stop=2");
+    let page = &visit.page;
+    Hand::Finger.prepare(page);
+    let student = Student { page, place: "Replication".to_owned() };
+    student.taps(".choice:first-child");
+    visit.move_by("Step forward");
+    for part in [PICTURE, ".narration", ".transport > .buttons", NEXT] {
+        student.sees(part);
+    }
 }

@@ -114,6 +114,8 @@ fn beginning(page: &Page) -> Html {
 
 /// The step's text, its question and its task.
 fn at_stop(page: &Page, step: &LessonStep<'_>, is_last: bool) -> Html {
+    // A task moves the clock within its step, and the takeaways wait for the last step's answer.
+    let is_left = !step.is_here && step.task.is_none() && !is_last;
     html! {
         <>
             <div class="lesson-told">
@@ -121,7 +123,9 @@ fn at_stop(page: &Page, step: &LessonStep<'_>, is_last: bool) -> Html {
                 if let Some(result) = step.previous_result { <p class="lesson-seen">{ authored(page, result) }</p> }
                 if let Some(say) = step.say { <p>{ authored(page, say) }</p> }
             </div>
-            if let Some(question) = &step.stop.question { { self::question(page, step.number, question) } }
+            if let Some(question) = &step.stop.question {
+                <div class={classes!("lesson-question", is_left.then_some("left"))}>{ self::question(page, step.number, question) }</div>
+            }
             if let Some(task) = &step.task { { self::task(page, step.number, task) } }
             if is_last { { ending(page, step.takeaways) } }
         </>
@@ -150,13 +154,13 @@ fn question(page: &Page, number: usize, question: &Question) -> Html {
         html! { <button key={choice} type="button" {class} aria-pressed={pressed} {onclick}>{ text }</button> }
     });
     html! {
-        <div class="lesson-question">
+        <>
             <h3 id="lesson-question">{ authored(page, &question.ask) }</h3>
             <Choices>{ for choices }</Choices>
             if let Some(chosen) = chosen {
                 <Because key={chosen} verdict={LessonStep::verdict(question, chosen)} because={question.because.clone()}/>
             }
-        </div>
+        </>
     }
 }
 
