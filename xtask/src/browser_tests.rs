@@ -7,6 +7,7 @@ use std::process::Command;
 
 use crate::failure::Failure;
 use crate::libtest;
+use crate::page::Profile;
 use crate::tools::{Engine, Toolbox};
 
 /// What only some tests need. Such a test names it in the reason of its `#[ignore]`.
@@ -35,6 +36,8 @@ pub(crate) struct BrowserTests {
     /// Each test with the reason why it is ignored.
     all: BTreeMap<String, String>,
     chosen: BTreeSet<String>,
+    /// The page on which they will run.
+    page: Profile,
 }
 
 impl BrowserTests {
@@ -42,17 +45,17 @@ impl BrowserTests {
     ///
     /// # Errors
     /// When they do not compile.
-    pub(crate) fn list(tools: &Toolbox) -> Result<Self, Failure> {
+    pub(crate) fn list(tools: &Toolbox, page: Profile) -> Result<Self, Failure> {
         // `--list` omits the reasons. With `--bench`, the program runs no test, and prints each as ignored.
-        Ok(Self::of(&libtest::printed(command(tools).args(["--bench", "--format=pretty"]))?))
+        Ok(Self::of(&libtest::printed(command(tools, page).args(["--bench", "--format=pretty"]))?, page))
     }
 
-    fn of(list: &str) -> Self {
+    fn of(list: &str, page: Profile) -> Self {
         let ignored = |line| {
             let (path, outcome) = libtest::outcome(line)?;
             Some((path.to_owned(), outcome.strip_prefix("ignored, ")?.to_owned()))
         };
-        Self { all: list.lines().filter_map(ignored).collect(), chosen: BTreeSet::new() }
+        Self { all: list.lines().filter_map(ignored).collect(), chosen: BTreeSet::new(), page }
     }
 
     /// Adds the tests of a suite: those with one of `names` as a module or as their own name, or else all.
@@ -112,7 +115,7 @@ impl BrowserTests {
     pub(crate) fn run(&self, tools: &Toolbox, site: &Path) -> Result<(), Failure> {
         // A browser often waits for its next frame, so there is work for one more than there are cores.
         let browsers = std::thread::available_parallelism().map_or(1, usize::from) + 1;
-        let mut command = command(tools);
+        let mut command = command(tools, self.page);
         command.arg(format!("--test-threads={browsers}"));
         // The shorter list keeps the command readable.
         let skipped: Vec<_> = self.all.keys().filter(|path| !self.chosen.contains(*path)).collect();
@@ -125,9 +128,23 @@ impl BrowserTests {
     }
 }
 
-fn command(tools: &Toolbox) -> Command {
+/// Options of Cargo with which the browser tests compile quickly after an edit in `scene` or in a test. Core and simulator remain
+/// those of the native tests.
+pub(crate) fn quick_to_rebuild() -> impl Iterator<Item = String> {
+    ["scene", "tests"].into_iter().flat_map(|name| {
+        ["opt-level=0", "codegen-units=1024"]
+            .map(|setting| format!("--config=profile.test.package.ringside-{name}.{setting}"))
+    })
+}
+
+fn command(tools: &Toolbox, page: Profile) -> Command {
     // With one package alone Cargo would choose other features than for the native tests, and build everything again.
-    tools.cargo(["test", "--locked", "--workspace", "--test", "browser", "--"])
+    let mut cargo = tools.cargo(["test", "--locked", "--workspace", "--test", "browser"]);
+    if page == Profile::Debug {
+        cargo.args(quick_to_rebuild());
+    }
+    cargo.arg("--");
+    cargo
 }
 
 #[cfg(test)]
@@ -141,7 +158,7 @@ mod tests {
 
     #[test]
     fn only_what_a_chosen_test_names_is_needed() {
-        let mut tests = BrowserTests::of(LIST);
+        let mut tests = BrowserTests::of(LIST, Profile::Debug);
         tests.choose_path("e2e::").unwrap();
         assert!(!tests.need(Need::Manual));
         tests.choose_path("sphinx").unwrap();
@@ -151,7 +168,7 @@ mod tests {
     #[test]
     fn a_skipped_test_is_named_and_skipping_all_is_an_error() {
         let skip = |name| {
-            let mut tests = BrowserTests::of(LIST);
+            let mut tests = BrowserTests::of(LIST, Profile::Debug);
             tests.choose_path(name).unwrap();
             tests.skip(Need::Release, "build it")
         };
@@ -162,7 +179,7 @@ mod tests {
 
     #[test]
     fn a_name_without_a_test_is_an_error() {
-        let mut tests = BrowserTests::of(LIST);
+        let mut tests = BrowserTests::of(LIST, Profile::Debug);
         for (suite, names) in [("hosts", &["sphinx", "typo"][..]), ("hosts", &["sphin"]), ("typo", &[])] {
             assert_eq!(tests.choose(suite, names).expect_err("nothing would run").status, 2);
         }

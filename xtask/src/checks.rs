@@ -210,7 +210,7 @@ fn browser(Run { tools, scope, skipped, .. }: &mut Run<'_>) -> Result<(), Failur
     // After a small edit, the page and the tests each keep only one core busy.
     let (tests, debug_page) = std::thread::scope(|threads| {
         let page = (scope.page() == Profile::Debug).then(|| threads.spawn(|| page::build_debug(tools)));
-        let tests = chosen_browser_tests(tools, scope.tests());
+        let tests = chosen_browser_tests(tools, scope);
         (tests, page.map(|page| page.join().expect("a build does not panic")))
     });
     let mut tests = tests?;
@@ -247,9 +247,10 @@ fn browser(Run { tools, scope, skipped, .. }: &mut Run<'_>) -> Result<(), Failur
     tests.run(tools, &tools.root().join("dist"))
 }
 
-/// The browser tests with these names. Without names, those of a whole run.
-fn chosen_browser_tests(tools: &Toolbox, names: &[String]) -> Result<BrowserTests, Failure> {
-    let mut tests = BrowserTests::list(tools)?;
+/// The browser tests that a scope names. Without names, those of a whole run.
+fn chosen_browser_tests(tools: &Toolbox, scope: &Scope) -> Result<BrowserTests, Failure> {
+    let names = scope.tests();
+    let mut tests = BrowserTests::list(tools, scope.page())?;
     names.iter().try_for_each(|name| tests.choose_path(name))?;
     if names.is_empty() {
         for suite in ["budget", "e2e", "embed", "engines", "manual"] {

@@ -13,7 +13,7 @@ use crate::tools::{Toolbox, python};
 /// When a name is unknown, the page or a handbook does not build, or the player does not work in it.
 pub(crate) fn hosts(tools: &mut Toolbox, names: &[String]) -> Result<(), Failure> {
     let names: Vec<&str> = names.iter().map(String::as_str).collect();
-    let mut tests = BrowserTests::list(tools)?;
+    let mut tests = BrowserTests::list(tools, page::Profile::Release)?;
     tests.choose("hosts", &names)?;
     if tests.need(Need::Python) {
         python::ready()?;
@@ -31,7 +31,7 @@ pub(crate) fn hosts(tools: &mut Toolbox, names: &[String]) -> Result<(), Failure
 pub(crate) fn gallery(tools: &mut Toolbox) -> Result<(), Failure> {
     page::build_for_tests(tools)?;
     tools.for_browser()?;
-    let mut tests = BrowserTests::list(tools)?;
+    let mut tests = BrowserTests::list(tools, page::Profile::Release)?;
     tests.choose("gallery", &[])?;
     tests.run(tools, &tools.root().join("dist"))?;
     println!("the pictures are in {}", tools.root().join("target").join("gallery").display());

@@ -70,7 +70,7 @@ pub(crate) fn build_for_tests(tools: &mut Toolbox) -> Result<(), Failure> {
 pub(crate) fn build_debug(tools: &Toolbox) -> Result<PathBuf, Failure> {
     // A running server empties its own folder at each change.
     let site = tools.root().join("target").join("debug-page");
-    assemble(tools, Profile::Debug, figures::Build::OfTests, &site)?;
+    assemble(tools, Profile::Debug, figures::Build::OfDebugTests, &site)?;
     Ok(site)
 }
 
