@@ -358,7 +358,11 @@ fn examine(seeds: Range<u64>) -> Findings {
 pub(crate) fn chosen_seeds() -> Option<Range<u64>> {
     let seeds = std::env::var("RINGSIDE_STORIES").ok()?;
     let bounds = seeds.split_once("..").and_then(|(from, to)| Some(from.parse().ok()?..to.parse().ok()?));
-    Some(bounds.expect("RINGSIDE_STORIES is a range of seeds, such as 1000..6000"))
+    Some(
+        bounds
+            .filter(|seeds| !seeds.is_empty())
+            .expect("RINGSIDE_STORIES is a range of seeds, such as 1000..6000"),
+    )
 }
 
 #[test]

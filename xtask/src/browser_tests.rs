@@ -47,13 +47,16 @@ impl BrowserTests {
     /// When they do not compile.
     pub(crate) fn list(tools: &Toolbox, page: Profile) -> Result<Self, Failure> {
         // `--list` omits the reasons. With `--bench`, the program runs no test, and prints each as ignored.
-        Ok(Self::of(&libtest::printed(command(tools, page).args(["--bench", "--format=pretty"]))?, page))
+        Ok(Self::of(
+            &libtest::printed(command(tools, page).args(["--ignored", "--bench", "--format=pretty"]))?,
+            page,
+        ))
     }
 
     fn of(list: &str, page: Profile) -> Self {
         let ignored = |line| {
             let (path, outcome) = libtest::outcome(line)?;
-            Some((path.to_owned(), outcome.strip_prefix("ignored, ")?.to_owned()))
+            Some((path.to_owned(), outcome.strip_prefix("ignored")?.to_owned()))
         };
         Self { all: list.lines().filter_map(ignored).collect(), chosen: BTreeSet::new(), page }
     }
@@ -72,6 +75,13 @@ impl BrowserTests {
         self.chosen
             .extend(tests.into_iter().filter(|path| names.iter().any(|name| has(path, name))).cloned());
         Ok(())
+    }
+
+    /// Adds the tests of all suites but these, so that a new suite runs without being listed.
+    pub(crate) fn choose_all_but(&mut self, suites: &[&str]) {
+        let is_wanted =
+            |path: &&String| !path.split_once("::").is_some_and(|(suite, _)| suites.contains(&suite));
+        self.chosen.extend(self.all.keys().filter(is_wanted).cloned());
     }
 
     /// Adds the tests that have `name` in their path, in whole parts: `e2e::lessons`, `lessons` or a test's own name.
@@ -153,8 +163,15 @@ mod tests {
 
     const LIST: &str = "test e2e::plain ... ignored, needs dist/\n\
                         test hosts::plain::frame ... ignored, needs the release build and Chromium\n\
-                        test hosts::native ... ignored\n\
+                        test newer::bare ... ignored\n\
                         test hosts::sphinx ... ignored, needs dist/, the manual and Python\n";
+
+    #[test]
+    fn a_new_suite_runs_even_if_its_tests_give_no_reason() {
+        let mut tests = BrowserTests::of(LIST, Profile::Release);
+        tests.choose_all_but(&["hosts"]);
+        assert_eq!(tests.chosen.iter().collect::<Vec<_>>(), ["e2e::plain", "newer::bare"]);
+    }
 
     #[test]
     fn only_what_a_chosen_test_names_is_needed() {

@@ -253,9 +253,7 @@ fn chosen_browser_tests(tools: &Toolbox, scope: &Scope) -> Result<BrowserTests, 
     let mut tests = BrowserTests::list(tools, scope.page())?;
     names.iter().try_for_each(|name| tests.choose_path(name))?;
     if names.is_empty() {
-        for suite in ["budget", "e2e", "embed", "engines", "manual"] {
-            tests.choose(suite, &[])?;
-        }
+        tests.choose_all_but(&["gallery", "hosts", "preview"]);
         // Sphinx is the quickest tool to install. `cargo xtask hosts` runs the others.
         tests.choose("hosts", &["plain", "package", "player_line", "schema", "sphinx"])?;
     }
