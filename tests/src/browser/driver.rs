@@ -85,6 +85,12 @@ impl Driver {
         let port = TcpListener::bind(("127.0.0.1", 0)).and_then(|free| free.local_addr());
         let port = port.expect("the loopback interface has a free port").port();
         let program = command.get_program().to_string_lossy().into_owned();
+        let begun = Instant::now();
+        // A process that another test is starting has a copy of the socket that found the port, until it runs its own program.
+        while TcpStream::connect(("127.0.0.1", port)).is_ok() {
+            assert!(begun.elapsed() < HUNG, "port {port} does not become free for {program}");
+            std::thread::yield_now();
+        }
         command
             .arg(format!("--port={port}"))
             .stdin(Stdio::null())
@@ -92,10 +98,10 @@ impl Driver {
             .stderr(Stdio::null());
         let process = command.spawn().unwrap_or_else(|error| panic!("cannot start {program}: {error}"));
         let mut driver = Self { process, port, session: String::new(), idle: RefCell::default() };
-        let begun = Instant::now();
-        while TcpStream::connect(("127.0.0.1", port)).is_err() {
+        // An accepted connection does not prove that the driver is ready; its answer does.
+        while let Err(error) = driver.exchange("GET", "/status", "") {
             let runs = driver.process.try_wait().is_ok_and(|status| status.is_none());
-            assert!(runs && begun.elapsed() < HUNG, "{program} does not listen on port {port}");
+            assert!(runs && begun.elapsed() < HUNG, "{program} does not answer on port {port}: {error}");
             std::thread::yield_now();
         }
         let answer = driver
@@ -148,7 +154,9 @@ impl Driver {
         let mut length = 0;
         loop {
             let mut line = String::new();
-            reader.read_line(&mut line)?;
+            if reader.read_line(&mut line)? == 0 {
+                return Err(std::io::ErrorKind::UnexpectedEof.into());
+            }
             if line.trim_end().is_empty() {
                 break;
             }
