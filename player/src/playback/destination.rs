@@ -1,6 +1,7 @@
 //! Seeking to a position that is not simulated yet. The run is simulated in slices, one per frame, so that no link can hang the page.
 
 use super::Playback;
+use super::state::State;
 use super::units::Unit;
 use crate::run::{AT_ONCE, FARTHEST, Run};
 use ringside_core::Time;
@@ -41,12 +42,12 @@ impl Playback {
 
     /// Whether the clock is on its way to a place that is not simulated yet.
     pub(crate) const fn is_seeking(&self) -> bool {
-        self.destination.is_some()
+        self.state.destination().is_some()
     }
 
     /// Simulates at most `events` more events. Returns whether there was anything to simulate.
     pub(crate) fn run_on(&self, run: &mut Run, events: u64) -> bool {
-        run_towards(run, self.destination, events)
+        run_towards(run, self.state.destination(), events)
     }
 
     /// Simulates as many more events as take no noticeable time. Returns whether there was anything to simulate.
@@ -64,7 +65,7 @@ impl Playback {
 
     /// Moves the clock towards its destination, as far as the run is simulated. Returns whether it had a destination.
     pub(crate) fn head_on(&mut self, run: &mut Run) -> bool {
-        let Some(to) = self.destination.take() else { return false };
+        let Some(to) = self.state.destination() else { return false };
         self.go_towards(run, to);
         true
     }
@@ -94,7 +95,7 @@ impl Playback {
             }
         }
         if !is_there {
-            self.destination = Some(to);
+            self.state = State::Seeking(to);
             self.notify(to.progress(run));
         }
     }

@@ -2,6 +2,7 @@
 
 use super::Playback;
 use super::pace::{HOP, Leg, flights, hops};
+use super::state::State;
 use crate::run::Run;
 use ringside_core::Time;
 use ringside_scene::narrate::Sentence;
@@ -43,16 +44,21 @@ pub(super) struct Glide {
 impl Playback {
     /// Lets the picture glide from an earlier step to the clock's, if a message moves on the way.
     pub(crate) fn glide_from(&mut self, run: &Run, from: Departure) {
-        let legs = self.legs_of_glide(run, from.spot);
+        if !matches!(self.state, State::Paused | State::Gliding(_)) {
+            return;
+        }
         let now = from.spot.at.as_micros() as f64;
-        self.glide = legs.map(|legs| Glide { from, to: self.waypoint(run), legs, now });
+        self.state = match self.legs_of_glide(run, from.spot) {
+            Some(legs) => State::Gliding(Box::new(Glide { from, to: self.waypoint(run), legs, now })),
+            None => State::Paused,
+        };
     }
 
     fn legs_of_glide(&self, run: &Run, from: Spot) -> Option<VecDeque<Leg>> {
         let to = run.spot();
         let is_exact = self.narrates_event(run);
         let most = if is_exact { MOST_EXACT_EVENTS } else { MOST_EVENTS };
-        if self.playing || to.position.checked_sub(from.position)? > most {
+        if to.position.checked_sub(from.position)? > most {
             return None;
         }
         let beats = [from, to].map(|spot| run.story().at(spot.position));
@@ -69,16 +75,18 @@ impl Playback {
 
     /// Lets a frame pass for the glide.
     pub(crate) fn glide_for(&mut self, frame_ms: f64) {
-        if let Some(glide) = &mut self.glide {
-            (glide.now, _) = Leg::advance(&mut glide.legs, glide.now, frame_ms);
+        let State::Gliding(glide) = &mut self.state else { return };
+        (glide.now, _) = Leg::advance(&mut glide.legs, glide.now, frame_ms);
+        if glide.legs.is_empty() {
+            self.state = State::Paused;
         }
-        self.glide.take_if(|glide| glide.legs.is_empty() || self.playing);
     }
 
     /// The step that the picture has left, and the moment that it has reached; `None` if it shows the clock's.
     pub(crate) fn gliding(&self, run: &Run) -> Option<(&Departure, Spot)> {
-        let glide = self.glide.as_ref().filter(|glide| !self.playing && glide.to == self.waypoint(run))?;
+        let State::Gliding(glide) = &self.state else { return None };
         let at = Time::from_micros(glide.now as u64);
-        Some((&glide.from, Spot { position: run.recording().position_at(at).min(run.position()), at }))
+        let position = run.recording().position_at(at).min(run.position());
+        (glide.to == self.waypoint(run)).then_some((&glide.from, Spot { position, at }))
     }
 }

@@ -41,7 +41,7 @@ impl Playback {
         if let Some(position) = passed {
             self.go_to(run, position);
         }
-        self.to_words = self.playing;
+        self.to_words = self.playing();
     }
 }
 

@@ -8,6 +8,7 @@ mod lecture;
 pub(crate) mod outcome;
 mod pace;
 mod scripted;
+mod state;
 mod steps;
 mod stops;
 mod stretch;
@@ -28,49 +29,43 @@ use crate::run::Run;
 use crate::run::verdicts::Moment;
 use crate::status::{Status, StatusKind};
 use clock::Speed;
-use glide::Glide;
 use outcome::Aim;
 use pace::{Hurry, Pace};
 use ringside_core::Span;
-use ringside_scene::Waypoint;
+use state::{LastStep, State};
 
 /// How long a loop rests on its last picture, in milliseconds.
 const LOOP_REST_MS: f64 = 2_000.0;
 
 #[derive(Clone, Debug)]
 pub(crate) struct Playback {
-    playing: bool,
-    /// The manual speed; `None` for the automatic pace.
-    speed: Option<Speed>,
-    pace: Pace,
-    watched: Watched,
-    /// The simulated time that the last frame was skipping through.
-    skips: Option<Span>,
-    /// How the automatic pace is sped up, so that an outcome or a stop of a lesson is reached soon; `None` until it is computed.
-    hurry: Option<Hurry>,
-    /// In a topic, one caption stays up to the next stop, and this is its reading time in milliseconds. The beats on the way then get
-    /// no reading time of their own.
-    one_caption: Option<f64>,
-    /// The outcome to pause at. Without one, playback continues until something else stops it.
+    state: State,
+    options: Options,
+    /// The outcome to pause at, which outlasts a pause. Without one, playback continues until something else stops it.
     aim: Option<Aim>,
-    /// The position to seek to once the run is simulated that far.
-    destination: Option<To>,
-    /// Whether playback pauses at the next scenario step that has a text.
+    /// The plan of the automatic pace, which outlasts the halts between the actions of a task.
+    pace: Pace,
+    last_step: Option<LastStep>,
+    /// Whether playback pauses at the next scenario step that has a text. The frame that halts the clock may have passed one.
     to_words: bool,
     /// Whether the run may play past its end.
     beyond: bool,
-    /// The position at which the event itself is narrated instead of the story, as after a step by events.
-    stepped: Option<u64>,
-    /// The waypoint that the last step through the story went to.
-    waypoint: Option<Waypoint>,
-    glide: Option<Glide>,
-    /// Whether playback starts again after a rest, where it would otherwise stop by itself.
-    loops: bool,
-    /// The milliseconds that are left of that rest. The clock counts as running meanwhile.
-    rest: Option<f64>,
     /// Whether the clock has paused at a stop of a lesson since [`Playback::take_stop_reached`] was last called.
     stop_reached: bool,
     status: Status,
+}
+
+/// How the host or the visitor wants runs to be played. No change of state resets this.
+#[derive(Clone, Copy, Debug, Default)]
+struct Options {
+    /// The manual speed; `None` for the automatic pace.
+    speed: Option<Speed>,
+    watched: Watched,
+    /// In a topic, one caption stays up to the next stop, and this is its reading time in milliseconds. The beats on the way then get
+    /// no reading time of their own.
+    one_caption: Option<f64>,
+    /// Whether playback starts again after a rest, where it would otherwise stop by itself.
+    loops: bool,
 }
 
 /// How the clock gets to where an intent leads.
@@ -92,56 +87,47 @@ impl From<bool> for Motion {
 impl Playback {
     pub(crate) fn new() -> Self {
         Self {
-            playing: false,
-            speed: None,
-            pace: Pace::default(),
-            watched: Watched::default(),
-            skips: None,
-            hurry: Some(Hurry::NONE),
-            one_caption: None,
+            state: State::Paused,
+            options: Options::default(),
             aim: None,
-            destination: None,
+            pace: Pace::default(),
+            last_step: None,
             to_words: false,
             beyond: false,
-            stepped: None,
-            waypoint: None,
-            glide: None,
-            loops: false,
-            rest: None,
             stop_reached: false,
             status: Status::default(),
         }
     }
 
     pub(crate) const fn playing(&self) -> bool {
-        self.playing
+        matches!(self.state, State::Playing(_) | State::Resting(_))
     }
 
     /// `motion`, or a jump if the clock is running: pressing a button again skips the way that it has begun.
     pub(crate) const fn jumping_if_playing(&self, motion: Motion) -> Motion {
-        if self.playing { Motion::Jumps } else { motion }
+        if self.playing() { Motion::Jumps } else { motion }
     }
 
     pub(crate) const fn watch(&mut self, watched: Watched) {
-        self.watched = watched;
+        self.options.watched = watched;
     }
 
     pub(crate) const fn speed(&self) -> Option<Speed> {
-        self.speed
+        self.options.speed
     }
 
     pub(crate) const fn set_speed(&mut self, speed: Option<Speed>) {
-        self.speed = speed;
+        self.options.speed = speed;
     }
 
     /// The simulated time that playback is skipping.
     pub(crate) fn skipping(&self) -> Option<Span> {
-        self.skips.filter(|_| self.playing && self.one_caption.is_none())
+        self.state.playing()?.skips.filter(|_| self.options.one_caption.is_none())
     }
 
     /// The state of the run that the checkers are asked about.
     pub(crate) fn moment(&self, run: &Run) -> Moment {
-        if self.playing { Moment::while_playing(run) } else { Moment::at_rest(run) }
+        if self.playing() { Moment::while_playing(run) } else { Moment::at_rest(run) }
     }
 
     pub(crate) const fn status(&self) -> &Status {
@@ -175,80 +161,75 @@ impl Playback {
         self.status = Status::new(StatusKind::Warning, text);
     }
 
-    /// Starts the clock, and keeps its aim and destination.
-    pub(crate) const fn resume(&mut self) {
-        self.playing = true;
-        self.rest = None;
+    /// Starts the clock at the usual pace, and keeps its aim.
+    pub(crate) fn resume(&mut self) {
+        self.state = State::STARTED;
     }
 
-    /// Stops the clock, and keeps its aim and destination.
-    pub(crate) const fn halt(&mut self) {
-        self.playing = false;
-        self.rest = None;
+    /// Stops a running clock, and keeps its aim.
+    pub(crate) fn halt(&mut self) {
+        if self.playing() {
+            self.state = State::Paused;
+        }
     }
 
-    /// Stops the clock, and clears its aim, destination and last step.
+    /// Stops the clock in any state, and clears its aim and last step.
     pub(crate) fn stop(&mut self) {
-        self.halt();
+        self.state = State::Paused;
         self.aim = None;
-        self.stepped = None;
-        self.destination = None;
-        self.waypoint = None;
-        self.glide = None;
+        self.last_step = None;
     }
 
     pub(crate) const fn begin_looping(&mut self) {
-        self.loops = true;
+        self.options.loops = true;
     }
 
-    pub(crate) const fn end_looping(&mut self) {
-        self.loops = false;
-        if self.rest.is_some() {
+    pub(crate) fn end_looping(&mut self) {
+        self.options.loops = false;
+        if matches!(self.state, State::Resting(_)) {
             self.halt();
         }
     }
 
     /// Whether playback starts again where it would stop. It does not at the outcome of an action, and only a scripted run loops.
     pub(crate) const fn loops(&self, run: &Run) -> bool {
-        self.loops && self.aim.is_none() && run.is_scripted()
+        self.options.loops && self.aim.is_none() && run.is_scripted()
     }
 
     /// Begins the rest before a loop starts again.
-    pub(crate) const fn begin_rest(&mut self) {
-        self.playing = true;
-        self.skips = None;
-        self.rest = Some(LOOP_REST_MS);
+    pub(crate) fn begin_rest(&mut self) {
+        self.state = State::Resting(LOOP_REST_MS);
     }
 
     /// Counts a frame of the pause before a loop starts again. Returns whether that pause is over, or `None` outside it.
     pub(crate) fn rest_for(&mut self, frame_ms: f64) -> Option<bool> {
-        let left = self.rest.as_mut()?;
+        let State::Resting(left) = &mut self.state else { return None };
         *left -= frame_ms;
         Some(*left <= 0.0)
     }
 
     /// Drops all positions in a recording that has been replaced. A running clock keeps its aim, so that a workload plays on during a fault.
     pub(crate) fn forget_run(&mut self) {
-        self.aim.take_if(|_| !self.playing);
-        self.destination = None;
         self.beyond = false;
-        self.stepped = None;
-        self.waypoint = None;
-        self.glide = None;
+        if self.playing() {
+            self.last_step = None;
+        } else {
+            self.stop();
+        }
     }
 
     /// Lets the pace rise, so that the next outcome or stop is reached soon.
     pub(crate) const fn hurry_up(&mut self) {
-        self.hurry = None;
+        self.state.set_hurry(None);
     }
 
     /// Plays at the usual pace, however far the next outcome or stop is.
     const fn use_normal_pace(&mut self) {
-        self.hurry = Some(Hurry::NONE);
+        self.state.set_hurry(Some(Hurry::NONE));
     }
 
     /// Whether single events are narrated instead of the story, as after a step by events.
     pub(crate) fn narrates_event(&self, run: &Run) -> bool {
-        !self.playing && self.stepped == Some(run.position())
+        !self.playing() && self.last_step == Some(LastStep::Event(run.position()))
     }
 }

@@ -150,13 +150,12 @@ impl Playback {
     /// Plans the pace again from the clock's position.
     pub(super) fn restart_pace(&mut self) {
         self.pace = Pace::default();
-        self.skips = None;
     }
 
     /// As [`Playback::restart_pace`], for a reader who has read the current caption already.
     pub(super) fn restart_pace_after_caption(&mut self, run: &Run) {
         self.restart_pace();
-        self.pace.read = self.watched.caption(run, run.spot());
+        self.pace.read = self.options.watched.caption(run, run.spot());
     }
 
     /// The position and the time after a frame. No frame passes a beat whose caption has to be read.
@@ -169,10 +168,11 @@ impl Playback {
         let left = frame_ms * self.hurry(run).of(&self.pace);
         self.pace.spent += frame_ms;
         let (now, last) = Leg::advance(&mut self.pace.legs, now, left);
-        self.skips = last.map_or(self.skips, |leg| leg.skips);
+        let mut skips = last.map_or_else(|| self.state.playing()?.skips, |leg| leg.skips);
         // Keys and heartbeats move in bursts, between rounds of gossip. A notice for each of those pauses would blink.
         let beat = run.story().at(position);
-        self.skips.take_if(|span| *span < BETWEEN_BURSTS && (beat.is_rebalancing() || beat.is_recovery()));
+        skips.take_if(|span| *span < BETWEEN_BURSTS && (beat.is_rebalancing() || beat.is_recovery()));
+        self.state.set_skips(skips);
         let passed = run.recording().position_at(Time::from_micros(now as u64));
         position = position.max(if self.pace.legs.is_empty() {
             self.pace.to
@@ -187,7 +187,7 @@ impl Playback {
     fn hurry(&mut self, run: &Run) -> Hurry {
         /// The most beats that are planned; the duration of the rest is extrapolated.
         const PLANNED: usize = 40;
-        if let Some(hurry) = self.hurry {
+        if let Some(hurry) = self.state.playing().and_then(|playing| playing.hurry) {
             return hurry;
         }
         let recording = run.recording();
@@ -211,13 +211,15 @@ impl Playback {
         let left = (longest - self.pace.spent).max(longest / 4.0);
         let rest = run.story().around(from.position).1.partition_point(|beat| beat.position() <= goal);
         let [total, essential] = [total, essential].map(|time| time * (1.0 + rest as f64 / PLANNED as f64));
-        let slowest = self.one_caption.map_or(1.0, |reading| (total / reading.max(1.0)).clamp(SLOWEST, 1.0));
+        let slowest =
+            self.options.one_caption.map_or(1.0, |reading| (total / reading.max(1.0)).clamp(SLOWEST, 1.0));
         let hurry = if total > left {
             Hurry::to_fit(total, essential, left)
         } else {
             Hurry { factor: (total / left).max(slowest), ..Hurry::NONE }
         };
-        *self.hurry.insert(hurry)
+        self.state.set_hurry(Some(hurry));
+        hurry
     }
 
     /// Where playback will pause: at the outcome of an action, or at the next stop of a lesson.
@@ -236,11 +238,11 @@ impl Playback {
         let start = micros(from.at);
         let is_key = from == Spot { position: beat.position(), at: trace.time_of(beat.position()) }
             && story.is_key_moment(run.recording(), &beat);
-        let has_own_captions = self.one_caption.is_none();
+        let has_own_captions = self.options.one_caption.is_none();
         if has_own_captions
             && is_key
             && from.position < to.position
-            && before.read != self.watched.caption(run, from)
+            && before.read != self.options.watched.caption(run, from)
         {
             legs.insert(0, Leg { until: start, lasts: REST, skips: None });
         }
@@ -248,8 +250,8 @@ impl Playback {
         let mut shown = before.shown + legs.iter().map(|leg| leg.lasts).sum::<f64>();
         let mut skimming: f64 = 0.0;
         if next.is_some_and(|next| next.position() == to.position && !beat.prepares(trace, &next))
-            && let Some(caption) = Some(self.watched.caption(run, from))
-                .filter(|caption| *caption != self.watched.caption(run, to))
+            && let Some(caption) = Some(self.options.watched.caption(run, from))
+                .filter(|caption| *caption != self.options.watched.caption(run, to))
         {
             let looking = if beat.compares_hashes(trace) { LEVEL } else { 0.0 };
             let reading = if has_own_captions { reading(&caption, &read) } else { 0.0 };
@@ -272,10 +274,10 @@ impl Playback {
     fn shorten_unseen(&self, run: &Run, from: Spot, to: Spot, legs: &mut Vec<Leg>) {
         /// The most legs that are drawn to find out whether anything moves.
         const MOST_DRAWN: usize = 8;
-        let Some(first) = self.watched.picture(run, from).filter(|_| legs.len() <= MOST_DRAWN) else {
+        let Some(first) = self.options.watched.picture(run, from).filter(|_| legs.len() <= MOST_DRAWN) else {
             return;
         };
-        let is_same = |spot: Spot| self.watched.picture(run, spot).as_ref() == Some(&first);
+        let is_same = |spot: Spot| self.options.watched.picture(run, spot).as_ref() == Some(&first);
         let starts = [micros(from.at)].into_iter().chain(legs.iter().map(|leg| leg.until));
         let mut middles = starts.zip(legs.iter()).map(|(start, leg)| {
             let at = Time::from_micros(start.midpoint(leg.until) as u64);
@@ -290,7 +292,7 @@ impl Playback {
         });
         if middles.all(is_same) {
             // A player says how much time it skips, unless it is bare.
-            let is_told = |leg: &Leg| leg.skips.is_some() && !self.watched.presentation.bare;
+            let is_told = |leg: &Leg| leg.skips.is_some() && !self.options.watched.presentation.bare;
             legs.iter_mut().for_each(|leg| leg.lasts = if is_told(leg) { leg.lasts.min(SKIP) } else { 0.0 });
             stretch(legs, micros(from.at), if is_same(to) { 0.0 } else { LEAST_READING }, |_| false);
         }

@@ -2,6 +2,7 @@
 //! [`Playback::step_forward`] steps by exact events instead.
 
 use super::Playback;
+use super::state::LastStep;
 use crate::run::Run;
 use ringside_scene::{Opening, Waypoint};
 use ringside_sim::lesson::Spot;
@@ -78,12 +79,13 @@ impl Playback {
 
     /// Narrates this step for as long as the clock stands at it.
     pub(crate) const fn narrate_step(&mut self, step: Waypoint) {
-        self.waypoint = Some(step);
+        self.last_step = Some(LastStep::Story(step));
     }
 
     /// The waypoint of the last step through the story, if the clock is still paused there.
     pub(crate) fn narrated_step(&self, run: &Run) -> Option<Waypoint> {
-        self.waypoint.filter(|step| !self.playing && step.spot() == run.spot())
+        let LastStep::Story(step) = self.last_step? else { return None };
+        (!self.playing() && step.spot() == run.spot()).then_some(step)
     }
 
     /// [`Playback::narrated_step`], or else a waypoint at the clock's position.

@@ -10,14 +10,14 @@ use std::ops::RangeInclusive;
 impl Playback {
     /// The index of the stop that the clock is on its way to; `None` while it rests at a stop, and after the last one.
     pub(crate) fn stop_ahead(&self, run: &Run) -> Option<usize> {
-        let lesson = run.lesson().filter(|_| self.playing || run.stop_here().is_none())?;
+        let lesson = run.lesson().filter(|_| self.playing() || run.stop_here().is_none())?;
         Some(run.lesson_step()).filter(|next| *next < lesson.stops.len())
     }
 
     /// Plays the way to a stop under one caption, and not faster than that can be read.
     pub(crate) fn keep_one_caption(&mut self, run: &Run, stop: usize) {
         let caption = said_on_the_way(run, stop).unwrap_or_default();
-        self.one_caption = Some(reading(&markdown::plain(&caption), ""));
+        self.options.one_caption = Some(reading(&markdown::plain(&caption), ""));
     }
 }
 

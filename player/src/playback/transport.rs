@@ -2,6 +2,7 @@
 
 use super::destination::To;
 use super::outcome::{Outcome, how_it_ended};
+use super::state::LastStep;
 use super::units::Unit;
 use super::{Motion, Playback, clock};
 use crate::run::verdicts::Verdicts;
@@ -34,8 +35,6 @@ impl Playback {
         // An experiment that was paused goes on to its outcome.
         self.aim.take_if(|aim| !matches!(aim.outcome, Outcome::Reached(_)));
         self.resume();
-        self.destination = None;
-        self.use_normal_pace();
         self.restart_pace_after_caption(run);
         self.beyond |= passes_end;
         // While the cluster has something to notice, the captions tell what goes on.
@@ -59,7 +58,7 @@ impl Playback {
 
     /// Stops the clock where it stands.
     pub(crate) fn pause(&mut self, run: &Run) {
-        if self.playing {
+        if self.playing() {
             self.halt();
             self.say(format!("Paused at {}.", run.time()));
         }
@@ -69,7 +68,8 @@ impl Playback {
     pub(crate) fn advance(&mut self, run: &mut Run, verdicts: &Verdicts, frame_ms: f64) -> Advance {
         let before = run.position();
         let (reached, now) = self.place_after(run, frame_ms);
-        let at_end = reached == run.recording().len() && (self.speed.is_some() || self.pace.is_over());
+        let at_end =
+            reached == run.recording().len() && (self.options.speed.is_some() || self.pace.is_over());
         let stop = run.stop_on_the_way(now).filter(|(_, spot)| spot.position <= reached);
         // Events beyond a stop have not happened yet, even if the frame would pass them.
         let reached = stop.map_or(reached, |(_, spot)| reached.min(spot.position));
@@ -107,7 +107,7 @@ impl Playback {
 
     /// The position, and the time in simulated µs, after a frame.
     fn place_after(&mut self, run: &Run, frame_ms: f64) -> (u64, f64) {
-        let Some(speed) = self.speed else { return self.paced(run, frame_ms) };
+        let Some(speed) = self.options.speed else { return self.paced(run, frame_ms) };
         let recording = run.recording();
         let position = |now: f64| recording.position_at(Time::from_micros(now as u64));
         let time = |position| recording.trace().time_of(position);
@@ -116,7 +116,8 @@ impl Playback {
             Some((time(position).as_micros() as f64, time(position + 1).as_micros() as f64))
         });
         let reached = position(advanced.now);
-        self.skips = (advanced.shortened && !advanced.at_end).then(|| time(reached + 1).since(time(reached)));
+        let is_skipping = advanced.shortened && !advanced.at_end;
+        self.state.set_skips(is_skipping.then(|| time(reached + 1).since(time(reached))));
         (reached, advanced.now)
     }
 
@@ -185,7 +186,7 @@ impl Playback {
     /// Goes to a position and narrates the event there instead of the story.
     pub(crate) fn step_to(&mut self, run: &mut Run, position: u64) {
         self.go_to(run, position);
-        self.stepped = Some(run.position());
+        self.last_step = Some(LastStep::Event(run.position()));
     }
 
     /// Plays all steps of the scenario, and pauses at the violation that it expects, or else at the outcome of the last step.

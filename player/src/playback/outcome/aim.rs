@@ -1,6 +1,7 @@
 //! Choosing the outcome of an action, playing to it, and arriving there.
 
 use super::{Outcome, recovers};
+use crate::playback::state::LastStep;
 use crate::playback::transport::NOTICED;
 use crate::playback::{Motion, Playback, To};
 use crate::run::{AT_ONCE, FARTHEST, Run};
@@ -39,7 +40,7 @@ impl Playback {
         let outcome = self.outcome_of_action(run, position, extent);
         self.play_to(run, outcome, motion);
         // The story does not cover actions on single messages, so narrate the event itself.
-        self.stepped = is_on_one_message.then(|| run.position());
+        self.last_step = is_on_one_message.then(|| LastStep::Event(run.position()));
     }
 
     fn outcome_of_action(&mut self, run: &mut Run, position: u64, extent: Extent) -> Outcome {
@@ -121,7 +122,6 @@ impl Playback {
         let said = self.take_status();
         self.status = if said.text().is_empty() { Status::plain(outcome.awaited()) } else { said.clone() };
         self.resume();
-        self.destination = None;
         self.aim = Some(Aim { outcome, said, then });
         self.hurry_up();
         self.restart_pace();
