@@ -15,6 +15,8 @@ use std::rc::Rc;
 const SLICES_MS: [f64; 3] = [6.0, 2.0, 0.5];
 /// With this many events simulated ahead of the clock, a frame spends little time on more.
 const ENOUGH: u64 = 2_000;
+/// The longest that a picture waits for its turn, in milliseconds. On a slow machine, every frame renders panels.
+const LONGEST_WAIT_MS: f64 = 150.0;
 
 /// The stacked canvases of a view, named by the changes that repaint them.
 /// A new size or theme repaints all layers, and whatever repaints one layer also repaints the later ones.
@@ -123,6 +125,8 @@ struct Shown {
     /// The view that this canvas always shows, unscaled; `None` if it follows the stage's view.
     fixed: Option<StageView>,
     drawn: Cell<Option<Drawn>>,
+    /// The time of the frame in which it was last painted.
+    painted_ms: Cell<f64>,
 }
 
 /// A canvas that the loop paints until this is dropped.
@@ -164,7 +168,8 @@ impl Stage {
 
     /// Paints this canvas from now on. It shows a layer of the `fixed` view, or else of the stage's.
     pub(crate) fn show(self: &Rc<Self>, surface: Surface, layer: Layer, fixed: Option<StageView>) -> Picture {
-        let shown = Rc::new(Shown { surface, layer, fixed, drawn: Cell::new(None) });
+        let shown =
+            Rc::new(Shown { surface, layer, fixed, drawn: Cell::new(None), painted_ms: Cell::new(0.0) });
         self.pictures.borrow_mut().push(Rc::clone(&shown));
         Picture { stage: Rc::clone(self), shown }
     }
@@ -261,15 +266,17 @@ impl Stage {
 
     /// Paints the canvases that are out of date, except those that wait for their turn.
     fn paint(&self, scene: &Scene<'_>, pair: Option<&Pair<'_>>, drawn: Drawn, turn: Option<usize>) {
+        let now_ms = self.last_frame.get().unwrap_or_default();
         let mut below_waits = false;
         for (at, shown) in self.pictures.borrow().iter().enumerate() {
             let (room, view) = (shown.surface.size(), shown.fixed.unwrap_or(drawn.view));
             let wanted = Drawn { view, ..drawn.of(shown.layer) };
             let same_subject =
                 shown.drawn.get().is_some_and(|last| (last.view, last.beat) == (view, wanted.beat));
+            let can_wait = same_subject && now_ms - shown.painted_ms.get() < LONGEST_WAIT_MS;
             let waits = match shown.layer {
                 Layer::Ring => false,
-                Layer::Position | Layer::Panel => same_subject && turn.is_some_and(|turn| turn != at),
+                Layer::Position | Layer::Panel => can_wait && turn.is_some_and(|turn| turn != at),
                 // The playhead waits with the sequence diagram under it.
                 // Painting it alone would lay out the next diagram just to find the playhead's position.
                 Layer::Moment => below_waits && view == StageView::SEQUENCE,
@@ -278,6 +285,7 @@ impl Stage {
             let stale = shown.drawn.get() != Some(wanted) && !waits;
             if (shown.surface.fit() || stale) && room.width >= 1.0 && room.height >= 1.0 {
                 shown.drawn.set(Some(wanted));
+                shown.painted_ms.set(now_ms);
                 let pair = pair.filter(|_| shown.fixed.is_none());
                 let is_scaled = shown.fixed.is_none() && pair.is_none() && shown.layer != Layer::Panel;
                 let (size, fit) = is_scaled.then(|| view.fit(room)).unzip();
