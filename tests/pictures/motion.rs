@@ -1,7 +1,7 @@
 //! The film of generated stories: each message that the ring follows is seen to leave and to arrive.
 
 use ringside_core::{Kind, Span};
-use ringside_scene::{Point, Scene, Selection, Shape, Size, StageView, Story, Thing, View};
+use ringside_scene::{Ink, Mark, Point, Scene, Selection, Shape, Size, StageView, Story, Thing, View};
 use ringside_sim::{Cursor, MessageId, Recording, ScenarioFile};
 
 use super::story;
@@ -135,6 +135,61 @@ fn an_ack_points_its_way_from_the_moment_at_which_it_leaves() {
             };
             let is_pointer = |shape: &Shape| matches!(shape, Shape::Path { points, closed: true } if points.len() == 3 && is_ahead(points[0]));
             assert!(layer.marks.iter().any(|mark| is_pointer(&mark.shape)), "at {percent} % of its way");
+            let (_, sender, radius) = discs[ack.envelope.from.index()];
+            let is_bold_write = |mark: &Mark| {
+                matches!(&mark.shape, Shape::Path { points, closed: true } if (points[0].distance(sender) - radius - RIM).abs() < 0.1)
+                    && mark.fill == Some(Ink::Text)
+            };
+            assert!(!StageView::RING.still(scene, ROOMS[1]).marks.iter().any(is_bold_write), "at {percent} %");
         });
     }
+}
+
+#[test]
+fn no_chip_is_beyond_the_partition_that_stops_its_message() {
+    let mut chips = 0;
+    for side in ["'C'", "'C', 'D'", "'B', 'C'", "'C', 'D', 'E'"] {
+        let file = format!(
+            "ringside = 2\nring = {{ tokens = {{ A = 10, B = 30, C = 50, D = 70, E = 90 }}, keys = {{ cart = 99 }} }}
+            step = [{{ partition = [[{side}]] }}, {{ get = {{ key = 'cart', via = 'C' }} }}]"
+        );
+        let mut run = Recording::open(ScenarioFile::parse(&file).expect("it is valid"), Vec::new());
+        run.run_story(3_000);
+        let get = &run.trace().ops[0];
+        let snapshot = &run.snapshot(get.start_at);
+        let view = View {
+            recording: &run,
+            snapshot,
+            position: get.start_at,
+            now: get.start,
+            selection: &Selection::default(),
+        };
+        Story::of(&run).show(&view, false, |scene| {
+            for room in (0..12).map(|step| Size { width: 1_100.0, height: 300.0 + 40.0 * f64::from(step) }) {
+                let (_, sender, _) = StageView::RING.discs(scene, room)[2];
+                let marks = StageView::RING.marks(scene, room);
+                for (_, chip) in super::drawn::texts(&marks).filter(|(text, _)| *text == "read") {
+                    let ends = [-14.0, 14.0].map(|x| [sender, chip.moved(x, 0.0)]);
+                    assert!(
+                        !marks.iter().any(|mark| ends.iter().any(|way| is_wall_across(mark, *way))),
+                        "{side} in {room:?}"
+                    );
+                    chips += 1;
+                }
+            }
+        });
+    }
+    assert!(chips > 0);
+}
+
+/// Whether a mark is the line of a partition, and meets the line between two points.
+fn is_wall_across(mark: &Mark, way: [Point; 2]) -> bool {
+    let Shape::Path { points, closed: false } = &mark.shape else { return false };
+    let parts = |[from, to]: [Point; 2], ends: [Point; 2]| {
+        let [one, other] =
+            ends.map(|at| (to.x - from.x) * (at.y - from.y) - (to.y - from.y) * (at.x - from.x));
+        one * other < 0.0
+    };
+    mark.stroke.is_some_and(|stroke| stroke.width == 2.0)
+        && matches!(points[..], [from, to] if parts([from, to], way) && parts(way, [from, to]))
 }

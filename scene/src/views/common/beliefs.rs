@@ -65,7 +65,9 @@ pub(crate) fn shown<'a>(view: &View<'a>, staging: &Staging<'a>) -> Vec<Beliefs> 
         Some(op) => Beliefs::behind(view, op),
         None => {
             let hint = staging.messages(view).find(|(_, sent)| sent.envelope.message.kind() == Kind::Hint);
-            Vec::from_iter(hint.and_then(|(_, hint)| Beliefs::behind_handoff(view, hint)))
+            let Some((_, hint)) = hint else { return Vec::new() };
+            // At the hint's sender, the bubble would seem to deny the arrow beside it.
+            Vec::from_iter(Beliefs::behind_handoff(view, hint).filter(|it| it.holder != hint.envelope.from))
         }
     }
 }
@@ -77,7 +79,16 @@ pub(crate) fn between_requests<'a>(view: &View<'a>, staging: &Staging<'a>) -> Ve
     }
     let bubbles = shown(view, staging);
     let others = view.setup().nodes().filter(|node| bubbles.iter().all(|bubble| bubble.holder != *node));
-    others.map(|node| (node, Distrust::of(view, node))).collect()
+    let messages = staging.messages(view).map(|(_, sent)| (sent.envelope.from, sent.envelope.to));
+    let arrows: Vec<_> =
+        messages.chain(staging.tidings.iter().map(|tiding| (tiding.from, tiding.to))).collect();
+    let distrust = |node: NodeId| {
+        let mut distrust = Distrust::of(view, node);
+        // A node avoids a peer only in requests. Beside an arrow to that peer, the word would seem to be false.
+        distrust.avoided.retain(|peer| !arrows.contains(&(node, *peer)));
+        (node, distrust)
+    };
+    others.map(distrust).collect()
 }
 
 /// Draws the bubbles. Each has its place from the start of the request, so that it displaces nothing when it appears.

@@ -29,6 +29,15 @@ pub(crate) fn is_confusing(view: &View<'_>, id: MessageId, stand: Stand) -> bool
     })
 }
 
+/// Whether a message is the ack of a write, and is drawn on its way back. The line of that write is pale meanwhile.
+pub(crate) fn is_returning_ack(view: &View<'_>, id: MessageId) -> bool {
+    let message = view.trace().message(id);
+    let stand = Stand::of(view, message);
+    message.envelope.message.kind() == Kind::WriteAck
+        && matches!(stand, Stand::Held | Stand::Moving(_))
+        && !is_confusing(view, id, stand)
+}
+
 pub(crate) fn is_selected_or_hovered(view: &View<'_>, id: MessageId) -> bool {
     view.selection.message == Some(id) || view.selection.hover == Some(Thing::Message(id))
 }

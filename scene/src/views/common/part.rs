@@ -7,7 +7,7 @@ use crate::facts::cause::acked_before;
 use crate::facts::harm::Harm;
 use crate::facts::progress::{Answered, Progress, Slot};
 use crate::facts::recovery::Distrust;
-use crate::facts::tally::{Fallback, Response, Tally};
+use crate::facts::tally::{Fallback, Tally};
 use ringside_core::NodeId;
 use ringside_sim::Op;
 use std::collections::BTreeMap;
@@ -100,26 +100,12 @@ impl Role {
     }
 }
 
-/// The roles of the nodes in the scene's request and, for a get, in the write that it is compared with.
+/// The roles of the nodes in the scene's request. Those of an earlier write are only in the tally.
 pub(crate) fn roles<'a>(view: &View<'a>, staging: &Staging<'a>) -> BTreeMap<NodeId, Role> {
     let mut roles = BTreeMap::<NodeId, Role>::new();
     let Some(request) = staging.request else { return roles };
-    // The request's own fallbacks come last, and so replace those of the write before it.
-    for op in staging.requests(view) {
-        let has_hint =
-            |node: NodeId| view.snapshot.nodes[node.index()].hints.of_key(&op.key).next().is_some();
-        let Some(tally) = Tally::of(view, op) else { continue };
-        // A replica would otherwise seem to have two fallbacks in the get.
-        for (_, role) in roles.iter_mut().filter(|(node, _)| !has_hint(**node)) {
-            role.fallback.take_if(|earlier| tally.fallbacks.iter().any(|own| own.owner == earlier.owner));
-        }
-        for fallback in tally.fallbacks.iter().copied() {
-            // A fallback of the earlier write that did not count, and has handed its hint on, has no part in the get.
-            let has_counted = tally.response(fallback.node) == Some(Response::Counted);
-            if op.request == request.request || has_counted || has_hint(fallback.node) {
-                roles.entry(fallback.node).or_default().fallback = Some(fallback);
-            }
-        }
+    for fallback in Tally::of(view, request).into_iter().flat_map(|tally| tally.fallbacks) {
+        roles.entry(fallback.node).or_default().fallback = Some(fallback);
     }
     // If the node that the client contacts is the coordinator, it is labelled from the start. Any other coordinator is labelled once
     // it has taken over the request.

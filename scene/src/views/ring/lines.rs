@@ -1,6 +1,6 @@
 //! The lines for the request, handoff or repair that a scene is about. Each link that it uses gets one line. At rest, the line shows
-//! the last message on that link that carried a value or was lost. An ack travels back along the line of its write, and does not
-//! turn it. Gossip that ends a suspicion has a thinner line, one for each direction.
+//! the last message on that link that carried a value or was lost. An ack travels back along the line of its write, which is
+//! pale meanwhile. Gossip that ends a suspicion has a thinner line, one for each direction.
 
 use super::routes::{Lane, Routes};
 use crate::draw::canvas::Canvas;
@@ -15,7 +15,7 @@ use crate::facts::recovery::Tiding;
 use crate::facts::transit::part;
 use crate::views::common::course::{Course, Link};
 use crate::views::common::dial::Dial;
-use crate::views::common::flights::is_blocked;
+use crate::views::common::flights::{is_blocked, is_returning_ack};
 use crate::views::common::partition::Partition;
 use crate::views::common::row::Row;
 use crate::views::common::staging::Staging;
@@ -30,6 +30,8 @@ pub(super) const BOLD: f64 = 2.4;
 const PROBE_WIDTH: f64 = 1.0;
 /// The width of the line of delivered gossip, which carries no value.
 const GOSSIP_WIDTH: f64 = 1.4;
+/// The opacity of a write's arrow beneath its ack.
+const BENEATH_ACK: f64 = 0.4;
 /// The length of a bold line's arrowhead.
 pub(super) const HEAD: f64 = 11.0;
 /// Half the width of the cross of a lost message.
@@ -44,7 +46,7 @@ pub(super) struct Lines<'a> {
     pub(super) earlier: Vec<Link>,
     /// The message that each link's line shows.
     latest: BTreeMap<Link, (MessageId, &'a MessageRecord)>,
-    /// The acks of writes that have been sent so far.
+    /// The acks of writes that are on their way back.
     acks: Vec<MessageId>,
     /// The gossip that ends suspicions, in the order of sending.
     gossip: Vec<(Tiding, Lane)>,
@@ -76,7 +78,7 @@ impl<'a> Lines<'a> {
             if message.sent_at > view.position || probe::is_over(view.trace(), message, view.position) {
                 continue;
             }
-            lines.acks.extend((message.envelope.message.kind() == Kind::WriteAck).then_some(id));
+            lines.acks.extend(is_returning_ack(view, id).then_some(id));
             if lines.is_turned_by(view, message) {
                 lines.latest.insert(link(message), (id, message));
             }
@@ -113,6 +115,11 @@ impl<'a> Lines<'a> {
     /// Whether a message is an ack that travels along the line of its write.
     pub(super) fn carries(&self, id: MessageId) -> bool {
         self.acks.contains(&id)
+    }
+
+    fn has_ack_against(&self, view: &View<'_>, message: &MessageRecord) -> bool {
+        let mut acks = self.acks.iter().map(|id| &view.trace().message(*id).envelope);
+        acks.any(|ack| (ack.to, ack.from) == (message.envelope.from, message.envelope.to))
     }
 
     /// Whether a message is the one that its link's line shows.
@@ -182,6 +189,8 @@ impl<'a> Lines<'a> {
             let Some(end) = fate.and_then(|_| point_of_loss(view, message)) else {
                 if is_probe {
                     canvas.underlay([course.mark().line_of(ink, width)]);
+                } else if fate.is_some() && self.has_ack_against(view, message) {
+                    canvas.underlay(pale_arrow(course));
                 } else if fate.is_some() {
                     canvas.underlay(arrow(course));
                     if !view.selection.quiz && !dial.bare {
@@ -272,4 +281,10 @@ pub(super) fn shaft(course: Course) -> f64 {
 pub(super) fn arrow(course: Course) -> [Mark; 2] {
     let shaft = course.until(shaft(course));
     [shaft.mark().line_of(Ink::Text, BOLD), arrowhead(shaft.to, course.to, HEAD, Ink::Text)]
+}
+
+fn pale_arrow(course: Course) -> [Mark; 2] {
+    let shaft = course.until(shaft(course));
+    [shaft.mark().line_of(Ink::Muted, PROBE_WIDTH), arrowhead(shaft.to, course.to, HEAD * 0.7, Ink::Muted)]
+        .map(|mark| mark.faded(BENEATH_ACK))
 }

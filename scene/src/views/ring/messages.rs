@@ -43,13 +43,14 @@ pub(super) fn draw<'a>(view: &View<'a>, dial: &Dial, staging: &Staging<'a>, canv
     }
     let lines = Lines::of(view, staging);
     let partition = Partition::of(view, dial);
+    let walls = partition.walls(dial.picture());
     let routes = &Routes::new(view, dial);
     let mut flights = Vec::new();
     let mut dots = Vec::new();
     for (id, stand) in all {
         let message = view.trace().message(id);
         let has_line = lines.shows(id, message);
-        let is_carried = lines.carries(id) && !matches!(stand, Stand::Lost(..));
+        let is_carried = lines.carries(id);
         if has_line && matches!(stand, Stand::Lost(..)) || !has_line && is_confusing(view, id, stand) {
             continue;
         }
@@ -59,33 +60,35 @@ pub(super) fn draw<'a>(view: &View<'a>, dial: &Dial, staging: &Staging<'a>, canv
             }
             continue;
         }
-        // A message that will be lost is not highlighted just for carrying the key: retries to an unreachable node would only
-        // distract.
-        let arrives = message.fate.is_none_or(|fate| fate.lost.is_none());
         let own_lane = (has_line || is_carried).then_some(Lane::First).or_else(|| lines.lane_of_gossip(id));
         if own_lane.is_some()
             || is_selected_or_hovered(view, id)
             || staging.follows_key
                 && !is_crowded
-                && arrives
-                && carries_key(view, message)
+                && brings_key(view, message)
                 && !staging.is_of_other_exchange(view, id)
         {
             let lane = own_lane.unwrap_or_else(|| lines.other_lane(lines::link(message)));
             let course = lines::course(view, routes, &partition, message, lane);
             let is_blocked = is_blocked(view, message);
             let stand = until_loss(view, message, stand);
-            flights.push(Flight { id, message, course, stand, is_blocked, is_carried, track: course });
+            flights.push(Flight {
+                id,
+                message,
+                course,
+                stand,
+                is_blocked,
+                walls: &walls,
+                is_carried,
+                track: course,
+            });
         } else if !is_crowded
             && (stand == Stand::Held || !staging.is_stray(view, id))
             && (staging.has_specks || !is_speck(message, stand))
         {
             let whole = routes.straight(message.envelope.from, message.envelope.to);
-            dots.push((
-                id,
-                stand,
-                if is_blocked(view, message) { partition.until_wall(whole) } else { whole },
-            ));
+            let course = if is_blocked(view, message) { partition.until_wall(whole) } else { whole };
+            dots.push((id, stand, course));
         }
     }
     let dots: Vec<Mark> =
@@ -133,10 +136,11 @@ fn dot(view: &View<'_>, id: MessageId, stand: Stand, course: Course, canvas: &mu
     if is_hidden { Vec::new() } else { marks }
 }
 
-/// Whether the message carries versions of the current key for any reason, such as a hinted handoff or the transfer of a
-/// range to a joining node.
-fn carries_key(view: &View<'_>, message: &MessageRecord) -> bool {
-    view.key().is_some_and(|key| delivery::carried(&message.envelope.message, key).is_some())
+/// Whether the message brings versions of the current key for any reason, such as a hinted handoff or the transfer of a
+/// range to a joining node. One that will be lost does not: retries to an unreachable node would only distract.
+fn brings_key(view: &View<'_>, message: &MessageRecord) -> bool {
+    message.fate.is_none_or(|fate| fate.lost.is_none())
+        && view.key().is_some_and(|key| delivery::carried(&message.envelope.message, key).is_some())
 }
 
 #[cfg(test)]

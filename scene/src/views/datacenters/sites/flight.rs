@@ -86,7 +86,7 @@ fn on_its_line(
     (!canvas.hides_a_text(Rect::square(at, radius * 2.0))).then(|| Mark::circle(at, radius).fill(line.ink()))
 }
 
-/// The hollow arrowhead of an ack on the line of its write; `None` while it would cover a text.
+/// Draws an ack's way so far along the line of its write. Returns its arrowhead, unless that would cover a text.
 fn returning_ack(
     view: &View<'_>,
     floor: &Floor<'_>,
@@ -110,7 +110,9 @@ fn returning_ack(
     let part = start + flown * (1.0 - start);
     let tip = course.at(part);
     canvas.spot(Thing::Message(id), tip, 12.0);
-    let head = arrowhead(course.at(part - start / 2.0), tip, HEAD, Ink::Ground).line_of(Ink::Text, 1.2);
+    let shaft = course.until(part - start / 3.0);
+    canvas.underlay([shaft.mark().line_of(line.ink(), line.width())]);
+    let head = arrowhead(shaft.to, tip, HEAD, line.ink());
     (!canvas.hides_a_text(Rect::square(tip, HEAD))).then_some(head)
 }
 

@@ -1,6 +1,6 @@
 //! Draws the messages of the current requests as lines between nodes. As in the Ring view, each pair of nodes has
 //! at most one line. At rest it shows their last message that carried a value or was lost, so an ack does not turn it. A line is pale
-//! if its node's response cannot count towards the consistency level.
+//! if its node's response cannot count towards the consistency level, and beneath its ack.
 
 use super::floor::Floor;
 use super::routes;
@@ -12,7 +12,7 @@ use crate::facts::delivery::{carries_value, is_ack, is_lost_by};
 use crate::facts::probe::is_probe;
 use crate::facts::transit::part;
 use crate::views::common::course::{Course, Link};
-use crate::views::common::flights::is_blocked;
+use crate::views::common::flights::{is_blocked, is_returning_ack};
 use crate::views::common::staging::Staging;
 use ringside_core::{Kind, NodeId};
 use ringside_sim::{MessageId, MessageRecord, Op};
@@ -20,7 +20,7 @@ use std::collections::BTreeMap;
 use std::ops::Range;
 
 /// The width of a line between nodes whose responses can count for the request.
-const BOLD: f64 = 1.8;
+pub(super) const BOLD: f64 = 1.8;
 /// The width of a pale line, whose node's response cannot count for the request.
 const THIN: f64 = 1.0;
 /// The opacity of a pale line.
@@ -121,7 +121,10 @@ pub(super) fn until_wall(floor: &Floor<'_>, message: &MessageRecord, course: Cou
 
 /// Draws the lines whose messages have arrived or are lost. Those of messages in flight are drawn in the moving layer.
 pub(super) fn draw<'a>(view: &View<'a>, floor: &Floor<'a>, followed: &[Staging<'a>], canvas: &mut Canvas) {
-    for line in all(view, floor, followed) {
+    let messages = followed.iter().flat_map(|staging| staging.messages(view));
+    let acks: Vec<_> = messages.filter(|(id, _)| is_returning_ack(view, *id)).collect();
+    for mut line in all(view, floor, followed) {
+        line.is_pale |= acks.iter().any(|(_, ack)| line.carries(ack));
         let Some(fate) = line.message.fate.filter(|fate| fate.position <= view.position) else { continue };
         if fate.lost.is_none() {
             canvas.underlay(
@@ -156,7 +159,7 @@ impl Line<'_> {
         let back = &message.envelope;
         let answers =
             (own.from, own.to) == (back.to, back.from) && own.message.request() == back.message.request();
-        answers && is_ack(message) && !self.is_pale && !self.is_blocked
+        answers && back.message.kind() == Kind::WriteAck && !self.is_pale && !self.is_blocked
     }
 
     pub(super) const fn ink(&self) -> Ink {

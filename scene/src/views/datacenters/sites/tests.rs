@@ -1,5 +1,6 @@
 use super::*;
 use crate::testing::{Run, extent, get, overlap, put, setup};
+use crate::views::common::flights::is_returning_ack;
 use ringside_core::Config;
 use ringside_sim::{Act, Centre, Setup};
 
@@ -173,25 +174,34 @@ fn a_large_cluster_is_summed_up_by_rack() {
 fn a_line_follows_the_data_while_its_ack_returns_and_afterwards() {
     let run = Run::of_file(
         "ringside = 2
-        cluster = { datacenters = { home = ['A', 'B'], away = ['C', 'D'] }, n = 2, quorum = 'strict' }
+        cluster = { datacenters = { home = ['A', 'B'], away = ['C', 'D'] }, n = { home = 2, away = 1 }, quorum = 'strict' }
         step = [{ partition = [['home'], ['away']] }, { put = { key = 'k', value = 'v', via = 'A', w = 'local-quorum' } }, { heal = true }]",
     );
     let story = crate::story::Story::of(&run.recording);
     let mut kinds = Vec::new();
-    let mut hollow_heads = 0;
+    let mut acks = 0;
     for position in 0..=run.end() {
         run.at(position, |view| {
             story.show(view, false, |scene| {
                 let floor = Floor::new(&scene.view, Size::new(640.0, 400.0));
                 let lines = lines::all(&scene.view, &floor, &[Staging::of(scene)]);
                 kinds.extend(lines.iter().map(|line| line.message.envelope.message.kind()));
-                let marks = crate::views::StageView::DATACENTERS.moving(scene, floor.size).marks;
-                hollow_heads +=
-                    marks.iter().filter(|mark| mark.fill == Some(crate::draw::mark::Ink::Ground)).count();
+                if view.snapshot.under_way.iter().any(|id| is_returning_ack(view, *id)) {
+                    let to_replica =
+                        lines.iter().find(|line| !line.is_blocked).expect("B is written to").course;
+                    let marks = crate::views::StageView::DATACENTERS.marks(scene, floor.size);
+                    let [bold, _] = routes::arrow(to_replica, crate::Ink::Text, lines::BOLD);
+                    let is_ack = |mark: &crate::Mark| {
+                        matches!(mark.shape, crate::Shape::Curve { from, .. } if from == to_replica.to)
+                            && mark.stroke == bold.stroke
+                    };
+                    assert!(marks.iter().any(is_ack) && !marks.contains(&bold), "only the ack is bold");
+                    acks += 1;
+                }
             });
         });
     }
     kinds.dedup();
     assert_eq!(kinds, [ringside_core::Kind::Write, ringside_core::Kind::Hint]);
-    assert!(hollow_heads > 0);
+    assert!(acks > 0);
 }

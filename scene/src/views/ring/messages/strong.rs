@@ -49,7 +49,9 @@ pub(super) struct Flight<'a> {
     pub(super) stand: Stand,
     /// Whether a network partition stops the message.
     pub(super) is_blocked: bool,
-    /// Whether the message travels against the arrow of another one. It then has no line, and its head is hollow.
+    /// The lines between the sides of a partition.
+    pub(super) walls: &'a [Segment],
+    /// Whether the message is an ack, which travels against the pale arrow of its write.
     pub(super) is_carried: bool,
     /// The curve on which the chip rides: the message's own, or one beside it.
     pub(super) track: Course,
@@ -213,8 +215,15 @@ impl Flight<'_> {
     /// Whether a chip in `rect` is inside the picture, covers no text or disc, and leaves the arrowhead of its line free.
     fn has_room(&self, rect: Rect, placer: &Placer) -> bool {
         rect.distance(self.course.to) > HEAD * 0.6
+            && !self.is_past_its_wall(rect)
             && placer.is_inside(rect)
             && !placer.is_solid(rect.grown(MARGIN))
+    }
+
+    /// Whether a chip in `rect` would seem to have passed the partition that stops its message.
+    fn is_past_its_wall(&self, rect: Rect) -> bool {
+        let way = Segment::new(self.course.from, rect.centre);
+        self.is_blocked && self.walls.iter().any(|wall| wall.crosses(rect) || wall.meets(way))
     }
 
     /// The box of the message's chip or symbol; `None` if it has neither.
@@ -270,13 +279,8 @@ impl Flight<'_> {
         };
         let is_held = self.stand == Stand::Held;
         let at = if chip.is_some() { self.track } else { course }.at(part);
-        if !self.is_carried {
-            // The bold line ends inside the head, whose tip it would blunt.
-            self.draw_line(
-                if is_held { part } else { (reached + lines::shaft(course) - 1.0).max(0.0) },
-                canvas,
-            );
-        }
+        // The bold line ends inside the head, whose tip it would blunt.
+        self.draw_line(if is_held { part } else { (reached + lines::shaft(course) - 1.0).max(0.0) }, canvas);
         let mut width = SYMBOL_SIZE;
         if let Some(chip) = chip {
             width = chip.width;
@@ -306,11 +310,7 @@ impl Flight<'_> {
         // The head grows out of its sender's rim.
         let length = Some(tip.distance(course.from).min(MOVING_HEAD)).filter(|length| *length > 0.0)?;
         let base = tip.polar(-length, course.heading(part));
-        let head = if self.is_carried {
-            arrowhead(base, tip, length, Ink::Ground).line_of(Ink::Text, 1.2)
-        } else {
-            arrowhead(base, tip, length, Ink::Text)
-        };
+        let head = arrowhead(base, tip, length, Ink::Text);
         // A node's name may reach to the rim, where every line has its arrowhead all the same.
         let is_at_rim = [self.course.from, self.course.to].iter().any(|end| end.distance(tip) <= HEAD);
         (is_at_rim || !canvas.hides_a_text(Rect::square(base.towards(tip, 0.5), length / 2.0)))
@@ -340,7 +340,7 @@ impl Flight<'_> {
         canvas.underlay((!self.is_blocked).then(|| arrowhead(shaft.to, course.to, HEAD * 0.8, Ink::Muted)));
     }
 
-    /// Draws a hollow arrowhead in front of a chip that is held, or that waits for its head. Without one, the chip would seem to
+    /// Draws an arrowhead in front of a chip that is held, or that waits for its head. Without one, the chip would seem to
     /// follow the arrow of the line that it is on.
     fn draw_pointer(&self, chip: &Row, part: f64, canvas: &mut Canvas) {
         match self.stand {
@@ -348,7 +348,7 @@ impl Flight<'_> {
                 let rect = self.rect(chip, part);
                 let tip =
                     rect.centre.polar(self.to_front(rect, part) + HEAD + 2.0, self.course.heading(part));
-                canvas.draw(arrowhead(rect.centre, tip, HEAD, Ink::Ground).line_of(Ink::Text, 1.2));
+                canvas.draw(arrowhead(rect.centre, tip, HEAD, Ink::Text));
             }
             // The head takes this pointer's place when it comes out from under the chip.
             Stand::Moving(flown) if flown - self.lag(chip) < part => {
