@@ -288,7 +288,11 @@ fn the_card_of_a_node_is_whole_and_after_a_crash_leaves_the_key_free_to_drag() {
         }
         hand.tap(page, &page.button("Crash A"));
         page.button("Node A, down").wait();
-        assert_eq!(page.button("Restart A").exists(), matches!(hand, Hand::Mouse), "a phone closes the card");
+        assert_eq!(
+            page.get("group", "Actions of A").exists(),
+            matches!(hand, Hand::Mouse),
+            "a phone closes the card"
+        );
         visit.at_rest();
         let to = between(place(page, "B"), place(page, "C"), 0.5);
         hand.pull(page, place(page, "cart"), to);

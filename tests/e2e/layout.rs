@@ -214,7 +214,7 @@ fn play_or_another_tab_closes_the_card_of_a_node() {
     visit.ask("Put");
     visit.select_node("C", "up");
     visit.page.button("Crash C").click();
-    visit.page.button("Restart C").wait();
+    visit.page.get("group", "Actions of C").get("button", "Restart C").wait();
     visit.page.button("Play").click();
     visit.page.get("group", "Actions of C").wait_gone();
     visit.select_node("B", "up");

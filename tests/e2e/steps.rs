@@ -62,9 +62,10 @@ fn a_control_that_goes_leaves_the_focus_where_the_arrows_move_the_run() {
     page.press(keys::ENTER);
     page.button("Repair B").wait_gone();
     steps_back_from("Narration");
-    for button in ["Node C, up", "Crash C", "Restart C"] {
+    for button in ["Node C, up", "Crash C"] {
         page.button(button).press(keys::ENTER);
     }
+    page.get("group", "Actions of C").get("button", "Restart C").press(keys::ENTER);
     steps_back_from("Ring");
     page.assert_no_errors();
 }

@@ -23,6 +23,12 @@ pub(crate) const RULES: &[Rule] = &[
     ("{} is not a replica, and looks for one that is up.", |s, said| {
         Some(is_asked_outsider(s, said[0])? && !s.reading.messages(s.op?, Kind::Read).is_empty())
     }),
+    ("{} is not a replica, so it forwards it to one.", |s, said| {
+        let write = s.op?;
+        let mut sent = write.sent.iter().map(|id| &s.reading.run.trace().message(*id).envelope);
+        let forward = sent.find(|envelope| envelope.message.kind() == Kind::Forward)?;
+        Some(is_asked_outsider(s, said[0])? && s.reading.replicas(&write.key).contains(&forward.to))
+    }),
     ("{} is not a replica, so it probed {} for a coordinator.", |s, said| {
         let probes = s.reading.messages(s.op?, Kind::Read);
         Some(

@@ -26,6 +26,19 @@ pub(crate) const RULES: &[Rule] = &[
             arrivals(s.reading, kind, node).any(|arrival| arrival.resurrects(put))
         })
     }),
+    ("Hints {} replayed from {}.", |s, said| {
+        let by = if said[0] == "were" { s.reading.now.position } else { u64::MAX };
+        let is_delivered = |way: &str| {
+            let (from, to) = way.split_once(" to ")?;
+            let ends = [s.node(from)?, s.node(to)?];
+            Some(s.reading.run.trace().messages.iter().any(|sent| {
+                sent.envelope.message.kind() == Kind::Hint
+                    && [sent.envelope.from, sent.envelope.to] == ends
+                    && sent.fate.is_some_and(|fate| fate.lost.is_none() && fate.position <= by)
+            }))
+        };
+        Some(said[1].replace(" and ", ", ").split(", ").all(|way| is_delivered(way) == Some(true)))
+    }),
     ("Although acknowledged, {} is lost.", |s, said| {
         Some(s.writes(said[0]).iter().any(|write| is_lost(s, write)))
     }),

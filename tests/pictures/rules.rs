@@ -6,7 +6,7 @@ use ringside_sim::{Act, Op, OpOutcome, What};
 
 use super::reading::{Reading, replies, succeeded, value};
 use super::ring::siblings::true_reason;
-use super::statement::{Rule, Subject, lists};
+use super::statement::{Rule, Subject, lists, parts};
 
 pub(crate) const RULES: [&[Rule]; 6] = [ANSWERS, CAUSES, PATHS, HOLDINGS, COMPARISONS, MECHANISMS];
 
@@ -254,7 +254,9 @@ const HOLDINGS: &[Rule] = &[
     }),
     ("{} holds {} key{}", |s, said| {
         let node = s.node(said[0])?;
-        Some(said[1].parse() == Ok(s.reading.now.nodes[node.index()].store.len()))
+        let newer =
+            parts("{}, and {} newer key{}", said[2]).map_or(Ok(0), |rest| rest[1].parse::<usize>()).ok()?;
+        Some(said[1].parse::<usize>().ok()? + newer == s.reading.now.nodes[node.index()].store.len())
     }),
     ("{} holds {}.", holds),
     ("{} ({}), by {}: {}; {}.", version),

@@ -2,6 +2,7 @@
 
 pub(crate) mod bookmark;
 mod replaced;
+mod skipped;
 
 use crate::actions::checkpoint::Checkpoint;
 use crate::actions::restarts::Restart;
@@ -11,7 +12,6 @@ use crate::actions::{self, Action, turn, views};
 use crate::activity::Activity;
 use crate::deck::{Deck, OfRecording};
 use crate::playback::Motion;
-use crate::playback::outcome::Outcome;
 use crate::refusal::Refusal;
 use crate::run::{Run, label};
 use crate::stage::sliders::Quorum;
@@ -19,8 +19,9 @@ use crate::status::{Status, StatusKind};
 use bookmark::Bookmark;
 use replaced::AtStake;
 use ringside_scene::{Experiment, Movable, StageView};
+use ringside_sim::Recording;
 use ringside_sim::challenge::Tunable;
-use ringside_sim::{Act, Recording};
+use skipped::{Seen, Skipped};
 use std::mem::{Discriminant, discriminant};
 
 pub(crate) const NOTHING_TO_UNDO: &str = "Nothing to undo: there was no manual action.";
@@ -35,6 +36,10 @@ pub(crate) struct History {
     moving: OfRecording<Option<MovedControl>>,
     /// What the last action has replaced of the visitor's run or settings, until the visitor moves on.
     replaced: OfRecording<Option<String>>,
+    /// The picture before a drag that has moved the clock, until the drag's action or until the visitor moves on.
+    before_drag: OfRecording<Option<Seen>>,
+    /// The pending work that the last action or drag has skipped, until the visitor moves on.
+    skipped: OfRecording<Option<Skipped>>,
 }
 
 /// The state before an action.
@@ -100,11 +105,48 @@ impl History {
     pub(crate) fn end_move(&mut self) {
         self.moving = OfRecording::default();
         self.replaced = OfRecording::default();
+        self.before_drag = OfRecording::default();
+        self.skipped = OfRecording::default();
     }
 
-    /// The sentence about what the last action has replaced of the visitor's run or settings.
-    pub(crate) fn replaced(&self, deck: &Deck) -> Option<&str> {
-        self.replaced.get(deck)?.as_deref()
+    /// The sentences about what the last action has skipped, and what it has replaced of the visitor's run or settings.
+    pub(crate) fn notice(&self, deck: &Deck) -> Option<&str> {
+        let skipped = self.skipped(deck).map(|skipped| skipped.sentence.as_str());
+        skipped.or_else(|| self.replaced.get(deck)?.as_deref())
+    }
+
+    fn skipped(&self, deck: &Deck) -> Option<&Skipped> {
+        self.skipped
+            .get(deck)?
+            .as_ref()
+            .filter(|it| deck.run.position() < it.until && deck.stage.comparison().is_none())
+    }
+
+    /// Follows a drag of a slider or on the ring, which skips what is playing.
+    pub(crate) fn drag(
+        &mut self,
+        deck: &mut Deck,
+        activity: &mut Activity,
+        drag: impl FnOnce(&mut Deck, &mut Activity),
+    ) {
+        let seen = deck.playback.playing().then(|| Seen::of(deck, activity)).flatten();
+        drag(deck, activity);
+        if let Some(sentence) =
+            seen.as_ref().and_then(|seen| seen.updates(deck, activity, deck.run.position()))
+        {
+            self.skipped = OfRecording::new(deck, Some(Skipped { sentence, until: u64::MAX }));
+            self.before_drag = OfRecording::new(deck, seen);
+        }
+    }
+
+    /// Lets the work that an action has skipped lead its first caption, before any other notice.
+    fn tell_skipped(&mut self, deck: &mut Deck, activity: &Activity, updates: String) {
+        let until = deck.playback.lengthen_caption(&deck.run, &updates);
+        let sentence = match self.notice(deck).or_else(|| activity.prelude(deck)) {
+            Some(notice) => format!("{updates} {notice}"),
+            None => updates,
+        };
+        self.skipped = OfRecording::new(deck, Some(Skipped { sentence, until }));
     }
 
     /// Whether [`History::undo`] has something to take back.
@@ -153,11 +195,12 @@ impl History {
         let continues = moved.is_some() && moved == self.moving(deck) && !deck.run.branch().is_named();
         let other =
             if let Action::RenameBranch(id, _) | Action::RemoveBranch(id) = action { Some(id) } else { None };
-        let was_repairing = is_playing_a_repair(deck);
+        let seen = self.before_drag.get(deck).cloned().flatten().or_else(|| Seen::of(deck, activity));
+        // A further move of a control replaces the last, and so skips the same work.
+        let still_skipped = self.skipped(deck).filter(|_| continues).cloned();
         if other.is_none() && !matches!(action, Action::OnMessage(..) | Action::CopyBranch) {
             skip_to_end_of_last_action(deck, activity);
         }
-        let skipped_repair_end = (was_repairing && !deck.playback.playing()).then(|| deck.run.position());
         let bookmark = Bookmark::of(deck, activity);
         let checkpoint = Checkpoint::of(deck, activity, other);
         let fixed_label = fixed_label(deck.run.recording(), &action);
@@ -170,12 +213,11 @@ impl History {
         if Digest::of(deck, other) == before {
             return Ok(());
         }
-        if let Some(end) = skipped_repair_end.filter(|_| at_stake != AtStake::Nothing) {
-            // Otherwise this action would seem to have mended the copy.
-            activity.set_prelude(deck, end..=end + 1, "The repair ended first.");
-        }
+        let begun = replaced::first_new_action(&bookmark, deck.run.recording())
+            .filter(|_| at_stake != AtStake::Nothing);
         let label = fixed_label.unwrap_or_else(|| label_of_result(&deck.run, activity, branch));
         let first = continued.as_ref().map_or(&bookmark, |entry| &entry.bookmark);
+        let has_changed_run = first.link.acts != deck.run.recording().acts();
         self.replaced = OfRecording::new(deck, at_stake.lost(first, deck.run.recording()));
         match continued {
             Some(last) => last.label = format!("{label}, and the moves before it"),
@@ -183,6 +225,10 @@ impl History {
         }
         self.entries.drain(..self.entries.len().saturating_sub(MOST_ENTRIES));
         self.moving = OfRecording::new(deck, moved);
+        self.skipped = OfRecording::new(deck, still_skipped.filter(|_| has_changed_run));
+        if let Some(updates) = seen.zip(begun).and_then(|(seen, begun)| seen.updates(deck, activity, begun)) {
+            self.tell_skipped(deck, activity, updates);
+        }
         Ok(())
     }
 
@@ -216,11 +262,6 @@ impl History {
         self.entries.pop();
         Ok(())
     }
-}
-
-fn is_playing_a_repair(deck: &Deck) -> bool {
-    let is_last = deck.run.recording().acts().last().is_some_and(|last| matches!(last.act, Act::Repair(_)));
-    is_last && deck.playback.playing() && matches!(deck.playback.aim(), Some(Outcome::Arrived(_)))
 }
 
 /// Moves the clock past the action that is playing, so that Undo will not return to the middle of it.

@@ -37,7 +37,7 @@ impl AtStake {
     /// What the action has replaced on the way from `before` to the run `after`; `None` if it has only added to the run.
     pub(super) fn lost(self, before: &Bookmark, after: &Recording) -> Option<String> {
         let earlier = &before.link.acts;
-        let kept = earlier.iter().zip(after.acts()).take_while(|(old, new)| old == new).count();
+        let kept = kept_actions(before, after);
         let mut sentences = Vec::new();
         if self == Self::FutureAndSettings
             && before.versus.is_some()
@@ -51,6 +51,15 @@ impl AtStake {
         }
         (!sentences.is_empty()).then(|| sentences.join(" "))
     }
+}
+
+fn kept_actions(before: &Bookmark, after: &Recording) -> usize {
+    before.link.acts.iter().zip(after.acts()).take_while(|(old, new)| old == new).count()
+}
+
+/// The position just before the first manual action that the run has gained. An action may also have replaced an equal one.
+pub(super) fn first_new_action(before: &Bookmark, after: &Recording) -> Option<u64> {
+    after.acts().get(kept_actions(before, after)).or(after.acts().last()).map(|placed| placed.after)
 }
 
 /// The settings that Undo has brought back, as a sentence; empty if it has changed none.

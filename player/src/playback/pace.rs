@@ -32,7 +32,8 @@ const MOST_WORDS: usize = 60;
 /// The time per event of a workload, and the longest that one of its beats takes.
 const WORKLOAD_EVENT: f64 = 25.0;
 const LONGEST_WORKLOAD: f64 = 3_000.0;
-/// The least time for comparing one level of two Merkle trees. Its caption hardly differs from the last, but its hashes have to be read.
+/// The least time for a level of two Merkle trees that rules out keys. Its caption hardly differs from the last, but its
+/// hashes have to be read.
 const LEVEL: f64 = 3_000.0;
 /// The share of that time which a level keeps when playback hurries.
 const LEVEL_IN_A_HURRY: f64 = 0.6;
@@ -74,7 +75,7 @@ pub(super) struct Pace {
     to: u64,
     /// The last caption that was given time to be read.
     read: String,
-    /// How long the caption that follows `read` has been on screen.
+    /// How long the caption that follows `read` has been on screen, less the time for a notice that leads it.
     shown: f64,
     /// The real time spent playing towards the goal, which may not have been simulated yet when playback started.
     spent: f64,
@@ -156,6 +157,24 @@ impl Playback {
     pub(super) fn restart_pace_after_caption(&mut self, run: &Run) {
         self.restart_pace();
         self.pace.read = self.options.watched.caption(run, run.spot());
+    }
+
+    /// Gives the caption with which playback has just begun the time to read a further sentence. Returns the position at which that
+    /// caption ends, which is never if the clock stands.
+    pub(crate) fn lengthen_caption(&mut self, run: &Run, sentence: &str) -> u64 {
+        if !self.playing() {
+            return u64::MAX;
+        }
+        self.pace.shown -= reading(sentence, "") - NOTICE;
+        let trace = run.recording().trace();
+        let caption =
+            |position| self.options.watched.caption(run, Spot { position, at: trace.time_of(position) });
+        // An experiment begins with several actions at one instant, and only the caption of the last is read.
+        let begun = run.recording().position_at(run.time());
+        let first = caption(begun);
+        let story = run.story();
+        let mut later = story.around(begun).1.iter().map(Beat::position);
+        later.find(|position| caption(*position) != first).unwrap_or(u64::MAX)
     }
 
     /// The position and the time after a frame. No frame passes a beat whose caption has to be read.
@@ -253,7 +272,7 @@ impl Playback {
             && let Some(caption) = Some(self.options.watched.caption(run, from))
                 .filter(|caption| *caption != self.options.watched.caption(run, to))
         {
-            let looking = if beat.compares_hashes(trace) { LEVEL } else { 0.0 };
+            let looking = if self.options.watched.narrows_search(run, from) { LEVEL } else { 0.0 };
             let reading = if has_own_captions { reading(&caption, &read) } else { 0.0 };
             let least = reading.max(looking) - before.shown;
             stretch(&mut legs, start, least, |leg| leg.skips.is_none() || beat.watches());

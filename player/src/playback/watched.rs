@@ -19,6 +19,10 @@ impl Watched {
         })
     }
 
+    pub(super) fn narrows_search(self, run: &Run, spot: Spot) -> bool {
+        self.show(run, spot, |scene, _| scene.narrows_search())
+    }
+
     /// The picture in the chosen view. `None` if there is none, or if the story is too large to draw its pictures in advance.
     pub(super) fn picture(self, run: &Run, spot: Spot) -> Option<Vec<Mark>> {
         self.view.filter(|_| Extent::suits(run.recording()))?;

@@ -10,7 +10,7 @@ use crate::stage::Picture;
 use ringside_core::{Key, NodeId};
 use ringside_scene::compare::Pair;
 use ringside_scene::narrate::Sentence;
-use ringside_scene::{Opening, Scene, Selection, StageView, View};
+use ringside_scene::{Opening, Scene, Selection, StageView, View, Waypoint};
 use ringside_sim::lesson::Spot;
 
 /// A deck, as the visitor's activity presents it.
@@ -193,6 +193,13 @@ impl<'a> Scenes<'a> {
             && self.staged_view(selection) == StageView::RING
             && playground::is_settled(self.deck, self.activity);
         is_offered.then(|| self.now(selection, |scene| scene.repairable()))?
+    }
+
+    /// The first step of the action that the playground shows at rest, if its steps can be seen in the view on the stage.
+    pub(crate) fn first_step_of_action(self) -> Option<Waypoint> {
+        let first = self.activity.first_step_of_action(self.deck)?;
+        let act = self.deck.run.action_at(first.begun())?;
+        self.kept_view().is_none_or(|view| playground::shows_steps(view, act)).then_some(first)
     }
 
     /// The caption of [`Scenes::staged_view`].

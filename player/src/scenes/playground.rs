@@ -41,7 +41,7 @@ pub(super) fn caption(deck: &Deck, activity: &Activity, scene: &Scene<'_>, view:
         return caption.and("Time stands still; Play lets it go on.");
     }
     let advice = if !view.shows_requests() && deck.playback.playing() && scene.path_of_subject().is_some() {
-        activity.keeps_tab(&deck.run).then(|| "The Ring tab shows your request.".to_owned())
+        activity.keeps_tab(&deck.run).then(|| unseen_request(deck, scene))
     } else if view == StageView::RING && is_settled(deck, activity) {
         let found_nothing = deck.run.is_preloaded() && scene.has_equal_roots();
         scene.cures().or_else(|| found_nothing.then(|| "Try “Miss a write” before a repair.".to_owned()))
@@ -51,30 +51,51 @@ pub(super) fn caption(deck: &Deck, activity: &Activity, scene: &Scene<'_>, view:
     caption.and(&advice.unwrap_or_default())
 }
 
+/// Points to the scene's request from a view that does not show it.
+fn unseen_request(deck: &Deck, scene: &Scene<'_>) -> String {
+    let is_of_experiment = running_experiment(deck).is_some_and(|running| !running.is_one_action());
+    match scene.view().op().filter(|_| is_of_experiment) {
+        Some(op) => format!("The Ring tab shows this experiment’s {}.", op.kind.name()),
+        None => "The Ring tab shows your request.".to_owned(),
+    }
+}
+
+/// Whether a view can show the steps of a request, a repair or a join.
+pub(super) fn shows_steps(view: StageView, act: &Act) -> bool {
+    if matches!(act, Act::Operation(_)) {
+        return view.shows_requests();
+    }
+    let own = if matches!(act, Act::Repair(_)) { StageView::MERKLE } else { StageView::REBALANCING };
+    [own, StageView::RING, StageView::DATACENTERS, StageView::SEQUENCE].contains(&view)
+}
+
 /// The caption beside the worst case. After a fault, it says instead how the last request would have ended.
 pub(super) fn worst_case_caption(deck: &Deck, scene: &Scene<'_>, view: StageView) -> Sentence {
     let hindsight =
         deck.stage.slider().is_none().then(|| deck.run.hindsight(scene.beat().position())).flatten();
     let Sentence { lead, rest } = hindsight.unwrap_or_else(|| view.caption(scene));
-    Sentence { lead, rest: lowered_by_n(deck).unwrap_or_default().to_owned() }.and(&rest)
+    Sentence { lead, rest }.and(&effects_of_lower_n(deck, scene).unwrap_or_default())
 }
 
-/// Says which of R and W the slider of N has taken down with it, during its drag or in the last action.
-fn lowered_by_n(Deck { run, stage, .. }: &Deck) -> Option<&'static str> {
+/// Says which of R and W the slider of N has taken down with it, during its drag or in the last action, and which copies are gone.
+fn effects_of_lower_n(Deck { run, stage, .. }: &Deck, scene: &Scene<'_>) -> Option<String> {
     let now = stage.shown_config(run);
-    let before = if stage.slider().is_some() {
-        stage.tuned_config(run)
+    let (before, since) = if stage.slider().is_some() {
+        (stage.tuned_config(run), None)
     } else {
         let last = run.recording().acts().iter().rfind(|placed| placed.after < run.position())?;
         let changes_n = matches!(&last.act, Act::Set(change) if change.n.is_some());
-        changes_n.then(|| run.snapshot_at(last.after).config.clone())?
+        changes_n.then(|| (run.snapshot_at(last.after).config.clone(), Some(last.after)))?
     };
-    match (now.n < before.n).then_some([now.r < before.r, now.w < before.w])? {
+    let lowered = match (now.n < before.n).then_some([now.r < before.r, now.w < before.w])? {
         [true, true] => Some("R and W dropped to N."),
         [true, false] => Some("R dropped to N."),
         [false, true] => Some("W dropped to N."),
         [false, false] => None,
-    }
+    };
+    let view = scene.view();
+    let gone = since.zip(view.key()).and_then(|(since, key)| view.updates_since(since, key));
+    Some(lowered.into_iter().chain(gone.as_deref()).collect::<Vec<_>>().join(" "))
 }
 
 /// Whether the clock rests where the cluster will do nothing more by itself.

@@ -8,6 +8,7 @@ use crate::activity::challenge::ChallengeState;
 use crate::activity::lesson_step::{self, LessonStep, Reader};
 use crate::activity::workbench::Sender;
 use crate::playback::transition;
+use crate::scenes::Scenes;
 use ringside_core::{Key, NodeId};
 use ringside_scene::Selection;
 use ringside_scene::narrate::Sentence;
@@ -50,9 +51,10 @@ impl Session {
         self.activity.experiment_progress(&self.deck)
     }
 
-    /// The first step of the visitor's own put, get, repair or join, while the playground shows that action at rest.
+    /// The first step of the visitor's own put, get, repair or join, while the playground shows that action at rest,
+    /// in a view that can follow it.
     pub fn first_step_of_action(&self) -> Option<ringside_scene::Waypoint> {
-        self.activity.first_step_of_action(&self.deck)
+        Scenes::of(&self.deck, &self.activity).first_step_of_action()
     }
 
     /// Whether the guide goes on by itself, while the clock stands at each step.
@@ -70,11 +72,11 @@ impl Session {
         self.activity.prelude(&self.deck)
     }
 
-    /// What leads the playground's caption: a status that the picture does not show, or what the last action has replaced of the
+    /// What leads the playground's caption: a status that the picture does not show, or what the last action has skipped or replaced of the
     /// visitor's run or settings, or else the [prelude](Session::prelude).
     pub fn notice(&self) -> Option<&str> {
         let status = self.deck.playback.status().unseen();
-        status.or_else(|| self.history.replaced(&self.deck)).or_else(|| self.prelude())
+        status.or_else(|| self.history.notice(&self.deck)).or_else(|| self.prelude())
     }
 
     /// Whether the visitor is in the workbench.

@@ -60,8 +60,12 @@ impl Session {
             Intent::Topic(None) => self.leave_topic(),
             Intent::Touch(node) => self.touch(node)?,
             Intent::Drag(drag) if deck.stage.tuning().is_some() => choices::drag(deck, activity, drag)?,
-            Intent::Drag(drag) => views::drag(deck, activity, drag),
-            Intent::Slide(slider) => response::slide(deck, activity, slider),
+            Intent::Drag(drag) => {
+                history.drag(deck, activity, |deck, activity| views::drag(deck, activity, drag));
+            }
+            Intent::Slide(slider) => {
+                history.drag(deck, activity, |deck, activity| response::slide(deck, activity, slider));
+            }
             Intent::TypeKey(text) => views::type_key(deck, activity, text),
             Intent::Workbench(true) => self.open_workbench(),
             Intent::Workbench(false) => self.close_workbench(),

@@ -9,8 +9,8 @@ use ringside_core::{Config, NodeId};
 use ringside_scene::compare::{Comparison, Pair};
 use ringside_scene::narrate::Sentence;
 use ringside_scene::{Presentation, Scene, Selection, StageView, Timeline, View};
-use ringside_sim::Snapshot;
 use ringside_sim::lesson::Spot;
+use ringside_sim::{Act, Snapshot};
 use std::rc::Rc;
 
 impl Session {
@@ -81,6 +81,11 @@ impl Session {
     /// Why [`Action::MissWrite`](crate::Action::MissWrite) is not possible with [`Session::key`] now, as a sentence; `None` if it is.
     pub fn obstacle_to_missed_write(&self) -> Option<String> {
         missed_write::obstacle(&self.deck.run, self.key())
+    }
+
+    /// The heal or the restart that ends a fault behind that [obstacle](Session::obstacle_to_missed_write), if there is one.
+    pub fn remedy_for_missed_write(&self) -> Option<Act> {
+        missed_write::remedy(&self.deck.run, self.key())
     }
 
     /// The chapters from position `origin` on, or those of the comparison.

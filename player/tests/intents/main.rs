@@ -8,6 +8,7 @@ mod experiments;
 mod moves;
 mod notices;
 mod one_stage;
+mod present;
 #[path = "../../../tests/pictures/reading.rs"]
 #[expect(dead_code, clippy::wildcard_enum_match_arm, reason = "the tests of generated stories share it")]
 mod reading;

@@ -36,7 +36,7 @@ fn an_action_says_so_exactly_if_it_drops_later_actions_or_takes_other_settings()
             let said = session.notice().unwrap_or_default().to_owned();
             let acts = session.recording().acts();
             prop_assert_eq!(said.contains(REPLACES), !acts.starts_with(&earlier), "{}", said);
-            prop_assert_eq!(said.starts_with("The right side’s settings now apply: "), is_other, "{}", said);
+            prop_assert_eq!(said.contains("The right side’s settings now apply: "), is_other, "{}", said);
             session.handle(Intent::Undo).expect("there is an action");
             prop_assert_eq!(session.recording().acts(), earlier);
             Ok(())
@@ -49,7 +49,8 @@ fn a_replacement_leads_the_caption_until_the_visitor_moves_on() {
     let rewound = [Put("tea"), Put("jam"), Go(Seek::Timeline(0.5))];
     for action in [&[Get][..], &[Try(Experiment::AddNode)], &[Slide(R, 1), Slide(R, 3)]] {
         let replaced = [&rewound[..], action].concat();
-        assert_eq!(notice(&replaced).as_deref(), Some(REPLACES), "{action:?}");
+        let told = format!("The earlier put has reached B and C. {REPLACES}");
+        assert_eq!(notice(&replaced), Some(told), "{action:?}");
         for next in [BACK, Compare] {
             assert_eq!(notice(&[&replaced[..], &[next]].concat()), None, "{action:?}, {next:?}");
         }
@@ -78,7 +79,7 @@ fn undo_names_the_settings_that_it_brings_back() {
 #[test]
 fn a_status_that_the_picture_does_not_show_leads_the_caption() {
     assert_eq!(notice(&[BACK]).as_deref(), Some("This is the beginning of the story."));
-    let mut session = after(&[Put("tea")]);
+    let mut session = after(&[Get, Put("tea")]);
     assert_eq!(session.notice(), None, "the picture shows the answer: {}", session.status());
     for intent in [Intent::Say("No message is in flight.".to_owned()), Action::CopyBranch.into()] {
         session.handle(intent).unwrap();

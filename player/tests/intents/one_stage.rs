@@ -39,7 +39,7 @@ fn on_any_seed_the_second_replica_misses_the_write_and_either_cure_mends_it() {
             session.handle(miss()).unwrap();
             assert_eq!(
                 caption(&session),
-                "The put succeeded, but B missed it. This demo turns hints off. A get or a repair can mend the stale copy on B."
+                "The put succeeded, but B missed it. Hints were off for this write. A get or a repair can mend the stale copy on B."
             );
             assert!(is_stale(&session, B) && offered(&session) == Some(B));
             assert_eq!(session.tuned_config(), start.link.file.setup().config);
@@ -209,7 +209,7 @@ fn a_crash_while_a_repair_plays_does_not_seem_to_mend_the_copy() {
         session.handle(Action::Act(act)).unwrap();
     }
     assert!(!is_stale(&session, B));
-    assert_eq!(session.notice(), Some("The repair ended first."));
+    assert_eq!(session.notice(), Some("Anti-entropy has updated B."));
 }
 
 #[test]

@@ -2,6 +2,7 @@
 
 use crate::ends::{self, Before};
 use crate::moves::{Move, caption, shown_key};
+use crate::present::{self, Shown};
 use crate::reading::Reading;
 use crate::{built_in, open, ring};
 use proptest::prelude::*;
@@ -150,7 +151,7 @@ impl Visitor {
             }
         });
         prop_assert!(checked.faults.is_empty(), "{:?}", checked.faults);
-        Ok(())
+        present::check_roles(&self.session)
     }
 
     fn send(&mut self, intent: &Intent) -> TestCaseResult {
@@ -158,6 +159,7 @@ impl Visitor {
         let made = Made::of(&self.session);
         let generation = self.session.generation();
         let earlier = Before::of(&self.session);
+        let shown = Shown::of(&self.session);
         let ends_comparison =
             matches!(intent, Intent::Touch(_)) && self.session.is_playground() && made.versus.is_some();
         if let Err(refusal) = self.session.handle(intent.clone()) {
@@ -174,6 +176,12 @@ impl Visitor {
             self.check_action(action, &before.seen)?;
             ends::check_action(&self.session, action, &earlier)?;
             if now != made || generation != self.session.generation() {
+                let is_one_act = matches!(**action, Action::Ask(_) | Action::Act(_) | Action::Set(_));
+                // A slider that returns to its first value leaves the run as it was.
+                let is_undone = self.done.last() == Some(&now);
+                if let Some(shown) = shown.filter(|_| is_one_act && !is_undone) {
+                    shown.check_skipped_work(&self.session)?;
+                }
                 self.note(action, made);
             }
         } else if ends_comparison {

@@ -151,3 +151,13 @@ fn a_change_of_settings_ends_the_search() {
     session.send(Action::Tune(Tunable::W, "3".into()));
     assert!(!session.search_on() && session.design().is_some());
 }
+
+#[test]
+fn the_violation_of_no_lost_writes_names_the_lost_write() {
+    let mut session = open("design-cart");
+    session.send(Intent::Watch(2));
+    while session.search_on() {}
+    watch(&mut session);
+    let said = caption(&session);
+    assert!(said.contains("no lost writes. Alice’s put of milk was acknowledged, and is lost."), "{said}");
+}

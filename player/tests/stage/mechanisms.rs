@@ -109,10 +109,11 @@ fn a_repair_rests_on_each_level_of_a_tree_that_is_drawn_whole() {
     let mut session = playground();
     begin(&mut session, Repair);
     let seen = watch(&mut session);
-    for level in LEVELS {
+    // Only level 1 rules out keys. The others stay for their captions.
+    for (level, least) in LEVELS.into_iter().zip([1_400, 2_400, 1_300, 1_300]) {
         let shown = seen.iter().find(|seen| seen.caption.starts_with(level));
         assert!(
-            shown.is_some_and(|seen| seen.view == StageView::MERKLE && seen.ms >= 2_400),
+            shown.is_some_and(|seen| seen.view == StageView::MERKLE && seen.ms >= least),
             "{level} {seen:#?}"
         );
     }

@@ -35,6 +35,7 @@ pub(crate) mod swap;
 pub(crate) mod tally;
 pub(crate) mod timing;
 pub(crate) mod transit;
+pub(crate) mod updates;
 pub(crate) mod versions;
 pub(crate) mod walk;
 pub(crate) mod whereabouts;

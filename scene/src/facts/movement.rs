@@ -39,6 +39,8 @@ pub(crate) struct Movement {
     pub(crate) receivers: Vec<NodeId>,
     /// The number of keys on each node when the change begins, by node index; 0 for a non-member.
     pub(crate) before: Vec<usize>,
+    /// The keys that members store when the change begins, in order.
+    original: Vec<Key>,
     /// Each copy that is to move or has moved, ordered by key.
     pub(crate) copies: Vec<MovingCopy>,
     /// Each copy whose node is a replica both before and after the change, and holds it.
@@ -205,6 +207,7 @@ impl Movement {
         let is_stranded =
             |key: &&Key| !dead.is_empty() && first.copies(key).all(|(node, ..)| dead.contains(&node));
         self.stranded = keys.iter().copied().filter(is_stranded).cloned().collect();
+        self.original = keys.iter().copied().cloned().collect();
         keys.extend(stored(latest));
         self.before =
             first.nodes.iter().map(|node| if is_member(node.id) { node.store.len() } else { 0 }).collect();
@@ -289,6 +292,19 @@ impl Movement {
         let mut deliveries = self.deliveries.borrow_mut();
         deliveries.read_to(view.trace(), view.position);
         deliveries.switched_at.filter(|end| *end <= view.position && self.phase(view) == Phase::Done)
+    }
+
+    /// How many keys a node holds that did not exist when the change began, and that the change has not brought it.
+    pub(crate) fn newer_keys(&self, view: &View<'_>, node: NodeId) -> usize {
+        let is_brought = |key: &Key| {
+            let copies = &self.copies[self.copies.partition_point(|copy| copy.key < *key)..];
+            copies.iter().take_while(|copy| copy.key == *key).any(|copy| copy.to == node)
+        };
+        if view.begun().last().is_none_or(|op| op.end_by(self.begun).is_some()) {
+            return 0;
+        }
+        let held = view.snapshot.nodes[node.index()].store.iter();
+        held.filter(|(key, _)| self.original.binary_search(key).is_err() && !is_brought(key)).count()
     }
 
     /// How many copies had stayed on their node when the change took effect.

@@ -13,6 +13,7 @@ pub(crate) mod shortfalls;
 pub mod sift;
 pub mod survival;
 pub mod text;
+mod updates;
 pub mod why;
 pub(crate) mod wording;
 

@@ -137,6 +137,16 @@ impl Scene<'_> {
         Exchange::of(self.view.trace(), root, self.view.position).have_equal_roots()
     }
 
+    /// Whether the scene's beat compares a level of two Merkle trees, and rules out some key there.
+    #[must_use]
+    pub fn narrows_search(&self) -> bool {
+        let Subject::Exchange(root) = self.beat.subject else { return false };
+        let trace = self.view.trace();
+        let exchange = Exchange::of(trace, root, self.beat.position);
+        let depth = exchange.levels.len().saturating_sub(1);
+        self.beat.compares_hashes(trace) && self.replicas(&exchange).skipped(&exchange, depth) > 0
+    }
+
     /// A stale replica of the scene's key that a repair would mend.
     #[must_use]
     pub fn repairable(&self) -> Option<NodeId> {

@@ -212,7 +212,7 @@ fn missed_write(view: &View<'_>, put: &Op) -> Option<Sentence> {
     lost.first()?;
     Some(Sentence::new(
         format!("The put succeeded, but {} missed it.", few(view, &lost)),
-        "This demo turns hints off.",
+        "Hints were off for this write.",
     ))
 }
 

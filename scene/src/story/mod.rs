@@ -11,6 +11,7 @@ pub(crate) mod conclusions;
 pub(crate) mod detail;
 mod experiment;
 mod gesture;
+pub(crate) mod handoffs;
 mod holdings;
 mod landmark;
 pub(crate) mod member;

@@ -123,15 +123,8 @@ pub(crate) fn asked(trace: &Trace, op: &Op) -> String {
 fn pending(view: &View<'_>, op: &Op) -> Sentence {
     let lead = format!("{}.", asked(view.trace(), op));
     let Some(progress) = Progress::outline(view, op) else {
-        let does = if probed(view, op).is_empty() {
-            "does not respond"
-        } else {
-            "is not a replica, and looks for one that is up"
-        };
-        let rest =
-            forwarding(view, op).unwrap_or_else(|| text::of_node(format!("{} {does}.", view.name(op.via))));
         let skips = Beliefs::of(view, op, op.via).map(|beliefs| beliefs.sentence(view));
-        return Sentence::new(lead, skips.unwrap_or_default()).and(&rest);
+        return Sentence::new(lead, skips.unwrap_or_default()).and(&way_to_coordinator(view, op));
     };
     let others = delivery::fan_out(view, op);
     let kept = discarded(view, op).unwrap_or_else(|| hints(view, op));
@@ -168,6 +161,26 @@ fn pending(view: &View<'_>, op: &Op) -> Sentence {
     Sentence::new(lead, text::of_node(rest))
 }
 
+/// What the node that a client has asked does before the request has a coordinator.
+fn way_to_coordinator(view: &View<'_>, op: &Op) -> String {
+    let mut sent = op.sent.iter().map(|id| &view.trace().message(*id).envelope);
+    let forward = sent.find(|envelope| envelope.message.kind() == Kind::Forward);
+    let has_probed = !probed(view, op).is_empty();
+    let forwarding = forwarding(view, op);
+    let has_acted = has_probed || forwarding.is_some();
+    // The probes and the forward share one sentence, so that playback need not wait for two.
+    let does = if has_acted && forward.is_some_and(|forward| goes_to_a_replica(view, op, forward.to)) {
+        "is not a replica, so it forwards it to one"
+    } else if let Some(forwarding) = forwarding {
+        return forwarding;
+    } else if has_probed {
+        "is not a replica, and looks for one that is up"
+    } else {
+        "does not respond"
+    };
+    text::of_node(format!("{} {does}.", view.name(op.via)))
+}
+
 /// Where a request was forwarded to, and why; `None` unless it has been.
 fn forwarding(view: &View<'_>, op: &Op) -> Option<String> {
     let to = delivery::sent(view, op, Kind::Forward).next()?.envelope.to;
@@ -185,11 +198,13 @@ fn forwarding(view: &View<'_>, op: &Op) -> Option<String> {
 /// Whether a write had to be forwarded to `to` because only a replica can give it a version vector, and the node that the client
 /// asked is not one.
 fn needs_a_replica(view: &View<'_>, op: &Op, to: NodeId) -> bool {
+    view.snapshot.config.versions != Versions::LastWriteWins && goes_to_a_replica(view, op, to)
+}
+
+/// Whether a write that is forwarded to `to` leaves a node that is no replica for one that is.
+fn goes_to_a_replica(view: &View<'_>, op: &Op, to: NodeId) -> bool {
     let replicas = view.snapshot.owners(&op.key);
-    op.kind.is_write()
-        && view.snapshot.config.versions != Versions::LastWriteWins
-        && replicas.contains(&to)
-        && !replicas.contains(&op.via)
+    op.kind.is_write() && replicas.contains(&to) && !replicas.contains(&op.via)
 }
 
 /// The nodes that have discarded a write so far.

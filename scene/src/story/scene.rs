@@ -242,7 +242,7 @@ impl<'a> Scene<'a> {
         match self.beat.subject {
             Subject::Request(request) => SiblingCause::of_request(&then, trace.op(request)?),
             Subject::Handoff(id) => {
-                SiblingCause::of_messages(&then, then.key()?, [trace.message(id)].into_iter())
+                SiblingCause::of_messages(&then, then.key()?, self.handoffs(id).into_iter())
             }
             Subject::Exchange(root) => {
                 let messages = Exchange::of(trace, root, then.position).messages.into_iter();

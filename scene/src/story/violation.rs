@@ -4,7 +4,7 @@ use super::Scene;
 use super::path::Phase;
 use ringside_sim::check::{Claim, Verdict};
 use ringside_sim::scenario::Expected;
-use ringside_sim::{Judgement, Op, Recording};
+use ringside_sim::{Judgement, Op, Recording, Trace};
 
 /// The longest run, in events, that is searched for a violation. The search runs the checkers many times.
 const MAX_EVENTS: u64 = 20_000;
@@ -35,6 +35,11 @@ impl Scene<'_> {
 }
 
 impl Violation {
+    /// The write whose loss violates `no-lost-writes`; `None` for another property.
+    pub(crate) fn lost_write<'a>(&self, trace: &'a Trace) -> Option<&'a Op> {
+        trace.op_named(self.judgement.ops.first().filter(|_| self.judgement.claim == Claim::NoLostWrites)?)
+    }
+
     /// The violation in a counterexample: a finished run whose scenario expects one. `None` for a lesson, which explains the
     /// violation itself.
     pub(crate) fn of_counterexample(recording: &Recording) -> Option<Self> {

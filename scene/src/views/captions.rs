@@ -5,15 +5,13 @@
 use super::common::{places, worst_case};
 use super::{gossip, merkle, rebalancing};
 use crate::View;
-use crate::facts::belief::Beliefs;
-use crate::facts::recovery::Tiding;
 use crate::narration::markdown::Styled;
 use crate::narration::narrate::{self, Sentence};
-use crate::narration::text;
+use crate::narration::{text, wording};
 use crate::story::path::{self, Phase};
 use crate::story::violation::Violation;
-use crate::story::{Gesture, Scene, Subject, conclusions, opening, requests, stop_at};
-use ringside_core::{Key, Message, NodeId, Note};
+use crate::story::{Gesture, Scene, Subject, conclusions, handoffs, opening, requests, stop_at};
+use ringside_core::{Key, NodeId, Note};
 use ringside_sim::challenge::Tunable;
 use ringside_sim::tuning::Knob;
 use ringside_sim::{Act, MessageId, NodeSnapshot, NodeState, Op, What};
@@ -57,10 +55,15 @@ impl Scene<'_> {
         }
         let usual = self.beat_caption();
         match self.violation() {
-            Some(Violation { judgement, .. }) => Sentence::new(
-                format!("✕ Violated: {}.", text::property(judgement.claim)),
-                if self.is_completed_get() { usual.whole() } else { judgement.why.clone() },
-            ),
+            Some(violation) => {
+                let lead = format!("✕ Violated: {}.", text::property(violation.judgement.claim));
+                if !self.is_completed_get() {
+                    return Sentence::new(lead, &violation.judgement.why);
+                }
+                let trace = self.view.trace();
+                let loss = violation.lost_write(trace).map(|write| wording::loss(trace, write));
+                Sentence::new(lead, loss.unwrap_or_default()).and(&usual.whole())
+            }
             None => conclusions::caption(self, &usual).unwrap_or(usual),
         }
     }
@@ -162,9 +165,7 @@ impl Scene<'_> {
         let caption = match self.beat.subject {
             Subject::Request(_) if matches!(self.action(), Some(Act::Release(_))) => None,
             Subject::Request(request) => then.trace().op(request).map(|op| self.request_caption(&then, op)),
-            Subject::Handoff(id) => {
-                handoff_caption(&then, id, self.tiding_of_beat().filter(|_| self.shows_beliefs()))
-            }
+            Subject::Handoff(id) => handoffs::caption(self, id),
             Subject::Exchange(_) => merkle::caption(self),
             Subject::Suspicion(_) => gossip::caption_of_subject(self),
             Subject::Recovery(_) => self.tiding_of_beat().map(|tiding| tiding.caption(&self.view)),
@@ -298,44 +299,6 @@ fn beliefs_at_crash(view: &View<'_>, crashed: NodeId) -> String {
         (some, all) if some == all => "The others already suspect it.".to_owned(),
         (some, all) => format!("It is already suspected by {some} of the {all} others."),
     }
-}
-
-/// The caption of a message that replays hints: while it is in flight, or once it has arrived or been lost.
-fn handoff_caption(view: &View<'_>, id: MessageId, tiding: Option<Tiding>) -> Option<Sentence> {
-    let message = view.trace().message(id);
-    let Message::Hint { hints, .. } = &message.envelope.message else { return None };
-    let holder = view.name(message.envelope.from);
-    let owner = view.name(message.envelope.to);
-    let kept = if hints.len() == 1 { "its hint".to_owned() } else { format!("{} hints", hints.len()) };
-    let Some(fate) = message.fate.filter(|fate| fate.position <= view.position) else {
-        let is_back = view.snapshot.reachable(message.envelope.from, message.envelope.to);
-        let skipped = Beliefs::behind_handoff(view, message).map(|beliefs| beliefs.in_retrospect(view));
-        // The gossip that sets off a handoff has no beat of its own.
-        let hearsay = tiding
-            .filter(|it| it.about.contains(&message.envelope.to) && it.from != message.envelope.to)
-            .map(|it| format!("{holder} has heard of {owner} from {}.", view.name(it.from)));
-        let rest = skipped
-            .or(hearsay)
-            .or_else(|| is_back.then(|| format!("{owner} is reachable again.")))
-            .unwrap_or_default();
-        return Some(Sentence::new(format!("{holder} replays {kept} to {owner}."), rest));
-    };
-    let notes = &view.trace().event(fate.position)?.notes;
-    let merged = |wanted| {
-        notes
-            .iter()
-            .filter(|note| matches!(note, Note::HintMerged { changed, .. } if *changed == wanted))
-            .count()
-    };
-    let rest = match (merged(true), merged(false)) {
-        _ if fate.lost.is_some() => "The message was lost.".to_owned(),
-        (0, 0) => format!("{owner} did not take it."),
-        (0, _) => format!("That changed nothing at {owner}."),
-        _ if let Some(beliefs) = Beliefs::behind_handoff(view, message) => beliefs.in_retrospect(view),
-        (1, _) => format!("{owner} now has the write it missed."),
-        _ => format!("{owner} now has the writes it missed."),
-    };
-    Some(Sentence::new(format!("{holder} replayed {kept} to {owner}."), rest))
 }
 
 /// The caption that names the replicas of the view's key, or else of each key that the file places. `None` if it places none, or too

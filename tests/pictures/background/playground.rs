@@ -233,7 +233,7 @@ fn a_higher_n_plays_its_transfer_and_rests_on_the_worst_case() {
 
 #[test]
 fn a_lower_n_says_what_else_it_has_lowered() {
-    assert_says(&[slide(N, 1)], &["R and W dropped to N."]);
+    assert_says(&[slide(N, 1)], &["R and W dropped to N. A copy is gone from B and C."]);
     assert_says(&[slide(W, 3), slide(N, 2)], &["W dropped to N."]);
     assert_says(&[slide(N, 2), slide(R, 1)], &["!dropped to N"]);
 }

@@ -5,7 +5,7 @@ use ringside_core::{Key, Message, NodeId, Ring, Transfer};
 
 use super::gossip::is_in_condition;
 use super::{Rule, Shown, count, number};
-use crate::pictures::balance::placement::Rebalance;
+use crate::pictures::balance::placement::{Rebalance, stores};
 use crate::pictures::balance::rebalancing::{is_done, is_percent, share};
 
 pub(super) const RULES: [&[Rule]; 4] = [BARS, RING, KEYS, REST];
@@ -35,7 +35,10 @@ const BARS: &[Rule] = &[
         let is_true = |part: &str| match part.strip_suffix(" before") {
             Some(before) => keys_before(s, node) == number(before),
             None if part == "but is no longer a member" => !s.reading().now.plan.has(node),
-            None => count(part, "key") == Some(s.state(node).store.len()),
+            None if let Some(newer) = part.strip_prefix("and ") => {
+                count(newer, "newer key") == Some(newer_keys(s, node))
+            }
+            None => count(part, "key") == Some(keys_now(s, node)),
         };
         Some(said[1].split(", ").all(is_true))
     }),
@@ -46,9 +49,12 @@ const BARS: &[Rule] = &[
     ("{} %", |s, said| Some(is_percent(said[0], share(ring(s), of_bar(s)?)))),
     ("{} → {}", |s, said| {
         let node = of_bar(s)?;
-        Some([number(said[0])?, number(said[1])?] == [keys_before(s, node)?, s.state(node).store.len()])
+        Some([number(said[0])?, number(said[1])?] == [keys_before(s, node)?, keys_now(s, node)])
     }),
-    ("{}", |s, said| Some(number(said[0])? == s.state(of_bar(s)?).store.len())),
+    ("{}", |s, said| Some(number(said[0])? == keys_now(s, of_bar(s)?))),
+    ("Keys{}, without newer ones", |s, _| {
+        Some(s.reading().run.setup().nodes().any(|node| newer_keys(s, node) > 0))
+    }),
     ("unused{}", |s, _| {
         let node = of_bar(s)?;
         Some(!s.reading().now.plan.has(node) && !s.state(node).store.is_empty())
@@ -186,6 +192,22 @@ fn change<'a>(s: &Shown<'a>) -> Option<Rebalance<'a>> {
 
 fn keys_before(s: &Shown<'_>, node: NodeId) -> Option<usize> {
     Some(s.reading().run.snapshot(change(s)?.begun).nodes[node.index()].store.len())
+}
+
+fn keys_now(s: &Shown<'_>, node: NodeId) -> usize {
+    s.state(node).store.len() - newer_keys(s, node)
+}
+
+/// The keys on a node that no member had when the change began, and that the change has not moved there.
+fn newer_keys(s: &Shown<'_>, node: NodeId) -> usize {
+    let Some(change) = change(s).filter(|_| s.lines[0] != "Change aborted.") else { return 0 };
+    let then = s.reading().run.snapshot(change.begun);
+    let moving = change.moving();
+    let is_newer = |key: &Key| {
+        !change.old.members().iter().any(|member| stores(&then, *member, key))
+            && !moving.contains(&(key, node))
+    };
+    s.state(node).store.iter().filter(|(key, _)| is_newer(key)).count()
 }
 
 /// The node whose bar a label belongs to: it is named to the left of the label, below the chart's title.

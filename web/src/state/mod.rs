@@ -16,4 +16,4 @@ pub(crate) mod visit;
 pub(crate) use mode::{Depth, Mode, Screen};
 pub(crate) use panel::Panel;
 pub(crate) use tabs::{ClusterTab, Tab};
-pub(crate) use ui::{OpenDialog, ThemeChoice, Ui, UiAction};
+pub(crate) use ui::{OpenDialog, SUGGESTED_VALUES, ThemeChoice, Ui, UiAction};

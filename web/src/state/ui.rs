@@ -142,7 +142,7 @@ pub(crate) enum UiAction {
 }
 
 /// The values that the form suggests for successive puts. They differ, so that a stale value never looks like the current one.
-const SUGGESTED_VALUES: [&str; 6] = ["honey", "rice", "salt", "oats", "figs", "beans"];
+pub(crate) const SUGGESTED_VALUES: [&str; 6] = ["honey", "rice", "salt", "oats", "figs", "beans"];
 
 impl Default for Ui {
     fn default() -> Self {

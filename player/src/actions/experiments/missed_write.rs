@@ -1,7 +1,7 @@
 //! *Miss a write*: a put that leaves one replica stale, with nothing on its way to mend it.
 
 use super::recipes::{await_fallbacks, coordinator, needs_two, recover};
-use super::rehearsal::Rehearsal;
+use super::rehearsal::{Rehearsal, VALUES};
 use crate::actions::requests::{self, Request, checked_key};
 use crate::actions::turn::{self, Turn};
 use crate::actions::{guide, response, sender};
@@ -11,9 +11,11 @@ use crate::deck::Deck;
 use crate::playback::Motion;
 use crate::refusal::Refusal;
 use crate::run::{CLIENT, Run};
-use ringside_core::{Config, Key, Kind, NodeId, Quorum, Span};
+use ringside_core::{Config, Key, Kind, NodeId, Quorum, Span, Value};
 use ringside_scene::Experiment;
-use ringside_sim::{Act, ConfigChange, Matcher, OpOutcome, Operation, Snapshot, plural};
+use ringside_sim::{
+    Act, ConfigChange, Matcher, NodeState, OpOutcome, Operation, OperationKind, Snapshot, plural,
+};
 
 pub(in crate::actions) fn run(
     deck: &mut Deck,
@@ -42,6 +44,19 @@ pub(crate) fn obstacle(run: &Run, key: &str) -> Option<String> {
     victim(&run.snapshot(), &key, sender::coordinator(run, Via::Replica, &key)?).err()
 }
 
+/// The heal or the restart that brings back a replica of the typed key, while no replica can miss a write.
+pub(crate) fn remedy(run: &Run, key: &str) -> Option<Act> {
+    obstacle(run, key)?;
+    let key = checked_key(key).ok()?;
+    let now = run.snapshot();
+    let via = sender::coordinator(run, Via::Replica, &key)?;
+    let replicas = now.owners(&key);
+    if replicas.iter().any(|node| now.side(*node) != now.side(via)) {
+        return Some(Act::Heal);
+    }
+    replicas.into_iter().find(|node| now.nodes[node.index()].state == NodeState::Down).map(Act::Restart)
+}
+
 /// The replica that is to miss a put through `via`: the second of those that `via` reaches.
 fn victim(now: &Snapshot, key: &Key, via: NodeId) -> Result<NodeId, String> {
     let replicas = now.owners(key);
@@ -68,12 +83,13 @@ pub(super) fn perform_with_any_value(rehearsal: &mut Rehearsal, key: &Key) -> Re
     perform(rehearsal, put)
 }
 
-fn perform(rehearsal: &mut Rehearsal, put: Operation) -> Result<(), String> {
+fn perform(rehearsal: &mut Rehearsal, mut put: Operation) -> Result<(), String> {
     // A coordinator sends nothing to a restarted replica that it still suspects, and the drop would then hit a later put.
     recover(rehearsal)?;
     rehearsal.postpone(Span::ZERO)?;
     let now = rehearsal.snapshot();
     let victim = victim(&now, &put.key, put.via)?;
+    make_value_new(&mut put, &now, victim);
     // A sloppy quorum needs hints.
     let without_hints = Config { hinted_handoff: false, quorum: Quorum::Strict, ..now.config.clone() };
     let switch = |rehearsal: &mut Rehearsal, from: &Config, to: &Config| {
@@ -99,4 +115,16 @@ fn perform(rehearsal: &mut Rehearsal, put: Operation) -> Result<(), String> {
     }
     switch(rehearsal, &without_hints, &now.config)?;
     rehearsal.act(Act::Note)
+}
+
+/// Replaces the value of a put if the victim holds it already. That replica would be stale, and yet look like the others.
+fn make_value_new(put: &mut Operation, now: &Snapshot, victim: NodeId) {
+    let held = now.nodes[victim.index()].store.get(&put.key);
+    let is_held = |value: &Value| held.is_some_and(|held| held.values().any(|own| own == value));
+    if let OperationKind::Put { value, .. } | OperationKind::PutAt { value, .. } = &mut put.kind
+        && is_held(value)
+        && let Some(other) = VALUES.into_iter().map(Value::new).find(|other| !is_held(other))
+    {
+        *value = other;
+    }
 }

@@ -10,7 +10,7 @@ use ringside_sim::{
 };
 
 /// The values that experiments write, in turn.
-const VALUES: [&str; 7] = ["tea", "jam", "rice", "figs", "oats", "salt", "kale"];
+pub(super) const VALUES: [&str; 7] = ["tea", "jam", "rice", "figs", "oats", "salt", "kale"];
 /// The longest that an experiment waits for anything, in simulated time.
 const PATIENCE: Span = Span::from_secs(120);
 

@@ -79,6 +79,8 @@ impl Bars {
             |movement: &Movement| movement.phase(view) == Phase::Done && movement.awaits_cleanup(view);
         let note = if movement.is_some_and(awaits_cleanup) {
             ", before cleanup".to_owned()
+        } else if loads.iter().any(|load| load.newer > 0) {
+            ", without newer ones".to_owned()
         } else {
             max_over_min(view, &loads).unwrap_or_default()
         };
@@ -159,7 +161,7 @@ impl Bars {
         let widest = numbers.width(&self.measure.words(if has_changed { most - 1 } else { most }, most));
         let end = room.right() - 4.0;
         let mut start = end;
-        for (Load { node, before, now, is_unused }, at) in rows.all() {
+        for (Load { node, before, now, is_unused, .. }, at) in rows.all() {
             // The numbers are to the left of the bars. With a fixed scale most bars are short, and a column of numbers on the
             // right would be far from them.
             let number = bar_label(view, node, at, rows.height, canvas).moved(widest - 2.0, 0.0);

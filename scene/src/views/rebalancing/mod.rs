@@ -131,6 +131,8 @@ struct Load {
     node: NodeId,
     before: usize,
     now: usize,
+    /// The keys that clients have added since the change began. They are not the change's doing, so `now` leaves them out.
+    newer: usize,
     /// Whether `now` counts keys on the disk of a former member, which no request reads.
     is_unused: bool,
 }
@@ -140,12 +142,16 @@ fn loads(view: &View<'_>, movement: Option<&Movement>) -> Vec<Load> {
     let is_done = movement.is_some_and(|movement| movement.phase(view) == Phase::Done);
     let load = |node: &ringside_sim::NodeSnapshot| {
         let before = movement.map_or(node.store.len(), |movement| movement.before[node.id.index()]);
-        let now = node.store.len();
+        let newer = movement
+            .filter(|it| it.phase(view) != Phase::Aborted)
+            .map_or(0, |movement| movement.newer_keys(view, node.id));
+        let now = node.store.len() - newer;
         // A node that left with an earlier change may not know that yet, but its keys no longer count.
         (view.snapshot.plan.has(node.id) || node.state == NodeState::Joining || before > 0).then_some(Load {
             node: node.id,
             before,
             now,
+            newer,
             is_unused: is_done && now > 0 && !view.snapshot.plan.has(node.id),
         })
     };
@@ -159,7 +165,13 @@ fn shares(view: &View<'_>, movement: Option<&Movement>) -> Vec<Load> {
         let now = balance.shares().iter().find(|(member, _)| *member == node).map_or(0, |(_, part)| *part);
         let before = movement.map_or(now, |movement| movement.part_before(node));
         let counts = view.snapshot.plan.has(node) || view.state(node).is_moving() || before > 0;
-        counts.then_some(Load { node, before: percent(before), now: percent(now), is_unused: false })
+        counts.then_some(Load {
+            node,
+            before: percent(before),
+            now: percent(now),
+            newer: 0,
+            is_unused: false,
+        })
     };
     view.setup().nodes().filter_map(share).collect()
 }
@@ -258,12 +270,14 @@ fn describe(scene: &Scene<'_>) -> Vec<String> {
             lines.push(format!("{} is the first replica for {now} % of the ring{earlier}.", view.name(node)));
         }
     } else {
-        for Load { node, before, now, is_unused } in
+        for Load { node, before, now, newer, is_unused } in
             loads(view, movement.as_deref()).into_iter().take(DESCRIBED)
         {
             let earlier = if before == now { String::new() } else { format!(", {} before", grouped(before)) };
             let unused = if is_unused { ", but is no longer a member" } else { "" };
-            lines.push(format!("{} holds {}{earlier}{unused}.", view.name(node), counted(now, "key")));
+            let newer =
+                if newer == 0 { String::new() } else { format!(", and {}", counted(newer, "newer key")) };
+            lines.push(format!("{} holds {}{earlier}{newer}{unused}.", view.name(node), counted(now, "key")));
         }
     }
     if let Some(movement) = movement.filter(|movement| movement.phase(view) != Phase::Aborted) {

@@ -79,6 +79,9 @@ fn miss_write(page: &Page) -> Html {
     if !page.session().is_preloaded() {
         return Html::default();
     }
+    if let Some(remedy) = page.session().remedy_for_missed_write() {
+        return end_fault(page, remedy);
+    }
     let obstacle = page.session().obstacle_to_missed_write();
     let is_off = obstacle.is_some();
     let page = page.clone();
@@ -91,6 +94,21 @@ fn miss_write(page: &Page) -> Html {
     html! {
         <button type="button" class="miss" aria-disabled={is_off.then_some("true")} title={obstacle} {onclick}>{ Experiment::MissWrite.label() }</button>
     }
+}
+
+/// The button that stands in for *Miss a write* while a partition or a crash rules that out.
+fn end_fault(page: &Page, remedy: Act) -> Html {
+    let label = match remedy.starts() {
+        Some(node) => format!("Restart {}", page.session().recording().labels().get(node)),
+        None => "Heal".to_owned(),
+    };
+    let page = page.clone();
+    let onclick = Callback::from(move |_: MouseEvent| {
+        page.dispatch(UiAction::Clear);
+        page.send(Action::Act(remedy.clone()));
+        scrolling::show_picture();
+    });
+    html! { <button type="button" class="miss" {onclick}>{ label }</button> }
 }
 
 /// A hint that names the faults that the ring currently accepts.

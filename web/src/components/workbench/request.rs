@@ -5,7 +5,7 @@ use crate::components::scrolling;
 use crate::components::widgets::controls::List;
 use crate::components::widgets::disclosure::Disclosure;
 use crate::hooks::{Page, use_page};
-use crate::state::{Mode, UiAction};
+use crate::state::{Mode, SUGGESTED_VALUES, UiAction};
 use ringside_core::{Key, NodeId};
 use ringside_player::{Action, Intent, Request, Via};
 use ringside_sim::recording::{check_key, check_value};
@@ -82,7 +82,7 @@ pub(crate) fn RequestForm(props: &RequestFormProps) -> Html {
             }
             <form id={FORM} class="request panel" aria-label="Request" onsubmit={submit}>
                 <h2>{ "Write and read" }</h2>
-                <div class="fields">
+                <div class="fields" onfocusin={select_suggestion()} onclick={select_suggestion()}>
                     { field("Key", "key", typed_key, key_error, type_key) }
                     { field("Value", "value", value, value_error, type_value) }
                 </div>
@@ -92,6 +92,18 @@ pub(crate) fn RequestForm(props: &RequestFormProps) -> Html {
             </form>
         </>
     }
+}
+
+/// Selects a suggested value, so that typing replaces it. A click needs this too: WebKit places its caret after the focus event.
+fn select_suggestion<E: TargetCast + 'static>() -> Callback<E> {
+    Callback::from(|event: E| {
+        let input = event.target_dyn_into::<HtmlInputElement>();
+        if let Some(input) =
+            input.filter(|input| input.id() == "value" && SUGGESTED_VALUES.contains(&&*input.value()))
+        {
+            input.select();
+        }
+    })
 }
 
 /// An error message as a sentence: capitalized, with a full stop.
