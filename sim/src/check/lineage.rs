@@ -34,6 +34,13 @@ impl Recording {
         Lineage { key, history: History::of_some(self.setup(), self.trace(), position, writes) }
     }
 
+    /// The writes of all keys that violate `no-lost-writes` in a snapshot of this run, in the order in which they were found missing.
+    #[must_use]
+    pub fn lost_writes<'a>(&'a self, snapshot: &'a Snapshot) -> Vec<&'a Op> {
+        let history = History::of(self.setup(), self.trace(), snapshot.position);
+        no_lost_writes::lost(&history, snapshot).into_iter().map(|lost| lost.op).collect()
+    }
+
     /// A write that was acknowledged before `get` began, and that `get` missed. `None` unless the get is a stale read.
     #[must_use]
     pub fn missed_write<'a>(&'a self, get: &'a Op) -> Option<&'a Op> {

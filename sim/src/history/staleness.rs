@@ -26,10 +26,10 @@ pub enum Staleness {
         /// The position at which the node collected the tombstone.
         position: u64,
     },
-    /// A replica acknowledged the write, but its reply to the get did not contain the write.
+    /// A replica acknowledged the write or received it with a range, but its reply to the get did not contain the write.
     #[non_exhaustive]
     NotKept {
-        /// The replica that acknowledged the write.
+        /// The replica that had the write.
         node: NodeId,
         /// How the replica lost the write; `None` if an unsafe versioning rule discarded the write.
         loss: Option<Removal>,

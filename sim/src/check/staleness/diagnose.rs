@@ -11,7 +11,7 @@ use crate::history::staleness::{Misorder, Removal, Staleness};
 use crate::history::trace::{Op, OpKind, What};
 use crate::model::act::Act;
 use crate::model::references::OpOutcome;
-use ringside_core::{Change, Level, Message, NodeId, Note, Siblings};
+use ringside_core::{Change, Level, Message, NodeId, Note, Siblings, Transfer};
 
 /// Why a get missed a write regardless of which replicas the write had reached: another write outranked it, merging the replies
 /// dropped it, or it is a delete whose tombstone was collected.
@@ -42,6 +42,7 @@ pub(in crate::check) fn of_acknowledged<'a>(
         .or_else(|| fallback_in_shared_slot(&write, get))
         .or_else(|| no_overlap(history, &write, get))
         .or_else(|| pending_owner(&write))
+        .or_else(|| lost_by_new_owner(history, &write, get))
         .or_else(|| moved(history, &write, get))
 }
 
@@ -56,9 +57,14 @@ fn outranked<'a>(history: &History<'a>, write: &'a Op, get: &EndedRequest<'a>) -
     });
     let written = sent.next().or_else(|| history.end(write)?.returned.as_ref());
     let kept = written.into_iter().flat_map(Siblings::versions).filter_map(|version| history.writer(version));
-    history.returned(Get { op: get.op, end: get.end }).chain(kept).find_map(|winner| {
-        Some(Staleness::Outranked { winner: winner.request, why: Misorder::of(history, write, winner)? })
-    })
+    history
+        .returned(Get { op: get.op, end: get.end })
+        .chain(kept)
+        .find_map(|winner| outranked_by(history, write, winner))
+}
+
+fn outranked_by(history: &History<'_>, write: &Op, winner: &Op) -> Option<Staleness> {
+    Some(Staleness::Outranked { winner: winner.request, why: Misorder::of(history, write, winner)? })
 }
 
 /// Diagnoses a get that returned a deleted value after one of the nodes that replied had collected the tombstone.
@@ -88,6 +94,30 @@ fn not_kept(history: &History<'_>, write: &EndedRequest<'_>, get: &EndedRequest<
         .or_else(|| Some(Staleness::NotKept { node: *shared.first()?, loss: None }))
 }
 
+/// Finds a node in the get's quorum that had received the write with a range, and has lost it since. The change of the ring is then
+/// not to blame.
+fn lost_by_new_owner(
+    history: &History<'_>,
+    write: &EndedRequest<'_>,
+    get: &EndedRequest<'_>,
+) -> Option<Staleness> {
+    (write.op.start_at..get.op.start_at).find_map(|position| {
+        let event = history.trace.event(position)?;
+        let What::Delivered(id) = event.what else { return None };
+        let envelope = &history.trace.message(id).envelope;
+        let Message::Transfer(Transfer::Batch { keys, .. } | Transfer::Owed { keys, .. }) = &envelope.message
+        else {
+            return None;
+        };
+        let is_accepted =
+            |note: &Note| matches!(note, Note::BatchReceived { .. } | Note::OwedReceived { .. });
+        let has_received = get.end.replies.contains(&envelope.to)
+            && event.notes.iter().any(is_accepted)
+            && keys.iter().flat_map(|(_, held)| held.versions()).any(|it| it.request == write.op.request);
+        has_received.then(|| lost_at(history, write.op, (envelope.to, position), get))?
+    })
+}
+
 /// Finds a replica in the get's quorum that acknowledged a write and then lost it, even if the write as a whole timed out.
 pub(in crate::check) fn lost_after_ack<'a>(
     history: &History<'a>,
@@ -95,7 +125,7 @@ pub(in crate::check) fn lost_after_ack<'a>(
     get: &EndedRequest<'a>,
 ) -> Option<Staleness> {
     not_kept(history, &EndedRequest::of(history, write)?, get)
-        .filter(|cause| matches!(cause, Staleness::NotKept { loss: Some(_), .. }))
+        .filter(|cause| !matches!(cause, Staleness::NotKept { loss: None, .. }))
 }
 
 /// Finds how `node` lost a write between the position `since`, at which it had the write, and the end of the get.
@@ -125,15 +155,20 @@ pub(in crate::check) fn lost_at(
     // A lost disk is not to blame if the node had already forgotten the key.
     let until = of_disk.map_or(until, |(position, _)| position);
     let mut there = noted(trace, since, until).filter(|(_, at, _)| *at == node);
+    let not_kept = |loss| Staleness::NotKept { node, loss: Some(loss) };
     let forgotten = there.find_map(|(position, _, note)| {
-        if matches!(note, Note::Collected { key, .. } if *key == write.key) {
-            return Some(Removal::Collected(position));
+        if let Note::Collected { key, versions, .. } = note
+            && *key == write.key
+        {
+            // A tombstone with a later timestamp had discarded the write, whether it was collected or not.
+            let mut deletes = versions.versions().iter().filter_map(|version| history.writer(version));
+            let outranked = deletes.find_map(|delete| outranked_by(history, write, delete));
+            return Some(outranked.unwrap_or(not_kept(Removal::Collected(position))));
         }
         matches!(note, Note::RangeDropped { keys, .. } if keys.contains(&write.key))
-            .then_some(Removal::Dropped(position))
+            .then_some(not_kept(Removal::Dropped(position)))
     });
-    let loss = forgotten.or(of_disk.map(|(_, loss)| loss))?;
-    Some(Staleness::NotKept { node, loss: Some(loss) })
+    forgotten.or(of_disk.map(|(_, loss)| not_kept(loss)))
 }
 
 fn hint_ack(history: &History<'_>, write: &EndedRequest<'_>) -> Option<Staleness> {

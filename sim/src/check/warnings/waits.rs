@@ -16,10 +16,43 @@ pub struct Waits<'a> {
     pub snapshot: &'a Snapshot,
 }
 
-fn waits_for(change: &str, held: &str) -> String {
-    let mut told = format!("{change} waits for {held}.");
-    told[..1].make_ascii_uppercase();
-    told
+/// A membership change that a silent node blocks.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Wait {
+    change: String,
+    blocker: Blocker,
+}
+
+/// A silent node, with the clause that says why it is needed and why it is silent.
+#[derive(Clone, Debug, PartialEq, Eq)]
+struct Blocker {
+    node: NodeId,
+    clause: String,
+}
+
+impl Wait {
+    fn new(mut change: String, blocker: Blocker) -> Self {
+        change[..1].make_ascii_uppercase();
+        Self { change, blocker }
+    }
+
+    /// The node that the change waits for.
+    #[must_use]
+    pub const fn node(&self) -> NodeId {
+        self.blocker.node
+    }
+
+    /// The change, as the beginning of a sentence: `The join of F`.
+    #[must_use]
+    pub fn change(&self) -> &str {
+        &self.change
+    }
+
+    /// `The join of F waits for C, which has a range for F and is down.`
+    #[must_use]
+    pub fn sentence(&self) -> String {
+        format!("{} waits for {}.", self.change, self.blocker.clause)
+    }
 }
 
 impl<'a> Waits<'a> {
@@ -53,11 +86,15 @@ impl<'a> Waits<'a> {
     /// A sentence for each membership change that is blocked by a silent node.
     #[must_use]
     pub fn blocked(self) -> Vec<String> {
+        self.all().iter().map(Wait::sentence).collect()
+    }
+
+    /// The membership changes that are blocked by a silent node.
+    #[must_use]
+    pub fn all(self) -> Vec<Wait> {
         let Snapshot { plan, nodes, config, .. } = self.snapshot;
         let Some(newest) = self.newest() else { return Vec::new() };
-        let decides = claimant(&newest.members);
-        let decides = decides
-            .and_then(|node| Some(format!("{} and {}", self.decider(node), self.silent(node, newest.id)?)));
+        let decides = claimant(&newest.members).and_then(|node| self.silent_decider(node, newest.id));
         let Some(held) = decides.or_else(|| self.silent_one()) else { return self.unheard(newest) };
         let changes: Vec<String> = if let Some(change) = plan.pending() {
             vec![self.change(change)]
@@ -67,19 +104,23 @@ impl<'a> Waits<'a> {
             let raised = (config.n > plan.replicas()).then(|| self.change(&Change::Replicas(config.n)));
             wished.chain(raised).collect()
         };
-        changes.into_iter().map(|change| waits_for(&change, &held)).collect()
+        changes.into_iter().map(|change| Wait::new(change, held.clone())).collect()
     }
 
-    /// A sentence for each node whose request to join or leave cannot reach the node that decides on it.
-    fn unheard(self, newest: &NodeSnapshot) -> Vec<String> {
+    /// Each new owner that still awaits keys in the pending change, with a source of those keys.
+    pub fn transfers(self) -> impl Iterator<Item = (NodeId, NodeId)> {
+        self.receivers().flat_map(|to| unfinished_sources(to).map(|from| (to.id, from)))
+    }
+
+    /// The requests to join or leave that cannot reach the node that decides on them.
+    fn unheard(self, newest: &NodeSnapshot) -> Vec<Wait> {
         let Snapshot { plan, nodes, .. } = self.snapshot;
         let unheard = |node: &NodeSnapshot| {
             let is_granted = plan.pending().is_some_and(|change| change.concerns(node.id));
             let want = node.members.wish(node.id).filter(|_| node.runs() && !is_granted)?;
             newest.members.wish(node.id).is_none().then_some(())?;
             let decides = claimant(&newest.members)?;
-            let held = format!("{} and {}", self.decider(decides), self.silent(decides, node.id)?);
-            Some(waits_for(&self.wish(node.id, want), &held))
+            Some(Wait::new(self.wish(node.id, want), self.silent_decider(decides, node.id)?))
         };
         nodes
             .iter()
@@ -98,10 +139,16 @@ impl<'a> Waits<'a> {
         format!("{}, which coordinates membership changes", self.setup.name(node))
     }
 
+    /// The node that decides on changes, if `listener` cannot hear from it.
+    fn silent_decider(self, node: NodeId, listener: NodeId) -> Option<Blocker> {
+        self.silent(node, listener)
+            .map(|why| Blocker { node, clause: format!("{} and {why}", self.decider(node)) })
+    }
+
     /// What the pending change waits for: a silent node, or the receivers that do not have all their keys yet. `None` if all
     /// have them.
     fn holds_up(self) -> Option<String> {
-        self.silent_one().or_else(|| {
+        self.silent_one().map(|blocker| blocker.clause).or_else(|| {
             let names: Vec<NodeId> = self.receivers().map(|node| node.id).collect();
             let all = || format!("{} to receive all keys of their new ranges", nodes(self.setup, &names));
             (!names.is_empty()).then(all)
@@ -121,22 +168,23 @@ impl<'a> Waits<'a> {
     }
 
     /// The first silent node that the pending change needs, and why nothing comes from it.
-    fn silent_one(self) -> Option<String> {
+    fn silent_one(self) -> Option<Blocker> {
         self.receivers().find_map(|to| {
             let name = self.setup.name(to.id);
             let heard_by = self.newest().map_or(to.id, |newest| newest.id);
             if let Some(why) = self.silent(to.id, heard_by) {
-                return Some(format!("{name}, which is to get a range and {why}"));
+                return Some(Blocker {
+                    node: to.id,
+                    clause: format!("{name}, which is to get a range and {why}"),
+                });
             }
-            let receiving = to.mind.as_ref().and_then(|mind| mind.transfers.receiving());
-            let missing = receiving.into_iter().flat_map(|receiving| receiving.sources());
-            let missing = missing.filter(|(_, source)| !source.done).map(|(from, _)| from);
             // Blame a silent source only if all unfinished sources are silent: while one still sends, the others may not be
             // needed.
             let silent: Option<Vec<_>> =
-                missing.map(|from| Some((from, self.sends_nothing(from, to.id)?))).collect();
+                unfinished_sources(to).map(|from| Some((from, self.sends_nothing(from, to.id)?))).collect();
             let (from, why) = silent?.into_iter().next()?;
-            Some(format!("{}, which has a range for {name} and {why}", self.setup.name(from)))
+            let clause = format!("{}, which has a range for {name} and {why}", self.setup.name(from));
+            Some(Blocker { node: from, clause })
         })
     }
 
@@ -180,4 +228,11 @@ impl<'a> Waits<'a> {
     fn cut_off(self, from: NodeId) -> String {
         format!("is cut off from {}", self.setup.name(from))
     }
+}
+
+/// The nodes from which a new owner has not received all keys yet.
+fn unfinished_sources(to: &NodeSnapshot) -> impl Iterator<Item = NodeId> {
+    let receiving = to.mind.as_ref().and_then(|mind| mind.transfers.receiving());
+    let sources = receiving.into_iter().flat_map(|receiving| receiving.sources());
+    sources.filter(|(_, source)| !source.done).map(|(from, _)| from)
 }
