@@ -1,7 +1,7 @@
 // The Editor: a scenario's text, and beside it what a reader of its fence sees. The page loads it on demand.
 //
-// The text decides everything but the moment. That also follows the cursor and the player, and enters the fence when it
-// is copied or exported.
+// The text decides everything but the moment. The preview follows the cursor and the player. Only a moment that was chosen in the
+// player enters the fence, when that is copied or exported.
 
 import { choosesMoments } from "../embed/attributes.js";
 import { fetched, messageOf, textOf } from "../embed/files.js";
@@ -36,11 +36,11 @@ class Editor {
   #dialog;
   /** @type {Field} */
   #field;
-  /** @type {string | undefined} The moment on display, unless it is the text's own. */
+  /** @type {string | undefined} The moment to which the author has played, stepped or scrubbed. */
   #at;
   /** @type {number | undefined} The step that the cursor is in. */
   #step;
-  /** Whether the moment is that of this step. */
+  /** Whether the preview shows this step. The fence never gets that moment. */
   #followsCursor = false;
   /** The text that the moment was chosen for. */
   #drawn = "";
@@ -194,7 +194,7 @@ class Editor {
   #setMoment(at, followsCursor = false) {
     [this.#at, this.#followsCursor] = [at, followsCursor];
     this.#parts.moment.textContent = at ? `at=${at}` : "";
-    this.#parts.reset.hidden = !at;
+    this.#parts.reset.hidden = !at && !followsCursor;
   }
 
   /** @param {string} words */
@@ -264,7 +264,7 @@ class Editor {
     const fence = atMoment(text, outcome.at);
     if (outcome.still) this.#preview.showStill(outcome.still, () => this.#attempt(() => this.#preview.show(fence, signal)));
     else await this.#preview.show(fence, signal);
-    this.#setMoment(outcome.at, this.#followsCursor);
+    this.#setMoment(this.#at, this.#followsCursor);
     if (!outcome.still) drafts.showed(fence);
     this.#complain(undefined);
     this.#parts.advice.textContent = outcome.advice ?? "";
@@ -273,6 +273,7 @@ class Editor {
 
   /** The fence of the picture. A player may stand between events of one time, so the picture is made again from it. */
   async #settled() {
+    this.#followsCursor = false;
     this.#refresh();
     const shown = await this.#shown;
     if (!shown) throw new Error("the text has a mistake; correct it first.");
@@ -312,7 +313,7 @@ class Editor {
     const fences = this.#settled().then(({ text, view }) => {
       // At a given moment, a player follows the narration and a still would show the ring.
       const still = withOptions(text, { view });
-      // A GIF ends at its moment, and the cursor should not cut the story short.
+      // A GIF ends at its moment, and a look at one step should not cut the story short.
       return { svg: still, png: still, html: text, gif: typed };
     });
     this.#dialog.open({ typed, fences, dark: isDark(this.#parts.room) });

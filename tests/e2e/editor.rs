@@ -119,11 +119,14 @@ fn a_typed_scenario_with_a_corrected_mistake_gives_a_fence_with_the_same_picture
     page.get("tablist", "View").get("tab", "Sequence").click();
     page.combobox("Controls").choose("full");
     let fence = copied(page);
-    for part in ["view=spacetime", "controls=full", " at=", "# mine"] {
+    for part in ["view=spacetime", "controls=full", "# mine"] {
         assert!(fence.contains(part), "no {part} in {fence}");
     }
-    wait_caption(page, "B goes down.");
+    assert!(!fence.contains(" at="), "the cursor has set a moment: {fence}");
     assert_eq!(picture(page), picture_of(&fence));
+    page.button("Step back").click();
+    page.button("Reset the moment").wait();
+    assert!(copied(page).contains(" at="), "a step sets the moment");
     page.assert_no_errors();
 }
 

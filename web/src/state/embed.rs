@@ -58,7 +58,7 @@ impl Embedded {
         };
         format!(
             "<iframe src=\"{address}\" width=\"640\" height=\"{height}\" title=\"{title}\" \
-             loading=\"lazy\" allowfullscreen></iframe>"
+             style=\"max-width: 100%; box-sizing: border-box\" loading=\"lazy\" allowfullscreen></iframe>"
         )
     }
 
@@ -204,7 +204,7 @@ mod tests {
         assert_eq!(
             run.frame(),
             "<iframe src=\"https://example.org/ringside/embed.html#s=stale-read&amp;at=23ms\" width=\"640\" height=\"400\" \
-             title=\"A &quot;stale&quot; read\" loading=\"lazy\" allowfullscreen></iframe>"
+             title=\"A &quot;stale&quot; read\" style=\"max-width: 100%; box-sizing: border-box\" loading=\"lazy\" allowfullscreen></iframe>"
         );
         let element =
             "<ringside-player scenario=\"stale-read\" at=\"23ms\">A &quot;stale&quot; read</ringside-player>";
