@@ -23,7 +23,7 @@ pub use compared::PairExtent;
 pub use cuts::Cuts;
 pub use extent::{Extent, Space};
 pub use markers::{END, marker, markers, time_named};
-pub use moment::{moment, moment_for};
+pub use moment::{moment, moment_as_presented, moment_for};
 pub use request::Request;
 pub use screen::{Screen, Shot};
 pub use tuned::{moment_to_tune, view_to_tune};

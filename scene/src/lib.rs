@@ -153,7 +153,7 @@ impl<'a> View<'a> {
     }
 
     /// The word for the condition of the node: as in JSON, except that `left` is only for a node that left by
-    /// itself, not for one that was removed or has not joined yet. A leaving node has left once the ring lacks it.
+    /// itself, not for one that was removed or has not joined yet. A node has left or joined once the ring says so.
     #[must_use]
     pub fn condition(&self, node: NodeId) -> &'static str {
         let state = self.state(node);
@@ -163,13 +163,21 @@ impl<'a> View<'a> {
         if state == NodeState::Left && self.snapshot.is_removed(node) {
             return "removed";
         }
-        if self.has_left(node) { NodeState::Left } else { state }.name()
+        self.standing(node).name()
     }
 
-    /// Whether the node is outside the cluster. A leaving node is the last to learn that, so its own state is not enough to tell.
+    /// The node's state by the ring. The node itself may be the last to learn that it has joined or left.
+    pub(crate) fn standing(&self, node: NodeId) -> NodeState {
+        match (self.state(node), self.snapshot.plan.has(node)) {
+            (NodeState::Joining, true) => NodeState::Up,
+            (NodeState::Leaving, false) => NodeState::Left,
+            (state, _) => state,
+        }
+    }
+
+    /// Whether the node is outside the cluster.
     pub(crate) fn has_left(&self, node: NodeId) -> bool {
-        self.state(node) == NodeState::Left
-            || self.state(node) == NodeState::Leaving && !self.snapshot.plan.has(node)
+        self.standing(node) == NodeState::Left
     }
 
     /// Whether the node is not an initial member of the cluster, and has not asked to join yet.
@@ -226,7 +234,7 @@ impl<'a> View<'a> {
     }
 
     /// The key that the views show: the selected one, else the one that a lesson mentions, else the key of the request shown,
-    /// else the only key that the scenario file places on the ring.
+    /// else the only key that the scenario file places on the ring or preloads.
     #[must_use]
     pub fn key(&self) -> Option<&'a Key>
     where
@@ -234,14 +242,17 @@ impl<'a> View<'a> {
     {
         match &self.selection.key {
             Some(key) => Some(key),
-            None => self.lesson_key().or_else(|| self.op().map(|op| &op.key)).or_else(|| self.only_placed()),
+            None => self.lesson_key().or_else(|| self.op().map(|op| &op.key)).or_else(|| self.only_key()),
         }
     }
 
-    /// The key to which the scenario file gives an explicit ring position, if there is exactly one such key.
-    fn only_placed(&self) -> Option<&'a Key> {
+    /// The key to which the scenario file gives a ring position, or else a value, if there is exactly one such key.
+    fn only_key(&self) -> Option<&'a Key> {
         let mut placed = views::common::places::placed(self);
-        placed.next().filter(|_| placed.next().is_none())
+        match (placed.next(), self.recording.file().data()) {
+            (None, [(preloaded, _)]) if self.recording.scenario().lesson.is_none() => Some(preloaded),
+            (first, _) => first.filter(|_| placed.next().is_none()),
+        }
     }
 
     /// Where a key lies on the ring.

@@ -53,6 +53,7 @@ export async function begin(cluster, attribute, view, pause) {
     applying("step", () => cluster.goToMarker(Number(step)));
   }
   if (cases) applying("cases", () => cluster.cases(cases));
+  applying("view", () => cluster.watch(view));
   if (at) applying("at", () => cluster.beginAt(at));
   else if (!step) cluster.goToFigure(view);
   while (!cluster.headOn()) await pause();

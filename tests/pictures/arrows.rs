@@ -160,8 +160,10 @@ fn arrows_from_one_point_part_and_a_cross_touches_only_its_own() {
     for (index, file) in COLLINEAR.iter().enumerate() {
         findings.examine(&format!("collinear-{index}"), file);
     }
-    // In the further seed, an answer passes the few pixels of a wall in which two crosses belong.
-    for seed in super::chosen_seeds().unwrap_or(0..60).chain([70_440]) {
+    for (index, file) in super::kept::all("arrows").iter().enumerate() {
+        findings.examine(&format!("kept-{index}"), file);
+    }
+    for seed in super::chosen_seeds().unwrap_or(0..60) {
         findings.examine(&format!("seed-{seed}"), &super::story::Story::of(seed).file);
         findings.examine(&format!("small-{seed}"), &super::whole::story::small(seed));
     }

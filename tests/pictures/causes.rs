@@ -16,8 +16,6 @@ use super::ring::{self, Checked};
 use super::story;
 
 const SEEDS: u64 = 100;
-/// Crowded rings: four with a bubble among near neighbours, two with a key's dot at a small token, and two with a label beside a ✕.
-const CROWDED: [u64; 8] = [70_438, 71_230, 71_728, 71_792, 70_690, 70_772, 71_458, 71_577];
 
 /// What the rules must have met in some story.
 const CASES: [&str; 36] = [
@@ -178,8 +176,8 @@ fn check_space(run: &Recording, story: &Story, checked: &mut Checked) {
 fn the_ring_shows_why() {
     let mut cases = BTreeSet::new();
     let mut faults = Vec::new();
-    for seed in super::chosen_seeds().unwrap_or(0..SEEDS).chain(CROWDED) {
-        let file = story::Story::of_causes(seed).file;
+    let generated = super::chosen_seeds().unwrap_or(0..SEEDS).map(|seed| story::Story::of_causes(seed).file);
+    for file in generated.chain(super::kept::all("crowded")) {
         let parsed = ScenarioFile::parse(&file).unwrap_or_else(|error| panic!("{error}\n{file}"));
         let mut run = Recording::open(parsed, Vec::new());
         run.run_story(6_000);
@@ -193,7 +191,7 @@ fn the_ring_shows_why() {
         check_space(&run, &story, &mut checked);
         check_meetings(&run, &story, &requests[0].key, &mut checked);
         cases.append(&mut checked.cases);
-        faults.extend(checked.faults.first().map(|first| format!("{first}, in seed {seed}:\n{file}")));
+        faults.extend(checked.faults.first().map(|first| format!("{first}, in:\n{file}")));
     }
     assert!(faults.is_empty(), "{} stories have faults:\n{}", faults.len(), faults.join("\n"));
     let untried: Vec<&str> = CASES.into_iter().filter(|case| !cases.contains(case)).collect();

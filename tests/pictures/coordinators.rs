@@ -54,13 +54,14 @@ pub(crate) const RULES: &[Rule] = &[
     }),
     ("Node {} skips {}, and asks {}.", |s, said| {
         let op = s.op?;
-        let fallback = s.node(said[2])?;
-        let is_asked = op.sent.iter().any(|id| s.reading.run.trace().message(*id).envelope.to == fallback);
-        Some(
-            believes(s, s.node(said[0])?, said[1])?
-                && is_asked
-                && !s.reading.preference(op).contains(&fallback),
-        )
+        let coordinator = s.node(said[0])?;
+        let sent = [Kind::Read, Kind::Write].into_iter().flat_map(|kind| s.reading.messages(op, kind));
+        let own = sent.filter(|sent| {
+            sent.envelope.from == coordinator && Some(sent.sent_at) >= op.coordinator.map(|it| it.1)
+        });
+        let asked: Vec<NodeId> = own.map(|sent| sent.envelope.to).collect();
+        let is_fallback = |node| asked.contains(&node) && !s.reading.preference(op).contains(&node);
+        Some(believes(s, coordinator, said[1])? && s.all(said[2], is_fallback)?)
     }),
     ("Node {} skips {}.", |s, said| believes(s, s.node(said[0])?, said[1])),
     ("Node {} skipped {}.", |s, said| {

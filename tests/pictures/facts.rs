@@ -18,7 +18,7 @@ fn only_a_delivered_copy_has_moved() {
         says("phantom-move", view, &["no key moved", "cart is a copy short: D has none", "!gets 1", "!→ D"]);
     }
     says("phantom-move", "view=rebalancing", &["|✕ 1 copy short|"]);
-    says("down-node-received", "view=ring", &["|A and D received 38 of 40 copies"]);
+    says("down-node-received", "view=ring", &["|A and D received 38 of 40 copies", "waits for B"]);
     says("no-new-replicas", "view=ring", &["No node is left to become a further replica", "!received"]);
 }
 

@@ -382,7 +382,7 @@ fn a_put_of_another_key_names_that_key_at_any_width() {
 }
 
 #[test]
-fn a_copy_is_stalled_while_its_new_owner_is_down() {
+fn a_change_waits_while_its_new_owner_is_down() {
     let file = |at: &str| {
         format!(
             "#:player view=rebalancing at={at}\nringside = 2\n{RING}\ndata = {{ cart = 'milk', user = 'ann' }}\ncluster.gossip = '100ms'
@@ -390,18 +390,18 @@ fn a_copy_is_stalled_while_its_new_owner_is_down() {
         )
     };
     for size in ["900x500", "360x420"] {
-        assert_has(&figure_of(&file("4s"), size), &["1 of 2 copies moved", "✕ 1 copy stalled"]);
-        assert_has(&figure_of(&file("5001ms"), size), &["!stalled"]);
+        assert_has(&figure_of(&file("4s"), size), &["1 of 2 copies moved", "waits for D|"]);
+        assert_has(&figure_of(&file("5001ms"), size), &["!waits"]);
     }
 }
 
 #[test]
-fn the_ring_s_panel_has_a_stalled_copy_too() {
+fn the_ring_says_too_that_a_change_waits() {
     let file = format!(
         "#:player view=ring at=1500ms\nringside = 2\nuntil = '2s'\n{RING}\ndata = {{ cart = 'milk', user = 'ann' }}\ncluster.gossip = '100ms'
         step = [{{ partition = [['D']] }}, {{ leave = 'C' }}]"
     );
-    assert_has(&figure_of(&file, "900x500"), &["✕ 1 copy stalled"]);
+    assert_has(&figure_of(&file, "900x500"), &["waits for D|"]);
 }
 
 #[test]

@@ -1,4 +1,4 @@
-//! The faults of layout that are known. Each test has a list in `known/`, so that a new fault fails it.
+//! The known faults of layout, and the kinds of sentence without a rule. Each has a list in `known/`, so that a new one fails a test.
 
 use std::collections::BTreeSet;
 use std::fs;
@@ -44,6 +44,21 @@ pub(super) fn assert_none_new(name: &str, found: &[Illegible]) {
     let list = fs::read_to_string(path_of(name)).expect("the list exists");
     let new = unlisted(&list.lines().collect(), found);
     assert!(new.is_empty(), "{}", new.join("\n"));
+}
+
+/// Fails unless `known/unchecked.txt` has exactly these kinds of sentence. With `RINGSIDE_WRITE`, it writes that list instead.
+pub(super) fn assert_unchecked(kinds: &BTreeSet<&str>) {
+    let path = path_of("unchecked");
+    if std::env::var_os("RINGSIDE_WRITE").is_some() {
+        let list: String = kinds.iter().flat_map(|kind| [kind, "\n"]).collect();
+        return fs::write(&path, list).expect("the list can be written");
+    }
+    let list = fs::read_to_string(&path).expect("the list exists");
+    let known: BTreeSet<&str> = list.lines().collect();
+    let new: Vec<_> = kinds.difference(&known).collect();
+    assert!(new.is_empty(), "write a rule for each new kind of sentence: {new:#?}");
+    let gone: Vec<_> = known.difference(kinds).collect();
+    assert!(gone.is_empty(), "remove these lines from {}: {gone:#?}", path.display());
 }
 
 fn path_of(name: &str) -> PathBuf {

@@ -14,17 +14,20 @@ mod causes;
 mod clients;
 mod coordinators;
 mod crossed;
+mod defaults;
 pub(crate) mod dice;
 mod drawn;
 mod explanations;
 mod facts;
 mod files;
 mod incidents;
+mod kept;
 mod kinds;
 mod known;
 mod layout;
 mod merges;
 mod motion;
+mod outcomes;
 mod outlooks;
 mod overlap;
 mod panel;
@@ -316,7 +319,11 @@ fn verdict(sentence: &str, subject: &Subject<'_>) -> Option<(&'static str, bool)
         .strip_prefix("Node ")
         .filter(|rest| rest.starts_with("A ") && !has_own_rule)
         .unwrap_or(sentence);
-    let mut rules = all_rules().chain(balance::RULES.into_iter().flatten()).chain(topics::RULES);
+    let mut rules = outcomes::RULES
+        .iter()
+        .chain(all_rules())
+        .chain(balance::RULES.into_iter().flatten())
+        .chain(topics::RULES);
     rules
         .find_map(|(pattern, rule)| Some((*pattern, rule(subject, &parts(pattern, sentence)?) == Some(true))))
 }
@@ -403,6 +410,7 @@ fn generated_stories_are_drawn_truthfully_and_legibly() {
         assert!(illegible.len() * 100 <= figures);
     } else {
         known::assert_listed("stories", &illegible);
+        known::assert_unchecked(&unchecked.keys().map(String::as_str).collect());
         assert_eq!(noticed, FORGERIES.map(|(what, _)| what).into(), "a wrong fact has passed the rules");
     }
     let unused: Vec<_> =

@@ -32,6 +32,7 @@ use clock::Speed;
 use outcome::Aim;
 use pace::{Hurry, Pace};
 use ringside_core::Span;
+use ringside_scene::Presentation;
 use state::{LastStep, State};
 
 /// How long a loop rests on its last picture, in milliseconds.
@@ -110,6 +111,11 @@ impl Playback {
 
     pub(crate) const fn watch(&mut self, watched: Watched) {
         self.options.watched = watched;
+    }
+
+    /// How the host presents the run.
+    pub(crate) const fn presentation(&self) -> Presentation {
+        self.options.watched.presentation
     }
 
     pub(crate) const fn speed(&self) -> Option<Speed> {

@@ -16,7 +16,7 @@ const DOCS: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../docs");
 const ROOMS: [Size; 2] = [Size { width: 700.0, height: 400.0 }, Size { width: 360.0, height: 370.0 }];
 
 /// Each figure by the name of its picture, with the texts that it must show, and those that it must not.
-const FIGURES: [(&str, &[&str], &[&str]); 16] = [
+const FIGURES: [(&str, &[&str], &[&str]); 19] = [
     (
         "join",
         &["k1 at 5", "k2 at 38", "k3 at 90", "C → E", "10", "30", "45", "55", "80", "1 of 3 keys moved"],
@@ -25,6 +25,9 @@ const FIGURES: [(&str, &[&str], &[&str]); 16] = [
     ("successors", &["cart at 4", "A", "G", "0", "60", "1", "2", "3", "tea"], &["4"]),
     ("versions", &["D1", "D2", "D3", "D4", "D5", "[Sx:3, Sy:1, Sz:1]"], &[]),
     ("stale", &["milk", "eggs", "Bob", "✕ Stale read", "Fresh read"], &["put milk"]),
+    ("overlap", &["kv-2", "in both", "✕ Stale read", "Fresh read"], &[]),
+    ("vnodes", &["A", "D"], &["nothing"]),
+    ("gossip", &["D", "F"], &["none yet"]),
     ("hint", &["cart at 2", "tea", "hint for C"], &[]),
     ("merkle", &["k1", "k2", "k3", "k4", "k5", "k6", "k7", "k8", "b", "was a"], &[]),
     (

@@ -5,6 +5,7 @@ use super::hindsight::untried_fault;
 use super::sides::Side;
 use super::{Extent, Stop};
 use crate::facts::answer::{self, Flaw, Reply};
+use crate::facts::balance::percent;
 use crate::facts::cause::{self, Reach};
 use crate::facts::timing::{self, TooSoon};
 use crate::narration::narrate::Sentence;
@@ -68,6 +69,8 @@ impl Point {
             (last, Sentence::new(untried, "No answer differs so far."), false)
         } else if let Some((at, ops)) = alarm() {
             (at, Sentence::new("No difference for clients.", on_both_sides(runs[0], ops[0])), false)
+        } else if let Some(sentence) = shares(runs, checked, &names) {
+            (last, sentence, false)
         } else {
             let slowest = requests()
                 .max_by_key(|(_, ops)| latency(ops[0]).as_micros().abs_diff(latency(ops[1]).as_micros()));
@@ -88,6 +91,23 @@ impl Point {
         }
         Self { stop, sentence, differs, names }
     }
+}
+
+/// Compares the largest shares of two rings at these positions; `None` if their nodes have the same number of tokens.
+fn shares(runs: Runs<'_>, positions: [u64; 2], names: &[Side; 2]) -> Option<Sentence> {
+    if runs[0].setup().vnodes == runs[1].setup().vnodes {
+        return None;
+    }
+    let [left, right] = [0, 1].map(|side| runs[side].snapshot(positions[side]).plan.ring().balance());
+    let [one, other] = [&left, &right].map(|ring| ring.shares().iter().map(|(_, part)| percent(*part)).max());
+    let members = left.shares().len();
+    Some(Sentence::new(
+        format!(
+            "The largest share of the ring is {} % with {}, and {} % with {}.",
+            one?, names[0], other?, names[1]
+        ),
+        format!("A fair share is {} %.", (100 + members / 2) / members),
+    ))
 }
 
 /// Whether a request sets its own consistency level, although the comparison changes the default R or W that would apply to it.

@@ -73,6 +73,20 @@ pub fn story_end(run: &mut Recording, origin: u64) -> Result<u64, String> {
 }
 
 impl Extent {
+    /// The empty story of a run without steps.
+    pub(super) fn of_setup(run: &Recording) -> Self {
+        let config = run.setup().config.clone();
+        Self {
+            begins: 0,
+            ends: 0,
+            configs: vec![config.clone()],
+            config,
+            is_manual: false,
+            later_config: None,
+            is_counterexample: false,
+        }
+    }
+
     pub(super) fn latest(run: &mut Recording, origin: u64) -> Result<Self, String> {
         let most = most_events(run);
         let limit = run.acts().last().map_or(0, |last| last.after) + most;

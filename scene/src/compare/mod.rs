@@ -22,8 +22,10 @@ pub use so_far::StepsSoFar;
 
 use crate::facts::answer::Flaw;
 use crate::facts::timing::{self, Period};
+use crate::facts::{actions, is_uneventful};
 use crate::narration::narrate::Sentence;
 use crate::story::{Chapter, Scene, Story, Subject, Timeline, chapters, requests};
+use crate::views::StageView;
 use crate::{Selection, View};
 use extent::Extent;
 use ringside_core::order::by_number;
@@ -85,10 +87,19 @@ impl Comparison {
     /// # Errors
     /// A clause that says why: `versus` has a mistake, nothing has happened yet, or the story is too long.
     pub fn new(left: &mut Recording, origin: u64, versus: Option<&str>) -> Result<Self, String> {
+        let parse = |text: &str, left: &Recording, config: &Config| {
+            Versus::parse_for(text, left.file(), config).map_err(|why| format!("versus: {why}"))
+        };
+        // Rings with different numbers of tokens differ before anything happens.
+        if let Some(text) = versus.filter(|_| actions(left).next().is_none())
+            && let versus = parse(text, left, &left.setup().config)?
+            && versus.values().iter().any(|(key, _)| *key == "vnodes")
+        {
+            return Self::of(left, Extent::of_setup(left), &versus);
+        }
         let extent = Extent::latest(left, origin)?;
         if let Some(text) = versus {
-            let versus = Versus::parse_for(text, left.file(), &extent.config)
-                .map_err(|why| format!("versus: {why}"))?;
+            let versus = parse(text, left, &extent.config)?;
             return Self::of(left, extent, &versus);
         }
         let mut first = None;
@@ -301,7 +312,10 @@ impl Comparison {
                 let scenes = [(left, 0), (right, 1)]
                     .map(|(scene, side)| Scene { periods: &self.periods[side], ..*scene });
                 let has_authors_titles = !compares_at_a_stop(left.view.recording);
-                look(&Pair { scenes, names: &self.point.names, caption, view: None, has_authors_titles })
+                let is_about_shares = is_uneventful(left.view.recording)
+                    && left.view.setup().vnodes != right.view.setup().vnodes;
+                let view = is_about_shares.then_some(StageView::REBALANCING);
+                look(&Pair { scenes, names: &self.point.names, caption, view, has_authors_titles })
             })
         })
     }

@@ -37,6 +37,7 @@ pub(crate) mod timing;
 pub(crate) mod transit;
 pub(crate) mod updates;
 pub(crate) mod versions;
+pub(crate) mod wait;
 pub(crate) mod walk;
 pub(crate) mod whereabouts;
 pub(crate) mod writes;
@@ -68,6 +69,11 @@ pub(crate) fn succeeded(op: &Op, position: u64) -> bool {
 pub(crate) fn actions(recording: &Recording) -> impl Iterator<Item = &Act> {
     let steps = recording.scenario().steps.iter().map(|step| &step.act);
     steps.chain(recording.acts().iter().map(|placed| &placed.act))
+}
+
+/// Whether a run has no lesson, no step and no manual action, other than notes.
+pub(crate) fn is_uneventful(recording: &Recording) -> bool {
+    recording.scenario().lesson.is_none() && actions(recording).all(|act| *act == Act::Note)
 }
 
 /// Whether the user made the action at a position. A scenario's step is not manual, even if it is replayed under a reader's

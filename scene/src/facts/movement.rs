@@ -5,14 +5,15 @@ mod deliveries;
 
 use super::modulo::{Reassignment, Slots};
 use super::walk::Strategy;
+use super::writes;
 use crate::View;
 use deliveries::Deliveries;
 use ringside_core::config::StreamFrom;
 use ringside_core::node::plan::Plan;
 use ringside_core::order::inserted;
 use ringside_core::ring::Placement;
-use ringside_core::{Change, Key, Message, Move, NodeId, Note, Ring, Transfer};
-use ringside_sim::{Act, OperationKind, Recording, Snapshot};
+use ringside_core::{Change, Key, Message, Move, NodeId, Note, RequestId, Ring, Transfer};
+use ringside_sim::{Act, Op, OperationKind, Recording, Snapshot};
 use std::cell::RefCell;
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -52,6 +53,8 @@ pub(crate) struct Movement {
     deliveries: RefCell<Deliveries>,
     /// The keys of which only removed nodes have copies.
     pub(crate) stranded: Vec<Key>,
+    /// The acknowledged writes that only removed nodes had, once the change has taken effect.
+    pub(crate) lost: Vec<RequestId>,
     /// The number of copies of all keys after the change.
     pub(crate) total: usize,
     /// The number of copies that are assigned to a new node. That includes those for which no data moves, since their source
@@ -135,14 +138,6 @@ pub(crate) enum Phase {
     Aborted,
 }
 
-/// What keeps a copy from moving.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Obstacle {
-    Unreachable,
-    /// Its source no longer has it.
-    LostAtSource,
-}
-
 impl Movement {
     /// The plan of the change that begins at a position, or its outcome if `end` is the position at which it took effect.
     pub(crate) fn of(recording: &Recording, begun: u64, end: Option<u64>, baseline: Baseline) -> Self {
@@ -188,6 +183,8 @@ impl Movement {
         let with_moves = |key: &Key| (key.clone(), moving(key).iter().copied().cloned().collect());
         movement.named = placed().chain(few).map(with_moves).collect();
         movement.count(moves, [old, new], latest);
+        movement.lost =
+            at_end.as_ref().map(|end| movement.lost_with_dead(recording, end)).unwrap_or_default();
         movement.listed = movement.list([old, new]).unwrap_or_default();
         movement.parts_before = old.balance().shares().to_vec();
         movement
@@ -213,6 +210,21 @@ impl Movement {
             first.nodes.iter().map(|node| if is_member(node.id) { node.store.len() } else { 0 }).collect();
         self.has_data = !keys.is_empty();
         keys
+    }
+
+    /// The writes that are lost at the `end` of the change, and lie on the disk of a node that it has removed. A lesson tells that itself.
+    fn lost_with_dead(&self, recording: &Recording, end: &Snapshot) -> Vec<RequestId> {
+        let dead = self.change.as_ref().map(Change::dead).unwrap_or_default();
+        if dead.is_empty() || recording.scenario().lesson.is_some() {
+            return Vec::new();
+        }
+        let is_on_dead = |write: &&Op| {
+            dead.iter().map(|node| &end.nodes[node.index()]).any(|node| {
+                let hints = node.hints.of_key(&write.key).map(|(_, hint)| &hint.versions);
+                hints.chain(node.store.get(&write.key)).any(|held| writes::has(held, write))
+            })
+        };
+        recording.lost_writes(end).into_iter().filter(is_on_dead).map(|write| write.request).collect()
     }
 
     /// The planned moves of a key that have delivered a copy or, before the end, whose source has one.
@@ -336,22 +348,14 @@ impl Movement {
         self.copies.iter().filter(|copy| self.has_arrived(view, copy)).collect()
     }
 
-    /// Why some copy that has yet to move cannot; `None` if all can.
-    pub(crate) fn obstacle(&self, view: &View<'_>) -> Option<Obstacle> {
-        self.awaited(view).find_map(|copy| copy.obstacle(view.snapshot))
-    }
-
-    /// The copies that cannot move until a node is reachable again. A batch in flight may still bring its keys.
-    pub(crate) fn stalled(&self, view: &View<'_>) -> Vec<&MovingCopy> {
-        let in_flight = view.snapshot.under_way.iter().map(|id| &view.trace().message(*id).envelope);
-        let receiving: Vec<NodeId> =
-            in_flight.filter(|it| keys_in(&it.message) > 0).map(|it| it.to).collect();
-        let waiting = self.awaited(view).filter(|copy| !receiving.contains(&copy.to));
-        waiting.filter(|copy| copy.obstacle(view.snapshot) == Some(Obstacle::Unreachable)).collect()
-    }
-
-    fn awaited(&self, view: &View<'_>) -> impl Iterator<Item = &MovingCopy> {
-        self.copies.iter().filter(|copy| !self.has_arrived(view, copy))
+    /// Whether a copy has yet to move that its source no longer has.
+    pub(crate) fn lacks_a_source(&self, view: &View<'_>) -> bool {
+        self.copies.iter().filter(|copy| !self.has_arrived(view, copy)).any(
+            |MovingCopy { key, to, .. }| {
+                let moved = view.snapshot.plan.moving(key).iter().find(|moved| moved.to == *to);
+                moved.is_some_and(|moved| sources_with(view.snapshot, moved, key).next().is_none())
+            },
+        )
     }
 
     /// Whether a previous owner still stores a key for which it has ceased to be a replica.
@@ -407,17 +411,6 @@ impl Movement {
             ring: percent(self.reassigned, self.total),
             modulo: percent(self.modulo.reassigned, self.modulo.total),
         })
-    }
-}
-
-impl MovingCopy {
-    fn obstacle(&self, snapshot: &Snapshot) -> Option<Obstacle> {
-        let moved = snapshot.plan.moving(&self.key).iter().find(|moved| moved.to == self.to)?;
-        let mut sources = sources_with(snapshot, moved, &self.key).peekable();
-        if sources.peek().is_none() {
-            return Some(Obstacle::LostAtSource);
-        }
-        (!sources.any(|source| snapshot.reachable(source, self.to))).then_some(Obstacle::Unreachable)
     }
 }
 

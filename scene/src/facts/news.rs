@@ -1,7 +1,7 @@
 //! What gossip spreads about one member: which nodes know it, and which messages informed them.
 
 use super::actions;
-use super::delivery::delivered_at;
+use super::delivery::{delivered, delivered_at};
 use crate::View;
 use ringside_core::{Exchange, Kind, Message, NodeId, Note, Pulse, Status};
 use ringside_sim::trace::MessageRecord;
@@ -136,6 +136,28 @@ pub(crate) fn path_of_heartbeat<'a>(view: &View<'a>, member: NodeId) -> Vec<&'a 
         })
     };
     others().filter(|node| counter_at(node, member) == highest).filter_map(bringer).collect()
+}
+
+/// The first position up to `end` at which the most nodes have the member's latest heartbeat to have spread.
+pub(crate) fn widest_spread(trace: &Trace, member: NodeId, end: u64) -> Option<u64> {
+    let mut latest = None;
+    let mut reached = 0;
+    let mut best = None;
+    for position in 1..=end {
+        let Some(message) = delivered(trace, position).filter(|it| raises(trace, it, member)) else {
+            continue;
+        };
+        let counter = counter_in(message, member);
+        if counter > latest {
+            latest = counter;
+            reached = 0;
+        }
+        reached += usize::from(counter == latest);
+        if best.is_none_or(|(_, most)| reached > most) {
+            best = Some((position, reached));
+        }
+    }
+    best.map(|(position, _)| position)
 }
 
 /// The nodes that a member's heartbeats cannot reach, not even through other nodes. A node adopts counters only from an answer to its

@@ -31,7 +31,11 @@ impl Whereabouts {
             });
             nodes
         };
-        let storing = holders(&|hint_for, kept| hint_for.is_none() && kept.values().next().is_some());
+        let mut storing = holders(&|hint_for, kept| hint_for.is_none() && kept.values().next().is_some());
+        // No request reads from a node that has left, so its copy is worth naming only if it is the last.
+        if !storing.iter().all(|node| view.has_left(*node)) {
+            storing.retain(|node| !view.has_left(*node));
+        }
         if !storing.is_empty() {
             return Self::On(storing);
         }

@@ -2,12 +2,14 @@
 
 use super::rest;
 use crate::facts::exchange::Exchange;
+use crate::facts::{is_uneventful, news, wait};
+use crate::narration::first_change;
 use crate::story::violation::{self, Violation};
-use crate::story::{Beat, Scene, Story, Subject};
+use crate::story::{Beat, Presentation, Scene, Story, Subject};
 use crate::views::highlight::Highlight;
 use crate::views::{StageView, sequence};
 use crate::{Selection, View};
-use ringside_core::{Kind, Note, Versions};
+use ringside_core::{Kind, NodeId, Note, Time, Versions};
 use ringside_sim::check::{Claim, Verdict};
 use ringside_sim::lesson::Spot;
 use ringside_sim::trace::OpEnd;
@@ -15,15 +17,12 @@ use ringside_sim::warnings::IncompleteRepair;
 use ringside_sim::{Op, OpOutcome, Recording};
 use std::cell::LazyCell;
 
-/// The most events that are searched.
-const MAX_EVENTS: u64 = 20_000;
-/// The limit on events × nodes. An event costs more in a large cluster, so fewer are searched.
-const MAX_WORK: u64 = 1_000_000;
 /// The most candidate moments of one kind that are examined, since each needs a snapshot.
 const MAX_CANDIDATES: usize = 16;
 
 /// The moment that a run's figure shows, best seen in [`Scene::best_view`]. It is the first of these that the run has: a
-/// lesson's measurement, a violated property, a membership change, a false suspicion, a failed request, a repair by
+/// lesson's measurement, a violated property, a change that never ends, any other membership change,
+/// a false suspicion, a failed request, a repair by
 /// anti-entropy, siblings, a stored hint, a read repair, a get that asked a further replica, a detected failure, an answer.
 /// Acks that are then in flight arrive first, if nothing else happens meanwhile.
 ///
@@ -36,8 +35,37 @@ pub fn moment(recording: &mut Recording) -> Spot {
 /// The moment at which `view` has the most to show. If `view` is the best view at [`moment`], it is that moment, except that the
 /// Versions view advances to the last write of the key shown.
 pub fn moment_for(recording: &mut Recording, view: StageView) -> Spot {
+    moment_as_presented(recording, view, Presentation::default())
+}
+
+/// As [`moment_for`]. In the Gossip view of a story without steps, it is when a heartbeat of the presented node has spread.
+pub fn moment_as_presented(recording: &mut Recording, view: StageView, presentation: Presentation) -> Spot {
+    if view == StageView::GOSSIP
+        && is_uneventful(recording)
+        && let Some(spot) = spread_heartbeat(recording, presentation.member.unwrap_or_default())
+    {
+        return spot;
+    }
     let search = Search::new(recording);
     search.at_rest(highlight(&search, view))
+}
+
+/// The moment at which a heartbeat of a member has spread farthest. A story without an end of its own gets some rounds of gossip.
+fn spread_heartbeat(recording: &mut Recording, member: NodeId) -> Option<Spot> {
+    const ROUNDS: u64 = 8;
+    let until = Time::ZERO + recording.setup().config.gossip?.times(ROUNDS);
+    let limit = violation::searched_events(recording);
+    recording.run_story(limit.saturating_sub(recording.len()));
+    if recording.scenario().until.is_none() {
+        for _ in recording.len()..limit {
+            if recording.ended() > until {
+                break;
+            }
+            recording.run_on(1);
+        }
+    }
+    let position = news::widest_spread(recording.trace(), member, recording.position_at(until).min(limit))?;
+    Some(Spot { position, at: recording.trace().time_of(position) })
 }
 
 /// As [`moment_for`], without waiting for acks in flight.
@@ -85,7 +113,7 @@ struct Search<'a> {
 
 impl<'a> Search<'a> {
     fn new(recording: &'a mut Recording) -> Self {
-        let limit = (MAX_WORK / recording.setup().names.len().max(1) as u64).min(MAX_EVENTS);
+        let limit = violation::searched_events(recording);
         recording.run_story(limit.saturating_sub(recording.len()));
         let story = Story::of(recording);
         let end = recording.len().min(limit);
@@ -124,7 +152,7 @@ impl<'a> Search<'a> {
     }
 
     /// The first read that shows a violation, or else the event that causes it. Properties that the scenario expects to
-    /// be violated come first.
+    /// be violated come first, and then a lost write that no read shows.
     fn find_violation(&self) -> Option<Spot> {
         let results = self.recording.judge(self.end).into_iter();
         let mut claims: Vec<Claim> =
@@ -133,6 +161,8 @@ impl<'a> Search<'a> {
         let expected = |claim: &Claim| wanted.contains(claim);
         if claims.iter().any(expected) {
             claims.retain(expected);
+        } else if let Some(loss) = self.story.silent_loss() {
+            return Some(self.spot(loss.position));
         } else {
             // Convergence and ring agreement describe the final state, not a moment.
             claims.retain(|claim| !matches!(claim, Claim::Convergence | Claim::RingAgreement));
@@ -148,10 +178,26 @@ impl<'a> Search<'a> {
         Violation::find(self.recording, &claims, self.end).map(|violation| self.spot(violation.position))
     }
 
-    /// The outcome of the first membership change.
+    /// The moment from which a change waits for good, or else the outcome of the first membership change.
     fn rebalancing(&self) -> Option<Spot> {
-        let first = self.beats().find(|beat| matches!(beat.subject, Subject::Rebalance(_)))?;
-        self.outcome(first.subject)
+        let first = self.beats().find(|beat| matches!(beat.subject, Subject::Rebalance(_)));
+        self.endless_wait().or_else(|| self.outcome(first?.subject))
+    }
+
+    fn endless_wait(&self) -> Option<Spot> {
+        let wait_at = |position| wait::at(self.recording, &self.recording.snapshot(position));
+        let last = wait_at(self.end).filter(|_| self.recording.scenario().lesson.is_none())?;
+        let begun = first_change(0, self.end, |position| wait_at(position).as_ref() == Some(&last));
+        // The copies that can move arrive first.
+        let of_change = self.beats().filter(|beat| matches!(beat.subject, Subject::Rebalance(_)));
+        let begun = of_change.map(Beat::position).fold(begun, u64::max);
+        // The story may be about a request just then, in a view that does not show the wait.
+        let later = self.beats().map(Beat::position).filter(|position| *position > begun);
+        let mut spots =
+            [begun].into_iter().chain(later).take(MAX_CANDIDATES).map(|position| self.spot(position));
+        let shows_it =
+            |spot: &Spot| [StageView::RING, StageView::REBALANCING].contains(&self.best_view(*spot));
+        Some(spots.find(shows_it).unwrap_or(self.spot(begun)))
     }
 
     /// The outcome of the first exchange that repairs at least `keys` keys.
@@ -377,7 +423,7 @@ mod tests {
         let text = "ringside = 1\nuntil = \"1h\"\n[[step]]\nat = \"1s\"\ncrash = \"A\"\n";
         let mut recording = Recording::new(Scenario::parse(text).unwrap());
         let spot = moment(&mut recording);
-        assert_eq!((recording.len(), recording.finished()), (MAX_EVENTS, false));
+        assert_eq!((recording.len(), recording.finished()), (20_000, false));
         recording.run(500);
         assert_eq!(moment(&mut recording), spot);
         assert_eq!(Search::new(&mut recording).best_view(spot), StageView::GOSSIP);

@@ -19,7 +19,7 @@ pub(crate) mod wording;
 
 /// Binary search for the first position after `before`, up to `after`, at which `has_changed` holds. It must not hold at `before`,
 /// and must hold at `after`. If it changes more than once in between, the result is any one position at which it becomes true.
-fn first_change(mut before: u64, mut after: u64, has_changed: impl Fn(u64) -> bool) -> u64 {
+pub(crate) fn first_change(mut before: u64, mut after: u64, has_changed: impl Fn(u64) -> bool) -> u64 {
     while before + 1 < after {
         let middle = before.midpoint(after);
         if has_changed(middle) {

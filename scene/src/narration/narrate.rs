@@ -18,6 +18,7 @@ pub(crate) use ringside_sim::plural::count;
 
 use crate::View;
 use crate::facts::harm::Harm;
+use crate::facts::is_uneventful;
 use crate::narration::text;
 use ringside_core::{Kind, NodeId, Note, Wake};
 use ringside_sim::{Act, Event, Op, What};
@@ -130,7 +131,8 @@ fn beginning(view: &View<'_>) -> Sentence {
     let nodes = if count == 1 { "1 node is up." } else { &format!("{count} nodes are up.") };
     let replicas = view.snapshot.replicas().min(count as u32);
     let has = self::count(replicas, "replica");
-    Sentence::new(nodes, format!("Every key has {has}, and nothing has happened yet."))
+    let so_far = if is_uneventful(view.recording) { "" } else { ", and nothing has happened yet" };
+    Sentence::new(nodes, format!("Every key has {has}{so_far}."))
 }
 
 /// The sentences for an event. `view` must be at the position right after the event.

@@ -4,6 +4,7 @@ use crate::View;
 use crate::facts::movement::Movement;
 use crate::narration::text;
 use ringside_core::{Key, NodeId};
+use ringside_sim::trace::OpKind;
 use ringside_sim::warnings::IncompleteRepair;
 
 /// `The repair missed C`, where `peers` is the wording of all its [peers](IncompleteRepair::peers).
@@ -16,7 +17,7 @@ pub(crate) fn of_repair(repair: &IncompleteRepair, peers: &str) -> String {
     format!("The repair {verb} {peers}")
 }
 
-/// The keys that a change has left with fewer copies than replicas, and its stalled copies, as sentences without their full stops.
+/// The keys that a change has left with fewer copies than replicas, and the writes that it has lost, as sentences without their full stops.
 pub(crate) fn of_transfer(view: &View<'_>, movement: &Movement) -> Vec<String> {
     let stranded = match &movement.stranded[..] {
         [] => None,
@@ -39,11 +40,19 @@ pub(crate) fn of_transfer(view: &View<'_>, movement: &Movement) -> Vec<String> {
         }
         _ => Some(format!("{} keys are at least a copy short", text::grouped(keys.len()))),
     };
-    let stalled = match movement.stalled(view).len() {
-        0 => None,
-        1 => Some("1 copy stalled".to_owned()),
-        many => Some(format!("{} copies stalled", text::grouped(many))),
-    };
+    let lost = lost_by(view, movement).map(|lost| format!("The acknowledged {lost}"));
     let stranded = stranded.map(|keys| format!("No other node had a copy of {keys}"));
-    [stranded, short, stalled].into_iter().flatten().collect()
+    [stranded, lost, short].into_iter().flatten().collect()
+}
+
+/// `eggs is lost`, for the writes that a change has lost; `None` if there are none.
+pub(crate) fn lost_by(view: &View<'_>, movement: &Movement) -> Option<String> {
+    let (first, others) = movement.lost.split_first()?;
+    let first = view.trace().op(*first)?;
+    let first =
+        if first.kind == OpKind::Delete { "delete".to_owned() } else { text::written(view.trace(), first) };
+    Some(match others.len() {
+        0 => format!("{first} is lost"),
+        more => format!("{first} and {} more are lost", text::grouped(more)),
+    })
 }

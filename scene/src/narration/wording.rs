@@ -131,7 +131,10 @@ pub(crate) fn stale_cause(view: &View<'_>, write: &Op, cause: Staleness) -> Opti
             let ends = write.end.as_ref()?.position;
             let is_wiped = matches!(loss, Some(Removal::Wiped(position)) if position > ends);
             let sequel = if is_wiped { "then lost its disk" } else { "but did not keep it" };
-            return Some(format!("{} acked the write, {sequel}", view.name(node)));
+            let mut sent = write.sent.iter().map(|id| view.trace().message(*id).envelope.to);
+            let has_acked = write.end.as_ref()?.replies.contains(&node) || sent.any(|to| to == node);
+            let verb = if has_acked { "acked" } else { "received" };
+            return Some(format!("{} {verb} the write, {sequel}", view.name(node)));
         }
         Staleness::PendingOwner { node, .. } => {
             return Some(format!("{} acked before it had its range", view.name(node)));

@@ -14,6 +14,7 @@ mod gesture;
 pub(crate) mod handoffs;
 mod holdings;
 mod landmark;
+mod loss;
 pub(crate) mod member;
 mod notches;
 pub(crate) mod opening;
@@ -51,6 +52,7 @@ use crate::facts::movement::{Movement, keys_in};
 use crate::facts::race::Case;
 use crate::facts::recovery::Tiding;
 use crate::facts::replicas::Replicas;
+use loss::SilentLoss;
 use reader::Reader;
 use ringside_core::{Config, Kind, Message, NodeId, Note, RequestId};
 use ringside_sim::availability::Share;
@@ -71,6 +73,7 @@ pub struct Story {
     resume: (Reader, usize),
     /// The violation that the scenario expects, if the run is a counterexample. It is known once the run is over.
     pub(crate) violation: Option<Violation>,
+    loss: SilentLoss,
     /// The Merkle view's two replicas, as an anti-entropy exchange compared them.
     pub(crate) replicas: Memo<Replicas>,
     /// The Merkle view's two replicas around a write that changes their hashes.
@@ -141,6 +144,7 @@ impl Story {
             read: 0,
             resume: (Reader::new(recording.setup(), scripted), 1),
             violation: None,
+            loss: SilentLoss::NotSearched,
             replicas: Memo(RefCell::new(None)),
             rehashed: Memo(RefCell::new(None)),
             ownership: Memo(RefCell::new(None)),
@@ -165,13 +169,17 @@ impl Story {
 
     /// Reads the events that have been simulated since the story was last extended.
     pub fn extend(&mut self, recording: &Recording) {
+        let known = self.shown_violation().map(|violation| violation.position);
+        self.violation = self.violation.take().or_else(|| Violation::of_counterexample(recording));
+        if self.violation.is_none() && matches!(self.loss, SilentLoss::NotSearched) {
+            self.loss = SilentLoss::of(recording);
+        }
+        let found =
+            self.shown_violation().map(|violation| violation.position).filter(|it| Some(*it) != known);
         let (reader, certain) = &mut self.resume;
-        if self.violation.is_none()
-            && let Some(violation) = Violation::of_counterexample(recording)
-        {
-            *reader = reader.restarted(recording.setup(), violation.position);
+        if let Some(position) = found {
+            *reader = reader.restarted(recording.setup(), position);
             *certain = 1;
-            self.violation = Some(violation);
         }
         self.beats.truncate(*certain);
         while reader.is_certain(recording) {
@@ -185,6 +193,11 @@ impl Story {
             }
         }
         self.read = recording.len();
+    }
+
+    /// The violation that has a beat of its own: the one that the scenario expects, or else a silent loss.
+    fn shown_violation(&self) -> Option<&Violation> {
+        self.violation.as_ref().or(self.silent_loss())
     }
 
     pub(crate) fn beats(&self) -> &[Beat] {

@@ -13,6 +13,7 @@ use crate::facts::probe::probed;
 use crate::facts::progress::Progress;
 use crate::facts::relay::Relay;
 use crate::facts::siblings::{Resolution, SiblingCause};
+use crate::facts::succeeded;
 use crate::facts::writes::{self, Defeat};
 use crate::narration::narrate::Sentence;
 use crate::narration::{label, text, wording};
@@ -52,9 +53,7 @@ fn with_other_failures(view: &View<'_>, op: &Op, after: &str, usual: &Sentence) 
     };
     let latest = failures.first()?;
     let failed = text::list(failures.iter().take(NAMED).map(clause).collect());
-    let is_plain = Flaw::of(view.recording, op).is_none()
-        && discards(view, op).is_empty()
-        && Harm::of_read_repair(view, op).is_none();
+    let is_plain = is_harmless(view, op);
     let outcome = match Reply::of(op)? {
         Reply::Written(siblings) if is_plain && siblings.is_empty() => "succeeded".to_owned(),
         Reply::Found(values) if is_plain && values.len() <= 1 => {
@@ -70,6 +69,18 @@ fn with_other_failures(view: &View<'_>, op: &Op, after: &str, usual: &Sentence) 
     let cause = (failures.len() == 1).then(|| cause_of_failure(view, latest)).flatten();
     let rest = cause.map(|cause| format!("For {}, {cause}.", text::client(&latest.client)));
     Some(Sentence::new(lead, rest.unwrap_or_default()))
+}
+
+/// Whether a request has no flaw, and neither it nor its read repair has discarded a write.
+fn is_harmless(view: &View<'_>, op: &Op) -> bool {
+    Flaw::of(view.recording, op).is_none()
+        && discards(view, op).is_empty()
+        && Harm::of_read_repair(view, op).is_none()
+}
+
+/// Whether a request has succeeded, and its caption has nothing to warn of.
+pub(crate) fn is_plain_success(view: &View<'_>, op: &Op) -> bool {
+    succeeded(op, view.position) && is_harmless(view, op) && standing_failures(view, op).is_empty()
 }
 
 /// Why a request has failed, as a clause.
@@ -135,8 +146,13 @@ fn pending(view: &View<'_>, op: &Op) -> Sentence {
     if kept.is_empty()
         && let Some(beliefs) = Beliefs::of(view, op, progress.coordinator)
     {
-        let other = fallback.map(|(fallback, _)| fallback).filter(|node| *node != progress.coordinator);
-        let asks = other.map(|fallback| format!(", and asks {}", view.name(fallback))).unwrap_or_default();
+        let mut fallbacks = distinct(progress.slots.iter().filter_map(|slot| slot.fallback));
+        fallbacks.retain(|node| *node != progress.coordinator);
+        let asks = if fallbacks.is_empty() {
+            String::new()
+        } else {
+            format!(", and asks {}", text::few(view, &fallbacks))
+        };
         return Sentence::new(lead, format!("Node {coordinator} {}{asks}.", beliefs.skips(view)));
     }
     let rest = match fallback {

@@ -81,13 +81,29 @@ impl Story {
             beat = Beat::about(Subject::Request(op.request), view.position);
             exact = false;
         }
-        let op = if let Subject::Request(request) = beat.subject { view.trace().op(request) } else { None };
-        let own = op.map(|op| &op.key).or_else(|| hinted_key(view, beat.subject));
+        let mut op =
+            if let Subject::Request(request) = beat.subject { view.trace().op(request) } else { None };
+        let violated = self.violated_key(view, beat);
+        if op.take_if(|op| violated.is_some_and(|key| *key != op.key)).is_some() {
+            beat.subject = Subject::Cluster;
+        }
+        let own = violated
+            .or(op.map(|op| &op.key))
+            .or_else(|| hinted_key(view, beat.subject))
+            .or_else(|| repaired_key(view, beat.subject));
         let mut selection = view.selection.clone();
         selection.key =
             own.filter(|_| selection.key.is_none() && !is_lesson_stop).or_else(|| view.key()).cloned();
         selection.request = op.or_else(|| view.op()).map(|op| op.request);
         (beat, exact, selection)
+    }
+
+    /// The key that the violation at a beat concerns, unless the user has selected a request.
+    fn violated_key<'a>(&self, view: &View<'a>, beat: Beat) -> Option<&'a Key> {
+        let violation = self
+            .shown_violation()
+            .filter(|it| it.position == beat.position && view.selection.request.is_none())?;
+        Some(&violation.first_op(view.trace())?.key)
     }
 
     /// Calls `look` with the scene at a waypoint. `view` must be at the waypoint's moment.
@@ -301,6 +317,17 @@ fn hinted_key<'a>(view: &View<'a>, subject: Subject) -> Option<&'a Key> {
     let Message::Hint { hints, .. } = &view.trace().message(id).envelope.message else { return None };
     let shown = view.key();
     hints.iter().find(|(key, _)| Some(key) == shown).or(hints.first()).map(|(key, _)| key)
+}
+
+/// The key to show for an exchange that repairs other keys than the current one. Filler keys have no names to show.
+fn repaired_key<'a>(view: &View<'a>, subject: Subject) -> Option<&'a Key> {
+    let Subject::Exchange(root) = subject else { return None };
+    let repaired = Exchange::of(view.trace(), root, u64::MAX).repaired;
+    let is_repaired = |key: &&Key| repaired.iter().any(|(_, of)| of == *key);
+    let asked = view.begun().iter().rev().take(View::RECENT).filter(|op| !op.is_of_workload());
+    let preloaded = view.recording.file().data().iter().map(|(key, _)| key).take(View::RECENT);
+    let mut named = view.key().into_iter().chain(asked.map(|op| &op.key)).chain(preloaded);
+    named.find(is_repaired).filter(|_| view.recording.scenario().lesson.is_none())
 }
 
 /// The lesson's stop (a pause with a text or a question) at exactly the view's moment, if there is one.

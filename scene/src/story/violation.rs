@@ -8,6 +8,13 @@ use ringside_sim::{Judgement, Op, Recording, Trace};
 
 /// The longest run, in events, that is searched for a violation. The search runs the checkers many times.
 const MAX_EVENTS: u64 = 20_000;
+/// The limit on events × nodes. An event costs more in a large cluster, so fewer are searched.
+const MAX_WORK: u64 = 1_000_000;
+
+/// How many of a run's first events are searched for what its figure shows.
+pub(crate) fn searched_events(recording: &Recording) -> u64 {
+    (MAX_WORK / recording.setup().names.len().max(1) as u64).min(MAX_EVENTS)
+}
 
 /// A violated property, and the position that shows it.
 #[derive(Clone, Debug)]
@@ -37,7 +44,13 @@ impl Scene<'_> {
 impl Violation {
     /// The write whose loss violates `no-lost-writes`; `None` for another property.
     pub(crate) fn lost_write<'a>(&self, trace: &'a Trace) -> Option<&'a Op> {
-        trace.op_named(self.judgement.ops.first().filter(|_| self.judgement.claim == Claim::NoLostWrites)?)
+        self.first_op(trace).filter(|_| self.judgement.claim == Claim::NoLostWrites)
+    }
+
+    /// The first operation that the violation concerns. It may have preloaded data.
+    pub(super) fn first_op<'a>(&self, trace: &'a Trace) -> Option<&'a Op> {
+        let id = self.judgement.ops.first()?;
+        trace.ops.iter().find(|op| op.id == *id)
     }
 
     /// The violation in a counterexample: a finished run whose scenario expects one. `None` for a lesson, which explains the

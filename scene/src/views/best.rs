@@ -4,6 +4,7 @@ use crate::View;
 use crate::facts::answer::Flaw;
 use crate::facts::news::only_gossip;
 use crate::facts::versions::{Standing, Versions};
+use crate::facts::wait;
 use crate::facts::writes::{self, Fate};
 use crate::story::path::Phase;
 use crate::story::{Experiment, Gesture, Performed, Scene, Subject, stop_at};
@@ -36,6 +37,12 @@ impl Scene<'_> {
         match self.beat.subject {
             _ if self.phase.is_some_and(|(_, phase)| phase != Phase::Answer) => home,
             _ if stop.is_some_and(|stop| has_task(stop, |way| matches!(way, Way::Select(_)))) => home,
+            _ if self.loss_in_headline().is_some() => StageView::RING,
+            _ if self.untold_loss().is_some() => StageView::VERSIONS,
+            // Of the views for these subjects, only the ring says that a change waits.
+            Subject::Cluster | Subject::Suspicion(_) if lesson.is_none() && wait::of(view).is_some() => {
+                StageView::RING
+            }
             Subject::Cluster if lesson.is_none() && self.spreads_join() => StageView::GOSSIP,
             Subject::Cluster if self.ends_suspicion() => StageView::GOSSIP,
             Subject::Cluster if lesson.is_some() && only_gossip(view.recording).is_some() => {

@@ -5,9 +5,10 @@
 use super::common::{places, worst_case};
 use super::{gossip, merkle, rebalancing};
 use crate::View;
+use crate::facts::{is_uneventful, wait};
 use crate::narration::markdown::Styled;
 use crate::narration::narrate::{self, Sentence};
-use crate::narration::{text, wording};
+use crate::narration::{label, text, wording};
 use crate::story::path::{self, Phase};
 use crate::story::violation::Violation;
 use crate::story::{Gesture, Scene, Subject, conclusions, handoffs, opening, requests, stop_at};
@@ -64,8 +65,18 @@ impl Scene<'_> {
                 let loss = violation.lost_write(trace).map(|write| wording::loss(trace, write));
                 Sentence::new(lead, loss.unwrap_or_default()).and(&usual.whole())
             }
-            None => conclusions::caption(self, &usual).unwrap_or(usual),
+            None => {
+                conclusions::caption(self, &usual).unwrap_or(usual).and(&self.untold().unwrap_or_default())
+            }
         }
+    }
+
+    /// A sentence on a lost write or a waiting change that the caption of the beat would leave out.
+    fn untold(&self) -> Option<String> {
+        let is_aside =
+            self.beat.say.is_none() && matches!(self.beat.subject, Subject::Cluster | Subject::Suspicion(_));
+        let loss = self.untold_loss().map(|write| wording::loss(self.view.trace(), write));
+        loss.or_else(|| is_aside.then(|| wait::of(&self.view))?.map(|wait| wait.sentence()))
     }
 
     /// The two parts of `caption`, lead and rest, with the Markdown styles of the author's `say` text applied.
@@ -88,6 +99,29 @@ impl Scene<'_> {
             Some(said) => authored(&said).and(&caption.whole()),
             None => caption,
         }
+    }
+
+    /// The caption of a figure's first picture. It is [led by the author](Self::led_by_author), whose text about a request replaces
+    /// the sentences about its plain success.
+    #[must_use]
+    pub fn first_caption(&self, caption: Sentence) -> Sentence {
+        match self.latest_says().filter(|_| self.is_plain_success(&caption)) {
+            Some(said) => authored(&said),
+            None => self.led_by_author(caption),
+        }
+    }
+
+    /// Whether `caption` only says that the request of the latest step has succeeded. Under a reader's choices, it says more than the
+    /// author can.
+    fn is_plain_success(&self, caption: &Sentence) -> bool {
+        let view = &self.view;
+        let then = View { position: self.beat.position, ..*view };
+        let latest = view.trace().acts.iter().rfind(|position| **position <= view.position);
+        view.op().filter(|op| Some(&op.start_at) == latest).is_some_and(|op| {
+            self.presentation.tune.is_empty()
+                && requests::is_plain_success(view, op)
+                && *caption == requests::caption(&then, op, self.presentation.latencies)
+        })
     }
 
     /// The author's caption for the latest step that has run, with its Markdown styles.
@@ -146,8 +180,21 @@ impl Scene<'_> {
     }
 
     /// The violation that the headline names; `None` for a completed get, which shows its own verdict instead.
-    pub(crate) fn headline_violation(&self) -> Option<&Violation> {
+    fn headline_violation(&self) -> Option<&Violation> {
         self.violation().filter(|_| !self.is_completed_get())
+    }
+
+    /// The headline of a violation or of a lost write, which takes the place of the subject's own.
+    pub(crate) fn alarm(&self) -> Option<[String; 2]> {
+        let trace = self.view.trace();
+        let lost = |write| format!("{} is lost", text::written(trace, write));
+        let Some(violation) = self.headline_violation() else {
+            return Some(["✕ Lost write".to_owned(), lost(self.loss_in_headline()?)]);
+        };
+        let named = [text::property(violation.judgement.claim)]
+            .into_iter()
+            .chain(violation.lost_write(trace).map(lost));
+        Some(["✕ Violated".to_owned(), label::joined(named, ": ")])
     }
 
     /// Whether the scene's subject is a get that has completed.
@@ -174,7 +221,7 @@ impl Scene<'_> {
                 Some(Sentence::new("A workload is running.", "Its requests are shown in fast forward."))
             }
             Subject::Workload => Some(Sentence::new("The workload has sent all its requests.", "")),
-            Subject::Cluster if self.is_about_placement() => {
+            Subject::Cluster if self.is_about_placement() || is_uneventful(self.view.recording) => {
                 placement_caption(&self.view).or_else(|| rebalancing::of_raised_n(self))
             }
             Subject::Cluster => self
@@ -217,8 +264,8 @@ impl Scene<'_> {
         if let Some((op, phase)) = self.stepped_request().filter(|(_, phase)| *phase != Phase::Answer) {
             return path::headline(view, op, phase);
         }
-        if let Some(violation) = self.headline_violation() {
-            return Some(["✕ Violated".to_owned(), text::property(violation.judgement.claim)]);
+        if let Some(alarm) = self.alarm() {
+            return Some(alarm);
         }
         let ends = |id: MessageId, between: &str| {
             let envelope = &view.trace().message(id).envelope;

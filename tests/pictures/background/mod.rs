@@ -23,7 +23,7 @@ use ringside_sim::{NodeSnapshot, Recording, ScenarioFile};
 use super::drawn::texts;
 use super::reading::Reading;
 use super::statement::{Subject, parts};
-use super::{balance, chosen_seeds, unchecked};
+use super::{balance, chosen_seeds, kept, unchecked};
 use exchange::Exchange;
 
 const SEEDS: Range<u64> = 0..120;
@@ -273,9 +273,10 @@ fn the_merkle_view_shows_what_was_compared() {
 #[test]
 #[ignore = "slow: cargo xtask test --only native"]
 fn the_gossip_view_shows_what_the_nodes_know() {
-    // In the further seed, a bare counter lies between two nodes.
-    let files =
-        seeds().step_by(3).chain([70_000]).flat_map(|seed| [stories::outage(seed), balance::story(seed)]);
+    let files = seeds()
+        .step_by(3)
+        .flat_map(|seed| [stories::outage(seed), balance::story(seed)])
+        .chain(kept::all("gossip"));
     Examiner::new(StageView::GOSSIP, &gossip::RULES, gossip::PLAIN)
         .assert_true(files.chain(balance::rare_stories()));
 }
@@ -287,8 +288,8 @@ fn the_rebalancing_view_shows_where_the_keys_are() {
         .step_by(2)
         .map(balance::story)
         .chain(seeds().step_by(4).map(stories::troubled_change))
-        // In the two further seeds, keys lose a replica without moving, and a ring is too small for its shortfall.
-        .chain([stories::LOST_KEY.to_owned(), balance::story(70_430), stories::overlap(70_018)]);
+        .chain([stories::LOST_KEY.to_owned(), kept::one("outcomes/removal-of-the-holders")])
+        .chain(kept::all("rebalancing"));
     let examiner = Examiner::new(StageView::REBALANCING, &rebalancing::RULES, rebalancing::PLAIN);
     let overlaps = overlaps().filter(|file| file.contains("join") || file.contains("leave")).step_by(2);
     Examiner { borrowed: vec![transfers::SHORTFALLS], ..examiner }
@@ -296,11 +297,8 @@ fn the_rebalancing_view_shows_where_the_keys_are() {
 }
 
 fn overlaps() -> impl Iterator<Item = String> {
-    // In the further seeds, one event ends two changes, a leave is aborted, and two nodes compare their trees under different plans.
-    chosen_seeds()
-        .unwrap_or(0..stories::PAIRS * 3)
-        .chain([40_206, 70_342, 40_780, 70_021])
-        .map(stories::overlap)
+    // In the kept stories, one event ends two changes, a leave is aborted, and two nodes compare their trees under different plans.
+    chosen_seeds().unwrap_or(0..stories::PAIRS * 3).map(stories::overlap).chain(kept::all("overlaps"))
 }
 
 #[test]

@@ -42,16 +42,6 @@ pub(super) const SHORTFALLS: &[Rule] = &[
         Some(keys == number(said[0])? && said[1].is_empty() == (keys == missing.len()))
     }),
     ("✕ {} {}short", |s, said| Some(change(s)?.missing(&s.reading().now).len() == number(said[0])?)),
-    ("{} stalled", |s, said| {
-        let count = number(said[0].trim_start_matches("✕ ").split(' ').next()?)?;
-        let (change, now) = (change(s)?, &s.reading().now);
-        let arrived = change.arrived(now);
-        let is_cut = |(key, to): &(&Key, NodeId)| {
-            change.replicas(change.old.position(key))[0].iter().any(|owner| !now.reachable(*owner, *to))
-        };
-        let cut = change.moving().into_iter().filter(|copy| !arrived.contains(copy)).filter(is_cut).count();
-        Some(now.plan.pending().is_some() && (1..=cut).contains(&count))
-    }),
     ("Of {} {} to be moved, none has arrived", |s, said| {
         let change = change(s)?;
         Some(change.moving().len() == number(said[0])? && change.arrived(&s.reading().now).is_empty())

@@ -158,7 +158,7 @@ fn a_hint_is_no_copy() {
 
 #[test]
 fn a_stalled_change_streams_nothing() {
-    says(STALLED, &["to be moved, none has arrived", "unreachable", "!owners stream"]);
+    says(STALLED, &["to be moved, none has arrived", "waits for", "!owners stream"]);
 }
 
 #[test]

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use ringside_core::ring::Placement;
-use ringside_core::{Change, Key, Move, NodeId, Ring};
+use ringside_core::{Change, Key, NodeId, Ring};
 
 use super::number;
 use super::placement::{Rebalance, clockwise, percent, stores};
@@ -115,14 +115,6 @@ pub(super) const CHANGES: &[Rule] = &[
                 .any(|node| s.reading.now.plan.has(*node) && !s.reading.stored(*node, key).is_empty())
         };
         Some(change.keys.iter().any(is_left_over))
-    }),
-    ("A previous or new owner is unreachable.", |s, _| {
-        let now = &s.reading.now;
-        let is_cut = |moved: &Move| match moved.from {
-            Some(from) => !now.reachable(from, moved.to),
-            None => moved.owners.iter().all(|owner| !now.reachable(*owner, moved.to)),
-        };
-        Some(latest(s)?.planned.iter().any(is_cut))
     }),
     ("The ring has not switched yet.", |s, _| Some(s.reading.now.plan.pending().is_some())),
     ("The change was aborted.", |s, _| {

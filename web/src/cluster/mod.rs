@@ -38,7 +38,7 @@ pub(crate) struct Cluster {
     destination: Option<Seek>,
     /// Intents from the opened link, which are sent once the clock reaches `destination`.
     on_arrival: Vec<Intent>,
-    /// The view of the embed's first picture. At moments when that view has nothing to draw, the story's view is shown instead.
+    /// The view that the embed keeps to. At moments when that view has nothing to draw, the story's view is shown instead.
     awaited: Option<StageView>,
     presentation: Presentation,
     /// The picture size that was chosen to fit the story; `None` while the host sets the height.
@@ -196,7 +196,6 @@ impl Cluster {
         } else if self.session.lesson().is_none() {
             let view = view.and_then(|name| StageView::named(if name == "both" { "ring" } else { name }));
             self.show(Seek::Figure(view));
-            self.awaited = view.filter(|view| self.scene(|scene| view.empty(scene).is_none()));
         } else if self.session.opened().about.trim().is_empty() {
             self.session.reduce_motion(true);
             self.show(Seek::NextStop);

@@ -34,7 +34,9 @@ impl Cluster {
 
     /// Tells playback what the player shows. Of `both`, the sequence diagram shows more.
     pub(super) fn watch(&mut self, asked: Option<&str>) -> Result<(), String> {
-        self.session.pace_for(Self::views(asked)?.pop().flatten(), self.presented());
+        let mut views = Self::views(asked)?;
+        self.awaited = views[0];
+        self.session.pace_for(views.pop().flatten(), self.presented());
         Ok(())
     }
 
@@ -55,8 +57,10 @@ impl Cluster {
 
     /// The view in which a scene is displayed.
     pub(super) fn shown_in(&self, scene: &Scene<'_>, asked: Option<StageView>) -> StageView {
+        // The first picture tells its author why a view is empty. A reader who plays gets the story's view meanwhile.
+        let is_first = self.session.shows_still() && scene.view().position == self.session.position();
         match asked {
-            Some(view) if asked != self.awaited || view.empty(scene).is_none() => view,
+            Some(view) if asked != self.awaited || is_first || view.empty(scene).is_none() => view,
             _ if self.session.shows_worst_case() && scene.best_view() == StageView::QUORUM => {
                 StageView::QUORUM
             }
@@ -157,7 +161,7 @@ impl Cluster {
         let has_step = is_first && shown.map(StageView::shared) != Some(StageView::QUORUM);
         self.scene(|scene| {
             let caption = shown.map_or_else(|| scene.caption(), |shown| shown.caption(scene));
-            if has_step { scene.led_by_author(caption) } else { caption }
+            if has_step { scene.first_caption(caption) } else { caption }
         })
     }
 

@@ -21,6 +21,9 @@ pub(super) fn action(view: &View<'_>, act: &Act) -> Sentence {
         Act::Restart(node) if !is_down(view, *node) => {
             Sentence::new(format!("{} is already up.", view.name(*node)), "")
         }
+        Act::Restart(node) if view.setup().sync.is_some() => {
+            restart(view, *node, " restarts.", "Any write that it had not synced is gone.")
+        }
         Act::Restart(node) => restart(view, *node, " restarts.", "Its disk is intact."),
         Act::Wipe(node) => restart(
             view,

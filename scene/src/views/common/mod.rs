@@ -1,5 +1,6 @@
 //! The parts that several views draw: a ring's geometry, nodes, values, clients and the paths of messages.
 
+pub(crate) mod alarms;
 pub mod band;
 pub(crate) mod beliefs;
 pub(crate) mod cards;

@@ -1,6 +1,6 @@
 //! A node's disc, with its name.
 //!
-//! A node's name is written inside its disc if it fits. Otherwise it may be on a *tag*, a small box that lies across the disc.
+//! A node's name is written inside its disc if it fits. Otherwise it may be on a *tag*, a small box that takes the place of the disc.
 
 mod badges;
 mod notes;
@@ -23,7 +23,7 @@ use ringside_sim::NodeSnapshot;
 
 /// The largest cluster in which every node gets notes beside its disc.
 const MOST_WITH_NOTES: u32 = 24;
-/// The largest cluster in which long names are drawn on tags across the discs.
+/// The largest cluster in which long names are drawn on tags.
 const MOST_TAGS: usize = 12;
 /// How far a name tag may stick out beyond its disc. Message lines end about that far from the disc.
 const OVERHANG: f64 = 6.5;
@@ -31,7 +31,7 @@ const OVERHANG: f64 = 6.5;
 const SMALLEST_LABEL: f64 = 10.0;
 /// The width that an unabbreviated name is scaled down to inside a disc, as a multiple of the disc's radius.
 const NAME_IN_A_DISC: f64 = 1.74;
-/// The font of a name tag, the box that lies across a disc that is too small for the name.
+/// The font of a name tag, the box that replaces a disc that is too small for the name.
 pub(crate) const TAG: Lettering = Lettering::plain(SMALLEST_LABEL).bold();
 pub(crate) const TAG_HEIGHT: f64 = TAG.size + 5.0;
 /// The most characters of a name that is written in full beside its node.
@@ -65,10 +65,10 @@ pub(crate) fn disc(view: &View<'_>, node: NodeId, circle: Circle, canvas: &mut C
     disc_as(view, node, circle, Condition::of(view, node), Naming::of(view, node, circle.radius), canvas);
 }
 
-/// Draws a further token of a node as one shape. A tag would hide most of so small a disc, so it stands alone.
+/// Draws a further token of a node.
 pub(crate) fn token(view: &View<'_>, node: NodeId, circle: Circle, canvas: &mut Canvas) {
     match Naming::of(view, node, circle.radius) {
-        Naming::Across => draw_tag(view, node, circle.centre, Condition::of(view, node), canvas),
+        Naming::OnTag => draw_tag(view, node, circle.centre, Condition::of(view, node), canvas),
         Naming::Inside(_) | Naming::Elsewhere => disc(view, node, circle, canvas),
     }
 }
@@ -78,31 +78,24 @@ pub(crate) fn unnamed_disc(view: &View<'_>, node: NodeId, circle: Circle, canvas
     disc_as(view, node, circle, Condition::of(view, node), Naming::Elsewhere, canvas);
 }
 
-/// Draws a node's disc as if the node were up. A name that does not fit inside goes on a tag across the disc, if the tag is at most
+/// Draws a node's disc as if the node were up. A name that does not fit inside goes on a tag, if the tag is at most
 /// `width` wide.
 pub(crate) fn running_disc(view: &View<'_>, node: NodeId, circle: Circle, width: f64, canvas: &mut Canvas) {
     disc_as(view, node, circle, Condition::Up, Naming::within(view, node, circle.radius, width), canvas);
 }
 
 /// Draws a node's disc for a view that writes no labels beside its nodes. In a small cluster, a name that does not fit inside goes on
-/// a tag across the disc, if the tag is at most `width` wide.
+/// a tag, if the tag is at most `width` wide.
 pub(crate) fn labelled_disc(view: &View<'_>, node: NodeId, circle: Circle, width: f64, canvas: &mut Canvas) {
     let width = if view.setup().names.len() <= MOST_TAGS { width } else { 0.0 };
     let naming = Naming::within(view, node, circle.radius, width);
-    let condition = Condition::of(view, node);
-    // A small disc would only peep out from behind its tag. A node that is not up needs the disc for its slash or its dashes.
-    if matches!(naming, Naming::Across) && condition == Condition::Up && circle.radius < TAG_HEIGHT {
-        canvas.pin(Pinned::Node(node), circle.bounds());
-        draw_tag(view, node, circle.centre, condition, canvas);
-    } else {
-        disc_as(view, node, circle, condition, naming, canvas);
-    }
+    disc_as(view, node, circle, Condition::of(view, node), naming, canvas);
 }
 
 /// The width of the name tag that [`labelled_disc`] draws for a node in this layout; 0 if it draws no tag.
 pub(crate) fn labelled_width(view: &View<'_>, dial: &Dial, node: NodeId) -> f64 {
     let is_tagged = view.setup().names.len() <= MOST_TAGS
-        && matches!(Naming::within(view, node, dial.disc, room_for_tag(dial, node)), Naming::Across);
+        && matches!(Naming::within(view, node, dial.disc, room_for_tag(dial, node)), Naming::OnTag);
     if is_tagged { tag_width(view, node) } else { 0.0 }
 }
 
@@ -153,8 +146,8 @@ pub(crate) fn column_width(view: &View<'_>, nodes: impl Iterator<Item = NodeId>,
 #[derive(Clone, Copy)]
 enum Naming {
     Inside(Lettering),
-    /// On a tag, a small box that lies across the disc and is wider than the disc.
-    Across,
+    /// On a tag, a small box that replaces the disc and is wider than it.
+    OnTag,
     /// Not on the disc.
     Elsewhere,
 }
@@ -166,14 +159,14 @@ impl Naming {
                 && view.setup().nodes().all(|node| tag_width(view, node) / 2.0 <= radius + OVERHANG)
         };
         let naming = Self::within(view, node, radius, f64::INFINITY);
-        if matches!(naming, Self::Across) && !fits() { Self::Elsewhere } else { naming }
+        if matches!(naming, Self::OnTag) && !fits() { Self::Elsewhere } else { naming }
     }
 
     /// Puts the name inside the disc if it fits, or else on a tag if that is at most `width` wide.
     fn within(view: &View<'_>, node: NodeId, radius: f64, width: f64) -> Self {
         match name_inside(view, node, radius) {
             Some(lettering) => Self::Inside(lettering),
-            None if radius >= LETTERED && tag_width(view, node) <= width => Self::Across,
+            None if radius >= LETTERED && tag_width(view, node) <= width => Self::OnTag,
             None => Self::Elsewhere,
         }
     }
@@ -201,7 +194,7 @@ pub(crate) fn is_named(view: &View<'_>, node: NodeId, radius: f64) -> bool {
 
 /// Half the width of what [`disc`] draws: the disc's radius, or half the width of its name tag if that is greater.
 pub(crate) fn half_width(view: &View<'_>, node: NodeId, radius: f64) -> f64 {
-    let is_tagged = matches!(Naming::of(view, node, radius), Naming::Across);
+    let is_tagged = matches!(Naming::of(view, node, radius), Naming::OnTag);
     if is_tagged { radius.max(tag_width(view, node) / 2.0) } else { radius }
 }
 
@@ -235,6 +228,23 @@ fn draw_tag(view: &View<'_>, node: NodeId, at: Point, condition: Condition, canv
     canvas.text(at, view.label(node), TAG, ink);
 }
 
+/// Draws a node as its tag alone. Labels keep clear of its `circle` all the same, since lines end there.
+fn tag_as(view: &View<'_>, node: NodeId, circle: Circle, condition: Condition, canvas: &mut Canvas) {
+    canvas.placer().take_disc(circle);
+    let size = Size::new(tag_width(view, node), TAG_HEIGHT.max(circle.radius * 1.2));
+    let outline = Rect::new(circle.centre, size).plaque();
+    let (shape, ink) = match condition {
+        Condition::Up => (outline.fill(Ink::Node(node)).line_of(Ink::Rim, 1.3), Ink::OnNode(node)),
+        Condition::Down => (outline.fill(Ink::Ground).line_of(Ink::Text, 1.0), Ink::Muted),
+        Condition::Absent => (outline.fill(Ink::Ground).stroke(Stroke::dashed(Ink::Muted, 1.4)), Ink::Muted),
+    };
+    canvas.draw(shape);
+    canvas.text(circle.centre, view.label(node), TAG, ink);
+    if condition == Condition::Down {
+        canvas.draw_all(slash(Circle::new(circle.centre, circle.radius.max(TAG_HEIGHT)), 0.0));
+    }
+}
+
 fn disc_as(
     view: &View<'_>,
     node: NodeId,
@@ -244,6 +254,9 @@ fn disc_as(
     canvas: &mut Canvas,
 ) {
     canvas.pin(Pinned::Node(node), circle.bounds());
+    if matches!(naming, Naming::OnTag) {
+        return tag_as(view, node, circle, condition, canvas);
+    }
     let label = view.label(node);
     let name_half_width = if let Naming::Inside(inside) = naming { inside.width(label) / 2.0 } else { 0.0 };
     match condition {
@@ -260,19 +273,15 @@ fn disc_as(
                     let letters = libm::hypot(inside.width(label), inside.size) / 2.0;
                     canvas.draw_all(pattern_marks(node, circle, Some(letters)));
                 }
-                Naming::Across | Naming::Elsewhere => canvas.draw_all(pattern_marks(node, circle, None)),
+                Naming::OnTag | Naming::Elsewhere => canvas.draw_all(pattern_marks(node, circle, None)),
             }
         }
     }
     let slash =
         (condition == Condition::Down && circle.radius >= LETTERED).then(|| slash(circle, name_half_width));
-    match naming {
-        Naming::Inside(inside) => {
-            let ink = if condition == Condition::Up { Ink::OnNode(node) } else { Ink::Muted };
-            canvas.text(circle.centre, label, inside, ink);
-        }
-        Naming::Across => draw_tag(view, node, circle.centre, condition, canvas),
-        Naming::Elsewhere => {}
+    if let Naming::Inside(inside) = naming {
+        let ink = if condition == Condition::Up { Ink::OnNode(node) } else { Ink::Muted };
+        canvas.text(circle.centre, label, inside, ink);
     }
     canvas.draw_all(slash.into_iter().flatten());
 }

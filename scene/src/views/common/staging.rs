@@ -60,7 +60,7 @@ impl<'a> Staging<'a> {
             request: coming.and_then(|(request, _)| view.trace().op(request)),
             headline: scene.headline(),
             is_asking: matches!(scene.phase, Some((_, Phase::Asks))),
-            is_violation: scene.headline_violation().is_some(),
+            is_violation: scene.alarm().is_some(),
             background: Vec::new(),
             tidings: Vec::new(),
             shows_distrust: false,

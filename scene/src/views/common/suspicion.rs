@@ -5,6 +5,7 @@ use crate::View;
 use crate::draw::canvas::Canvas;
 use crate::draw::mark::{Ink, Point};
 use crate::draw::parts::bar;
+use crate::facts::is_uneventful;
 use crate::facts::news::{News, Report, counter_at, first_fault, raises};
 use crate::story::member::Member;
 use crate::story::{Scene, Subject};
@@ -82,8 +83,9 @@ impl Suspicion {
         let observers: Vec<Observer> =
             view.snapshot.nodes.iter().filter_map(|node| Observer::of(view, node, member, news)).collect();
         let suspects = observers.iter().filter(|observer| !observer.up).count();
-        let shows_suspicion =
-            suspects > 0 || first_fault(view.recording).is_none_or(|fault| fault <= view.position);
+        let shows_suspicion = suspects > 0
+            || !is_uneventful(view.recording)
+                && first_fault(view.recording).is_none_or(|fault| fault <= view.position);
         Self { member, observers, suspects, news, shows_suspicion }
     }
 

@@ -7,15 +7,17 @@ use super::layout::Layout;
 use super::{MOST_LISTED, words};
 use crate::draw::canvas::Canvas;
 use crate::draw::chip::{Chip, Finish};
-use crate::draw::geometry::Rect;
+use crate::draw::geometry::{Rect, Segment};
 use crate::draw::mark::{Ink, Point, Stroke, arrowhead, cross};
 use crate::facts::delivery::is_lost_by;
 use crate::facts::news::{News, Report, is_digest, path_of_heartbeat, sent_by};
 use crate::facts::swap::Swap;
 use crate::facts::transit::Stand;
 use crate::views::common::course::Course;
+use crate::views::common::node;
 use crate::views::common::suspicion::Suspicion;
 use crate::{Size, View};
+use ringside_core::NodeId;
 use ringside_sim::MessageRecord;
 
 /// Where a message's chip starts and where it stops, as fractions of the arrow's length.
@@ -191,8 +193,13 @@ impl Arrows<'_> {
         // The midpoint of a quadratic curve moves half as far as its control point, hence the factor 2.
         let bend = (wanted - off.abs()) * outwards * 2.0;
         let control = start.towards(end, 0.5).moved(normal.x * bend, normal.y * bend);
-        let trim = |at: Point| at.towards(control, (dial.disc + CLEARANCE) / at.distance(control).max(1.0));
-        Course { from: trim(start), control, to: trim(end) }
+        let trim = |of: NodeId| {
+            let way = Segment::new(dial.node(of), control);
+            let tag =
+                Rect::new(way.from, Size::new(node::labelled_width(self.view, dial, of), node::TAG_HEIGHT));
+            way.along(way.within(tag).map_or(0.0, Segment::length).max(dial.disc) + CLEARANCE)
+        };
+        Course { from: trim(envelope.from), control, to: trim(envelope.to) }
     }
 
     /// Moves the centre `at` of a chip towards or away from the ring's centre, until the chip covers neither the nodes nor the

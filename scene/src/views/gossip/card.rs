@@ -8,6 +8,7 @@ use crate::draw::geometry::{Circle, Rect, Segment};
 use crate::draw::label::Label;
 use crate::draw::mark::{Ink, Lettering, Mark, Point};
 use crate::draw::parts::{SMALLEST_TEXT, left, right};
+use crate::facts::is_uneventful;
 use crate::narration::{label, text};
 use crate::story::Scene;
 use crate::views::common::suspicion::draw_bar;
@@ -83,6 +84,7 @@ impl CardStyle {
         let view = &scene.view;
         let has_gap = matches!(view.setup().config.failure_detector, Detector::Phi { .. })
             && scene.explains()
+            && !is_uneventful(view.recording)
             && view.has_word_like(USUAL_GAP, "phi {phi}")
             && !view.say(USUAL_GAP, &[""]).is_empty();
         let with_gap = |style: Self| has_gap.then_some(Self { gap_line: style.small + 4.0, ..style });

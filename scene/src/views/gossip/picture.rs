@@ -12,7 +12,7 @@ use crate::draw::chip::{Chip, Finish};
 use crate::draw::geometry::{Circle, Rect};
 use crate::draw::label::Label;
 use crate::draw::mark::{Ink, Lettering, Mark, Point};
-use crate::draw::parts::{SMALLEST_TEXT, headline, left};
+use crate::draw::parts::{SMALLEST_TEXT, headline, is_narrow, left};
 use crate::facts::news::{Report, counter_at, is_digest};
 use crate::narration::label;
 use crate::story::Scene;
@@ -30,6 +30,9 @@ const LEGEND_BAR: Size = Size::new(26.0, 7.0);
 const SPOKE: f64 = 18.0;
 /// A picture of this width has room for the cards of a small story, if it is tall enough.
 const WIDTH_FOR_CARDS: f64 = 400.0;
+/// In a wide picture, a smaller ring than this asks for the height below. Its arrows could not be told apart.
+const ROOMY_RADIUS: f64 = 110.0;
+const ROOMY_HEIGHT: f64 = 420.0;
 
 pub(super) struct Picture<'a> {
     view: &'a View<'a>,
@@ -55,6 +58,8 @@ impl<'a> Picture<'a> {
         }
         if self.layout.style.is_none() {
             canvas.need_height(canvas.size().width.min(WIDTH_FOR_CARDS) * 1.3);
+        } else if dial.orbit < ROOMY_RADIUS && !is_narrow(canvas.size()) {
+            canvas.need_height(ROOMY_HEIGHT);
         }
         self.draw_legend(canvas);
         let placer = canvas.placer();
@@ -116,7 +121,7 @@ impl<'a> Picture<'a> {
             Label::new(view.say("heartbeat {n}", &[&number]), lettering.bold(), Ink::Text).or(number)
         });
         let restarted = (is_watched && self.beliefs.has_restarted(view)).then_some("restarted");
-        let condition = (view.state(node) != NodeState::Up).then(|| view.condition(node)).or(restarted);
+        let condition = (view.standing(node) != NodeState::Up).then(|| view.condition(node)).or(restarted);
         let condition = condition.map(|word| Label::new(view.word(word), lettering, Ink::Muted));
         let width = style.size(view).width;
         let labels = counter.into_iter().chain(condition);

@@ -19,8 +19,8 @@ use crate::views::common::clients::Answered;
 use crate::views::common::part::Part;
 use crate::views::common::verdict::{self, Verdict};
 use crate::views::highlight::Highlight;
-use crate::{Size, View};
-use ringside_core::{NodeId, Rules, Siblings};
+use crate::{Selection, Size, View};
+use ringside_core::{Key, NodeId, Rules, Siblings};
 use ringside_sim::trace::OpKind;
 use ringside_sim::{NodeState, Op, OpOutcome};
 
@@ -100,7 +100,7 @@ fn with_quorums<T>(scene: &Scene<'_>, look: impl FnOnce(&View<'_>, &Quorums<'_>)
     for node in written.iter().chain(&read) {
         nodes.extend(Some(node).filter(|node| !nodes.contains(node)));
     }
-    let nodes = side_by_side(&nodes, &written, &read);
+    let nodes = in_steady_order(view, &last.key, &nodes, [&written, &read]);
     let replica = |(node, chips): (&NodeId, Chips)| Replica {
         node: *node,
         chips,
@@ -121,6 +121,28 @@ fn with_quorums<T>(scene: &Scene<'_>, look: impl FnOnce(&View<'_>, &Quorums<'_>)
         caveats: Vec::new(),
     };
     Some(look(&then, &quorums))
+}
+
+/// The nodes in the order of the story's last get of the key, so that they keep their places during playback. They are regrouped only
+/// while that order would split one of the current `quorums`, whose frame is one box.
+fn in_steady_order(view: &View<'_>, key: &Key, nodes: &[NodeId], quorums: [&[NodeId]; 2]) -> Vec<NodeId> {
+    let mut requests_of_key =
+        view.trace().requests().iter().rev().take(View::RECENT).filter(|op| op.key == *key);
+    let last = requests_of_key.clone().find(|op| !op.kind.is_write()).or_else(|| requests_of_key.next());
+    let selection =
+        &Selection { request: last.map(|op| op.request), key: Some(key.clone()), ..Selection::default() };
+    let at_the_end = View { position: view.recording.len(), selection, ..*view };
+    let [written, read] =
+        requests(&at_the_end).map(|op| op.and_then(|op| op.end.as_ref()).map_or(&[][..], |end| &end.replies));
+    let mut steady = side_by_side(nodes, written, read);
+    let is_together = |quorum: &[NodeId]| {
+        let outside = |node: &&NodeId| !quorum.contains(node);
+        steady.iter().skip_while(outside).take(quorum.len()).all(|node| quorum.contains(node))
+    };
+    if !quorums.into_iter().all(is_together) {
+        steady = side_by_side(&steady, quorums[0], quorums[1]);
+    }
+    steady
 }
 
 fn request<'a>(view: &View<'_>, op: &'a Op, nodes: Vec<NodeId>) -> Request<'a> {
@@ -188,7 +210,7 @@ fn notes(then: &View<'_>, node: NodeId, [put, get]: [Option<&Tracked<'_>>; 2]) -
         })
     };
     let is_across = |tracked: &Tracked<'_>| then.snapshot.side(tracked.op.via) != then.snapshot.side(node);
-    if then.state(node) != NodeState::Up {
+    if then.standing(node) != NodeState::Up {
         notes.push(then.word(then.condition(node)));
     } else if get.or(put).is_some_and(is_across) {
         notes.push(then.word("cut off"));

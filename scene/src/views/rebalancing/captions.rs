@@ -2,7 +2,8 @@
 
 use super::{balance, copies, curve, has_many_keys, loads, movement, summary, tokens, tunes_tokens};
 use crate::View;
-use crate::facts::movement::{Movement, NAMED, Obstacle, Phase, Shares, holds, ranges_in};
+use crate::facts::movement::{Movement, NAMED, Phase, Shares, holds, ranges_in};
+use crate::facts::wait;
 use crate::narration::narrate::Sentence;
 use crate::narration::shortfalls;
 use crate::narration::text::{self, counted, few, grouped};
@@ -10,6 +11,35 @@ use crate::story::Scene;
 use ringside_core::{Change, Key};
 
 pub(in crate::views) fn caption(scene: &Scene<'_>) -> Option<Sentence> {
+    let view = &scene.view;
+    let pending = movement(scene).filter(|movement| movement.phase(view) == Phase::Pending);
+    let Some(wait) = wait::of(view) else {
+        return pending.and_then(|_| unanswered(view)).or_else(|| of_ring(scene));
+    };
+    // A change that has yet to begin leaves the picture to the one before it.
+    let earlier = movement(scene).filter(|movement| movement.phase(view) == Phase::Done);
+    let rest = match pending.filter(|movement| movement.has_data && !movement.copies.is_empty()) {
+        Some(movement) => Some(arrivals(view, &movement)),
+        None => earlier.and_then(|movement| shortfall(view, &movement)),
+    };
+    Some(Sentence::new(wait.sentence(), rest.unwrap_or_default()))
+}
+
+/// The caption of a transfer that stands still until a new owner asks again.
+fn unanswered(view: &View<'_>) -> Option<Sentence> {
+    let (to, from) = wait::unanswered(view)?;
+    Some(Sentence::new(
+        text::of_node(format!(
+            "{} has asked {} for keys, and got no answer.",
+            view.name(to),
+            view.name(from)
+        )),
+        "It asks again after its timeout.",
+    ))
+}
+
+/// The caption of the ring's balance, or of a change that nothing holds up.
+fn of_ring(scene: &Scene<'_>) -> Option<Sentence> {
     let view = &scene.view;
     let Some(movement) = movement(scene) else {
         if let Some(balance) = balance(scene) {
@@ -74,23 +104,26 @@ pub(in crate::views) fn caption(scene: &Scene<'_>) -> Option<Sentence> {
 
 /// The caption of a pending change whose copies have begun to move.
 fn progress(view: &View<'_>, movement: &Movement) -> Sentence {
+    if movement.arrived(view).len() == movement.copies.len() {
+        Sentence::new(arrivals(view, movement), "The ring has not switched yet.")
+    } else if movement.lacks_a_source(view) {
+        Sentence::new(arrivals(view, movement), "A previous owner has lost its copy.")
+    } else {
+        let planned = copies(movement, movement.copies.len());
+        let receivers = few(view, &Movement::receivers_of(&movement.copies));
+        Sentence::new(format!("The previous owners stream {planned} to {receivers}."), "")
+    }
+}
+
+/// A sentence on how many of the planned copies have arrived.
+fn arrivals(view: &View<'_>, movement: &Movement) -> String {
     let planned = copies(movement, movement.copies.len());
     let arrived = movement.arrived(view);
     let reached = few(view, &Movement::receivers_of(arrived.iter().copied()));
-    if arrived.len() == movement.copies.len() {
-        return Sentence::new(format!("{reached} received {planned}."), "The ring has not switched yet.");
-    }
-    let why = match movement.obstacle(view) {
-        Some(Obstacle::Unreachable) => "A previous or new owner is unreachable.",
-        Some(Obstacle::LostAtSource) => "A previous owner has lost its copy.",
-        None => {
-            let receivers = few(view, &Movement::receivers_of(&movement.copies));
-            return Sentence::new(format!("The previous owners stream {planned} to {receivers}."), "");
-        }
-    };
     match arrived.len() {
-        0 => Sentence::new(format!("Of {planned} to be moved, none has arrived."), why),
-        some => Sentence::new(format!("{reached} received {} of {planned}.", grouped(some)), why),
+        0 => format!("Of {planned} to be moved, none has arrived."),
+        all if all == movement.copies.len() => format!("{reached} received {planned}."),
+        some => format!("{reached} received {} of {planned}.", grouped(some)),
     }
 }
 

@@ -27,6 +27,8 @@ const BARS_WITHOUT_NAMES: f64 = 170.0;
 const RING_WITH_TEXTS: f64 = 330.0;
 /// The height of two rings side by side, with their titles and legend, at which their ranges can be told apart.
 const RINGS_ABOVE_BARS: f64 = 390.0;
+/// The height that one ring needs above its bars on a phone, so that its nodes can have their names.
+const RING_ABOVE_BARS: f64 = 220.0;
 /// The greatest height of the bars below two such rings.
 const TALLEST_BARS_BELOW: f64 = 130.0;
 /// The height of the balance chart below the bars on a phone.
@@ -189,7 +191,8 @@ impl Layout {
                 bars_height(view) + if has_curve && stacks_curve(view, size) { CURVE_HEIGHT } else { 0.0 };
             let spare = (size.height - size.width).min(wanted);
             let Split { dial, bars } = Split::new(scene, size, margin, usual.max(spare));
-            Self { bars: Some(bars), ..Self::of(dial) }
+            let needed_height = if is_narrow(size) { usual + RING_ABOVE_BARS } else { 0.0 };
+            Self { bars: Some(bars), needed_height, ..Self::of(dial) }
         };
         if has_curve { layout.with_curve(view, size) } else { layout }
     }

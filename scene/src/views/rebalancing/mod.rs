@@ -25,10 +25,10 @@ use super::{Experiment, Row};
 use crate::View;
 use crate::draw::needs::Part;
 use crate::draw::parts::{SMALLEST_HEADING, is_narrow};
-use crate::facts::actions;
 use crate::facts::balance::{Balance, percent};
 use crate::facts::modulo::Reassignment;
 use crate::facts::movement::{Movement, NAMED, Phase, Shares};
+use crate::facts::{actions, wait};
 use crate::narration::shortfalls;
 use crate::narration::text::{self, counted, few, grouped};
 use crate::story::{Scene, Subject};
@@ -263,6 +263,7 @@ fn describe(scene: &Scene<'_>) -> Vec<String> {
     let [heading, below] = summary(scene, few);
     let mut lines =
         vec![if below.is_empty() { format!("{heading}.") } else { format!("{heading}: {below}.") }];
+    lines.extend(wait::of(view).map(|wait| wait.sentence()));
     let shows_shares = is_about_shares(scene);
     if shows_shares {
         for Load { node, before, now, .. } in shares(view, movement.as_deref()).into_iter().take(DESCRIBED) {

@@ -7,15 +7,15 @@ use super::{balance, copies, curve, is_about_shares, movement, names, table};
 use crate::draw::canvas::Canvas;
 use crate::draw::chip::{Chip, Finish};
 use crate::draw::geometry::Rect;
-use crate::draw::label::Label;
 use crate::draw::mark::{Ink, Lettering, Mark, arrowhead};
 use crate::draw::needs::Part;
 use crate::draw::parts::{SMALLEST_HEADING, headline};
-use crate::facts::movement::{DOTS, Movement, MovingCopy, NAMED, Phase, keys_in};
+use crate::facts::movement::{DOTS, Movement, NAMED, Phase, keys_in};
 use crate::facts::transit::Stand;
-use crate::narration::label;
-use crate::narration::text::grouped;
+use crate::narration::text::{counted, grouped};
+use crate::narration::{label, shortfalls};
 use crate::story::Scene;
+use crate::views::common::alarms;
 use crate::views::common::course::Course;
 use crate::views::common::dial::Dial;
 use crate::views::common::places::{self, Named};
@@ -86,8 +86,7 @@ pub(super) fn still(scene: &Scene<'_>, canvas: &mut Canvas) {
     let dial = &layout.dial;
     let movement = unaborted_movement(scene);
     let movement = movement.as_deref();
-    let stalled = movement.map(|movement| movement.stalled(view)).unwrap_or_default();
-    let labelled = labelled(view, dial, movement, &stalled);
+    let labelled = labelled(view, dial, movement);
     match movement {
         Some(movement) if labelled.are_all => mark_ranges(view, dial, movement, canvas),
         Some(movement) => {
@@ -108,8 +107,7 @@ pub(super) fn still(scene: &Scene<'_>, canvas: &mut Canvas) {
     }
     let earlier = canvas.texts().len();
     draw_headline(scene, &layout, canvas);
-    draw_shortfall(&layout, movement.map_or(0, |movement| movement.missing(view).count()), "short", canvas);
-    draw_shortfall(&layout, stalled.len(), "stalled", canvas);
+    draw_alarms(view, &layout, movement, canvas);
     // A key's label right beside the headline would read as a part of it.
     canvas.texts().into_iter().skip(earlier).for_each(|line| canvas.placer().take(line.padded(10.0, 2.0)));
     draw_charts(scene, &layout, movement, canvas);
@@ -178,43 +176,30 @@ fn draw_headline(scene: &Scene<'_>, layout: &Layout, canvas: &mut Canvas) {
     }
 }
 
-/// Writes inside the ring, below any headline, how many copies are missing and in what `state`. A ring that is too small for that has
-/// it below.
-fn draw_shortfall(layout: &Layout, missing: usize, state: &str, canvas: &mut Canvas) {
-    let dial = &layout.dial;
-    if missing == 0 || dial.bare {
-        return;
+/// Says what a change waits for, which writes it has lost, and how many copies it has left missing.
+fn draw_alarms(view: &View<'_>, layout: &Layout, movement: Option<&Movement>, canvas: &mut Canvas) {
+    let charts: Vec<Rect> = [layout.bars, layout.curve, layout.table].into_iter().flatten().collect();
+    alarms::draw_wait(view, &layout.dial, &charts, canvas);
+    let Some(movement) = movement else { return };
+    if let Some(lost) = shortfalls::lost_by(view, movement) {
+        let counted = format!("{} lost", counted(movement.lost.len(), "write"));
+        alarms::draw(&[lost, counted], &layout.dial, &charts, canvas);
     }
-    let count = grouped(missing);
-    let noun = if missing == 1 { "copy" } else { "copies" };
-    let forms = [format!("✕ {count} {noun} {state}"), format!("✕ {count} {state}")];
-    let label = Label::of_forms(forms, Lettering::plain(dial.small).bold().halo(), Ink::Alarm);
-    let is_inside = |rect: &Rect| (rect.bottom() - dial.centre.y).hypot(rect.size.width / 2.0) < dial.orbit;
-    let charts = [layout.bars, layout.curve, layout.table];
-    // The dots of the copies stand around the band.
-    let is_below = |rect: &Rect| {
-        rect.top() > dial.centre.y + dial.band_outer * 1.4
-            && charts.iter().flatten().all(|chart| !chart.overlaps(*rect))
-    };
-    let mut place = |suits: &dyn Fn(&Rect) -> bool| {
-        canvas.place(&label, |placer, size| {
-            let places = (0..).map(|step| Rect::new(dial.centre.moved(0.0, 4.0 * f64::from(step)), size));
-            let mut places = places.take_while(|rect| rect.bottom() < placer.size().height);
-            places.find(|rect| suits(rect) && !placer.is_solid(rect.grown(2.0)))
-        })
-    };
-    if place(&is_inside).is_none() {
-        place(&is_below);
+    let missing = movement.missing(view).count();
+    if missing > 0 {
+        let count = grouped(missing);
+        let noun = if missing == 1 { "copy" } else { "copies" };
+        alarms::draw(
+            &[format!("{count} {noun} short"), format!("{count} short")],
+            &layout.dial,
+            &charts,
+            canvas,
+        );
     }
 }
 
 /// The keys that get labels. A label names the key's holders or, if the membership change moves the key, its moves.
-fn labelled<'a>(
-    view: &View<'a>,
-    dial: &Dial,
-    movement: Option<&'a Movement>,
-    stalled: &[&MovingCopy],
-) -> Labelled<'a> {
+fn labelled<'a>(view: &View<'a>, dial: &Dial, movement: Option<&'a Movement>) -> Labelled<'a> {
     let Some(movement) = movement else { return labelled_without_change(view, dial) };
     let named = |(key, moves): &'a (Key, Vec<Move>)| {
         if moves.is_empty() {
@@ -222,8 +207,7 @@ fn labelled<'a>(
                 movement.stranded.contains(key) || movement.missing(view).any(|(short, _)| short == key);
             Named { key, notes: places::holders(view, dial, key), matters }
         } else {
-            let ink = if stalled.iter().any(|copy| copy.key == *key) { Ink::Alarm } else { Ink::Text };
-            moving_key(view, dial, key, moves, ink)
+            moving_key(view, dial, key, moves)
         }
     };
     Labelled { keys: movement.named.iter().map(named).collect(), are_all: names_all_keys(movement) }
@@ -245,11 +229,11 @@ fn labelled_without_change<'a>(view: &View<'a>, dial: &Dial) -> Labelled<'a> {
 }
 
 /// The label of a key that moves, with a long note such as `C → F` and a short one such as `→ F`.
-fn moving_key<'a>(view: &View<'_>, dial: &Dial, key: &'a Key, moves: &[Move], ink: Ink) -> Named<'a> {
+fn moving_key<'a>(view: &View<'_>, dial: &Dial, key: &'a Key, moves: &[Move]) -> Named<'a> {
     let long = moves.iter().map(|moved| from_and_to(view, moved)).collect::<Vec<_>>().join(", ");
     let short =
         format!("→ {}", moves.iter().map(|moved| view.label(moved.to)).collect::<Vec<_>>().join(", "));
-    let notes = [long, short].map(|words| Row::text(words, Lettering::plain(dial.small).bold(), ink));
+    let notes = [long, short].map(|words| Row::text(words, Lettering::plain(dial.small).bold(), Ink::Text));
     Named { key, notes: notes.into(), matters: true }
 }
 

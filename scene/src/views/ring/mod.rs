@@ -52,6 +52,7 @@ use crate::draw::board::Board;
 use crate::draw::canvas::Canvas;
 use crate::draw::needs::Part;
 use crate::draw::parts::is_narrow;
+use crate::facts::wait;
 use crate::story::Scene;
 use crate::views::common::dial::Dial;
 use crate::views::common::partition::Partition;
@@ -135,6 +136,7 @@ fn describe(scene: &Scene<'_>) -> Vec<String> {
     }
     let view = &scene.view;
     let staging = Staging::of(scene);
+    lines.extend(wait::of(view).map(|wait| wait.sentence()));
     lines.extend(panel::siblings(view, &staging).and_then(|siblings| siblings.describe(view)));
     let delivered = staging.tidings.iter().filter(|tiding| tiding.arrival <= view.position);
     lines.extend(delivered.map(|tiding| tiding.sentence(view)));

@@ -23,7 +23,7 @@ use crate::views::common::panel::Heading;
 use crate::views::common::partition::Partition;
 use crate::views::common::reach::FaultyLink;
 use crate::views::common::staging::Staging;
-use crate::views::common::{beliefs, cards, node, places, reach, walk};
+use crate::views::common::{alarms, beliefs, cards, node, places, reach, walk};
 use ringside_core::{Key, NodeId};
 use ringside_sim::Op;
 
@@ -104,7 +104,8 @@ impl<'p, 'a> Painter<'p, 'a> {
         Fixtures { discs, further_keys: places::further_dots(view, dial, staging.keys, canvas), clients }
     }
 
-    /// Places what the scene is about: its heading, its key with the walk, and its clients. Returns the names of those clients.
+    /// Places what the scene is about: its heading, a change that waits, its key with the walk, and its clients.
+    /// Returns the names of those clients.
     fn place_subject(
         &self,
         heading: Option<&Heading>,
@@ -115,6 +116,7 @@ impl<'p, 'a> Painter<'p, 'a> {
         if let Some(heading) = heading {
             panel::draw_in_middle(heading, dial, canvas);
         }
+        alarms::draw_wait(view, dial, &[], canvas);
         let way_out = cast::way_to_client(dial, staging);
         way_out.into_iter().for_each(|rect| canvas.placer().allot(rect));
         walk::key_and_walk_except(view, dial, &fixtures.further_keys, canvas);

@@ -45,7 +45,7 @@ impl Work {
         let has_other_subject = scene.gesture.is_some()
             || scene.has_worst_case
             || scene.phase.is_some()
-            || scene.headline_violation().is_some()
+            || scene.alarm().is_some()
             || scene.back_at_request().is_some();
         // A step by single events also stops at routine work, which is no part of the story.
         let is_routine = scene.story.at(view.position).subject != scene.beat.subject;

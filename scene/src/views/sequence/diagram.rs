@@ -322,9 +322,9 @@ impl<'a> Source<'_, 'a> {
         let with_acks = arrows.len();
         arrows.retain(|arrow| !plan.drops_acks || arrow.label.tone != Tone::Ack);
         let acks = with_acks - arrows.len();
-        let mut lanes = Lanes::new(view, &arrows, size, 0.0, style);
+        let mut lanes = Lanes::new(view, &arrows, self.limits.start, size, 0.0, style);
         if acks > 0 || !self.omitted(plan, &lanes, 0).is_empty() {
-            lanes = Lanes::new(view, &arrows, size, HEAD, style);
+            lanes = Lanes::new(view, &arrows, self.limits.start, size, HEAD, style);
         }
         let all = arrows.len();
         arrows.retain(|arrow| lanes.y(arrow.from).and(lanes.y(arrow.to)).is_some());

@@ -50,14 +50,23 @@ pub(super) struct Lanes<'a> {
 
 impl<'a> Lanes<'a> {
     /// Lays out the lanes, leaving `head` pixels free at the top. If not all lanes fit, those without arrows are left out first.
-    pub(super) fn new(view: &View<'a>, arrows: &[Arrow<'a>], size: Size, head: f64, style: Style) -> Self {
+    /// A client gets no lane if its requests all come before the trace position `from`.
+    pub(super) fn new(
+        view: &View<'a>,
+        arrows: &[Arrow<'a>],
+        from: u64,
+        size: Size,
+        head: f64,
+        style: Style,
+    ) -> Self {
         let mut used: Vec<Party<'a>> = Vec::new();
         for party in arrows.iter().flat_map(|arrow| [arrow.from, arrow.to]) {
             if !used.contains(&party) {
                 used.push(party);
             }
         }
-        let clients = clients(view, &used);
+        let mut clients = clients(view, &used);
+        clients.retain(|client| used.contains(client) || !has_finished_before(view, *client, from));
         let mut parties = in_order(&clients, view.setup().nodes().map(Party::Node));
         // Reserve rows of text above and below the lanes, for the labels of the outermost clients and for the time labels.
         let row = style.size * 1.9;
@@ -269,4 +278,10 @@ fn clients<'a>(view: &View<'a>, used: &[Party<'a>]) -> Vec<Party<'a>> {
         }
     }
     clients
+}
+
+/// Whether a client has sent requests, and none at or after a trace position.
+fn has_finished_before(view: &View<'_>, client: Party<'_>, position: u64) -> bool {
+    let mut latest = view.trace().requests().iter().rev().take(SEARCHED);
+    latest.find(|op| Party::Client(&op.client) == client).is_some_and(|op| op.start_at < position)
 }

@@ -22,6 +22,7 @@ use crate::draw::parts::is_narrow;
 use crate::narration::text;
 use crate::story::Presentation;
 use crate::views::callouts;
+use crate::views::common::chips::USUAL_LETTERS;
 use crate::{Size, View};
 use fold::Fold;
 use heading::Heading;
@@ -31,8 +32,8 @@ use std::ops::Range;
 /// The space between two rows, in pixels.
 const APART: f64 = 8.0;
 
-/// The distance between lanes that leaves room for the reason why a write was discarded, besides the write's arrow.
-const STEP_FOR_DISCARDS: f64 = 64.0;
+/// The distance between lanes that leaves room for an arrow beside a long label, such as the reason why a write was discarded.
+const STEP_FOR_LONG_LABELS: f64 = 64.0;
 
 pub(super) struct Score<'a> {
     rows: Vec<Staff<'a>>,
@@ -223,8 +224,12 @@ impl<'a> Source<'_, 'a> {
         let begun = bands.iter().filter(|band| (since..until).contains(&band.from));
         let mut lanes =
             Lanes::of_row(view, &parties(&arrows, begun), self.width, top + heading.height(), style);
-        if arrows.iter().any(is_discard) {
-            lanes.step = STEP_FOR_DISCARDS;
+        let has_long_value = |arrow: &Arrow<'_>| {
+            arrow.label.values.versions.iter().any(|(value, _)| text::cells(value) > USUAL_LETTERS)
+        };
+        let is_tight = is_narrow(Size::new(self.width, self.width)) && arrows.iter().any(has_long_value);
+        if is_tight || arrows.iter().any(is_discard) {
+            lanes.step = STEP_FOR_LONG_LABELS;
         }
         bands.retain(|band| band.nodes.iter().any(|node| lanes.y(Party::Node(*node)).is_some()));
         let ticks = |band: &Band| {

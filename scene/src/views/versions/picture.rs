@@ -17,6 +17,7 @@ use crate::facts::versions::Versions;
 use crate::facts::writes::Write;
 use crate::narration::text;
 use crate::story::Scene;
+use crate::story::presentation::Height;
 
 /// The height of one line of the notes below the history.
 const NOTE_HEIGHT: f64 = 16.0;
@@ -41,6 +42,8 @@ const LARGEST_TABLE: f64 = 1.45;
 /// The picture has the table of two version vectors if the history has a conflict, or at most this many writes. A longer history
 /// without a conflict needs the whole height.
 const FEW_WRITES: usize = 4;
+/// The most that a figure grows for its tree, in lines of notes.
+const MOST_GROWTH: u32 = 12;
 
 struct Picture<'a> {
     scene: &'a Scene<'a>,
@@ -87,7 +90,16 @@ impl Picture<'_> {
             .and_then(|replicas| Some((replicas, self.fit(&tree, beside, &notes)?)));
         let column = if with_ring.is_some() { beside } else { whole };
         let (replicas, fit) = with_ring.unzip();
-        let fit = fit.or_else(|| self.fit(&tree, whole, &notes))?;
+        let Some(fit) = fit.or_else(|| self.fit(&tree, whole, &notes)) else {
+            // A figure that plays grows for its tree. Otherwise it would turn into the compact graph at some moments only.
+            if scene.presentation.height == Height::OfStory {
+                let mut heights = (1..=MOST_GROWTH).map(|lines| size.height + NOTE_HEIGHT * f64::from(lines));
+                let room = |height: f64| Rect::from_corner(Point::default(), Size { height, ..size });
+                let needed = heights.find(|height| self.fit(&tree, room(*height), &notes).is_some());
+                canvas.need_height(needed.unwrap_or(0.0));
+            }
+            return None;
+        };
 
         let shows_holders = replicas.is_some_and(|replicas| replicas.draw(&self.writes, &tree.cards, canvas));
         tree.draw(fit, shows_holders, canvas);

@@ -94,6 +94,7 @@ fn playback_starts_over_from_the_still_and_never_shows_an_empty_view() {
           { at = "1ms", put = { key = "cart", value = "milk" } },
         ]"#,
     );
+    cluster.watch(Some("merkle")).unwrap();
     cluster.go_to_figure(Some("merkle"));
     assert_eq!(cluster.shown(Some("merkle")), Ok(StageView::MERKLE));
     cluster.play();

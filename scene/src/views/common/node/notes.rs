@@ -74,7 +74,7 @@ pub(crate) fn whole_label(
     let values = values.filter(|_| dial.around);
     // A hint is the subject of its story, unlike the other notes of a node that is up.
     let word = values.and_then(|values| values.word(view, node, View::label));
-    let lead = usize::from(view.state(node) != NodeState::Up).min(state.len());
+    let lead = usize::from(view.standing(node) != NodeState::Up).min(state.len());
     state.splice(lead..lead, word);
     let zone = view
         .setup()
@@ -127,7 +127,7 @@ fn note_lines(view: &View<'_>, dial: &Dial, node: NodeId, named: bool) -> Vec<St
     if !named {
         words.push(view.name_within(node, FULL_NAME).to_owned());
     }
-    let state = view.state(node);
+    let state = view.standing(node);
     if state != NodeState::Up {
         words.push(view.word(view.condition(node)));
     } else if view.selection.node.is_some_and(|selected| reach::is_cut_off(view, selected, node)) {

@@ -151,7 +151,7 @@ fn notes<'a>(
     let mut notes = Vec::new();
     // If a whole datacenter is down, its box says so, and its nodes do not repeat that.
     let is_site_down = floor.site(node).is_some_and(|site| site.is_down(view));
-    if view.state(node) != NodeState::Up && !is_site_down {
+    if view.standing(node) != NodeState::Up && !is_site_down {
         notes.push(vec![view.word(view.condition(node))]);
     }
     let hint = values.and_then(|values| hint(view, values, node));

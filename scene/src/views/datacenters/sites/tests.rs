@@ -191,7 +191,7 @@ fn a_line_follows_the_data_while_its_ack_returns_and_afterwards() {
                         lines.iter().find(|line| !line.is_blocked).expect("B is written to").course;
                     let marks = crate::views::StageView::DATACENTERS.marks(scene, floor.size);
                     let [bold, _] = routes::arrow(to_replica, crate::Ink::Text, lines::BOLD);
-                    let is_ack = |mark: &crate::Mark| {
+                    let is_ack = |mark: &Mark| {
                         matches!(mark.shape, crate::Shape::Curve { from, .. } if from == to_replica.to)
                             && mark.stroke == bold.stroke
                     };

@@ -220,7 +220,9 @@ fn step(view: &View<'_>, act: &Act, is_within_row: bool) -> Option<String> {
     let of_node = |node: &NodeId| format!("{} {}", act.name(), view.name(*node));
     Some(match act {
         Act::Operation(_) | Act::Note | Act::Set(_) | Act::Repair(_) => return None,
-        Act::Crash(_) | Act::Pause(_) | Act::Partition(_) | Act::Slow { .. } => return None,
+        Act::Crash(_) | Act::Pause(_) | Act::Partition(_) | Act::Slow { .. } | Act::Drop { .. } => {
+            return None;
+        }
         Act::Restart(_) | Act::RestartOld(_) | Act::Wipe(_) | Act::Resume(_) | Act::Heal if is_within_row => {
             return None;
         }
@@ -235,7 +237,7 @@ fn step(view: &View<'_>, act: &Act, is_within_row: bool) -> Option<String> {
         | Act::Drift { node, .. }
         | Act::Replace { dead: node, .. } => of_node(node),
         Act::Link(_) => "change links".to_owned(),
-        Act::Hold(_) | Act::Release(_) | Act::Drop { .. } | Act::Duplicate { .. } => {
+        Act::Hold(_) | Act::Release(_) | Act::Duplicate { .. } => {
             format!("{} messages", act.name())
         }
         _ => act.name().to_owned(),

@@ -231,7 +231,10 @@ impl<'a> Tree<'a> {
             return None;
         }
         let named = write.caption(self.view, label::nodes).filter(|words| !words.is_empty())?;
-        let forms = [named].into_iter().chain(write.caption(self.view, node_count));
+        // Hints come and go. A note that needed room for them would change the layout during playback.
+        let stored = (!write.held_by.is_empty()).then(|| Write { hinted_by: Vec::new(), ..write.clone() });
+        let counted = [write].into_iter().chain(&stored).filter_map(|it| it.caption(self.view, node_count));
+        let forms = [named].into_iter().chain(counted);
         Some(Label::of_forms(forms, HOLDERS, Ink::Muted).down_to(SMALLEST_TEXT + 1.0))
     }
 

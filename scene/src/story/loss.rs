@@ -1,0 +1,84 @@
+//! An acknowledged write that an author's story loses. Unless a stale read shows that, nothing else in the picture would.
+
+use super::path::Phase;
+use super::violation::{Violation, searched_events};
+use super::{Scene, Story, Subject, requests};
+use crate::facts::harm::Effect;
+use crate::facts::{answer, succeeded};
+use ringside_sim::check::Claim;
+use ringside_sim::{Op, Recording};
+
+/// The search of a story for such a loss, which can begin only when the story is simulated.
+#[derive(Debug)]
+pub(super) enum SilentLoss {
+    NotSearched,
+    None,
+    Found(Violation),
+}
+
+impl SilentLoss {
+    pub(super) fn of(recording: &Recording) -> Self {
+        if recording.scenario().lesson.is_some() || !recording.own_acts().is_empty() {
+            return Self::None;
+        }
+        let limit = searched_events(recording);
+        if recording.len() < limit && !recording.story_is_over() {
+            return Self::NotSearched;
+        }
+        let end = recording.len().min(limit);
+        let snapshot = recording.snapshot(end);
+        let lost = recording.lost_writes(&snapshot);
+        let shows_one = |get: &Op| {
+            !get.kind.is_write()
+                && !get.is_of_workload()
+                && succeeded(get, end)
+                && answer::missed(recording, get)
+                    .iter()
+                    .any(|missed| lost.iter().any(|it| it.request == missed.request))
+        };
+        if lost.is_empty() || recording.trace().requests().iter().any(shows_one) {
+            return Self::None;
+        }
+        Violation::find(recording, &[Claim::NoLostWrites], end).map_or(Self::None, Self::Found)
+    }
+}
+
+impl Story {
+    /// The loss that no stale read shows, unless the scenario expects a violation and so has a point of its own.
+    pub(crate) const fn silent_loss(&self) -> Option<&Violation> {
+        match &self.loss {
+            SilentLoss::Found(violation) if self.violation.is_none() => Some(violation),
+            SilentLoss::Found(_) | SilentLoss::NotSearched | SilentLoss::None => None,
+        }
+    }
+}
+
+impl<'a> Scene<'a> {
+    /// The write whose silent loss is at the scene's beat, unless the picture of the beat's subject names it already.
+    pub(crate) fn untold_loss(&self) -> Option<&'a Op> {
+        let is_shown = !self.presentation.bare && self.phase.is_none_or(|(_, phase)| phase == Phase::Answer);
+        let loss = self.story.silent_loss().filter(|loss| is_shown && loss.position == self.beat.position)?;
+        let write = loss.lost_write(self.view.trace())?;
+        let is_told = match self.beat.subject {
+            Subject::Request(request) => {
+                request == write.request && !requests::discards(&self.view, write).is_empty()
+            }
+            Subject::Rebalance(begun) => self.movement(begun).lost.contains(&write.request),
+            Subject::Handoff(_) | Subject::Exchange(_) => {
+                self.harm().is_some_and(|it| matches!(it.effect, Effect::Discarded { is_lost: true, .. }))
+            }
+            Subject::Cluster | Subject::Workload | Subject::Suspicion(_) | Subject::Recovery(_) => false,
+        };
+        (!is_told).then_some(write)
+    }
+
+    /// That write, if the headline names it. A successful get keeps its verdict, and the Versions view shows the loss.
+    pub(crate) fn loss_in_headline(&self) -> Option<&'a Op> {
+        let is_read = |op: &Op| {
+            self.beat.subject == Subject::Request(op.request)
+                && !op.kind.is_write()
+                && succeeded(op, self.beat.position)
+        };
+        self.untold_loss().filter(|_| !self.view.op().is_some_and(is_read))
+    }
+}
