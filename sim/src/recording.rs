@@ -88,8 +88,7 @@ pub struct Recording {
     passed_over: Vec<(String, NodeId)>,
     /// How many of `acts`, counted from the first, repeat the steps of a scenario.
     scripted: usize,
-    /// Whether the run repeats a scenario that has requests, although its own file has no steps.
-    repeats_requests: bool,
+    repeated: Repeated,
     /// How many of `acts` have been done, counted from the first.
     done: usize,
     trace: Trace,
@@ -102,6 +101,14 @@ pub struct Recording {
     head: World,
     finished: bool,
     diagnoses: Diagnoses,
+}
+
+/// What the scenario had that a run repeats under other settings. The run's own scenario has neither its steps nor its lesson.
+#[derive(Clone, Copy, Debug, Default)]
+struct Repeated {
+    has_requests: bool,
+    has_actions: bool,
+    has_lesson: bool,
 }
 
 impl Recording {
@@ -139,7 +146,7 @@ impl Recording {
             picked: Vec::new(),
             passed_over: Vec::new(),
             scripted: 0,
-            repeats_requests: false,
+            repeated: Repeated::default(),
             done: 0,
             trace,
             checkpoints: vec![Checkpoint { world: Arc::new(head.clone()), size: 0, room: Room::default() }],
@@ -158,11 +165,23 @@ impl Recording {
         &self.acts[self.scripted..]
     }
 
+    /// Whether the run's scenario, or the scenario that the run repeats, has a lesson.
+    #[must_use]
+    pub fn is_of_lesson(&self) -> bool {
+        self.repeated.has_lesson || self.scenario().lesson.is_some()
+    }
+
+    /// Whether the run's scenario, or the scenario that the run repeats, has a step other than a note.
+    #[must_use]
+    pub fn has_scripted_actions(&self) -> bool {
+        self.repeated.has_actions || self.scenario().steps.iter().any(|step| step.act != Act::Note)
+    }
+
     /// Whether the run's scenario, or the scenario that the run repeats, has a request. Requests that a user adds do not count.
     #[must_use]
     pub fn has_scripted_requests(&self) -> bool {
         let mut steps = self.scenario().steps.iter();
-        self.repeats_requests || steps.any(|step| matches!(step.act, Act::Operation(_)))
+        self.repeated.has_requests || steps.any(|step| matches!(step.act, Act::Operation(_)))
     }
 
     /// The whole scenario file of the run.

@@ -159,7 +159,7 @@ impl Figure {
                 let centre = match &mark.shape {
                     Shape::Circle { centre, .. } => *centre,
                     // A node whose name does not fit into its disc is a tag.
-                    Shape::Path { points, closed: true } if matches!(mark.fill, Some(Ink::Node(_))) => {
+                    Shape::Path { points, closed: true } if matches!(what, Movable::Node(_)) => {
                         points[0].towards(points[points.len() / 2], 0.5)
                     }
                     _ => return false,

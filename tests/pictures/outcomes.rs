@@ -53,10 +53,15 @@ fn awaited(reading: &Reading<'_>) -> Option<NodeId> {
     })
 }
 
+/// A write that no disk held when its key was written again stays lost, although that later write supersedes it.
 fn is_lost(s: &Subject<'_>, shown: &str) -> bool {
-    s.writes(if shown == "delete" { "the delete" } else { shown })
-        .iter()
-        .any(|write| s.reading.is_lost(write))
+    let was_lost = |write: &Op| {
+        let rewritten =
+            s.reading.writes(&write.key).into_iter().filter_map(|later| later.dot?.1.checked_sub(1));
+        rewritten.map(|position| Reading::at(s.reading.run, position)).any(|then| then.is_lost(write))
+    };
+    let writes = s.writes(if shown == "delete" { "the delete" } else { shown });
+    writes.iter().any(|write| s.reading.is_lost(write) || was_lost(write))
 }
 
 fn are_lost(s: &Subject<'_>, said: &[&str]) -> Option<bool> {
@@ -173,6 +178,17 @@ fn a_loss_is_named_unless_the_figure_is_bare() {
     says("removal-of-the-holders", "", &["✕ eggs is lost"]);
     says("removal-of-the-holders", "view=rebalancing at=end", &["✕ eggs is lost"]);
     ["unsynced-write", "removal-of-the-holders"].into_iter().for_each(|name| says(name, "bare", &["!lost"]));
+}
+
+#[test]
+fn of_several_preloaded_values_the_lost_one_is_named() {
+    for (node, lost) in [("A", "|milk is lost|"), ("B", "|ann is lost|")] {
+        let file = format!(
+            "ringside = 2\nfiller = 20\ndata = {{ cart = 'milk', user = 'ann' }}\ncluster = {{ n = 1, r = 1, w = 1 }}
+            ring = {{ tokens = {{ A = 10, B = 50 }}, keys = {{ cart = 5, user = 45 }} }}\nstep = [{{ wipe = '{node}' }}]"
+        );
+        assert_has(&figure_of(&file, "688"), &[lost]);
+    }
 }
 
 #[test]

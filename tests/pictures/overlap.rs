@@ -75,7 +75,7 @@ impl<'a> Figure<'a> {
     /// The heading and the cause are the last texts of the drawing.
     fn of_overlap(drawn: &[&str], subject: &Subject<'a>) -> Self {
         let is_heading = |text: &&str| {
-            text.starts_with("Fresh read")
+            ["Fresh read", "The get missed the tombstone"].iter().any(|verdict| text.starts_with(verdict))
                 || OTHER_VERDICTS.iter().any(|verdict| text.starts_with(verdict))
                 || parts("{} siblings", text).is_some_and(|said| said[0].len() == 1)
                 || parts("{} of {} answer{}", text).is_some()
@@ -94,7 +94,9 @@ impl<'a> Figure<'a> {
 
     fn of_ring(lines: &[String], subject: &Subject<'a>) -> Self {
         let name = lines.iter().find_map(|line| {
-            let put = parts("{}, put {}: {}.", line).and_then(|said| said[1].split(", W = ").next());
+            let put = line
+                .split_once(", put ")
+                .and_then(|(_, rest)| rest.rsplit_once(": ")?.0.split(", W = ").next());
             put.or(line.contains(", delete ").then_some("the delete"))
         });
         Self {

@@ -73,7 +73,9 @@ pub(crate) fn actions(recording: &Recording) -> impl Iterator<Item = &Act> {
 
 /// Whether a run has no lesson, no step and no manual action, other than notes.
 pub(crate) fn is_uneventful(recording: &Recording) -> bool {
-    recording.scenario().lesson.is_none() && actions(recording).all(|act| *act == Act::Note)
+    !recording.is_of_lesson()
+        && !recording.has_scripted_actions()
+        && recording.acts().iter().all(|placed| placed.act == Act::Note)
 }
 
 /// Whether the user made the action at a position. A scenario's step is not manual, even if it is replayed under a reader's

@@ -215,7 +215,7 @@ impl Movement {
     /// The writes that are lost at the `end` of the change, and lie on the disk of a node that it has removed. A lesson tells that itself.
     fn lost_with_dead(&self, recording: &Recording, end: &Snapshot) -> Vec<RequestId> {
         let dead = self.change.as_ref().map(Change::dead).unwrap_or_default();
-        if dead.is_empty() || recording.scenario().lesson.is_some() {
+        if dead.is_empty() || recording.is_of_lesson() {
             return Vec::new();
         }
         let is_on_dead = |write: &&Op| {

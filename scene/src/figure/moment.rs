@@ -14,6 +14,7 @@ use ringside_sim::check::{Claim, Verdict};
 use ringside_sim::lesson::Spot;
 use ringside_sim::trace::OpEnd;
 use ringside_sim::warnings::IncompleteRepair;
+use ringside_sim::warnings::waits::Wait;
 use ringside_sim::{Op, OpOutcome, Recording};
 use std::cell::LazyCell;
 
@@ -180,14 +181,26 @@ impl<'a> Search<'a> {
 
     /// The moment from which a change waits for good, or else the outcome of the first membership change.
     fn rebalancing(&self) -> Option<Spot> {
-        let first = self.beats().find(|beat| matches!(beat.subject, Subject::Rebalance(_)));
-        self.endless_wait().or_else(|| self.outcome(first?.subject))
+        let mut changes: Vec<Subject> = self
+            .beats()
+            .map(|beat| beat.subject)
+            .filter(|subject| matches!(subject, Subject::Rebalance(_)))
+            .collect();
+        changes.dedup();
+        let mut outcomes = changes.iter().take(MAX_CANDIDATES).filter_map(|change| self.outcome(*change));
+        let first = outcomes.clone().next();
+        // A change whose story ends in a wait has been replaced by a later one.
+        let has_ended = |spot: &Spot| self.wait_at(spot.position).is_none();
+        self.endless_wait().or_else(|| outcomes.find(has_ended)).or(first)
+    }
+
+    fn wait_at(&self, position: u64) -> Option<Wait> {
+        wait::at(self.recording, &self.recording.snapshot(position))
     }
 
     fn endless_wait(&self) -> Option<Spot> {
-        let wait_at = |position| wait::at(self.recording, &self.recording.snapshot(position));
-        let last = wait_at(self.end).filter(|_| self.recording.scenario().lesson.is_none())?;
-        let begun = first_change(0, self.end, |position| wait_at(position).as_ref() == Some(&last));
+        let last = self.wait_at(self.end).filter(|_| self.recording.scenario().lesson.is_none())?;
+        let begun = first_change(0, self.end, |position| self.wait_at(position).as_ref() == Some(&last));
         // The copies that can move arrive first.
         let of_change = self.beats().filter(|beat| matches!(beat.subject, Subject::Rebalance(_)));
         let begun = of_change.map(Beat::position).fold(begun, u64::max);

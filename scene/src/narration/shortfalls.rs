@@ -1,6 +1,7 @@
 //! Sentences about work that has fallen short of its plan: a repair, or a transfer of keys.
 
 use crate::View;
+use crate::facts::filler;
 use crate::facts::movement::Movement;
 use crate::narration::text;
 use ringside_core::{Key, NodeId};
@@ -45,13 +46,13 @@ pub(crate) fn of_transfer(view: &View<'_>, movement: &Movement) -> Vec<String> {
     [stranded, lost, short].into_iter().flatten().collect()
 }
 
-/// `eggs is lost`, for the writes that a change has lost; `None` if there are none.
+/// `eggs is lost`, for the writes that a change has lost; `None` if it has lost nothing but filler.
 pub(crate) fn lost_by(view: &View<'_>, movement: &Movement) -> Option<String> {
-    let (first, others) = movement.lost.split_first()?;
+    let first = movement.lost.iter().find(|write| !filler::is_put(view.recording, **write))?;
     let first = view.trace().op(*first)?;
     let first =
         if first.kind == OpKind::Delete { "delete".to_owned() } else { text::written(view.trace(), first) };
-    Some(match others.len() {
+    Some(match movement.lost.len() - 1 {
         0 => format!("{first} is lost"),
         more => format!("{first} and {} more are lost", text::grouped(more)),
     })

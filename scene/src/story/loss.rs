@@ -18,7 +18,7 @@ pub(super) enum SilentLoss {
 
 impl SilentLoss {
     pub(super) fn of(recording: &Recording) -> Self {
-        if recording.scenario().lesson.is_some() || !recording.own_acts().is_empty() {
+        if recording.is_of_lesson() || !recording.own_acts().is_empty() {
             return Self::None;
         }
         let limit = searched_events(recording);

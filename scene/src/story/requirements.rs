@@ -164,7 +164,7 @@ fn of_request(view: &View<'_>, op: &Op, expected: &Expected) -> Option<String> {
     }
 }
 
-fn of_violation(view: &View<'_>, Violation { judgement, position }: &Violation) -> Option<String> {
+fn of_violation(view: &View<'_>, Violation { judgement, position, .. }: &Violation) -> Option<String> {
     let run = view.recording;
     let trace = view.trace();
     if judgement.claim == Claim::NoLostWrites {

@@ -5,6 +5,7 @@ use super::reader::request_of;
 use super::{Beat, Gesture, Presentation, Story, Subject, Waypoint, action_at, message_of};
 use crate::facts::client::is_outdated;
 use crate::facts::exchange::Exchange;
+use crate::facts::filler;
 use crate::facts::harm::Harm;
 use crate::facts::siblings::SiblingCause;
 use crate::facts::timing::Period;
@@ -103,7 +104,8 @@ impl Story {
         let violation = self
             .shown_violation()
             .filter(|it| it.position == beat.position && view.selection.request.is_none())?;
-        Some(&violation.first_op(view.trace())?.key)
+        let request = violation.evidence.filter(|request| !filler::is_put(view.recording, *request))?;
+        Some(&view.trace().op(request)?.key)
     }
 
     /// Calls `look` with the scene at a waypoint. `view` must be at the waypoint's moment.

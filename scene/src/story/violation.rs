@@ -2,6 +2,8 @@
 
 use super::Scene;
 use super::path::Phase;
+use crate::facts::filler;
+use ringside_core::{NodeId, RequestId};
 use ringside_sim::check::{Claim, Verdict};
 use ringside_sim::scenario::Expected;
 use ringside_sim::{Judgement, Op, Recording, Trace};
@@ -21,6 +23,8 @@ pub(crate) fn searched_events(recording: &Recording) -> u64 {
 pub(crate) struct Violation {
     pub(crate) position: u64,
     pub(crate) judgement: Judgement,
+    /// An operation that it concerns: for `no-lost-writes`, a lost write.
+    pub(super) evidence: Option<RequestId>,
 }
 
 /// The properties that a run's scenario expects to be violated.
@@ -44,13 +48,7 @@ impl Scene<'_> {
 impl Violation {
     /// The write whose loss violates `no-lost-writes`; `None` for another property.
     pub(crate) fn lost_write<'a>(&self, trace: &'a Trace) -> Option<&'a Op> {
-        self.first_op(trace).filter(|_| self.judgement.claim == Claim::NoLostWrites)
-    }
-
-    /// The first operation that the violation concerns. It may have preloaded data.
-    pub(super) fn first_op<'a>(&self, trace: &'a Trace) -> Option<&'a Op> {
-        let id = self.judgement.ops.first()?;
-        trace.ops.iter().find(|op| op.id == *id)
+        trace.op(self.evidence.filter(|_| self.judgement.claim == Claim::NoLostWrites)?)
     }
 
     /// The violation in a counterexample: a finished run whose scenario expects one. `None` for a lesson, which explains the
@@ -89,6 +87,26 @@ impl Violation {
         let is_read = reads.clone().any(|(_, position)| position == after);
         let read =
             reads.find(|(op, position)| !op.is_of_workload() && Some(&op.key) == key && *position > after);
-        Some(Self { position: read.filter(|_| !is_read).map_or(after, |(_, position)| position), judgement })
+        let position = read.filter(|_| !is_read).map_or(after, |(_, position)| position);
+        Some(Self { position, evidence: evidence(recording, &judgement, after), judgement })
     }
+}
+
+/// An operation that a judgement at a position concerns. Its names of operations are not enough, since preloaded writes share theirs.
+fn evidence(recording: &Recording, judgement: &Judgement, position: u64) -> Option<RequestId> {
+    let trace = recording.trace();
+    if let Some(named) = judgement.ops.iter().find_map(|id| trace.op_named(id)) {
+        return Some(named.request);
+    }
+    let snapshot = recording.snapshot(position);
+    let preloaded = if judgement.claim == Claim::NoLostWrites {
+        recording.lost_writes(&snapshot)
+    } else {
+        let is_missing = |write: &&Op| {
+            let lacks = |node: &NodeId| snapshot.nodes[node.index()].store.get(&write.key).is_none();
+            snapshot.owners(&write.key).iter().filter(|node| judgement.nodes.contains(node)).any(lacks)
+        };
+        trace.ops.iter().filter(|op| judgement.ops.contains(&op.id)).filter(is_missing).collect()
+    };
+    preloaded.iter().map(|write| write.request).min_by_key(|write| filler::is_put(recording, *write))
 }

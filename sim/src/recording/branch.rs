@@ -62,7 +62,7 @@ impl Recording {
             .cloned()
             .collect();
         recording.scripted = self.acts[..self.scripted].partition_point(|placed| placed.after < same);
-        recording.repeats_requests = self.repeats_requests;
+        recording.repeated = self.repeated;
         recording.run_on(position.saturating_sub(recording.len()));
         recording
     }
@@ -84,7 +84,7 @@ impl Recording {
             picked: Vec::new(),
             passed_over: Vec::new(),
             scripted: 0,
-            repeats_requests: false,
+            repeated: false,
             done: acts.partition_point(|placed| placed.after < head.position()),
             trace: self.trace.until(head.position())?,
             checkpoints: checkpoints.to_vec(),

@@ -237,7 +237,11 @@ impl Twin {
 
     fn opened(original: &Recording, file: ScenarioFile, max_events: u64) -> Self {
         let mut run = Recording::open(file, Vec::new());
-        run.repeats_requests = original.has_scripted_requests();
+        run.repeated = super::Repeated {
+            has_requests: original.has_scripted_requests(),
+            has_actions: original.has_scripted_actions(),
+            has_lesson: original.is_of_lesson(),
+        };
         if original.head.remembers_messages() {
             run.head.remember_messages();
             run.checkpoints[0].world = run.head.clone().into();

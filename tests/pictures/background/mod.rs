@@ -288,7 +288,7 @@ fn the_rebalancing_view_shows_where_the_keys_are() {
         .step_by(2)
         .map(balance::story)
         .chain(seeds().step_by(4).map(stories::troubled_change))
-        .chain([stories::LOST_KEY.to_owned(), kept::one("outcomes/removal-of-the-holders")])
+        .chain([stories::LOST_KEY.to_owned()])
         .chain(kept::all("rebalancing"));
     let examiner = Examiner::new(StageView::REBALANCING, &rebalancing::RULES, rebalancing::PLAIN);
     let overlaps = overlaps().filter(|file| file.contains("join") || file.contains("leave")).step_by(2);

@@ -56,9 +56,8 @@ fn check_line(
     let is_far = |one: Point| {
         discs.iter().all(|(_, other, radius)| one == *other || one.distance(*other) > radius * 6.0)
     };
-    let drawn =
-        marks.iter().filter(|mark| matches!(mark.shape, Shape::Circle { radius, .. } if radius >= 9.0));
-    if discs.iter().all(|(_, at, _)| is_far(*at)) && drawn.count() == discs.len() {
+    let is_token = |mark: &Mark| matches!(mark.shape, Shape::Circle { centre, radius } if radius >= 9.0 && discs.iter().all(|disc| disc.1 != centre));
+    if discs.iter().all(|(_, at, radius)| *radius >= 9.0 && is_far(*at)) && !marks.iter().any(is_token) {
         let length: f64 = points.windows(2).map(|ends| ends[0].distance(ends[1])).sum();
         let direct = points[0].distance(points[points.len() - 1]);
         checked.expect("a straight line", length < direct + 0.01, || format!("{line:?}"));

@@ -235,7 +235,7 @@ fn tag_as(view: &View<'_>, node: NodeId, circle: Circle, condition: Condition, c
     let outline = Rect::new(circle.centre, size).plaque();
     let (shape, ink) = match condition {
         Condition::Up => (outline.fill(Ink::Node(node)).line_of(Ink::Rim, 1.3), Ink::OnNode(node)),
-        Condition::Down => (outline.fill(Ink::Ground).line_of(Ink::Text, 1.0), Ink::Muted),
+        Condition::Down => (outline.fill(Ink::Ground).line_of(Ink::Node(node), 2.0), Ink::Muted),
         Condition::Absent => (outline.fill(Ink::Ground).stroke(Stroke::dashed(Ink::Muted, 1.4)), Ink::Muted),
     };
     canvas.draw(shape);

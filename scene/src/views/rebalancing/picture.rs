@@ -181,9 +181,10 @@ fn draw_alarms(view: &View<'_>, layout: &Layout, movement: Option<&Movement>, ca
     let charts: Vec<Rect> = [layout.bars, layout.curve, layout.table].into_iter().flatten().collect();
     alarms::draw_wait(view, &layout.dial, &charts, canvas);
     let Some(movement) = movement else { return };
-    if let Some(lost) = shortfalls::lost_by(view, movement) {
+    if !movement.lost.is_empty() {
         let counted = format!("{} lost", counted(movement.lost.len(), "write"));
-        alarms::draw(&[lost, counted], &layout.dial, &charts, canvas);
+        let forms: Vec<String> = shortfalls::lost_by(view, movement).into_iter().chain([counted]).collect();
+        alarms::draw(&forms, &layout.dial, &charts, canvas);
     }
     let missing = movement.missing(view).count();
     if missing > 0 {
