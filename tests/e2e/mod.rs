@@ -1,4 +1,7 @@
 //! End-to-end tests of the page in Chromium.
+//!
+//! `windows.rs` resizes the page through 44 windows, and fails if a control is covered, two parts overlap or anything scrolls
+//! sideways.
 
 mod accessibility;
 mod branches;

@@ -1,5 +1,23 @@
 //! Generated stories test the pictures, as the swarm tests the protocol: what each view states must agree with a separate
 //! reading of the trace, and its texts must be legible. `docs/contributing/testing.md` says how to run other seeds.
+//!
+//! Each seed gives a short story with faults, membership changes and long names.
+//!
+//! - Captions, tallies and text alternatives are compared with `reading.rs`. Many kinds of sentence have no rule.
+//! - Each view is drawn at three sizes. A text has a layout fault if it collides with something, leaves the picture, is smaller
+//!   than 9 pixels, or is cut although there is room. The default seeds may have only the faults in `known/`. Other seeds fail
+//!   if more than 1 % of their figures have a fault.
+//! - `causes.rs` checks the rules of `ring/` at every moment of a request, in 100 further stories.
+//! - `motion.rs` samples each delivered message that the ring follows. Its arrowhead must move only forwards, cover at least
+//!   80 % of its line, and stay in place at a pause.
+//! - `arrows.rs` draws sequence diagrams at 358 and 688 pixels. Two arrows from one point must part by 5° or 6 pixels, and
+//!   arrive in the trace's order.
+//! - `whole.rs` checks that small stories are shown in full. It draws 24 with realistic names, and again with the longest
+//!   allowed, in each view at 340, 358 and 688 pixels. It draws some with `cases` and as comparisons too.
+//! - `crossed.rs` checks each view with each control that a story accepts.
+//!
+//! The default seeds give no false statement among 131,000, and a fault in 0.1 % of 26,000 figures. Most of those are cut
+//! values.
 
 #![expect(
     clippy::wildcard_enum_match_arm,

@@ -1,5 +1,8 @@
 //! Every text of the Merkle, Gossip and Rebalancing views, and of the cluster's work on the ring, is checked against the run. A text
 //! without a rule fails the test, unless it is listed as stating neither a result nor a cause.
+//!
+//! The stories disturb repairs, gossip and membership changes with writes and faults. Those of `work.rs` overlap each pair of
+//! nine activities, such as a join and a wipe. `playground.rs` applies the same rules after a visitor's random actions.
 
 mod exchange;
 mod gossip;
