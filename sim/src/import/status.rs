@@ -172,6 +172,11 @@ fn is_ip(word: &str) -> bool {
     word.matches('.').count() >= 3 || word.matches(':').count() >= 2
 }
 
+/// Whether an address is like `10.x.x.x`, which several rows may have.
+fn is_masked(word: &str) -> bool {
+    is_ip(word) && word.ends_with(['x', 'X', '*'])
+}
+
 fn is_host_id(word: &str) -> bool {
     word.len() >= 8 && word.bytes().all(|byte| byte.is_ascii_hexdigit() || byte == b'-')
 }
@@ -189,6 +194,17 @@ fn after_load<'w, 't>(words: &'w [&'t str]) -> Option<&'w [&'t str]> {
         }
         _ => None,
     }
+}
+
+/// Whether a word begins like a UUID. A date has only the letters of one.
+fn is_uuid(word: &str) -> bool {
+    word.split_once('-').is_some_and(|(first, _)| first.len() == 8 && is_host_id(first))
+}
+
+/// Whether `words` have a host ID, or a load with a further column of numbers. Prose has neither.
+fn has_columns(words: &[&str]) -> bool {
+    let mut after_loads = (0..words.len()).filter_map(|at| after_load(&words[at..])?.first());
+    words.iter().any(|word| is_uuid(word)) || after_loads.any(|next| is_number(next) || is_share(next))
 }
 
 /// The number of tokens and the rack, from `Tokens Owns Host-ID Rack` or, without vnodes, `Owns Host-ID Token Rack`.
@@ -254,7 +270,10 @@ impl Reader {
         let mut starts = (0..words.len().saturating_sub(1)).filter(|at| is_code(words[*at]));
         let mut rows = starts.clone().filter_map(|at| Some((at, after_load(&words[at + 2..])?)));
         if let Some((at, rest)) = rows.next() {
-            if rows.next().is_some() {
+            let is_row = |words: &[&str]| {
+                words.iter().position(|word| is_code(word)).is_some_and(|code| has_columns(&words[code..]))
+            };
+            if rows.next().is_some() || is_row(&words[..at]) || is_row(rest) {
                 return Err("this line has several nodes; paste the output with its line breaks".to_owned());
             }
             return self.row(line, text, bare(words[at]), words[at + 1], rest);
@@ -295,7 +314,30 @@ impl Reader {
                 ));
             }
         }
-        Ok(())
+        self.refuse_unread_row(words)
+    }
+
+    /// Refuses a line that was not read as a row, although it has a status, and later a load or a host ID.
+    fn refuse_unread_row(&self, words: &[&str]) -> Result<(), String> {
+        let is_load = |at: &usize| words[*at] != "?" && after_load(&words[*at..]).is_some();
+        let Some(first) = words.iter().position(|word| is_code(word)) else { return Ok(()) };
+        // Without further columns, "us" is a word, and a node that is listed above is the subject of a note.
+        let is_status = |at: &usize| {
+            is_code(words[*at])
+                && !bare(words[*at]).contains(char::is_lowercase)
+                && words.get(at + 1).is_none_or(|next| self.row_of(next).is_none() || is_masked(next))
+        };
+        let status = (first..words.len()).find(is_status);
+        if !has_columns(&words[first..]) && status.is_none_or(|at| !(at..words.len()).any(|it| is_load(&it)))
+        {
+            return Ok(());
+        }
+        let start = status.unwrap_or(first);
+        let end = (start + 2..words.len()).find(is_load).unwrap_or(words.len());
+        Err(format!(
+            "the row {} cannot be read; write its address as one word, and then its load: {EXAMPLE}",
+            quoted(&words[start..end].join(" "))
+        ))
     }
 
     /// Notices a line that shows the text to be something other than one output of `nodetool status`.
@@ -330,8 +372,7 @@ impl Reader {
         }
         let address = match self.row_of(address) {
             None => address.replace('#', "x"),
-            // Masked addresses, such as 10.x.x.x, repeat.
-            Some(_) if is_ip(address) && address.ends_with(['x', 'X', '*']) => {
+            Some(_) if is_masked(address) => {
                 format!("{address}-{}", self.rows.len() + 1)
             }
             Some(first) => {

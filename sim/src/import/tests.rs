@@ -115,6 +115,37 @@ fn the_way_of_pasting_makes_no_difference() {
 }
 
 #[test]
+fn every_row_becomes_a_node_or_an_error_at_its_line() {
+    let addresses = ["<dead node 1>", "db 7", "'db seven'", "db7 (192.0.2.7)", "192.0.2.1 (old)", "", "db7"];
+    let tails = ["2.0 GiB 32 ? 0a0a0a0a-07 r1", "? 32 ? r1", "n/a 32 ? 0a0a0a0a-07 r1", "2GB 32 ? r1"];
+    let prefixes = ["DN", "> dn", "10:11:12 INFO | **DN**", "UN db8 1 GiB 32 ? 0a0a0a0a-08 r1  DN"];
+    for (address, tail) in addresses.iter().flat_map(|address| tails.map(|tail| (address, tail))) {
+        for row in prefixes.map(|prefix| format!("{prefix}  {address}  {tail}\n")) {
+            for (text, line) in [([STATUS, &row].concat(), 16), ([&row, STATUS].concat(), 1)] {
+                match super::status::rows(&text) {
+                    Ok(rows) => assert_eq!(rows.iter().filter(|row| !row.is_up()).count(), 2, "{row}"),
+                    Err(error) => assert_eq!(error.place, Some((line, 1)), "{row}"),
+                }
+            }
+        }
+    }
+    let error = Import::read(format!("{STATUS}DN <dead node 1> 2 GiB").as_bytes(), None).unwrap_err();
+    assert!(error.message.starts_with("the row \"DN <dead node 1>\" cannot be read"), "{error}");
+}
+
+#[test]
+fn a_note_about_a_status_is_no_row() {
+    for note in [
+        "DN means down",
+        "It is DN since 2031-04-05, but why ?",
+        "That leaves us with only 2 GB free",
+        "DN 192.0.2.2 had about 12 GiB",
+    ] {
+        assert_eq!(read(&[STATUS, note].concat()).toml, read(STATUS).toml, "{note}");
+    }
+}
+
+#[test]
 fn two_nodes_that_halve_a_rack_own_about_half_each() {
     // Their 16 random tokens each would give them a third and two thirds.
     let setup = read(include_str!("../../../docs/nodetool-status.txt")).scenario.setup;
