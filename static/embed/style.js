@@ -144,7 +144,7 @@ input { flex: 1 1 0; width: 0; height: var(--control); margin: 0; }
 .lesson button:not(.primary) { background: var(--ground); }
 .step [aria-pressed="true"] { border-color: var(--ink); box-shadow: 0 0 0 1px var(--ink); }
 .step .right { display: block; font-weight: 600; }
-.step .right::before { content: "✓ " / ""; }
+.step .right::before { content: "✓ "; content: "✓ " / ""; }
 
 .challenge {
   position: relative; flex: 1 1 auto; display: grid; grid-auto-rows: max-content; gap: 6px; min-height: 120px; padding: 10px 12px; border-radius: 8px;
@@ -158,8 +158,8 @@ input { flex: 1 1 0; width: 0; height: var(--control); margin: 0; }
 .challenge .design [aria-pressed="true"] { border-color: var(--ink); background: var(--ink); color: var(--ground); }
 .requirements { margin: 0; padding: 0; list-style: none; }
 .requirements li { display: grid; grid-template-columns: 18px 1fr; padding-block: 4px; border-top: 1px solid var(--hair); }
-.met::before { content: "✓" / ""; }
-.unmet::before { content: "✕" / ""; }
+.met::before { content: "✓"; content: "✓" / ""; }
+.unmet::before { content: "✕"; content: "✕" / ""; }
 .unmet::before, .unmet > b { color: var(--alarm); }
 .why { grid-column: 2; color: var(--quiet); font-size: 13px; }
 .link { display: inline; min-height: 24px; padding: 0 4px; border: 0; text-decoration: underline; }

@@ -59,10 +59,13 @@ impl Project {
     /// Installs the npm package, runs the manual's commands for this tool, and checks the documents.
     pub(crate) fn with_package(self) -> Self {
         let executable = install_player(&self.source);
-        for line in section(&manual("guides/embedding.md"), self.heading) {
-            if let Some(arguments) = line.strip_prefix("npx ringside-player ") {
-                self.run(Command::new(&executable).args(arguments.split(' ')));
-            }
+        let guide = manual("guides/embedding.md");
+        let commands: Vec<&str> = section(&guide, self.heading)
+            .filter_map(|line| line.strip_prefix("npx --no -- ringside-player "))
+            .collect();
+        assert_eq!(!commands.is_empty(), self.has_stills(), "the command under {:?} is run", self.heading);
+        for arguments in commands {
+            self.run(Command::new(&executable).args(arguments.split(' ')));
         }
         self.run(Command::new(&executable).args(["check", "."]));
         self

@@ -104,6 +104,39 @@ fn nothing_unfinished_or_private_is_left_in_the_text() {
     assert_eq!(found, Vec::<String>::new());
 }
 
+/// Firefox before 128 and Safari before 17.4 drop a `content` that has an alternative text.
+#[test]
+fn generated_content_has_a_plain_fallback() {
+    let is_style =
+        |file: &PathBuf| file.extension().is_some_and(|it| it == "css" || it == "js" || it == "html");
+    let mut checked = 0;
+    for file in files(&root()).filter(is_style) {
+        let text = read(&file);
+        let declarations: Vec<&str> = text.split([';', '{', '}']).map(str::trim).collect();
+        for pair in declarations.windows(2).filter(|pair| pair[1].starts_with("content:")) {
+            if let Some((plain, _)) = pair[1].split_once(" / ") {
+                assert_eq!(pair[0], plain, "{}: before {}", file.display(), pair[1]);
+                checked += 1;
+            }
+        }
+    }
+    assert!(checked > 0, "the declarations are found");
+}
+
+/// The name is not published, so a registry could answer with anyone's code.
+#[test]
+fn no_documented_command_installs_the_player_from_a_registry() {
+    let is_manual =
+        |file: &PathBuf| file.extension().is_some_and(|it| it == "md") && !file.ends_with("CHANGELOG.md");
+    for file in files(&root()).filter(is_manual) {
+        let text = read(&file).replace("npx --no -- ringside-player", "");
+        for (before, _) in text.lines().filter_map(|line| line.split_once(" ringside-player")) {
+            let fetches = ["npx", "npm ", "dlx", "bunx", "yarn add"].iter().any(|tool| before.contains(tool));
+            assert!(!fetches, "{}: {before} ringside-player", file.display());
+        }
+    }
+}
+
 #[test]
 fn every_crate_that_can_be_packaged_has_the_licence_texts() {
     let is_packaged = |package: &&str| !read(&root().join(package).join("Cargo.toml")).contains("\npublish");
