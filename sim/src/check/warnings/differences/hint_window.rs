@@ -77,17 +77,22 @@ pub(super) fn older_than_grace(recording: &Recording, position: u64) -> Option<S
     None
 }
 
-/// Warns of the first hint that was passed on to the key's current owners because its intended owner had been removed.
+/// Warns of the first hint that was passed on to the key's current owners because its intended owner had left or been removed.
 pub(super) fn outlives_owner(recording: &Recording, snapshot: &Snapshot) -> Option<String> {
-    let mut hints = recording.trace().hints.iter().take_while(|hint| hint.position <= snapshot.position);
-    let is_removed = |hint: &HintRecord| {
-        let removes = |change: &Change| matches!(change, Change::Remove(dead) if dead.contains(&hint.owner));
-        snapshot.plan.log().iter().any(removes)
+    let hints = recording.trace().hints.iter().take_while(|hint| hint.position <= snapshot.position);
+    let departure = |hint: &HintRecord| {
+        snapshot.plan.log().iter().find_map(|change| match change {
+            Change::Remove(dead) => dead.contains(&hint.owner).then_some("been removed"),
+            Change::Leave(node) => (*node == hint.owner).then_some("left"),
+            Change::Join(_) | Change::Replace { .. } | Change::Replicas(_) => None,
+        })
     };
-    let hint = hints.find(|hint| hint.fact == HintFact::PassedOn && is_removed(hint))?;
+    let (hint, gone) = hints
+        .filter(|hint| hint.fact == HintFact::PassedOn)
+        .find_map(|hint| Some((hint, departure(hint)?)))?;
     let [holder, owner] = [hint.holder, hint.owner].map(|node| recording.setup().name(node));
     Some(format!(
-        "{holder} passed its hint for {owner} on to the key's owners, since {owner} had been removed. Cassandra deletes the hints \
-         for a removed node, so a write that only a hint held is lost there."
+        "{holder} passed its hint for {owner} on to the key's owners, since {owner} had {gone}. Cassandra deletes the hints \
+         for such a node, so a write that only a hint held is lost there."
     ))
 }

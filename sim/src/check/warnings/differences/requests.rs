@@ -251,7 +251,9 @@ fn distinct_nodes(request: &Request<'_>) -> Option<String> {
     };
     // A strict quorum corresponds to Riak's `pr` and `pw`. With those, a node that is down fails the request in Riak too.
     let is_everyone = have as usize >= request.recording.ring().members().len();
-    (request.config.quorum == Quorum::Sloppy || is_everyone).then(|| {
+    // Riak refuses an R or W above N too.
+    let is_valid = need <= request.config.n;
+    (is_valid && (request.config.quorum == Quorum::Sloppy || is_everyone)).then(|| {
         format!(
             "The {} {} failed because it needs {need} distinct nodes and had {have}. Riak counts vnodes, and one node can run \
              all vnodes of a key, so it succeeds there.",

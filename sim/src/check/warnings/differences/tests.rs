@@ -205,6 +205,14 @@ fn too_few_nodes_for_a_request_that_riak_serves_with_vnodes() {
     for cluster in ["nodes = 1", "nodes = 1\nquorum = 'strict'"] {
         warns_unless(&riak(cluster, &[(1, PUT)]), warning, ("nodes = 1", "nodes = 2"));
     }
+    for (level, is_served) in [(3, true), (4, false)] {
+        for request in ["get = { key = 'k', r", "put = { key = 'k', value = 'v', w"] {
+            let file = format!(
+                "ringside = 2\ncluster = {{ preset = 'riak', nodes = 2 }}\n[[step]]\n{request} = {level} }}"
+            );
+            assert_eq!(warnings(&file).concat().contains("it succeeds there"), is_served, "{file}");
+        }
+    }
     let alone = [(1, "partition = [['A']]"), (60, "get = { key = 'k', via = 'A' }")];
     warns_unless(&riak("nodes = 5", &alone), warning, ("nodes = 5", "nodes = 5\nquorum = 'strict'"));
 }
@@ -319,6 +327,10 @@ fn a_hint_that_outlives_its_owner() {
         "E passed its hint for A on to the key's owners",
         ("remove = 'A'", "restart = 'A'"),
     );
+    let steps = "{ hold = { kind = 'hint', to = 'A' } }, { drop = { kind = 'write', to = 'A' } },
+        { put = { key = 'k', value = 'new', via = 'E', w = 'any' } }, { at = '10s', leave = 'A' }, { at = '120s', note = true }";
+    let told = warnings(&placed("n = 1", steps)).concat();
+    assert!(told.contains("since A had left. Cassandra deletes"), "{told}");
 }
 
 #[test]
