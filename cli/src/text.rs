@@ -3,6 +3,7 @@
 use clap::builder::styling::{AnsiColor, Style};
 use std::fmt::Write;
 use std::path::Path;
+use unicode_width::UnicodeWidthStr;
 
 // Styled text is written through `anstream`, which removes the styles where they are not wanted.
 pub(crate) const GOOD: Style = AnsiColor::Green.on_default().bold();
@@ -68,18 +69,21 @@ pub(crate) fn beside(out: &mut String, left: &str, text: &str) {
     line(out, &row);
 }
 
-/// Columns as wide as their content, two spaces apart.
+/// Columns as wide as their content is in a terminal, two spaces apart.
 pub(crate) fn table(rows: &[Vec<String>]) -> String {
     let mut widths: Vec<usize> = Vec::new();
     for row in rows {
         widths.resize(widths.len().max(row.len()), 0);
         for (width, cell) in widths.iter_mut().zip(row) {
-            *width = (*width).max(cell.chars().count());
+            *width = (*width).max(cell.width());
         }
     }
     let mut out = String::new();
     for row in rows {
-        let cells = row.iter().zip(&widths).map(|(cell, &wide)| format!("  {cell:<wide$}"));
+        let cells = row
+            .iter()
+            .zip(&widths)
+            .map(|(cell, &wide)| format!("  {cell}{}", " ".repeat(wide - cell.width())));
         line(&mut out, &cells.collect::<String>());
     }
     out
@@ -94,6 +98,8 @@ mod tests {
         let cell = str::to_owned;
         let rows = [vec![cell("a"), cell("b")], vec![cell("long"), cell("c")]];
         assert_eq!(table(&rows), "  a     b\n  long  c\n");
+        let rows = [vec![cell("花子"), cell("b")], vec![cell("e\u{301}"), cell("c")]];
+        assert_eq!(table(&rows), "  花子  b\n  e\u{301}     c\n");
         let mut out = String::new();
         sentences(&mut out, &"word ".repeat(60));
         assert!(out.lines().count() > 2 && out.lines().all(|line| line.chars().count() <= WIDTH), "{out}");

@@ -31,6 +31,11 @@ pub(crate) fn explain(error: &clap::Error, command: &Command) -> Failure {
         (ErrorKind::InvalidSubcommand | ErrorKind::UnknownArgument, ..) if command.has_subcommands() => {
             format!("'{argument}' is not a command; {}", commands(command))
         }
+        (ErrorKind::UnknownArgument, ..) if (name, option) == ("render", "--format") => {
+            return Failure::usage(
+                "'ringside render' does not know '--format'\n  tip: the extension of --out chooses the format, as in --out figure.png",
+            );
+        }
         (ErrorKind::UnknownArgument, ..) => {
             format!("'ringside {name}' does not know '{argument}'; see 'ringside {name} --help'")
         }

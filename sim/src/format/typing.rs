@@ -4,8 +4,8 @@ use crate::support::spelling::ScenarioError;
 use crate::support::spelling::read::mistake;
 use crate::support::spelling::source::is_fence;
 
-/// The cause of the error that the TOML parser found at byte `error`: a replaced character, HTML or a code fence. `None`
-/// for any other cause.
+/// The cause of the error that the TOML parser found at byte `error`: a replaced character, HTML, Markdown or a key that needs
+/// quotes. `None` for any other cause.
 pub(super) fn cause(text: &str, error: usize) -> Option<ScenarioError> {
     let first = text.len() - text.trim_start().len();
     if text[first..].starts_with('<') {
@@ -15,10 +15,20 @@ pub(super) fn cause(text: &str, error: usize) -> Option<ScenarioError> {
             "this is a web page (HTML), not a scenario: save the file that the page shows, as plain text",
         ));
     }
+    let opens_scenario = |line: &str| is_fence(line) && line.contains("ringside");
+    let has_version = text[..error].lines().any(|line| line.trim_start().starts_with("ringside"));
+    if !has_version && text.lines().any(opens_scenario) {
+        let advice =
+            "this is a Markdown document, not a scenario: save the text of one fence as a file of its own";
+        return Some(mistake(text, error, advice));
+    }
     let line_end = text[error..].find('\n').map_or(text.len(), |length| error + length);
     let line_start = text[..error].rfind('\n').map_or(0, |at| at + 1);
     if let Some((at, letter)) = misplaced(text).filter(|(at, _)| *at < line_end) {
         return Some(mistake(text, at, meaning(letter)));
+    }
+    if let Some((at, key)) = unquoted_key(&text[line_start..line_end], error - line_start) {
+        return Some(mistake(text, line_start + at, format_args!("this key needs quotes: write \"{key}\"")));
     }
     let fenced = is_fence(&text[line_start..line_end]);
     fenced.then(|| {
@@ -28,6 +38,18 @@ pub(super) fn cause(text: &str, error: usize) -> Option<ScenarioError> {
             "this line is a Markdown code fence: a file is what stands between two of them, and nothing else",
         )
     })
+}
+
+/// The key around byte `error` of a line, with its offset, if it has a character that TOML allows only in quotes.
+fn unquoted_key(line: &str, error: usize) -> Option<(usize, &str)> {
+    const LONGEST: usize = 80;
+    let start = line[..error].rfind([' ', '\t', '{', ',', '.']).map_or(0, |at| at + 1);
+    let key = line[start..error + line[error..].find('=')?].trim_end();
+    let is_bare = |letter: char| letter.is_ascii_alphanumeric() || "_-.".contains(letter);
+    let is_one_word =
+        key.chars().all(|letter| is_bare(letter) || letter.is_alphanumeric() || ":/@".contains(letter));
+    let is_value = line[..start].trim_end().ends_with('=');
+    (is_one_word && !is_value && key.len() <= LONGEST && !key.chars().all(is_bare)).then_some((start, key))
 }
 
 /// The message about a replaced or invisible character, with what would be right.

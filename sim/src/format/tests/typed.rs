@@ -70,6 +70,10 @@ fn the_cause_is_named_where_another_program_changed_the_text() {
         ("ringside = 1\n‸\u{200b}seed = 1", "an invisible character stands here (U+200B)"),
         ("‸<!DOCTYPE html>\n<html>", "this is a web page (HTML)"),
         ("```\nringside = 1\n‸```\nThat was it.", "a Markdown code fence"),
+        ("# Puts\nOne ‸put:\n```ringside\nringside = 2\n```", "this is a Markdown document"),
+        ("ringside = 2\ndata = { ‸user:1042 = 'Alice' }", "write \"user:1042\""),
+        ("ringside = 2\ndata.‸größe='L'", "write \"größe\""),
+        ("ringside = 2\nstep = [{ ‸recover = 'C' }]", "did you mean \"restart\"?"),
         // Such characters in strings and comments are no mistake.
         ("ringside = 1 # “so”\ntitle = \"“a”\u{a0}b\"\nabout = '''“'''\nseed = ‸x", "this is not TOML"),
         ("ringside = 1\nseed = ‸x\ntitle = “x”", "this is not TOML"),

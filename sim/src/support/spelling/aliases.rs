@@ -94,6 +94,11 @@ pub(crate) fn not_modelled(given: &str) -> Option<String> {
     advice(&NOT_MODELLED, given).map(|advice| format!("{} is not modelled: {advice}", quoted(given)))
 }
 
+/// The key that an everyday word stands for. By its spelling alone, `recover` would suggest `remove`.
+pub(crate) fn synonym(given: &str) -> Option<&'static str> {
+    ["recover", "reboot", "revive"].iter().any(|word| given.eq_ignore_ascii_case(word)).then_some("restart")
+}
+
 /// The error message, if `given` is a key of another store.
 pub(crate) fn foreign_key(given: &str) -> Option<String> {
     let of_riak = |advice| format!("{} is a setting of Riak: {advice}", quoted(given));

@@ -1,7 +1,7 @@
 //! Reads a TOML document key by key. Every value knows its key and its place, and every table refuses unknown keys.
 
 use super::ScenarioError;
-use super::aliases::{foreign_key, means, not_modelled, spellings};
+use super::aliases::{foreign_key, means, not_modelled, spellings, synonym};
 use super::text::{listed, meant, place, quoted, same_word};
 use crate::support::lists::list;
 use ringside_core::order::by_number;
@@ -317,7 +317,8 @@ impl<'t> Table<'t> {
                 if let Some(message) = foreign_key(key) {
                     return Err(mistake(self.text, start, message));
                 }
-                let hint = meant(key, known.iter().copied().flat_map(spellings)).map_or_else(
+                let similar = || meant(key, known.iter().copied().flat_map(spellings));
+                let hint = synonym(key).filter(|word| known.contains(word)).or_else(similar).map_or_else(
                     || format!("the keys are {}", listed(known.iter().copied())),
                     |word| format!("did you mean \"{word}\"?"),
                 );
