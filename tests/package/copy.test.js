@@ -122,6 +122,44 @@ test("a copy has no manual, and links to none", () => {
   assert.doesNotMatch(readFileSync("plain/ringside/index.html", "utf8"), /manual\//);
 });
 
+test("the manual of an unpacked site is not the author's, also after a copy over it", () => {
+  run("copy", "unpacked/ringside");
+  write("unpacked/page.md", fence(SCENARIO));
+  write("unpacked/ringside/manual/index.html", "<title>Ringside - Ringside manual</title>");
+  write("unpacked/ringside/manual/typo.md", fence(TYPO));
+  assert.equal(run("check", "unpacked").status, 0);
+  write("unpacked/ringside/manual/index.html", "<title>My manual</title>");
+  assert.equal(run("check", "unpacked").status, 2);
+});
+
+/** Runs `copy` while a function of `fs` fails with a code, whenever a condition on `path` and `calls` holds. */
+function failing(name, code, condition, ...args) {
+  const mock = write(`./mocks/${name}.cjs`, `
+    const fs = require("node:fs");
+    const real = fs.${name};
+    let calls = 0;
+    fs.${name} = (path, ...rest) => {
+      calls += 1;
+      if (${condition}) throw Object.assign(new Error("${code}"), { code: "${code}" });
+      return real(path, ...rest);
+    };
+    require("node:module").syncBuiltinESMExports();`);
+  return spawnSync(process.execPath, ["--require", mock, `${PACKAGE}/cli/main.js`, "copy", ...args], { encoding: "utf8" });
+}
+
+test("a file that is busy for a moment is still written", () => {
+  assert.equal(failing("renameSync", "EBUSY", "calls < 3", "busy").status, 0);
+  assert.match(failing("renameSync", "ENOSPC", "calls === 1", "full").stderr, /cannot be written: ENOSPC/);
+});
+
+test("a folder that may not be read is named, and the other stills are drawn", () => {
+  write("locked/page.md", fence(SCENARIO));
+  write("locked/volume/page.md", fence(TYPO));
+  const { stdout, stderr } = failing("accessSync", "EACCES", "path.endsWith('volume')", "locked/ringside", "--stills", "locked");
+  assert.match(stderr, /warning: skipped locked.volume, which you have no permission to read/);
+  assert.match(stdout, /Drew 1 figure: 0 errors/);
+});
+
 const stillsIn = (site) => readdirSync(`${site}/stills`).sort();
 const listedIn = (site) => JSON.parse(/STILLS = (.*);/.exec(readFileSync(`${site}/ringside.js`, "utf8"))[1]).keys;
 

@@ -30,6 +30,7 @@ const HOLDERS = {
 
 const FORMS = {
   "grid.rst": (text) => grid(code(text)),
+  "marks.rst": (text) => grid(code(text)).replaceAll("図表", "मूल्य"),
   "simple.rst": (text) => `===  ===\n${after("One  ", code(text))}Two  Text.\n===  ===\n`,
   "csv.rst": (text) => code(`One, "${code(text).replaceAll('"', '""')}"\n`, "csv-table::"),
   "spelling.rst": (text) => code(text, "Code-Block :: ringside"),

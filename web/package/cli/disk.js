@@ -19,9 +19,26 @@ export function update(path, bytes) {
     const temporary = join(dirname(path), `.ringside-${process.pid}.part`);
     mkdirSync(dirname(path), { recursive: true });
     writeFileSync(temporary, bytes);
-    renameSync(temporary, path);
+    rename(temporary, path);
   } catch (cause) {
     throw new Error(`${path} cannot be written: ${messageOf(cause)}`, { cause });
+  }
+}
+
+/**
+ * Renames a file. On Windows that fails while a virus scanner has it open, so it is tried for about a second.
+ *
+ * @param {string} from
+ * @param {string} to
+ */
+function rename(from, to) {
+  for (let pause = 10; ; pause *= 2) {
+    try {
+      return renameSync(from, to);
+    } catch (error) {
+      if (pause > 1000 || !["EPERM", "EACCES", "EBUSY"].includes(String(codeOf(error)))) throw error;
+      Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, pause);
+    }
   }
 }
 

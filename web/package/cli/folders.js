@@ -1,8 +1,8 @@
 // Finds the documents and scenario files below the paths of a command.
 
-import { existsSync, readdirSync, readFileSync, realpathSync, statSync } from "node:fs";
+import { accessSync, constants, existsSync, readdirSync, readFileSync, realpathSync, statSync } from "node:fs";
 import { join, sep } from "node:path";
-import { decode } from "./input.js";
+import { codeOf, decode } from "./input.js";
 import { isCopy, ownPaths } from "./site.js";
 
 /** HTML is among them because reveal.js has its Markdown there. */
@@ -44,7 +44,7 @@ function filesBelow(directory, skipped) {
       if (isLink && !existsSync(path)) continue;
       const target = isLink ? statSync(path) : entry;
       if (target.isFile() && (DOCUMENT.test(path) || isScenario(path))) files.push(path);
-      if (!target.isDirectory()) continue;
+      if (!target.isDirectory() || isForbidden(path, constants.R_OK | constants.X_OK)) continue;
       const inner = { path, above: [...folder.above, real] };
       // Links are read last, so that a folder that is reached both ways is reported under its own name.
       if (isLink) pending.unshift(inner);
@@ -55,8 +55,26 @@ function filesBelow(directory, skipped) {
 }
 
 /**
+ * Whether the user lacks a permission for something that a search has come across, such as a database's volume. Warns if so.
+ *
+ * @param {string} path
+ * @param {number} mode
+ */
+function isForbidden(path, mode) {
+  try {
+    accessSync(path, mode);
+    return false;
+  } catch (error) {
+    if (codeOf(error) !== "EACCES" && codeOf(error) !== "EPERM") throw error;
+    console.error(`warning: skipped ${path}, which you have no permission to read`);
+    return true;
+  }
+}
+
+/**
  * Other TOML files, such as `book.toml`, are no scenarios.
  *
  * @param {string} path
  */
-const isScenario = (path) => /\.toml$/i.test(path) && /^[ \t]*(ringside\s*=\s*\d|\[\[step\]\])/m.test(decode(readFileSync(path)));
+const isScenario = (path) =>
+  /\.toml$/i.test(path) && !isForbidden(path, constants.R_OK) && /^[ \t]*(ringside\s*=\s*\d|\[\[step\]\])/m.test(decode(readFileSync(path)));

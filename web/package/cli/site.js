@@ -54,9 +54,10 @@ export function hasAuthorsPage(directory) {
  * @param {string} directory
  */
 export function ownPaths(directory) {
-  if (hasAuthorsPage(directory)) return siteFiles().filter((file) => file !== PAGE);
+  const files = hasAuthorsPage(directory) ? siteFiles().filter((file) => file !== PAGE) : siteFiles();
   // Unlike the package, the site's archive includes the manual.
-  return [...siteFiles(), ...(textAt(join(directory, PAGE))?.includes('href="manual/') ? ["manual"] : [])];
+  const hasManual = textAt(join(directory, "manual", PAGE))?.includes("Ringside manual</title>");
+  return hasManual ? [...files, "manual"] : files;
 }
 
 /** @type {(site: string) => string} */

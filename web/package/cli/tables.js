@@ -7,6 +7,7 @@ import { firstLine, linesOf, textOf } from "./blocks.js";
 
 const GRID_BORDER = /^\+-[-+]*-\+\s*$/;
 const SIMPLE_BORDER = /^=+( +=+)+\s*$/;
+const LAST_MARK = "\u0345";
 /** A character that takes two columns. */
 const WIDE = /[\p{Script=Han}\p{Script=Hangul}\p{Emoji_Presentation}\u3000-\u30ff\uff01-\uff60]/u;
 
@@ -53,11 +54,28 @@ export function csvCells(table) {
 }
 
 /**
- * What a line has in each column of a fixed-width font.
+ * Whether docutils gives a character no column, as it does if its canonical combining class is not 0. JavaScript exposes that class only
+ * through normalisation, which sorts such a mark before the one of the highest class.
+ *
+ * @param {string} letter
+ */
+const isCombining = (letter) => letter === LAST_MARK || !(LAST_MARK + letter).normalize("NFD").startsWith(LAST_MARK);
+
+/**
+ * What a line has in each column, as docutils counts them.
  *
  * @param {string} text
  */
-const columnsOf = (text) => (text.match(/\P{M}\p{Mn}*|./gu) ?? []).flatMap((letter) => (WIDE.test(letter) ? [letter, ""] : [letter]));
+function columnsOf(text) {
+  /** @type {string[]} */
+  const columns = [];
+  for (const letter of text) {
+    if (columns.length > 0 && isCombining(letter)) columns[columns.length - 1] += letter;
+    else columns.push(letter);
+    if (WIDE.test(letter)) columns.push("");
+  }
+  return columns;
+}
 
 /**
  * The cells of a table whose borders are drawn with `+`, `-` and `|`. A cell may span rows and columns.
