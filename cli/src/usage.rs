@@ -31,11 +31,6 @@ pub(crate) fn explain(error: &clap::Error, command: &Command) -> Failure {
         (ErrorKind::InvalidSubcommand | ErrorKind::UnknownArgument, ..) if command.has_subcommands() => {
             format!("'{argument}' is not a command; {}", commands(command))
         }
-        (ErrorKind::UnknownArgument, ..) if (name, option) == ("render", "--format") => {
-            return Failure::usage(
-                "'ringside render' does not know '--format'\n  tip: the extension of --out chooses the format, as in --out figure.png",
-            );
-        }
         (ErrorKind::UnknownArgument, ..) => {
             format!("'ringside {name}' does not know '{argument}'; see 'ringside {name} --help'")
         }
@@ -48,6 +43,11 @@ pub(crate) fn explain(error: &clap::Error, command: &Command) -> Failure {
         }
         _ => return Failure::usage(error.to_string().trim_start_matches("error: ").trim_end()),
     };
+    if (name, option) == ("render", "--format") {
+        return Failure::usage(format!(
+            "{message}\n  tip: the extension of --out chooses the format, as in --out figure.png"
+        ));
+    }
     // To clap, a one-letter option such as --r resembles most words with that letter.
     let similar_option = context(ContextKind::SuggestedArg).filter(|option| option.len() > "--r".len());
     match similar_option.or(context(ContextKind::SuggestedSubcommand)) {

@@ -53,6 +53,10 @@ fn usage_errors_keep_their_first_line() {
         ("-x", "'-x' is not a command; "),
         ("run", "'ringside run' needs a FILE, a scenario; see 'ringside run --help'\n"),
         ("run a --jsn", "'ringside run' does not know '--jsn'; see 'ringside run --help'\n  tip: "),
+        (
+            "render a --format png",
+            "'ringside render' does not know '--format'; see 'ringside render --help'\n  tip: the extension",
+        ),
         ("run a --seed", "missing argument for option '--seed'\n"),
         ("run a --json=1", "unexpected argument for option '--json': \"1\"\n"),
         ("run a b --trace t", "--trace records one run"),

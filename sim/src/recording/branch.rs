@@ -84,7 +84,7 @@ impl Recording {
             picked: Vec::new(),
             passed_over: Vec::new(),
             scripted: 0,
-            repeated: false,
+            repeated: super::Repeated::default(),
             done: acts.partition_point(|placed| placed.after < head.position()),
             trace: self.trace.until(head.position())?,
             checkpoints: checkpoints.to_vec(),
