@@ -206,6 +206,12 @@ fn a_change_says_for_whom_it_waits_for_as_long_as_it_does() {
 }
 
 #[test]
+fn a_change_that_replaces_a_waiting_one_is_followed_to_its_end() {
+    says("second-removal", "", &["C and D removed", "!waits"]);
+    says("second-removal", "at=266ms", &["C and D", "!waits"]);
+}
+
+#[test]
 fn a_violation_or_a_repair_shows_a_key_that_it_concerns() {
     says("other-key-diverges", "", &["|ann|", "|bea|", "!|eggs|"]);
     says("repair-of-another-key", "view=ring at=end", &["|bea|", "!|eggs|"]);

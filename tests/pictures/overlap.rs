@@ -94,9 +94,10 @@ impl<'a> Figure<'a> {
 
     fn of_ring(lines: &[String], subject: &Subject<'a>) -> Self {
         let name = lines.iter().find_map(|line| {
-            let put = line
-                .split_once(", put ")
-                .and_then(|(_, rest)| rest.rsplit_once(": ")?.0.split(", W = ").next());
+            // A value may have a colon, and so may the sibling that an outcome names.
+            let put = line.split_once(", put ").and_then(|(_, rest)| {
+                rest.split_once(": ok").or(rest.rsplit_once(": "))?.0.split(", W = ").next()
+            });
             put.or(line.contains(", delete ").then_some("the delete"))
         });
         Self {

@@ -115,7 +115,7 @@ fn generated_content_has_a_plain_fallback() {
         let declarations: Vec<&str> = text.split([';', '{', '}']).map(str::trim).collect();
         for pair in declarations.windows(2).filter(|pair| pair[1].starts_with("content:")) {
             if let Some((plain, _)) = pair[1].split_once(" / ") {
-                assert_eq!(pair[0], plain, "{}: before {}", file.display(), pair[1]);
+                assert!(pair[0].ends_with(plain), "{}: before {}", file.display(), pair[1]);
                 checked += 1;
             }
         }

@@ -269,7 +269,7 @@ impl Reader {
                 found = Some(subject);
             } else if let Some((subject, awaited)) = self.change
                 && (matches!(note, Note::Switched { epoch, .. } if *epoch == awaited)
-                    || matches!(note, Note::ChangeAborted { .. }))
+                    || matches!(note, Note::ChangeAborted { change, .. } if is_about(trace, subject, change)))
             {
                 self.change = None;
                 found = Some(subject);
@@ -498,4 +498,11 @@ fn breaks_off_same_repair(trace: &Trace, event: &Event, subject: Subject) -> boo
     let (Subject::Exchange(shown), What::Lost(id, _)) = (subject, &event.what) else { return false };
     Exchange::root_of(trace, *id)
         .is_some_and(|root| trace.message(root).sent_at == trace.message(shown).sent_at)
+}
+
+/// Whether the subject of a pending change is this change. Nodes still learn of an abort after the next change has begun.
+fn is_about(trace: &Trace, subject: Subject, change: &Change) -> bool {
+    let Subject::Rebalance(begun) = subject else { return matches!(change, Change::Replicas(_)) };
+    let mut notes = trace.event(begun).into_iter().flat_map(|event| &event.notes);
+    notes.any(|note| matches!(note, Note::ChangeBegun { change: own, .. } if own == change))
 }

@@ -121,7 +121,10 @@ fn every_row_becomes_a_node_or_an_error_at_its_line() {
     let prefixes = ["DN", "> dn", "10:11:12 INFO | **DN**", "UN db8 1 GiB 32 ? 0a0a0a0a-08 r1  DN"];
     for (address, tail) in addresses.iter().flat_map(|address| tails.map(|tail| (address, tail))) {
         for row in prefixes.map(|prefix| format!("{prefix}  {address}  {tail}\n")) {
-            for (text, line) in [([STATUS, &row].concat(), 16), ([&row, STATUS].concat(), 1)] {
+            for (text, line) in [
+                ([STATUS, &row].concat(), 16),
+                (STATUS.replace("admin@db1:~$ nodetool status shop\n", &row), 1),
+            ] {
                 match super::status::rows(&text) {
                     Ok(rows) => assert_eq!(rows.iter().filter(|row| !row.is_up()).count(), 2, "{row}"),
                     Err(error) => assert_eq!(error.place, Some((line, 1)), "{row}"),

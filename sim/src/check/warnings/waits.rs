@@ -109,7 +109,7 @@ impl<'a> Waits<'a> {
 
     /// Each new owner that still awaits keys in the pending change, with a source of those keys.
     pub fn transfers(self) -> impl Iterator<Item = (NodeId, NodeId)> {
-        self.receivers().flat_map(|to| unfinished_sources(to).map(|from| (to.id, from)))
+        self.receivers().flat_map(move |to| self.unfinished_sources(to).map(|from| (to.id, from)))
     }
 
     /// The requests to join or leave that cannot reach the node that decides on them.
@@ -180,8 +180,10 @@ impl<'a> Waits<'a> {
             }
             // Blame a silent source only if all unfinished sources are silent: while one still sends, the others may not be
             // needed.
-            let silent: Option<Vec<_>> =
-                unfinished_sources(to).map(|from| Some((from, self.sends_nothing(from, to.id)?))).collect();
+            let silent: Option<Vec<_>> = self
+                .unfinished_sources(to)
+                .map(|from| Some((from, self.sends_nothing(from, to.id)?)))
+                .collect();
             let (from, why) = silent?.into_iter().next()?;
             let clause = format!("{}, which has a range for {name} and {why}", self.setup.name(from));
             Some(Blocker { node: from, clause })
@@ -228,11 +230,13 @@ impl<'a> Waits<'a> {
     fn cut_off(self, from: NodeId) -> String {
         format!("is cut off from {}", self.setup.name(from))
     }
-}
 
-/// The nodes from which a new owner has not received all keys yet.
-fn unfinished_sources(to: &NodeSnapshot) -> impl Iterator<Item = NodeId> {
-    let receiving = to.mind.as_ref().and_then(|mind| mind.transfers.receiving());
-    let sources = receiving.into_iter().flat_map(|receiving| receiving.sources());
-    sources.filter(|(_, source)| !source.done).map(|(from, _)| from)
+    /// The nodes from which a new owner has not received all keys yet. Until it learns of the pending change, its sources are those of
+    /// an aborted one.
+    fn unfinished_sources(self, to: &NodeSnapshot) -> impl Iterator<Item = NodeId> {
+        let knows = to.members.plan().is_some_and(|plan| plan.pending() == self.snapshot.plan.pending());
+        let receiving = to.mind.as_ref().filter(|_| knows).and_then(|mind| mind.transfers.receiving());
+        let sources = receiving.into_iter().flat_map(|receiving| receiving.sources());
+        sources.filter(|(_, source)| !source.done).map(|(from, _)| from)
+    }
 }

@@ -82,7 +82,8 @@ fn a_new_owner_that_already_has_the_write_as_a_hint() {
         {{ at = '10130ms', release = {{}} }}"
     );
     let found = warned(&format!("{ONE_REPLICA}, versions = 'lww', quorum = 'strict'"), &steps);
-    assert_only(&found, "before D learned the new ring, so the new owner C got it only as a hint.");
+    assert_only(&found[..1], "before D learned the new ring, so the new owner C got it only as a hint.");
+    assert_only(&found[1..], "since B had left. Cassandra deletes the hints");
 }
 
 #[test]
