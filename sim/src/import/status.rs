@@ -172,9 +172,12 @@ fn is_ip(word: &str) -> bool {
     word.matches('.').count() >= 3 || word.matches(':').count() >= 2
 }
 
-/// Whether an address is like `10.x.x.x`, which several rows may have.
+/// Whether an address is like `10.x.x.x` or `[redacted]`, which several rows may have.
 fn is_masked(word: &str) -> bool {
-    is_ip(word) && word.ends_with(['x', 'X', '*'])
+    let is_placeholder =
+        word.starts_with(['[', '<']) && !word.contains(|letter: char| letter.is_ascii_digit());
+    let masks = ['x', 'X', '*'];
+    is_placeholder || word.trim_matches(masks).is_empty() || is_ip(word) && word.ends_with(masks)
 }
 
 fn is_host_id(word: &str) -> bool {
@@ -201,10 +204,15 @@ fn is_uuid(word: &str) -> bool {
     word.split_once('-').is_some_and(|(first, _)| first.len() == 8 && is_host_id(first))
 }
 
-/// Whether `words` have a host ID, or a load with a further column of numbers. Prose has neither.
+/// Whether `words` have a host ID, a load with a further column of numbers, or tokens and ownership. Prose has none of these.
 fn has_columns(words: &[&str]) -> bool {
     let mut after_loads = (0..words.len()).filter_map(|at| after_load(&words[at..])?.first());
-    words.iter().any(|word| is_uuid(word)) || after_loads.any(|next| is_number(next) || is_share(next))
+    let are_tokens = |three: &[&str]| {
+        three[0].parse::<u32>().is_ok() && three[1].ends_with(['%', '?']) && is_share(three[1])
+    };
+    words.iter().any(|word| is_uuid(word))
+        || after_loads.any(|next| is_number(next) || is_share(next))
+        || words.windows(3).any(are_tokens)
 }
 
 /// The number of tokens and the rack, from `Tokens Owns Host-ID Rack` or, without vnodes, `Owns Host-ID Token Rack`.
@@ -319,7 +327,9 @@ impl Reader {
 
     /// Refuses a line that was not read as a row, although it has a status, and later a load or a host ID.
     fn refuse_unread_row(&self, words: &[&str]) -> Result<(), String> {
-        let is_load = |at: &usize| words[*at] != "?" && after_load(&words[*at..]).is_some();
+        let is_load = |at: &usize| {
+            words[*at].ends_with("iB") || words[*at] != "?" && after_load(&words[*at..]).is_some()
+        };
         let Some(first) = words.iter().position(|word| is_code(word)) else { return Ok(()) };
         // Without further columns, "us" is a word, and a node that is listed above is the subject of a note.
         let is_status = |at: &usize| {
@@ -335,7 +345,7 @@ impl Reader {
         let start = status.unwrap_or(first);
         let end = (start + 2..words.len()).find(is_load).unwrap_or(words.len());
         Err(format!(
-            "the row {} cannot be read; write its address as one word, and then its load: {EXAMPLE}",
+            "the row {} cannot be read; write its address as one word, and its load as a size or ?: {EXAMPLE}",
             quoted(&words[start..end].join(" "))
         ))
     }

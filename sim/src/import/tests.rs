@@ -117,7 +117,14 @@ fn the_way_of_pasting_makes_no_difference() {
 #[test]
 fn every_row_becomes_a_node_or_an_error_at_its_line() {
     let addresses = ["<dead node 1>", "db 7", "'db seven'", "db7 (192.0.2.7)", "192.0.2.1 (old)", "", "db7"];
-    let tails = ["2.0 GiB 32 ? 0a0a0a0a-07 r1", "? 32 ? r1", "n/a 32 ? 0a0a0a0a-07 r1", "2GB 32 ? r1"];
+    let tails = [
+        "2.0 GiB 32 ? 0a0a0a0a-07 r1",
+        "? 32 ? r1",
+        "n/a 32 ? 0a0a0a0a-07 r1",
+        "2GB 32 ? r1",
+        "### GiB 32 75.2% [id] r1",
+        "- 32 ? - r1",
+    ];
     let prefixes = ["DN", "> dn", "10:11:12 INFO | **DN**", "UN db8 1 GiB 32 ? 0a0a0a0a-08 r1  DN"];
     for (address, tail) in addresses.iter().flat_map(|address| tails.map(|tail| (address, tail))) {
         for row in prefixes.map(|prefix| format!("{prefix}  {address}  {tail}\n")) {
@@ -134,6 +141,14 @@ fn every_row_becomes_a_node_or_an_error_at_its_line() {
     }
     let error = Import::read(format!("{STATUS}DN <dead node 1> 2 GiB").as_bytes(), None).unwrap_err();
     assert!(error.message.starts_with("the row \"DN <dead node 1>\" cannot be read"), "{error}");
+}
+
+#[test]
+fn several_rows_may_have_the_same_mask() {
+    for mask in ["[redacted]", "<ip>", "xxx"] {
+        let masked = STATUS.replace("192.0.2.1", mask).replace("192.0.2.2", mask);
+        assert_eq!(read(&masked).summary, read(STATUS).summary);
+    }
 }
 
 #[test]
