@@ -120,12 +120,22 @@ pub(crate) fn faults(marks: &[Mark], (room, least): (Size, f64), values: &[&str]
             letters.is_within(room)
                 && covered(letters).next().is_none()
                 && !marks.iter().flat_map(points).any(is_near)
+                && !marks.iter().filter_map(disc_of_tag).flat_map(|disc| points(&disc)).any(is_near)
         };
         if text.contains('…') && restored(text, values).is_none_or(has_room) {
             faults.push(format!("cut: {text:?}"));
         }
     }
     faults
+}
+
+/// The disc in whose place a node has its tag. Lines end there, so it is no free room.
+fn disc_of_tag(mark: &Mark) -> Option<Mark> {
+    let Shape::Path { points, closed: true } = &mark.shape else { return None };
+    let has_hue = [mark.fill?, mark.stroke?.ink].iter().any(|ink| matches!(ink, Ink::Node(_)));
+    let centre = points[0].towards(points[points.len() / 2], 0.5);
+    let radius = points.iter().map(|at| at.y - centre.y).fold(0.0, f64::max) / 0.6;
+    has_hue.then(|| Mark { shape: Shape::Circle { centre, radius }, ..mark.clone() })
 }
 
 /// The inner part of a node's disc, or of a filled chip or cell.
@@ -162,7 +172,8 @@ fn restored(text: &str, values: &[&str]) -> Option<String> {
         // `cart…` is the beginning of a value, and not the key `cart`.
         let is_cut = |value: &&&str| shown != "…" && shows(shown, value) && **value != shown.replace('…', "");
         let value = values.iter().find(is_cut)?;
-        Some(format!("{}{value}{}", &text[..start], &text[end..]))
+        let (open, close) = if shown.starts_with('“') { ("“", "”") } else { ("", "") };
+        Some(format!("{}{open}{value}{close}{}", &text[..start], &text[end..]))
     })
 }
 
