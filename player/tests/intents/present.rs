@@ -116,7 +116,7 @@ fn skipped_work_leads_only_the_first_caption_of_an_action() {
         let mut session = after(&[Get]);
         begin(&mut session, Put("tea"));
         begin(&mut session, next);
-        let told = Some("The earlier put has reached B and C.");
+        let told = Some("The earlier put of tea has reached B and C.");
         for _ in 0..30 {
             assert_eq!(session.notice(), told, "{next:?}");
             session.frame(FRAME_MS.into());

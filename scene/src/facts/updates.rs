@@ -3,14 +3,14 @@
 use super::delivery::{carried, delivered};
 use super::writes::{has, made};
 use crate::View;
-use ringside_core::{Key, Kind, NodeId};
+use ringside_core::{Key, Kind, NodeId, RequestId};
 use ringside_sim::trace::OpKind;
 use ringside_sim::{NodeSnapshot, Op, Snapshot};
 
 /// What has changed a node's copy of a key, or its hints for that key.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Update {
-    Put,
+    Put(RequestId),
     Delete,
     ReadRepair,
     Handoff,
@@ -52,7 +52,7 @@ fn of_hints(old: &NodeSnapshot, new: &NodeSnapshot, key: &Key) -> Option<Update>
 /// The way by which a write has first come to a node after the position `since`.
 #[expect(clippy::wildcard_enum_match_arm, reason = "of the other messages, only a write carries versions")]
 fn way_of(view: &View<'_>, since: u64, write: &Op, node: NodeId) -> Update {
-    let direct = if write.kind == OpKind::Delete { Update::Delete } else { Update::Put };
+    let direct = if write.kind == OpKind::Delete { Update::Delete } else { Update::Put(write.request) };
     if write.coordinator.is_some_and(|(coordinator, position)| coordinator == node && position > since) {
         return direct;
     }

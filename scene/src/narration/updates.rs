@@ -3,8 +3,8 @@
 use crate::View;
 use crate::facts::updates::{self, Update};
 use crate::narration::text;
-use ringside_core::order::by_number;
 use ringside_core::{Key, NodeId};
+use ringside_sim::Trace;
 
 impl View<'_> {
     /// What has changed the nodes' copies of a key since an earlier position: `Read repair has updated B.` `None` if nothing has.
@@ -14,21 +14,23 @@ impl View<'_> {
         if all.iter().any(|(update, _)| *update == Update::Handoff) {
             all.retain(|(update, _)| *update != Update::HintGone);
         }
-        by_number(&mut all, |(update, _)| *update as u64);
-        let sentence = |same: &[(Update, NodeId)]| {
-            let nodes: Vec<NodeId> = same.iter().map(|(_, node)| *node).collect();
-            format!("{} {}.", same[0].0.words(), text::nodes(self, &nodes))
-        };
-        let sentences: Vec<String> = all.chunk_by(|one, next| one.0 == next.0).map(sentence).collect();
+        let mut sentences = Vec::new();
+        while let Some(first) = all.iter().map(|(update, _)| *update).min() {
+            let nodes: Vec<NodeId> =
+                all.extract_if(.., |(update, _)| *update == first).map(|(_, node)| node).collect();
+            sentences.push(format!("{} {}.", first.words(self.trace())?, text::nodes(self, &nodes)));
+        }
         (!sentences.is_empty()).then(|| sentences.join(" "))
     }
 }
 
 impl Update {
     /// The beginning of a sentence that ends with the nodes.
-    const fn words(self) -> &'static str {
-        match self {
-            Self::Put => "The earlier put has reached",
+    fn words(self, trace: &Trace) -> Option<String> {
+        let words = match self {
+            Self::Put(request) => {
+                &format!("The earlier put of {} has reached", text::written(trace, trace.op(request)?))
+            }
             Self::Delete => "The earlier delete has reached",
             Self::ReadRepair => "Read repair has updated",
             Self::Handoff => "Hinted handoff has updated",
@@ -37,6 +39,7 @@ impl Update {
             Self::Removal => "A copy is gone from",
             Self::HintStored => "A hint is now on",
             Self::HintGone => "A hint is gone from",
-        }
+        };
+        Some(words.to_owned())
     }
 }
