@@ -49,7 +49,7 @@ fn a_replacement_leads_the_caption_until_the_visitor_moves_on() {
     let rewound = [Put("tea"), Put("jam"), Go(Seek::Timeline(0.5))];
     for action in [&[Get][..], &[Try(Experiment::AddNode)], &[Slide(R, 1), Slide(R, 3)]] {
         let replaced = [&rewound[..], action].concat();
-        let told = format!("The earlier put of tea has reached B and C. {REPLACES}");
+        let told = format!("The earlier put of eggs has reached B and C. {REPLACES}");
         assert_eq!(notice(&replaced), Some(told), "{action:?}");
         for next in [BACK, Compare] {
             assert_eq!(notice(&[&replaced[..], &[next]].concat()), None, "{action:?}, {next:?}");
