@@ -1,5 +1,5 @@
-//! Explains failed requests that no visible fault accounts for. The cause is a limit of forwarding or of fallbacks, the network's
-//! delay, or a ring change.
+//! Explains failed requests that no visible fault accounts for. The cause is a level above N, a limit of forwarding or of fallbacks,
+//! the network's delay, or a ring change.
 
 use super::members;
 use crate::check::noted::noted;
@@ -38,6 +38,9 @@ pub(super) fn warnings(recording: &Recording, snapshot: &Snapshot) -> Vec<String
     let has_members = members::warnings(recording, snapshot).is_empty();
     let has_changed = snapshot.plan.epoch() > 0;
     let found = [
+        first(&|request| matches!(request.op.level, Some(Level::Count(_))), &|request| {
+            request.level_above_n()
+        }),
         first(&|request| request.ignored_forward(Ignored::TakenBefore).is_some(), &|request| {
             request.overtaken()
         }),
@@ -82,6 +85,19 @@ impl Failed<'_> {
             let fate =
                 message.fate.filter(|fate| fate.lost.is_none() && fate.position <= self.end.position)?;
             trace.event(fate.position)?.notes.iter().any(ignores).then_some((message, fate.position))
+        })
+    }
+
+    /// Explains a request whose own R or W exceeds N. The cluster's R and W cannot.
+    fn level_above_n(&self) -> Option<String> {
+        let Some(Level::Count(count)) = self.op.level else { return None };
+        let n = self.recording.snapshot(self.op.coordinator?.1).config.n;
+        let name = if self.op.kind.is_write() { "W" } else { "R" };
+        (count > n).then(|| {
+            format!(
+                "{} asked for {name} = {count}, which is more than N = {n}: it cannot wait for more replicas than a key has.",
+                self.subject()
+            )
         })
     }
 
@@ -285,7 +301,7 @@ impl Failed<'_> {
     fn lacked_members(&self) -> Option<String> {
         let (need, (_, began)) = (self.need()?, self.op.coordinator?);
         let replicas = self.recording.trace().preference(self.op, began)?;
-        self.are_too_few(replicas).then(|| {
+        (self.are_too_few(replicas) && self.level_above_n().is_none()).then(|| {
             let (subject, replicas) = (self.subject(), words::nodes(self.recording.setup(), replicas));
             format!(
                 "{subject} needed {need} replicas, but too few members remained: the key had only {replicas}."

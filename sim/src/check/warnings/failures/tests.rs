@@ -50,6 +50,17 @@ fn too_few_members_for_a_while() {
 }
 
 #[test]
+fn a_level_above_n_is_the_cause_whatever_the_members() {
+    for (request, name) in [("get = { key = 'k', r", "R"), ("put = { key = 'k', value = 'v', w", "W")] {
+        for before in ["{ leave = 'A' },", ""] {
+            let steps = |level| format!("{before} {{ at = '40s', {request} = {level}, via = 'B' }} }}");
+            assert_only(&warned("", &steps(4)), &format!("asked for {name} = 4, which is more than N = 3"));
+            assert_eq!(warned("", &steps(3)), [""; 0]);
+        }
+    }
+}
+
+#[test]
 fn a_forward_to_a_replica_that_is_cut_off_from_the_others() {
     let cut = |from, to| format!("{{ link = {{ from = '{from}', to = '{to}', cut = true }} }}, ");
     let slow = |to| format!("{{ link = {{ from = 'A', to = '{to}', delay = '20ms' }} }}, ");
