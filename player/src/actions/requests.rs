@@ -54,7 +54,7 @@ impl Request {
         /// The most letters of its value or key.
         const LETTERS: usize = 24;
         let object = self.kind.value().map_or(&*self.key, Value::as_str);
-        format!("{} {}", self.kind.name(), text::clipped(object, LETTERS))
+        format!("{} {}", self.kind.name(), text::typed(&text::clipped(object, LETTERS)))
     }
 
     /// The key, if the request is a get and the key is valid.

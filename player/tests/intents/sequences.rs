@@ -365,6 +365,7 @@ fn undo_says_what_is_gone_and_the_field_follows_the_picture() {
         (session.status(), session.status_kind(), session.key()),
         ("Undone: put tea.", StatusKind::Undone, "cart")
     );
+    assert_eq!(after(&[Put(""), Undo]).status(), "Undone: put “”.");
     assert_eq!(after(&[Try(Experiment::AddNode), Undo]).status(), "Undone: Add a node.");
 }
 
