@@ -1,4 +1,5 @@
-//! An arrow means one thing. In a sequence diagram, arrows that leave one point part, and a ✕ touches only its own arrow.
+//! An arrow means one thing. In a sequence diagram, arrows that leave one point part, and a ✕ touches only its own arrow,
+//! which no value chip hides.
 
 use ringside_scene::figure::{Extent, Space};
 use ringside_scene::mark::{Area, Thing};
@@ -12,6 +13,8 @@ const LEAST_ANGLE: f64 = 5.0;
 const LEAST_GAP: f64 = 6.0;
 /// Half the widths of a cross's arm and of an arrow, together.
 const TOUCHING: f64 = 1.75;
+/// A lost message's arrow can be followed to its ✕ if two thirds of it are visible, or this many pixels.
+const LEAST_VISIBLE: f64 = 24.0;
 
 /// With straight arrows, the first story looks like chain replication, and the second has a ✕ on a write that arrives.
 const COLLINEAR: [&str; 2] = [
@@ -23,6 +26,18 @@ const COLLINEAR: [&str; 2] = [
     ring = { tokens = { A = 5, B = 21, C = 38, D = 55, E = 71, F = 88 }, keys.session = 13 }
     step = [{ crash = 'C' }, { put = { key = 'session', value = 'expires=14:30Z', via = 'B' } }, { restart = 'C' }]",
 ];
+
+/// A put whose writes all end at a partition beside the coordinator's lane, so that their arrows are short.
+fn cut_off(value: &str, versions: &str) -> String {
+    format!(
+        "ringside = 2
+        cluster.versions = '{versions}'
+        ring = {{ tokens = {{ oslo = 10, lima = 30, kyoto = 50, accra = 70, perth = 90 }}, keys.cart = 22 }}
+        step = [{{ partition = [['oslo', 'lima']] }}, {{ put = {{ key = 'cart', value = '{value}', via = 'lima' }} }},
+                {{ put = {{ key = 'cart', value = 'tea', via = 'kyoto', client = 'laptop' }} }}, {{ heal = true }},
+                {{ plus = '5s', get = {{ key = 'cart', via = 'lima' }} }}]"
+    )
+}
 
 /// An arrow, as the straight pieces that a pointer can select. Unlike its marks, they have no gaps for labels.
 struct Arrow<'a> {
@@ -66,6 +81,24 @@ impl Arrow<'_> {
             gap >= LEAST_GAP || gap / self.start().distance(at) >= LEAST_ANGLE.to_radians().sin()
         };
         is_apart(self.middle()) && (is_apart(self.tip()) || (self.tip().y - longer.tip().y).abs() < 1.0)
+    }
+
+    /// The length of the arrow that no value chip covers.
+    fn visible_length(&self, marks: &[Mark]) -> f64 {
+        const SAMPLES: u32 = 20;
+        // A chip has three points at each of its round corners.
+        let covers = |mark: &Mark, at: Point| {
+            matches!(&mark.shape, Shape::Path { points, closed: true } if points.len() == 12
+                && points.iter().any(|it| it.x < at.x && it.y < at.y)
+                && points.iter().any(|it| it.x > at.x && it.y > at.y))
+        };
+        let of_piece = |piece: &Area| {
+            let samples =
+                (0..SAMPLES).map(|it| piece.from.towards(piece.to, f64::from(it) / f64::from(SAMPLES)));
+            let visible = samples.filter(|at| !marks.iter().any(|mark| covers(mark, *at))).count();
+            piece.from.distance(piece.to) * visible as f64 / f64::from(SAMPLES)
+        };
+        self.pieces.iter().map(of_piece).sum()
     }
 
     /// Points along the arms of the ✕ at this arrow's tip; none if it has no ✕.
@@ -125,6 +158,8 @@ impl Findings {
             expect(arrow.pieces.iter().all(|piece| piece.from.x <= piece.to.x + 1e-6), "runs backwards");
             let cross = arrow.cross(marks);
             self.crosses += usize::from(!cross.is_empty());
+            let least = LEAST_VISIBLE.min(arrow.length() * 2.0 / 3.0);
+            expect(cross.is_empty() || arrow.visible_length(marks) >= least, "a chip hides a lost message");
             for other in arrows[..index].iter().chain(&arrows[index + 1..]) {
                 expect(cross.iter().all(|at| other.distance(*at) > TOUCHING), "a cross on another arrow");
                 if other.message.is_none() || other.start().distance(arrow.start()) > 0.01 {
@@ -162,6 +197,12 @@ fn arrows_from_one_point_part_and_a_cross_touches_only_its_own() {
     }
     for (index, file) in super::kept::all("arrows").iter().enumerate() {
         findings.examine(&format!("kept-{index}"), file);
+    }
+    for letters in (1..20).step_by(2) {
+        for versions in ["last-write-wins", "dotted"] {
+            findings
+                .examine(&format!("cut-off-{letters}-{versions}"), &cut_off(&"x".repeat(letters), versions));
+        }
     }
     for seed in super::chosen_seeds().unwrap_or(0..60) {
         findings.examine(&format!("seed-{seed}"), &super::story::Story::of(seed).file);

@@ -1,6 +1,6 @@
 //! The kinds of sentence that state a fact or a cause, and what makes each true.
 
-use ringside_core::{Key, Kind, NodeId, Note};
+use ringside_core::{Key, Kind, Message, NodeId, Note};
 use ringside_sim::scenario::span;
 use ringside_sim::{Act, Op, OpOutcome, What};
 
@@ -26,6 +26,19 @@ const MECHANISMS: &[Rule] = &[
             has_arrived
                 && (sent.envelope.from, sent.envelope.to, sent.envelope.message.kind())
                     == (from, to, Kind::Gossip)
+        }))
+    }),
+    ("{} to {}: write ({}, timestamp {}, hint for {}), arrived after {}", |s, said| {
+        let (from, to, owner) = (s.node(said[0])?, s.node(said[1])?, s.node(said[4])?);
+        let shown = span(said[3]).ok()?.as_micros();
+        let is_stamped = |write: &&Op| s.reading.timestamp(write).abs_diff(shown) < 1_000;
+        Some(s.reading.run.trace().messages.iter().any(|sent| {
+            let Message::Write { versions, hint_for, .. } = &sent.envelope.message else { return false };
+            (sent.envelope.from, sent.envelope.to, *hint_for) == (from, to, Some(owner))
+                && sent
+                    .fate
+                    .is_some_and(|fate| fate.lost.is_none() && fate.position <= s.reading.now.position)
+                && s.reading.writers(Some(versions)).iter().any(is_stamped)
         }))
     }),
     ("Each is ahead somewhere: keep both.", |s, _| {

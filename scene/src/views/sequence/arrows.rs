@@ -15,7 +15,7 @@ use crate::views::common::values::Holding;
 use ringside_core::node::anti_entropy::Comparison;
 use ringside_core::order::by_number;
 use ringside_core::version::Rules;
-use ringside_core::{Content, Message, NodeId, Note, Siblings};
+use ringside_core::{Content, Kind, Message, NodeId, Note, Siblings};
 use ringside_sim::trace::OpKind;
 use ringside_sim::{Act, MessageId, MessageRecord, Op, What};
 
@@ -462,7 +462,13 @@ impl<'v, 'a> Labeller<'v, 'a> {
         // If no message shows the write's timestamp, show it on the coordinator's lane.
         let mut sent = op.sent.iter().map(|id| view.trace().message(*id));
         let is_sent = sent.any(|sent| {
-            sent.sent_at == since && !was_lost(sent) && carried(&sent.envelope.message, &op.key).is_some()
+            // A figure may end at the answer, so a later write to a fallback does not count.
+            let is_drawn_write = op.end_by(sent.sent_at).is_none()
+                && sent.envelope.message.kind() == Kind::Write
+                && !self.hidden.hides(view.trace(), sent);
+            (sent.sent_at == since || is_drawn_write)
+                && !was_lost(sent)
+                && carried(&sent.envelope.message, &op.key).is_some()
         });
         if !is_sent && discards.is_empty() {
             arrows.extend(
