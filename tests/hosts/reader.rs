@@ -123,7 +123,9 @@ impl Reader {
             "const found = {element};
              found?.scrollIntoView({{ block: 'center', behavior: 'instant' }});
              const box = found?.getBoundingClientRect();
-             return box && [box.x + box.width / 2, box.y + box.height / 2];"
+             // On a busy machine, a slide's transition may not advance between two polls.
+             const moves = (one) => one instanceof CSSTransition && one.playState === 'running';
+             return box && !document.getAnimations().some(moves) && [box.x + box.width / 2, box.y + box.height / 2];"
         );
         let mut previous = None;
         let (x, y) = self.page.poll(|| {
