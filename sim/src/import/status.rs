@@ -3,13 +3,20 @@
 //! Columns are recognised by their content, since pasting rarely keeps their alignment. A line that looks like a row but
 //! cannot be read is an error: skipping it would drop a node.
 
+mod cells;
+
 use crate::model::setup::Setup;
 use crate::support::names::MAX_NAME;
 use crate::support::spelling::ScenarioError;
 use crate::support::spelling::read::Read;
 use crate::support::spelling::text::{quoted, same_word};
+use cells::{
+    after_load, bare, columns, has_columns, is_code, is_ip, is_masked, is_printed_code, is_share, share,
+};
 
 pub(super) const EXAMPLE: &str = "\"UN 192.0.2.1 1.2 GiB 16 50.0% HOST-ID rack1\"";
+
+const KEEP_ONE: &str = "keep one output of nodetool status";
 
 const RIAK: &str = "this lists the members of a Riak cluster, and only nodetool status can be imported; write a scenario \
                     with preset = \"riak\" and your number of nodes in [cluster]";
@@ -68,12 +75,15 @@ struct Reader {
     datacenter: String,
     /// Whether the last heading has no name. The rows below such a heading may have no rack, either.
     is_unnamed: bool,
+    /// Whether a row has followed the last heading.
+    has_rows: bool,
+    /// Whether the previous line was a header or a row.
+    is_in_table: bool,
     /// Whether a header has announced the Rack column.
     has_racks: bool,
     /// Whether the last header has `Owns (effective)`.
     effective: Option<bool>,
-    /// The line at which a second output of the command begins, and a message that says how that was noticed. Any row below that
-    /// line is an error.
+    /// The line at which a second output of the command begins, and the error for any row below that line.
     second_output: Option<(u32, String)>,
     /// Whether this is a log that names the command on every line.
     command_in_prefix: bool,
@@ -142,139 +152,9 @@ pub(super) fn words(line: &str) -> Vec<&str> {
     words.map(|word| word.trim_end_matches([',', ';'])).filter(|word| !matches!(*word, "" | "%")).collect()
 }
 
-/// The word without a prefix or emphasis that is attached to it, as in `>UN`, `stdout:UN` and `**DN**`.
-fn bare(word: &str) -> &str {
-    let mut parts = word.rsplit(|letter: char| !letter.is_alphanumeric() && letter != '?');
-    parts.find(|part| !part.is_empty()).unwrap_or_default()
-}
-
-fn is_code(word: &str) -> bool {
-    let code = bare(word).to_ascii_uppercase();
-    matches!(code.as_bytes(), [b'U' | b'D' | b'X' | b'?', b'N' | b'L' | b'J' | b'M' | b'S'])
-}
-
-fn is_number(word: &str) -> bool {
-    word.starts_with(|letter: char| letter.is_ascii_digit())
-}
-
-fn is_share(word: &str) -> bool {
-    word == "?" || is_number(word) && word.contains(['%', '.', ','])
-}
-
-/// `33.3%` in hundredths of a percent; `None` for `?`, or above 100 %.
-fn share(word: &str) -> Option<u32> {
-    let number = &word[..=word.rfind(|letter: char| letter.is_ascii_digit())?];
-    let (whole, fraction) = number.split_once(['.', ',']).unwrap_or((number, ""));
-    format!("{whole}{fraction:0<2.2}").parse().ok().filter(|share| *share <= WHOLE)
-}
-
-fn is_ip(word: &str) -> bool {
-    word.matches('.').count() >= 3 || word.matches(':').count() >= 2
-}
-
-/// Whether an address is like `10.x.x.x` or `[redacted]`, which several rows may have.
-fn is_masked(word: &str) -> bool {
-    let is_placeholder =
-        word.starts_with(['[', '<']) && !word.contains(|letter: char| letter.is_ascii_digit());
-    let masks = ['x', 'X', '*'];
-    is_placeholder || word.trim_matches(masks).is_empty() || is_ip(word) && word.ends_with(masks)
-}
-
-fn is_host_id(word: &str) -> bool {
-    word.len() >= 8 && word.bytes().all(|byte| byte.is_ascii_hexdigit() || byte == b'-')
-}
-
-/// The words after the Load column, if `words` begins with a load: `?`, `1.2 GiB`, `1.2GiB` or `1200`.
-fn after_load<'w, 't>(words: &'w [&'t str]) -> Option<&'w [&'t str]> {
-    let is_unit = |word: &str| word.ends_with(['B', 'b']) || same_word(word, "bytes");
-    match words {
-        ["?", rest @ ..] => Some(rest),
-        [size, rest @ ..] if is_number(size) && is_unit(size) => Some(rest),
-        [size, unit, rest @ ..] if is_number(size) && is_unit(unit) => Some(rest),
-        // Only the columns that follow tell a load without a unit from the number of tokens.
-        [size, tokens, owns, ..] if is_number(size) && tokens.parse::<u32>().is_ok() && is_share(owns) => {
-            Some(&words[1..])
-        }
-        _ => None,
-    }
-}
-
-/// Whether a word begins like a UUID. A date has only the letters of one.
-fn is_uuid(word: &str) -> bool {
-    word.split_once('-').is_some_and(|(first, _)| first.len() == 8 && is_host_id(first))
-}
-
-/// Whether `words` have a host ID, a load with a further column of numbers, or tokens and ownership. Prose has none of these.
-fn has_columns(words: &[&str]) -> bool {
-    let mut after_loads = (0..words.len()).filter_map(|at| after_load(&words[at..])?.first());
-    let are_tokens = |three: &[&str]| {
-        three[0].parse::<u32>().is_ok() && three[1].ends_with(['%', '?']) && is_share(three[1])
-    };
-    words.iter().any(|word| is_uuid(word))
-        || after_loads.any(|next| is_number(next) || is_share(next))
-        || words.windows(3).any(are_tokens)
-}
-
-/// The number of tokens and the rack, from `Tokens Owns Host-ID Rack` or, without vnodes, `Owns Host-ID Token Rack`.
-/// `words` are the last words of `line`.
-fn columns(line: &str, words: &[&str]) -> Result<(Option<u32>, String), String> {
-    let (tokens, rest) = match words {
-        [] => return Err("is cut off after its load".to_owned()),
-        ["?", owns, rest @ ..] if is_share(owns) => (None, rest),
-        [owns, _, token, ..]
-            if is_share(owns) && token.bytes().all(|byte| byte.is_ascii_digit() || byte == b'-') =>
-        {
-            (Some(1), &words[2..])
-        }
-        [owns, rest @ ..] if is_share(owns) => (None, rest),
-        [tokens, rest @ ..] => {
-            let count =
-                tokens.parse().map_err(|_| format!("has {} as its number of tokens", quoted(tokens)))?;
-            (Some(count), &rest[usize::from(rest.first().is_some_and(|owns| is_share(owns)))..])
-        }
-    };
-    let rack = match rest {
-        [] => String::new(),
-        [only] if is_host_id(only) => String::new(),
-        // In the next two cases, the host ID was removed before sharing.
-        [rack] => (*rack).to_owned(),
-        [first, second, ..] if begins_a_name(line, first, second) => rack_name(line, rest),
-        [_, rack @ ..] => rack_name(line, rack),
-    };
-    Ok((tokens, rack))
-}
-
-/// Whether a rack's name begins with the first of two words, so that this is no masked host ID. It does if the second begins an
-/// annotation, or if the first has only letters and is closer to the second than to the column before it, as in `East 1`.
-fn begins_a_name(line: &str, first: &str, second: &str) -> bool {
-    let is_mask = is_host_id(first) || first.chars().all(|letter| matches!(letter, 'x' | 'X'));
-    let is_apart = ["  ", "\t", "| "].iter().any(|gap| line.contains(&format!("{gap}{first} {second}")));
-    let is_annotated = first.starts_with(char::is_alphanumeric) && !second.contains(char::is_alphanumeric);
-    !is_mask && (is_annotated || is_apart && first.chars().all(char::is_alphabetic))
-}
-
-/// The name with which `words`, the last words of `line`, begin. It goes on over single spaces, up to an annotation such as
-/// `<-- this one` or `(down)`.
-fn rack_name(line: &str, words: &[&str]) -> String {
-    let mut before = line;
-    let mut gaps = Vec::new();
-    for word in words.iter().rev() {
-        let (earlier, gap) = before.rsplit_once(word).unwrap_or_default();
-        gaps.push(gap);
-        before = earlier;
-    }
-    let goes_on = |(pair, gap): &(&[&str], &str)| {
-        // A mail program may have turned the space into a no-break space. The word "rack" alone is no name, whatever follows it.
-        let is_close = matches!(*gap, " " | "\u{a0}") && !pair[0].ends_with(['*', '.', ':'])
-            || same_word(pair[0], "rack");
-        is_close && pair[1].starts_with(char::is_alphanumeric) && !pair[1].contains(['=', ':'])
-    };
-    let further = words.windows(2).zip(gaps.into_iter().rev()).take_while(goes_on).count();
-    words[..=further].join(" ").trim_end_matches(['*', '.']).to_owned()
-}
-
 impl Reader {
     fn line(&mut self, line: u32, text: &str, words: &[&str]) -> Result<(), String> {
+        let was_in_table = std::mem::take(&mut self.is_in_table);
         let mut starts = (0..words.len().saturating_sub(1)).filter(|at| is_code(words[*at]));
         let mut rows = starts.clone().filter_map(|at| Some((at, after_load(&words[at + 2..])?)));
         if let Some((at, rest)) = rows.next() {
@@ -284,6 +164,7 @@ impl Reader {
             if rows.next().is_some() || is_row(&words[..at]) || is_row(rest) {
                 return Err("this line has several nodes; paste the output with its line breaks".to_owned());
             }
+            (self.has_rows, self.is_in_table) = (true, true);
             return self.row(line, text, bare(words[at]), words[at + 1], rest);
         }
         let has = |name: &str| words.iter().any(|word| same_word(word, name));
@@ -294,16 +175,27 @@ impl Reader {
             let is_name = |word: &&&str| word.starts_with(char::is_alphanumeric) && !word.ends_with(':');
             self.datacenter = name[..name.iter().take_while(is_name).count()].join(" ").replace('*', "");
             self.is_unnamed = self.datacenter.is_empty();
+            self.has_rows = false;
             if self.rows.iter().any(|row| row.datacenter == self.datacenter) {
-                let sign = format!("the heading of datacenter {} repeats", quoted(&self.datacenter));
-                self.second_output = Some((line, sign));
+                let error =
+                    format!("the heading of datacenter {} repeats; {KEEP_ONE}", quoted(&self.datacenter));
+                self.second_output = Some((line, error));
             }
         } else if has("address") && has("load") && has("owns") {
             if has("state") && has("token") {
                 return Err("this is the output of nodetool ring; use that of nodetool status".to_owned());
             }
+            if self.has_rows {
+                let error =
+                    format!("this table has no heading; write \"Datacenter: NAME\" above it, or {KEEP_ONE}");
+                self.second_output.get_or_insert((line, error));
+            }
+            self.is_in_table = true;
             self.has_racks = has("rack");
             self.effective = Some(words.iter().any(|word| same_word(bare(word), "effective")));
+        } else if was_in_table && !self.has_rows && words.last() == Some(&"Rack") {
+            // The header is wrapped, and so the rows probably are.
+            (self.has_racks, self.is_in_table) = (true, true);
         } else if !self.datacenter.is_empty() || !self.rows.is_empty() {
             // A note may mention a node that is listed above it.
             let is_new = |word: &str| is_ip(word) && self.row_of(word.trim_end_matches('.')).is_none();
@@ -322,7 +214,25 @@ impl Reader {
                 ));
             }
         }
-        self.refuse_unread_row(words)
+        self.refuse_unread_row(words)?;
+        if was_in_table { self.refuse_shortened_row(text, words) } else { Ok(()) }
+    }
+
+    /// Refuses a line such as `DN  [redacted]` or `DN  db6 (as above)`. Unlike a note, it has a column's gap before a new address,
+    /// or nothing after it.
+    fn refuse_shortened_row(&self, text: &str, words: &[&str]) -> Result<(), String> {
+        let is_shortened = |pair: &&[&str]| {
+            let (code, address) = (pair[0], pair[1]);
+            let is_new_host = address.starts_with(char::is_alphabetic)
+                && address.contains(|letter: char| letter.is_ascii_digit())
+                && self.row_of(address.trim_end_matches(['.', ':'])).is_none();
+            let is_column = || ["  ", "\t"].iter().any(|gap| text.contains(&format!("{code}{gap}")));
+            (is_new_host || is_masked(address)) && (words.last() == Some(&address) || is_column())
+        };
+        match words.windows(2).find(|pair| is_printed_code(pair[0])).filter(is_shortened) {
+            Some(pair) => Err(format!("the row of {} is incomplete; expected {EXAMPLE}", quoted(pair[1]))),
+            None => Ok(()),
+        }
     }
 
     /// Refuses a line that was not read as a row, although it has a status, and later a load or a host ID.
@@ -333,8 +243,7 @@ impl Reader {
         let Some(first) = words.iter().position(|word| is_code(word)) else { return Ok(()) };
         // Without further columns, "us" is a word, and a node that is listed above is the subject of a note.
         let is_status = |at: &usize| {
-            is_code(words[*at])
-                && !bare(words[*at]).contains(char::is_lowercase)
+            is_printed_code(words[*at])
                 && words.get(at + 1).is_none_or(|next| self.row_of(next).is_none() || is_masked(next))
         };
         let status = (first..words.len()).find(is_status);
@@ -354,12 +263,12 @@ impl Reader {
     fn check_source(&mut self, line: u32, words: &[&str], is_row: bool) -> Read<()> {
         let has = |name: &str| words.iter().any(|word| same_word(word, name));
         if is_row {
-            if let Some((line, sign)) = &self.second_output {
-                return Err(at_line(*line, format!("{sign}; keep one output of nodetool status")));
+            if let Some((line, error)) = &self.second_output {
+                return Err(at_line(*line, error.clone()));
             }
             self.command_in_prefix = is_command(words);
         } else if is_command(words) && !self.rows.is_empty() && !self.command_in_prefix {
-            self.second_output.get_or_insert((line, "a second output begins here".to_owned()));
+            self.second_output.get_or_insert((line, format!("a second output begins here; {KEEP_ONE}")));
         } else if has("ring") && has("pending") || has("valid") && words.iter().any(|word| word.contains('@'))
         {
             self.other_command.get_or_insert((line, RIAK));
@@ -387,7 +296,7 @@ impl Reader {
             }
             Some(first) => {
                 return Err(wrong(&format!(
-                    "repeats line {}; keep one output of nodetool status",
+                    "repeats line {}; give each node its own address, and {KEEP_ONE}",
                     first.line
                 )));
             }

@@ -155,6 +155,8 @@ fn several_rows_may_have_the_same_mask() {
 fn a_note_about_a_status_is_no_row() {
     for note in [
         "DN means down",
+        "DN  down and normal",
+        "DN db2 worries us",
         "It is DN since 2031-04-05, but why ?",
         "That leaves us with only 2 GB free",
         "DN 192.0.2.2 had about 12 GiB",
@@ -261,6 +263,10 @@ fn a_node_under_a_heading_without_a_name_needs_no_rack() {
 fn unreadable_input_gets_its_line_and_the_cause() {
     for (from, to, line, cause) in [
         ("  r2", "\nr2", 8, "has no rack"),
+        ("Datacenter: south", "and in the south:", 13, "this table has no heading"),
+        ("r3\n", "r3\nDN  [redacted]\n", 10, "is incomplete"),
+        ("r3\n", "r3\n> DN db6\n", 10, "is incomplete"),
+        ("r2\n", "r2\nDN  db-06 (as above) r3\n", 9, "is incomplete"),
         ("DN", "ZZ", 8, "does not begin with a status"),
         ("980 bytes", "", 9, "has no load"),
         ("bytes  32", "bytes  many", 9, "\"many\" as its number of tokens"),
@@ -291,6 +297,34 @@ fn unreadable_input_gets_its_line_and_the_cause() {
     ] {
         let error = Import::read([STATUS, KEYSPACE].concat().replace(from, to).as_bytes(), None).unwrap_err();
         assert!(error.place == Some((line, 1)) && error.message.contains(cause), "{to}: {error}");
+    }
+}
+
+#[test]
+fn a_highlighted_row_keeps_its_rack() {
+    let markup = [
+        ("_", "_"),
+        ("**", "**"),
+        ("~~", "~~"),
+        ("<b>", "</b>"),
+        ("[b]", "[/b]"),
+        ("{color:red}", "{color}"),
+        ("", "<--"),
+    ];
+    for (open, close) in markup {
+        for status in [STATUS, &STATUS.replace("0a0a0a0a-02", "")] {
+            let pasted = status.replace("DN", &format!("{open}DN")).replace("r2", &format!("r2{close}"));
+            assert_eq!(read(&pasted).toml, read(STATUS).toml, "{pasted}");
+        }
+    }
+}
+
+#[test]
+fn a_wrapped_table_does_not_lose_its_racks() {
+    for (header, row) in [("Rack", " r"), ("Host", " 0a")] {
+        let wrapped = STATUS.replace(header, &format!("\n{header}")).replace(row, &format!("\n{row}"));
+        let error = Import::read(wrapped.as_bytes(), None).unwrap_err();
+        assert!(error.place == Some((8, 1)) && error.message.contains("has no rack"), "{error}");
     }
 }
 
