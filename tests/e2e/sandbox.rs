@@ -204,7 +204,7 @@ fn a_crashed_node_decides_outcomes_until_it_is_restarted() {
 
     // Undone one by one: the put, then the restart.
     page.button("Undo").click();
-    page.status().wait_text("Undone: put bread and butter.");
+    page.status().wait_text("Undone: put “bread and butter”.");
     page.button(&format!("Node {first}, up")).wait();
     page.button("Undo").click();
     page.status().wait_text("Undone: restart");
