@@ -102,7 +102,7 @@ pub(super) fn columns(line: &str, words: &[&str]) -> Result<(Option<u32>, String
     let rack = match rest {
         [] => String::new(),
         [only] if is_host_id(only) => String::new(),
-        // In the next two cases, the host ID was removed before sharing.
+        // In the next three cases, the host ID was removed before sharing.
         [rack] if rack.contains(char::is_alphanumeric) => without_markup(rack).to_owned(),
         [mask] => (*mask).to_owned(),
         [first, second, ..] if begins_a_name(line, first, second) => rack_name(line, rest),
