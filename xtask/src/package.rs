@@ -1,10 +1,12 @@
 //! The files of a release, in `target/package/`: the npm package, the site as a zip, and the command line as an archive.
 
 use std::env::consts::{ARCH, EXE_SUFFIX, OS};
+use std::fs;
 use std::path::Path;
 use std::process::Command;
 
 use crate::failure::Failure;
+use crate::folders::Scratch;
 use crate::steps::run;
 use crate::tools::{NPM, Toolbox, apt, copy, on_path};
 use crate::{folders, licences, page};
@@ -21,11 +23,10 @@ pub(crate) fn build(tools: &mut Toolbox) -> Result<(), Failure> {
         require(archiver)?;
     }
     page::build(tools)?;
-    let [dist, out, staging] =
-        ["dist", "target/package", "target/package-staging"].map(|path| tools.root().join(path));
-    for folder in [&out, &staging] {
-        folders::empty(folder)?;
-    }
+    let [dist, out] = ["dist", "target/package"].map(|path| tools.root().join(path));
+    let staging = Scratch::PACKAGE_STAGING.path(tools.root());
+    folders::empty(&staging)?;
+    remove_archives(&out)?;
 
     let npm = staging.join("npm");
     run(Command::new("node").arg(tools.root().join("web/package/pack.js")).args([&dist, &npm]))?;
@@ -34,6 +35,19 @@ pub(crate) fn build(tools: &mut Toolbox) -> Result<(), Failure> {
     run(Command::new("zip").args(["-q", "-r", "-X"]).arg(zip).arg(".").current_dir(&dist))?;
     command_line(tools, &staging, &out)?;
     println!("the packages are in {}", out.display());
+    Ok(())
+}
+
+/// Removes the archives of an earlier build. Other files stay, since `cargo package` writes to the same folder.
+fn remove_archives(folder: &Path) -> Result<(), Failure> {
+    let failed = |error| Failure::at(folder, &error);
+    fs::create_dir_all(folder).map_err(failed)?;
+    for entry in fs::read_dir(folder).map_err(failed)? {
+        let path = entry.map_err(failed)?.path();
+        if path.extension().is_some_and(|end| end == "tgz" || end == "zip" || end == "gz") {
+            fs::remove_file(&path).map_err(|error| Failure::at(&path, &error))?;
+        }
+    }
     Ok(())
 }
 

@@ -7,7 +7,7 @@ use std::path::{Path, PathBuf};
 
 use super::article;
 use crate::failure::Failure;
-use crate::folders;
+use crate::folders::{self, Scratch};
 use crate::steps::run;
 use crate::tools::{Toolbox, copy};
 
@@ -32,7 +32,7 @@ pub(super) fn sources(root: &Path) -> Vec<PathBuf> {
 pub(super) fn write(tools: &mut Toolbox, folder: &Path) -> Result<(), Failure> {
     tools.for_manual()?;
     // A server and `cargo xtask build` may run at the same time, so each has a copy of its own.
-    let book = tools.root().join("target").join("books").join(folder.file_name().unwrap_or_default());
+    let book = Scratch::BOOKS.path(tools.root()).join(folder.file_name().unwrap_or_default());
     stage(tools.root(), &book)?;
     run(tools.command("mdbook").arg("build").arg(&book).arg("--dest-dir").arg(folder))?;
     let has_bar = |file: &&PathBuf| {

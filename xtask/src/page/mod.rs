@@ -19,6 +19,7 @@ use std::fs::{self, File};
 use std::path::{Path, PathBuf};
 
 use crate::failure::Failure;
+use crate::folders::Scratch;
 use crate::tools::{Toolbox, WASM, copy};
 use crate::{figures, folders, licences, preview, release};
 
@@ -69,7 +70,7 @@ pub(crate) fn build_for_tests(tools: &mut Toolbox) -> Result<(), Failure> {
 /// As [`build`].
 pub(crate) fn build_debug(tools: &Toolbox) -> Result<PathBuf, Failure> {
     // A running server empties its own folder at each change.
-    let site = tools.root().join("target").join("debug-page");
+    let site = Scratch::DEBUG_PAGE.path(tools.root());
     assemble(tools, Profile::Debug, figures::Build::OfDebugTests, &site)?;
     Ok(site)
 }

@@ -13,6 +13,7 @@ use tiny_http::{Header, Method, Request, Server};
 
 use super::{Profile, assemble, manual};
 use crate::failure::Failure;
+use crate::folders::Scratch;
 use crate::report::seconds;
 use crate::tools::Toolbox;
 use crate::{figures, folders};
@@ -74,7 +75,7 @@ pub(crate) fn serve(tools: &mut Toolbox, release: bool, port: u16) -> Result<(),
     println!("building the page for {url}, and again when a source changes; Ctrl-C stops the server");
     let (profile, tools) = (Profile::ready(tools, release)?, &*tools);
     // A folder of its own: a server that rebuilds must not change the page that is about to be uploaded.
-    let folder = tools.root().join("target").join("serve");
+    let folder = Scratch::SERVED_PAGE.path(tools.root());
     let page = Part::new(SOURCES.map(|source| tools.root().join(source)).into(), || {
         let begun = Instant::now();
         let files = assemble(tools, profile, figures::Build::Own, &folder).and_then(|()| load(&folder));
@@ -106,7 +107,7 @@ pub(crate) fn serve(tools: &mut Toolbox, release: bool, port: u16) -> Result<(),
 fn build_manual(url: &str) -> Result<Files, Failure> {
     // Installing mdBook changes a toolbox, and that of the page is in use by another thread.
     let files = Toolbox::open().and_then(|mut tools| {
-        let folder = tools.root().join("target").join("serve-manual");
+        let folder = Scratch::SERVED_MANUAL.path(tools.root());
         manual::write(&mut tools, &folder)?;
         load(&folder)
     });

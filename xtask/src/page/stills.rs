@@ -4,14 +4,14 @@ use std::path::Path;
 use std::process::Command;
 
 use crate::failure::Failure;
-use crate::folders;
+use crate::folders::{self, Scratch};
 use crate::steps::run;
 use crate::tools::{Toolbox, copy};
 
 /// Adds them to the built page in `site`.
 pub(super) fn write(tools: &Toolbox, site: &Path) -> Result<(), Failure> {
     tools.for_scripts()?;
-    let [staging, drawn] = ["staging", "site"].map(|name| tools.root().join("target/stills").join(name));
+    let [staging, drawn] = ["staging", "site"].map(|name| Scratch::STILLS.path(tools.root()).join(name));
     let package = staging.join("package");
     folders::empty(&staging)?;
     run(Command::new("node").arg(tools.root().join("web/package/pack.js")).args([site, &package]))?;
