@@ -9,8 +9,6 @@ use crate::playback::Motion;
 use crate::refusal::Refusal;
 use crate::run::Run;
 use crate::stage::Picture;
-use ringside_sim::ScenarioFile;
-use ringside_sim::scenario::builtin;
 
 /// Goes back to the beginning of the scenario as it was opened. Runs with manual actions are kept.
 pub(crate) fn start_over(deck: &mut Deck) {
@@ -23,7 +21,7 @@ pub(crate) fn start_over(deck: &mut Deck) {
 pub(super) fn reset(deck: &mut Deck, activity: &mut Activity) -> Result<(), Refusal> {
     deck.end_comparison();
     // The file of a shared link has the ring and the added nodes of whoever shared it, so the built-in file replaces it.
-    if let Some(original) = playgrounds_file(&deck.run) {
+    if let Some(original) = deck.run.playgrounds_file() {
         deck.run.set_file(original);
     }
     start_over(deck);
@@ -58,13 +56,7 @@ pub(crate) fn is_reset(deck: &Deck, activity: &Activity) -> bool {
         && stage.view().is_none()
         && stage.key_text(run) == run.first_key()
         && !seek::has_effect(deck, activity, Seek::Back(None))
-        && playgrounds_file(run).as_ref() == Some(run.recording().file())
-}
-
-/// The built-in file of the playground; `None` for any other run.
-fn playgrounds_file(run: &Run) -> Option<ScenarioFile> {
-    let text = run.name().filter(|_| run.is_preloaded()).and_then(builtin)?;
-    Some(ScenarioFile::parse(text).expect("built-in files are valid"))
+        && run.playgrounds_file().as_ref() == Some(run.recording().file())
 }
 
 /// Switches to another branch, at the position where it was left.

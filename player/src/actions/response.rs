@@ -86,7 +86,7 @@ pub(super) fn change_setting(
             before.rewind(deck, activity)?;
         }
         guide::leave_balance(deck, activity);
-        turn::wait_for(deck, activity, &Turn::Next);
+        turn::wait_for(deck, activity, &Turn::Setting);
         // The clock has moved, so other settings than the shown ones may be in force.
         let now = deck.run.snapshot().config.clone();
         let replaces_attempt = deck.run.attempted_config().is_some();
@@ -126,7 +126,7 @@ fn replay_transfer(deck: &mut Deck, from: u64) {
 /// Ends a comparison before an action. The controls show the right side's settings, so the run takes those.
 pub(super) fn adopt_right_side(deck: &mut Deck, activity: &mut Activity) -> Result<(), Refusal> {
     let Some(shown) = deck.stage.comparison().map(Comparison::config) else { return Ok(()) };
-    turn::wait_for(deck, activity, &Turn::Next);
+    turn::wait_for(deck, activity, &Turn::Setting);
     let now = deck.run.snapshot().config.clone();
     let change = ConfigChange::between(&now, &shown);
     if change.apply(&now) != now {

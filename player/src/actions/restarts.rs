@@ -139,7 +139,7 @@ fn recording_of(run: &Run, scenario: Scenario) -> Recording {
 /// The scenario for a new run. It takes over the current settings and network, unless it has steps, which rely on the scenario's own
 /// settings.
 fn next_scenario(run: &Run) -> Scenario {
-    let mut scenario = run.recording().scenario().clone();
+    let mut scenario = run.file_with_opening().scenario().clone();
     if scenario.steps.is_empty() {
         let now = run.snapshot();
         scenario.setup.config = now.config.clone();

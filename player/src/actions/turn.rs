@@ -20,6 +20,8 @@ use ringside_sim::{Act, What};
 pub(crate) enum Turn {
     /// The action always waits.
     Next,
+    /// The action changes settings or the ring. It waits too, even for an opening that has not begun, since it is shown on that put.
+    Setting,
     /// The action is a fault. It does not wait, but happens where the visitor has paused.
     Fault,
     /// A get of this key is sent where the visitor has paused, if a replica is stale there.
@@ -110,20 +112,24 @@ pub(crate) fn finish_last_action(deck: &mut Deck, activity: &mut Activity) {
 
 /// Ends what the stage is busy with, and moves the clock to where an action happens. Outside the playground, that is where it stands.
 pub(super) fn wait_for(deck: &mut Deck, activity: &mut Activity, turn: &Turn) {
+    if *turn != Turn::Setting && activity.is_playground(&deck.run) {
+        let begun = deck.playback.waypoint(&deck.run).begun();
+        deck.change_run(|run| run.drop_unseen_opening(begun));
+    }
     finish_last_action(deck, activity);
     let Deck { run, playback, .. } = deck;
     if !activity.is_playground(run) {
         return;
     }
     playback.enter_request(run);
-    // The first picture comes before the opening's put. An action there would precede the story, and that put would overwrite it.
-    let origin = run.origin();
+    // The first picture comes before the opening's put. An action that keeps that put must not precede it.
+    let origin = run.start_of_opening();
     if *turn != Turn::Fault && run.position() + 1 == origin {
         playback.go_to(run, origin);
         go_to_end_of_action(run, playback);
     }
     let interrupts = match turn {
-        Turn::Next => false,
+        Turn::Next | Turn::Setting => false,
         Turn::Fault => true,
         Turn::Get(key) => has_stale_replica(run, key),
     };

@@ -29,7 +29,7 @@ impl Deck {
 
     /// As [`Deck::compare`], for the whole story.
     pub(crate) fn compare_story(&mut self, versus: Option<&str>) -> Result<(), Refusal> {
-        if self.run.is_preloaded() {
+        if self.run.is_preloaded() && !self.run.lacks_opening() {
             while self.run.last_step().is_none() && self.playback.run_a_slice(&mut self.run) {}
         }
         self.compare(self.run.origin(), versus).map_err(|why| Refusal::because("There is no comparison", why))

@@ -8,7 +8,7 @@ use crate::actions::checkpoint::Checkpoint;
 use crate::actions::restarts::Restart;
 use crate::actions::rings::RingChange;
 use crate::actions::settings::Setting;
-use crate::actions::{self, Action, turn, views};
+use crate::actions::{self, Action, guide, turn, views};
 use crate::activity::Activity;
 use crate::deck::{Deck, OfRecording};
 use crate::playback::Motion;
@@ -275,7 +275,7 @@ fn skip_to_end_of_last_action(deck: &mut Deck, activity: &Activity) {
 }
 
 /// Takes back a comparison or a manual action that came with a link, and so has no entry.
-fn undo_from_link(deck: &mut Deck, activity: &Activity) -> Result<(), Refusal> {
+fn undo_from_link(deck: &mut Deck, activity: &mut Activity) -> Result<(), Refusal> {
     let said = if deck.stage.comparison().is_some() {
         deck.end_comparison();
         "Undone: Compare.".to_owned()
@@ -286,6 +286,10 @@ fn undo_from_link(deck: &mut Deck, activity: &Activity) -> Result<(), Refusal> {
             .flatten()
             .ok_or_else(|| Refusal::new(NOTHING_TO_UNDO))?
     };
+    if deck.run.lacks_opening() && deck.run.recording().acts().is_empty() {
+        deck.replace_recording(Recording::open(deck.run.file_with_opening(), Vec::new()));
+        guide::begin_opening(deck, activity, Motion::Jumps);
+    }
     deck.playback.set_status(Status::new(StatusKind::Undone, said));
     Ok(())
 }

@@ -102,8 +102,8 @@ impl Steps {
         let start = run.is_preloaded().then(|| Opening::start(recording)).flatten();
         let mut stops: Vec<Spot> = run.spots().iter().copied().flatten().chain(start).collect();
         if self.has_rests {
-            // The opening's put, which begins at the origin, ends with its answer.
-            stops.extend(story.rests_near(recording, from.spot().position, run.origin()));
+            // The opening's put ends with its answer.
+            stops.extend(story.rests_near(recording, from.spot().position, run.start_of_opening()));
         }
         if direction == Direction::Forward {
             return story.step(recording, from, true, &stops);

@@ -26,6 +26,15 @@ impl Run {
 
     /// The position at which the story and its timeline begin.
     pub(crate) fn origin(&self) -> u64 {
+        if self.lacks_opening() {
+            self.recording().acts().first().map_or(0, |first| first.after + 1)
+        } else {
+            self.start_of_opening()
+        }
+    }
+
+    /// The position of the opening's put; 0 without one.
+    pub(crate) fn start_of_opening(&self) -> u64 {
         self.is_preloaded().then(|| self.last_step()).flatten().unwrap_or(0)
     }
 

@@ -5,6 +5,7 @@ mod branches;
 mod consequences;
 mod facts;
 mod mark;
+mod opening;
 mod scenes;
 mod stop_comparison;
 mod stops;

@@ -186,7 +186,7 @@ fn a_client_that_turns_to_another_side_says_why() {
 #[test]
 fn of_two_exchanges_that_mend_a_key_the_one_for_the_key_on_the_ring_is_shown() {
     for keys in [["cart", "shoes"], ["shoes", "cart"]] {
-        let mut session = after(&[]);
+        let mut session = after(&[Go(Seek::Next)]);
         for key in keys {
             session.handle(Action::MissWrite(Request::put(key, "rice"))).unwrap();
         }

@@ -18,7 +18,13 @@ use ringside_sim::{Act, OpOutcome};
 
 const FINISH: Move = Go(Seek::End);
 
+/// The playground after these moves. Unless they move the clock first, the opening's put has begun before them.
 pub(crate) fn after(moves: &[Move]) -> Session {
+    let begins_put = moves.first().is_some_and(|first| !matches!(first, Go(_))).then_some(Go(Seek::Next));
+    from_first_picture(&[begins_put.as_slice(), moves].concat())
+}
+
+pub(crate) fn from_first_picture(moves: &[Move]) -> Session {
     let mut visitor = Visitor::new(&built_in(PLAYGROUND), true);
     for next in moves {
         visitor.make(next).unwrap_or_else(|failure| panic!("{next:?}: {failure}"));
@@ -53,7 +59,7 @@ fn a_picked_coordinator_is_picked_again_and_that_of_the_file_stays() {
 
 #[test]
 fn a_named_coordinator_stays_and_so_does_that_of_an_older_link() {
-    let mut named = after(&[]);
+    let mut named = after(&[Go(Seek::Next)]);
     named.handle(Action::Ask(Request::get("cart").near("client".into(), vec![NodeId(0)]))).unwrap();
     let mut older = after(&[Get]).bookmark();
     older.picked.clear();

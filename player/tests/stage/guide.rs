@@ -89,6 +89,7 @@ fn the_opening_shows_the_copies_before_the_put_and_steps_back_to_them() {
 #[test]
 fn an_action_during_the_opening_comes_after_its_put() {
     let mut session = opening();
+    session.send(Seek::Play);
     session.send(Action::Act(Act::Note));
     assert_eq!((session.recording().acts()[0].after, session.is_touring()), (playground().position(), false));
 }

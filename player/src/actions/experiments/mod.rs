@@ -103,7 +103,11 @@ pub(crate) fn run_after_remedy(
 ) -> Result<(), String> {
     // `Experiment::Balance` leaves a ring with other tokens. That ring stays for `AddNode`, since a joining node shows their benefit.
     let has_left_balance = experiment != Experiment::AddNode && leave_balance(deck, activity);
-    turn::wait_for(deck, activity, &Turn::Next);
+    turn::wait_for(
+        deck,
+        activity,
+        if experiment == Experiment::Balance { &Turn::Setting } else { &Turn::Next },
+    );
     if let Some(running) = running_experiment(deck) {
         deck.playback.go_to(&mut deck.run, running.ends());
     }
