@@ -64,7 +64,7 @@ const PLAYER: Crate = Crate {
         &["session"],
         &["compat"],
         &["press"],
-        &["animation"],
+        &["animation", "excerpt"],
         &["lib"],
     ],
     of_the_root: &[],

@@ -193,6 +193,13 @@ impl RingOptions {
         self
     }
 
+    /// Retains only the placed keys that satisfy `keeps`.
+    #[must_use]
+    pub fn for_keys(mut self, keeps: &dyn Fn(&Key) -> bool) -> Self {
+        self.keys.retain(|(key, _)| keeps(key));
+        self
+    }
+
     fn with_room_for(mut self, position: u64) -> Result<Self, OptionError> {
         let size = *self.size.get_or_insert(Self::DEFAULT_SIZE);
         if position >= size {

@@ -4,7 +4,7 @@ use super::Session;
 use crate::actions::{experiments, restarts, sender};
 use crate::activity::workbench::Via;
 use crate::playback::clock::Speed;
-use crate::run::Branch;
+use crate::run::{Branch, Run};
 use crate::status::StatusKind;
 use ringside_core::{Key, NodeId, Span, Time};
 use ringside_scene::{Experiment, Selection, Waypoint};
@@ -13,6 +13,10 @@ use ringside_sim::{Deed, MessageId, Recording, Scenario, ScenarioFile, Setup, Sn
 use std::rc::Rc;
 
 impl Session {
+    pub(crate) const fn run(&self) -> &Run {
+        &self.deck.run
+    }
+
     /// The name of the built-in scenario that its file began as.
     pub fn name(&self) -> Option<&str> {
         self.deck.run.name()

@@ -1,6 +1,7 @@
 //! Finds where the effects of an action end. A request's effects end at the point where a scenario's next untimed step would run.
 
 use super::Recording;
+use crate::history::trace::What;
 use crate::world::World;
 use ringside_core::RequestId;
 
@@ -35,6 +36,16 @@ impl Recording {
         let mut world = None;
         (from..=self.len()).find(|position| effect.is_over(self.go(&mut world, *position)))
     }
+
+    /// The position from which the pause before an untimed step would count, if that followed the action that leads to position
+    /// `action`. `None` if there is no such action, or it has not played out by position `limit`.
+    #[must_use]
+    pub fn end_of_action(&self, action: u64, limit: u64) -> Option<u64> {
+        let What::Act { act, request, .. } = &self.trace.event(action)?.what else { return None };
+        let mut world = None;
+        (action..=limit.min(self.len()))
+            .find(|position| self.go(&mut world, *position).is_done_with(act, *request))
+    }
 }
 
 #[cfg(test)]
@@ -60,6 +71,8 @@ mod tests {
             let end = run.end_of(Effect::Request(put.request), put.start_at).unwrap();
             assert!(matches!(put.hinted[..], [(_, stored)] if stored <= end), "{cluster}");
             assert_eq!(run.end_of(Effect::Requests, put.start_at), Some(end), "{cluster}");
+            assert_eq!(run.end_of_action(put.start_at, end), Some(end), "{cluster}");
+            assert_eq!(run.end_of_action(put.start_at, end - 1), None, "{cluster}");
             let next = run.trace().time_of(*run.trace().acts.iter().last().unwrap());
             let pause = run.scenario().steps[2].when.pause().unwrap();
             assert_eq!(run.trace().time_of(end) + pause, next, "{cluster}");

@@ -76,6 +76,11 @@ impl World {
         !self.clients.awaited().any(wanted)
     }
 
+    /// Whether an untimed step could follow this action, which has sent `request`.
+    pub(crate) fn is_done_with(&self, act: &Act, request: Option<RequestId>) -> bool {
+        self.has_played_out(Rest::of(act, request))
+    }
+
     fn has_played_out(&self, rest: Rest) -> bool {
         let mut held = self.held.iter().map(|held| &held.envelope.message);
         // A resumed node takes its messages and requests one event at a time.

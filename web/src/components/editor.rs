@@ -6,7 +6,6 @@ use crate::judges;
 use crate::state::Depth;
 use crate::state::embed::PlayerLine;
 use js_sys::Error;
-use ringside_scene::StageView;
 use wasm_bindgen_futures::future_to_promise;
 use web_sys::Element;
 use yew::prelude::*;
@@ -18,21 +17,16 @@ pub(crate) fn Editor() -> Html {
         let host = host.clone();
         use_effect_with((), move |()| {
             // For an untouched playground, the Editor opens an example rather than the steps that preload the store.
-            let has_run = !page.session().is_preloaded() || !page.session().recording().acts().is_empty();
+            let has_run = !page.session().is_preloaded()
+                || !page.session().recording().acts().is_empty()
+                || page.session().looks_up();
             let current_run = move || {
                 let session = page.session();
-                let (line, run) = PlayerLine::with_run(
-                    &session,
-                    page.depth() == Depth::Story && session.challenge().is_some(),
-                );
-                let text = judges::write(&run);
-                let line = PlayerLine {
-                    view: session.picked_view().map(StageView::shared).map(StageView::name),
-                    ..line
-                };
+                let as_challenge = page.depth() == Depth::Story && session.challenge().is_some();
+                let line = PlayerLine::of(&session, as_challenge);
+                let offer = judges::offer(&session, as_challenge);
                 future_to_promise(async move {
-                    let text = text.await.map_err(|why| Error::new(&why))?;
-                    Ok(line.above(&text).into())
+                    Ok(offer.await.map_err(|why| Error::new(&why))?.below(line).into())
                 })
             };
             let mounted = host.cast::<Element>().map(|host| Mounted::new(&host, current_run, has_run));

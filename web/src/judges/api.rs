@@ -1,10 +1,11 @@
-//! The functions that the page and scripts may call: `read(bytes)`, `write(scenario, acts)`,
+//! The functions that the page and scripts may call: `read(bytes)`, `write(scenario, acts)`, `excerpt(link)`,
 //! `judge(scenario, acts, length, position)`, `predict(scenario, n, r, w)`, `predictGrid(scenario, n)`, `digestOf(toml)`
 //! and `run(toml)`.
 
 use super::run_cache::RunCache;
 use super::text;
-use js_sys::Error;
+use crate::state::offer::Offer;
+use js_sys::{Array, Error};
 use ringside_scene::charts::{self, Predicted, TRIALS, micros};
 use ringside_sim::predict::{Grid, Model};
 use ringside_sim::trace::OpKind;
@@ -56,6 +57,20 @@ pub fn read(bytes: &[u8]) -> Result<Vec<u8>, JsValue> {
 #[wasm_bindgen]
 pub fn write(scenario: &[u8], acts: &[u8]) -> Result<String, JsValue> {
     text::write(scenario, acts).map_err(thrown)
+}
+
+/// What *Embed* offers for the page that a link opens: `[fragment, title, text, at, remarks]`.
+///
+/// # Errors
+/// A JavaScript `Error` where the link cannot be opened.
+#[wasm_bindgen]
+pub fn excerpt(link: &str) -> Result<Array, JsValue> {
+    Ok(Offer::of_link(link)
+        .map_err(thrown)?
+        .into_texts()
+        .iter()
+        .map(|text| JsValue::from_str(text))
+        .collect())
 }
 
 thread_local! {

@@ -1,11 +1,15 @@
 //! The page's calls to the worker, and the decoding of its replies.
 
-use js_sys::{Error, Float64Array, Promise, Uint8Array};
-use ringside_player::Question;
+use crate::state::offer::Offer;
+use crate::state::share;
+use js_sys::{Array, Error, Float64Array, Promise, Uint8Array};
+use ringside_player::{Question, Session};
+use ringside_scene::markdown::plain;
 use ringside_scene::quorum_table::Figures;
 use ringside_sim::share::acts_to_bytes;
-use ringside_sim::{Judged, Recording, ScenarioFile};
+use ringside_sim::{Judged, ScenarioFile};
 use std::fmt::Display;
+use std::pin::Pin;
 use wasm_bindgen::prelude::wasm_bindgen;
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::JsFuture;
@@ -17,6 +21,9 @@ extern "C" {
 
     #[wasm_bindgen(js_name = ringsideJudges, catch)]
     fn call_write(name: &str, scenario: &Uint8Array, acts: &Uint8Array) -> Result<Promise, JsValue>;
+
+    #[wasm_bindgen(js_name = ringsideJudges, catch)]
+    fn call_excerpt(name: &str, link: &str) -> Result<Promise, JsValue>;
 
     #[wasm_bindgen(js_name = ringsideJudges, catch)]
     fn call_check(
@@ -73,14 +80,32 @@ pub(crate) async fn check(question: &Question) -> Result<Judged, String> {
     Judged::from_bytes(&judged).map_err(told)
 }
 
-/// The text of a scenario file: the scenario of a run, with the manual actions as steps.
+/// What a session shows, for a document; or, with `as_challenge`, its unsolved challenge.
 ///
 /// # Errors
 /// The worker cannot be reached.
-pub(crate) fn write(run: &Recording) -> impl Future<Output = Result<String, String>> + use<> {
-    let (scenario, acts) = (run.file().to_bytes(), acts_to_bytes(run.acts()));
-    let called = call_write("write", &Uint8Array::from(&*scenario), &Uint8Array::from(&*acts));
-    async { Ok(answer(called).await?.as_string().unwrap_or_default()) }
+pub(crate) fn offer(
+    session: &Session,
+    as_challenge: bool,
+) -> Pin<Box<dyn Future<Output = Result<Offer, String>>>> {
+    if as_challenge {
+        let [file, acts] =
+            [session.opened_file().to_bytes(), acts_to_bytes(&[])].map(|bytes| Uint8Array::from(&*bytes));
+        let called = call_write("write", &file, &acts);
+        let unsolved = Offer {
+            fragment: share::unsolved(session),
+            title: plain(&session.opened().title),
+            ..Offer::default()
+        };
+        return Box::pin(async {
+            Ok(Offer { text: answer(called).await?.as_string().unwrap_or_default(), ..unsolved })
+        });
+    }
+    let called = call_excerpt("excerpt", &share::fragment(&session.bookmark()));
+    Box::pin(async {
+        let texts = Array::from(&answer(called).await?);
+        Ok(Offer::from_texts(std::array::from_fn(|at| texts.get(at as u32).as_string().unwrap_or_default())))
+    })
 }
 
 async fn bytes(called: Result<Promise, JsValue>) -> Result<Vec<u8>, String> {

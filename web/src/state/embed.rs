@@ -1,9 +1,8 @@
 //! Snippets that embed the run on the page in a document: a frame, an element, Markdown, a block of code.
 
-use ringside_core::{Span, Time};
+use ringside_core::Time;
 use ringside_player::Session;
-use ringside_sim::Recording;
-use std::borrow::Cow;
+use ringside_scene::StageView;
 
 /// The controls with which an embed shows a challenge, and not a moment of a run.
 pub(crate) const CHALLENGE: &str = "challenge";
@@ -118,35 +117,18 @@ pub(crate) struct PlayerLine {
     pub(crate) view: Option<&'static str>,
     pub(crate) controls: Option<&'static str>,
     pub(crate) tune: Option<&'static str>,
-    pub(crate) at: Option<Time>,
+    pub(crate) at: Option<String>,
     pub(crate) versus: Option<String>,
 }
 
 impl PlayerLine {
-    /// The moment and the comparison of a session.
-    pub(crate) fn of(session: &Session) -> Self {
-        // Writing a manual action as a step may delay it by a microsecond, so shift the moment by a microsecond per action.
-        let late = Span::from_micros(session.recording().acts().len() as u64);
+    /// The view and the comparison of a session or, with `as_challenge`, only the controls of its unsolved challenge.
+    pub(crate) fn of(session: &Session, as_challenge: bool) -> Self {
+        if as_challenge {
+            return Self { controls: Some(CHALLENGE), ..Self::default() };
+        }
         let versus = session.comparison().map(|comparison| comparison.versus().to_string());
-        Self { at: Some(session.time() + late), versus, ..Self::default() }
-    }
-
-    /// The `#:player` line and the run for a fenced code block: the session's current state or, with
-    /// `as_challenge`, its unsolved challenge.
-    pub(crate) fn with_run(session: &Session, as_challenge: bool) -> (Self, Cow<'_, Recording>) {
-        if session.tuning().is_some() && session.lesson().is_none() {
-            // The figure of a topic needs neither its lesson nor the author's checks.
-            let file = session.opened_file().edited(|scenario| {
-                scenario.lesson = None;
-                scenario.expectations.clear();
-            });
-            return (Self::of(session), Cow::Owned(Recording::open(file, Vec::new())));
-        }
-        if !as_challenge {
-            return (Self::of(session), Cow::Borrowed(session.recording()));
-        }
-        let run = Recording::open(session.opened_file().clone(), Vec::new());
-        (Self { controls: Some(CHALLENGE), ..Self::default() }, Cow::Owned(run))
+        Self { view: session.view_of_excerpt().map(StageView::name), versus, ..Self::default() }
     }
 
     /// A scenario's text with this line first.
@@ -156,7 +138,7 @@ impl PlayerLine {
             |text: &String| if text.contains('"') { format!("'{text}'") } else { format!("\"{text}\"") };
         let options = [
             ("view", self.view.map(str::to_owned)),
-            ("at", self.at.map(milliseconds)),
+            ("at", self.at.clone()),
             ("controls", self.controls.map(str::to_owned)),
             ("tune", self.tune.map(str::to_owned)),
             ("versus", self.versus.as_ref().map(quoted)),
@@ -234,7 +216,7 @@ mod tests {
             view: Some("quorum"),
             controls: Some("full"),
             tune: Some("n"),
-            at: Some(Time::from_micros(23_000)),
+            at: Some(milliseconds(Time::from_micros(23_000))),
             versus: Some("r=2 w=2".to_owned()),
         };
         let text = "#:player view=quorum at=23ms controls=full tune=n versus=\"r=2 w=2\"\nringside = 1";

@@ -4,6 +4,7 @@ pub(crate) mod embed;
 pub(crate) mod file_name;
 mod mode;
 pub(crate) mod navigation;
+pub(crate) mod offer;
 mod panel;
 pub(crate) mod progress;
 pub(crate) mod route;

@@ -34,16 +34,13 @@ pub(crate) fn of_embed(bookmark: &Bookmark) -> String {
     bookmark.link.to_text() + &details(bookmark) + &settings(bookmark)
 }
 
-/// The fragment for an embed of the current run. Unlike [`fragment`], it encodes the run itself even during a challenge.
-pub(crate) fn embedded(session: &Session) -> String {
-    let mut bookmark = session.bookmark();
-    bookmark.link = FileLink::to_run(bookmark.link.name, session.recording(), bookmark.link.place);
-    bookmark.tune = None;
+/// The fragment for an embed of an excerpt.
+pub(crate) fn embedded(bookmark: &Bookmark) -> String {
     // A link by scenario name becomes the embed's `scenario` attribute, which cannot carry details; those need a `#v1.…` link.
-    if details(&bookmark).is_empty() {
-        text(&bookmark.link, Look::usual(session.name())) + &settings(&bookmark)
+    if details(bookmark).is_empty() {
+        text(&bookmark.link, Look::usual(bookmark.link.name.as_deref())) + &settings(bookmark)
     } else {
-        of_embed(&bookmark)
+        of_embed(bookmark)
     }
 }
 

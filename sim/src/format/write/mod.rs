@@ -5,6 +5,7 @@
 mod act;
 mod challenge;
 mod cluster;
+mod compact;
 mod extras;
 mod lesson;
 mod look;
@@ -37,6 +38,10 @@ impl ScenarioFile {
     /// The text that [`ScenarioFile::parse`] reads back as the same file.
     #[must_use]
     pub fn to_toml(&self) -> String {
+        self.written(Body::sections)
+    }
+
+    fn written(&self, layout: impl FnOnce(Body) -> String) -> String {
         let Scenario { title, about, setup, until, steps, expectations, lesson } = self.scenario();
         let mut out = format!("ringside = {}\n", Edition::for_writing(self.ring_options()) as u8);
         let mut head = Fields::default();
@@ -48,13 +53,13 @@ impl ScenarioFile {
         head.add_some("data", extras::data(self), |data| data);
         head.add_unless(self.filler() == 0, "filler", || self.filler().to_string());
         out.push_str(&head.lines());
-        section(&mut out, "[cluster]", &cluster::fields(self));
-        section(&mut out, "[ring]", &extras::ring(self));
-        section(&mut out, "[network]", &network(setup));
         let mut writer = Writer { setup, nodes: Nodes::new(setup, self.ring_options()), next_op: Some(1) };
-        for step in steps {
-            section(&mut out, "[[step]]", &writer.step(step));
-        }
+        out.push_str(&layout(Body {
+            cluster: cluster::fields(self),
+            ring: extras::ring(self),
+            network: network(setup),
+            steps: steps.iter().map(|step| writer.step(step)).collect(),
+        }));
         for expectation in expectations {
             section(&mut out, "[[expect]]", &writer.expectation(expectation));
         }
@@ -65,6 +70,27 @@ impl ScenarioFile {
             challenge::write(&mut out, &writer, challenge);
         }
         look::write(&mut out, self);
+        out
+    }
+}
+
+/// The tables that follow a file's top-level keys, and so can be either sections or further such keys.
+struct Body {
+    cluster: Fields,
+    ring: Fields,
+    network: Fields,
+    steps: Vec<Fields>,
+}
+
+impl Body {
+    fn sections(self) -> String {
+        let mut out = String::new();
+        section(&mut out, "[cluster]", &self.cluster);
+        section(&mut out, "[ring]", &self.ring);
+        section(&mut out, "[network]", &self.network);
+        for step in &self.steps {
+            section(&mut out, "[[step]]", step);
+        }
         out
     }
 }

@@ -19,6 +19,7 @@ fn every_built_in_scenario_comes_back() {
     for (name, file) in builtins() {
         let file = ScenarioFile::parse(file).unwrap();
         assert_eq!(ScenarioFile::parse(&file.to_toml()).as_ref(), Ok(&file), "{name}");
+        assert_eq!(ScenarioFile::parse(&file.to_compact_toml()).as_ref(), Ok(&file), "{name}");
     }
 }
 

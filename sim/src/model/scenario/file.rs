@@ -243,6 +243,14 @@ impl ScenarioFile {
         Self::new(self.scenario().clone(), Extras { data, ..Extras::clone(&self.extras) })
     }
 
+    /// A copy in which a key of `data` has another value or, with `None`, is gone. Any other key changes nothing.
+    #[must_use]
+    pub fn with_value(&self, key: &Key, value: Option<&Value>) -> Self {
+        let changed =
+            |(own, old): &(Key, Value)| Some((own.clone(), if own == key { value? } else { old }.clone()));
+        self.with_data(self.data().iter().filter_map(changed).collect())
+    }
+
     /// A file with only this setup, on the same kind of ring: no texts, steps or data.
     #[must_use]
     pub fn cluster(&self, setup: Setup) -> Self {

@@ -41,6 +41,10 @@ impl Fields {
         }
     }
 
+    pub(crate) fn remove(&mut self, key: &str) {
+        self.fields.retain(|(own, _)| own != key);
+    }
+
     pub(crate) const fn is_empty(&self) -> bool {
         self.fields.is_empty()
     }

@@ -8,10 +8,10 @@ use crate::components::workbench::request::sentence;
 use crate::hooks::{Page, use_page};
 use crate::judges;
 use crate::state::embed::{CHALLENGE, Embedded, PlayerLine, block};
-use crate::state::{Mode, OpenDialog, UiAction, file_name, share};
+use crate::state::offer::Offer;
+use crate::state::{Mode, OpenDialog, UiAction, file_name};
 use ringside_player::{Seek, Session};
 use ringside_scene::compare::{Comparison, Pair};
-use ringside_scene::markdown::plain;
 use ringside_scene::{Selection, StageView, figure};
 use ringside_sim::tuning::{Tune, Tuner};
 use std::rc::Rc;
@@ -52,7 +52,8 @@ pub(crate) fn embed_button(page: &Page) -> Html {
 pub(crate) fn Embed() -> Html {
     let page = use_page();
     let source = use_memo((), |()| Source { figure: page.session().figure_of_topic(), page: page.clone() });
-    let view = use_state_eq(|| source.read(|session| session.chosen_view().map_or(AUTO, StageView::name)));
+    let view =
+        use_state_eq(|| source.read(|session| session.view_of_excerpt().map_or(AUTO, StageView::name)));
     let tune = use_state_eq(|| source.tune());
     let tunes = use_memo((), |()| source.read(tunes));
     // `None` until the author chooses, since the default depends on `tune`.
@@ -62,26 +63,29 @@ pub(crate) fn Embed() -> Html {
     let usual = if tuned.is_some() { "none" } else { CONTROLS[0] };
     let controls = picked.unwrap_or(usual);
     let is_challenge = controls == CHALLENGE;
-    let written = use_written(&source, is_challenge);
-    let run = use_memo(is_challenge, |_| source.read(|session| embedded(session, is_challenge)));
+    let offer = use_offer(&source, is_challenge);
     let chosen = |of: &'static str, usual: &'static str| (of != usual).then_some(of);
-    let run = Embedded {
+    let line = PlayerLine {
         view: chosen(*view, AUTO),
         controls: chosen(controls, usual),
         tune: tuned,
-        ..(*run).clone()
+        ..source.read(|session| PlayerLine::of(session, is_challenge))
     };
     let closed = {
         let page = page.clone();
         Callback::from(move |()| page.dispatch(UiAction::Close(OpenDialog::Embed)))
     };
-    let preview = format!("embed.html{}", run.frame_fragment());
-    let fence = written.map_or_else(String::new, |(line, toml)| match toml {
-        Ok(text) => {
-            block(&PlayerLine { view: run.view, controls: run.controls, tune: run.tune, ..line }.above(&text))
-        }
-        Err(why) => format!("The scenario cannot be written here: {why}"),
-    });
+    let [above, below] = match offer.as_deref() {
+        None => [
+            html! { <p class="embed-pending quiet">{ "Checking the figure …" }</p> },
+            html! { <div class="embed-preview"/> },
+        ],
+        Some(Err(why)) => [
+            html! { <p role="alert">{ format!("The figure cannot be made here: {why}") }</p> },
+            Html::default(),
+        ],
+        Some(Ok(offer)) => source.read(|session| snippets(session, offer, line)),
+    };
     let about = if is_challenge {
         "Readers get the challenge unsolved, whatever settings you have tried."
     } else if source.figure.is_some() {
@@ -94,22 +98,40 @@ pub(crate) fn Embed() -> Html {
     html! {
         <Dialog class="embed" name="Embed" title="This run in your document" {closed}>
             <p class="quiet">{ about }</p>
-            <Snippet name="Element" about="For pages that may have scripts." text={run.element()}/>
+            { above }
             <div class="embed-choices">
                 { choice("View", views(&page), *view, view.setter().to_callback()) }
                 { choice("Controls", offered(&page.session()), controls, picked.setter().to_callback().reform(Some)) }
                 if takes_tune && tunes.len() > 1 { { choice("Reader changes", (*tunes).clone(), *tune, tune.setter().to_callback()) } }
             </div>
+            { below }
+        </Dialog>
+    }
+}
+
+/// The parts of the dialog above and below its choices.
+fn snippets(session: &Session, offer: &Offer, line: PlayerLine) -> [Html; 2] {
+    let run = embedded(session, offer, &line);
+    let preview = format!("embed.html{}", run.frame_fragment());
+    let above = html! {
+        <>
+            if !offer.remarks.is_empty() { <p>{ &offer.remarks }</p> }
+            <Snippet name="Element" about="For pages that may have scripts." text={run.element()}/>
+        </>
+    };
+    let below = html! {
+        <>
             <iframe class="embed-preview" title="Preview" key={preview.clone()} src={preview} allowfullscreen=true></iframe>
             <Snippet name="Frame" about="Where scripts are not allowed." text={run.frame()}/>
             // A figure of the run on the stage could give the solution away.
-            if !is_challenge {
+            if run.controls != Some(CHALLENGE) {
                 <Snippet name="Markdown" about="For a README: the figure, with a link to the live run." text={run.markdown()}/>
-                if run.needs_file() { { source.read(|session| figure_file(session, &run, &view)) } }
+                if run.needs_file() { { figure_file(session, &run) } }
             }
-            <Snippet name="Code block" about="The scenario itself, in Markdown that loads the script." text={fence}/>
-        </Dialog>
-    }
+            <Snippet name="Code block" about="The scenario itself, in Markdown that loads the script." text={block(&offer.below(line))}/>
+        </>
+    };
+    [above, below]
 }
 
 /// What the dialog embeds: the figure on which a topic ends, or else the run on the page.
@@ -133,46 +155,44 @@ impl Source {
     }
 }
 
-/// What to embed for a session's run, with every option of the *Embed* dialog at its default.
-fn embedded(session: &Session, is_challenge: bool) -> Embedded {
+fn embedded(session: &Session, offer: &Offer, line: &PlayerLine) -> Embedded {
     let here = web_sys::window().and_then(|window| window.location().href().ok()).unwrap_or_default();
-    let title = plain(&session.recording().scenario().title);
-    let fragment = if is_challenge { share::unsolved } else { share::embedded };
     Embedded {
         base: Embedded::base(&here),
-        fragment: fragment(session),
-        file: format!("{}.svg", file_name::picture(session.name(), &title, session.time())),
-        title: if title.is_empty() { "Ringside".to_owned() } else { title },
-        view: None,
-        controls: None,
-        tune: None,
+        fragment: offer.fragment.clone(),
+        file: format!("{}.svg", file_name::picture(session.name(), &offer.title, session.time())),
+        title: if offer.title.is_empty() { "Ringside".to_owned() } else { offer.title.clone() },
+        view: line.view,
+        controls: line.controls,
+        tune: line.tune,
     }
 }
 
-/// The `#:player` line and the scenario's text; `None` until the worker has written the text.
-/// The worker replies in request order, so an older reply cannot overwrite a newer one.
+/// `None` until the worker has made the offer. It replies in request order, so an older reply cannot overwrite a newer one.
 #[hook]
-fn use_written(source: &Rc<Source>, as_challenge: bool) -> Option<(PlayerLine, Result<String, String>)> {
-    let written = use_state_eq(|| None);
-    let (set, source) = (written.setter(), Rc::clone(source));
+fn use_offer(source: &Rc<Source>, as_challenge: bool) -> Option<Rc<Result<Offer, String>>> {
+    let offer = use_state_eq(|| None);
+    let set = offer.setter();
+    let source = Rc::clone(source);
     use_effect_with(as_challenge, move |_| {
-        set.set(None);
         // Pause, so that the snippets and the figure show the same moment.
         source.page.send(Seek::Pause);
-        let (line, text) = source.read(|session| {
-            let (line, run) = PlayerLine::with_run(session, as_challenge);
-            (line, judges::write(&run))
-        });
-        spawn_local(async move { set.set(Some((line, text.await))) });
+        // No link opens the figure of a topic, and its story is short.
+        if let Some(figure) = &source.figure {
+            return set.set(Some((as_challenge, Rc::new(Ok(Offer::of(figure))))));
+        }
+        let offer = judges::offer(&source.page.session(), as_challenge);
+        spawn_local(async move { set.set(Some((as_challenge, Rc::new(offer.await)))) });
     });
-    (*written).clone()
+    (*offer).clone().filter(|(of_challenge, _)| *of_challenge == as_challenge).map(|(_, offer)| offer)
 }
 
 /// The button that saves the figure of this view, or the reason why there is none. `both` uses the scene's best view.
-fn figure_file(session: &Session, run: &Embedded, view: &str) -> Html {
-    // Draw the figure as the embedded player will: without this page's selection.
-    let selection = &Selection::default();
-    let shown = StageView::named(view).or_else(|| session.pair(|pair| pair.best_view()));
+fn figure_file(session: &Session, run: &Embedded) -> Html {
+    // Draw the figure as the embedded player will: with the page's key, but without its selection.
+    let key = session.scene(&Selection::default(), |scene| scene.view().key().cloned());
+    let selection = &Selection { key, ..Selection::default() };
+    let shown = run.view.and_then(StageView::named).or_else(|| session.pair(|pair| pair.best_view()));
     let shown = shown.unwrap_or_else(|| session.scene(selection, |scene| scene.best_view()));
     let alone = || session.view(selection, |view| figure::of_view(view, shown, &run.title));
     let drawn = session.pair(|pair| figure::of_pair(pair, shown, Pair::SIZE, None)).map_or_else(alone, Ok);
@@ -245,7 +265,7 @@ fn Snippet(props: &SnippetProps) -> Html {
             });
         })
     };
-    let rows = props.text.lines().count().clamp(2, 5).to_string();
+    let rows = props.text.lines().count().clamp(2, 18).to_string();
     html! {
         <div class="snippet">
             <div class="snippet-head">

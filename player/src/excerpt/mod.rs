@@ -1,0 +1,81 @@
+//! What the page shows, as a figure for a document.
+//!
+//! The playground's run is *retold*: the visitor's actions become untimed steps, without the opening. That shifts the delays, so
+//! `search` looks for a seed and a moment that give the page's picture. If there is none, and outside the playground, the excerpt has
+//! the *exact* run.
+
+mod exact;
+mod picture;
+mod retelling;
+mod search;
+mod title;
+
+use crate::history::bookmark::Bookmark;
+use crate::session::Session;
+use picture::Picture;
+use ringside_core::Time;
+use ringside_scene::StageView;
+
+/// A run, a moment and a view, with which a player shows what a session shows. [`Session::excerpt`] makes one.
+#[derive(Clone, Debug)]
+#[non_exhaustive]
+pub struct Excerpt {
+    /// The run and the moment for a link, with the view and the comparison. Without a view, the picture follows the story.
+    pub bookmark: Bookmark,
+    /// The same run as the text of a scenario file.
+    pub text: String,
+    /// The player's `at` for that text, which may be [`figure::END`](ringside_scene::figure::END).
+    pub at: Time,
+    /// What the author should know before publishing it.
+    pub remarks: Vec<Remark>,
+}
+
+/// A way in which an [`Excerpt`] has more or less than its author may expect.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Remark {
+    /// The playground's run could not be retold, and has the opening.
+    IncludesOpening,
+    /// The playground's run could not be retold, and has no opening.
+    HasExactTimes,
+    /// Only the link has the step within a request.
+    TextLacksStep,
+    /// Only the link has the typed key.
+    TextLacksKey,
+    /// The text has another picture for another reason, such as a second event in the same microsecond.
+    TextDiffers,
+}
+
+impl Remark {
+    /// The remark for an author, to whom the text is a code block.
+    pub const fn sentence(self) -> &'static str {
+        match self {
+            Self::IncludesOpening => {
+                "This picture needs the exact run, which includes the playground’s opening."
+            }
+            Self::HasExactTimes => "This picture needs the exact run, so each step has its time.",
+            Self::TextLacksStep => {
+                "A code block cannot name a step within a request, and shows the nearest moment."
+            }
+            Self::TextLacksKey => "A code block cannot look up a key, and shows that of the last request.",
+            Self::TextDiffers => {
+                "A code block cannot name exactly this picture, and shows the nearest moment."
+            }
+        }
+    }
+}
+
+impl Session {
+    /// What the stage shows, for a document. This repeats the run, in the playground many times, so it takes longer than a frame.
+    pub fn excerpt(&self) -> Excerpt {
+        let picture = Picture::of(self);
+        let mut excerpt = search::retold(self, &picture).unwrap_or_else(|| exact::excerpt(self, &picture));
+        excerpt.bookmark.view = self.view_of_excerpt();
+        excerpt
+    }
+
+    /// The view of an [`Excerpt`]; `None` if a player that follows the story has the same view as the stage.
+    pub fn view_of_excerpt(&self) -> Option<StageView> {
+        self.chosen_view().or_else(|| (self.keeps_tab() || self.is_preloaded()).then(|| picture::view(self)))
+    }
+}

@@ -1,0 +1,237 @@
+//! What *Embed* gives after a visitor's moves, opened as a player opens it.
+
+use crate::moves::Move::{
+    self, Compare, Crash, Cut, Get, GetVia, Go, Heal, Miss, Put, PutVia, Repair, Restart, Slide, Tab, Try,
+    Type,
+};
+use crate::moves::{self, caption, shown_key};
+use crate::rules::Visitor;
+use crate::sequences::from_first_picture;
+use crate::{built_in, for_any};
+use proptest::collection::vec;
+use proptest::prelude::*;
+use proptest::sample::select;
+use ringside_core::{Key, Siblings};
+use ringside_player::Quorum::{R, W};
+use ringside_player::{Excerpt, Intent, Remark, Seek, Session};
+use ringside_scene::figure::END;
+use ringside_scene::{Experiment, Selection, StageView};
+use ringside_sim::ScenarioFile;
+use ringside_sim::scenario::PLAYGROUND;
+use ringside_sim::share::link::{FileLink, Place};
+use std::cell::Cell;
+
+const NEXT: Move = Go(Seek::Next);
+/// The moves up to "Your turn".
+const OPENING: [Move; 9] = [NEXT; 9];
+
+fn after_opening(moves: &[Move]) -> Session {
+    from_first_picture(&[&OPENING, moves].concat())
+}
+
+fn player_of_block(excerpt: &Excerpt) -> Session {
+    let file = ScenarioFile::parse(&excerpt.text).unwrap_or_else(|error| panic!("{error}\n{}", excerpt.text));
+    let mut player = Session::open_scripted(file, Vec::new());
+    while player.run_on(1_000) {}
+    player.handle(Seek::FigureAt(excerpt.at.min(player.recording().ended()))).expect("it is never refused");
+    player
+}
+
+fn player_of_link(Excerpt { bookmark, .. }: &Excerpt) -> Session {
+    let FileLink { name, file, acts, place, .. } =
+        FileLink::parse(&bookmark.link.to_text()).expect("it is valid");
+    let mut player = Session::open_scripted(file, acts).named(name);
+    while player.run_on(1_000) {}
+    let place = match place.expect("it has a moment") {
+        Place::Event(position) => Seek::Position(position),
+        Place::Moment(at) => Seek::Time(at),
+    };
+    let seeks = [place].into_iter().chain(bookmark.phase.map(Seek::Phase)).map(Intent::from);
+    for intent in seeks.chain(bookmark.key.clone().filter(|_| bookmark.looks_up).map(Intent::TypeKey)) {
+        player.handle(intent).expect("it is never refused");
+    }
+    player
+}
+
+/// What the members hold of a key and believe, and how the last `requests` have ended. This is read from the run, and not from the
+/// gist that the product compares.
+fn facts(session: &Session, key: &Key, requests: usize) -> Vec<String> {
+    let values =
+        |held: &Siblings| held.values().map(ToString::to_string).collect::<std::collections::BTreeSet<_>>();
+    let now = session.snapshot();
+    let mut facts = vec![format!("replicas {:?}", now.owners(key))];
+    for node in now.nodes.iter().filter(|node| now.plan.has(node.id)) {
+        let hints: Vec<_> =
+            node.hints.of_key(key).map(|(owner, hint)| (owner, values(&hint.versions))).collect();
+        let distrusted: Vec<_> = node
+            .mind
+            .iter()
+            .flat_map(|it| it.detector.suspected(session.time()).chain(it.detector.avoided()))
+            .collect();
+        facts.push(format!(
+            "{} {} {:?} {hints:?} {distrusted:?}",
+            node.name,
+            node.runs(),
+            node.store.get(key).map(values)
+        ));
+    }
+    let begun = session.recording().trace().requests().iter().filter(|op| op.start_at <= now.position);
+    for op in begun.rev().take(requests) {
+        let end = op.end_by(now.position).map(|end| (end.outcome, end.returned.as_ref().map(values)));
+        facts.push(format!("{:?} {end:?}", op.kind));
+    }
+    facts
+}
+
+/// The lines of the ring's text alternative that say who has counted.
+fn tally(session: &Session) -> Vec<String> {
+    let lines = session.scene(&Selection::default(), |scene| StageView::RING.describe(scene));
+    lines.into_iter().filter(|line| line.contains("counted")).collect()
+}
+
+/// Compares both forms of the excerpt with the page, and returns the excerpt.
+#[track_caller]
+fn checked(page: &Session) -> Excerpt {
+    let excerpt = page.excerpt();
+    let key = shown_key(page);
+    let lacks = |remark| excerpt.remarks.contains(&remark);
+    let is_block_whole =
+        ![Remark::TextLacksStep, Remark::TextLacksKey, Remark::TextDiffers].into_iter().any(lacks);
+    let block = Some(player_of_block(&excerpt)).filter(|_| is_block_whole);
+    let players = block.into_iter().chain([player_of_link(&excerpt)]).filter(|_| page.comparison().is_none());
+    for player in players {
+        assert_eq!(shown_key(&player), key, "{excerpt:?}");
+        let requests = player.view(&Selection::default(), |view| view.begun().len());
+        let key = key.clone().unwrap_or_else(|| Key::new("cart"));
+        assert_eq!(facts(&player, &key, requests), facts(page, &key, requests), "{}", excerpt.text);
+        if excerpt.bookmark.view == Some(StageView::RING) && !page.looks_up() {
+            assert_eq!(tally(&player), tally(page), "{}", excerpt.text);
+        }
+    }
+    excerpt
+}
+
+fn is_exact(excerpt: &Excerpt) -> bool {
+    excerpt.remarks.iter().any(|remark| matches!(remark, Remark::IncludesOpening | Remark::HasExactTimes))
+}
+
+/// The excerpt after the opening and these moves, which has to be retold whole.
+#[track_caller]
+fn retold(moves: &[Move]) -> Excerpt {
+    let excerpt = checked(&after_opening(moves));
+    assert_eq!(excerpt.remarks, [], "{moves:?}");
+    excerpt
+}
+
+#[test]
+fn a_handoff_reads_as_an_author_would_write_it() {
+    assert!(after_opening(&[]).invitation().is_some());
+    let excerpt = retold(&[Type("session:8f3a2c"), Crash(2), Put("honey"), Restart(2)]);
+    let wanted = r#"ringside = 2
+title = "Crash C, put session:8f3a2c = honey, restart C"
+seed = 1
+filler = 47
+cluster = { vnodes = 1, merkle = { width = 2, depth = 3 }, anti_entropy = "off" }
+ring = { tokens = { A = 10, B = 30, C = 50, D = 70, E = 90 } }
+network = { delay = "uniform 1ms 4ms" }
+step = [
+  { crash = "C" },
+  { put = { key = "session:8f3a2c", value = "honey" } },
+  { restart = "C" },
+  { plus = "1s", note = true },
+]
+"#;
+    assert_eq!((excerpt.text.as_str(), excerpt.at), (wanted, END));
+}
+
+#[test]
+fn a_block_ends_on_the_pages_subject_on_the_ring() {
+    for (moves, said) in [
+        (&[Put("honey")][..], "A and C acked"),
+        (&[Crash(2), NEXT], "suspect"),
+        (&[Miss], "B missed it"),
+        (&[Miss, Repair(1)], "that differed"),
+        (&[Try(Experiment::AddNode), Go(Seek::End)], "F has joined"),
+        (&[Cut(0), PutVia(0, "honey"), PutVia(2, "tea"), Heal, Get], "2 siblings"),
+        (&[Type("session:8f3a2c"), Crash(2)], "C crashes."),
+        (&[Type("user:7")], "The key user:7 lives on A, B and C."),
+        (&[Crash(2), NEXT, Put("honey"), Get], "The get returned honey."),
+        (&[Put("a"), Get, Put("b"), Get, Put("c"), Get, Put("d"), Get], "The get returned d."),
+        (&[Slide(R, 1), Miss, GetVia(1)], "Stale read"),
+    ] {
+        let excerpt = retold(moves);
+        let caption = caption(&player_of_block(&excerpt));
+        assert!(caption.contains(said), "{moves:?}: {caption}");
+        assert_eq!(excerpt.bookmark.view, Some(StageView::RING));
+        assert!(
+            !excerpt.text.contains("value = \"eggs\"") && !excerpt.text.contains("set ="),
+            "{}",
+            excerpt.text
+        );
+        assert_eq!(excerpt.text.contains("cart"), !matches!(moves[0], Type(_)), "{}", excerpt.text);
+    }
+    assert!(!tally(&after_opening(&[Put("honey")])).is_empty(), "the tally is compared");
+    assert_eq!(retold(&[Put("honey"), Tab("sequence")]).bookmark.view, Some(StageView::SEQUENCE));
+}
+
+#[test]
+fn a_picture_of_the_openings_requests_keeps_the_opening() {
+    for moves in [&[Get][..], &[Slide(R, 1)], &[Put("tea"), Get, Compare]] {
+        assert_eq!(checked(&after_opening(moves)).remarks, [Remark::IncludesOpening], "{moves:?}");
+    }
+    assert_eq!(after_opening(&[Slide(R, 1)]).excerpt().bookmark.view, Some(StageView::WHAT_IF));
+}
+
+#[test]
+fn a_link_keeps_what_a_block_cannot_name() {
+    let mut page = after_opening(&[Put("honey")]);
+    page.handle(Seek::Waypoint(page.first_step_of_action().unwrap())).unwrap();
+    page.handle(Seek::Forward(None)).unwrap();
+    for (page, remark) in
+        [(page, Remark::TextLacksStep), (after_opening(&[Put("tea"), Type("dog")]), Remark::TextLacksKey)]
+    {
+        let excerpt = checked(&page);
+        assert_eq!(excerpt.remarks, [remark]);
+        assert_eq!(caption(&player_of_link(&excerpt)), caption(&page));
+    }
+}
+
+#[test]
+fn a_title_keeps_what_was_typed_as_text() {
+    let title = retold(&[Put("*a* `b`")]).bookmark.link.file.scenario().title.clone();
+    assert_eq!(ringside_scene::markdown::plain(&title), "Put cart = *a* `b`");
+}
+
+#[test]
+#[ignore = "slow: cargo xtask test --only native"]
+fn the_exact_run_is_rarely_needed_after_clicks_that_play_out() {
+    const CASES: u32 = 200;
+    let node = || 0..5_u32;
+    let click = prop_oneof![
+        6 => select(vec![Put("tea"), Put("jam"), Get, Miss]),
+        2 => prop_oneof![node().prop_map(GetVia), node().prop_map(|node| PutVia(node, "oats")), node().prop_map(Repair)],
+        4 => prop_oneof![node().prop_map(Crash), node().prop_map(Restart), (0..2_u32).prop_map(Cut), Just(Heal)],
+        2 => select(vec![NEXT, Type("dog"), Try(Experiment::AddNode), Slide(R, 1), Slide(W, 3), Tab("sequence")]),
+    ];
+    let exact = Cell::new(0);
+    for_any(&(proptest::bool::ANY, vec(click, 0..7)), CASES, |(has_opening, clicks)| {
+        // Without a put of the visitor's, a get or the worst case would be about that of the opening.
+        let moves = [&[Put("honey")][..], &clicks].concat();
+        let page = if has_opening { after_opening(&moves) } else { from_first_picture(&moves) };
+        exact.set(exact.get() + u32::from(is_exact(&checked(&page))));
+        Ok(())
+    });
+    assert!(exact.get() <= CASES / 10, "{} of {CASES} need the exact run", exact.get());
+}
+
+#[test]
+#[ignore = "slow: cargo xtask test --only native"]
+fn a_player_shows_the_pages_picture_after_any_moves() {
+    let start = built_in(PLAYGROUND);
+    for_any(&(proptest::bool::ANY, vec(moves::any(&start.link.file), 1..9)), 300, |(jumps, moves)| {
+        let mut visitor = Visitor::new(&start, jumps);
+        moves.iter().chain(&[Go(Seek::Pause)]).try_for_each(|next| visitor.make(next))?;
+        checked(&visitor.session);
+        Ok(())
+    });
+}

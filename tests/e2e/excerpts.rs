@@ -1,0 +1,31 @@
+//! From the playground into a document. `player/tests/intents/excerpts.rs` has the rules.
+
+use super::visit::Visit;
+use ringside_tests::browser::{Site, dist, keys};
+
+#[test]
+#[ignore = "needs dist/ and Chromium: cargo xtask test"]
+fn the_element_the_block_and_the_editor_have_the_visitors_story_alone() {
+    let visit = Visit::to("");
+    let page = &visit.page;
+    page.button("Next").click();
+    page.button("Miss a write").click();
+    page.button("Embed").click();
+    let block = page.textbox("Code block").value();
+    assert!(block.starts_with("```ringside\n#:player view=ring at=end\n"), "{block}");
+    assert!(block.contains("data = { cart = \"eggs\" }") && block.matches("put =").count() == 1, "{block}");
+    let element = page.textbox("Element").value().replace(&visit.site.url(""), "./");
+    page.press(keys::ESCAPE);
+    page.button("Editor").click();
+    let text = super::editor::settled(page);
+    assert_eq!(format!("```ringside\n{}\n```", text.trim_end()), block);
+
+    let document =
+        format!("<!doctype html>{element}<pre><code class=\"language-ringside\">{text}</code></pre>");
+    let site = Site::start(&dist(), &[("own.html", &document)]);
+    page.open_raw(&site.url("own.html"));
+    let shown = "[...document.querySelectorAll('ringside-player')]
+        .filter((player) => player.shadowRoot?.textContent.includes('B missed it')).length === 2";
+    page.wait_until("both players end on the missed write", shown);
+    page.assert_no_errors();
+}
