@@ -37,7 +37,7 @@ pub enum Intent {
     Topic(Option<Topic>),
     /// Touches the stage, or a node on it. The worst case gives way to the run, and so does the playground's comparison.
     /// A node counts for the side of a partition that is being chosen, for a task that asks for nodes, or for the reader's choice
-    /// of the nodes that crash.
+    /// of the nodes that crash. In the playground, a node pauses the request that is playing, until a fault or a touch beside the nodes.
     Touch(Option<NodeId>),
     /// Shows what the release of a gesture would do, or the run again.
     Drag(Option<Drag>),

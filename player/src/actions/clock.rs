@@ -19,7 +19,7 @@ pub(crate) fn play(deck: &mut Deck, activity: &mut Activity) {
         deck.playback.resume();
         return deck.playback.say("Playing.");
     }
-    if guide::resume_tour(deck, activity) {
+    if deck.playback.release_request() || guide::resume_tour(deck, activity) {
         return;
     }
     deck.playback.enter_request(&mut deck.run);
@@ -27,6 +27,10 @@ pub(crate) fn play(deck: &mut Deck, activity: &mut Activity) {
     let end = running_experiment(deck).map(|running| running.ends());
     if let Some(end) = end.filter(|end| *end > deck.run.position() && !deck.run.is_scripted()) {
         deck.playback.play_to(&mut deck.run, Outcome::Reached(end), Motion::Plays);
+    } else if activity.is_playground(&deck.run)
+        && deck.playback.finish_interrupted(&mut deck.run, Motion::Plays)
+    {
+        return;
     } else if rests_when_settled(deck, activity)
         && let Some(end) = deck.run.last_consequence()
     {

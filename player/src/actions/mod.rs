@@ -8,6 +8,7 @@ pub(crate) mod choices;
 mod client_groups;
 pub(crate) mod clock;
 pub(crate) mod experiments;
+mod faults;
 pub(crate) mod guide;
 pub(crate) mod lesson;
 pub(crate) mod requests;
@@ -88,6 +89,12 @@ pub enum Action {
     ShowSolution,
     /// Sends a put with hints off, and drops its write to the second replica. The settings are then restored.
     MissWrite(Request),
+    /// Makes a node's messages take ten times as long. Any other slow node returns to normal speed, since factors multiply on a link.
+    SlowDown(NodeId),
+    /// Lets a running member leave, or removes one that is down. It is refused unless the change would come to its end.
+    Remove(NodeId),
+    /// Lets a node that has left join again. It is refused likewise.
+    Rejoin(NodeId),
 }
 
 /// Carries out an action. If the last action was a move of the same control, `continued` is the state from before that move.
@@ -117,7 +124,7 @@ pub(crate) fn carry_out(
             clock::pause(deck, activity);
             turn::act_and_play(deck, activity, motion, |deck, _| deck.act(Act::ToMessage { message, deed }))?;
         }
-        Action::Cut => add_to_story(deck, activity, &Turn::Fault, motion, cut_chosen_side)?,
+        Action::Cut => add_to_story(deck, activity, &Turn::Fault, motion, faults::cut_chosen_side)?,
         Action::Join(name, dead) => {
             response::adopt_right_side(deck, activity)?;
             turn::wait_for(deck, activity, &Turn::Next);
@@ -128,6 +135,9 @@ pub(crate) fn carry_out(
             experiments::run(deck, activity, experiment, &key, until, motion)?;
         }
         Action::MissWrite(request) => experiments::missed_write::run(deck, activity, &request, motion)?,
+        Action::SlowDown(node) => faults::slow_down(deck, activity, node, motion)?,
+        Action::Remove(node) => experiments::members::remove(deck, activity, node, motion)?,
+        Action::Rejoin(node) => experiments::members::rejoin(deck, activity, node, motion)?,
         Action::Ring(change) => {
             views::following_key(deck, activity, |deck, activity| {
                 rings::change(deck, activity, &change, continued)
@@ -166,15 +176,4 @@ pub(crate) fn carry_out(
         Action::ShowSolution => challenge::show_solution(deck, activity).map_err(Refusal::failed)?,
     }
     Ok(())
-}
-
-/// Separates the nodes that were chosen in the workbench from the others.
-fn cut_chosen_side(deck: &mut Deck, activity: &mut Activity) -> Result<(), Refusal> {
-    let mut side = activity.chosen_side().unwrap_or_default().to_vec();
-    if side.is_empty() || side.len() >= deck.run.recording().setup().names.len() {
-        return Err(Refusal::new("A partition has nodes on both sides: choose some, but not all."));
-    }
-    side.sort_unstable();
-    deck.act(Act::Partition(vec![side]))?;
-    activity.choose_side(None)
 }

@@ -75,6 +75,11 @@ pub(super) fn change(
     continued: Option<&Checkpoint>,
 ) -> Result<(), Refusal> {
     let (name, file) = change.applied_to(deck.run.recording().file()).map_err(Refusal::new)?;
+    // On most hashed rings, some doubling of the tokens makes the shares less even, which hides the trend.
+    let is_first_hashed = deck.run.is_preloaded()
+        && matches!(change, RingChange::Tokens(_))
+        && file.ring_options().salt().is_none();
+    let file = is_first_hashed.then(|| with_instructive_salt(&file)).flatten().unwrap_or(file);
     let said = change.notice(&file).map_err(Refusal::new)?;
     if let Some(before) = continued {
         before.rewind(deck, activity)?;
@@ -134,15 +139,20 @@ pub(super) fn repeat_unbalanced(deck: &mut Deck) -> Result<(), String> {
     let file = deck.run.file().with_vnodes(1);
     let file =
         if file.filler() == 0 || deck.run.is_preloaded() { file.with_filler(KEYS_TO_BALANCE) } else { file };
+    let file =
+        with_instructive_salt(&file).ok_or("This needs 2 to 16 nodes without racks or datacenters.")?;
+    switch_ring(deck, Experiment::Balance.label().to_owned(), Recording::open(file, Vec::new()));
+    Ok(())
+}
+
+/// The file with a salt under which its founders' shares get more even with each doubling of their tokens.
+fn with_instructive_salt(file: &ScenarioFile) -> Option<ScenarioFile> {
     let setup = file.setup();
     let founders = setup.names.len() - setup.joiners as usize;
     let members: Vec<_> = setup.nodes().take(founders).map(|node| (node, setup.name(node))).collect();
     let is_plain = setup.centres.is_empty() && setup.zones.is_empty() && setup.placement == Placement::Random;
-    let salt = is_plain.then(|| instructive_salt(&members)).flatten();
-    let salt = salt.ok_or("This needs 2 to 16 nodes without racks or datacenters.")?;
-    let file = file.with_ring_options(file.ring_options().clone().with_salt(salt));
-    switch_ring(deck, Experiment::Balance.label().to_owned(), Recording::open(file, Vec::new()));
-    Ok(())
+    let salt = is_plain.then(|| instructive_salt(&members))??;
+    Some(file.with_ring_options(file.ring_options().clone().with_salt(salt)))
 }
 
 fn switch_ring(deck: &mut Deck, name: String, recording: Recording) {

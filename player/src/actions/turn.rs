@@ -64,10 +64,14 @@ pub(super) fn add_to_story(
     if deck.run.is_scripted() && deck.stage.comparison().is_some() {
         return deck.on_both_sides(|deck| act(deck, activity));
     }
+    let resumes_request = deck.playback.holds_request() && *turn == Turn::Fault;
     response::adopt_right_side(deck, activity)?;
     let has_left_balance = guide::leave_balance(deck, activity);
     wait_for(deck, activity, turn);
     act_and_play(deck, activity, motion, act)?;
+    if resumes_request && !deck.playback.playing() {
+        deck.playback.finish_interrupted(&mut deck.run, motion);
+    }
     if has_left_balance {
         // The tab was that of the experiment, and not the visitor's pick.
         deck.stage.set_view(deck.stage.view().filter(|view| *view != StageView::REBALANCING));
@@ -131,7 +135,8 @@ pub(super) fn wait_for(deck: &mut Deck, activity: &mut Activity, turn: &Turn) {
     let interrupts = match turn {
         Turn::Next | Turn::Setting => false,
         Turn::Fault => true,
-        Turn::Get(key) => has_stale_replica(run, key),
+        // A visitor who opens a node's menu for a get has not chosen that moment.
+        Turn::Get(key) => !playback.holds_request() && has_stale_replica(run, key),
     };
     if !interrupts || rests_at_stale_answer(run) {
         go_to_end_of_action(run, playback);

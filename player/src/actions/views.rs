@@ -55,6 +55,11 @@ pub(crate) fn close_workbench(deck: &mut Deck, activity: &mut Activity) {
 pub(crate) fn touch(deck: &mut Deck, activity: &mut Activity, node: Option<NodeId>) {
     deck.stage.leave_worst_case();
     activity.end_tour(deck);
+    if node.is_some() && activity.is_playground(&deck.run) {
+        deck.playback.hold_request();
+    } else {
+        deck.playback.release_request();
+    }
     // A program may name a node that the run lacks. That is neither an answer to a task nor part of a partition.
     if let Some(node) = node.filter(|node| deck.run.has_node(*node))
         && !activity.toggle_in_side(node)

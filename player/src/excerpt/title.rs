@@ -2,7 +2,7 @@
 
 use crate::run::label;
 use ringside_core::NodeId;
-use ringside_scene::{Performed, text};
+use ringside_scene::{Experiment, Performed, text};
 use ringside_sim::vocabulary::SETTINGS;
 use ringside_sim::{Act, Placed, Recording};
 
@@ -28,11 +28,13 @@ pub(super) fn of_lookup(key: &str) -> String {
     escaped(&format!("The replicas of {}", typed(key)))
 }
 
-/// An experiment is one action, named after its button.
+/// An experiment is one action, named after its button. That of a removal names the node.
 #[expect(clippy::wildcard_enum_match_arm, reason = "the other actions have a label that suits")]
 fn name(recording: &Recording, placed: &Placed) -> Option<String> {
     let position = placed.after + 1;
-    if let Some(experiment) = Performed::latest(recording, position).filter(|it| position <= it.ends()) {
+    if let Some(experiment) = Performed::latest(recording, position)
+        .filter(|it| position <= it.ends() && it.kind() != Experiment::RemoveNode)
+    {
         return (position == experiment.begins()).then(|| experiment.kind().label().to_lowercase());
     }
     let node = |node: &NodeId| recording.setup().name(*node).to_owned();
@@ -45,6 +47,8 @@ fn name(recording: &Recording, placed: &Placed) -> Option<String> {
         Act::Partition(sides) if let [side] = &sides[..] => {
             format!("cut off {}", text::list(side.iter().map(node).collect()))
         }
+        Act::Leave(gone) | Act::Remove(gone) => format!("remove {}", node(gone)),
+        Act::Wipe(wiped) => format!("restart {} empty", node(wiped)),
         Act::Set(change) => text::list(SETTINGS.iter().filter_map(|setting| setting.said(change)).collect()),
         act => label(recording, act),
     })

@@ -28,6 +28,9 @@ impl AtStake {
             | Action::ActAll(..)
             | Action::Cut
             | Action::MissWrite(_)
+            | Action::SlowDown(_)
+            | Action::Remove(_)
+            | Action::Rejoin(_)
             | Action::Join(..)
             | Action::Experiment(..) => Self::FutureAndSettings,
             _ => Self::Nothing,

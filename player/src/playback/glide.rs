@@ -1,7 +1,8 @@
 //! The motion of a step forward. The clock is at the new step at once, and only the picture takes its time to get there.
 
 use super::Playback;
-use super::pace::{HOP, Leg, flights, hops};
+use super::flights::{HOP, flights, hops};
+use super::pace::Leg;
 use super::state::State;
 use crate::run::Run;
 use ringside_core::Time;

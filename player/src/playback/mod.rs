@@ -3,7 +3,9 @@
 
 pub mod clock;
 mod destination;
+mod flights;
 mod glide;
+mod interruption;
 mod lecture;
 pub(crate) mod outcome;
 mod pace;
@@ -174,7 +176,7 @@ impl Playback {
 
     /// Stops a running clock, and keeps its aim.
     pub(crate) fn halt(&mut self) {
-        if self.playing() {
+        if self.playing() || self.holds_request() {
             self.state = State::Paused;
         }
     }

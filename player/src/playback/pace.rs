@@ -2,28 +2,19 @@
 //! time in which none is in flight, and waits until the caption can have been read.
 
 use super::Playback;
+use super::flights::{SKIP, flights, follow, follow_gossip};
+use super::interruption::request_before;
 use crate::run::{AT_ONCE, Run};
 use ringside_core::{Span, Time};
 use ringside_scene::Beat;
 use ringside_scene::text;
 use ringside_sim::lesson::Spot;
-use ringside_sim::{MessageId, MessageRecord};
 use std::collections::VecDeque;
 
-/// How long a message is seen in flight. All durations here are real milliseconds.
-pub(super) const HOP: f64 = 1_000.0;
-/// The longest that the messages of one beat take together.
-const MESSAGES: f64 = 4_000.0;
-/// In a story of nothing but gossip: how long a message with news is seen in flight, and how many are followed from beat to beat.
-const GOSSIP_HOP: f64 = 800.0;
-const GOSSIP_FOLLOWED: usize = 12;
-/// How long a skip takes: long enough to notice it.
-const SKIP: f64 = 700.0;
-/// Idle time below this many simulated µs passes without notice.
-const IDLE: f64 = 20_000.0;
 /// While keys move or suspicions end, a skip of less than this is not announced.
 const BETWEEN_BURSTS: Span = Span::from_millis(5_000);
-/// The time to notice a new caption, the time per new word, and the least time for any caption.
+/// The time to notice a new caption, the time per new word, and the least time for any caption. All durations here are real
+/// milliseconds.
 const NOTICE: f64 = 400.0;
 const WORD: f64 = 210.0;
 const LEAST_READING: f64 = 1_400.0;
@@ -40,7 +31,7 @@ const LEVEL_IN_A_HURRY: f64 = 0.6;
 /// How many times faster than real time a failure detector's suspicion rises, and the longest that the rise takes.
 /// The second also limits the idle time between two beats of gossip.
 const SUSPICION_SPEED: f64 = 4.5;
-const LONGEST_SUSPICION: f64 = 4_500.0;
+pub(super) const LONGEST_SUSPICION: f64 = 4_500.0;
 /// How long playback rests at a stale answer, a failed request or a violation, before anything moves on.
 const REST: f64 = 3_000.0;
 /// The longest that an action takes to its outcome.
@@ -60,8 +51,6 @@ const HORIZON: u64 = 6_000;
 const EVENT: f64 = 0.45;
 /// The largest factor on [`EVENT`] for a large cluster, whose events take longer to replay.
 const MOST_SLOWNESS: u64 = 8;
-/// The most messages of a beat that the pace follows. No picture draws more of them individually.
-const MOST_FOLLOWED: usize = 64;
 
 /// The playback plan up to the next beat.
 #[derive(Clone, Debug, Default)]
@@ -143,7 +132,7 @@ impl Pace {
     }
 }
 
-fn micros(time: Time) -> f64 {
+pub(super) fn micros(time: Time) -> f64 {
     time.as_micros() as f64
 }
 
@@ -347,78 +336,18 @@ impl Playback {
         } else if beat.watches() {
             vec![fast(end, ((end - start) / 1_000.0 / SUSPICION_SPEED).min(LONGEST_SUSPICION))]
         } else {
-            follow(&flights(run, from, to, |id| beat.follows(trace, id)), start, end)
+            // The messages of a request fly on under the caption of a fault.
+            let interrupted =
+                request_before(run, beat.position()).filter(|_| !run.recording().is_of_lesson());
+            let is_followed =
+                |id| beat.follows(trace, id) || interrupted.is_some_and(|op| op.sent.contains(&id));
+            follow(&flights(run, from, to, is_followed), start, end)
         };
         self.shorten_unseen(run, from, to, &mut legs);
         let slowness = (AT_ONCE / run.at_once()).min(MOST_SLOWNESS);
         stretch(&mut legs, start, events * EVENT * slowness as f64, |_| true);
         (to, legs)
     }
-}
-
-/// When the followed messages leave and arrive, in simulated µs.
-pub(super) fn flights(
-    run: &Run,
-    from: Spot,
-    to: Spot,
-    is_followed: impl Fn(MessageId) -> bool,
-) -> Vec<(f64, f64)> {
-    let trace = run.recording().trace();
-    let snapshot = run.snapshot_at(from.position);
-    let sent = |position: u64| trace.messages.partition_point(|message| message.sent_at <= position) as u32;
-    let ids =
-        snapshot.under_way.iter().copied().chain((sent(from.position)..sent(to.position)).map(MessageId));
-    ids.filter(|id| is_followed(*id)).filter_map(|id| flight(trace.message(id))).take(MOST_FOLLOWED).collect()
-}
-
-fn flight(message: &MessageRecord) -> Option<(f64, f64)> {
-    let way = message.travel?;
-    Some((micros(way.from), micros(message.fate.map_or(way.due, |fate| fate.at.min(way.due)))))
-}
-
-/// The legs of a story of nothing but gossip: slow while one of the last messages with news is in flight, and otherwise in
-/// real time, or faster if that would take long.
-fn follow_gossip(messages: &[&MessageRecord], start: f64, end: f64) -> Vec<Leg> {
-    let followed = &messages[messages.len().saturating_sub(GOSSIP_FOLLOWED)..];
-    let flights: Vec<_> = followed.iter().filter_map(|message| flight(message)).collect();
-    let haste = ((end - start) / 1_000.0 / LONGEST_SUSPICION).max(1.0);
-    let mut legs = hops(&flights, start, end);
-    let mut now = start;
-    for leg in &mut legs {
-        leg.lasts = match leg.skips {
-            Some(_) => (leg.until - now) / 1_000.0 / haste,
-            None => leg.lasts * GOSSIP_HOP / HOP,
-        };
-        leg.skips = leg.skips.filter(|_| haste > 1.0);
-        now = leg.until;
-    }
-    legs
-}
-
-/// The [`hops`] from `now` to `end`, sped up if they would take longer than [`MESSAGES`] together.
-pub(super) fn follow(flights: &[(f64, f64)], now: f64, end: f64) -> Vec<Leg> {
-    let mut legs = hops(flights, now, end);
-    let excess = (legs.iter().map(|leg| leg.lasts).sum::<f64>() / MESSAGES).max(1.0);
-    legs.iter_mut().for_each(|leg| leg.lasts /= excess);
-    legs
-}
-
-/// The legs from `now` to `end`: slow enough to follow the fastest message in flight, and skipping while none is in flight.
-pub(super) fn hops(flights: &[(f64, f64)], mut now: f64, end: f64) -> Vec<Leg> {
-    let mut legs = Vec::new();
-    while now < end {
-        let until =
-            flights.iter().flat_map(|(from, to)| [*from, *to]).filter(|at| *at > now).fold(end, f64::min);
-        let flying = flights.iter().filter(|(from, to)| *from <= now && now < *to);
-        let (lasts, skips) = match flying.map(|(from, to)| to - from).reduce(f64::min) {
-            Some(fastest) => (HOP * (until - now) / fastest, None),
-            None if until - now < IDLE => (0.0, None),
-            None => (SKIP, Some(Span::from_micros((until - now) as u64))),
-        };
-        legs.push(Leg { until, lasts, skips });
-        now = until;
-    }
-    legs
 }
 
 /// Makes the legs last at least `least`: by slowing the elastic ones or, without any, by waiting at `start`.

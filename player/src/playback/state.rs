@@ -9,6 +9,8 @@ use ringside_scene::Waypoint;
 #[derive(Clone, Debug)]
 pub(super) enum State {
     Paused,
+    /// A request waits while the visitor chooses a fault. It goes on as it was playing.
+    Held(Playing),
     /// The clock has taken a step forward, and the picture is still on its way there.
     Gliding(Box<Glide>),
     /// The clock follows the simulation to a place that is not simulated yet.

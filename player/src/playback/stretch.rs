@@ -1,6 +1,7 @@
 //! The pace of a comparison from one stop to the next: slow enough for the messages of either side.
 
-use super::pace::{Leg, follow, reading};
+use super::flights::{Flight, follow};
+use super::pace::{Leg, reading};
 use ringside_scene::compare::{Comparison, Progress};
 use ringside_sim::Recording;
 use std::collections::VecDeque;
@@ -12,7 +13,12 @@ pub(crate) struct Stretch(VecDeque<Leg>);
 impl Stretch {
     /// Plans playback from `from` to the next stop.
     pub(crate) fn of(comparison: &Comparison, left: &Recording, from: Progress) -> Self {
-        Self(follow(&comparison.flights(left, from.stop), from.elapsed, comparison.span(from.stop)).into())
+        let flights: Vec<Flight> = comparison
+            .flights(left, from.stop)
+            .into_iter()
+            .map(|(from, to)| Flight::between(from, to))
+            .collect();
+        Self(follow(&flights, from.elapsed, comparison.span(from.stop)).into())
     }
 
     /// As [`Stretch::of`], but it first waits long enough to read the caption at `from`.

@@ -39,7 +39,7 @@ impl Playback {
         self.beyond |= passes_end;
         // While the cluster has something to notice, the captions tell what goes on.
         if passes_end && !run.has_unnoticed_change() {
-            self.notify("Playing past the end of the run: nodes still gossip and compare their data.");
+            self.notify(format!("Playing past the end of the run{}.", routine_work(run)));
         } else {
             self.say("Playing.");
         }
@@ -58,7 +58,7 @@ impl Playback {
 
     /// Stops the clock where it stands.
     pub(crate) fn pause(&mut self, run: &Run) {
-        if self.playing() {
+        if self.playing() || self.holds_request() {
             self.halt();
             self.say(format!("Paused at {}.", run.time()));
         }
@@ -207,6 +207,17 @@ impl Playback {
         if motion == Motion::Jumps || end <= run.position() {
             self.jump_to_aim(run);
         }
+    }
+}
+
+/// What nodes do when nothing is left to show, as a colon and a clause; empty if those mechanisms are off.
+fn routine_work(run: &Run) -> &'static str {
+    let config = &run.snapshot().config;
+    match (config.gossip, config.anti_entropy) {
+        (Some(_), Some(_)) => ": nodes still gossip and compare their data",
+        (Some(_), None) => ": nodes still gossip",
+        (None, Some(_)) => ": nodes still compare their data",
+        (None, None) => "",
     }
 }
 

@@ -114,7 +114,7 @@ impl Run {
     pub(crate) fn next_name(&self) -> String {
         let setup = self.recording().setup();
         let mut joiners = setup.nodes().skip(setup.founding().count());
-        match joiners.find(|node| self.has_left(*node)) {
+        match joiners.find(|node| self.can_join(*node)) {
             Some(joiner) => setup.name(joiner).to_owned(),
             None => (0..).map(node_name).find(|name| !setup.names.contains(name)).unwrap_or_default(),
         }
@@ -128,6 +128,11 @@ impl Run {
     /// Whether every node is known to have noticed the faults and their ends. A cluster may be too large to tell.
     pub(crate) fn has_noticed_everything(&self) -> bool {
         self.recording().setup().names.len() <= MOST_OBSERVERS && !self.has_unnoticed_change()
+    }
+
+    /// Whether a node is outside the cluster, and could join. One that was removed while it was down still takes itself for a member.
+    pub(crate) fn can_join(&self, node: NodeId) -> bool {
+        self.has_left(node) && !self.snapshot().is_removed(node)
     }
 
     /// Whether a node is outside the cluster where the clock stands: it has left, or has not joined yet.

@@ -59,7 +59,8 @@ impl<'a> Scenes<'a> {
         let is_about_key = stage.looks_up() && shows_nodes && selection.request.is_none();
         let look = |scene: &Scene<'_>| {
             let scene = if is_about_key { scene.about_key() } else { *scene }.with_keys(keys);
-            let scene = if self.is_playground() { scene.without_earlier_answers() } else { scene };
+            let scene =
+                if self.is_playground() { scene.without_earlier_answers().with_durations() } else { scene };
             let scene = if self.is_playground() && run.is_preloaded() {
                 Opening::present(&scene)
             } else {

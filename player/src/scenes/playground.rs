@@ -118,7 +118,7 @@ fn is_within_recovery(deck: &Deck) -> bool {
 fn waits_for_play(deck: &Deck) -> bool {
     let Deck { run, playback, .. } = deck;
     let is_after_last_action = run.recording().acts().last().is_none_or(|last| last.after < run.position());
-    !playback.playing() && is_after_last_action && run.has_unnoticed_change()
+    !playback.playing() && !playback.holds_request() && is_after_last_action && run.has_unnoticed_change()
 }
 
 /// The caption of the ring, which may tell of the opening, of the effect of a setting, or of a new client.
@@ -154,12 +154,15 @@ fn new_client(deck: &Deck, scene: &Scene<'_>) -> Option<String> {
     })
 }
 
-/// Says why the visitor's client turns to another node than last time, if a partition has come between the two.
+/// Says why the visitor's client turns to another node than last time, if a partition has come between the two. A node that
+/// the visitor has chosen needs no reason.
 fn other_side(scene: &Scene<'_>) -> Option<String> {
     let view = scene.view();
     let op = view.op().filter(|op| op.client == CLIENT && scene.path_of_subject().is_some())?;
     let last = view.trace().requests().iter().rfind(|it| it.client == CLIENT && it.start_at < op.start_at)?;
-    (view.snapshot.side(last.via) != view.snapshot.side(op.via)).then(|| {
+    let acts = view.recording.acts();
+    let is_picked = view.recording.picked().iter().any(|index| acts[*index].after + 1 == op.start_at);
+    (is_picked && view.snapshot.side(last.via) != view.snapshot.side(op.via)).then(|| {
         format!("The client cannot reach {}, so it asks {}.", view.name(last.via), view.name(op.via))
     })
 }

@@ -147,6 +147,11 @@ impl Session {
         self.deck.playback.playing()
     }
 
+    /// Whether a request is paused because a node was [touched](crate::Intent::Touch).
+    pub const fn holds_request(&self) -> bool {
+        self.deck.playback.holds_request()
+    }
+
     /// The manual speed; `None` for the automatic pace.
     pub const fn speed(&self) -> Option<Speed> {
         self.deck.playback.speed()

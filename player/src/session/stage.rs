@@ -1,7 +1,7 @@
 //! What a host reads of the stage and the controls beside it.
 
 use super::Session;
-use crate::actions::experiments::missed_write;
+use crate::actions::experiments::{members, missed_write};
 use crate::scenes::Scenes;
 use crate::stage::sliders::Quorum;
 use crate::stage::tuning::Tuning;
@@ -86,6 +86,16 @@ impl Session {
     /// The heal or the restart that ends a fault behind that [obstacle](Session::obstacle_to_missed_write), if there is one.
     pub fn remedy_for_missed_write(&self) -> Option<Act> {
         missed_write::remedy(&self.deck.run, self.key())
+    }
+
+    /// Why [`Action::Remove`](crate::Action::Remove) is not possible for any node now, as sentences; `None` if it may be.
+    pub fn obstacle_to_removal(&self) -> Option<String> {
+        members::obstacle_to_removal(&self.snapshot())
+    }
+
+    /// Whether [`Action::Rejoin`](crate::Action::Rejoin) applies to a node.
+    pub fn can_join(&self, node: NodeId) -> bool {
+        self.deck.run.can_join(node)
     }
 
     /// The chapters from position `origin` on, or those of the comparison.

@@ -60,7 +60,7 @@ pub(crate) fn has_deliverable_hint(now: &Snapshot) -> bool {
 pub(crate) fn check_action(session: &Session, action: &Action, before: &Before) -> TestCaseResult {
     match action {
         _ if !before.is_playground => Ok(()),
-        Action::Ask(_) | Action::Act(_) => {
+        Action::Ask(_) | Action::Act(_) | Action::SlowDown(_) => {
             check_beginning(session, before)?;
             check_end(session)
         }
@@ -83,7 +83,8 @@ fn check_beginning(session: &Session, before: &Before) -> TestCaseResult {
         );
     }
     let is_get = matches!(&placed.act, Act::Operation(request) if !request.kind.is_write());
-    let may_interrupt = is_get || matches!(placed.act, Act::Crash(_) | Act::Partition(_));
+    let may_interrupt =
+        is_get || matches!(placed.act, Act::Crash(_) | Act::Partition(_) | Act::Wipe(_) | Act::Slow { .. });
     if before.is_watching || !may_interrupt {
         // The action may change what becomes of a request, so the run before it decides.
         let begun = before.run.trace().requests().iter().filter(|op| op.start_at <= placed.after);

@@ -149,6 +149,8 @@ fn a_block_ends_on_the_pages_subject_on_the_ring() {
     for (moves, said) in [
         (&[Put("honey")][..], "A and C acked"),
         (&[Crash(2), NEXT], "suspect"),
+        (&[Slide(W, 3), Move::Slow(2), Put("honey")], "A waited for C."),
+        (&[Crash(2), Move::Remove(2)], "C has been removed"),
         (&[Miss], "B missed it"),
         (&[Miss, Repair(1)], "that differed"),
         (&[Try(Experiment::AddNode), Go(Seek::End)], "F has joined"),
@@ -211,6 +213,7 @@ fn the_exact_run_is_rarely_needed_after_clicks_that_play_out() {
         6 => select(vec![Put("tea"), Put("jam"), Get, Miss]),
         2 => prop_oneof![node().prop_map(GetVia), node().prop_map(|node| PutVia(node, "oats")), node().prop_map(Repair)],
         4 => prop_oneof![node().prop_map(Crash), node().prop_map(Restart), (0..2_u32).prop_map(Cut), Just(Heal)],
+        2 => moves::of_menu(),
         2 => select(vec![NEXT, Type("dog"), Try(Experiment::AddNode), Slide(R, 1), Slide(W, 3), Tab("sequence")]),
     ];
     let exact = Cell::new(0);

@@ -8,6 +8,7 @@ mod excerpts;
 mod experiments;
 mod first_click;
 mod moves;
+mod node_menu;
 mod notices;
 mod one_stage;
 mod present;

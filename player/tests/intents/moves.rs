@@ -20,6 +20,11 @@ pub(crate) enum Move {
     Type(&'static str),
     Crash(u32),
     Restart(u32),
+    RestartEmpty(u32),
+    Slow(u32),
+    SpeedUp(u32),
+    Remove(u32),
+    Rejoin(u32),
     /// Cuts off the nodes up to this one.
     Cut(u32),
     Heal,
@@ -40,6 +45,8 @@ pub(crate) enum Move {
     Tab(&'static str),
     Guarantees,
     Select(u32),
+    /// Closes a node's menu.
+    Deselect,
     Workbench(bool),
     /// Chooses the level `one` and no context.
     Override,
@@ -95,10 +102,18 @@ pub(crate) fn any(file: &ScenarioFile) -> impl Strategy<Value = Move> {
         5 => select(own),
         2 => select(vec![Move::Go(Seek::Play), Move::Go(Seek::Pause), Move::Wait(3), Move::Wait(40)]),
         2 => select(vec![Move::Tab(""), Move::Tab("ring"), Move::Tab("quorum"), Move::Tab("sequence"), Move::Tab("merkle"), Move::Guarantees]),
-        1 => node().prop_map(Move::Select),
+        2 => prop_oneof![3 => node().prop_map(Move::Select), 1 => Just(Move::Deselect)],
+        3 => of_menu(),
         3 => select(vec![Move::Workbench(true), Move::Workbench(false), Move::Override]),
         2 => Just(Move::Reload),
     ]
+}
+
+/// The moves that make a node slow, empty or a former member, and those that end that.
+pub(crate) fn of_menu() -> impl Strategy<Value = Move> {
+    let moves =
+        [Move::Slow, Move::Slow, Move::SpeedUp, Move::Remove, Move::Remove, Move::Rejoin, Move::RestartEmpty];
+    select(moves.into_iter().flat_map(|kind| (0..5).map(kind)).collect::<Vec<_>>())
 }
 
 impl Move {
@@ -126,6 +141,12 @@ impl Move {
             Self::Type(key) => vec![Intent::TypeKey(key.to_owned())],
             Self::Crash(node) => one(Action::Act(Act::Crash(NodeId(node)))),
             Self::Restart(node) => one(Action::Act(Act::Restart(NodeId(node)))),
+            Self::RestartEmpty(node) => one(Action::Act(Act::Wipe(NodeId(node)))),
+            Self::Slow(node) => one(Action::SlowDown(NodeId(node))),
+            Self::SpeedUp(node) => one(Action::Act(Act::Slow { node: NodeId(node), factor: 1 })),
+            Self::Remove(node) => one(Action::Remove(NodeId(node))),
+            Self::Rejoin(node) => one(Action::Rejoin(NodeId(node))),
+            Self::Deselect => vec![Intent::Touch(None)],
             Self::Cut(last) => one(Action::Act(Act::Partition(vec![(0..=last).map(NodeId).collect()]))),
             Self::Heal => one(Action::Act(Act::Heal)),
             Self::Slide(which, to) => {

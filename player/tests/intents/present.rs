@@ -59,7 +59,7 @@ pub(crate) fn check_roles(session: &Session) -> TestCaseResult {
     Ok(())
 }
 
-fn ring_texts(session: &Session) -> Vec<String> {
+pub(crate) fn ring_texts(session: &Session) -> Vec<String> {
     let selection = session.selection(&Selection::default());
     let marks = session.scene(&selection, |scene| StageView::RING.marks(scene, ROOM)).into_iter();
     marks
@@ -67,7 +67,7 @@ fn ring_texts(session: &Session) -> Vec<String> {
         .collect()
 }
 
-fn begin(session: &mut Session, next: Move) {
+pub(crate) fn begin(session: &mut Session, next: Move) {
     session.reduce_motion(false);
     for intent in next.intents(session) {
         session.handle(intent).expect("it is possible");
@@ -75,7 +75,7 @@ fn begin(session: &mut Session, next: Move) {
 }
 
 /// Plays a move. Returns each caption with its milliseconds.
-fn film(session: &mut Session, next: Move) -> Vec<(String, u32)> {
+pub(crate) fn film(session: &mut Session, next: Move) -> Vec<(String, u32)> {
     begin(session, next);
     let mut frames = vec![caption(session)];
     while session.frame(FRAME_MS.into()) {
@@ -84,7 +84,7 @@ fn film(session: &mut Session, next: Move) -> Vec<(String, u32)> {
     frames.chunk_by(String::eq).map(|same| (same[0].clone(), same.len() as u32 * FRAME_MS)).collect()
 }
 
-fn duration(film: &[(String, u32)]) -> u32 {
+pub(crate) fn duration(film: &[(String, u32)]) -> u32 {
     film.iter().map(|(_, ms)| ms).sum()
 }
 

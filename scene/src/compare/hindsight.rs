@@ -3,7 +3,8 @@
 use super::difference::{at_the_end, differs, remark};
 use super::extent::most_events;
 use crate::facts::answer::{Flaw, Reply};
-use crate::facts::{cause, spells};
+use crate::facts::cause;
+use crate::facts::lag::Lag;
 use crate::narration::narrate::Sentence;
 use crate::narration::{text, wording};
 use crate::story::Performed;
@@ -52,7 +53,7 @@ impl Governed {
 /// Whether a fault is in force at a position, or the last request before it fails or is stale. The run then says more about a
 /// change of settings than the worst case does.
 ///
-/// A fault is a node that is down or paused, a partition or a changed link. Links that an experiment slows down to time a race do
+/// A fault is a member that is down, paused or slow, a partition or a changed link. Links that an experiment slows down to time a race do
 /// not count.
 #[must_use]
 pub fn has_trouble(run: &Recording, position: u64) -> bool {
@@ -60,9 +61,9 @@ pub fn has_trouble(run: &Recording, position: u64) -> bool {
 }
 
 fn has_fault(run: &Recording, position: u64) -> bool {
-    spells::of_all(run.trace()).into_iter().any(|(from, to)| {
-        from <= position && to.is_none_or(|to| to > position) && Performed::race_until(run, from).is_none()
-    })
+    let now = run.snapshot(position);
+    now.nodes.iter().any(|node| now.plan.has(node.id) && (!node.runs() || node.slow > 1))
+        || now.needs_healing() && Performed::race_until(run, position).is_none()
 }
 
 /// The last request up to a position, if it fails or is stale.
@@ -130,6 +131,7 @@ fn latest_fault(run: &Recording, position: u64) -> Option<(u64, String)> {
         let clause = match act {
             Act::Crash(node) => format!("{} crashed", name(node)),
             Act::Pause(node) => format!("{} was paused", name(node)),
+            Act::Slow { node, factor: 2.. } => format!("{} slowed down", name(node)),
             Act::Partition(_) => "the network split".to_owned(),
             Act::Link(_) if Performed::race_until(run, at).is_none() => "a link changed".to_owned(),
             _ => return None,
@@ -149,9 +151,27 @@ fn repeated(run: &Recording, op: &Op, position: u64) -> Option<String> {
     let twin = run.twin(op.start_at..=end.position, &versus, most_events(run))?;
     let again = twin.run().trace().op_named(&op.id)?;
     let kind = op.kind.name();
-    let still = if differs([run, twin.run()], [op, again]) { "instead" } else { "still" };
+    let is_other = differs([run, twin.run()], [op, again]);
+    let still = if is_other { "instead" } else { "still" };
     let counting = counted_fallbacks(twin.run(), again).unwrap_or_default();
-    Some(format!("The last {kind} would {still} have {}{counting}.", outcome(twin.run(), again)))
+    let ending = format!("The last {kind} would {still} have {}{counting}.", outcome(twin.run(), again));
+    // A stale answer must not be told as merely a quicker one.
+    let is_only_time = !is_other && counting.is_empty() && Flaw::of(twin.run(), again).is_none();
+    Some(match durations([run, twin.run()], [op, again]) {
+        Some(taken) if is_only_time => format!("The last {kind} would have {taken}."),
+        Some(taken) => format!("{ending} It would have {taken}."),
+        None => ending,
+    })
+}
+
+/// The duration of a repeated request beside that of the actual one. `None` unless both have succeeded, and one duration is notable.
+fn durations([run, twin]: [&Recording; 2], [op, again]: [&Op; 2]) -> Option<String> {
+    let actual = at_the_end(run, op, |view| Lag::of(view, op))
+        .filter(|_| Performed::race_until(run, op.start_at).is_none())?;
+    at_the_end(twin, again, |view| {
+        let lag = Lag::of(view, again).filter(|lag| lag.is_notable() || actual.is_notable())?;
+        Some(lag.instead_of(view, &actual))
+    })
 }
 
 /// A clause such as `, counting the fallback D` for a request that succeeded with fallbacks. Without the clause, the success

@@ -1,6 +1,8 @@
 //! What has become of the hint that a write left on a node.
 
 use crate::View;
+use ringside_core::{Message, NodeId};
+use ringside_sim::MessageRecord;
 use ringside_sim::Op;
 use ringside_sim::trace::{HintFact, Hinted};
 
@@ -27,4 +29,20 @@ impl HintState {
         });
         if own.any(|record| record.fact == HintFact::Delivered) { Self::Delivered } else { Self::Gone }
     }
+}
+
+/// The former member for which the sender of a handoff had kept its hints, before it readdressed them to the key's replicas.
+pub(crate) fn former_owner(view: &View<'_>, handoff: &MessageRecord) -> Option<NodeId> {
+    let Message::Hint { hints, .. } = &handoff.envelope.message else { return None };
+    let records = &view.trace().hints;
+    let earlier = records.iter().take(records.partition_point(|record| record.position <= handoff.sent_at));
+    let own = earlier.rev().take(super::SEARCHED).filter(|record| {
+        record.holder == handoff.envelope.from && hints.iter().any(|hint| hint.0 == record.key)
+    });
+    let own: Vec<_> = own.collect();
+    let stored = own
+        .iter()
+        .find(|it| it.owner == handoff.envelope.to && matches!(it.fact, HintFact::Stored { .. }))?;
+    let passed = own.iter().find(|it| it.position == stored.position && it.fact == HintFact::PassedOn)?;
+    Some(passed.owner).filter(|owner| !view.snapshot.plan.has(*owner))
 }

@@ -13,6 +13,7 @@ pub(crate) mod filler;
 pub(crate) mod fork;
 pub(crate) mod harm;
 pub(crate) mod hint;
+pub(crate) mod lag;
 pub(crate) mod latency;
 pub(crate) mod levels;
 pub(crate) mod mending;
@@ -40,6 +41,7 @@ pub(crate) mod versions;
 pub(crate) mod wait;
 pub(crate) mod walk;
 pub(crate) mod whereabouts;
+pub(crate) mod wiped;
 pub(crate) mod writes;
 
 use ringside_core::Key;

@@ -6,7 +6,7 @@ use crate::story::{Scene, Subject};
 use crate::views::StageView;
 use crate::views::common::staging::Staging;
 use ringside_core::{Key, Kind, NodeId, Siblings, Value};
-use ringside_sim::{MessageId, MessageRecord, NodeSnapshot, NodeState, Op, OpOutcome};
+use ringside_sim::{Act, MessageId, MessageRecord, NodeSnapshot, NodeState, Op, OpOutcome};
 
 /// The facts of a picture: the answers so far, the tally, and what each node holds and suspects. A run with another seed, or without
 /// its first requests, can have the same gist.
@@ -164,10 +164,11 @@ impl Tally {
 }
 
 impl Theme {
-    /// `None` for the gossip after a recovery, which only the story of manual actions follows.
+    /// `None` for a beat that only the story of manual actions has: the gossip after a recovery, or the end of an experiment.
     fn of(scene: &Scene<'_>) -> Option<Self> {
         let trace = scene.view.trace();
         Some(match scene.beat.subject {
+            _ if scene.action() == Some(&Act::Note) => return None,
             Subject::Cluster => Self::Cluster,
             Subject::Request(_) => Self::Request,
             Subject::Workload => Self::Workload,

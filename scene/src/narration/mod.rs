@@ -4,6 +4,7 @@ pub mod absence;
 mod causes;
 pub mod explain;
 pub(crate) mod label;
+mod lag;
 pub mod markdown;
 pub mod narrate;
 pub mod next;

@@ -8,9 +8,10 @@ use crate::facts::movement::{Baseline, Movement};
 use crate::facts::recovery::{MOST_NODES, Tiding};
 use crate::facts::replicas::Replicas;
 use crate::facts::stale::{Cure, StaleCopies};
+use crate::facts::wiped::{Lack, Wipe};
 use crate::narration::text;
 use crate::story::detail::Detail;
-use ringside_core::{Change, NodeId, Note};
+use ringside_core::{Change, NodeId, Note, ReadRepair};
 use std::rc::Rc;
 
 /// The mechanism that mended a replica before an exchange could.
@@ -147,17 +148,52 @@ impl Scene<'_> {
         self.beat.compares_hashes(trace) && self.replicas(&exchange).skipped(&exchange, depth) > 0
     }
 
-    /// A stale replica of the scene's key that a repair would mend.
+    /// A node that a repair would mend: one that has lost its disk, or else a stale replica of the scene's key.
     #[must_use]
     pub fn repairable(&self) -> Option<NodeId> {
+        if let Some((wipe, _)) = self.unrepaired_wipe() {
+            return Some(wipe.before.id);
+        }
         let stale = StaleCopies::of(&self.view, self.view.key()?)?;
         stale.cures.contains(&Cure::Repair).then_some(stale.nodes[0])
+    }
+
+    /// The latest restart with an empty disk, while a repair would bring its node a key.
+    fn unrepaired_wipe(&self) -> Option<(Wipe, Lack)> {
+        let wipe = Wipe::latest(&self.view)?;
+        let lack = wipe.lack(&self.view).filter(|lack| lack.repairable > 0)?;
+        Some((wipe, lack))
+    }
+
+    /// The sentences that say what would bring a wiped node its keys.
+    fn cures_of_wipe(&self) -> Option<String> {
+        let (wipe, Lack { keys, repairable }) = self.unrepaired_wipe()?;
+        let now = self.view.snapshot;
+        let all = if repairable == keys { "all".to_owned() } else { text::grouped(repairable) };
+        let gets_repair = now.config.read_repair != ReadRepair::Off && !now.plan.ring().reads_only_needed();
+        let cures = match (keys, gets_repair) {
+            (1, _) => "A repair restores it.".to_owned(),
+            (_, true) => format!("A get restores one, a repair {all}."),
+            (_, false) => format!("A repair restores {all}."),
+        };
+        // The caption of the restart itself has the count.
+        if wipe.position == self.beat.position {
+            return Some(cures);
+        }
+        Some(text::of_node(format!(
+            "{} still lacks {}. {cures}",
+            self.view.name(wipe.before.id),
+            text::counted(keys, "key")
+        )))
     }
 
     /// A sentence that says what would mend the stale replicas of the scene's key; `None` if there are none, or no single action would.
     #[must_use]
     pub fn cures(&self) -> Option<String> {
         let view = &self.view;
+        if let Some(cures) = self.cures_of_wipe() {
+            return Some(cures);
+        }
         let StaleCopies { nodes, cures } = StaleCopies::of(view, view.key()?)?;
         let words = cures.iter().map(|cure| match cure {
             Cure::Get => "a get".to_owned(),

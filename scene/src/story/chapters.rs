@@ -150,6 +150,7 @@ impl Story {
                 action(recording, first).is_none_or(|first| discriminant(first) != discriminant(act))
             }
             (_, Some(Act::ToMessage { .. }), _) => false,
+            (_, Some(Act::Note), _) if beat.say.is_none() => false,
             (Subject::Cluster, Some(_), _) => {
                 !self.beats[at - 1].prepares(trace, beat) || self.beats[at - 1].subject != Subject::Cluster
             }
@@ -256,9 +257,12 @@ pub(crate) fn label(recording: &Recording, act: &Act) -> String {
         | Act::Pause(node)
         | Act::Resume(node)
         | Act::Join(node)
-        | Act::Leave(node) => {
+        | Act::Leave(node)
+        | Act::Remove(node)
+        | Act::Slow { node, factor: 2.. } => {
             format!("{} {}", act.name(), recording.labels().get(*node))
         }
+        Act::Slow { node, .. } => format!("speed up {}", recording.labels().get(*node)),
         Act::Partition(_) => "split".to_owned(),
         Act::Link(_) => "links".to_owned(),
         Act::Set(change) => {

@@ -31,6 +31,8 @@ pub enum Experiment {
     Balance,
     /// Puts a value with hints off, and drops its write to the second replica.
     MissWrite,
+    /// Lets a running node leave the cluster, or removes one that is down.
+    RemoveNode,
 }
 
 impl Experiment {
@@ -50,6 +52,7 @@ impl Experiment {
             Self::ReadRepair => "Read after a lost write",
             Self::Balance => "Even out the load",
             Self::MissWrite => "Miss a write",
+            Self::RemoveNode => "Remove a node",
         }
     }
 
@@ -63,7 +66,7 @@ impl Experiment {
             Self::Split => "CAP",
             Self::Heal => "siblings",
             Self::Repair => "Merkle trees",
-            Self::AddNode => "consistent hashing",
+            Self::AddNode | Self::RemoveNode => "consistent hashing",
             Self::Race => "quorums",
             Self::ReadRepair => "read repair",
             Self::Fallback => "sloppy quorum",
@@ -109,6 +112,13 @@ impl Performed {
     #[must_use]
     pub const fn kind(&self) -> Experiment {
         self.kind
+    }
+
+    /// Whether an experiment that adds or removes a node is in progress at a position.
+    pub(crate) fn changes_members_at(recording: &Recording, position: u64) -> bool {
+        Self::latest(recording, position).is_some_and(|it| {
+            matches!(it.kind, Experiment::AddNode | Experiment::RemoveNode) && position <= it.ends
+        })
     }
 
     /// Whether these manual actions end within an experiment, which was then interrupted: its opening `Act::Note` has no closing
@@ -160,6 +170,7 @@ fn kind(placed: &[Placed]) -> Option<Experiment> {
         [Act::Set(_), Act::Drop { .. }, Act::Operation(_), Act::Set(_)]
         | [Act::Drop { .. }, Act::Operation(_)] => Experiment::MissWrite,
         [Act::Join(_)] => Experiment::AddNode,
+        [Act::Leave(_) | Act::Remove(_)] => Experiment::RemoveNode,
         _ => return None,
     })
 }

@@ -4,6 +4,7 @@ use super::requests::distinct;
 use super::{Beat, Scene, Subject};
 use crate::View;
 use crate::facts::belief::Beliefs;
+use crate::facts::hint::former_owner;
 use crate::narration::narrate::Sentence;
 use crate::narration::text;
 use ringside_core::{Message, Note};
@@ -33,7 +34,16 @@ pub(crate) fn caption(scene: &Scene<'_>, id: MessageId) -> Option<Sentence> {
     let view = &View { position: scene.beat.position, ..scene.view };
     let own = view.trace().message(id);
     let hearsay = hearsay(scene, own);
-    of_several(view, &scene.handoffs(id), hearsay.clone()).or_else(|| of_one(view, own, hearsay))
+    let caption =
+        of_several(view, &scene.handoffs(id), hearsay.clone()).or_else(|| of_one(view, own, hearsay))?;
+    Some(match former_owner(view, own) {
+        Some(gone) => {
+            let why =
+                format!("{} is no longer a member, so its hints go to the key’s replicas.", view.name(gone));
+            Sentence::new(caption.lead, why)
+        }
+        None => caption,
+    })
 }
 
 /// Says who has told a hint's holder of its owner. The gossip that sets off a handoff has no beat of its own.

@@ -52,7 +52,7 @@ impl Scene<'_> {
         let listed: Vec<Held> = hints
             .chain(copies)
             .take(MOST)
-            .map(|(key, versions, owner)| self.held(key, versions, owner))
+            .map(|(key, versions, owner)| self.held(node, key, versions, owner))
             .collect();
         let stored = view.snapshot.nodes.iter().flat_map(|node| {
             node.store.iter().map(|(key, _)| key).chain(node.hints.iter().map(|(_, key, _)| key))
@@ -71,7 +71,7 @@ impl Scene<'_> {
     }
 
     /// The list entry for one key. `owner` is the node that the versions are a hint for, or `None` for a node's own copy.
-    fn held(&self, key: &Key, versions: &Siblings, owner: Option<NodeId>) -> Held {
+    fn held(&self, node: NodeId, key: &Key, versions: &Siblings, owner: Option<NodeId>) -> Held {
         let view = &self.view;
         let newest = newest(view.snapshot, key);
         let is_current = versions
@@ -88,7 +88,7 @@ impl Scene<'_> {
             },
             note: match owner {
                 Some(owner) => view.say("hint for {node}", &[view.name(owner)]),
-                None if is_current => String::new(),
+                None if is_current || view.has_left(node) => String::new(),
                 None => view.word("stale"),
             },
             is_current,

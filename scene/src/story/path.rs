@@ -127,6 +127,7 @@ impl Scene<'_> {
         let is_reached = |(phase, spot): &(Phase, Spot)| match (self.phase, phase) {
             (Some((_, stepped)), _) => *phase == stepped,
             (None, Phase::Preference | Phase::FanOut) => since <= view.position,
+            (None, Phase::Acks) if delivery::sent(view, op, Kind::WriteAck).next().is_some() => true,
             (None, _) => (spot.position, spot.at) <= (view.position, view.now),
         };
         let current = phases.iter().rposition(is_reached).unwrap_or(0);

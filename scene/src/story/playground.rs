@@ -57,7 +57,7 @@ impl Story {
             && recording.trace().op(request).is_some_and(has_rested)
     }
 
-    /// The first step of the manual request, repair or join that rests at `here`; `None` if there is no such action. `next` is the
+    /// The first step of the manual request, repair or change of the members that rests at `here`; `None` if there is no such action. `next` is the
     /// step after `here`.
     #[must_use]
     pub fn first_step_of_action(
@@ -68,8 +68,11 @@ impl Story {
     ) -> Option<Waypoint> {
         let trace = recording.trace();
         let (beats, _) = self.around(here.begun());
-        let (begun, act) =
-            beats.iter().rev().take(NEAR).find_map(|it| Some((it, action_at(trace, it.position)?)))?;
+        let (begun, act) = beats
+            .iter()
+            .rev()
+            .take(NEAR)
+            .find_map(|it| Some((it, action_at(trace, it.position).filter(|act| **act != Act::Note)?)))?;
         let shown = beats.last()?;
         let is_own = recording.own_acts().iter().any(|placed| placed.after + 1 == begun.position)
             && experiment_at(recording, begun.position).is_none_or(|it| it.is_one_action());
@@ -87,7 +90,8 @@ impl Story {
                     && recording.missed_write(op).is_some();
                 Waypoint::of_path(recording, op).first().copied().filter(|_| !goes_on || is_at_stale_answer)
             }
-            (Act::Repair(_), _, Subject::Exchange(_)) | (Act::Join(_), _, Subject::Rebalance(_)) => {
+            (Act::Repair(_), _, Subject::Exchange(_))
+            | (Act::Join(_) | Act::Leave(_) | Act::Remove(_), _, Subject::Rebalance(_)) => {
                 (!goes_on).then_some(start)
             }
             _ => None,
@@ -97,10 +101,10 @@ impl Story {
 }
 
 impl Performed {
-    /// Whether the experiment is a single put or join, which a visitor steps through as any other.
+    /// Whether the experiment is a single put or change of the members, which a visitor steps through as any other.
     #[must_use]
     pub const fn is_one_action(&self) -> bool {
-        matches!(self.kind, Experiment::MissWrite | Experiment::AddNode)
+        matches!(self.kind, Experiment::MissWrite | Experiment::AddNode | Experiment::RemoveNode)
     }
 }
 

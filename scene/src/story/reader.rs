@@ -4,16 +4,16 @@
 //! a tombstone or an expired hint.
 
 mod interruptions;
+mod membership;
 mod recovery;
 
-use super::{Beat, Experiment, Performed, Subject, message_of};
+use super::{Beat, Performed, Subject, message_of};
 use crate::facts::delivery::is_lost_by;
 use crate::facts::exchange::Exchange;
-use crate::facts::movement::keys_in;
 use crate::facts::news::only_gossip;
 use crate::facts::{actions, is_manual};
 use ringside_core::node::anti_entropy::Comparison;
-use ringside_core::{Change, Kind, Message, NodeId, Note, RequestId, Span, Time, Wake};
+use ringside_core::{Kind, Message, NodeId, Note, RequestId, Span, Time, Wake};
 use ringside_sim::trace::HintFact;
 use ringside_sim::{Act, Event, MessageId, OpOutcome, Recording, Setup, Trace, What};
 use std::collections::BTreeSet;
@@ -61,6 +61,8 @@ pub(super) struct Reader {
     is_after_last_step: bool,
     /// The membership change in progress, with the epoch that it leads to.
     change: Option<(Subject, u32)>,
+    /// The latest membership change that has ended.
+    ended_change: Option<Subject>,
     /// When a workload last sent a request.
     last_workload_request: Option<Time>,
     /// The position of a violation, which is a beat whatever its event is.
@@ -86,6 +88,7 @@ impl Reader {
             steps: 0,
             is_after_last_step: false,
             change: None,
+            ended_change: None,
             last_workload_request: None,
             violation: None,
         }
@@ -126,7 +129,7 @@ impl Reader {
             let is_scaffolding = matches!(act, Act::Link(_) | Act::Heal | Act::Set(_) | Act::Drop { .. })
                 && Performed::restores_at(recording, self.position).is_some();
             let subject = if is_scaffolding { None } else { self.action(trace, event, act, *request) };
-            change.or(subject).or(say.map(|_| self.last.subject))
+            change.or(subject).or_else(|| self.end_of_removal(recording)).or(say.map(|_| self.last.subject))
         } else {
             self.subject_of_other_event(recording, event, change, suspicion)
         };
@@ -134,7 +137,7 @@ impl Reader {
         self.is_change_interrupted = change != Some(subject) && !matches!(subject, Subject::Rebalance(_));
         self.awaits_handoff &= !matches!(subject, Subject::Handoff(_));
         let spreads = subject == Subject::Cluster
-            && matches!(event.what, What::Act { act: Act::Join(_), step: None, .. });
+            && matches!(event.what, What::Act { act: Act::Join(_) | Act::Leave(_), step: None, .. });
         let watches =
             spreads || self.silent.as_ref().is_some_and(|(node, _)| subject == Subject::Suspicion(*node));
         self.last = Beat { position: self.position, subject, say, watches };
@@ -218,6 +221,12 @@ impl Reader {
                 self.running.insert(*node);
                 self.silent.take_if(|(silent, _)| silent == node);
             }
+            // The operator has declared the node dead, so its detection is no news.
+            Act::Remove(node) if self.silent.as_ref().is_some_and(|(silent, _)| silent == node) => {
+                self.silent = None;
+                self.suspected = true;
+                return Some(Subject::Cluster);
+            }
             _ => {}
         }
         self.suspected = *act == Act::Heal;
@@ -252,39 +261,6 @@ impl Reader {
             && op.end_by(self.position).is_some()
             && arrived == Some(self.position);
         (ends.is_some() || settles || event.notes.iter().any(is_milestone)).then_some(subject)
-    }
-
-    /// The membership change as the subject, if in this event it begins, starts or goes on to stream keys, completes a node's transfer,
-    /// takes effect or is aborted. Also keeps `self.change` up to date.
-    fn membership(&mut self, trace: &Trace, event: &Event) -> Option<Subject> {
-        let mut found = None;
-        for note in &event.notes {
-            if let Note::ChangeBegun { epoch, change, .. } = note {
-                let subject = if matches!(change, Change::Replicas(_)) {
-                    Subject::Cluster
-                } else {
-                    Subject::Rebalance(self.position)
-                };
-                self.change = Some((subject, *epoch));
-                found = Some(subject);
-            } else if let Some((subject, awaited)) = self.change
-                && (matches!(note, Note::Switched { epoch, .. } if *epoch == awaited)
-                    || matches!(note, Note::ChangeAborted { change, .. } if is_about(trace, subject, change)))
-            {
-                self.change = None;
-                found = Some(subject);
-            }
-        }
-        found.or_else(|| {
-            let (subject, _) = self.change?;
-            let has_keys = |id: MessageId| keys_in(&trace.message(id).envelope.message) > 0;
-            let streams = event.sent.iter().copied().any(has_keys);
-            let goes_on = streams || matches!(event.what, What::Delivered(id) if has_keys(id));
-            let is_resumed = goes_on && self.is_change_interrupted && !self.is_occupied(trace, event);
-            let Subject::Rebalance(begun) = subject else { return is_resumed.then_some(subject) };
-            let complete = event.notes.iter().any(|note| matches!(note, Note::Complete { .. }));
-            (streams && self.last.position == begun || is_resumed || complete).then_some(subject)
-        })
     }
 
     /// A suspicion as the subject, if the event has one worth a caption. For a crashed or paused node, those are the first and
@@ -409,14 +385,13 @@ impl Reader {
     }
 
     /// Whether `subject` is a suspicion that would distract from what the user is waiting for: a hint, its handoff, the transfer
-    /// to a node that was just added, or a new N.
+    /// for a node that was just added or removed, or a new N.
     fn distracts(&self, recording: &Recording, subject: Subject) -> bool {
-        let adds = |latest: Performed| latest.kind == Experiment::AddNode && self.position <= latest.ends;
         matches!(subject, Subject::Suspicion(_))
             && (self.awaits_handoff
                 || self.awaits_hint(recording)
                 || self.change.is_some_and(|(of, _)| of == Subject::Cluster)
-                || Performed::latest(recording, self.position).is_some_and(adds))
+                || Performed::changes_members_at(recording, self.position))
     }
 
     /// Whether the subject is a write that has missed a replica, and whose coordinator may yet turn to a hint.
@@ -498,11 +473,4 @@ fn breaks_off_same_repair(trace: &Trace, event: &Event, subject: Subject) -> boo
     let (Subject::Exchange(shown), What::Lost(id, _)) = (subject, &event.what) else { return false };
     Exchange::root_of(trace, *id)
         .is_some_and(|root| trace.message(root).sent_at == trace.message(shown).sent_at)
-}
-
-/// Whether the subject of a pending change is this change. Nodes still learn of an abort after the next change has begun.
-fn is_about(trace: &Trace, subject: Subject, change: &Change) -> bool {
-    let Subject::Rebalance(begun) = subject else { return matches!(change, Change::Replicas(_)) };
-    let mut notes = trace.event(begun).into_iter().flat_map(|event| &event.notes);
-    notes.any(|note| matches!(note, Note::ChangeBegun { change: own, .. } if own == change))
 }

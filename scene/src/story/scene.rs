@@ -2,11 +2,14 @@
 
 use super::path::Phase;
 use super::reader::request_of;
-use super::{Beat, Gesture, Presentation, Story, Subject, Waypoint, action_at, message_of};
+use super::{
+    Beat, Gesture, Performed, Presentation, Story, Subject, Waypoint, action_at, message_of, requests,
+};
 use crate::facts::client::is_outdated;
 use crate::facts::exchange::Exchange;
 use crate::facts::filler;
 use crate::facts::harm::Harm;
+use crate::facts::lag::Lag;
 use crate::facts::siblings::SiblingCause;
 use crate::facts::timing::Period;
 use crate::facts::writes::newest;
@@ -40,6 +43,8 @@ pub struct Scene<'a> {
     pub(crate) is_in_motion: bool,
     /// Whether other clients keep their cards after a fault or another change. See [`Scene::without_earlier_answers`].
     pub(crate) has_earlier_answers: bool,
+    /// Whether a notable duration is on the client's card and in the caption. See [`Scene::with_durations`].
+    pub(crate) has_durations: bool,
     /// Whether the scene is the first step of the page's opening. See [`Opening::present`](super::Opening::present).
     pub(crate) is_introduction: bool,
     /// Whether the ring's panel shows the worst case for the settings. See [`Scene::with_worst_case`].
@@ -153,6 +158,7 @@ impl<'a> Scene<'a> {
             has_every_message: false,
             is_in_motion: false,
             has_earlier_answers: true,
+            has_durations: false,
             is_introduction: false,
             has_worst_case: false,
             stop: None,
@@ -189,6 +195,26 @@ impl<'a> Scene<'a> {
     #[must_use]
     pub const fn without_earlier_answers(&self) -> Self {
         Self { has_earlier_answers: false, ..*self }
+    }
+
+    /// The same scene, with the duration of a success that has met a slow node or has taken 20 ms or more.
+    #[must_use]
+    pub const fn with_durations(&self) -> Self {
+        Self { has_durations: true, ..*self }
+    }
+
+    /// The duration of a request, if the scene tells it. An author's story does so only for a plain success beside a slow node, and leaves
+    /// that to a lesson's text, a comparison or a reader's choice.
+    pub(crate) fn lag(&self, op: &Op) -> Option<Lag> {
+        let view = &self.view;
+        // The links of a race are slow only to get its timing.
+        let is_staged = op.is_of_workload() || Performed::race_until(view.recording, op.start_at).is_some();
+        let has_other_narrator =
+            view.recording.is_of_lesson() || self.side.is_some() || !self.presentation.tune.is_empty();
+        let lag = Lag::of(view, op).filter(|lag| lag.is_notable() && !is_staged)?;
+        (self.has_durations
+            || lag.has_slow_node && !has_other_narrator && requests::is_plain_success(view, op))
+        .then_some(lag)
     }
 
     /// The same moment, with the worst case for N, R and W in the ring's panel. The ring keeps the run's values and faults.

@@ -37,6 +37,7 @@ pub(crate) struct Stamp {
     has_earlier_answers: bool,
     is_introduction: bool,
     has_worst_case: bool,
+    has_durations: bool,
     stop: Option<usize>,
     periods: Vec<Period>,
     presentation: Presentation,
@@ -67,6 +68,7 @@ impl Stamp {
             has_earlier_answers,
             is_introduction,
             has_worst_case,
+            has_durations,
             stop,
             periods,
             // The cache belongs to this story.
@@ -90,6 +92,7 @@ impl Stamp {
             has_earlier_answers,
             is_introduction,
             has_worst_case,
+            has_durations,
             stop,
             periods: periods.to_vec(),
             presentation,

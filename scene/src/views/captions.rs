@@ -5,6 +5,7 @@
 use super::common::{places, worst_case};
 use super::{gossip, merkle, rebalancing};
 use crate::View;
+use crate::facts::wiped::Wipe;
 use crate::facts::{is_uneventful, wait};
 use crate::narration::markdown::Styled;
 use crate::narration::narrate::{self, Sentence};
@@ -120,7 +121,7 @@ impl Scene<'_> {
         view.op().filter(|op| Some(&op.start_at) == latest).is_some_and(|op| {
             self.presentation.tune.is_empty()
                 && requests::is_plain_success(view, op)
-                && *caption == requests::caption(&then, op, self.presentation.latencies)
+                && *caption == self.request_caption(&then, op)
         })
     }
 
@@ -242,6 +243,10 @@ impl Scene<'_> {
     /// repair, the second sentence names the cost of the chosen setting: an overwritten write, a replica left stale, or a wait.
     fn request_caption(&self, then: &View<'_>, op: &Op) -> Sentence {
         let usual = requests::caption(then, op, self.presentation.latencies);
+        let usual = match self.lag(op).filter(|_| op.end_by(then.position).is_some()) {
+            Some(lag) => Sentence::new(usual.lead, lag.sentence(then)).and(&usual.rest),
+            None => usual,
+        };
         let is_chosen = |tunable| self.presentation.tune.has(Knob::Setting(tunable));
         let overwritten = is_chosen(Tunable::Versions).then(|| requests::overwritten(then, op)).flatten();
         let repair = || requests::unrepaired(&self.view, op).or_else(|| requests::repaired_first(then, op));
@@ -297,6 +302,9 @@ impl Scene<'_> {
                     | Act::Leave(node),
                 ),
             ) => (condition(*node), String::new()),
+            (_, Some(Act::Slow { node, factor: 2.. })) if self.has_durations => {
+                (format!("{} is slow", view.name(*node)), String::new())
+            }
             (_, Some(Act::Wipe(node))) => (format!("{} lost its disk", view.name(*node)), String::new()),
             (_, Some(Act::RestartOld(node))) => {
                 (format!("{} restarted", view.name(*node)), "from an old snapshot".to_owned())
@@ -320,6 +328,15 @@ fn fault_caption(view: &View<'_>, act: &Act) -> Option<Sentence> {
             text::of_node(format!("{} crashes.", view.name(*node))),
             beliefs_at_crash(view, *node),
         ));
+    }
+    if let Act::Wipe(node) = act {
+        let before = Wipe::latest(view)?.before;
+        let lost = [(before.store.len(), "key"), (before.hints.len(), "hint")]
+            .into_iter()
+            .filter(|(count, _)| *count > 0);
+        let lost: Vec<String> = lost.map(|(count, noun)| text::counted(count, noun)).collect();
+        let lead = format!("{} restarts with an empty disk.", view.name(*node));
+        return (!lost.is_empty()).then(|| Sentence::new(lead, format!("It lost {}.", text::list(lost))));
     }
     if *act == Act::Heal {
         return Some(Sentence::new("The network heals.", ""));

@@ -146,7 +146,7 @@ fn copies_follow_clockwise_only_without_racks_datacenters_and_partitions() {
 #[test]
 fn the_largest_share_names_its_measure() {
     let file = "filler = 1000\ncluster = { nodes = 3, n = 3, vnodes = 1 }";
-    let measure = "A is the first replica for 53 % of the keys; a fair share is 33 %.";
+    let measure = "A is the first replica for 53 % of the ring; a fair share is 33 %.";
     says(file, &[measure, "|Share as first replica|", "|53 %|", "Largest share as first replica", "!ullest"]);
 }
 

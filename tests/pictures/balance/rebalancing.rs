@@ -198,7 +198,7 @@ pub(super) const MODULO: &[Rule] = &[
 ];
 
 pub(super) const SHARES: &[Rule] = &[
-    ("{} is the first replica for {} % of the keys; a fair share is {} %.{}", |s, said| {
+    ("{} is the first replica for {} % of the ring; a fair share is {} %.{}", |s, said| {
         let ring = s.reading.now.plan.ring();
         let own = share(ring, s.node(said[0])?);
         Some(

@@ -3,8 +3,7 @@
 use super::recipes::{await_fallbacks, coordinator, needs_two, recover};
 use super::rehearsal::{Rehearsal, VALUES};
 use crate::actions::requests::{self, Request, checked_key};
-use crate::actions::turn::{self, Turn};
-use crate::actions::{guide, response, sender};
+use crate::actions::sender;
 use crate::activity::Activity;
 use crate::activity::workbench::Via;
 use crate::deck::Deck;
@@ -23,19 +22,13 @@ pub(in crate::actions) fn run(
     request: &Request,
     motion: Motion,
 ) -> Result<(), Refusal> {
-    response::adopt_right_side(deck, activity)?;
-    guide::leave_balance(deck, activity);
-    turn::wait_for(deck, activity, &Turn::Next);
-    let put = requests::operation_of(&deck.run, activity.sender(), request)?;
-    if !put.kind.is_write() {
-        return Err(Refusal::new("A replica can miss a put or a delete, but not a get."));
-    }
-    let mut rehearsal = super::rehearsal_of(&deck.run, deck.run.recording().clone());
-    perform(&mut rehearsal, put).map_err(Refusal::new)?;
-    let (recording, begun, end) = rehearsal.finish();
-    deck.take(recording, Experiment::MissWrite.label(), begun - deck.run.position());
-    guide::play_to_stop(deck, end, motion);
-    Ok(())
+    super::run_whole(deck, activity, Experiment::MissWrite, motion, |rehearsal, run, activity| {
+        let put = requests::operation_of(run, activity.sender(), request)?;
+        if !put.kind.is_write() {
+            return Err(Refusal::new("A replica can miss a put or a delete, but not a get."));
+        }
+        perform(rehearsal, put).map_err(Refusal::new)
+    })
 }
 
 /// Why no replica can miss a write of the typed key now; `None` if one can.

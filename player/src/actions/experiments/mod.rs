@@ -3,6 +3,7 @@
 //! An experiment is simulated in full before it is played. It is then part of the run like any manual action: it can be scrubbed, shared
 //! and undone. An `Act::Note` at each end marks it as one story. An impossible experiment changes nothing.
 
+pub(crate) mod members;
 pub(crate) mod missed_write;
 mod reads;
 mod recipes;
@@ -21,7 +22,7 @@ use crate::run::Run;
 use rehearsal::Rehearsal;
 use ringside_core::{Key, NodeId, Span};
 use ringside_scene::{Experiment, Performed, StageView};
-use ringside_sim::{Act, Recording, ScenarioFile, Snapshot};
+use ringside_sim::{Recording, ScenarioFile, Snapshot};
 
 /// The most events that an experiment may simulate, as a multiple of [`Run::at_once`]. It bounds how long the page blocks.
 const MOST_SLICES: u64 = 20;
@@ -63,6 +64,25 @@ pub(super) fn run(
     } else if experiment != Experiment::Put && (hides_run || !activity.keeps_tab(&deck.run)) {
         deck.stage.pick_tab(None);
     }
+    Ok(())
+}
+
+/// Adds an experiment that counts as one action, such as a removal, after the last action. It plays to its end.
+fn run_whole(
+    deck: &mut Deck,
+    activity: &mut Activity,
+    experiment: Experiment,
+    motion: Motion,
+    recipe: impl FnOnce(&mut Rehearsal, &Run, &Activity) -> Result<(), Refusal>,
+) -> Result<(), Refusal> {
+    response::adopt_right_side(deck, activity)?;
+    leave_balance(deck, activity);
+    turn::wait_for(deck, activity, &Turn::Next);
+    let mut rehearsal = rehearsal_of(&deck.run, deck.run.recording().clone());
+    recipe(&mut rehearsal, &deck.run, activity)?;
+    let (recording, begun, end) = rehearsal.finish();
+    deck.take(recording, experiment.label(), begun - deck.run.position());
+    play_to_stop(deck, end, motion);
     Ok(())
 }
 
@@ -226,18 +246,20 @@ fn perform(
     if experiment == Experiment::MissWrite {
         return missed_write::perform_with_any_value(rehearsal, key);
     }
-    rehearsal.begin()?;
-    match (experiment, joiner) {
+    rehearsal.marked(|rehearsal| match (experiment, joiner) {
         (Experiment::Race, _) => reads::race(rehearsal, key),
         (Experiment::Fallback, _) => reads::fallback(rehearsal, key),
         (Experiment::ReadRepair, _) => reads::read_repair(rehearsal, key),
-        (_, Some(node)) => recipes::add(rehearsal, node),
+        (_, Some(node)) => members::add(rehearsal, node),
+        (Experiment::RemoveNode, _) => {
+            let last = rehearsal.snapshot().owners(key).pop().ok_or("This key has no replica.")?;
+            members::take_out(rehearsal, last)
+        }
         (Experiment::Crash, _) => recipes::crash(rehearsal, key),
         (Experiment::Restart, _) => recipes::restart(rehearsal),
         (Experiment::Split, _) => recipes::split(rehearsal, key),
         (Experiment::Heal, _) => recipes::heal(rehearsal, key),
         (Experiment::Repair, _) => recipes::repair(rehearsal, key),
         _ => recipes::put(rehearsal, key).map(drop),
-    }?;
-    rehearsal.act(Act::Note)
+    })
 }

@@ -15,7 +15,7 @@ pub(super) fn down(snapshot: &Snapshot) -> Vec<NodeId> {
     down.map(|node| node.id).collect()
 }
 
-fn running(snapshot: &Snapshot) -> impl Iterator<Item = &NodeSnapshot> {
+pub(super) fn running(snapshot: &Snapshot) -> impl Iterator<Item = &NodeSnapshot> {
     snapshot.nodes.iter().filter(|node| node.runs())
 }
 
@@ -267,29 +267,4 @@ pub(super) fn lose_writes(
             None => return Ok(()),
         }
     }
-}
-
-pub(super) fn add(rehearsal: &mut Rehearsal, node: NodeId) -> Result<(), String> {
-    let snapshot = rehearsal.snapshot();
-    if snapshot.config.gossip.is_none() {
-        return Err("A node joins by gossip, which is off. Turn it on in the workbench.".to_owned());
-    }
-    let stuck = "A new node needs its keys from their previous owners.";
-    if snapshot.is_split() {
-        return Err(format!("{stuck} Heal the network first."));
-    }
-    rehearsal.act(Act::Join(node))?;
-    if !rehearsal.wait_for(|now, _| now.plan.has(node))? {
-        let remedy = if down(&snapshot).is_empty() {
-            "End the faults that keep them apart"
-        } else {
-            "Restart the node that is down"
-        };
-        return Err(format!("{stuck} {remedy} first."));
-    }
-    let handed_over = |now: &Snapshot, node: &NodeSnapshot| {
-        node.members.plan().is_some_and(|plan| plan.epoch() == now.plan.epoch())
-            && node.mind.iter().all(|mind| mind.transfers.strange() == 0)
-    };
-    rehearsal.wait_for(|now, _| running(now).all(|node| handed_over(now, node))).map(drop)
 }

@@ -75,6 +75,16 @@ impl Rehearsal {
         self.act(Act::Note)
     }
 
+    /// Carries out an experiment between the two notes that mark it.
+    pub(super) fn marked(
+        &mut self,
+        recipe: impl FnOnce(&mut Self) -> Result<(), String>,
+    ) -> Result<(), String> {
+        self.begin()?;
+        recipe(self)?;
+        self.act(Act::Note)
+    }
+
     pub(super) fn is_stale(&self, request: RequestId) -> bool {
         self.trace().op(request).is_some_and(|op| self.recording.missed_write(op).is_some())
     }

@@ -43,7 +43,12 @@ impl Playback {
         self.last_step = is_on_one_message.then(|| LastStep::Event(run.position()));
     }
 
-    fn outcome_of_action(&mut self, run: &mut Run, position: u64, extent: Extent) -> Outcome {
+    pub(in crate::playback) fn outcome_of_action(
+        &mut self,
+        run: &mut Run,
+        position: u64,
+        extent: Extent,
+    ) -> Outcome {
         let act = run.action_at(position);
         let changes_members =
             matches!(act, Some(Act::Join(_) | Act::Leave(_) | Act::Replace { .. } | Act::Remove(_)));

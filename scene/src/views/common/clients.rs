@@ -7,11 +7,11 @@ use crate::draw::canvas::Canvas;
 use crate::draw::mark::Ink;
 use crate::draw::mark::Lettering;
 use crate::draw::parts::wrapped;
-use crate::facts::answer::{self, Flaw, Reply};
+use crate::facts::answer::{self, Failure, Flaw, Reply};
 use crate::facts::small::LONGEST_NAME;
 use crate::narration::{label, shorten, text};
 use crate::{Selection, View};
-use ringside_core::Value;
+use ringside_core::{Span, Value};
 use ringside_sim::Op;
 use ringside_sim::trace::OpKind;
 
@@ -143,10 +143,23 @@ pub(crate) fn client(view: &View<'_>, op: &Op, canvas: &Canvas) -> Client {
         via: op.via,
         walls: Vec::new(),
         forms,
-        is_answered: answer.is_some(),
+        is_answered: answer.is_some()
+            && !matches!(Failure::of(view.trace(), op), Some(Failure::Unanswered | Failure::NodeDown)),
         is_alarm: answer.is_some_and(|answer| answer.ink() == Ink::Alarm),
         is_aside: false,
     }
+}
+
+/// Adds the duration of a successful request below its answer. Only the last resort among the cards does without.
+pub(crate) fn with_duration(mut client: Client, took: Span) -> Client {
+    let line = Line::Remark(text::rounded(took));
+    let tersest = client.forms.last().cloned();
+    for form in &mut client.forms {
+        form.last.push(line.clone());
+        form.now.extend(client.is_answered.then(|| line.clone()));
+    }
+    client.forms.extend(tersest);
+    client
 }
 
 /// The client that sends `op`, with cards that are large enough for the answers that it could get under other settings or faults.

@@ -11,7 +11,7 @@ use crate::story::detail::Hidden;
 use crate::story::path::Phase;
 use crate::story::{Gesture, Scene, Subject};
 use ringside_core::order::by_number;
-use ringside_core::{Key, Kind};
+use ringside_core::{Key, Kind, Span};
 use ringside_sim::tuning::Tune;
 use ringside_sim::{MessageId, MessageRecord, Op};
 
@@ -49,6 +49,8 @@ pub(crate) struct Staging<'a> {
     pub(crate) is_in_motion: bool,
     /// Whether other clients keep their cards after a fault or another change.
     has_earlier_answers: bool,
+    /// The duration that the card of the request has once that is answered.
+    pub(crate) duration: Option<Span>,
 }
 
 impl<'a> Staging<'a> {
@@ -74,6 +76,7 @@ impl<'a> Staging<'a> {
             has_specks: scene.has_specks(),
             is_in_motion: scene.is_in_motion,
             has_earlier_answers: scene.has_earlier_answers,
+            duration: None,
         };
         match scene.beat.subject {
             Subject::Request(_) => staging.request = Self::of_view(view).request,
@@ -84,6 +87,11 @@ impl<'a> Staging<'a> {
                 staging.request = Self::of_view(view).request.filter(|op| is_interrupted(view, op));
             }
             Subject::Cluster | Subject::Suspicion(_) | Subject::Recovery(_) | Subject::Rebalance(_) => {}
+        }
+        if let Some(op) = staging.request.filter(|_| scene.has_durations) {
+            let at_the_end =
+                Scene { view: View { position: staging.last_position(view), ..*view }, ..*scene };
+            staging.duration = at_the_end.lag(op).map(|lag| lag.took);
         }
         if staging.request.is_none() {
             staging.tidings = scene.tidings();
@@ -111,12 +119,20 @@ impl<'a> Staging<'a> {
             has_specks: true,
             is_in_motion: true,
             has_earlier_answers: true,
+            duration: None,
         }
     }
 
     /// A copy that shows `request` instead, without a headline or background messages.
     pub(crate) fn about(&self, request: &'a Op) -> Self {
-        Self { request: Some(request), headline: None, background: Vec::new(), tidings: Vec::new(), ..*self }
+        Self {
+            request: Some(request),
+            headline: None,
+            background: Vec::new(),
+            tidings: Vec::new(),
+            duration: None,
+            ..*self
+        }
     }
 
     /// A copy that shows these messages of the cluster's own work.

@@ -55,7 +55,7 @@ impl Values {
         let versions: Vec<(String, bool)> = versions
             .map(|version| (content_text(view, &version.content), is_newest(version.request)))
             .collect();
-        Some(Holding { versions, hint_for, behind: self.count_missing(kept) > 0 })
+        Some(Holding { versions, hint_for, behind: self.count_missing(kept) > 0 && !view.has_left(node.id) })
     }
 
     /// The versions of the key in a node's store, as opposed to its hints; `None` if there are none.
@@ -113,9 +113,9 @@ impl Values {
     /// hidden during a quiz question, whose answer it would give away.
     pub(crate) fn word<'a>(&self, view: &View<'a>, node: NodeId, naming: Naming<'a>) -> Option<String> {
         let holding = self.at(view, node)?;
-        // One of several concurrent versions is not stale.
+        // One of several concurrent versions is not stale. Nor is the copy of a former member, which no get reads.
         let is_current = holding.versions.iter().any(|(_, newest)| *newest);
-        if !holding.hint_for.is_empty() || view.selection.quiz || is_current {
+        if !holding.hint_for.is_empty() || view.selection.quiz || is_current || view.has_left(node) {
             return self.hint_note(view, node, naming);
         }
         // A node without a version gets no note: beside the chip "nothing", the note would read as "nothing stale".
@@ -152,7 +152,7 @@ impl Values {
             .defeat(view, node)
             .map(Defeat::words)
             .or(holding.staleness())
-            .filter(|_| holding.hint_for.is_empty());
+            .filter(|_| holding.hint_for.is_empty() && !view.has_left(node));
         let notes = stamp.into_iter().chain(staleness.map(str::to_owned));
         Some(
             notes.fold(Holding { behind: false, ..holding }.words(view), |words, note| {

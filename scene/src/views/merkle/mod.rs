@@ -28,6 +28,7 @@ use crate::facts::exchange::{Exchange, range_of};
 use crate::facts::filler;
 use crate::facts::harm::Harm;
 use crate::facts::replicas::{Hash, Outdated, Replicas};
+use crate::facts::wiped::Regained;
 use crate::narration::narrate::Sentence;
 use crate::narration::text::{self, counted};
 use crate::story::background::Forerunner;
@@ -164,6 +165,15 @@ pub(super) fn caption(scene: &Scene<'_>) -> Option<Sentence> {
     let faults: Vec<String> = harm.into_iter().chain(missed_peers(view, &exchange)).collect();
     if !faults.is_empty() {
         return Some(Sentence::new(lead, faults.join(" ")));
+    }
+    if let Some(Regained { keys, peers }) =
+        Regained::beside(view, &exchange).filter(|_| !exchange.is_past(view))
+    {
+        let node = view.name(exchange.between[0]);
+        return Some(Sentence::new(
+            lead,
+            format!("With {} too, {node} regained {}.", text::few(view, &peers), counted(keys, "key")),
+        ));
     }
     if let Some(outdated) = scene.replicas(&exchange).outdated(&exchange, view) {
         let warning = format!("{}.", picture::warning(outdated));

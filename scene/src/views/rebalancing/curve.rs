@@ -34,7 +34,7 @@ pub(super) fn largest(view: &View<'_>, balance: Balance) -> String {
         format!("The largest share of the ring is {name}’s, {} %; a fair share is {fair} %.", balance.percent)
     } else {
         format!(
-            "{name} is the first replica for {} % of the keys; a fair share is {fair} %.",
+            "{name} is the first replica for {} % of the ring; a fair share is {fair} %.",
             balance.percent
         )
     }

@@ -2,16 +2,15 @@
 
 use super::handles::message_areas;
 use super::holdings::holdings;
+use super::node_menu::{self, closing};
 use super::placing::{Bounds, Obstacle, beside, obstacles};
-use crate::components::scrolling::{scroll_into_view, show_picture};
-use crate::components::workbench::request::ask_near;
+use crate::components::scrolling::scroll_into_view;
 use crate::hooks::{Page, use_page};
 use crate::paint::after_layout;
 use crate::state::{Mode, UiAction};
-use ringside_core::NodeId;
-use ringside_player::{Action, Session};
+use ringside_player::{Action, Intent};
 use ringside_scene::{Point, Size, StageView};
-use ringside_sim::{Act, Deed, MessageId, NodeState, Snapshot};
+use ringside_sim::{Deed, MessageId};
 use std::rc::Rc;
 use web_sys::HtmlElement;
 use yew::prelude::*;
@@ -81,6 +80,10 @@ fn use_closing(page: &Page) {
         let (last_node, last_view, was_playing) = last.replace(now);
         if node.is_some() && node == last_node && (view != last_view || is_playing && !was_playing) {
             page.dispatch(UiAction::Deselect);
+            let holds_request = page.session().holds_request();
+            if holds_request {
+                page.send(Intent::Touch(None));
+            }
         }
     });
 }
@@ -102,19 +105,8 @@ fn subject(page: &Page, room: Size) -> Option<Subject> {
     let discs = page.with_staged_scene(|scene| view.discs(scene, size));
     let (_, at, radius) = discs.into_iter().find(|(known, ..)| *known == node)?;
     let name = page.session().recording().setup().name(node).to_owned();
-    let buttons = html! { <>{ holdings(page, node) }{ of_node(page, node, &name) }</> };
+    let buttons = html! { <>{ holdings(page, node) }{ node_menu::buttons(page, node, &name) }</> };
     Some(on_stage(name, at, radius, buttons))
-}
-
-/// A button that closes the card before it runs `act`, since the card would cover the action's animation.
-fn closing(page: &Page, label: String, act: impl Fn(&Page) + 'static) -> Html {
-    let page = page.clone();
-    let onclick = Callback::from(move |_: MouseEvent| {
-        page.dispatch(UiAction::Deselect);
-        act(&page);
-        show_picture();
-    });
-    html! { <button type="button" {onclick}>{ label }</button> }
 }
 
 /// `None` if the message is no longer in flight.
@@ -126,89 +118,4 @@ fn of_message(page: &Page, id: MessageId) -> Option<Html> {
     Some(
         html! { <>{ button("Drop", Deed::Drop) }{ button(if hold == Deed::Hold { "Hold" } else { "Release" }, hold) }</> },
     )
-}
-
-fn of_node(page: &Page, node: NodeId, name: &str) -> Html {
-    let returns = |verb: &str, act: fn(NodeId) -> Act| {
-        closing(page, format!("{verb} {name}"), move |page| page.send(Action::Act(act(node))))
-    };
-    let asks = |verb: &str, writes: bool| {
-        closing(page, format!("{verb} {name}"), move |page| {
-            let client = page.session().client_at(node);
-            ask_near(page, writes, client, vec![node]);
-        })
-    };
-    let cuts = |side: Vec<NodeId>| {
-        closing(page, format!("Cut off {name}"), move |page| {
-            let side = side.clone();
-            page.send(Action::Act(Act::Partition(vec![side])));
-        })
-    };
-    match page.with_view(|view| view.state(node)) {
-        NodeState::Down => returns("Restart", Act::Restart),
-        NodeState::Paused => returns("Resume", Act::Resume),
-        NodeState::Left => returns("Join", Act::Join),
-        NodeState::Up | NodeState::Joining | NodeState::Leaving => {
-            let side = cut_off_with(&page.session().snapshot(), node);
-            let repairs = closing(page, format!("Repair {name}"), move |page| {
-                page.send(Action::Act(Act::Repair(node)));
-            });
-            // A crash has no animation that the card could cover, so the card stays open and then offers Restart. On a phone it
-            // would cover Put and Get.
-            let onclick = {
-                let page = page.clone();
-                Callback::from(move |_: MouseEvent| {
-                    if crate::hooks::media("(max-width: 34.99em)") {
-                        page.dispatch(UiAction::Deselect);
-                        show_picture();
-                    }
-                    page.send(Action::Act(Act::Crash(node)));
-                })
-            };
-            let crashes = html! { <button type="button" {onclick}>{ format!("Crash {name}") }</button> };
-            html! {
-                <>
-                    if let Some(words) = other_client(&page.session(), node) { <p class="asker">{ words }</p> }
-                    { asks("Put via", true) }{ asks("Get via", false) }{ crashes }{ for side.map(cuts) }{ repairs }
-                </>
-            }
-        }
-    }
-}
-
-/// Says who sends the requests through a node, if that is not the visitor's own client.
-fn other_client(session: &Session, node: NodeId) -> Option<String> {
-    let client = Some(session.client_at(node)).filter(|client| client != Session::CLIENT)?;
-    let has_datacenters = !session.recording().setup().centres.is_empty();
-    let place = if has_datacenters { "In this datacenter" } else { "On this side" };
-    Some(format!("{place}, requests are {client}’s."))
-}
-
-/// The nodes to cut off so as to separate `node` from the largest side of the network: `node`, and all nodes on other sides.
-/// `None` if `node` is not on the largest side, or is alone there.
-fn cut_off_with(snapshot: &Snapshot, node: NodeId) -> Option<Vec<NodeId>> {
-    let all = || snapshot.nodes.iter().map(|node| node.id);
-    let members = |side: u32| all().filter(|other| snapshot.side(*other) == side).count();
-    let own = snapshot.side(node);
-    let is_largest = all().all(|other| members(snapshot.side(other)) <= members(own));
-    (is_largest && members(own) > 1)
-        .then(|| all().filter(|other| *other == node || snapshot.side(*other) != own).collect())
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use crate::state::route::Route;
-    use ringside_player::{Intent, Past};
-
-    #[test]
-    fn only_the_far_side_of_a_partition_names_its_client() {
-        let (bookmark, _) = Route::parse("").bookmark();
-        let mut session = Session::of_bookmark(&bookmark, Past::default());
-        session.handle(Intent::Resume(Box::new(bookmark))).unwrap();
-        assert_eq!(other_client(&session, NodeId(0)), None);
-        session.handle(Action::Act(Act::Partition(vec![vec![NodeId(0), NodeId(4)]]))).unwrap();
-        assert_eq!(other_client(&session, NodeId(0)).as_deref(), Some("On this side, requests are Bob’s."));
-        assert_eq!(other_client(&session, NodeId(1)), None);
-    }
 }

@@ -116,7 +116,7 @@ fn hint(page: &Page) -> &'static str {
     if page.session().snapshot().is_split() {
         "Select the line to heal the network."
     } else {
-        "Select a node to crash it. Draw a line across to partition."
+        "Select a node to crash or slow it. Draw a line to partition."
     }
 }
 

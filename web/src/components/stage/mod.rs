@@ -11,6 +11,7 @@ mod holdings;
 mod knobs;
 pub(super) mod legend;
 pub(super) mod narration;
+mod node_menu;
 pub(super) mod nodes;
 mod offers;
 mod placing;

@@ -12,6 +12,9 @@ const MARGIN: f64 = 4.0;
 /// The most space between a value and a text that labels it, in pixels.
 const LABEL_REACH: f64 = 10.0;
 
+/// The penalty for a place that is nearer to another node, whose card it would seem to be. It exceeds that for covering a headline.
+const MISTAKEN: f64 = 900.0;
+
 /// An upright rectangle on the stage.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Bounds {
@@ -149,6 +152,10 @@ pub(super) fn beside(subject: Bounds, card: Size, room: Size, obstacles: &[Obsta
     let cost = |place: Bounds| {
         let hidden = obstacles.iter().filter(|obstacle| obstacle.bounds.overlaps(place));
         let cost = place.distance(subject) + hidden.map(|obstacle| obstacle.kind.cost()).sum::<f64>();
+        let is_nearer = |other: &Obstacle| {
+            other.kind == Kind::Node && other.bounds.distance(place) + MARGIN < subject.distance(place)
+        };
+        let cost = if obstacles.iter().any(is_nearer) { cost + MISTAKEN } else { cost };
         if place.overlaps(subject) { f64::INFINITY } else { cost }
     };
     // On a phone, only a corner of the room may be free.

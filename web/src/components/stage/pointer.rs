@@ -53,7 +53,7 @@ impl Pointer {
                     page.send(Seek::Time(time));
                 }
                 None if page.mode() == Mode::Playground => {
-                    if page.shows_what_if() {
+                    if page.shows_what_if() || page.session().holds_request() {
                         page.send(Intent::Touch(None));
                     }
                     page.dispatch(UiAction::Clear);

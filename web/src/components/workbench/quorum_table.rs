@@ -54,10 +54,11 @@ pub(crate) fn TradeOffs(&TradeOffsProps { folded }: &TradeOffsProps) -> Html {
                 .to_owned(),
         );
     }
+    let has_slow_node = snapshot.nodes.iter().any(|node| node.slow > 1 && snapshot.plan.has(node.id));
     let explained = help::explained(&failures.join(" "));
     html! {
         <div class="trade-offs" role="group" aria-label="Trade-offs" tabindex="0">
-            <QuorumTable handle={page.handle.clone()} {config} {members} {reachable} {reads_only_needed} {has_slow_replicas} {folded} delays={snapshot.network.delay}/>
+            <QuorumTable handle={page.handle.clone()} {config} {members} {reachable} {reads_only_needed} {has_slow_replicas} {has_slow_node} {folded} delays={snapshot.network.delay}/>
             <Disclosure title="When nodes fail" class="failures"><p>{ explained }</p></Disclosure>
         </div>
     }
@@ -77,6 +78,8 @@ struct QuorumTableProps {
     reads_only_needed: bool,
     /// Whether a fallback can count in place of a replica that is only slow.
     has_slow_replicas: bool,
+    /// Whether a node is slowed down. The model does not know that, so its latencies would be too short.
+    has_slow_node: bool,
     folded: bool,
     /// The delays in force.
     delays: Delays,
@@ -112,7 +115,7 @@ fn QuorumTable(props: &QuorumTableProps) -> Html {
         Callback::from(move |event| rove(&pane, &event))
     };
     let [main, spares] =
-        if config.r.max(config.w) <= replicas { costs(&table, config) } else { Default::default() };
+        if config.r.max(config.w) <= replicas { costs(&table, props) } else { Default::default() };
     let further = html! {
         <>
             { spares }
@@ -157,7 +160,8 @@ fn use_figures(delays: Delays, replicas: u32) -> Option<Figures> {
 }
 
 /// The staleness and the latencies, and then the failures that requests survive.
-fn costs(table: &Table<'_>, &Config { r, w, .. }: &Config) -> [Html; 2] {
+fn costs(table: &Table<'_>, props: &QuorumTableProps) -> [Html; 2] {
+    let Config { r, w, .. } = props.config;
     let line = |name: &'static str, value: String, alarm: bool| {
         html! { <div><dt>{ name }</dt><dd class={alarm.then_some("misses")}>{ value }</dd></div> }
     };
@@ -166,8 +170,10 @@ fn costs(table: &Table<'_>, &Config { r, w, .. }: &Config) -> [Html; 2] {
             <h2>{ "What you get" }</h2>
             <dl class="costs">
                 { line("Stale, without faults", table.misses(r, w), table.may_miss(r, w)) }
-                { line("A put answers", table.put_takes(w), table.fails(w)) }
-                { line("A get answers", table.get_takes(r), table.fails(r)) }
+                if !props.has_slow_node {
+                    { line("A put answers", table.put_takes(w), table.fails(w)) }
+                    { line("A get answers", table.get_takes(r), table.fails(r)) }
+                }
             </dl>
         </>
     };

@@ -64,7 +64,9 @@ pub(super) fn staged_client<'a>(
 ) -> cards::Client {
     let mut central = staging.request.into_iter().chain(staging.other_writer(view));
     let is_aside = central.all(|own| own.request != op.request);
-    cards::Client { is_aside, walls: walls.to_vec(), ..clients::client(view, op, canvas) }
+    let duration = staging.duration.filter(|_| staging.request.is_some_and(|own| own.request == op.request));
+    let client = cards::Client { is_aside, walls: walls.to_vec(), ..clients::client(view, op, canvas) };
+    duration.into_iter().fold(client, clients::with_duration)
 }
 
 /// Draws the client of the scene's request and, if there is space, the client of the write that is shown with it. Returns the names

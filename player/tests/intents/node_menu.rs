@@ -1,0 +1,227 @@
+//! A slow node, a node that goes, and a fault during a request.
+
+use crate::moves::Move::{
+    self, Crash, Cut, Deselect, Get, Go, Put, PutVia, Rejoin, Remove, Repair, RestartEmpty, Select, Slide,
+    Slow, SpeedUp, Tab, Tokens, Try,
+};
+use crate::moves::caption;
+use crate::present::{begin, duration, film, ring_texts};
+use crate::sequences::after;
+use crate::{built_in, open};
+use ringside_core::{Key, NodeId};
+use ringside_player::Quorum::{R, W};
+use ringside_player::{Action, Past, Seek, Session};
+use ringside_scene::{Experiment, Selection, text};
+use ringside_sim::scenario::PLAYGROUND;
+
+const PUT: Move = Put("rice");
+
+/// The duration of the last request, as the page writes it.
+fn took(session: &Session) -> String {
+    let op = session.recording().trace().requests().last().expect("there was one");
+    text::rounded(op.end.as_ref().expect("it has ended").at.since(op.start))
+}
+
+#[track_caller]
+fn assert_has(session: &Session, wanted: &str) {
+    assert!(caption(session).contains(wanted), "{}", caption(session));
+}
+
+fn holds_rice(session: &Session, node: usize) -> bool {
+    let now = session.snapshot();
+    now.nodes[node]
+        .store
+        .get(&Key::new("cart"))
+        .is_some_and(|held| held.values().any(|it| it.as_str() == "rice"))
+}
+
+/// The playground half a second into a put.
+fn during_put() -> Session {
+    let mut session = after(&[Put("honey")]);
+    begin(&mut session, PUT);
+    (0..10).for_each(|_| assert!(session.frame(50.0)));
+    session
+}
+
+#[test]
+fn the_caption_and_the_card_tell_a_wait_and_its_cause() {
+    for (moves, cause) in [
+        (&[Slide(W, 3), Slow(2), PUT][..], "A waited for C."),
+        (&[Slide(R, 3), Slow(2), Get], "A waited for C."),
+        (&[Slow(2), PUT], "A did not have to wait for C."),
+        (&[Slide(W, 1), Slow(2), PUT], "A did not have to wait for another node."),
+        (&[Slide(W, 3), Slow(0), PUT], "the coordinator A is slow."),
+        (&[Slow(4), PutVia(4, "rice")], "E, which forwarded it, is slow."),
+        (&[Crash(2), Slide(W, 3), PUT], "A waited for C before it asked D."),
+    ] {
+        let session = after(moves);
+        assert_has(&session, &format!("It took {}: {cause}", took(&session)));
+        assert!(ring_texts(&session).contains(&took(&session)), "{moves:?}");
+    }
+    for moves in
+        [&[Slide(W, 3), PUT][..], &[Slow(2), SpeedUp(2), PUT], &[Slow(4), Remove(4), PUT], &[Crash(2), PUT]]
+    {
+        let session = after(moves);
+        assert!(
+            !caption(&session).contains(" ms") && !ring_texts(&session).contains(&took(&session)),
+            "{moves:?}"
+        );
+    }
+}
+
+#[test]
+fn a_slow_replica_delays_the_answer_on_screen_only_if_it_is_needed() {
+    for seed in 1..=10 {
+        let mut start = built_in(PLAYGROUND);
+        start.link.file = start.link.file.edited(|scenario| scenario.setup.seed = seed);
+        let [two, three] = [2, 3].map(|w| {
+            let mut session = open(&start, Past::default());
+            for next in [Slow(2), Slide(W, w)] {
+                film(&mut session, next);
+            }
+            let film = film(&mut session, PUT);
+            duration(&film[..film.iter().position(|(said, _)| said.contains("succeeded")).unwrap()])
+        });
+        assert!(three * 2 >= two * 3, "seed {seed}: {two} ms and {three} ms");
+    }
+}
+
+#[test]
+fn one_node_is_slow_at_a_time() {
+    let session = after(&[Slow(0), Slow(2)]);
+    assert_eq!(session.snapshot().nodes.iter().map(|node| node.slow).collect::<Vec<_>>(), [1, 1, 10, 1, 1]);
+    assert_eq!(session.notice(), Some("Only one node is slow at a time."));
+}
+
+#[test]
+fn a_slider_gives_both_durations() {
+    for (fault, lead) in [(Slow(2), "The last put would"), (Crash(2), "counting the fallback D. It would")] {
+        let actual = took(&after(&[fault, PUT]));
+        let other = took(&after(&[fault, Slide(W, 3), PUT]));
+        let wanted = format!("{lead} have taken {other} instead of {actual}, waiting for C.");
+        assert_has(&after(&[fault, PUT, Slide(W, 3)]), &wanted);
+    }
+    assert_has(&after(&[Slow(2), Slide(W, 3)]), "No put has been made since C slowed down.");
+}
+
+#[test]
+fn a_removal_rests_on_the_copies_that_moved() {
+    for node in 0..5 {
+        for before in [&[PUT][..], &[PUT, Crash(node)], &[Crash(node), PUT]] {
+            let mut session = after(before);
+            let film = film(&mut session, Remove(node));
+            assert!(
+                !session.snapshot().plan.has(NodeId(node)) && caption(&session).contains("moved"),
+                "{film:?}"
+            );
+            assert!(
+                film.iter().all(|(said, _)| !said.contains("uspic") && !said.contains("again")),
+                "{film:?}"
+            );
+            assert!(session.first_step_of_action().is_some(), "{film:?}");
+        }
+    }
+    let film = film(&mut after(&[Crash(2), PUT]), Remove(2));
+    assert!(film.iter().any(|(said, _)| said.contains("C is no longer a member")), "{film:?}");
+}
+
+#[test]
+fn a_removal_that_would_stall_or_leave_too_few_nodes_is_refused_with_the_remedy() {
+    for (moves, remedy) in [
+        (&[Crash(0)][..], "Restart A first."),
+        (&[Cut(0)], "Heal the network first."),
+        (&[Remove(0), Remove(1)], "Lower N, or add a node."),
+    ] {
+        let mut session = after(moves);
+        let before = session.bookmark();
+        let refusal = session.handle(Action::Remove(NodeId(2))).unwrap_err().to_string();
+        assert!(refusal.ends_with(remedy), "{refusal}");
+        assert_eq!(session.bookmark(), before);
+        assert_eq!(session.obstacle_to_removal().is_some(), moves.len() == 2);
+    }
+}
+
+#[test]
+fn a_former_member_is_neither_stale_nor_a_fault() {
+    for (gone, can_join) in [(&[Remove(2)][..], true), (&[Crash(2), Remove(2)], false)] {
+        let session = after(&[gone, &[PUT]].concat());
+        assert!(!ring_texts(&session).concat().contains("stale"), "{gone:?}");
+        assert_eq!(session.can_join(NodeId(2)), can_join);
+        assert_eq!(after(&[gone, &[Rejoin(2)]].concat()).snapshot().plan.has(NodeId(2)), can_join);
+        assert_has(&after(&[gone, &[PUT, Slide(R, 1)]].concat()), "a get can miss the latest put");
+    }
+    let add = [Try(Experiment::AddNode), Go(Seek::End)];
+    assert_has(&after(&[&add[..], &[Crash(5), Remove(5)], &add].concat()), "G has joined");
+}
+
+#[test]
+fn a_put_during_a_removal_follows_its_end() {
+    let mut session = after(&[Get]);
+    begin(&mut session, Remove(2));
+    film(&mut session, PUT);
+    assert!(session.can_join(NodeId(2)) && holds_rice(&session, 3));
+}
+
+#[test]
+fn an_empty_restart_counts_what_is_lost_and_regained() {
+    let keys = after(&[Get]).snapshot().nodes[1].store.len();
+    let wiped = [Crash(1), RestartEmpty(1)];
+    assert_has(&after(&wiped), &format!("It lost {keys} keys. A get restores one, a repair all."));
+    let read = after(&[&wiped[..], &[Get]].concat());
+    assert_has(&read, &format!("B still lacks {} keys.", keys - 1));
+    assert_eq!(read.offered_repair(&Selection::default()), Some(NodeId(1)));
+    assert_has(&after(&[&wiped[..], &[Repair(1)]].concat()), &format!("too, B regained {keys} keys."));
+}
+
+#[test]
+fn a_selected_node_holds_the_request_until_a_fault_or_the_end_of_the_selection() {
+    let whole = duration(&film(&mut during_put(), Move::Wait(0)));
+    for (next, is_reached) in [(Crash(2), false), (Deselect, true), (Go(Seek::Play), true)] {
+        let mut session = during_put();
+        let moment = session.time();
+        begin(&mut session, Select(2));
+        assert!(!session.frame(50.0) && session.time() == moment);
+        let film = film(&mut session, next);
+        assert_has(&session, "The put succeeded.");
+        assert_eq!(holds_rice(&session, 2), is_reached, "{next:?}");
+        assert!(!is_reached || duration(&film) == whole, "{film:?}");
+    }
+}
+
+#[test]
+fn after_a_pause_and_a_fault_the_messages_fly_on_and_rest_with_the_request() {
+    let mut session = during_put();
+    for next in [Go(Seek::Pause), Select(2), Crash(2), Deselect] {
+        begin(&mut session, next);
+        assert!(!session.playing(), "{next:?}");
+    }
+    let film = film(&mut session, Go(Seek::Play));
+    assert!(film[0].0.starts_with("C crashes.") && film[0].1 >= 1_000, "{film:?}");
+    assert_has(&session, "D stores it as a hint for C.");
+}
+
+#[test]
+fn the_path_is_at_the_acks_once_one_is_sent() {
+    let mut session = during_put();
+    while !holds_rice(&session, 1) && !holds_rice(&session, 2) {
+        assert!(session.frame(10.0));
+    }
+    assert_eq!(session.scene(&Selection::default(), |scene| scene.path().unwrap().current), 3);
+}
+
+#[test]
+fn only_a_coordinator_that_the_page_has_picked_gets_a_reason() {
+    let reason = "The client cannot reach A";
+    assert_has(&after(&[Cut(0), PUT]), reason);
+    assert!(!caption(&after(&[Cut(0), PutVia(2, "rice")])).contains(reason));
+}
+
+#[test]
+fn the_largest_share_falls_with_each_doubling_of_the_tokens() {
+    let mut session = after(&[Tab("rebalancing")]);
+    let shares = [1, 2, 4, 8, 16, 32, 64].map(|tokens| {
+        begin(&mut session, Tokens(tokens));
+        session.snapshot().plan.ring().balance().max_over_mean()
+    });
+    assert!(shares.is_sorted_by(|more, less| more > less), "{shares:?}");
+}

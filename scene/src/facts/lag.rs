@@ -1,0 +1,106 @@
+//! How long a successful request has taken, and whom it has waited for.
+
+use super::progress::Progress;
+use crate::View;
+use ringside_core::{Kind, NodeId, Span};
+use ringside_sim::{Act, Op, OpOutcome, Trace, What};
+
+/// Without a slow node, shorter durations differ by chance, and would suggest that a larger quorum can be faster.
+const LEAST_NOTABLE: Span = Span::from_millis(20);
+
+/// The duration of a successful request, with its cause.
+#[derive(Clone, Debug)]
+pub(crate) struct Lag {
+    pub(crate) took: Span,
+    pub(crate) coordinator: NodeId,
+    /// `None` if something else than a response has ended the request, such as the ack of a blocking read repair.
+    pub(crate) awaited: Option<Awaited>,
+    /// Whether a member was slow when the request ended.
+    pub(crate) has_slow_node: bool,
+}
+
+#[derive(Clone, Debug)]
+pub(crate) enum Awaited {
+    /// The coordinator's own copy was enough.
+    Nobody,
+    /// The quorum was met without these slow replicas.
+    NotSlow(Vec<NodeId>),
+    /// The node that the client asked, or the coordinator, is slow. So every message of the request is.
+    SlowHub(NodeId),
+    /// This node's response completed the quorum.
+    Node(NodeId),
+    /// The coordinator gave up on a replica, and the response of its fallback completed the quorum.
+    Silent { replica: NodeId, fallback: NodeId },
+}
+
+impl Lag {
+    /// `None` unless the request has succeeded by the view's position.
+    pub(crate) fn of(view: &View<'_>, op: &Op) -> Option<Self> {
+        let end = op.end_by(view.position).filter(|end| end.outcome == OpOutcome::Ok)?;
+        let slow = slow_members(view, end.position);
+        Some(Self {
+            took: end.at.since(op.start),
+            coordinator: op.coordinator?.0,
+            awaited: awaited(&View { position: end.position, ..*view }, op, &slow),
+            has_slow_node: !slow.is_empty(),
+        })
+    }
+
+    /// Whether the duration has a cause, and is not only luck.
+    pub(crate) fn is_notable(&self) -> bool {
+        self.has_slow_node || self.took >= LEAST_NOTABLE
+    }
+}
+
+/// The view is at the request's answer.
+fn awaited(view: &View<'_>, op: &Op, slow: &[NodeId]) -> Option<Awaited> {
+    let trace = view.trace();
+    let (coordinator, since) = op.coordinator?;
+    if view.position == op.start_at {
+        return Some(Awaited::Nobody);
+    }
+    let hub = [coordinator, op.via]
+        .into_iter()
+        .find(|node| is_slow(trace, *node, op.start_at))
+        .map(Awaited::SlowHub);
+    let What::Delivered(last) = trace.event(view.position)?.what else { return None };
+    let response = &trace.message(last).envelope;
+    if !matches!(response.message.kind(), Kind::WriteAck | Kind::ReadReply) {
+        return hub;
+    }
+    let slots = Progress::outline(view, op)?.slots;
+    let mut sent = op.sent.iter().map(|id| trace.message(*id));
+    let was_asked_at_once = sent.any(|it| it.sent_at == since && it.envelope.to == response.from);
+    if let Some(slot) = slots.iter().find(|slot| slot.fallback == Some(response.from) && !was_asked_at_once) {
+        return Some(Awaited::Silent { replica: slot.node, fallback: response.from });
+    }
+    let counted = &op.end.as_ref()?.replies;
+    let spared: Vec<NodeId> = slots.iter().map(|slot| slot.node).filter(|node| slow.contains(node)).collect();
+    let is_spared = !spared.is_empty() && !slow.iter().any(|node| counted.contains(node));
+    hub.or(Some(if is_spared { Awaited::NotSlow(spared) } else { Awaited::Node(response.from) }))
+}
+
+/// The members that are slow at a position.
+fn slow_members(view: &View<'_>, position: u64) -> Vec<NodeId> {
+    let mut slow = Vec::new();
+    for (node, factor) in slowdowns(view.trace(), position) {
+        slow.retain(|other| *other != node);
+        slow.extend((factor > 1 && view.snapshot.plan.has(node)).then_some(node));
+    }
+    slow
+}
+
+fn is_slow(trace: &Trace, node: NodeId, position: u64) -> bool {
+    slowdowns(trace, position).filter(|(of, _)| *of == node).last().is_some_and(|(_, factor)| factor > 1)
+}
+
+/// The nodes and the factors of the `slow` actions up to a position.
+fn slowdowns(trace: &Trace, position: u64) -> impl Iterator<Item = (NodeId, u32)> {
+    trace.acts().take_while(move |(at, _)| *at <= position).filter_map(|(_, event)| {
+        if let What::Act { act: Act::Slow { node, factor }, .. } = event.what {
+            Some((node, factor))
+        } else {
+            None
+        }
+    })
+}
