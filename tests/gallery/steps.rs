@@ -1,4 +1,5 @@
-//! Screenshots of every step of every lesson: at its start, after the answer, and after its task.
+//! Screenshots of every step of every lesson: at its start, after the answer, and after its task. Then those of the steps after a
+//! task that was skipped.
 
 use super::Gallery;
 use ringside_sim::ScenarioFile;
@@ -45,6 +46,19 @@ fn every_step_of_every_lesson() {
                 panel.get("button", "Do it for me").click();
                 page.next_frame();
                 take(step, "-done");
+            }
+        }
+        let Some(first_task) = lesson.stops.iter().position(|stop| stop.task.is_some()) else { continue };
+        page.open_raw("about:blank");
+        page.open(&site.url(&format!("#s={name}&stage=story")));
+        for number in 0..lesson.stops.len() {
+            let next = panel.get("button", "Next");
+            // A stop that waits for the task's request is never reached.
+            if next.exists() {
+                next.click();
+                if number > first_task {
+                    take(number + 1, "-skipped");
+                }
             }
         }
     }

@@ -37,27 +37,35 @@ pub(crate) const QUORUMS: &str = "quorum-overlap";
 
 /// The lessons after the essentials, by subject and in order.
 pub(crate) const DEEPER: [(&str, &[&str]); 4] = [
-    ("Consistency", &["unknown", "not-linearizable", "compare-and-set", "both-sides-say-ok", "same-sum"]),
+    ("Consistency", &["unknown", "not-linearizable", "compare-and-set", "both-sides-say-ok", "latency-and-staleness"]),
     (
         "Versions and deletes",
         &[
             "late-clock",
             "cart-item-returns",
             "deleted-data-comes-back",
-            "stale-tombstone",
-            "siblings-explode",
-            "truncated-clock-zombie",
+            "sibling-explosion",
+            "vector-truncation",
         ],
     ),
     (
         "Operating a cluster",
-        &["two-replicas", "a-node-joins", "who-says-it-is-down", "near-or-everywhere", "one-site-is-gone"],
+        &["two-replicas", "pending-replica", "one-way-links", "near-or-everywhere", "one-site-is-gone"],
     ),
-    ("Puzzles", &["puzzle-lost-bread", "puzzle-vanished-eggs"]),
+    ("Puzzle", &["puzzle-lost-bread"]),
 ];
 
-/// Scenarios that only links and embeds open, each with its successor.
-const SUPERSEDED: [(&str, &str); 12] = [
+/// Lessons that were rewritten under a new name. Progress in the old one counts for the new one.
+pub(crate) const REWRITTEN: [(&str, &str); 5] = [
+    ("who-says-it-is-down", "one-way-links"),
+    ("siblings-explode", "sibling-explosion"),
+    ("truncated-clock-zombie", "vector-truncation"),
+    ("a-node-joins", "pending-replica"),
+    ("same-sum", "latency-and-staleness"),
+];
+
+/// Further scenarios that only links and embeds open, each with the one that covers its subject.
+const SUPERSEDED: [(&str, &str); 14] = [
     ("playground", PLAYGROUND),
     ("consistent-hashing", "hash-ring"),
     ("virtual-nodes", "load-balance"),
@@ -70,6 +78,8 @@ const SUPERSEDED: [(&str, &str); 12] = [
     ("siblings", "vector-clocks"),
     ("anti-entropy", "merkle-repair"),
     ("merkle-trees", "merkle-repair"),
+    ("stale-tombstone", "deleted-data-comes-back"),
+    ("puzzle-vanished-eggs", "late-clock"),
 ];
 
 /// The built-in scenario of that name; `None` if there is none.
@@ -91,7 +101,7 @@ pub(crate) fn stops(name: &str) -> usize {
 
 /// The successor of a superseded scenario; any other name is returned unchanged.
 fn current(name: &str) -> &str {
-    SUPERSEDED.iter().find(|(old, _)| *old == name).map_or(name, |(_, new)| new)
+    SUPERSEDED.iter().chain(&REWRITTEN).find(|(old, _)| *old == name).map_or(name, |(_, new)| new)
 }
 
 /// The lessons of the index, in order.
@@ -180,8 +190,16 @@ mod tests {
         let titles: std::collections::BTreeSet<String> =
             listed(None).into_iter().map(|(_, title)| title).collect();
         assert_eq!(titles.len(), listed(None).len());
-        assert_eq!(titles.len(), scenario::builtins().count() - SUPERSEDED.len());
+        assert_eq!(titles.len(), scenario::builtins().count() - SUPERSEDED.len() - REWRITTEN.len());
         assert!(listed(Some("stale-read")).iter().any(|(name, _)| name == "stale-read"));
+    }
+
+    #[test]
+    fn no_lesson_recommends_a_scenario_that_the_index_lacks() {
+        let unlisted = scenario::builtins().filter(|(name, _)| lessons().all(|listed| listed != *name));
+        for quoted in unlisted.map(|(name, _)| format!("“{}”", title(name))) {
+            assert_eq!(lessons().find(|name| scenario::builtin(name).unwrap().contains(&quoted)), None, "{quoted}");
+        }
     }
 
     #[test]
@@ -189,7 +207,7 @@ mod tests {
         assert_eq!(lesson_after("write-path"), Some(QUORUMS));
         assert_eq!(lesson_after("stale-read"), Some("read-path"), "as from its successor");
         assert_eq!(lesson_after("gossip"), Some("design-cart"));
-        assert_eq!(lesson_after("puzzle-vanished-eggs"), None);
+        assert_eq!(lesson_after("puzzle-lost-bread"), None);
         assert_eq!(
             [Some(QUORUMS), Some("stale-read"), None].map(place),
             ["Lesson 4 of 10", "Lesson", "Lesson"]

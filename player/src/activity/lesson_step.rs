@@ -1,15 +1,15 @@
 //! What a step of a lesson shows, given the reader's answers. The page and embeds only lay it out.
 
 use super::answers::Answers;
+use super::task_button::task_button;
 use crate::deck::Deck;
 use crate::run::verdicts::Verdicts;
-use crate::run::{Run, label};
+use crate::run::Run;
 use ringside_core::{Key, NodeId};
-use ringside_scene::{Selection, text};
+use ringside_scene::Selection;
 use ringside_sim::lesson::{Deed, Question, Stop, Task, Way};
 use ringside_sim::look::Words;
-use ringside_sim::vocabulary::SETTINGS;
-use ringside_sim::{Act, Operation, Recording};
+use ringside_sim::Act;
 
 /// The current step of a lesson.
 #[derive(Clone, Debug)]
@@ -176,11 +176,6 @@ pub(crate) fn nodes_to_select<'a>(run: &'a Run, answers: &Answers) -> Option<&'a
     wanted_nodes(stop).filter(|nodes| !answers.has_picked(number, nodes))
 }
 
-/// The label of the button for one action of a task.
-pub(crate) fn task_button(recording: &Recording, act: &Act) -> String {
-    text::capital(&describe(recording, act))
-}
-
 /// Adds the current key to a selection, and flags what the picture must hide so as not to reveal an answer. `typed` is the key to show
 /// before the first request.
 pub(crate) fn complete_selection(
@@ -211,6 +206,9 @@ pub(crate) fn complete_selection(
         let mut begun = requests.iter().take_while(|op| op.start_at <= run.position());
         let is_unknown = selection.key.as_ref().is_some_and(|key| begun.all(|op| op.key != *key));
         selection.asked = asks && (is_unknown || is_left_to_stops);
+        // The verdict on a get names its cause, which may be the node to select.
+        let latest = requests.iter().rfind(|op| op.start_at <= run.position());
+        selection.quiz |= asks && run.stop_here().is_some() && latest.is_some_and(|op| !op.kind.is_write());
     }
     selection
 }
@@ -230,33 +228,6 @@ fn has_open_question(number: usize, stop: &Stop, answers: &Answers) -> bool {
 /// The nodes that a stop's task asks the reader to select.
 pub(crate) fn wanted_nodes(stop: &Stop) -> Option<&[NodeId]> {
     if let Way::Select(nodes) = &stop.task.as_ref()?.way { Some(nodes) } else { None }
-}
-
-/// An action of a task in words, in lower case.
-fn describe(recording: &Recording, act: &Act) -> String {
-    /// The most letters of a value on a button.
-    const LETTERS: usize = 24;
-    let setup = recording.setup();
-    if let Act::Operation(Operation { via, key, kind, client, .. }) = act {
-        let value = kind
-            .value()
-            .map(|value| format!(" = {}", text::clipped(value.as_str(), LETTERS)))
-            .unwrap_or_default();
-        return format!("{} {key}{value} as {client} via {}", kind.name(), setup.name(*via));
-    }
-    if let Act::Set(change) = act {
-        return format!(
-            "switch to {}",
-            text::list(SETTINGS.iter().filter_map(|setting| setting.said(change)).collect())
-        );
-    }
-    let label = label(recording, act);
-    let (Act::Hold(matcher) | Act::Release(matcher) | Act::Drop { matcher, .. }) = act else { return label };
-    let end = |word, node: Option<NodeId>| {
-        node.map(|node| format!(" {word} {}", setup.name(node))).unwrap_or_default()
-    };
-    let kind = matcher.kind.map(|kind| format!(" {}", text::kind(kind))).unwrap_or_default();
-    format!("{label}{kind} messages{}{}", end("from", matcher.from), end("to", matcher.to))
 }
 
 /// The response to a choice, from 1, in the author's words.

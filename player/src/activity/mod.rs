@@ -7,6 +7,7 @@ pub(crate) mod answers;
 pub(crate) mod challenge;
 pub(crate) mod guide;
 pub(crate) mod lesson_step;
+pub(crate) mod task_button;
 pub(crate) mod topic;
 pub(crate) mod workbench;
 

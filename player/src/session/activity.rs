@@ -1,6 +1,7 @@
 //! What a host reads of the visitor's activity: the playground's guide, the workbench, a lesson, a topic or a challenge.
 
 use super::Session;
+use crate::activity::task_button::task_button;
 use crate::actions::branches;
 use crate::actions::seek::{self, Seek};
 use crate::activity::answers::Answers;
@@ -171,7 +172,7 @@ impl Session {
 
     /// The label of the button for one action of a task.
     pub fn task_button(&self, act: &Act) -> String {
-        lesson_step::task_button(self.recording(), act)
+        task_button(self.recording(), act)
     }
 
     /// Adds the current key to a selection, and flags what the picture must hide so as not to reveal an answer. `typed` is the key to show

@@ -12,7 +12,7 @@ fn course() -> Vec<(&'static str, Session)> {
     let all = builtins().map(|(name, _)| (name, open(name)));
     let course: Vec<_> =
         all.filter(|(_, session)| !session.recording().file().takeaways().is_empty()).collect();
-    assert_eq!(course.len(), 13);
+    assert_eq!(course.len(), 18);
     course
 }
 
@@ -120,6 +120,30 @@ fn the_pictures_have_the_numbers_and_outcomes_that_the_texts_give() {
         let (_, shown) = picture(&session);
         assert!(facts.iter().all(|fact| shown.contains(fact)), "{name}, stop {number}: {shown}");
     }
+}
+
+#[test]
+fn the_deeper_lessons_draw_what_their_texts_turn_on() {
+    let drawn = |name: &str, number: usize| {
+        let mut session = open(name);
+        session.send(Seek::Stop(number));
+        let room = Size { width: 900.0, height: 520.0 };
+        let view = session.staged_view(&Selection::default());
+        let marks = session.pair(|pair| pair.marks(view, room));
+        words(&marks.unwrap_or_else(|| look(&session, |scene| view.marks(scene, room)))).collect::<Vec<_>>().join("\n")
+    };
+    assert_eq!([1, 4].map(|number| drawn("one-way-links", number).matches('?').count()), [0, 8]);
+    let plain = drawn("sibling-explosion", 0);
+    assert!(plain.lines().filter(|text| *text == "[A:2]").count() == 2 && !plain.contains('+'), "{plain}");
+    let truncated = drawn("vector-truncation", 1);
+    assert!(truncated.contains("[B:1, C:1]") && !truncated.contains("[A:1, B:1, C:1]"), "{truncated}");
+    assert!(drawn("cart-item-returns", 0).contains("laptop"));
+    assert!(drawn("both-sides-say-ok", 2).contains("misses “milk, bread”"));
+
+    let charts = drawn("latency-and-staleness", 2);
+    let counts = charts.lines().filter_map(|text| text.strip_prefix("Stale gets: ")?.split_once(" of "));
+    let stale: Vec<u32> = counts.map(|(stale, _)| stale.parse().unwrap()).collect();
+    assert!(stale[0] > 0 && stale[1] > 2 * stale[0], "{charts}");
 }
 
 /// The stage of a lesson at 390 × 664.

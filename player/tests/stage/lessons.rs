@@ -2,6 +2,7 @@
 
 use crate::common::{FRAME, Visit, look, open};
 use ringside_player::{Action, Seek};
+use ringside_scene::Selection;
 use ringside_sim::scenario::builtins;
 
 #[test]
@@ -43,4 +44,26 @@ fn each_stop_shows_the_view_of_its_mechanism() {
         }
         assert_eq!(views.join(" "), expected, "{name}");
     }
+}
+
+#[test]
+fn the_button_of_a_task_says_what_it_does() {
+    for (name, number, label) in [
+        ("who-says-it-is-down", 2, "Cut the link from A to B"),
+        ("late-clock", 3, "Set B’s clock 10 s ahead"),
+        ("a-node-joins", 3, "Add F"),
+    ] {
+        let mut session = open(name);
+        session.send(Seek::Stop(number));
+        assert_eq!(session.current_step(session.answers()).unwrap().task.unwrap().actions[0].1, label);
+    }
+}
+
+#[test]
+fn the_verdict_on_a_get_waits_for_the_selection_of_its_cause() {
+    let mut session = open("puzzle-vanished-eggs");
+    session.send(Seek::Stop(1));
+    assert!(session.selection(&Selection::default()).quiz);
+    session.send_still(Action::SolveTask(1));
+    assert!(!session.selection(&Selection::default()).quiz);
 }

@@ -44,14 +44,14 @@ impl StepsSoFar {
         });
         let mut left = Recording::open(file, Vec::new());
         let comparison = Comparison::new(&mut left, 0, Some(versus))?;
-        let [spot, _] = comparison.spots(&left, Progress::at(comparison.point()));
+        let [spot, _] = comparison.spots(&left, shown(&comparison, view));
         Ok(Self { story: Story::of(&left), snapshot: left.snapshot(spot.position), comparison, left, view })
     }
 
     /// Calls `look` with both sides at the stop that shows their difference, or best shows that there is none.
     pub fn show<T>(&self, look: impl FnOnce(&Pair<'_>) -> T) -> T {
         let recording = &self.left;
-        let progress = Progress::at(self.comparison.point());
+        let progress = shown(&self.comparison, self.view);
         let [spot, _] = self.comparison.spots(recording, progress);
         let selection = &Selection::default();
         let view =
@@ -64,4 +64,9 @@ impl StepsSoFar {
             })
         })
     }
+}
+
+/// The moment at which both sides are drawn. Charts sum up all requests, so they wait for the last one.
+fn shown(comparison: &Comparison, view: Option<StageView>) -> Progress {
+    Progress::at(if view == Some(StageView::CHARTS) { comparison.last() } else { comparison.point() })
 }

@@ -28,6 +28,11 @@ const NEWER: &[(&str, &str)] = scenarios![
     "two-replicas",
     "compare-and-set",
     "cart-item-returns",
+    "one-way-links",
+    "sibling-explosion",
+    "vector-truncation",
+    "pending-replica",
+    "latency-and-staleness",
     "five-nodes",
     "design-cart",
     "design-account",
@@ -51,12 +56,12 @@ pub(crate) const OLDER: &[(&str, &str)] = scenarios![
     "late-clock",
     "anti-entropy" in "superseded",
     "deleted-data-comes-back",
-    "who-says-it-is-down",
-    "a-node-joins",
+    "who-says-it-is-down" in "superseded",
+    "a-node-joins" in "superseded",
     "stale-tombstone",
-    "siblings-explode",
-    "truncated-clock-zombie",
-    "same-sum",
+    "siblings-explode" in "superseded",
+    "truncated-clock-zombie" in "superseded",
+    "same-sum" in "superseded",
     "near-or-everywhere",
     "one-site-is-gone",
     "puzzle-lost-bread",
@@ -99,6 +104,7 @@ const EARLIER: &[(&str, &str)] = scenarios![
     "read-path" in "earlier/a533a42d",
     "merkle-repair" in "earlier/a533a42d",
     "five-nodes" in "earlier/505f03a6",
+    "cart-item-returns" in "earlier/d2445f47",
 ];
 
 /// The earlier editions of the built-in scenario of that name.
@@ -146,6 +152,7 @@ mod tests {
             "#v1.p.AQlyZWFkLXBhdGjrvuu6BwAAAAEAAAAAZAEBQQoBAUIeAQFDMgEBREYBAUVaAwRjYXJ0YwUEY2FydARtaWxrD_sMHlE",
             "#v1.d.LY7LDcIwEESzxLkgBTqgAw7QAd8i4OTYG8eKnY0cI8GdiigCUQwlcCC2c1i9_WhmFkqLrjW4dthz7b6f92uRZRmMlUmA3RxgvwI4bAGOZ4DTJWeCOy_YLC9ix6w2bcE6bhE2BTO6awOF9o_AmkgGVoZUoOdDvHu8-0BJ5AIbSvqKKOm5i7qeBp9oTPRDjHvJ_ZSX7hKTr9J1nEXDIy12t5ink7-a_uy5Grl8_q7lHw",
             "#v1.p.AQpmaXZlLW5vZGVzuJrm2wYAAAABAAAAAGQBAUEKAQFCHgEBQzIBAURGAQFFWgMEY2FydGMEAgMFBGNhcnQEbWlsaw_tt3qb",
+            "#v1.p.ARFjYXJ0LWl0ZW0tcmV0dXJuc5uxz5UJAAAAAQAAAABkAQFBCgEBQh4BAUMyAQFERgEBRVoDBGNhcnRj8ylG_Q",
         ];
         assert_eq!(links.len(), super::EARLIER.len());
         for (link, (name, file)) in links.into_iter().zip(super::EARLIER) {

@@ -31,7 +31,8 @@ impl Progress {
     }
 
     pub(crate) fn of(&self, name: &str) -> Option<Reached> {
-        self.0.iter().find(|(known, _)| known == name).map(|(_, reached)| *reached)
+        let stored = |name: &str| self.0.iter().find(|(known, _)| known == name).map(|(_, reached)| *reached);
+        stored(name).or_else(|| stored(scenarios::REWRITTEN.iter().find(|(_, new)| *new == name)?.0))
     }
 
     /// Notes where the visitor is. A lesson that is done stays done.
@@ -71,6 +72,14 @@ mod tests {
             Progress::read("{\"a\":1}\ngossip 0\nread-path -1\nhash-ring done").to_string(),
             "hash-ring done\n"
         );
+    }
+
+    #[test]
+    fn progress_in_a_rewritten_lesson_counts_for_its_successor() {
+        let mut progress = Progress::read("same-sum done\na-node-joins 2\n");
+        assert_eq!(progress.of("pending-replica"), Some(Reached::Step(2)));
+        progress.note("latency-and-staleness", Reached::Step(1));
+        assert_eq!(progress.of("latency-and-staleness"), Some(Reached::Done));
     }
 
     #[test]

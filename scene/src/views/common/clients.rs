@@ -199,7 +199,7 @@ fn largest_form(view: &View<'_>, op: &Op, Verbosity { letters, shape }: Verbosit
         let found =
             [view.word("not found"), view.say_number("{n} siblings", 2)].into_iter().chain(longest.clone());
         answers.extend(found.map(|words| Line::Answer(format!("✕ {words}"))));
-        remark = Some(Line::Remark(view.say("misses {value}", &[&longest.unwrap_or_default()])));
+        remark = Some(Line::Remark(view.say("misses {value}", &[&longest.as_deref().map(text::typed).unwrap_or_default()])));
     }
     // A card shows one answer and is as wide as its widest line, so only the longest possible answer matters.
     let answer = answers.into_iter().max_by_key(|line| text::cells(line.words()));
@@ -324,7 +324,7 @@ pub(crate) fn missed(view: &View<'_>, get: &Op, letters: usize) -> Option<String
     let OpKind::Put(value) = &write.kind else {
         return view.has_word_like("misses the delete", "stale").then(|| view.word("misses the delete"));
     };
-    let value = text::visible(&shorten::value(view.trace(), value.as_str(), letters));
+    let value = text::typed(&shorten::value(view.trace(), value.as_str(), letters));
     view.has_word_like("misses {value}", "stale").then(|| view.say("misses {value}", &[&value]))
 }
 

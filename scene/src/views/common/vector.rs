@@ -8,13 +8,14 @@ use crate::facts::versions::writes;
 use crate::facts::versions::{MOST_VERSIONS, Version};
 use crate::narration::text;
 use crate::story::detail::{Detail, Hidden};
-use ringside_core::{Actor, Dot, VersionVector};
+use ringside_core::{Actor, Dot, Siblings, VersionVector, Versions};
 use ringside_sim::Op;
 
 pub(crate) const LETTERING: Lettering = left(12.5).mono();
 
 /// A version's vector: `[A:2, B:1]` if its dot directly follows its context. That notation implies that the writer saw every
 /// earlier write of the key by these nodes, so a dot after a gap is written separately: `[B:1] + A:2`.
+#[derive(Clone)]
 pub(crate) struct Vector {
     /// The text of each entry, such as `A:2`, and whether the replicas' vectors have lost that entry, as by truncation.
     entries: Vec<(String, bool)>,
@@ -74,6 +75,19 @@ impl Vector {
             raised,
             restarted,
         }
+    }
+
+    /// The one vector that several siblings share under plain version vectors. A dot for each would show more than the replicas know.
+    pub(crate) fn shared(view: &View<'_>, siblings: &Siblings, name: fn(&View<'_>, Dot) -> String) -> Option<Self> {
+        let clock = siblings.clock();
+        (view.snapshot.config.versions == Versions::Plain && siblings.versions().len() > 1).then(|| Self {
+            entries: clock.iter().map(|entry| (name(view, entry), false)).collect(),
+            dot: None,
+            timestamp: None,
+            counters: clock.clone(),
+            raised: String::new(),
+            restarted: clock.iter().map(|entry| entry.actor).find(|actor| actor.boot > 0),
+        })
     }
 
     /// The vector or timestamp itself, or an empty text if the author hides that detail.

@@ -104,7 +104,7 @@ impl<'a> Replicas<'a> {
         let note = match held[..] {
             [] => return true,
             _ if held.iter().any(|(write, _)| is_hint(write)) => Some((self.view.word("hint"), NOTE)),
-            [(_, only)] => Some((only.vector.text(), NOTE.mono())),
+            [(write, only)] => Some((self.clock_at(node, write, only), NOTE.mono())),
             _ => None,
         };
         let chips = || held.iter().map(|(_, card)| Chip::new(&card.value, VALUE_FONT_SIZE));
@@ -135,6 +135,17 @@ impl<'a> Replicas<'a> {
         }
         canvas.draw_all(note);
         true
+    }
+
+    /// The clock of a node's only version, as that node stores it. The version's card may also have entries that were truncated, or a
+    /// plain vector that it shares on another node.
+    fn clock_at(&self, node: NodeId, write: &Write<'_>, card: &Card) -> String {
+        let now = self.view.snapshot;
+        let has_own_vector = now.config.versions == Versions::Plain && !self.hidden.has(Detail::Vectors);
+        match now.nodes[node.index()].store.get(&write.op.key).filter(|_| has_own_vector) {
+            Some(copy) => wording::vector(self.view, copy.clock()),
+            None => card.vector.clone().without_forgotten().text(),
+        }
     }
 
     /// Draws the client, its request and the answer inside the ring, with an arrow between the client and its coordinator.

@@ -104,7 +104,7 @@ fn Sides(props: &SidesProps) -> Html {
     let cancel = props.close.reform(|_: MouseEvent| ());
     html! {
         <div id={PANEL} class="sides" {onkeydown}>
-            <p class="quiet">{ "Choose one side, here or in the ring; all others are the other side." }</p>
+            <p class="quiet">{ "Choose one side, here or in the ring." }</p>
             <div class="side-nodes" role="group" aria-label="One side of the partition">{ for shown.map(toggle) }</div>
             <div class="buttons">
                 <button ref={cut_button} type="button" class="primary" onclick={cut}>{ "Cut" }</button>

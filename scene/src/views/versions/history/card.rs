@@ -12,7 +12,7 @@ use crate::facts::writes::{Fate, Write};
 use crate::narration::{label, shorten, text};
 use crate::story::detail::{Detail, Hidden};
 use crate::views::common::vector::Vector;
-use ringside_core::{NodeId, RequestId};
+use ringside_core::{Dot, NodeId, RequestId};
 
 const VALUE: Lettering = left(13.0).mono().bold();
 const CLIENT: Lettering = left(11.5);
@@ -93,9 +93,9 @@ impl Card {
         width: f64,
         hidden: Hidden,
     ) -> Vec<Self> {
-        let mut vectors = Vector::all(view, &versions.shown, text::dot);
+        let mut vectors = self::vectors(view, versions, writes, text::dot);
         if vectors.iter().any(|vector| vector.width() > width * WIDEST_VECTOR) {
-            vectors = Vector::all(view, &versions.shown, text::dot_label);
+            vectors = self::vectors(view, versions, writes, text::dot_label);
         }
         let card = |((version, write), vector): ((&Version, &Write<'_>), Vector)| {
             let value = match &version.value {
@@ -229,4 +229,14 @@ impl Card {
             canvas.pin(Pinned::Request(self.request), Rect::point(Point::new(x, rect.top() + 1.0)));
         }
     }
+}
+
+/// The vector of each version. Siblings with a plain vector get that of the holder that has the most of them.
+fn vectors(view: &View<'_>, versions: &Versions, writes: &[Write<'_>], name: fn(&View<'_>, Dot) -> String) -> Vec<Vector> {
+    let shared = |write: &Write<'_>| {
+        let copies = write.held_by.iter().filter_map(|node| view.snapshot.nodes[node.index()].store.get(&write.op.key));
+        Vector::shared(view, copies.max_by_key(|copy| copy.versions().len())?, name)
+    };
+    let own = Vector::all(view, &versions.shown, name);
+    own.into_iter().zip(writes).map(|(own, write)| shared(write).unwrap_or(own)).collect()
 }
