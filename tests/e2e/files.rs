@@ -77,10 +77,10 @@ fn a_file_is_dropped_on_the_page_and_a_refused_one_is_a_warning() {
     page.button("Play").wait();
     page.wait_until(
         "it stands out",
-        "getComputedStyle(document.querySelector('[role=status] .warning')).borderLeftWidth === '3px'",
+        "getComputedStyle(document.querySelector('.status .warning')).borderLeftWidth === '3px'",
     );
     visit.move_by("Step forward");
-    page.wait_until("it is gone", "!document.querySelector('[role=status] .warning')");
+    page.wait_until("it is gone", "!document.querySelector('.status .warning')");
 
     drag("drop", b"ringside = 1\ntitle = \"Mine\"\n");
     visit.wait_moment("my own run", |now| now.of == 0);

@@ -63,14 +63,14 @@ fn the_first_screen_says_what_it_is_and_goes_on_by_itself_unless_motion_is_reduc
 fn next_steps_through_stills_and_the_live_run_takes_over_at_that_step() {
     let visit = loading("no-preference");
     let page = &visit.page;
-    let mut captions = vec![page.status().text()];
+    let mut captions = vec![visit.caption()];
     for _ in 0..6 {
         page.button("Next").click();
-        captions.push(page.status().text());
+        captions.push(visit.caption());
     }
     page.button("Step back").click();
     assert!(
-        captions[5].starts_with("Bob gets cart.") && page.status().text() == captions[5],
+        captions[5].starts_with("Bob gets cart.") && visit.caption() == captions[5],
         "{captions:#?}"
     );
     assert_eq!(page.execute("return [...document.querySelectorAll('.stage > .figure')].filter((it) => getComputedStyle(it).display !== 'none').length", &[]), 1);

@@ -137,7 +137,7 @@ fn a_swipe_that_scrolls_changes_nothing() {
     let keeps = |selector: &str| {
         page.wait_until("it is there", &format!("document.querySelector('{selector}')"));
         let count = format!("return document.querySelectorAll('{selector}').length");
-        let state = || (visit.moment(), page.status().text(), page.execute(&count, &[]));
+        let state = || (visit.moment(), visit.caption(), page.execute(&count, &[]));
         let before = state();
         for swipe in SWIPES_UP {
             Hand::stroke(page, from, swipe);

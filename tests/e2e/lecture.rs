@@ -120,3 +120,31 @@ fn a_drag_and_a_click_hit_their_places_on_the_enlarged_stage() {
     visit.wait_selected("B", "up");
     page.assert_no_errors();
 }
+
+#[test]
+#[ignore = "needs dist/ and Chromium: cargo xtask test"]
+fn a_lecture_says_where_it_ends_and_goes_back_one_step_from_there() {
+    for fragment in ["", "#s=sloppy-quorum&stage=story", "#topic=quorum-overlap"] {
+        let visit = Visit::to(fragment);
+        let page = &visit.page;
+        page.button("More").click();
+        page.button("Lecture mode").click();
+        let slide = || {
+            let script = "return [...document.querySelectorAll('.lecture-words, #app .sentence')].map((it) => it.textContent).join()";
+            page.execute(script, &[]).to_string()
+        };
+        let mut slides = vec![slide()];
+        while page.button("Next").attribute("aria-disabled").is_none() {
+            assert!(slides.len() < 20, "{slides:#?}");
+            page.press(keys::PAGE_DOWN);
+            slides.push(slide());
+        }
+        assert!(!fragment.is_empty() || !slides.concat().contains("Your turn"), "{slides:#?}");
+        page.press(keys::PAGE_DOWN);
+        page.status().wait_text("This is the end.");
+        assert_eq!(Some(slide()), slides.pop());
+        page.press(keys::PAGE_UP);
+        assert_eq!(Some(slide()), slides.pop());
+        page.assert_no_errors();
+    }
+}

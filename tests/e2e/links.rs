@@ -7,7 +7,7 @@ use super::visit::Visit;
 fn is_usable(visit: &Visit, fragment: &str) {
     let page = &visit.page;
     assert_eq!(page.all("main").count(), 1, "{fragment}");
-    let status = page.status().text();
+    let status = visit.caption();
     let notices = ["There is no scenario", "damaged", "cannot be opened", "is not a time"];
     assert!(notices.iter().any(|notice| status.contains(notice)), "{fragment}: {status}");
     assert!(status.len() < 1_000, "{fragment}: a notice is short, not {} bytes", status.len());
@@ -47,7 +47,7 @@ fn a_link_that_cannot_be_opened_leaves_a_page_that_works() {
         visit.page.open_raw(&visit.site.url("#s=sandbox"));
         visit.wait_moment("the sandbox", |now| now.of == 0);
         visit.page.open_raw(&visit.site.url(fragment));
-        visit.page.poll(|| match visit.page.status().text() {
+        visit.page.poll(|| match visit.caption() {
             text if ["There is no scenario", "damaged", "cannot be opened", "is not a time"]
                 .iter()
                 .any(|part| text.contains(part)) =>

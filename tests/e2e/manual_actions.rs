@@ -161,7 +161,7 @@ fn what_takes_long_is_said_to_be_busy_before_it_is_done() {
     visit.wait_moment("the run is long", |now| now.of > 3_000);
     page.execute(
         "window.said = [];
-         const status = document.querySelector('[role=status]');
+         const status = document.querySelector('.narration .status');
          new MutationObserver(() => said.push(status.textContent + document.querySelector('main').ariaBusy))
              .observe(status, {childList: true, characterData: true, subtree: true});",
         &[],

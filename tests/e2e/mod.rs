@@ -45,6 +45,7 @@ mod scale;
 mod scenarios;
 mod settings;
 mod small_windows;
+mod speech;
 mod stages;
 mod steps;
 mod structure;

@@ -54,7 +54,7 @@ fn of_a_thousand_nodes_only_those_that_matter_are_elements() {
 fn a_large_ring_is_laid_out_after_the_page_has_said_so() {
     let visit = Visit::to("#s=sandbox");
     let page = &visit.page;
-    let said = "const said = window.said = [], status = document.querySelector('[role=status]');
+    let said = "const said = window.said = [], status = document.querySelector('.narration .status');
       new MutationObserver(() => said.push(status.textContent)).observe(status, {childList: true, characterData: true, subtree: true});";
     page.execute(said, &[]);
     page.get("spinbutton", "Nodes, exact number").set_value("600");

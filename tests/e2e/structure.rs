@@ -24,8 +24,8 @@ fn is_sound(visit: &Visit, when: &str) {
         assert_eq!(page.region(name).count(), 1, "{when}: region {name}");
     }
     assert_eq!(count("[role=status]"), 1, "{when}");
-    assert_eq!(page.region("Narration").all("status").count(), 1, "{when}");
-    assert_ne!(page.status().text().trim(), "", "{when}: the status says something");
+    page.wait_until("something is announced", "document.querySelector('[role=status]').textContent !== ''");
+    assert_ne!(visit.caption().trim(), "", "{when}: the status says something");
     for (selector, why) in NEVER {
         assert_eq!(count(selector), 0, "{when}: {selector}: {why}");
     }
@@ -41,12 +41,12 @@ fn the_page_is_sound_from_the_beginning_to_the_end() {
     let visit = Visit::to("#s=a-replica-is-down");
     let page = &visit.page;
     is_sound(&visit, "at the beginning");
-    let start = page.status().text();
+    let start = visit.caption();
     for button in ["Step back", "To start"] {
         page.button(button).click();
         page.status().wait_text("beginning");
     }
-    assert_ne!(page.status().text(), start);
+    assert_ne!(visit.caption(), start);
     visit.move_by("Step forward");
     is_sound(&visit, "after a step");
     visit.to_end();

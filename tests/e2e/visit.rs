@@ -114,6 +114,11 @@ impl Visit {
         list
     }
 
+    /// The caption and the status line as they are now. The live region has them only after a pause.
+    pub(crate) fn caption(&self) -> String {
+        text(&self.page.execute("return document.querySelector('#app .narration .status').innerText", &[]))
+    }
+
     /// The link that `Share` offers.
     #[track_caller]
     pub(crate) fn link(&self) -> String {

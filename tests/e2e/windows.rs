@@ -73,7 +73,7 @@ fn the_sliders_are_in_view_with_the_caption_that_asks_for_them() {
     for (window, scrolls) in [(PHONE, false), ((360, 640), true), ((320, 480), true), ((750, 342), false)] {
         page.resize_to(window);
         page.execute("scrollTo(0, 0)", &[]);
-        while !page.status().text().starts_with("Your turn") {
+        while !visit.caption().starts_with("Your turn") {
             page.button("Next").click();
         }
         page.next_frame();
@@ -123,7 +123,7 @@ fn a_vertical_swipe_from_a_slider_only_scrolls_and_a_tap_or_a_drag_sets_it() {
         page.status().wait_text("R = 3");
     }
 
-    let state = || (visit.moment(), page.status().text(), page.slider("N").value());
+    let state = || (visit.moment(), visit.caption(), page.slider("N").value());
     let before = state();
     for name in ["N", "Timeline"] {
         for swipe in SWIPES_UP {

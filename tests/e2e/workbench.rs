@@ -150,7 +150,7 @@ fn one_status_speaks_and_is_never_empty() {
     let page = &visit.page;
     let status = || {
         assert_eq!(count(page, "#app [role=status]"), 1);
-        text_of(page, "[aria-label=Narration] [role=status]")
+        text_of(page, "[aria-label=Narration] .status")
     };
     assert_ne!(status(), "");
     for name in ["Step back", "Put", "Step forward", "To end", "Step forward", "Undo", "Undo", "Start over"] {

@@ -58,8 +58,8 @@ pub(crate) fn use_transport_keys(page: &Page) {
 
 fn is_for_transport(event: &KeyboardEvent) -> bool {
     let free = match event.key().as_str() {
-        " " => "body, .narration",
-        "ArrowLeft" | "ArrowRight" => "body, .narration, :is(button, a, summary):not(dialog *, .menu *)",
+        " " => "body, h2, .narration",
+        "ArrowLeft" | "ArrowRight" => "body, h2, .narration, :is(button, a, summary):not(dialog *, .menu *)",
         _ => return false,
     };
     let is_modified = event.ctrl_key() || event.meta_key() || event.alt_key();
@@ -84,7 +84,7 @@ fn act(page: &Page, key: &str, shift: bool) -> bool {
         "arrowup" => select_message(page, false),
         "p" if page.mode() == Mode::Workbench => shortcuts::partition(page),
         "?" => page.dispatch(UiAction::Show(OpenDialog::Help)),
-        "escape" => {
+        "escape" if page.mode() != Mode::Lecture => {
             page.send(Intent::Touch(None));
             page.dispatch(UiAction::Clear);
         }

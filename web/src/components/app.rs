@@ -1,7 +1,7 @@
 //! The root component: it holds the session, and keeps the URL and the title in step with it.
 
 use super::layout::{layout, use_width};
-use super::{opening, scrolling};
+use super::{keyboard, opening, scrolling};
 use crate::handle::Revisions;
 use crate::hooks::{Page, STILL, saved_visit, use_media, use_palette, use_saved_visit};
 use crate::keys::use_transport_keys;
@@ -63,6 +63,8 @@ pub(crate) fn App() -> Html {
     });
     let width = use_width();
     scrolling::use_scrolling(&page);
+    keyboard::use_focus_on_heading(&page);
+    keyboard::use_pause_on_first_tab(&page);
     use_saved_visit(&page);
     use_transport_keys(&page);
     let shown = page.clone();

@@ -3,6 +3,7 @@
 //! A narrow window shows the parts in that order (static/narrow.css), so the focus follows what is seen. A wide one places them in a
 //! grid (static/layout.css).
 
+use super::announcer::Announcer;
 use super::dialogs::{self, drop_target::DropTarget};
 use super::editor::Editor;
 use super::header::{bar::Header, lecture::Lecture};
@@ -138,6 +139,7 @@ pub(super) fn layout(page: &Page, width: Width) -> Html {
             if !matches!(mode, Mode::Playground | Mode::Topic | Mode::Challenge) { <Checks/> }
             { dialogs::open(page) }
             <DropTarget/>
+            <Announcer/>
         </div>
     }
 }

@@ -1,5 +1,6 @@
 //! The components of the page: a folder for each area, a file for each panel.
 
+mod announcer;
 mod app;
 mod dialogs;
 mod editor;
@@ -7,6 +8,7 @@ mod elements;
 mod guarantees;
 mod header;
 mod inspector;
+mod keyboard;
 mod layout;
 mod lessons;
 mod opening;

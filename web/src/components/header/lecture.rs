@@ -1,9 +1,10 @@
 //! Lecture mode: ring and narration alone, in large type, driven by the two keys of a presenter's remote control.
 
 use crate::components::widgets::markdown::authored;
+use crate::handle::Handle;
 use crate::hooks::{Page, use_page, use_window_keys};
 use crate::state::UiAction;
-use ringside_player::{Intent, Seek};
+use ringside_player::{Intent, Seek, Session};
 use ringside_scene::narrate;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
@@ -22,8 +23,8 @@ pub(crate) fn Lecture() -> Html {
         let (handle, leave) = (page.handle.clone(), leave.clone());
         use_window_keys((), move |(), key| {
             match key {
-                "PageDown" => handle.send(Seek::NextStop),
-                "PageUp" => handle.send(Seek::PreviousStop),
+                "PageDown" => go(&handle, forward),
+                "PageUp" => go(&handle, back),
                 "Escape" => leave.emit(()),
                 _ => return false,
             }
@@ -44,17 +45,46 @@ pub(crate) fn Lecture() -> Html {
             }
         });
     }
-    let next = page.on(Seek::NextStop);
+    let goes = |way| {
+        let handle = page.handle.clone();
+        move |_: MouseEvent| go(&handle, way)
+    };
+    let is_over = is_over(&page.session()).then_some("true");
     let title = page.session().recording().scenario().title.clone();
     html! {
         <header class="header">
             <h1>{ authored(&page, if title.is_empty() { "Ringside" } else { &title }) }</h1>
             <span class="space"/>
-            <button type="button" onclick={page.on(Seek::PreviousStop)}>{ "Back" }</button>
-            <button type="button" onclick={next}>{ if page.session().playing() { "Skip" } else { "Next" } }</button>
+            <button type="button" onclick={goes(back)}>{ "Back" }</button>
+            <button type="button" aria-disabled={is_over} onclick={goes(forward)}>{ if page.session().playing() { "Skip" } else { "Next" } }</button>
             <button type="button" onclick={leave.reform(|_: MouseEvent| ())}>{ "Leave lecture mode" }</button>
         </header>
     }
+}
+
+fn go(handle: &Handle, way: fn(&Session) -> Intent) {
+    let intent = way(&handle.read());
+    handle.send(intent);
+}
+
+fn forward(session: &Session) -> Intent {
+    if is_over(session) {
+        return Intent::Say("This is the end. Esc leaves lecture mode.".to_owned());
+    }
+    if has_texts(session) { Seek::NextStop } else { Seek::Next }.into()
+}
+
+fn back(session: &Session) -> Intent {
+    if has_texts(session) { Seek::PreviousStop } else { Seek::Back(None) }.into()
+}
+
+/// Whether the author has written texts to go by. Otherwise a lecture takes the steps of the story.
+fn has_texts(session: &Session) -> bool {
+    session.lesson().is_some() || session.recording().scenario().steps.iter().any(|step| step.say.is_some())
+}
+
+fn is_over(session: &Session) -> bool {
+    if session.lesson().is_some() { session.is_lesson_over(session.answers()) } else { !session.playing() && !session.has_next() }
 }
 
 /// The scenario's text for this moment, and its question to the audience. The presenter unfolds the answer.
@@ -68,7 +98,7 @@ pub(crate) fn words(page: &Page) -> Html {
     let asked = stop.and_then(|stop| stop.question.as_ref()).map(|question| {
         html! {
             <div class="lecture-question" key={question.ask.clone()}>
-                <p>{ authored(page, &question.ask) }</p>
+                <p data-spoken="">{ authored(page, &question.ask) }</p>
                 <ol>{ for question.choices.iter().map(|choice| html! { <li>{ authored(page, choice) }</li> }) }</ol>
                 <details>
                     <summary>{ "Answer" }</summary>
@@ -79,7 +109,7 @@ pub(crate) fn words(page: &Page) -> Html {
     });
     html! {
         <>
-            if let Some(told) = told { <p class="lecture-words">{ authored(page, &told) }</p> }
+            if let Some(told) = told { <p class="lecture-words" data-spoken="">{ authored(page, &told) }</p> }
             { for asked }
         </>
     }

@@ -83,7 +83,7 @@ fn requirement(page: &Page, index: usize, requirement: &Requirement) -> Html {
     html! {
         <li {class}>
             <span class="sign" aria-hidden="true">{ sign }</span>
-            <b>{ authored(page, &requirement.text) }<span class="off-screen">{ ": " }{ word }{ ". " }</span></b>
+            <b data-spoken="">{ authored(page, &requirement.text) }<span class="off-screen">{ ": " }{ word }{ ". " }</span></b>
             <span class="quiet">
                 { &requirement.why }{ " " }
                 if requirement.can_be_watched {

@@ -29,8 +29,6 @@ pub(crate) fn Lesson() -> Html {
     let here = session.stop();
     let asks_for_nodes =
         here.is_some_and(|(_, stop)| matches!(stop.task, Some(Task { way: Way::Select(_), .. })));
-    let finished =
-        here.and_then(|(number, _)| Some((number, session.is_task_done(number, session.answers())?)));
     {
         let page = page.clone();
         let before = use_mut_ref(|| false);
@@ -38,19 +36,6 @@ pub(crate) fn Lesson() -> Html {
             // On leaving a task that asks for nodes, clear the selection, so that it does not carry over to the next step.
             if before.replace(*asks) && !*asks {
                 page.dispatch(UiAction::Clear);
-            }
-        });
-    }
-    {
-        // A finished task is also announced in the status line.
-        let page = page.clone();
-        let before = use_mut_ref(|| finished);
-        use_effect_with(finished, move |finished| {
-            let last = before.replace(*finished);
-            if let (Some((was_at, false)), Some((number, true))) = (last, *finished)
-                && was_at == number
-            {
-                page.say("Done.");
             }
         });
     }
@@ -104,7 +89,7 @@ fn beginning(page: &Page) -> Html {
         <div class="lesson-told">
             <h2>{ authored(page, &title) }</h2>
             if page.depth() == Depth::Story {
-                <About/>
+                <div class="lesson-about" data-spoken=""><About/></div>
             } else {
                 <p>{ "Next plays to the first step, and pauses there." }</p>
             }
@@ -120,8 +105,8 @@ fn at_stop(page: &Page, step: &LessonStep<'_>, is_last: bool) -> Html {
         <>
             <div class="lesson-told">
                 { heading(page, step) }
-                if let Some(result) = step.previous_result { <p class="lesson-seen">{ authored(page, result) }</p> }
-                if let Some(say) = step.say { <p>{ authored(page, say) }</p> }
+                if let Some(result) = step.previous_result { <p class="lesson-seen" data-spoken="">{ authored(page, result) }</p> }
+                if let Some(say) = step.say { <p data-spoken="">{ authored(page, say) }</p> }
             </div>
             if let Some(question) = &step.stop.question {
                 <div class={classes!("lesson-question", is_left.then_some("left"))}>{ self::question(page, step.number, question) }</div>
@@ -155,7 +140,7 @@ fn question(page: &Page, number: usize, question: &Question) -> Html {
     });
     html! {
         <>
-            <h3 id="lesson-question">{ authored(page, &question.ask) }</h3>
+            <h3 id="lesson-question" data-spoken="">{ authored(page, &question.ask) }</h3>
             <Choices>{ for choices }</Choices>
             if let Some(chosen) = chosen {
                 <Because key={chosen} verdict={LessonStep::verdict(question, chosen)} because={question.because.clone()}/>
@@ -184,7 +169,7 @@ pub(super) struct BecauseProps {
 pub(super) fn Because(props: &BecauseProps) -> Html {
     let page = use_page();
     let told = use_revealed();
-    html! { <p ref={told} class="lesson-because"><b>{ markdown(&props.verdict) }{ " " }</b>{ authored(&page, &props.because) }</p> }
+    html! { <p ref={told} class="lesson-because" data-spoken=""><b>{ markdown(&props.verdict) }{ " " }</b>{ authored(&page, &props.because) }</p> }
 }
 
 fn task(page: &Page, number: usize, task: &TaskState<'_>) -> Html {
@@ -207,7 +192,7 @@ fn task(page: &Page, number: usize, task: &TaskState<'_>) -> Html {
     let text = html! { <><b>{ lead }{ " " }</b>{ authored(page, text) }</> };
     html! {
         <div class="lesson-task">
-            if task.is_done { <Note>{ text }</Note> } else { <p>{ text }</p> }
+            if task.is_done { <Note>{ text }</Note> } else { <p data-spoken="">{ text }</p> }
             if task.has_controls && page.depth() == Depth::Story { { controls::of_task(page, task) } }
             if let Some(note) = &task.note { <Note key={note.as_str()}><b>{ note }</b></Note> }
             if !task.is_done { <button type="button" {onclick}>{ "Do it for me" }</button> }
@@ -219,7 +204,7 @@ fn task(page: &Page, number: usize, task: &TaskState<'_>) -> Html {
 #[function_component]
 fn Note(props: &html::ChildrenProps) -> Html {
     let note = use_revealed();
-    html! { <p ref={note} class="lesson-note">{ props.children.clone() }</p> }
+    html! { <p ref={note} class="lesson-note" data-spoken="">{ props.children.clone() }</p> }
 }
 
 /// A button for each step, which goes to where the step begins.
@@ -258,8 +243,8 @@ fn ending(page: &Page, takeaways: &[String]) -> Html {
         <>
             if !takeaways.is_empty() {
                 <div class="takeaways">
-                    <h3>{ "To remember" }</h3>
-                    <ul>{ for takeaways.iter().map(|text| html! { <li>{ authored(page, text) }</li> }) }</ul>
+                    <h3 data-spoken="To remember:">{ "To remember" }</h3>
+                    <ul>{ for takeaways.iter().map(|text| html! { <li data-spoken="">{ authored(page, text) }</li> }) }</ul>
                 </div>
             }
             if let Some(next) = name.and_then(scenarios::lesson_after) {

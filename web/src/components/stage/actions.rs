@@ -4,6 +4,7 @@ use super::handles::message_areas;
 use super::holdings::holdings;
 use super::node_menu::{self, closing};
 use super::placing::{Bounds, Obstacle, beside, obstacles};
+use crate::components::elements::focus;
 use crate::components::scrolling::scroll_into_view;
 use crate::hooks::{Page, use_page};
 use crate::paint::after_layout;
@@ -66,7 +67,15 @@ pub(super) fn Actions(&ActionsProps { room, panel }: &ActionsProps) -> Html {
         use_effect_with(name, move |_| after_layout(move || scroll_into_view(&card)));
     }
     let Some(Subject { name, buttons, .. }) = subject else { return Html::default() };
-    html! { <div class="actions" ref={card} role="group" aria-label={format!("Actions of {name}")}>{ buttons }</div> }
+    // The stage's own listener then closes the card.
+    let onkeydown = |event: KeyboardEvent| {
+        if event.key() == "Escape" {
+            focus(".nodes [aria-pressed=true]");
+        }
+    };
+    let label = format!("Actions of {name}");
+    let spoken = format!("{label} are open. Tab leads to them.");
+    html! { <div class="actions" ref={card} role="group" aria-label={label} data-spoken={spoken} {onkeydown}>{ buttons }</div> }
 }
 
 /// Closes a node's card when playback starts or the view changes, since it would cover what the visitor has asked to see.

@@ -136,7 +136,8 @@ pub(super) fn offer(page: &Page, view: StageView) -> Html {
 
 /// The button that reproduces the Quorum view's worst case on the visitor's cluster, as a race between a put and a get.
 pub(super) fn watch(page: &Page) -> Html {
-    html! { <button type="button" class="primary" onclick={experiments::run(page, Experiment::Race)}>{ "Watch it happen" }</button> }
+    let onclick = experiments::run(page, Experiment::Race);
+    html! { <button type="button" class="primary" data-spoken="There is a button: Watch it happen." {onclick}>{ "Watch it happen" }</button> }
 }
 
 /// The button for the experiment with a fallback, if the Quorum view offers it.

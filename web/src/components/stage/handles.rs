@@ -2,6 +2,7 @@
 //! key, for each message in flight, and for a partition's wall.
 
 use super::gestures;
+use crate::components::elements::focus;
 use crate::hooks::{Page, use_page};
 use crate::state::{Mode, UiAction};
 use ringside_core::{Key, Kind};
@@ -86,6 +87,12 @@ fn slider(page: &Page, room: Size, last: u64, grip: &Grip, selected: Option<&Mov
     let onkeydown = {
         let (page, what) = (page.clone(), grip.of.clone());
         Callback::from(move |event: KeyboardEvent| {
+            // The handle lies on its node, so it looks like the node's button.
+            if let (Movable::Node(node), "Enter") = (&what, event.key().as_str()) {
+                event.prevent_default();
+                focus(&format!(".nodes [data-node='{}']", node.0));
+                return page.touch(Thing::Node(*node));
+            }
             // A key that is held repeats faster than the page renders, so the position is read again.
             let grips = gestures::grips(&page, room);
             let Some(action) = grips.and_then(|grips| Press::by_key(&event.key(), &what, &grips)) else {

@@ -1,5 +1,6 @@
 //! The legend in the ring's corner. It can stay open while the run plays.
 
+use crate::components::elements::focus;
 use crate::hooks::use_page;
 use ringside_scene::{Palette, legend, svg};
 use yew::prelude::*;
@@ -19,7 +20,10 @@ pub(crate) fn Legend() -> Html {
             // The arrows scroll the legend, and must not move the run.
             if *open {
                 event.stop_propagation();
-                open.set(event.key() != "Escape");
+                if event.key() == "Escape" {
+                    focus(".legend > button");
+                    open.set(false);
+                }
             }
         })
     };

@@ -1,5 +1,4 @@
-//! One sentence: what just happened, and why. The only part of the page, besides dialogs, that screen readers announce
-//! by themselves.
+//! One sentence: what just happened, and why.
 
 use super::offers::Offers;
 use super::why::{Of, Why};
@@ -30,6 +29,10 @@ pub(crate) fn Narration() -> Html {
     let departure = session.departure();
     let mut sentence =
         departure.map_or_else(|| session.caption(&page.selection()), |from| from.caption.clone());
+    // A lecture has no sliders to invite to.
+    if mode == Mode::Lecture && session.invitation().is_some() {
+        sentence = page.with_scene(|scene| view.caption(scene));
+    }
     // A view may have a caption of its own, which takes the place of the scene's.
     let is_alarm = !compares
         && session.show(
@@ -57,7 +60,7 @@ pub(crate) fn Narration() -> Html {
     let [lead, rest] = markdown::caption(&page, &parts, &quoted.unwrap_or_default(), help::explained);
     // Only the playground puts notices in front of the caption; the workbench shows them in its status line.
     let prelude = if mode == Mode::Playground { session.notice() } else { session.prelude() };
-    // While the clock runs, the caption is outside the live region, so the status repeats the notice.
+    // While the clock runs, the caption is not spoken, so the status repeats the notice.
     let is_status_in_caption = prelude == Some(session.status()) && !session.playing();
     let length = prelude.map_or(0, str::len) + sentence.lead.len() + sentence.rest.len();
     let long = (length > LONG).then_some(if length > VERY_LONG { "long very" } else { "long" });
@@ -81,6 +84,13 @@ pub(crate) fn Narration() -> Html {
         (false, true) => "said off-screen",
         (false, false) => "said",
     };
+    // A hidden status is kept for screen readers only if no visible text tells the same.
+    let is_news = match session.status_kind() {
+        StatusKind::Stop => mode != Mode::Topic,
+        StatusKind::Plain | StatusKind::Violation => !repeats,
+        _ => true,
+    };
+    let status = if is_news && !is_status_in_caption { session.status() } else { "" };
     let alarm = (session.status_kind() == StatusKind::Violation).then_some("alarm");
     // Show one narrator at a time: at a stop, and before the first event, the lesson panel takes over.
     let is_told =
@@ -104,9 +114,9 @@ pub(crate) fn Narration() -> Html {
         <section {class} aria-label="Narration" tabindex="0">
             if page.ui.lecture { { lecture::words(&page) } }
             if playing { <p class={classes!("sentence", long)}>{ sentence.clone() }</p> }
-            <p class="status" role="status">
+            <p class="status" data-spoken={(!yields).then_some("")}>
                 if !playing { <span class={classes!("sentence", long)}>{ sentence }</span>{ " " } }
-                <span class={classes!(said, alarm)}>{ if is_status_in_caption { "" } else { session.status() } }</span>
+                <span class={classes!(said, alarm)} data-spoken={yields.then_some("")}>{ status }</span>
                 if !playing && !page.session().is_preloaded() {
                     { for obstacles(session.recording(), &session.snapshot()).into_iter().map(warning) }
                 }
