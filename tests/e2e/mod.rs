@@ -32,6 +32,7 @@ mod lessons_on_a_phone;
 mod links;
 mod log;
 mod manual_actions;
+mod node_menu;
 mod operators;
 mod pending_messages;
 mod pictures;

@@ -61,6 +61,7 @@ mod trees;
 mod tuned;
 mod unchecked;
 mod verdicts;
+mod waits;
 mod whole;
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -339,6 +340,7 @@ fn verdict(sentence: &str, subject: &Subject<'_>) -> Option<(&'static str, bool)
         .unwrap_or(sentence);
     let mut rules = outcomes::RULES
         .iter()
+        .chain(waits::DURATIONS)
         .chain(all_rules())
         .chain(balance::RULES.into_iter().flatten())
         .chain(topics::RULES);
@@ -353,6 +355,7 @@ fn all_rules() -> impl Iterator<Item = &'static Rule> {
         coordinators::RULES,
         repairs::RULES,
         verdicts::RULES,
+        waits::LOST_DISKS,
     ]);
     specific.chain(rules::RULES).chain([verdicts::COMPARISONS, outlooks::RULES]).flatten()
 }

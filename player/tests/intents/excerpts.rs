@@ -150,7 +150,7 @@ fn a_block_ends_on_the_pages_subject_on_the_ring() {
         (&[Put("honey")][..], "A and C acked"),
         (&[Crash(2), NEXT], "suspect"),
         (&[Slide(W, 3), Move::Slow(2), Put("honey")], "A waited for C."),
-        (&[Crash(2), Move::Remove(2)], "C has been removed"),
+        (&[Crash(2), Move::Remove(2)], "24 copies moved"),
         (&[Miss], "B missed it"),
         (&[Miss, Repair(1)], "that differed"),
         (&[Try(Experiment::AddNode), Go(Seek::End)], "F has joined"),

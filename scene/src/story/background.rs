@@ -158,11 +158,13 @@ impl Scene<'_> {
         stale.cures.contains(&Cure::Repair).then_some(stale.nodes[0])
     }
 
-    /// The latest restart with an empty disk, while a repair would bring its node a key.
+    /// The latest restart with an empty disk, while a repair would bring its node a key. Another node's stale copy of the scene's
+    /// key comes first, since the picture shows that.
     fn unrepaired_wipe(&self) -> Option<(Wipe, Lack)> {
         let wipe = Wipe::latest(&self.view)?;
         let lack = wipe.lack(&self.view).filter(|lack| lack.repairable > 0)?;
-        Some((wipe, lack))
+        let stale = self.view.key().and_then(|key| StaleCopies::of(&self.view, key));
+        stale.is_none_or(|stale| stale.nodes.contains(&wipe.before.id)).then_some((wipe, lack))
     }
 
     /// The sentences that say what would bring a wiped node its keys.

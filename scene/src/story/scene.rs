@@ -207,8 +207,9 @@ impl<'a> Scene<'a> {
     /// that to a lesson's text, a comparison or a reader's choice.
     pub(crate) fn lag(&self, op: &Op) -> Option<Lag> {
         let view = &self.view;
-        // The links of a race are slow only to get its timing.
-        let is_staged = op.is_of_workload() || Performed::race_until(view.recording, op.start_at).is_some();
+        // An experiment with several requests has a point of its own, and a race has slow links only to get its timing.
+        let is_part = |latest: Performed| !latest.is_one_action() && op.start_at <= latest.ends;
+        let is_staged = op.is_of_workload() || Performed::latest(view.recording, op.start_at).is_some_and(is_part);
         let has_other_narrator =
             view.recording.is_of_lesson() || self.side.is_some() || !self.presentation.tune.is_empty();
         let lag = Lag::of(view, op).filter(|lag| lag.is_notable() && !is_staged)?;

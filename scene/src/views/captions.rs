@@ -5,6 +5,7 @@
 use super::common::{places, worst_case};
 use super::{gossip, merkle, rebalancing};
 use crate::View;
+use crate::facts::client::standing_failures;
 use crate::facts::wiped::Wipe;
 use crate::facts::{is_uneventful, wait};
 use crate::narration::markdown::Styled;
@@ -243,7 +244,9 @@ impl Scene<'_> {
     /// repair, the second sentence names the cost of the chosen setting: an overwritten write, a replica left stale, or a wait.
     fn request_caption(&self, then: &View<'_>, op: &Op) -> Sentence {
         let usual = requests::caption(then, op, self.presentation.latencies);
-        let usual = match self.lag(op).filter(|_| op.end_by(then.position).is_some()) {
+        // After the failure of another client, a duration would seem to be that request's.
+        let is_told = || op.end_by(then.position).is_some() && standing_failures(then, op).is_empty();
+        let usual = match self.lag(op).filter(|_| is_told()) {
             Some(lag) => Sentence::new(usual.lead, lag.sentence(then)).and(&usual.rest),
             None => usual,
         };

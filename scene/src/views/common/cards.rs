@@ -47,6 +47,7 @@ pub(crate) struct Client {
     pub(crate) walls: Vec<Segment>,
     /// The alternative texts of the client's card, from the most detailed to the shortest.
     pub(crate) forms: Vec<Form>,
+    /// Whether a node has answered, so that the arrow points to the client. A client that gave up waiting has no such answer.
     pub(crate) is_answered: bool,
     /// Whether the request failed or got a wrong answer.
     pub(crate) is_alarm: bool,

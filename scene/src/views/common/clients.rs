@@ -351,3 +351,25 @@ pub(crate) fn values(view: &View<'_>, values: &[&Value], most: usize, none: &'st
         many => view.say_number("{n} siblings", many.len()),
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::Size;
+    use crate::testing::{Run, put, setup, walk};
+    use ringside_sim::Act;
+
+    #[test]
+    fn only_a_timeout_that_the_coordinator_reports_turns_the_arrow_round() {
+        let nodes = walk();
+        for (crashed, is_answered) in [(&nodes[..1], false), (&nodes[1..], true)] {
+            let crashes = crashed.iter().map(|node| (1, Act::Crash(*node)));
+            let run = Run::of(setup(), [(1, put("w", nodes[0], "milk"))].into_iter().chain(crashes).collect());
+            run.at(run.end(), |view| {
+                let op = view.op().unwrap();
+                assert!(matches!(Reply::of(op), Some(Reply::TimedOut)));
+                assert_eq!(client(view, op, &Canvas::new(Size::new(640.0, 480.0))).is_answered, is_answered);
+            });
+        }
+    }
+}

@@ -1,0 +1,33 @@
+//! The buttons of a node's menu. `player/tests/intents/node_menu.rs` has the rules of their actions.
+
+use super::visit::{Visit, assert_in_sight};
+use ringside_tests::browser::hand::Hand;
+use ringside_tests::browser::keys;
+
+#[test]
+#[ignore = "needs dist/ and Chromium: cargo xtask test"]
+fn a_node_can_be_slowed_down_removed_and_restarted_empty() {
+    for hand in Hand::BOTH {
+        let visit = Visit::to("");
+        let page = &visit.page;
+        hand.prepare(page);
+        for (node, action, result) in [
+            ("C", "Slow down C", "10 times"),
+            ("A", "Put via A", "A did not have to wait for C."),
+            ("C", "Speed up C", "again"),
+            ("C", "Remove C", "copies moved"),
+            ("B", "Crash B", "B crashes."),
+            ("B", "Restart empty", "It lost"),
+        ] {
+            if !page.button(action).exists() {
+                page.slider(&format!("Position of {node}")).press(keys::ENTER);
+            }
+            page.next_frame();
+            page.next_frame();
+            assert_in_sight(&page.button(action));
+            hand.tap(page, &page.button(action));
+            page.status().wait_text(result);
+        }
+        page.assert_no_errors();
+    }
+}

@@ -1,0 +1,102 @@
+//! Sentences about the duration of a request, and about a lost disk.
+
+use std::collections::BTreeSet;
+
+use ringside_core::NodeId;
+use ringside_scene::{Selection, Story, View};
+use ringside_sim::scenario::span;
+use ringside_sim::{Act, Recording, ScenarioFile, What};
+
+use super::dice::Dice;
+use super::reading::{Reading, replies};
+use super::statement::{Rule, Subject};
+use super::verdict;
+
+pub(super) const DURATIONS: &[Rule] = &[
+    ("It took {}: {} waited for {} before it asked {}.", |s, said| {
+        let first = s.reading.fan_out(s.op?);
+        let silent = s.node(said[2])?;
+        let fallback = s.node(said[3])?;
+        let has_waited = first.contains(&silent) && !replies(s.op?).contains(&silent) && !first.contains(&fallback);
+        Some(took(s, said[0])? && coordinates(s, said[1])? && has_waited && last_sender(s)? == fallback)
+    }),
+    ("It took {}: {} waited for {}.", |s, said| {
+        Some(took(s, said[0])? && coordinates(s, said[1])? && last_sender(s)? == s.node(said[2])?)
+    }),
+    ("It took {}: {} did not have to wait for another node.", |s, said| {
+        Some(took(s, said[0])? && coordinates(s, said[1])? && replies(s.op?) == [s.node(said[1])?])
+    }),
+    ("It took {}: {} did not have to wait for {}.", |s, said| {
+        let is_spared = is_slow(s, said[2])? && !replies(s.op?).contains(&s.node(said[2])?);
+        Some(took(s, said[0])? && coordinates(s, said[1])? && is_spared)
+    }),
+    ("It took {}: the coordinator {} is slow.", |s, said| Some(took(s, said[0])? && coordinates(s, said[1])? && is_slow(s, said[1])?)),
+    ("It took {}: {}, which forwarded it, is slow.", |s, said| {
+        let has_forwarded = s.op?.via == s.node(said[1])? && !coordinates(s, said[1])?;
+        Some(took(s, said[0])? && has_forwarded && is_slow(s, said[1])?)
+    }),
+    ("It took {}.", |s, said| took(s, said[0])),
+];
+
+pub(super) const LOST_DISKS: &[Rule] = &[("It lost {}.", |s, said| {
+    let Reading { run, now, .. } = s.reading;
+    let What::Act { act: Act::Wipe(node), .. } = run.trace().event(now.position)?.what else { return None };
+    let before = &run.snapshot(now.position - 1).nodes[node.index()];
+    let count = |noun: &str| said[0].split(" and ").find_map(|part| part.split_once(noun)).map_or(Ok(0), |(number, _)| number.parse());
+    Some([count(" key"), count(" hint")] == [Ok(before.store.len()), Ok(before.hints.len())])
+})];
+
+fn took(s: &Subject<'_>, shown: &str) -> Option<bool> {
+    let micros = s.op?.end.as_ref()?.at.since(s.op?.start).as_micros();
+    Some(span(shown).ok()?.as_micros().abs_diff(micros) <= 50)
+}
+
+fn coordinates(s: &Subject<'_>, name: &str) -> Option<bool> {
+    Some(s.op?.coordinator?.0 == s.node(name)?)
+}
+
+fn is_slow(s: &Subject<'_>, name: &str) -> Option<bool> {
+    Some(s.reading.now.nodes[s.node(name)?.index()].slow > 1)
+}
+
+/// The node whose message has ended the request.
+fn last_sender(s: &Subject<'_>) -> Option<NodeId> {
+    let trace = s.reading.run.trace();
+    let What::Delivered(id) = trace.event(s.op?.end.as_ref()?.position)?.what else { return None };
+    Some(trace.message(id).envelope.from)
+}
+
+/// One request beside a slow node, and in some stories beside a crashed one too.
+fn story(seed: u64) -> String {
+    let mut dice = Dice::new(seed);
+    let [slow, down, via] = [(); 3].map(|()| dice.pick(&["A", "B", "C", "D", "E"]));
+    let quorum = dice.pick(&[1, 2, 3]);
+    let crash = if dice.below(3) == 0 { format!("{{ crash = '{down}' }},") } else { String::new() };
+    let request = dice.pick(&["put = { value = 'tea',", "get = {"]);
+    format!(
+        "ringside = 2\nseed = {seed}\ndata.cart = 'milk'\ncluster = {{ r = {quorum}, w = {quorum} }}\nnetwork.delay = 'uniform 1ms 4ms'
+        step = [{{ slow = {{ node = '{slow}', factor = 10 }} }}, {crash} {{ {request} key = 'cart', via = '{via}' }} }}]"
+    )
+}
+
+#[test]
+fn a_wait_is_put_down_to_its_true_cause() {
+    let mut used = BTreeSet::new();
+    for file in (0..300).map(story) {
+        let mut run = Recording::open(ScenarioFile::parse(&file).expect(&file), Vec::new());
+        run.run_story(4_000);
+        let op = &run.trace().requests()[0];
+        let end = op.end.as_ref().expect("it has ended");
+        let reading = Reading::at(&run, end.position);
+        let selection = &Selection::default();
+        let view = View { recording: &run, snapshot: &reading.now, position: end.position, now: end.at, selection };
+        let caption = Story::of(&run).show(&view, false, |scene| scene.with_durations().caption().whole());
+        let subject = Subject { reading: &reading, op: Some(op), key: Some(&op.key), other: None };
+        for sentence in caption.split_inclusive(". ").filter(|it| it.starts_with("It took")) {
+            let (pattern, is_true) = verdict(sentence.trim_end(), &subject).expect(sentence);
+            assert!(is_true, "{caption}\n{file}");
+            used.insert(pattern);
+        }
+    }
+    assert_eq!(used.len(), DURATIONS.len(), "{used:#?}");
+}
