@@ -1,6 +1,7 @@
 //! Properties of every run: a configuration meets its guarantees, and a run can be played in both directions.
 
 mod any_node;
+mod quiet_end;
 
 use ringside_core::{Key, Kind, NodeId, Note, Quorum, Versions};
 use ringside_sim::explore::{draw, examine_file};

@@ -51,14 +51,6 @@ pub(crate) enum Defeat {
     Covered,
 }
 
-impl Write<'_> {
-    /// How far the coordinator's clock was ahead when it timestamped this write, in µs; negative if the clock was behind.
-    pub(crate) fn clock_offset(&self, trace: &Trace) -> Option<i128> {
-        let (_, position) = self.op.dot?;
-        Some(i128::from(self.timestamp?.as_micros()) - i128::from(trace.time_of(position).as_micros()))
-    }
-}
-
 impl Fate {
     pub(crate) const fn is_current(self) -> bool {
         matches!(self, Self::Current | Self::Won(_) | Self::FalseSibling | Self::Resurrected)

@@ -63,6 +63,12 @@ impl WriteOrder<'_> {
         self.rank(write).map(|(stamp, _)| stamp)
     }
 
+    /// By how many µs the clock that stamped a write was ahead; negative if it was behind. `None` unless the write has a timestamp.
+    #[must_use]
+    pub fn skew(&self, write: &Op) -> Option<i64> {
+        self.0.is_last_write_wins().then(|| self.0.clocks.skew(self.0.trace, write))?
+    }
+
     /// Whether versioning is last-write-wins and a replica that receives both writes keeps `one`.
     #[must_use]
     pub fn outranks(&self, one: &Op, other: &Op) -> bool {

@@ -37,9 +37,18 @@ impl Clocks {
 
     /// The time that a node's wall clock showed during the last event before `position`.
     pub(crate) fn shows(&self, trace: &Trace, node: NodeId, position: u64) -> Time {
+        self.before(node, position).shows(trace.time_of(position))
+    }
+
+    /// By how many µs the clock that stamped a write was ahead; negative if it was behind. `None` if the write has no dot.
+    pub(crate) fn skew(&self, trace: &Trace, write: &Op) -> Option<i64> {
+        write.dot.map(|(dot, position)| self.before(dot.actor.node, position).ahead(trace.time_of(position)))
+    }
+
+    fn before(&self, node: NodeId, position: u64) -> Clock {
         let states = self.0.get(&node).map_or(&[][..], Vec::as_slice);
         let before = &states[..states.partition_point(|(since, _)| *since < position)];
-        before.last().map(|(_, clock)| *clock).unwrap_or_default().shows(trace.time_of(position))
+        before.last().map(|(_, clock)| *clock).unwrap_or_default()
     }
 
     /// The timestamp and dot of a write, or `None` if it has no dot. Of two writes, the one with the higher pair wins, as in

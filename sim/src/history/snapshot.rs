@@ -263,6 +263,12 @@ impl NodeSnapshot {
         self.clock.shows(now)
     }
 
+    /// By how many µs its wall clock is ahead at `now`; negative if it is behind. Unlike [`wall`](Self::wall), this does not stop at 0.
+    #[must_use]
+    pub fn skew(&self, now: Time) -> i64 {
+        self.clock.ahead(now)
+    }
+
     /// Whether it runs and takes messages. A node that has left may go on running.
     #[must_use]
     pub const fn runs(&self) -> bool {

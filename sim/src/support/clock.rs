@@ -18,7 +18,7 @@ pub(crate) struct Clock {
 
 impl Clock {
     /// Its offset from the true time at `now`, in µs; positive if it is ahead.
-    fn ahead(self, now: Time) -> i64 {
+    pub(crate) fn ahead(self, now: Time) -> i64 {
         if self.drift == 0 {
             return self.ahead;
         }

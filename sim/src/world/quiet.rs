@@ -113,7 +113,8 @@ impl World {
         let members = &node.disk().members;
         let Some(plan) = members.plan() else { return false };
         let change = plan.pending().is_some();
-        if !change && !self.up().any(|(id, node)| grantable(&node.disk().members, id)) {
+        let is_wished = || self.up().any(|(id, node)| grantable(&node.disk().members, id));
+        if !change && (!is_wished() || self.up().any(|(id, node)| self.will_begin_change(id, node))) {
             return false;
         }
         let heard = |node: NodeId| self.node(node).is_some() && self.hears(node, newest);
@@ -146,7 +147,7 @@ impl World {
             (!self.hints_wait(), "a hint still waits for an owner that is up and reachable"),
             (self.views_agree(), "nodes that reach each other still know different members"),
             (still(0), "a membership change is still pending"),
-            (still(1), "a node still has to join or leave"),
+            (still(1), "a requested membership change has yet to begin"),
             (still(2), "a node still has keys to transfer"),
             (still(3), "a node still holds keys that it does not own"),
             (self.replicas_agree() || self.awaits_purge(), "replicas that reach each other still differ"),
@@ -193,7 +194,7 @@ impl World {
     fn moves(&self, id: NodeId, node: &Node) -> [bool; 4] {
         let members = &node.disk().members;
         let changes = members.plan().is_some_and(|plan| plan.pending().is_some());
-        let wished = grantable(members, id);
+        let wished = grantable(members, id) || self.will_begin_change(id, node);
         let owes = node.disk().owed.creditors().any(|to| self.reachable(id, to));
         let owed = || {
             ringside_core::order::inserted::<_, BTreeSet<_>>(node.disk().owed.iter().map(|(_, key)| key))
@@ -202,6 +203,20 @@ impl World {
         let held = node.transfers().strange();
         let strange = held > 0 && members.plan().is_some_and(|plan| plan.has(id)) && held > owed();
         [changes, wished, owes, strange]
+    }
+
+    /// Whether a node is the claimant, and will act on a request or on another N. After a restart, it first has to gossip with each
+    /// member that it believes up, and with at least one.
+    fn will_begin_change(&self, id: NodeId, node: &Node) -> bool {
+        let members = &node.disk().members;
+        let Some(plan) = members.plan().filter(|plan| plan.pending().is_none()) else { return false };
+        let has_request = || self.config().n != plan.replicas() || members.iter().any(|(of, _)| grantable(members, of));
+        let peers = || plan.members().iter().copied().filter(|peer| *peer != id);
+        let is_only_heard_of = |peer: NodeId| !self.reachable(id, peer) && self.hears(peer, id);
+        claimant(members) == Some(id)
+            && has_request()
+            && (peers().next().is_none() || peers().any(|peer| self.reachable(id, peer)))
+            && !peers().any(is_only_heard_of)
     }
 
     pub(super) fn ranges_move(&self) -> bool {

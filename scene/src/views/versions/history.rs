@@ -82,8 +82,8 @@ impl Write<'_> {
     fn clock_offset_label(&self, view: &View<'_>) -> Option<String> {
         /// The smallest offset that is shown, in µs.
         const LEAST: u64 = 1_000;
-        let offset = self.clock_offset(view.trace())?;
-        let amount = u64::try_from(offset.unsigned_abs()).ok().filter(|amount| *amount >= LEAST)?;
+        let offset = self.timestamp.and_then(|_| view.recording.write_order().skew(self.op))?;
+        let amount = Some(offset.unsigned_abs()).filter(|amount| *amount >= LEAST)?;
         let sign = if offset > 0 { '+' } else { '−' };
         Some(view.say("clock {offset}", &[&format!("{sign}{}", text::rounded(Span::from_micros(amount)))]))
     }

@@ -10,6 +10,7 @@ mod levels;
 mod members;
 pub mod refusal;
 mod repairs;
+mod stopped_clock;
 mod unreached;
 mod unsuspected;
 pub mod waits;
@@ -29,8 +30,8 @@ use waits::Waits;
 type Kind = fn(&Recording, &Snapshot) -> Vec<String>;
 
 /// Every kind, in the order in which the warnings are reported.
-const KINDS: [Kind; 6] =
-    [assumed_factor, cut_short, members::warnings, blocked, unreached::warnings, held::warnings];
+const KINDS: [Kind; 7] =
+    [assumed_factor, cut_short, members::warnings, blocked, stopped_clock::warnings, unreached::warnings, held::warnings];
 
 /// All warnings at the position of the snapshot, as sentences. Those about a lack of memory, steps never reached
 /// and held messages come only at the end of the run.
@@ -68,7 +69,8 @@ fn cut_short(recording: &Recording, snapshot: &Snapshot) -> Vec<String> {
 }
 
 fn blocked(recording: &Recording, snapshot: &Snapshot) -> Vec<String> {
-    Waits { setup: recording.setup(), snapshot }.blocked()
+    let waits = Waits { setup: recording.setup(), snapshot };
+    [waits.blocked(), waits.unannounced()].concat()
 }
 
 #[cfg(test)]

@@ -107,6 +107,34 @@ impl<'a> Waits<'a> {
         changes.into_iter().map(|change| Wait::new(change, held.clone())).collect()
     }
 
+    /// A sentence for each requested change that gossip cannot carry: gossip is off, or only the change's own node knows of the
+    /// request, and does not run.
+    pub(super) fn unannounced(self) -> Vec<String> {
+        let Snapshot { plan, nodes, config, .. } = self.snapshot;
+        let sentence = |node: &NodeSnapshot| {
+            let is_open = |want: &Want| plan.has(node.id) == matches!(want, Want::Leave | Want::Remove);
+            let known = nodes.iter().filter(|it| it.runs()).find_map(|it| it.members.wish(node.id));
+            // An aborted request stays on the disk of a node that is down.
+            let stamp = |view: &NodeSnapshot| view.members.get(node.id).map(|member| member.stamp);
+            let is_latest = nodes.iter().all(|other| stamp(other) <= stamp(node));
+            let own = || node.members.wish(node.id).filter(|_| is_latest && plan.removed(node.id).is_none());
+            let mut change = self.wish(node.id, known.or_else(own).filter(is_open)?);
+            change[..1].make_ascii_uppercase();
+            if config.gossip.is_none() {
+                return Some(format!("{change} cannot end while gossip is off."));
+            }
+            let why = self.stopped(node.id).filter(|_| known.is_none())?;
+            Some(format!("{change} cannot begin: no running node has heard of it, and {} {why}.", node.name))
+        };
+        // Asking every node about every other would be slow in a large cluster.
+        let newest = self.newest();
+        let has_requests = |node: &&NodeSnapshot| {
+            let mut views = [*node].into_iter().chain(newest);
+            views.any(|view| view.members.wish(node.id).is_some())
+        };
+        nodes.iter().filter(has_requests).filter_map(sentence).collect()
+    }
+
     /// Each new owner that still awaits keys in the pending change, with a source of those keys.
     pub fn transfers(self) -> impl Iterator<Item = (NodeId, NodeId)> {
         self.receivers().flat_map(move |to| self.unfinished_sources(to).map(|from| (to.id, from)))

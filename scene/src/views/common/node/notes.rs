@@ -159,9 +159,9 @@ fn hints(view: &View<'_>, node: NodeId) -> Option<String> {
 pub(crate) fn clock(view: &View<'_>, node: NodeId) -> Option<String> {
     /// Clocks always differ slightly. A skew below this, in µs, is not shown as a fault.
     const MIN_SKEW: u64 = 10_000;
-    let wall = view.snapshot.nodes.get(node.index())?.wall(view.snapshot.at);
-    let at = view.snapshot.at;
-    let (off, sign) = if wall > at { (wall.since(at), '+') } else { (at.since(wall), '−') };
+    let skew = view.snapshot.nodes.get(node.index())?.skew(view.snapshot.at);
+    let off = ringside_core::Span::from_micros(skew.unsigned_abs());
+    let sign = if skew > 0 { '+' } else { '−' };
     (off.as_micros() >= MIN_SKEW)
         .then(|| view.say("clock {offset}", &[&format!("{sign}{}", text::rounded(off))]))
 }
