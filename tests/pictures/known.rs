@@ -23,17 +23,14 @@ impl Illegible {
     }
 }
 
-/// Fails unless `found` has exactly the faults of `known/NAME.txt`. With `RINGSIDE_WRITE`, it writes that list instead.
+/// Fails unless `found` has exactly the faults of `known/NAME.txt`. With `RINGSIDE_WRITE`, it first removes what no longer occurs.
 pub(super) fn assert_listed(name: &str, found: &[Illegible]) {
     let path = path_of(name);
-    if std::env::var_os("RINGSIDE_WRITE").is_some() {
-        let list: String = found.iter().flat_map(Illegible::lines).map(|line| line + "\n").collect();
-        return fs::write(&path, list).expect("the list can be written");
-    }
-    let differences = differences(&fs::read_to_string(&path).expect("the list exists"), found);
+    let current: BTreeSet<String> = found.iter().flat_map(Illegible::lines).collect();
+    let differences = differences(&read(&path, |line| current.contains(line)), found);
     assert!(
         differences.is_empty(),
-        "{}\nFix the new faults. Then RINGSIDE_WRITE=1 updates {}",
+        "{}\nFix the new faults. Then RINGSIDE_WRITE=1 removes the fixed ones from {}",
         differences.join("\n"),
         path.display()
     );
@@ -46,19 +43,26 @@ pub(super) fn assert_none_new(name: &str, found: &[Illegible]) {
     assert!(new.is_empty(), "{}", new.join("\n"));
 }
 
-/// Fails unless `known/unchecked.txt` has exactly these kinds of sentence. With `RINGSIDE_WRITE`, it writes that list instead.
+/// Fails unless `known/unchecked.txt` has exactly these kinds of sentence. With `RINGSIDE_WRITE`, it first removes what no longer occurs.
 pub(super) fn assert_unchecked(kinds: &BTreeSet<&str>) {
     let path = path_of("unchecked");
-    if std::env::var_os("RINGSIDE_WRITE").is_some() {
-        let list: String = kinds.iter().flat_map(|kind| [kind, "\n"]).collect();
-        return fs::write(&path, list).expect("the list can be written");
-    }
-    let list = fs::read_to_string(&path).expect("the list exists");
+    let list = read(&path, |line| kinds.contains(line));
     let known: BTreeSet<&str> = list.lines().collect();
     let new: Vec<_> = kinds.difference(&known).collect();
     assert!(new.is_empty(), "write a rule for each new kind of sentence: {new:#?}");
     let gone: Vec<_> = known.difference(kinds).collect();
     assert!(gone.is_empty(), "remove these lines from {}: {gone:#?}", path.display());
+}
+
+/// Reads a list. With `RINGSIDE_WRITE`, the file keeps only the lines that still occur. It never gains one.
+fn read(path: &Path, occurs: impl Fn(&str) -> bool) -> String {
+    let list = fs::read_to_string(path).expect("the list exists");
+    if std::env::var_os("RINGSIDE_WRITE").is_none() {
+        return list;
+    }
+    let kept: String = list.lines().filter(|line| occurs(line)).flat_map(|line| [line, "\n"]).collect();
+    fs::write(path, &kept).expect("the list can be written");
+    kept
 }
 
 fn path_of(name: &str) -> PathBuf {
