@@ -4,6 +4,10 @@ use std::collections::BTreeSet;
 use std::fs;
 use std::path::{Path, PathBuf};
 
+/// The beginnings of sentences that enumerate messages or a tally, in hundreds of combinations. Each family is listed once.
+const FAMILIES: [&str; 6] =
+    ["‹node› to …", "‹client› to …", "‹client›, …", "Tally of …", "In the tally, …", "Not described: …"];
+
 /// A figure with faults of layout.
 pub(super) struct Illegible {
     /// Its story, moment, view and width.
@@ -45,6 +49,9 @@ pub(super) fn assert_none_new(name: &str, found: &[Illegible]) {
 
 /// Fails unless `known/unchecked.txt` has exactly these kinds of sentence. With `RINGSIDE_WRITE`, it first removes what no longer occurs.
 pub(super) fn assert_unchecked(kinds: &BTreeSet<&str>) {
+    let family =
+        |kind: &str| FAMILIES.into_iter().find(|family| kind.starts_with(family.trim_end_matches('…')));
+    let kinds: &BTreeSet<&str> = &kinds.iter().map(|kind| family(kind).unwrap_or(kind)).collect();
     let path = path_of("unchecked");
     let list = read(&path, |line| kinds.contains(line));
     let known: BTreeSet<&str> = list.lines().collect();
