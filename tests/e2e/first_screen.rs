@@ -69,10 +69,7 @@ fn next_steps_through_stills_and_the_live_run_takes_over_at_that_step() {
         captions.push(visit.caption());
     }
     page.button("Step back").click();
-    assert!(
-        captions[5].starts_with("Bob gets cart.") && visit.caption() == captions[5],
-        "{captions:#?}"
-    );
+    assert!(captions[5].starts_with("Bob gets cart.") && visit.caption() == captions[5], "{captions:#?}");
     assert_eq!(page.execute("return [...document.querySelectorAll('.stage > .figure')].filter((it) => getComputedStyle(it).display !== 'none').length", &[]), 1);
     assert_eq!(
         page.execute("return document.querySelector('.ring-panel').textContent.length > 0", &[]),

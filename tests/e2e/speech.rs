@@ -28,16 +28,24 @@ fn the_texts_of_a_lesson_and_the_outcome_of_a_put_are_each_announced_once() {
     let visit = Visit::to("#s=hash-ring&stage=story");
     let page = &visit.page;
     page.execute(RECORD, &[]);
-    let shown = |selector: &str| text(&page.execute(&format!("return document.querySelector('{selector}').textContent"), &[]));
+    let shown = |selector: &str| {
+        text(&page.execute(&format!("return document.querySelector('{selector}').textContent"), &[]))
+    };
     page.button("Next").click();
     let first = heard(page, "Step 1 of");
-    assert!(first.ends_with(&format!("{} {}", shown(".lesson-told p"), shown("#lesson-question"))), "{first}");
+    assert!(
+        first.ends_with(&format!("{} {}", shown(".lesson-told p"), shown("#lesson-question"))),
+        "{first}"
+    );
     page.button(&shown(".choice")).click();
     let because = shown(".lesson-because");
     assert_eq!(heard(page, &because), because);
     page.button("Next").click();
     let second = heard(page, "Your turn:");
-    assert!(second.contains(&shown(".lesson-told p")) && !second.contains(&shown(".narration .sentence")), "{second}");
+    assert!(
+        second.contains(&shown(".lesson-told p")) && !second.contains(&shown(".narration .sentence")),
+        "{second}"
+    );
     page.button("Node B, up").press(keys::ENTER);
     assert_eq!(heard(page, "Not quite"), "Selected: B. Not quite: select again.");
 

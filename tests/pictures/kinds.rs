@@ -205,7 +205,7 @@ fn each_membership_change_has_its_own_transfers_and_loads() {
     );
     says("", MEMBERSHIP, &["cass-06 has joined|", "before cleanup|", "!max/min"]);
     says("view=rebalancing at=15s", MEMBERSHIP, &["max/min 2.0|"]);
-    says("at=end", MEMBERSHIP, &["cass-04 has been removed", "|left|", "!suspect"]);
+    says("at=end", MEMBERSHIP, &["cass-04 removed", "2 moved|", "|left|", "!suspect"]);
 }
 
 #[test]

@@ -17,7 +17,8 @@ pub(super) const DURATIONS: &[Rule] = &[
         let first = s.reading.fan_out(s.op?);
         let silent = s.node(said[2])?;
         let fallback = s.node(said[3])?;
-        let has_waited = first.contains(&silent) && !replies(s.op?).contains(&silent) && !first.contains(&fallback);
+        let has_waited =
+            first.contains(&silent) && !replies(s.op?).contains(&silent) && !first.contains(&fallback);
         Some(took(s, said[0])? && coordinates(s, said[1])? && has_waited && last_sender(s)? == fallback)
     }),
     ("It took {}: {} waited for {}.", |s, said| {
@@ -30,7 +31,9 @@ pub(super) const DURATIONS: &[Rule] = &[
         let is_spared = is_slow(s, said[2])? && !replies(s.op?).contains(&s.node(said[2])?);
         Some(took(s, said[0])? && coordinates(s, said[1])? && is_spared)
     }),
-    ("It took {}: the coordinator {} is slow.", |s, said| Some(took(s, said[0])? && coordinates(s, said[1])? && is_slow(s, said[1])?)),
+    ("It took {}: the coordinator {} is slow.", |s, said| {
+        Some(took(s, said[0])? && coordinates(s, said[1])? && is_slow(s, said[1])?)
+    }),
     ("It took {}: {}, which forwarded it, is slow.", |s, said| {
         let has_forwarded = s.op?.via == s.node(said[1])? && !coordinates(s, said[1])?;
         Some(took(s, said[0])? && has_forwarded && is_slow(s, said[1])?)
@@ -42,7 +45,12 @@ pub(super) const LOST_DISKS: &[Rule] = &[("It lost {}.", |s, said| {
     let Reading { run, now, .. } = s.reading;
     let What::Act { act: Act::Wipe(node), .. } = run.trace().event(now.position)?.what else { return None };
     let before = &run.snapshot(now.position - 1).nodes[node.index()];
-    let count = |noun: &str| said[0].split(" and ").find_map(|part| part.split_once(noun)).map_or(Ok(0), |(number, _)| number.parse());
+    let count = |noun: &str| {
+        said[0]
+            .split(" and ")
+            .find_map(|part| part.split_once(noun))
+            .map_or(Ok(0), |(number, _)| number.parse())
+    };
     Some([count(" key"), count(" hint")] == [Ok(before.store.len()), Ok(before.hints.len())])
 })];
 
@@ -89,7 +97,8 @@ fn a_wait_is_put_down_to_its_true_cause() {
         let end = op.end.as_ref().expect("it has ended");
         let reading = Reading::at(&run, end.position);
         let selection = &Selection::default();
-        let view = View { recording: &run, snapshot: &reading.now, position: end.position, now: end.at, selection };
+        let view =
+            View { recording: &run, snapshot: &reading.now, position: end.position, now: end.at, selection };
         let caption = Story::of(&run).show(&view, false, |scene| scene.with_durations().caption().whole());
         let subject = Subject { reading: &reading, op: Some(op), key: Some(&op.key), other: None };
         for sentence in caption.split_inclusive(". ").filter(|it| it.starts_with("It took")) {

@@ -37,7 +37,10 @@ pub(crate) const QUORUMS: &str = "quorum-overlap";
 
 /// The lessons after the essentials, by subject and in order.
 pub(crate) const DEEPER: [(&str, &[&str]); 4] = [
-    ("Consistency", &["unknown", "not-linearizable", "compare-and-set", "both-sides-say-ok", "latency-and-staleness"]),
+    (
+        "Consistency",
+        &["unknown", "not-linearizable", "compare-and-set", "both-sides-say-ok", "latency-and-staleness"],
+    ),
     (
         "Versions and deletes",
         &[
@@ -198,7 +201,11 @@ mod tests {
     fn no_lesson_recommends_a_scenario_that_the_index_lacks() {
         let unlisted = scenario::builtins().filter(|(name, _)| lessons().all(|listed| listed != *name));
         for quoted in unlisted.map(|(name, _)| format!("“{}”", title(name))) {
-            assert_eq!(lessons().find(|name| scenario::builtin(name).unwrap().contains(&quoted)), None, "{quoted}");
+            assert_eq!(
+                lessons().find(|name| scenario::builtin(name).unwrap().contains(&quoted)),
+                None,
+                "{quoted}"
+            );
         }
     }
 

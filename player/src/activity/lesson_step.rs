@@ -3,13 +3,13 @@
 use super::answers::Answers;
 use super::task_button::task_button;
 use crate::deck::Deck;
-use crate::run::verdicts::Verdicts;
 use crate::run::Run;
+use crate::run::verdicts::Verdicts;
 use ringside_core::{Key, NodeId};
 use ringside_scene::Selection;
+use ringside_sim::Act;
 use ringside_sim::lesson::{Deed, Question, Stop, Task, Way};
 use ringside_sim::look::Words;
-use ringside_sim::Act;
 
 /// The current step of a lesson.
 #[derive(Clone, Debug)]

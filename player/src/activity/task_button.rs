@@ -14,7 +14,10 @@ pub(crate) fn task_button(recording: &Recording, act: &Act) -> String {
     text::capital(&instruction(recording, act))
 }
 
-#[expect(clippy::wildcard_enum_match_arm, reason = "the labels of the other actions are instructions already")]
+#[expect(
+    clippy::wildcard_enum_match_arm,
+    reason = "the labels of the other actions are instructions already"
+)]
 fn instruction(recording: &Recording, act: &Act) -> String {
     let name = |node: &NodeId| recording.setup().name(*node);
     match act {
@@ -23,10 +26,18 @@ fn instruction(recording: &Recording, act: &Act) -> String {
             format!("{} {key}{} as {client} via {}", kind.name(), value.unwrap_or_default(), name(via))
         }
         Act::Set(change) => {
-            format!("switch to {}", text::list(SETTINGS.iter().filter_map(|setting| setting.said(change)).collect()))
+            format!(
+                "switch to {}",
+                text::list(SETTINGS.iter().filter_map(|setting| setting.said(change)).collect())
+            )
         }
-        Act::Hold(matcher) | Act::Release(matcher) | Act::Drop { matcher, .. } | Act::Duplicate { matcher, .. } => {
-            let end = |word, node: Option<NodeId>| node.map(|node| format!(" {word} {}", name(&node))).unwrap_or_default();
+        Act::Hold(matcher)
+        | Act::Release(matcher)
+        | Act::Drop { matcher, .. }
+        | Act::Duplicate { matcher, .. } => {
+            let end = |word, node: Option<NodeId>| {
+                node.map(|node| format!(" {word} {}", name(&node))).unwrap_or_default()
+            };
             let kind = matcher.kind.map(|kind| format!(" {}", text::kind(kind))).unwrap_or_default();
             format!("{}{kind} messages{}{}", act.name(), end("from", matcher.from), end("to", matcher.to))
         }
@@ -47,7 +58,7 @@ fn instruction(recording: &Recording, act: &Act) -> String {
         Act::Network(_) => "change the network".to_owned(),
         Act::Workload(_) => "start the workload".to_owned(),
         Act::StopWorkloads => "stop the workloads".to_owned(),
-        Act::Corrupt { node, .. } => format!("corrupt a value on {}", name(node)),
+        Act::Corrupt { .. } => "corrupt messages".to_owned(),
         _ => label(recording, act),
     }
 }

@@ -16,7 +16,7 @@ use picture::Picture;
 use ringside_core::Time;
 use ringside_scene::StageView;
 
-/// A run, a moment and a view, with which a player shows what a session shows. [`Session::excerpt`] makes one.
+/// A run, a moment and a view, with which a player shows what a session shows. [`Excerpt::of`] makes one.
 #[derive(Clone, Debug)]
 #[non_exhaustive]
 pub struct Excerpt {
@@ -65,17 +65,20 @@ impl Remark {
     }
 }
 
-impl Session {
-    /// What the stage shows, for a document. This repeats the run, in the playground many times, so it takes longer than a frame.
-    pub fn excerpt(&self) -> Excerpt {
-        let picture = Picture::of(self);
-        let mut excerpt = search::retold(self, &picture).unwrap_or_else(|| exact::excerpt(self, &picture));
-        excerpt.bookmark.view = self.view_of_excerpt();
+impl Excerpt {
+    /// What a session's stage shows, for a document. This repeats the run, in the playground many times, so it takes longer than a frame.
+    pub fn of(session: &Session) -> Self {
+        let picture = Picture::of(session);
+        let mut excerpt =
+            search::retold(session, &picture).unwrap_or_else(|| exact::excerpt(session, &picture));
+        excerpt.bookmark.view = Self::view_of(session);
         excerpt
     }
 
-    /// The view of an [`Excerpt`]; `None` if a player that follows the story has the same view as the stage.
-    pub fn view_of_excerpt(&self) -> Option<StageView> {
-        self.chosen_view().or_else(|| (self.keeps_tab() || self.is_preloaded()).then(|| picture::view(self)))
+    /// The view of a session's excerpt; `None` if a player that follows the story has the same view as the stage.
+    pub fn view_of(session: &Session) -> Option<StageView> {
+        session
+            .chosen_view()
+            .or_else(|| (session.keeps_tab() || session.is_preloaded()).then(|| picture::view(session)))
     }
 }

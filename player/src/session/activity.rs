@@ -1,12 +1,12 @@
 //! What a host reads of the visitor's activity: the playground's guide, the workbench, a lesson, a topic or a challenge.
 
 use super::Session;
-use crate::activity::task_button::task_button;
 use crate::actions::branches;
 use crate::actions::seek::{self, Seek};
 use crate::activity::answers::Answers;
 use crate::activity::challenge::ChallengeState;
 use crate::activity::lesson_step::{self, LessonStep, Reader};
+use crate::activity::task_button::task_button;
 use crate::activity::workbench::Sender;
 use crate::playback::transition;
 use crate::scenes::Scenes;

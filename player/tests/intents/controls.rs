@@ -6,7 +6,7 @@ use crate::{for_any, open, short_playground};
 use proptest::collection::vec;
 use proptest::prelude::*;
 use proptest::test_runner::TestCaseResult;
-use ringside_core::{Siblings, Key, Value};
+use ringside_core::{Key, Siblings, Value};
 use ringside_player::{Action, Intent, Past, Quorum, Seek, Session, Until};
 use ringside_scene::{Experiment, Selection, StageView};
 use ringside_sim::NodeState;
@@ -89,7 +89,11 @@ fn a_slider_shows_the_worst_case_in_the_panel_and_leaves_the_rings_values_and_fa
             let texts = written(&session);
             let now = session.snapshot();
             let key = moves::shown_key(&session).expect("the playground has a key");
-            let of_former_members = now.nodes.iter().filter(|node| !now.plan.has(node.id)).filter_map(|node| node.store.get(&key));
+            let of_former_members = now
+                .nodes
+                .iter()
+                .filter(|node| !now.plan.has(node.id))
+                .filter_map(|node| node.store.get(&key));
             let held: Vec<_> = now
                 .copies(&key)
                 .map(|(.., it)| it)

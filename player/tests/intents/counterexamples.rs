@@ -63,8 +63,20 @@ fn a_comparison_after_a_crash_during_a_counterexample_survives_a_reload() {
     println!("DBG {}", file.to_toml());
     for next in [Move::Crash(2), Move::Go(Seek::Next), Move::Compare] {
         let r = visitor.make(&next);
-        let s = &visitor.session; let a = crate::open(&s.bookmark(), s.past(99));
-        for s in [s, &a] { println!("DBG {} {} {} {:?} {:?} {} {}", s.position(), s.recording().len(), s.time(), s.recording().acts(), s.bookmark().versus, s.status(), moves::caption(s)); }
+        let s = &visitor.session;
+        let a = crate::open(&s.bookmark(), s.past(99));
+        for s in [s, &a] {
+            println!(
+                "DBG {} {} {} {:?} {:?} {} {}",
+                s.position(),
+                s.recording().len(),
+                s.time(),
+                s.recording().acts(),
+                s.bookmark().versus,
+                s.status(),
+                moves::caption(s)
+            );
+        }
         r.unwrap();
     }
 }

@@ -92,7 +92,7 @@ fn tally(session: &Session) -> Vec<String> {
 /// Compares both forms of the excerpt with the page, and returns the excerpt.
 #[track_caller]
 fn checked(page: &Session) -> Excerpt {
-    let excerpt = page.excerpt();
+    let excerpt = Excerpt::of(page);
     let key = shown_key(page);
     let lacks = |remark| excerpt.remarks.contains(&remark);
     let is_block_whole =
@@ -181,7 +181,7 @@ fn a_picture_of_the_openings_requests_keeps_the_opening() {
     for moves in [&[Get][..], &[Slide(R, 1)], &[Put("tea"), Get, Compare]] {
         assert_eq!(checked(&after_opening(moves)).remarks, [Remark::IncludesOpening], "{moves:?}");
     }
-    assert_eq!(after_opening(&[Slide(R, 1)]).excerpt().bookmark.view, Some(StageView::WHAT_IF));
+    assert_eq!(Excerpt::of(&after_opening(&[Slide(R, 1)])).bookmark.view, Some(StageView::WHAT_IF));
 }
 
 #[test]

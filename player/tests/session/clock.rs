@@ -43,7 +43,10 @@ fn past_the_end_nodes_go_on_for_as_long_as_the_clock_runs() {
     let (end, digest) = (session.recording().len(), session.recording().digest());
     session.send(Seek::Play);
     assert!(session.status().starts_with("Playing past the end"), "{}", session.status());
-    assert!(session.status().contains("gossip") && !session.status().contains("compare"), "anti-entropy is off");
+    assert!(
+        session.status().contains("gossip") && !session.status().contains("compare"),
+        "anti-entropy is off"
+    );
     for _ in 0..10_000 {
         session.run_on(4);
         session.frame(16.0);

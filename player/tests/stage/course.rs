@@ -130,7 +130,9 @@ fn the_deeper_lessons_draw_what_their_texts_turn_on() {
         let room = Size { width: 900.0, height: 520.0 };
         let view = session.staged_view(&Selection::default());
         let marks = session.pair(|pair| pair.marks(view, room));
-        words(&marks.unwrap_or_else(|| look(&session, |scene| view.marks(scene, room)))).collect::<Vec<_>>().join("\n")
+        words(&marks.unwrap_or_else(|| look(&session, |scene| view.marks(scene, room))))
+            .collect::<Vec<_>>()
+            .join("\n")
     };
     assert_eq!([1, 4].map(|number| drawn("one-way-links", number).matches('?').count()), [0, 8]);
     let plain = drawn("sibling-explosion", 0);

@@ -209,7 +209,8 @@ impl<'a> Scene<'a> {
         let view = &self.view;
         // An experiment with several requests has a point of its own, and a race has slow links only to get its timing.
         let is_part = |latest: Performed| !latest.is_one_action() && op.start_at <= latest.ends;
-        let is_staged = op.is_of_workload() || Performed::latest(view.recording, op.start_at).is_some_and(is_part);
+        let is_staged =
+            op.is_of_workload() || Performed::latest(view.recording, op.start_at).is_some_and(is_part);
         let has_other_narrator =
             view.recording.is_of_lesson() || self.side.is_some() || !self.presentation.tune.is_empty();
         let lag = Lag::of(view, op).filter(|lag| lag.is_notable() && !is_staged)?;

@@ -210,7 +210,8 @@ impl World {
     fn will_begin_change(&self, id: NodeId, node: &Node) -> bool {
         let members = &node.disk().members;
         let Some(plan) = members.plan().filter(|plan| plan.pending().is_none()) else { return false };
-        let has_request = || self.config().n != plan.replicas() || members.iter().any(|(of, _)| grantable(members, of));
+        let has_request =
+            || self.config().n != plan.replicas() || members.iter().any(|(of, _)| grantable(members, of));
         let peers = || plan.members().iter().copied().filter(|peer| *peer != id);
         let is_only_heard_of = |peer: NodeId| !self.reachable(id, peer) && self.hears(peer, id);
         claimant(members) == Some(id)

@@ -57,8 +57,15 @@ pub(super) fn Announcer() -> Html {
 /// The marked texts. The narration comes first, wherever the layout has it.
 fn texts() -> Vec<String> {
     let text = |element: Element| {
-        let text = element.get_attribute("data-spoken").filter(|own| !own.is_empty()).or_else(|| element.text_content())?;
+        let text = element
+            .get_attribute("data-spoken")
+            .filter(|own| !own.is_empty())
+            .or_else(|| element.text_content())?;
         Some(text.trim().to_owned()).filter(|text| !text.is_empty())
     };
-    [".narration [data-spoken]", "[data-spoken]:not(.narration *)"].into_iter().flat_map(find_all).filter_map(text).collect()
+    [".narration [data-spoken]", "[data-spoken]:not(.narration *)"]
+        .into_iter()
+        .flat_map(find_all)
+        .filter_map(text)
+        .collect()
 }

@@ -9,7 +9,11 @@ pub(super) fn find(selector: &str) -> Option<Element> {
 
 pub(super) fn find_all(selector: &str) -> Vec<Element> {
     let found = web_sys::window().and_then(|window| window.document()?.query_selector_all(selector).ok());
-    found.iter().flat_map(|list| (0..list.length()).filter_map(|at| list.item(at))).map(JsCast::unchecked_into).collect()
+    found
+        .iter()
+        .flat_map(|list| (0..list.length()).filter_map(|at| list.item(at)))
+        .map(JsCast::unchecked_into)
+        .collect()
 }
 
 /// Gives an element the focus, if the page has it.

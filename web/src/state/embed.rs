@@ -1,7 +1,7 @@
 //! Snippets that embed the run on the page in a document: a frame, an element, Markdown, a block of code.
 
 use ringside_core::Time;
-use ringside_player::Session;
+use ringside_player::{Excerpt, Session};
 use ringside_scene::StageView;
 
 /// The controls with which an embed shows a challenge, and not a moment of a run.
@@ -128,7 +128,7 @@ impl PlayerLine {
             return Self { controls: Some(CHALLENGE), ..Self::default() };
         }
         let versus = session.comparison().map(|comparison| comparison.versus().to_string());
-        Self { view: session.view_of_excerpt().map(StageView::name), versus, ..Self::default() }
+        Self { view: Excerpt::view_of(session).map(StageView::name), versus, ..Self::default() }
     }
 
     /// A scenario's text with this line first.

@@ -26,7 +26,7 @@ pub(crate) struct Offer {
 
 impl Offer {
     pub(crate) fn of(session: &Session) -> Self {
-        let Excerpt { bookmark, text, at, remarks, .. } = session.excerpt();
+        let Excerpt { bookmark, text, at, remarks, .. } = Excerpt::of(session);
         Self {
             fragment: share::embedded(&bookmark),
             title: plain(&bookmark.link.file.scenario().title),

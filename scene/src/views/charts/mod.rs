@@ -40,8 +40,9 @@ fn empty(scene: &Scene<'_>) -> Option<&'static str> {
 fn still(scene: &Scene<'_>, canvas: &mut Canvas) {
     const HEADING: f64 = 22.0;
     let view = &scene.view;
-    let is_answered_get =
-        |op: &&Op| !op.kind.is_write() && op.end_by(view.position).is_some_and(|end| end.outcome == OpOutcome::Ok);
+    let is_answered_get = |op: &&Op| {
+        !op.kind.is_write() && op.end_by(view.position).is_some_and(|end| end.outcome == OpOutcome::Ok)
+    };
     let gets = || view.begun().iter().filter(is_answered_get);
     if scene.side.is_none() || gets().next().is_none() {
         return latency::draw(view, canvas);
@@ -49,7 +50,12 @@ fn still(scene: &Scene<'_>, canvas: &mut Canvas) {
     let stale = gets().filter(|get| !missed(view.recording, get).is_empty()).count();
     let words = format!("Stale gets: {} of {}", text::grouped(stale), text::grouped(gets().count()));
     let size = canvas.size();
-    canvas.comment(Mark::text(Point::new(size.width / 2.0, HEADING / 2.0), words, Lettering::plain(14.0).bold(), Ink::Text));
+    canvas.comment(Mark::text(
+        Point::new(size.width / 2.0, HEADING / 2.0),
+        words,
+        Lettering::plain(14.0).bold(),
+        Ink::Text,
+    ));
     let mut charts = canvas.part(Size { height: size.height - HEADING, ..size });
     latency::draw(view, &mut charts);
     canvas.paste(charts, 1.0, Point::new(0.0, HEADING));

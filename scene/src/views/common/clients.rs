@@ -199,7 +199,9 @@ fn largest_form(view: &View<'_>, op: &Op, Verbosity { letters, shape }: Verbosit
         let found =
             [view.word("not found"), view.say_number("{n} siblings", 2)].into_iter().chain(longest.clone());
         answers.extend(found.map(|words| Line::Answer(format!("✕ {words}"))));
-        remark = Some(Line::Remark(view.say("misses {value}", &[&longest.as_deref().map(text::typed).unwrap_or_default()])));
+        remark = Some(Line::Remark(
+            view.say("misses {value}", &[&longest.as_deref().map(text::typed).unwrap_or_default()]),
+        ));
     }
     // A card shows one answer and is as wide as its widest line, so only the longest possible answer matters.
     let answer = answers.into_iter().max_by_key(|line| text::cells(line.words()));
@@ -364,7 +366,8 @@ mod tests {
         let nodes = walk();
         for (crashed, is_answered) in [(&nodes[..1], false), (&nodes[1..], true)] {
             let crashes = crashed.iter().map(|node| (1, Act::Crash(*node)));
-            let run = Run::of(setup(), [(1, put("w", nodes[0], "milk"))].into_iter().chain(crashes).collect());
+            let run =
+                Run::of(setup(), [(1, put("w", nodes[0], "milk"))].into_iter().chain(crashes).collect());
             run.at(run.end(), |view| {
                 let op = view.op().unwrap();
                 assert!(matches!(Reply::of(op), Some(Reply::TimedOut)));

@@ -78,7 +78,11 @@ impl Vector {
     }
 
     /// The one vector that several siblings share under plain version vectors. A dot for each would show more than the replicas know.
-    pub(crate) fn shared(view: &View<'_>, siblings: &Siblings, name: fn(&View<'_>, Dot) -> String) -> Option<Self> {
+    pub(crate) fn shared(
+        view: &View<'_>,
+        siblings: &Siblings,
+        name: fn(&View<'_>, Dot) -> String,
+    ) -> Option<Self> {
         let clock = siblings.clock();
         (view.snapshot.config.versions == Versions::Plain && siblings.versions().len() > 1).then(|| Self {
             entries: clock.iter().map(|entry| (name(view, entry), false)).collect(),

@@ -30,8 +30,15 @@ use waits::Waits;
 type Kind = fn(&Recording, &Snapshot) -> Vec<String>;
 
 /// Every kind, in the order in which the warnings are reported.
-const KINDS: [Kind; 7] =
-    [assumed_factor, cut_short, members::warnings, blocked, stopped_clock::warnings, unreached::warnings, held::warnings];
+const KINDS: [Kind; 7] = [
+    assumed_factor,
+    cut_short,
+    members::warnings,
+    blocked,
+    stopped_clock::warnings,
+    unreached::warnings,
+    held::warnings,
+];
 
 /// All warnings at the position of the snapshot, as sentences. Those about a lack of memory, steps never reached
 /// and held messages come only at the end of the run.

@@ -9,7 +9,8 @@ use ringside_core::Span;
 /// A clock shows no time before 0, so clocks that are behind by different amounts can give equal timestamps.
 pub(super) fn warnings(recording: &Recording, snapshot: &Snapshot) -> Vec<String> {
     let trace = recording.trace();
-    if !trace.acts().any(|(_, event)| matches!(event.what, What::Act { act: Act::Skew { by: ..0, .. }, .. })) {
+    if !trace.acts().any(|(_, event)| matches!(event.what, What::Act { act: Act::Skew { by: ..0, .. }, .. }))
+    {
         return Vec::new();
     }
     let order = recording.write_order();

@@ -135,7 +135,10 @@ fn a_change_that_gossip_cannot_carry_is_named() {
         ("crash = 'B'", "The departure of B cannot begin: no running node has heard of it, and B is down."),
         ("set = { gossip = 'off' }", "The departure of B cannot end while gossip is off."),
     ] {
-        assert_eq!(at_end(&run(&format!("step = [{{ at = '1s', leave = 'B' }}, {{ at = '1s', {fault} }}]"))), [told]);
+        assert_eq!(
+            at_end(&run(&format!("step = [{{ at = '1s', leave = 'B' }}, {{ at = '1s', {fault} }}]"))),
+            [told]
+        );
     }
 }
 
@@ -146,7 +149,11 @@ fn a_write_that_a_clock_would_stamp_before_zero_is_warned_of() {
             "cluster = {{ nodes = 3, versions = '{versions}' }}
             step = [{{ skew = {{ node = 'B', by = '-5s' }} }}, {{ at = '{at}', put = {{ key = 'k', value = 'v', via = 'B' }} }}]"
         ));
-        assert_eq!(at_end(&recording).concat().contains("Begin the writes after 5 s"), is_warned, "{versions} at {at}");
+        assert_eq!(
+            at_end(&recording).concat().contains("Begin the writes after 5 s"),
+            is_warned,
+            "{versions} at {at}"
+        );
         assert_eq!(recording.snapshot(1).nodes[1].skew(Time::ZERO), -5_000_000);
     }
 }

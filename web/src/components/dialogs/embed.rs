@@ -10,7 +10,7 @@ use crate::judges;
 use crate::state::embed::{CHALLENGE, Embedded, PlayerLine, block};
 use crate::state::offer::Offer;
 use crate::state::{Mode, OpenDialog, UiAction, file_name};
-use ringside_player::{Seek, Session};
+use ringside_player::{Excerpt, Seek, Session};
 use ringside_scene::compare::{Comparison, Pair};
 use ringside_scene::{Selection, StageView, figure};
 use ringside_sim::tuning::{Tune, Tuner};
@@ -53,7 +53,7 @@ pub(crate) fn Embed() -> Html {
     let page = use_page();
     let source = use_memo((), |()| Source { figure: page.session().figure_of_topic(), page: page.clone() });
     let view =
-        use_state_eq(|| source.read(|session| session.view_of_excerpt().map_or(AUTO, StageView::name)));
+        use_state_eq(|| source.read(|session| Excerpt::view_of(session).map_or(AUTO, StageView::name)));
     let tune = use_state_eq(|| source.tune());
     let tunes = use_memo((), |()| source.read(tunes));
     // `None` until the author chooses, since the default depends on `tune`.

@@ -84,7 +84,11 @@ fn has_texts(session: &Session) -> bool {
 }
 
 fn is_over(session: &Session) -> bool {
-    if session.lesson().is_some() { session.is_lesson_over(session.answers()) } else { !session.playing() && !session.has_next() }
+    if session.lesson().is_some() {
+        session.is_lesson_over(session.answers())
+    } else {
+        !session.playing() && !session.has_next()
+    }
 }
 
 /// The scenario's text for this moment, and its question to the audience. The presenter unfolds the answer.

@@ -85,12 +85,10 @@ pub(crate) fn Narration() -> Html {
         (false, false) => "said",
     };
     // A hidden status is kept for screen readers only if no visible text tells the same.
-    let is_news = match session.status_kind() {
-        StatusKind::Stop => mode != Mode::Topic,
-        StatusKind::Plain | StatusKind::Violation => !repeats,
-        _ => true,
-    };
-    let status = if is_news && !is_status_in_caption { session.status() } else { "" };
+    let kind = session.status_kind();
+    let is_told = repeats && matches!(kind, StatusKind::Plain | StatusKind::Violation)
+        || mode == Mode::Topic && kind == StatusKind::Stop;
+    let status = if is_told || is_status_in_caption { "" } else { session.status() };
     let alarm = (session.status_kind() == StatusKind::Violation).then_some("alarm");
     // Show one narrator at a time: at a stop, and before the first event, the lesson panel takes over.
     let is_told =

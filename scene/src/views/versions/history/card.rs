@@ -93,9 +93,9 @@ impl Card {
         width: f64,
         hidden: Hidden,
     ) -> Vec<Self> {
-        let mut vectors = self::vectors(view, versions, writes, text::dot);
+        let mut vectors = vectors_of(view, versions, writes, text::dot);
         if vectors.iter().any(|vector| vector.width() > width * WIDEST_VECTOR) {
-            vectors = self::vectors(view, versions, writes, text::dot_label);
+            vectors = vectors_of(view, versions, writes, text::dot_label);
         }
         let card = |((version, write), vector): ((&Version, &Write<'_>), Vector)| {
             let value = match &version.value {
@@ -232,9 +232,17 @@ impl Card {
 }
 
 /// The vector of each version. Siblings with a plain vector get that of the holder that has the most of them.
-fn vectors(view: &View<'_>, versions: &Versions, writes: &[Write<'_>], name: fn(&View<'_>, Dot) -> String) -> Vec<Vector> {
+fn vectors_of(
+    view: &View<'_>,
+    versions: &Versions,
+    writes: &[Write<'_>],
+    name: fn(&View<'_>, Dot) -> String,
+) -> Vec<Vector> {
     let shared = |write: &Write<'_>| {
-        let copies = write.held_by.iter().filter_map(|node| view.snapshot.nodes[node.index()].store.get(&write.op.key));
+        let copies = write
+            .held_by
+            .iter()
+            .filter_map(|node| view.snapshot.nodes[node.index()].store.get(&write.op.key));
         Vector::shared(view, copies.max_by_key(|copy| copy.versions().len())?, name)
     };
     let own = Vector::all(view, &versions.shown, name);
