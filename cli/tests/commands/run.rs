@@ -213,7 +213,7 @@ fn the_tables_show_operations_properties_and_nodes() {
     }
     assert!(
         text.starts_with("PASSED  ")
-            && text.contains("All 7 expectations hold.\nAll 4 stops of the lesson passed.\n\nOperations\n"),
+            && text.contains("All 7 expectations hold.\nAll 5 stops of the lesson passed.\n\nOperations\n"),
         "{text}"
     );
 }

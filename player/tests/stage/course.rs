@@ -139,8 +139,7 @@ fn the_deeper_lessons_draw_what_their_texts_turn_on() {
     assert!(plain.lines().filter(|text| *text == "[A:2]").count() == 2 && !plain.contains('+'), "{plain}");
     let truncated = drawn("vector-truncation", 1);
     assert!(truncated.contains("[B:1, C:1]") && !truncated.contains("[A:1, B:1, C:1]"), "{truncated}");
-    assert!(drawn("cart-item-returns", 0).contains("laptop"));
-    assert!(drawn("both-sides-say-ok", 2).contains("misses “milk, bread”"));
+    assert!(drawn("cart-item-returns", 1).contains("laptop"));
 
     let charts = drawn("latency-and-staleness", 2);
     let counts = charts.lines().filter_map(|text| text.strip_prefix("Stale gets: ")?.split_once(" of "));

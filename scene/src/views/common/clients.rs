@@ -362,6 +362,17 @@ mod tests {
     use ringside_sim::Act;
 
     #[test]
+    fn a_missed_value_that_looks_like_a_list_is_quoted() {
+        let file = ringside_sim::scenario::builtin("both-sides-say-ok").unwrap();
+        let mut recording = ringside_sim::Recording::new(ringside_sim::Scenario::parse(file).unwrap());
+        recording.run_to_end();
+        let run = Run { recording, selection: Selection::default() };
+        let said =
+            run.at(run.end(), |view| missed(view, view.trace().op_named("r1").unwrap(), text::LONGEST));
+        assert_eq!(said.as_deref(), Some("misses “milk, bread”"));
+    }
+
+    #[test]
     fn only_a_timeout_that_the_coordinator_reports_turns_the_arrow_round() {
         let nodes = walk();
         for (crashed, is_answered) in [(&nodes[..1], false), (&nodes[1..], true)] {

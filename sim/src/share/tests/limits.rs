@@ -156,7 +156,9 @@ fn actions_out_of_bounds_are_refused() {
 fn lessons_out_of_bounds_are_refused() {
     let lesson = |spoil: &dyn Fn(&mut Lesson)| refused(|s| spoil(s.lesson.as_mut().expect("it is a lesson")));
     let last = |spoil: &dyn Fn(&mut Stop)| lesson(&|lesson| spoil(lesson.stops.last_mut().unwrap()));
-    let task = |spoil: &dyn Fn(&mut Task)| last(&|stop| spoil(stop.task.as_mut().unwrap()));
+    let task = |spoil: &dyn Fn(&mut Task)| {
+        lesson(&|lesson| spoil(lesson.stops.iter_mut().find_map(|stop| stop.task.as_mut()).unwrap()))
+    };
     assert_eq!(lesson(&|lesson| lesson.number = 65), "a lesson's number is not from 1 to 64");
     assert_eq!(lesson(&|lesson| lesson.stops.clear()), "a lesson has 1 to 64 stops");
     assert_eq!(last(&|stop| stop.when = When::At(Time::ZERO + LATE)), "a stop is later than 365d");
