@@ -121,8 +121,11 @@ impl To {
     /// Simulates past the end of the run towards this destination, for at most [`Run::at_once`] events.
     fn simulate_past_end(self, run: &mut Run) {
         let limit = run.recording().len() + run.at_once();
+        let latest = |recording: &Recording| recording.trace().time_of(recording.len());
+        let end = latest(run.recording());
         let falls_short = |recording: &Recording| match self {
-            Self::Time(time) => recording.trace().time_of(recording.len()) < time,
+            // Several events may share that moment.
+            Self::Time(time) => end < time && latest(recording) <= time,
             Self::Event(position) => recording.len() < position && position <= limit,
             Self::Next(..) | Self::End => false,
         };

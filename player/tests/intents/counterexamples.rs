@@ -56,27 +56,13 @@ fn the_rules_hold_in_a_counterexample_and_leaving_it_restores_the_visitors_sessi
 }
 
 #[test]
-fn a_comparison_after_a_crash_during_a_counterexample_survives_a_reload() {
+fn a_reload_past_the_end_has_all_events_of_its_moment() {
     let (file, remedy) = stale_read();
     let mut visitor = Visitor::new(&short_playground(), false);
     visitor.watch(&file, Some(remedy));
-    println!("DBG {}", file.to_toml());
     for next in [Move::Crash(2), Move::Go(Seek::Next), Move::Compare] {
-        let r = visitor.make(&next);
-        let s = &visitor.session;
-        let a = crate::open(&s.bookmark(), s.past(99));
-        for s in [s, &a] {
-            println!(
-                "DBG {} {} {} {:?} {:?} {} {}",
-                s.position(),
-                s.recording().len(),
-                s.time(),
-                s.recording().acts(),
-                s.bookmark().versus,
-                s.status(),
-                moves::caption(s)
-            );
-        }
-        r.unwrap();
+        visitor.make(&next).unwrap();
     }
+    let session = &visitor.session;
+    assert_eq!(crate::open(&session.bookmark(), session.past(0)).position(), session.position());
 }
