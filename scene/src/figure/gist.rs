@@ -38,6 +38,8 @@ struct Tally {
     /// The number of requests that have begun since this one.
     age: usize,
     coordinator: Option<NodeId>,
+    /// The nodes that have been sent the write or the read.
+    asked: Vec<NodeId>,
     /// The nodes whose responses have made the answer.
     counted: Vec<NodeId>,
 }
@@ -155,7 +157,11 @@ impl Tally {
     fn of(view: &View<'_>, op: &Op) -> Self {
         let mut counted = op.end_by(view.position).map(|end| end.replies.clone()).unwrap_or_default();
         counted.sort_unstable();
+        let requests = legs(view, op).into_iter().filter(|leg| matches!(leg.kind, Kind::Write | Kind::Read));
+        let mut asked: Vec<NodeId> = requests.map(|leg| leg.ends[1]).collect();
+        asked.sort_unstable();
         Self {
+            asked,
             age: view.begun().iter().rev().take_while(|later| later.start_at > op.start_at).count(),
             coordinator: op.coordinator.filter(|(_, since)| *since <= view.position).map(|(node, _)| node),
             counted,

@@ -90,6 +90,8 @@ pub(crate) fn Embed() -> Html {
         "Readers get the challenge unsolved, whatever settings you have tried."
     } else if source.figure.is_some() {
         "Readers get the figure on which this topic ends, without your choices."
+    } else if *view == StageView::WHAT_IF.name() {
+        "Readers see the worst case for these settings, and not what your nodes hold."
     } else if tuned.is_some() {
         "Readers see this moment, and the same story under their own choices."
     } else {
