@@ -16,7 +16,7 @@ fn a_put_leaves_a_hint_for_a_crashed_replica_and_its_restart_delivers_it() {
     page.button("Put").click();
     page.status().wait_text("The put succeeded. D stores it as a hint for C.");
     let ring = visit.picture("Ring").text();
-    assert!(ring.contains("D keeps jam for C") && ring.contains("C holds eggs"), "{ring}");
+    assert!(ring.contains("D keeps jam for C") && ring.contains("C holds milk"), "{ring}");
 
     visit.select_node("C", "down");
     page.get("group", "Actions of C").get("button", "Restart C").click();

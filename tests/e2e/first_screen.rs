@@ -128,7 +128,7 @@ fn a_click_between_the_start_of_the_wasm_and_its_first_picture_is_not_lost() {
     }).observe(document.querySelector('#app'), { childList: true });";
     visit.page.execute(late, &[]);
     load(&visit.page);
-    visit.page.status().wait_text("The get returned eggs.");
+    visit.page.status().wait_text("The get returned milk.");
 }
 
 #[test]

@@ -210,3 +210,14 @@ fn what_a_put_does_is_seen_in_a_low_window() {
     }
     page.assert_no_errors();
 }
+
+#[test]
+#[ignore = "needs dist/ and Chromium: cargo xtask test"]
+fn a_put_during_the_opening_brings_the_sliders_into_view() {
+    let visit = Visit::to("");
+    let page = &visit.page;
+    page.resize(375, 635);
+    page.button("Put").click();
+    page.wait_until("the header has given way", "scrollY > 0");
+    assert_in_sight(&page.slider("W"));
+}

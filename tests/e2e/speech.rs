@@ -49,7 +49,7 @@ fn the_texts_of_a_lesson_and_the_outcome_of_a_put_are_each_announced_once() {
     page.button("Node B, up").press(keys::ENTER);
     assert_eq!(heard(page, "Not quite"), "Selected: B. Not quite: select again.");
 
-    visit.reload_at("");
+    visit.reload_at("#s=five-nodes");
     page.status().wait_text(visit.caption().trim());
     page.execute(RECORD, &[]);
     page.button("Put").click();
@@ -77,8 +77,10 @@ fn the_focus_goes_to_a_new_heading_and_escape_returns_it_to_the_opener() {
     page.get("group", "Marks of the ring").press(keys::ESCAPE);
     wait_focus(page, &page.button("Legend"));
 
-    for (link, heading) in [("Quorums", "Quorums"), ("Lessons", "The essentials")] {
-        page.get("link", link).press(keys::ENTER);
+    for (control, heading) in
+        [(page.get("link", "Quorums"), "Quorums"), (page.button("Lessons"), "The essentials")]
+    {
+        control.press(keys::ENTER);
         wait_focus(page, &page.get("heading", heading));
     }
     page.assert_no_errors();

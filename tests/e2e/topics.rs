@@ -148,7 +148,7 @@ fn a_key_is_selected_on_the_ring_and_a_node_lists_what_it_holds() {
     visit.select_node("B", "up");
     let card = page.get("group", "Actions of B");
     card.wait_text("of 50 keys");
-    card.all("list").wait_text("eggs");
+    card.all("list").wait_text("milk");
     assert_eq!(page.accessibility_violations(), Vec::<String>::new());
     visit.ask("Repair B");
     page.status().wait_text("Miss a write");

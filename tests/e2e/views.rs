@@ -150,7 +150,7 @@ fn two_clicks_from_the_first_screen_show_a_descent_that_skips_most_keys_and_mend
         assert_in_sight(&page.button("Miss a write"));
         page.button("Miss a write").click();
         page.button("Repair B").wait();
-        visit.picture("Ring").wait_text("B holds eggs");
+        visit.picture("Ring").wait_text("B holds milk");
         assert_in_sight(&page.button("Repair B"));
         page.button("Repair B").click();
         page.status().wait_text("only the 1 key that differed");

@@ -116,7 +116,7 @@ impl Visit {
 
     /// The caption and the status line as they are now. The live region has them only after a pause.
     pub(crate) fn caption(&self) -> String {
-        text(&self.page.execute("return document.querySelector('#app .narration .status').innerText", &[]))
+        text(&self.page.execute("return (document.querySelector('#app .status') ?? document.querySelector('.sentence')).innerText", &[]))
     }
 
     /// The link that `Share` offers.

@@ -3,6 +3,7 @@
 use super::Run;
 use super::facts::{has_distrust, has_unnoticed_change};
 use ringside_sim::recording::Effect;
+use ringside_sim::{NodeSnapshot, Snapshot};
 
 /// The most events that are simulated for that, as a multiple of [`Run::at_once`]. Under heavy loss, nodes may never agree.
 const MOST_SLICES: u64 = 2;
@@ -34,10 +35,14 @@ impl Run {
         None
     }
 
-    /// The first position from `from` on at which no node suspects or avoids one that it can reach; `None` if that is too far away.
+    /// The first position from `from` on at which no node suspects or avoids one that it can reach, or follows an older ring
+    /// than such a node; `None` if that is too far away.
     pub(crate) fn end_of_distrust(&mut self, from: u64) -> Option<u64> {
         let limit = from + self.at_once() * MOST_SLICES;
-        let is_over = |run: &Self, position: u64| !has_distrust(&run.snapshot_at(position));
+        let is_over = |run: &Self, position: u64| {
+            let now = run.snapshot_at(position);
+            !has_distrust(&now) && !has_outdated_ring(&now)
+        };
         let mut last = from;
         let mut end = from;
         while !is_over(self, end) {
@@ -62,4 +67,14 @@ impl Run {
         self.run_on(limit.saturating_sub(self.recording().len()));
         self.is_complete()
     }
+}
+
+/// Whether gossip has yet to tell a member of a change of the ring. A node with an empty disk begins with the cluster's first ring.
+fn has_outdated_ring(now: &Snapshot) -> bool {
+    let is_current =
+        |node: &NodeSnapshot| node.members.plan().is_some_and(|plan| plan.epoch() == now.plan.epoch());
+    let members = || now.nodes.iter().filter(|node| now.plan.has(node.id));
+    let can_learn =
+        |node: &NodeSnapshot| members().any(|peer| is_current(peer) && now.reachable(node.id, peer.id));
+    now.config.gossip.is_some() && members().any(|node| !is_current(node) && can_learn(node))
 }

@@ -171,6 +171,7 @@ fn an_empty_restart_counts_what_is_lost_and_regained() {
     assert_has(&read, &format!("B still lacks {} keys.", keys - 1));
     assert_eq!(read.offered_repair(&Selection::default()), Some(NodeId(1)));
     assert_has(&after(&[&wiped[..], &[Repair(1)]].concat()), &format!("too, B regained {keys} keys."));
+    assert_has(&after(&[&[Remove(2)], &wiped[..], &[Repair(1)]].concat()), "too, B regained");
 }
 
 #[test]

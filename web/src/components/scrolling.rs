@@ -10,6 +10,8 @@ use yew::prelude::*;
 /// A phone on its side, as in static/sideways.css.
 const SIDEWAYS: &str = "(min-width: 41em) and (max-width: 56.24em) and (max-height: 31.99em)";
 
+const SLIDERS: &str = ".playground .quorum";
+
 /// Shows each new place from its top, and the controls that a caption asks the visitor to use.
 #[hook]
 pub(super) fn use_scrolling(page: &Page) {
@@ -33,28 +35,42 @@ pub(super) fn use_scrolling(page: &Page) {
     });
     use_effect_with(invited_controls(page), |controls| {
         if let Some(selector) = *controls {
-            after_layout(move || show_unless_scrolled(selector));
+            after_layout(move || show_unless_scrolled(selector, f64::INFINITY));
         }
     });
+    // A visitor who acts during the opening never sees its invitation. Only the header may give way, since the caption has the outcome.
+    use_effect_with(
+        page.mode() == Mode::Playground && page.session().first_step_of_action().is_some(),
+        |has_acted| {
+            if *has_acted {
+                after_layout(|| {
+                    let header =
+                        find(".narration").map_or(0.0, |caption| caption.get_bounding_client_rect().top());
+                    show_unless_scrolled(SLIDERS, header);
+                });
+            }
+        },
+    );
 }
 
 /// The selector of the controls that the caption asks the visitor to use now.
 fn invited_controls(page: &Page) -> Option<&'static str> {
     let session = page.session();
     match page.mode() {
-        Mode::Playground => session.invitation().map(|_| ".playground .quorum"),
+        Mode::Playground => session.invitation().map(|_| SLIDERS),
         Mode::Topic => session.tuning().map(|_| ".stage-bar"),
         Mode::Lesson | Mode::Challenge | Mode::Workbench | Mode::Lecture | Mode::Screen(_) => None,
     }
 }
 
-/// Scrolls only this window. The visitor has asked for nothing, so a document that has the page in a frame must not move.
-fn show_unless_scrolled(selector: &str) {
+/// Scrolls only this window, and only if `most` pixels are enough. The visitor has asked for nothing, so a document
+/// that has the page in a frame must not move.
+fn show_unless_scrolled(selector: &str, most: f64) {
     let Some(window) = web_sys::window().filter(|window| window.scroll_y() == Ok(0.0)) else { return };
     let Some((controls, transport)) = find(selector).zip(find(".transport")) else { return };
     let edge = transport.get_bounding_client_rect().top().min(window_height());
     let hidden = controls.get_bounding_client_rect().bottom() - edge;
-    if hidden >= 1.0 {
+    if (1.0..=most).contains(&hidden) {
         window.scroll_to_with_x_and_y(0.0, hidden.ceil());
     }
 }

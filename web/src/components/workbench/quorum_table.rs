@@ -3,6 +3,7 @@
 
 use super::levels;
 use crate::components::dialogs::help;
+use crate::components::scrolling::use_revealed;
 use crate::components::widgets::disclosure::Disclosure;
 use crate::components::widgets::roving::rove;
 use crate::handle::Handle;
@@ -59,12 +60,19 @@ pub(crate) fn TradeOffs(&TradeOffsProps { folded }: &TradeOffsProps) -> Html {
     html! {
         <div class="trade-offs" role="group" aria-label="Trade-offs" tabindex="0">
             <QuorumTable handle={page.handle.clone()} {config} {members} {reachable} {reads_only_needed} {has_slow_replicas} {has_slow_node} {folded} delays={snapshot.network.delay}/>
-            <Disclosure title="When nodes fail" class="failures"><p>{ explained }</p></Disclosure>
+            <Disclosure title="When nodes fail" class="failures"><Revealed>{ explained }</Revealed></Disclosure>
         </div>
     }
 }
 
 /// Everything that the table depends on, so that it is not rendered while the clock runs.
+/// A paragraph that is scrolled into view when it appears. In a low window, it lies below the end of its column.
+#[function_component]
+fn Revealed(props: &html::ChildrenProps) -> Html {
+    let paragraph = use_revealed();
+    html! { <p ref={paragraph}>{ props.children.clone() }</p> }
+}
+
 #[derive(Properties, PartialEq)]
 struct QuorumTableProps {
     handle: Handle,
