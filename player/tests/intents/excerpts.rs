@@ -145,6 +145,13 @@ step = [
 }
 
 #[test]
+fn a_replica_that_the_pages_put_skipped_is_skipped_in_the_block_too() {
+    // With one seed, the same acks count, but A asks C first and suspects it only after the put.
+    let excerpt = checked(&after_opening(&[Crash(2), NEXT, Put("honey"), Get]));
+    assert_eq!(tally(&player_of_block(&excerpt))[0], "Tally of put honey, W = 2; counted: A and B; late: D.");
+}
+
+#[test]
 fn a_block_ends_on_the_pages_subject_on_the_ring() {
     for (moves, said) in [
         (&[Put("honey")][..], "A and C acked"),
@@ -157,7 +164,6 @@ fn a_block_ends_on_the_pages_subject_on_the_ring() {
         (&[Cut(0), PutVia(0, "honey"), PutVia(2, "tea"), Heal, Get], "2 siblings"),
         (&[Type("session:8f3a2c"), Crash(2)], "C crashes."),
         (&[Type("user:7")], "The key user:7 lives on A, B and C."),
-        (&[Crash(2), NEXT, Put("honey"), Get], "The get returned honey."),
         (&[Put("a"), Get, Put("b"), Get, Put("c"), Get, Put("d"), Get], "The get returned d."),
         (&[Slide(R, 1), Miss, GetVia(1)], "Stale read"),
     ] {

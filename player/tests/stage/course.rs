@@ -135,9 +135,9 @@ fn the_deeper_lessons_draw_what_their_texts_turn_on() {
             .join("\n")
     };
     assert_eq!([1, 4].map(|number| drawn("one-way-links", number).matches('?').count()), [0, 8]);
-    let plain = drawn("sibling-explosion", 0);
+    let plain = drawn("sibling-explosion", 1);
     assert!(plain.lines().filter(|text| *text == "[A:2]").count() == 2 && !plain.contains('+'), "{plain}");
-    let truncated = drawn("vector-truncation", 1);
+    let truncated = drawn("vector-truncation", 2);
     assert!(truncated.contains("[B:1, C:1]") && !truncated.contains("[A:1, B:1, C:1]"), "{truncated}");
     assert!(drawn("cart-item-returns", 1).contains("laptop"));
 
