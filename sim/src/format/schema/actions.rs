@@ -97,7 +97,7 @@ pub fn node_faults() -> Vec<Key> {
             "skew",
             Shape::Table(skew),
             "{ node = \"A\", by = \"-50ms\" }",
-            "Makes its wall clock jump; jumps add up.",
+            "Makes its wall clock jump; jumps add up. A clock shows no time before 0, so after `-5s`, begin the writes at 5 s or later.",
         ),
         Key::new(
             "drift",
