@@ -15,12 +15,6 @@ const LABEL_REACH: f64 = 10.0;
 /// The penalty for a place that is nearer to another node, whose card it would seem to be. It exceeds that for covering a headline.
 const MISTAKEN: f64 = 900.0;
 
-/// How far a card may reach over the rows of buttons below the stage, in pixels. In a low window, that is the only place beside the
-/// lowest node.
-const OVERHANG: f64 = 84.0;
-/// The penalty for each pixel of that.
-const PER_PIXEL_BELOW: f64 = 4.0;
-
 /// An upright rectangle on the stage.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Bounds {
@@ -153,7 +147,7 @@ fn text(mark: &Mark) -> Option<Obstacle> {
     Some(Obstacle { bounds: Bounds { centre: at.moved(to_centre, 0.0), size }, kind })
 }
 
-/// The top left corner of a card that lies within the room or its [`OVERHANG`], and off its subject if the room allows that.
+/// The top left corner of a card that lies within the room, and off its subject if the room allows that.
 pub(super) fn beside(subject: Bounds, card: Size, room: Size, obstacles: &[Obstacle]) -> Point {
     let cost = |place: Bounds| {
         let hidden = obstacles.iter().filter(|obstacle| obstacle.bounds.overlaps(place));
@@ -162,16 +156,13 @@ pub(super) fn beside(subject: Bounds, card: Size, room: Size, obstacles: &[Obsta
             other.kind == Kind::Node && other.bounds.distance(place) + MARGIN < subject.distance(place)
         };
         let cost = if obstacles.iter().any(is_nearer) { cost + MISTAKEN } else { cost };
-        let below = (place.centre.y + card.height / 2.0 + MARGIN - room.height).max(0.0);
-        if place.overlaps(subject) { f64::INFINITY } else { cost + below * PER_PIXEL_BELOW }
+        if place.overlaps(subject) { f64::INFINITY } else { cost }
     };
     // On a phone, only a corner of the room may be free.
     let corners = [0.0, room.width].into_iter().flat_map(|x| [0.0, room.height].map(|y| Point::new(x, y)));
     let near = GAPS.into_iter().flat_map(|gap| places(subject, card, gap));
-    let rooms = [room, Size { height: room.height + OVERHANG, ..room }];
-    let places = near
-        .chain(corners.map(|centre| Bounds { centre, size: card }))
-        .flat_map(|place| rooms.map(|room| place.kept_within(room)));
+    let places =
+        near.chain(corners.map(|centre| Bounds { centre, size: card })).map(|place| place.kept_within(room));
     let best = places.map(|place| (cost(place), place)).min_by(|(one, _), (other, _)| one.total_cmp(other));
     best.map_or(subject.centre, |(_, place)| place.centre.moved(-card.width / 2.0, -card.height / 2.0))
 }
