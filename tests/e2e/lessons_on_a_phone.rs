@@ -133,7 +133,7 @@ fn a_student_sees_each_text_first_answer_and_feedback_of_the_course() {
     page.wait_until("the first still is there", "document.querySelector('.essentials img').naturalWidth > 0");
     assert_eq!(page.accessibility_violations(), Vec::<String>::new());
     page.get("link", "Start: Consistent hashing").press(keys::ENTER);
-    page.wait_until("Next has the focus", "document.activeElement.textContent === 'Next'");
+    page.wait_until("the heading has the focus", "document.activeElement.matches('.lesson h2')");
     for (number, (name, title)) in (1..).zip(NAMES.into_iter().zip(TITLES)) {
         let panel = page.region("Lesson");
         panel.wait_text(&format!("Lesson {number} of 10"));
