@@ -15,12 +15,14 @@ fn a_node_can_be_slowed_down_removed_and_restarted_empty() {
             ("C", "Slow down C", "10 times"),
             ("A", "Put via A", "A did not have to wait for C."),
             ("C", "Speed up C", "normal speed"),
-            ("C", "Remove C", "copies moved"),
             ("B", "Crash B", "B crashes."),
             ("B", "Restart empty", "It lost"),
+            ("C", "Remove C", "copies moved"),
         ] {
             if !page.button(action).exists() {
-                page.slider(&format!("Position of {node}")).press(keys::ENTER);
+                let names = page.get("group", "Nodes").all("button").names();
+                let name = names.iter().find(|name| name.starts_with(&format!("Node {node},"))).unwrap();
+                page.button(name).press(keys::ENTER);
             }
             page.next_frame();
             page.next_frame();
