@@ -125,6 +125,11 @@ fn generated_rings_are_described_truthfully() {
     let mut findings = Findings::default();
     SEEDS.for_each(|seed| findings.examine(&story(seed)));
     rare_stories().for_each(|file| findings.examine(&file));
+    // Only a truncated vector has an entry that is struck out.
+    findings.examine(
+        "ringside = 2\ncluster = { nodes = 3, clock_limit = 1 }
+        step = [{ put = { key = 'cart', value = 'milk', via = 'A' } }, { put = { key = 'cart', value = 'tea', via = 'B' } }]",
+    );
     findings.unchecked.iter().for_each(|(kind, count)| println!("unchecked: {count:>6} × {kind}"));
     findings.untrue.iter().for_each(|fault| println!("untrue: {fault}"));
     assert_eq!(findings.untrue.len(), 0);
