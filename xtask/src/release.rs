@@ -4,6 +4,8 @@
 use std::fs;
 use std::path::{Path, PathBuf};
 
+use xxhash_rust::xxh3::Xxh3Default;
+
 use crate::failure::Failure;
 use crate::folders;
 
@@ -111,12 +113,14 @@ fn version(folder: &Path, files: &[PathBuf]) -> Result<String, Failure> {
         all.extend(file.to_string_lossy().bytes());
         all.extend(fs::read(&path).map_err(|error| Failure::at(&path, &error))?);
     }
-    Ok(format!("{:016x}", hashed(all.into_iter())))
+    Ok(format!("{:016x}", hashed(&all)))
 }
 
-/// FNV-1a.
-pub(crate) fn hashed(bytes: impl Iterator<Item = u8>) -> u64 {
-    bytes.fold(0xcbf2_9ce4_8422_2325, |hash, byte| (hash ^ u64::from(byte)).wrapping_mul(0x0100_0000_01b3))
+/// XXH3. A debug wasm has tens of megabytes, and xtask itself is not optimised: `update` is compiled in the library, which is.
+pub(crate) fn hashed(bytes: &[u8]) -> u64 {
+    let mut hasher = Xxh3Default::new();
+    hasher.update(bytes);
+    hasher.digest()
 }
 
 #[cfg(test)]

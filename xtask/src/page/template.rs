@@ -21,7 +21,7 @@ pub(super) fn write(root: &Path, compiled: &Compiled, folder: &Path) -> Result<(
     check(&template)?;
     let sheets = template.lines().filter_map(sheet).map(|name| Ok(plain(&read(name)?)));
     let styles = sheets.collect::<Result<String, Failure>>()?;
-    let styles_name = format!("page-{:016x}.css", hashed(styles.bytes()));
+    let styles_name = format!("page-{:016x}.css", hashed(styles.as_bytes()));
     let wasm = compiled.folder.join(&compiled.wasm);
     let bytes = fs::metadata(&wasm).map_err(|error| Failure::at(&wasm, &error))?.len();
     let html = filled(&template, &styles_name, compiled).replace("{{bytes}}", &bytes.to_string());

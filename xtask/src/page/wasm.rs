@@ -64,9 +64,8 @@ pub(super) struct Compiled {
 pub(super) fn compile(tools: &Toolbox, profile: Profile) -> Result<Compiled, Failure> {
     let program = cargo_build(tools, profile)?;
     let read = |file: &Path| fs::read(file).map_err(|error| Failure::at(file, &error));
-    let bytes = [read(&program)?, read(&encoder(&program))?].concat();
-    let recipe = WASM_OPT.concat();
-    let name = format!("{PACKAGE}-{:016x}", hashed(bytes.into_iter().chain(recipe.bytes())));
+    let bytes = [read(&program)?, read(&encoder(&program))?, WASM_OPT.concat().into_bytes()].concat();
+    let name = format!("{PACKAGE}-{:016x}", hashed(&bytes));
     let folder = program.with_file_name("glue");
     let compiled = Compiled { glue: format!("{name}.js"), wasm: format!("{name}_bg.wasm"), folder };
     if !compiled.folder.join(&compiled.wasm).is_file() {
