@@ -6,7 +6,7 @@ import type { Cluster, Code } from "../embed/types.js";
 export interface Page {
   glue: string;
   module: WebAssembly.Module;
-  code: Code & { schema(): string; views(): string; Figure: new (bytes: Uint8Array) => { free(): void } };
+  code: Code & { schema(): string; views(): string; Figure: new (bytes: Uint8Array) => { pastTheEnd(): string | undefined; free(): void }; ScenarioFile: { isLink(text: string): boolean } };
 }
 
 /** Offsets in UTF-16 units. */

@@ -63,6 +63,14 @@ test("check warns of what a figure leaves out, with a remedy, and still passes",
   assert.equal(run("check", write("grown.md", figure(""))).stderr, "");
 });
 
+test("check warns of an at past the end of the story, and still passes", () => {
+  const figure = (until) => fence(`#:player view=gossip at=30s\nringside = 2\n${until}\nstep = [{ at = "5s", crash = "E" }]\n`);
+  const { status, stderr } = run("check", write("late.md", figure("")));
+  assert.match(stderr, /^warning: late.md:1:1: the story ends at 5 s.*until = "30s"/);
+  assert.equal(status, 0);
+  assert.equal(run("check", write("reached.md", figure('until = "30s"'))).stderr, "");
+});
+
 test("check reports each mistake at its position in the file", () => {
   const withOptions = (options) => fence(`#:player ${options}\n${SCENARIO}`);
   const cases = [

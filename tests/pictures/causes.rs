@@ -11,7 +11,7 @@ use ringside_sim::{Cursor, Op, Recording, ScenarioFile, What};
 
 use super::layout::{self, ROOMS};
 use super::reading::{Reading, value};
-use super::ring::siblings::BOTH_KEPT;
+use super::ring::siblings::KEPT;
 use super::ring::{self, Checked};
 use super::story;
 
@@ -136,7 +136,7 @@ fn check_meetings(run: &Recording, story: &Story, key: &Key, checked: &mut Check
                 });
                 let caption = scene.caption().whole();
                 checked.faults.extend(
-                    (!caption.ends_with(BOTH_KEPT))
+                    (!KEPT.iter().any(|end| caption.ends_with(end)))
                         .then(|| format!("siblings meet at {position}, in {caption:?}")),
                 );
             }

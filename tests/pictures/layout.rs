@@ -120,7 +120,7 @@ pub(crate) fn faults(marks: &[Mark], (room, least): (Size, f64), values: &[&str]
             letters.is_within(room)
                 && covered(letters).next().is_none()
                 && !marks.iter().flat_map(points).any(is_near)
-                && !marks.iter().filter_map(disc_of_tag).flat_map(|disc| points(&disc)).any(is_near)
+                && !marks.windows(2).filter_map(disc_of_tag).flat_map(|disc| points(&disc)).any(is_near)
         };
         if text.contains('…') && restored(text, values).is_none_or(has_room) {
             faults.push(format!("cut: {text:?}"));
@@ -130,12 +130,15 @@ pub(crate) fn faults(marks: &[Mark], (room, least): (Size, f64), values: &[&str]
 }
 
 /// The disc in whose place a node has its tag. Lines end there, so it is no free room.
-fn disc_of_tag(mark: &Mark) -> Option<Mark> {
+/// A tag is a plaque that its name follows; a bar has no text, and a hash has monospace letters.
+fn disc_of_tag(marks: &[Mark]) -> Option<Mark> {
+    let [mark, Mark { shape: Shape::Text { at, lettering, .. }, .. }] = marks else { return None };
     let Shape::Path { points, closed: true } = &mark.shape else { return None };
     let has_hue = [mark.fill?, mark.stroke?.ink].iter().any(|ink| matches!(ink, Ink::Node(_)));
     let centre = points[0].towards(points[points.len() / 2], 0.5);
     let radius = points.iter().map(|at| at.y - centre.y).fold(0.0, f64::max) / 0.6;
-    has_hue.then(|| Mark { shape: Shape::Circle { centre, radius }, ..mark.clone() })
+    let is_name = lettering.bold && !lettering.mono && at.distance(centre) < 1.0;
+    (has_hue && is_name).then(|| Mark { shape: Shape::Circle { centre, radius }, ..mark.clone() })
 }
 
 /// The inner part of a node's disc, or of a filled chip or cell.

@@ -54,7 +54,9 @@ mod repairs;
 mod ring;
 mod rules;
 mod settings;
+mod spellings;
 mod statement;
+mod states;
 mod story;
 mod topics;
 mod trees;
@@ -178,6 +180,8 @@ struct Findings {
     checked: BTreeMap<&'static str, usize>,
     /// How often each kind of sentence had no rule.
     unchecked: BTreeMap<String, usize>,
+    /// The sentences without a rule at the current moment.
+    without_rule: Vec<String>,
     /// The story and the moment that are being examined.
     place: String,
     /// The [`FORGERIES`] that a rule has noticed.
@@ -214,6 +218,7 @@ impl Findings {
             let view = View { recording: &run, snapshot: &reading.now, position, now, selection };
             story.show(&view, false, |scene| {
                 self.statements(scene, &reading);
+                self.about_exchange(scene, &story, &reading);
                 for shown in
                     StageView::ALL.iter().filter(|shown| number % every == 0 && shown.empty(scene).is_none())
                 {
@@ -226,6 +231,20 @@ impl Findings {
         // A story that never comes to rest is too long to compare.
         if run.finished() {
             self.comparison(name, &mut run, &story, versus);
+            self.count_unchecked(&run);
+        }
+    }
+
+    /// Checks those of the remaining sentences that the Merkle view has, by the rules of `background/`.
+    fn about_exchange(&mut self, scene: &Scene<'_>, story: &Story, reading: &Reading<'_>) {
+        let untrue = background::take_merkle_verdicts(&mut self.without_rule, scene, story, reading);
+        self.untrue.extend(untrue.iter().map(|sentence| format!("{sentence:?} {}", self.place)));
+        self.count_unchecked(reading.run);
+    }
+
+    fn count_unchecked(&mut self, run: &Recording) {
+        for kind in self.without_rule.drain(..).flat_map(|sentence| unchecked::kinds(&sentence, run)) {
+            *self.unchecked.entry(kind).or_default() += 1;
         }
     }
 
@@ -304,10 +323,7 @@ impl Findings {
             }
         }
         let Some((pattern, is_true)) = verdict(sentence, subject) else {
-            for kind in unchecked::kinds(sentence, subject.reading.run) {
-                *self.unchecked.entry(kind).or_default() += 1;
-            }
-            return;
+            return self.without_rule.push(sentence.to_owned());
         };
         *self.checked.entry(pattern).or_default() += 1;
         if !is_true {
@@ -340,7 +356,7 @@ fn verdict(sentence: &str, subject: &Subject<'_>) -> Option<(&'static str, bool)
         .unwrap_or(sentence);
     let mut rules = outcomes::RULES
         .iter()
-        .chain(waits::DURATIONS)
+        .chain(repairs::ALARMS).chain(waits::DURATIONS)
         .chain(all_rules())
         .chain(balance::RULES.into_iter().flatten())
         .chain(topics::RULES);
@@ -357,7 +373,7 @@ fn all_rules() -> impl Iterator<Item = &'static Rule> {
         verdicts::RULES,
         waits::LOST_DISKS,
     ]);
-    specific.chain(rules::RULES).chain([verdicts::COMPARISONS, outlooks::RULES]).flatten()
+    specific.chain(rules::RULES).chain([verdicts::COMPARISONS, outlooks::RULES, states::RULES]).flatten()
 }
 
 fn examine(seeds: Range<u64>) -> Findings {

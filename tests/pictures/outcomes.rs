@@ -1,6 +1,10 @@
 //! A default figure agrees with the report of its run: it names a lost write, and says for whom a change waits.
 
+use std::collections::BTreeSet;
+
 use ringside_core::{Kind, NodeId};
+use ringside_scene::figure::Request;
+use ringside_sim::check::Verdict;
 use ringside_sim::warnings::warnings;
 use ringside_sim::{Claim, Op, Recording, ScenarioFile};
 
@@ -121,10 +125,85 @@ fn run_of(file: &str) -> Recording {
     run
 }
 
-/// The texts of a figure's picture, without its caption.
-fn drawn(options: &str, file: &str, size: &str) -> String {
-    let figure = figure_of(&format!("#:player {options}\n{file}"), size);
-    figure.rsplitn(4, '|').last().unwrap_or_default().replace('|', " ")
+/// The texts of a figure's picture, without its caption and its text alternative.
+pub(super) fn drawn(options: &str, file: &str, size: &str) -> String {
+    let (mut request, _) = Request::of_file(format!("#:player {options}\n{file}").as_bytes()).expect("they are valid");
+    request.set("size", size).expect("it is a size");
+    let svg = request.svg(&mut run_of(file)).expect("there is a figure");
+    let texts = svg.split("</text>").filter_map(|part| Some(part.rsplit_once("<text")?.1.split_once('>')?.1));
+    texts.collect::<Vec<_>>().join(" ")
+}
+
+/// A story of two keys, in which a repair or a handoff discards a write or undoes a delete, or all disks lose what they had not
+/// synced. A get may show the harm to `user`, but none shows that to `cart`.
+fn story_of_harm(seed: u64) -> String {
+    let mut dice = Dice::new(seed);
+    let mut nodes = ["A", "B", "C"];
+    nodes.rotate_left(dice.below(3));
+    let [one, two, three] = nodes;
+    let put = |at: &str, key: &str, value: &str, via: &str| {
+        format!("{{ {at}put = {{ key = '{key}', value = '{value}', via = '{via}', client = 'c{via}' }} }},")
+    };
+    let user = put("", "user", "bea", one);
+    let other = ["", &user][dice.below(2)];
+    let race = put("at = '100ms', ", "cart", "eggs", one) + &put("at = '105ms', ", "cart", "jam", three);
+    let (settings, steps) = match seed % 4 {
+        0 => ("versions = 'lww'", race + other),
+        1 => (
+            "versions = 'lww', w = 1",
+            format!("{{ partition = [['{three}']] }}, {race} {other} {{ at = '5s', heal = true }}, {{ repair = '{three}' }}"),
+        ),
+        2 => (
+            "tombstones = '2s'",
+            format!(
+                "{{ crash = '{three}' }}, {{ delete = {{ key = 'cart', via = '{one}' }} }}, {other}
+                {{ plus = '10s', restart = '{three}' }}, {{ repair = '{}' }}",
+                [two, three][dice.below(2)]
+            ),
+        ),
+        _ => {
+            let mut puts = [put("", "cart", "eggs", two), user.clone()];
+            puts.rotate_left(dice.below(2));
+            let outage = ["crash", "restart"].map(|act| nodes.map(|node| format!("{{ {act} = '{node}' }},")).concat());
+            ("sync = '1s'", format!("{}{} {{ get.key = 'user' }}", puts.concat(), outage.concat()))
+        }
+    };
+    format!(
+        "ringside = 2\nseed = {seed}\ndata = {{ cart = 'milk', user = 'ann' }}\nfiller = {}\nnetwork.delay = '10ms'
+        cluster = {{ nodes = 3, quorum = 'strict', hinted_handoff = false, anti_entropy = 'off', gossip = 'off', {settings}{} }}
+        step = [{steps}]",
+        [0, 12][dice.below(2)],
+        ["", ", merkle = { width = 2, depth = 2 }"][dice.below(2)],
+    )
+}
+
+#[test]
+#[ignore = "slow: cargo xtask test --only native"]
+fn the_picture_itself_names_a_lost_write_or_returning_data() {
+    let mut faults = Vec::new();
+    let mut harmed = BTreeSet::new();
+    for seed in super::chosen_seeds().unwrap_or(0..80) {
+        let file = story_of_harm(seed);
+        let run = run_of(&file);
+        let violated = run.judge(run.len()).into_iter().filter(|it| it.verdict == Verdict::Broken);
+        let views = if file.contains("repair =") { &["", "view=merkle"][..] } else { &[""] };
+        for claim in violated.map(|it| it.claim) {
+            let is_told: fn(&str) -> bool = match claim {
+                Claim::NoLostWrites => |texts| {
+                    texts.contains("eggs is lost") || texts.contains("Lost write") && texts.contains("discarded eggs")
+                },
+                Claim::NoResurrection => |texts| texts.contains("deleted milk"),
+                _ => continue,
+            };
+            harmed.insert(seed % 4);
+            for (view, size) in views.iter().flat_map(|view| SIZES.map(|size| (view, size))) {
+                let texts = drawn(view, &file, size);
+                faults.extend((!is_told(&texts)).then(|| format!("{view} at {size}: {texts}\n{file}")));
+            }
+        }
+    }
+    assert!(faults.is_empty(), "{} faults:\n{}", faults.len(), faults.join("\n"));
+    assert!(super::chosen_seeds().is_some() || harmed.len() == 4, "only these kinds did harm: {harmed:?}");
 }
 
 #[test]
@@ -148,7 +227,7 @@ fn a_default_figure_has_the_loss_or_the_wait_that_the_run_reports() {
         if has_loss {
             let is_lost = |op: &&Op| op.kind.is_write() && succeeded(op, run.len()) && end.is_lost(op);
             let lost: Vec<&str> = run.trace().ops.iter().filter(is_lost).filter_map(value).collect();
-            let says_so = |texts: &str| texts.contains(" lost") || texts.to_lowercase().contains("discarded");
+            let says_so = |texts: &str| texts.to_lowercase().contains(" lost");
             expect("", &|texts| says_so(texts) && lost.iter().any(|value| texts.contains(value)));
             losses += 1;
         }
@@ -235,4 +314,46 @@ fn a_sentence_has_the_cause_that_the_run_shows() {
         let stale = run.judge(run.len()).into_iter().find(|it| it.claim == Claim::FreshReads).unwrap();
         assert!(stale.why.contains(cause), "{}", stale.why);
     }
+}
+
+const FIVE: &str = "ringside = 2\ndata.cart = 'milk'\nnetwork.delay = '10ms'
+    ring = { tokens = { A = 10, B = 30, C = 50, D = 70, E = 90 }, keys.cart = 5 }";
+
+#[test]
+fn a_change_is_drawn_at_its_end_with_what_each_node_gave() {
+    for (seed, n) in [(0, 1), (1, 2), (2, 3)] {
+        let file = format!(
+            "ringside = 2\nseed = {seed}\nfiller = 200\ncluster = {{ nodes = 3, n = {n}, vnodes = 40 }}\nstep = [{{ join = 'D' }}]"
+        );
+        assert_eq!(drawn("", &file, "900"), drawn("view=rebalancing at=end", &file, "900"));
+    }
+    let retried = format!("{FIVE}\nstep = [{{ crash = 'C' }}, {{ join = 'F' }}, {{ plus = '10s', remove = 'C' }}]");
+    assert_has(&drawn("", &retried.replace("E = 90", "E = 90, F = 20"), "688"), &["F has joined"]);
+}
+
+#[test]
+fn a_replacement_waits_at_the_token_that_it_will_get() {
+    let steps = "{ crash = 'A' }, { crash = 'B' }, { replace = { dead = 'B', new = 'F' } }";
+    assert_has(&drawn("", &format!("{FIVE}\nstep = [{steps}]"), "688"), &["waits for A", "!55.1"]);
+}
+
+#[test]
+fn a_timeout_names_the_crash_of_a_coordinator_that_is_up_again() {
+    let steps = "{ at = '100ms', put = { key = 'cart', value = 'eggs', via = 'A' } }, { at = '115ms', crash = 'A' },
+        { at = '118ms', restart = 'A' }";
+    assert_has(&drawn("", &format!("{FIVE}\nstep = [{steps}]"), "688"), &["the coordinator crashed before it answered"]);
+}
+
+#[test]
+fn a_moment_past_the_end_gets_a_warning_whose_remedy_works() {
+    let warning = |at: &str, until: &str| {
+        let file = format!("#:player at={at}\n{FIVE}\n{until}\nstep = [{{ at = '5s', crash = 'E' }}]");
+        Request::of_file(file.as_bytes()).unwrap().0.warnings(&mut run_of(&file)).unwrap().concat()
+    };
+    for at in ["5001ms", "5000400us", "30s", "90s", "2m"] {
+        let given = warning(at, "");
+        let remedy = given.split_once("write ").and_then(|(_, rest)| rest.split_once(" at the top")).expect(at).0;
+        assert_eq!(warning(at, remedy), "", "{given}");
+    }
+    assert_eq!(["1s", "5s", "end"].map(|at| warning(at, "")), [""; 3]);
 }

@@ -8,6 +8,17 @@ use super::reading::{Reading, replies, succeeded, value};
 use super::statement::{Rule, Subject};
 use super::verdicts::wins;
 
+/// The lines of the Merkle view about the harm of its exchange.
+pub(crate) const ALARMS: &[Rule] = &[
+    ("✕ The deleted {} came back", |s, said| {
+        Some(s.writes(said[0]).iter().any(|put| all(s.reading).any(|it| it.resurrects(put))))
+    }),
+    ("✕ The acknowledged {} was discarded", |s, said| {
+        let writes = s.writes(if said[0] == "delete" { "the delete" } else { said[0] });
+        Some(writes.iter().any(|write| all(s.reading).any(|it| it.discards(write))))
+    }),
+];
+
 pub(crate) const RULES: &[Rule] = &[
     ("Read repair discarded {} at {}: {}", |s, said| Some(discarded(s, Kind::Repair, said))),
     ("Hinted handoff discarded {} at {}: {}", |s, said| Some(discarded(s, Kind::Hint, said))),
@@ -38,6 +49,10 @@ pub(crate) const RULES: &[Rule] = &[
             }))
         };
         Some(said[1].replace(" and ", ", ").split(", ").all(|way| is_delivered(way) == Some(true)))
+    }),
+    ("That updated {}.", |s, said| s.all(said[0], |node| has_changed(s.reading, Kind::Hint, node))),
+    ("Read repair had already brought {} the write that it missed.", |s, said| {
+        Some(has_changed(s.reading, Kind::Repair, s.node(said[0])?))
     }),
     ("Although acknowledged, {} is lost.", |s, said| {
         Some(s.writes(said[0]).iter().any(|write| is_lost(s, write)))
@@ -274,6 +289,11 @@ fn all<'a>(reading: &'a Reading<'a>) -> impl Iterator<Item = Arrival<'a>> {
 
 fn arrivals<'a>(reading: &'a Reading<'a>, kind: Kind, node: NodeId) -> impl Iterator<Item = Arrival<'a>> {
     all(reading).filter(move |it| it.node == node && it.kind == kind)
+}
+
+/// Whether a message of this kind has changed what a node stores.
+fn has_changed(reading: &Reading<'_>, kind: Kind, node: NodeId) -> bool {
+    arrivals(reading, kind, node).any(|it| keys(reading).any(|key| reading.changes(it.position, node, key)))
 }
 
 /// The arrivals of a get's read repair.

@@ -99,6 +99,7 @@ const ANSWERS: &[Rule] = &[
     ("The get returned {}.", |s, said| {
         Some(lists(said[0], &s.reading.returned(s.op?)) && s.reading.missed(s.op?).is_empty())
     }),
+    ("{}, so that is kept too.", |s, said| Some(true_reason(s.reading, s.key?, said[0]).is_some())),
     ("{}, so both are kept.", |s, said| Some(true_reason(s.reading, s.key?, said[0]).is_some())),
     ("It reached {} too.", |s, said| {
         let (put, run) = (s.op?, s.reading.run);
@@ -133,6 +134,12 @@ const ANSWERS: &[Rule] = &[
             && is_stamped(said[2], put)
             && (value(winner).is_none() || is_stamped(said[4], winner));
         Some(stamps && discarded(s, said[0], put)?)
+    }),
+    ("{} discarded {}: its timestamp, {}, loses a tie.", |s, said| {
+        let put = s.op?;
+        let wins_tie =
+            |other: &&Op| s.reading.timestamp(other) == s.reading.timestamp(put) && s.reading.outranks(other, put);
+        Some(s.reading.writes(&put.key).iter().any(wins_tie) && discarded(s, said[0], put)?)
     }),
     ("{} discarded {}: its timestamp, {}, is not the latest.", |s, said| discarded(s, said[0], s.op?)),
 ];

@@ -331,6 +331,12 @@ pub(crate) fn fails(s: &Subject<'_>, clause: &str) -> Option<bool> {
     if clause == "the client got no answer" {
         return Some(reading.events().any(|(_, event)| event.what == What::GaveUp(op.request)));
     }
+    if clause == "the coordinator crashed before it answered" {
+        let (coordinator, since) = op.coordinator?;
+        let stops = |what: &What| matches!(what, What::Act { act, .. } if act.stops() == Some(coordinator));
+        let mut during = reading.events().filter(|(position, _)| (since..end.position).contains(position));
+        return Some(during.any(|(_, event)| stops(&event.what)) && fails(s, "the client got no answer")?);
+    }
     if clause == "no replica replied in time" {
         return Some(super::coordinators::nobody_replied(reading, op));
     }

@@ -25,6 +25,8 @@ export class Figure {
   set(name: string, value: string): void;
   svg(): string;
   warnings(): string[];
+  pastTheEnd(): string | undefined;
+  free(): void;
   words(): string;
   title(): string;
   lang(): string;

@@ -115,6 +115,13 @@ impl Figure {
         self.0.warnings(&mut self.1).map_err(thrown)
     }
 
+    /// The warning for an `at` past the end of the story, if any.
+    #[wasm_bindgen(js_name = pastTheEnd)]
+    #[must_use]
+    pub fn past_the_end(&self) -> Option<String> {
+        self.0.past_the_end(self.1.file())
+    }
+
     /// The `[words]` table that `ringside render --words` prints.
     ///
     /// # Errors

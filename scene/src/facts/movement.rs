@@ -319,6 +319,12 @@ impl Movement {
         held.filter(|(key, _)| self.original.binary_search(key).is_err() && !is_brought(key)).count()
     }
 
+    /// How many of the copies that have arrived are of keys that did not exist when the change began.
+    pub(crate) fn newer_arrivals(&self, view: &View<'_>) -> usize {
+        let is_newer = |copy: &&MovingCopy| self.has_data && self.original.binary_search(&copy.key).is_err();
+        self.copies.iter().filter(is_newer).filter(|copy| self.has_arrived(view, copy)).count()
+    }
+
     /// How many copies had stayed on their node when the change took effect.
     pub(crate) const fn stayed(&self) -> usize {
         self.kept.len()

@@ -1,9 +1,10 @@
 //! Finds the moment that best shows what a run demonstrates, using its checkers and its story.
 
+mod changes;
+
 use super::rest;
 use crate::facts::exchange::Exchange;
-use crate::facts::{is_uneventful, news, wait};
-use crate::narration::first_change;
+use crate::facts::{is_uneventful, news};
 use crate::story::violation::{self, Violation};
 use crate::story::{Beat, Presentation, Scene, Story, Subject};
 use crate::views::highlight::Highlight;
@@ -14,7 +15,6 @@ use ringside_sim::check::{Claim, Verdict};
 use ringside_sim::lesson::Spot;
 use ringside_sim::trace::OpEnd;
 use ringside_sim::warnings::IncompleteRepair;
-use ringside_sim::warnings::waits::Wait;
 use ringside_sim::{Op, OpOutcome, Recording};
 use std::cell::LazyCell;
 
@@ -88,7 +88,7 @@ fn highlight(search: &Search<'_>, view: StageView) -> Spot {
     let own = match view.highlight() {
         Highlight::Point => None,
         Highlight::Exchange => {
-            search.exchange(1).or_else(|| search.incomplete_repair()).or_else(|| search.exchange(0))
+            search.harmful_exchange().or_else(|| search.exchange(1)).or_else(|| search.incomplete_repair()).or_else(|| search.exchange(0))
         }
         Highlight::Suspicion => search.false_suspicion().or_else(|| search.suspicion()),
         Highlight::Rebalancing => search.rebalancing().or(Some(search.spot(search.end))),
@@ -179,46 +179,21 @@ impl<'a> Search<'a> {
         Violation::find(self.recording, &claims, self.end).map(|violation| self.spot(violation.position))
     }
 
-    /// The moment from which a change waits for good, or else the outcome of the first membership change.
-    fn rebalancing(&self) -> Option<Spot> {
-        let mut changes: Vec<Subject> = self
-            .beats()
-            .map(|beat| beat.subject)
-            .filter(|subject| matches!(subject, Subject::Rebalance(_)))
-            .collect();
-        changes.dedup();
-        let mut outcomes = changes.iter().take(MAX_CANDIDATES).filter_map(|change| self.outcome(*change));
-        let first = outcomes.clone().next();
-        // A change whose story ends in a wait has been replaced by a later one.
-        let has_ended = |spot: &Spot| self.wait_at(spot.position).is_none();
-        self.endless_wait().or_else(|| outcomes.find(has_ended)).or(first)
-    }
-
-    fn wait_at(&self, position: u64) -> Option<Wait> {
-        wait::at(self.recording, &self.recording.snapshot(position))
-    }
-
-    fn endless_wait(&self) -> Option<Spot> {
-        let last = self.wait_at(self.end).filter(|_| self.recording.scenario().lesson.is_none())?;
-        let begun = first_change(0, self.end, |position| self.wait_at(position).as_ref() == Some(&last));
-        // The copies that can move arrive first.
-        let of_change = self.beats().filter(|beat| matches!(beat.subject, Subject::Rebalance(_)));
-        let begun = of_change.map(Beat::position).fold(begun, u64::max);
-        // The story may be about a request just then, in a view that does not show the wait.
-        let later = self.beats().map(Beat::position).filter(|position| *position > begun);
-        let mut spots =
-            [begun].into_iter().chain(later).take(MAX_CANDIDATES).map(|position| self.spot(position));
-        let shows_it =
-            |spot: &Spot| [StageView::RING, StageView::REBALANCING].contains(&self.best_view(*spot));
-        Some(spots.find(shows_it).unwrap_or(self.spot(begun)))
-    }
-
     /// The outcome of the first exchange that repairs at least `keys` keys.
     fn exchange(&self, keys: usize) -> Option<Spot> {
         let repairs = |root| Exchange::of(self.recording.trace(), root, self.end).repaired.len() >= keys;
         let first =
             self.beats().find(|beat| matches!(beat.subject, Subject::Exchange(root) if repairs(root)))?;
         self.outcome(first.subject)
+    }
+
+    /// The outcome of the first exchange that discards an acknowledged write, or brings deleted data back.
+    fn harmful_exchange(&self) -> Option<Spot> {
+        let subjects = self.beats().map(|beat| beat.subject);
+        let mut exchanges: Vec<Subject> = subjects.filter(|it| matches!(it, Subject::Exchange(_))).collect();
+        exchanges.dedup();
+        let mut outcomes = exchanges.into_iter().take(MAX_CANDIDATES).filter_map(|it| self.outcome(it));
+        outcomes.find(|spot| self.look(*spot, |scene| scene.harm().is_some()))
     }
 
     /// The outcome of the first repair that misses a peer.

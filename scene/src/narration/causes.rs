@@ -4,6 +4,7 @@ use crate::View;
 use crate::facts::belief::Beliefs;
 use crate::facts::client::Client;
 use crate::facts::siblings::{Reason, Resolution, SiblingCause};
+use crate::facts::writes::newest;
 use crate::narration::{label, text};
 use ringside_core::NodeId;
 use ringside_sim::Op;
@@ -107,10 +108,10 @@ impl SiblingCause<'_> {
             OpKind::Put(value) => format!(" when putting {}", text::value(view.trace(), value.as_str())),
             OpKind::Delete | OpKind::Get => " when deleting".to_owned(),
         };
-        format!(
-            "{}, so both are kept.",
-            text::opening(view, &self.clause_with(&self.kept_write(view), &occasion))
-        )
+        let cause = text::opening(view, &self.clause_with(&self.kept_write(view), &occasion));
+        // Beside "6 siblings", "both" would seem to miscount them.
+        let has_more = newest(view.snapshot, &self.write.key).versions().len() > 2;
+        format!("{cause}, so {}.", if has_more { "that is kept too" } else { "both are kept" })
     }
 
     /// `occasion` is empty, or names the later write: ` when putting tea`.

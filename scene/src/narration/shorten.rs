@@ -1,22 +1,76 @@
 //! Shortens long values so that different values still look different. Widths are in cells, as `text::cells` counts them.
 
-use super::text::cells;
+use super::text::{LONGEST, cells};
 use ringside_sim::Trace;
 use ringside_sim::trace::OpKind;
+use std::ops::Range;
 
 /// A shortened value must stay distinct from the values of this many of the run's latest requests.
 const RIVALS: usize = 64;
+/// The width of a short form that fits beside a node, and the most that one may have if none of that width is distinct.
+const USUAL_FORM: usize = 8;
+const WIDEST_FORM: usize = 14;
+/// A shorter part of a value, such as `a` or `42`, would say too little.
+const LEAST_KEPT: usize = 3;
+/// A value with more words is a text, which is cut between any two letters.
+const MOST_WORDS: usize = 32;
 
-/// Shortens a value to one line of at most `most` cells. It keeps the first of these parts that distinguishes the value from the
-/// run's other recent values: its beginning, both ends, its end, or a part in the middle.
+/// Shortens a value to one line of at most `most` cells. Below the width of a sentence's value, that is its [`short_form`]
+/// wherever it fits, since two spellings in a picture would look like two values.
 pub(crate) fn value(trace: &Trace, value: &str, most: usize) -> String {
-    let rivals = trace
-        .ops
-        .iter()
-        .rev()
-        .take(RIVALS)
-        .filter_map(|op| if let OpKind::Put(other) = &op.kind { Some(other.as_str()) } else { None });
-    among(rivals, value, most).replace(char::is_control, " ")
+    let is_cut = most < LONGEST && head(value, most) != value;
+    let form = is_cut.then(|| short_form(trace, value)).flatten().filter(|form| cells(form) <= most);
+    form.unwrap_or_else(|| among(recent(trace), value, most)).replace(char::is_control, " ")
+}
+
+/// The fewest whole words that tell a value from the run's other recent values, such as `…admin`. `None` if no few words do.
+pub(crate) fn short_form(trace: &Trace, value: &str) -> Option<String> {
+    at_separators(&recent(trace).filter(|other| *other != value).collect::<Vec<_>>(), value)
+}
+
+fn recent(trace: &Trace) -> impl Iterator<Item = &str> + Clone {
+    let latest = trace.ops.iter().rev().take(RIVALS);
+    latest.filter_map(|op| if let OpKind::Put(value) = &op.kind { Some(value.as_str()) } else { None })
+}
+
+/// Prefers the beginning of `text` to its end, and that to its middle.
+fn at_separators(rivals: &[&str], text: &str) -> Option<String> {
+    let words = Some(words(text)).filter(|words| (2..=MOST_WORDS).contains(&words.len()))?;
+    let last = words.len() - 1;
+    let heads = words[..last].iter().map(|word| 0..word.end);
+    let tails = words[1..].iter().rev().map(|word| word.start..text.len());
+    let inner = &words[1..last];
+    let middles = (1..=3).flat_map(|count| inner.windows(count)).map(|run| run[0].start..run[run.len() - 1].end);
+    let parts = heads.chain(tails).chain(middles);
+    let form = |part: Range<usize>, most: usize| {
+        let before = if part.start > 0 { "…" } else { "" };
+        let after = if part.end < text.len() { "…" } else { "" };
+        let kept = &text[part];
+        let could_be = |other: &&str| match (before, after) {
+            ("", _) => other.starts_with(kept),
+            (_, "") => other.ends_with(kept),
+            _ => other.contains(kept),
+        };
+        let fits = (LEAST_KEPT..=most - cells(before) - cells(after)).contains(&cells(kept));
+        (fits && !kept.contains('…') && !rivals.iter().any(could_be)).then(|| format!("{before}{kept}{after}"))
+    };
+    [USUAL_FORM, WIDEST_FORM].into_iter().find_map(|most| parts.clone().find_map(|part| form(part, most)))
+}
+
+/// The byte ranges of the words, between which stand spaces and ASCII punctuation. A number such as `1,200.50` or `18:30` is one word.
+fn words(text: &str) -> Vec<Range<usize>> {
+    let is_digit = |at: Option<usize>| at.and_then(|at| text.as_bytes().get(at)).is_some_and(u8::is_ascii_digit);
+    let mut words: Vec<Range<usize>> = Vec::new();
+    for (at, letter) in text.char_indices() {
+        let is_in_number = ".,:".contains(letter) && is_digit(at.checked_sub(1)) && is_digit(Some(at + 1));
+        let end = at + letter.len_utf8();
+        match words.last_mut() {
+            _ if letter.is_whitespace() || letter.is_ascii_punctuation() && !is_in_number => {}
+            Some(word) if word.end == at => word.end = end,
+            Some(_) | None => words.push(at..end),
+        }
+    }
+    words
 }
 
 /// Shortens `text` to `most` cells, keeping it distinct from the other texts in `all`. It tries the beginning, both ends and the
@@ -78,6 +132,22 @@ mod tests {
 
     fn cut<const N: usize>(all: [&str; N], most: usize) -> [String; N] {
         all.map(|text| among(all.into_iter(), text, most))
+    }
+
+    #[test]
+    fn a_short_form_is_cut_at_a_separator_and_has_what_differs() {
+        for (value, rival, form) in [
+            ("user=alice;role=admin", "user=alice;role=viewer", Some("…admin")),
+            ("ada@example.org", "bob@example.org", Some("ada…")),
+            ("status = away since noon", "status = busy since noon", Some("…away…")),
+            ("milk, bread", "milk", Some("…bread")),
+            ("milk, eggs, bread", "milk, bread", Some("…eggs…")),
+            ("total 1,200.50", "total 1,300.50", Some("…1,200.50")),
+            ("größe: übergroß", "größe: klein", Some("…übergroß")),
+            ("withdrawn", "assigned", None),
+        ] {
+            assert_eq!(at_separators(&[rival], value).as_deref(), form);
+        }
     }
 
     #[test]

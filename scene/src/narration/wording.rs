@@ -5,6 +5,7 @@ use crate::View;
 use crate::facts::answer::{Failure, Flaw};
 use crate::facts::cause::Freshness;
 use crate::facts::delivery;
+use crate::facts::progress::Progress;
 use crate::facts::harm::{Effect, Harm, Mechanism};
 use crate::facts::progress::Progress;
 use crate::facts::relay::Relay;
@@ -65,6 +66,9 @@ impl Failure {
         };
         match self {
             Self::NodeDown => format!("node {} is down", view.name(op.via)),
+            Self::Unanswered if Progress::outline(view, op).is_some_and(|progress| progress.crashed) && !verb => {
+                "the coordinator crashed before it answered".to_owned()
+            }
             Self::Unanswered => "the client got no answer".to_owned(),
             Self::NobodyReplied => "no replica replied in time".to_owned(),
             Self::TooFew { have, need } => {
@@ -215,6 +219,20 @@ impl Harm {
             Effect::Resurrected => String::new(),
         };
         Sentence::new(format!("{}.", self.line(view)), consequence)
+    }
+
+    /// The result as a line of a picture, in several wordings, the longest first.
+    pub(crate) fn alarms(&self, view: &View<'_>) -> Vec<String> {
+        let write = written(view, self.write);
+        let write = write.strip_prefix("the ").unwrap_or(&write);
+        let (named, general) = match self.effect {
+            Effect::Discarded { is_lost: true, .. } => (format!("The acknowledged {write} is lost"), "Lost write"),
+            Effect::Discarded { is_lost: false, .. } => {
+                (format!("The acknowledged {write} was discarded"), "Discarded write")
+            }
+            Effect::Resurrected => (format!("The deleted {write} came back"), "Deleted data came back"),
+        };
+        vec![format!("✕ {named}"), format!("✕ {general}")]
     }
 
     /// The result in a few words, for a headline: `milk is lost`.

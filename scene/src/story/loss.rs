@@ -2,9 +2,10 @@
 
 use super::path::Phase;
 use super::violation::{Violation, searched_events};
-use super::{Scene, Story, Subject, requests};
+use super::{Scene, Story, Subject};
 use crate::facts::harm::Effect;
-use crate::facts::{answer, succeeded};
+use crate::facts::{answer, filler, succeeded};
+use ringside_core::Key;
 use ringside_sim::check::Claim;
 use ringside_sim::{Op, Recording};
 
@@ -28,18 +29,18 @@ impl SilentLoss {
         let end = recording.len().min(limit);
         let snapshot = recording.snapshot(end);
         let lost = recording.lost_writes(&snapshot);
-        let shows_one = |get: &Op| {
-            !get.kind.is_write()
-                && !get.is_of_workload()
-                && succeeded(get, end)
-                && answer::missed(recording, get)
-                    .iter()
-                    .any(|missed| lost.iter().any(|it| it.request == missed.request))
+        let is_read = |get: &&Op| !get.kind.is_write() && !get.is_of_workload() && succeeded(get, end);
+        let gets = recording.trace().requests().iter().filter(is_read).take_while(|_| !lost.is_empty());
+        let missed = gets.flat_map(|get| answer::missed(recording, get));
+        let shown: Vec<&Key> =
+            missed.filter(|write| lost.iter().any(|it| it.request == write.request)).map(|it| &it.key).collect();
+        let is_silent = |write: &&&Op| !shown.contains(&&write.key) && !filler::is_put(recording, write.request);
+        let violation = if shown.is_empty() && !lost.is_empty() {
+            Violation::find(recording, &[Claim::NoLostWrites], end)
+        } else {
+            lost.iter().find(is_silent).and_then(|write| Violation::of_loss(recording, write, end))
         };
-        if lost.is_empty() || recording.trace().requests().iter().any(shows_one) {
-            return Self::None;
-        }
-        Violation::find(recording, &[Claim::NoLostWrites], end).map_or(Self::None, Self::Found)
+        violation.map_or(Self::None, Self::Found)
     }
 }
 
@@ -60,14 +61,11 @@ impl<'a> Scene<'a> {
         let loss = self.story.silent_loss().filter(|loss| is_shown && loss.position == self.beat.position)?;
         let write = loss.lost_write(self.view.trace())?;
         let is_told = match self.beat.subject {
-            Subject::Request(request) => {
-                request == write.request && !requests::discards(&self.view, write).is_empty()
-            }
             Subject::Rebalance(begun) => self.movement(begun).lost.contains(&write.request),
             Subject::Handoff(_) | Subject::Exchange(_) => {
                 self.harm().is_some_and(|it| matches!(it.effect, Effect::Discarded { is_lost: true, .. }))
             }
-            Subject::Cluster | Subject::Workload | Subject::Suspicion(_) | Subject::Recovery(_) => false,
+            Subject::Cluster | Subject::Request(_) | Subject::Workload | Subject::Suspicion(_) | Subject::Recovery(_) => false,
         };
         (!is_told).then_some(write)
     }

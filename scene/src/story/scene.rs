@@ -34,6 +34,8 @@ pub struct Scene<'a> {
     /// In a comparison whose runs differ only in timing, the periods that both sequence diagrams draw to the same time scale.
     /// Otherwise empty.
     pub(crate) periods: &'a [Period],
+    /// The other side of a comparison, with which the charts share their axes.
+    pub(crate) opposite: Option<&'a View<'a>>,
     pub(crate) gesture: Option<Gesture>,
     /// Further keys to draw on the ring. See [`Scene::with_keys`].
     pub(crate) keys: &'a [Key],
@@ -153,6 +155,7 @@ impl<'a> Scene<'a> {
             presentation: Presentation::default(),
             side: None,
             periods: &[],
+ opposite: None,
             gesture: None,
             keys: &[],
             has_every_message: false,

@@ -40,6 +40,8 @@ pub(crate) struct Stamp {
     has_durations: bool,
     stop: Option<usize>,
     periods: Vec<Period>,
+    /// The position and the settings of the other side of a comparison.
+    opposite: Option<(u64, Config)>,
     presentation: Presentation,
     selection: Selection,
     /// The settings. They can differ at one position, because a slider previews a change before it is part of the run.
@@ -71,6 +73,7 @@ impl Stamp {
             has_durations,
             stop,
             periods,
+ opposite,
             // The cache belongs to this story.
             story: _,
             // This only adds messages in flight, which are on the moving layer.
@@ -95,6 +98,7 @@ impl Stamp {
             has_durations,
             stop,
             periods: periods.to_vec(),
+ opposite: opposite.map(|other| (other.position, other.snapshot.config.clone())),
             presentation,
             selection: selection.clone(),
             config: snapshot.config.clone(),

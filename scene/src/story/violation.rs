@@ -3,6 +3,7 @@
 use super::Scene;
 use super::path::Phase;
 use crate::facts::filler;
+use crate::narration::first_change;
 use ringside_core::{NodeId, RequestId};
 use ringside_sim::check::{Claim, Verdict};
 use ringside_sim::scenario::Expected;
@@ -57,6 +58,16 @@ impl Violation {
         let is_searched =
             recording.finished() && recording.len() <= MAX_EVENTS && recording.scenario().lesson.is_none();
         is_searched.then(|| Self::find(recording, &expected(recording), recording.len()))?
+    }
+
+    /// The loss of one write, which is lost at position `end`. Other writes may have been lost before it.
+    pub(super) fn of_loss(recording: &Recording, write: &Op, end: u64) -> Option<Self> {
+        let is_lost = |position| {
+            recording.lost_writes(&recording.snapshot(position)).iter().any(|it| it.request == write.request)
+        };
+        let position = first_change(0, end, is_lost);
+        let judgement = recording.judge(position).into_iter().find(|it| it.claim == Claim::NoLostWrites)?;
+        Some(Self { position, judgement, evidence: Some(write.request) })
     }
 
     /// Finds the first event up to position `end` at which one of `claims` is violated. If that event is not a get's answer, the

@@ -2,7 +2,7 @@
 //!
 //! A *beat* is an event at which the caption changes. A `say` text is a caption that the scenario's author wrote for a step.
 
-use super::common::{places, worst_case};
+use super::common::{places, verdict, worst_case};
 use super::{gossip, merkle, rebalancing};
 use crate::View;
 use crate::facts::client::standing_failures;
@@ -77,8 +77,13 @@ impl Scene<'_> {
     fn untold(&self) -> Option<String> {
         let is_aside =
             self.beat.say.is_none() && matches!(self.beat.subject, Subject::Cluster | Subject::Suspicion(_));
-        let loss = self.untold_loss().map(|write| wording::loss(self.view.trace(), write));
+        let loss = self.untold_loss().filter(|write| !self.discards(write)).map(|write| wording::loss(self.view.trace(), write));
         loss.or_else(|| is_aside.then(|| wait::of(&self.view))?.map(|wait| wait.sentence()))
+    }
+
+    /// Whether the scene is about this write, and a replica has discarded it.
+    fn discards(&self, write: &Op) -> bool {
+        self.beat.subject == Subject::Request(write.request) && !requests::discards(&self.view, write).is_empty()
     }
 
     /// The two parts of `caption`, lead and rest, with the Markdown styles of the author's `say` text applied.
@@ -191,7 +196,9 @@ impl Scene<'_> {
         let trace = self.view.trace();
         let lost = |write| format!("{} is lost", text::written(trace, write));
         let Some(violation) = self.headline_violation() else {
-            return Some(["✕ Lost write".to_owned(), lost(self.loss_in_headline()?)]);
+            let write = self.loss_in_headline()?;
+            let detail = if self.discards(write) { verdict::cause(&self.view) } else { lost(write) };
+            return Some(["✕ Lost write".to_owned(), detail]);
         };
         let named = [text::property(violation.judgement.claim)]
             .into_iter()

@@ -110,6 +110,30 @@ fn count(text: &str, noun: &str) -> Option<usize> {
     number(digits).filter(|_| matches!(rest.strip_prefix(noun), Some("" | "s" | "es")))
 }
 
+/// Removes from `sentences` the verdicts on the exchange that a scene's Merkle view shows, and returns those that are untrue.
+pub(super) fn take_merkle_verdicts(
+    sentences: &mut Vec<String>,
+    scene: &Scene<'_>,
+    story: &Story,
+    reading: &Reading<'_>,
+) -> Vec<String> {
+    const VERDICTS: [&str; 5] = ["no saving", "past exchange", "roots matched", "One hash shows", "nothing to repair"];
+    let mut verdicts: Vec<String> =
+        sentences.extract_if(.., |sentence| VERDICTS.iter().any(|words| sentence.contains(words))).collect();
+    if verdicts.is_empty() {
+        return verdicts;
+    }
+    let exchange = Exchange::shown(story, reading);
+    let subject = &Subject { reading, op: scene.view().op(), key: scene.view().key(), other: None };
+    let lines = &StageView::MERKLE.describe(scene);
+    let shown = Shown { subject, at: None, beside: None, texts: &[], lines, exchange: exchange.as_ref(), member: None };
+    verdicts.retain(|sentence| {
+        let mut rules = merkle::RULES.into_iter().flatten();
+        rules.find_map(|(pattern, rule)| rule(&shown, &parts(pattern, sentence.trim_end_matches('.'))?)) != Some(true)
+    });
+    verdicts
+}
+
 struct Examiner {
     view: StageView,
     rules: &'static [&'static [Rule]],

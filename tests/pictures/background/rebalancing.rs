@@ -52,6 +52,12 @@ const BARS: &[Rule] = &[
         Some([number(said[0])?, number(said[1])?] == [keys_before(s, node)?, keys_now(s, node)])
     }),
     ("{}", |s, said| Some(number(said[0])? == keys_now(s, of_bar(s)?))),
+    ("Keys{}, with {}", |s, said| {
+        let change = change(s)?;
+        let then = s.reading().run.snapshot(change.begun);
+        let is_new = |key: &Key| !change.old.members().iter().any(|member| stores(&then, *member, key));
+        Some(count(said[1], "new one")? == change.moving().iter().filter(|(key, _)| is_new(key)).count())
+    }),
     ("Keys{}, without newer ones", |s, _| {
         Some(s.reading().run.setup().nodes().any(|node| newer_keys(s, node) > 0))
     }),

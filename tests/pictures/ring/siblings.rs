@@ -8,7 +8,7 @@ use super::super::reading::{Reading, shows, succeeded, value};
 use super::Checked;
 
 /// The end of every sentence that gives the cause of siblings.
-pub(crate) const BOTH_KEPT: &str = ", so both are kept.";
+pub(crate) const KEPT: [&str; 2] = [", so both are kept.", ", so that is kept too."];
 
 /// Whether a reason holds for a later write and the earlier one that is kept.
 type Reason = fn(&Reading<'_>, &Op, &Op) -> bool;
@@ -27,7 +27,7 @@ const REASONS: [(&str, Reason); 5] = [
 /// A request whose answer has siblings has their cause in its caption, and a cause that any caption gives is true.
 pub(super) fn check_caption(scene: &Scene<'_>, reading: &Reading<'_>, checked: &mut Checked) {
     let caption = scene.caption().whole();
-    let stated = caption.strip_suffix(BOTH_KEPT).map(|text| text.rsplit(". ").next().unwrap_or(text));
+    let stated = KEPT.iter().find_map(|end| caption.strip_suffix(end)).map(|text| text.rsplit(". ").next().unwrap_or(text));
     if let (Some(clause), Some(key)) = (stated, scene.view().key()) {
         let reason = true_reason(reading, key, clause);
         checked.expect(reason.unwrap_or("a cause of siblings"), reason.is_some(), || caption.clone());

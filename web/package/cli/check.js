@@ -5,7 +5,7 @@ import init from "../node.js";
 import { isBuiltInTag } from "./blocks.js";
 import { count, visitScenarios } from "./documents.js";
 import { locate, readArguments } from "./input.js";
-import { lacking } from "./lacking.js";
+import { lacking, pastTheEnd } from "./lacking.js";
 import { checkBlock, checkScenario } from "./trial.js";
 
 /** @param {string[]} args */
@@ -15,8 +15,9 @@ export async function check(args) {
   await init();
   const { scenarios, files, errors } = await visitScenarios(paths, async ({ file, text, bytes, block }) => {
     if (isBuiltInTag(block)) return;
-    if (!block && fenceOptions(text).length === 0) checkScenario(bytes);
-    else for (const warning of await checkBlock(text, lacking)) console.error(`warning: ${locate(warning, file, block)}`);
+    if (!block && fenceOptions(text).length === 0) return checkScenario(bytes);
+    const warnings = await checkBlock(text, (cluster, attribute) => [...lacking(cluster, attribute), ...pastTheEnd(text, attribute)]);
+    for (const warning of warnings) console.error(`warning: ${locate(warning, file, block)}`);
   });
   console.log(`Checked ${count(scenarios, "scenario")} in ${count(files, "file")}: ${count(errors, "error")}.`);
 }

@@ -156,7 +156,7 @@ fn look<T>(
     look(&Story::of(recording), &View { recording, snapshot, position, now: at, selection })
 }
 
-fn run_until(recording: &mut Recording, at: Time) -> Spot {
+pub(super) fn run_until(recording: &mut Recording, at: Time) -> Spot {
     while recording.ended() <= at && !recording.run_story(EVENTS_PER_CHECK) {}
     Spot { position: recording.position_at(at), at: at.min(recording.ended()) }
 }

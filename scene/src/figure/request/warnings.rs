@@ -1,12 +1,12 @@
 //! What an author should know about a figure before publishing it.
 
 use super::Request;
-use super::drawing::Drawn;
+use super::drawing::{Drawn, run_until};
 use crate::Size;
 use crate::compare::Pair;
 use crate::figure::frame::Frame;
 use crate::figure::still::{Framed, Sizing};
-use crate::figure::{Cuts, Extent};
+use crate::figure::{Cuts, END, Extent};
 use crate::narration::markdown::Styled;
 use crate::narration::text;
 use crate::views::StageView;
@@ -27,6 +27,7 @@ impl Request {
     /// Why there is no such figure.
     pub fn warnings(&self, recording: &mut Recording) -> Result<Vec<String>, String> {
         let english = self.untranslated(recording.file())?;
+        let late = self.past_the_end(recording.file());
         self.show(recording, |drawn, shown| {
             let sizing = match drawn {
                 Drawn::One(_) => self.sizing(shown),
@@ -39,9 +40,28 @@ impl Request {
             Ok(omission
                 .into_iter()
                 .chain(self.unfinished(view.recording))
+                .chain(late)
                 .chain(english)
                 .chain(differences(view.recording, view.snapshot))
                 .collect())
+        })
+    }
+
+    /// The warning for an `at` that the story of this file does not reach, so that the figure shows an earlier moment. The runs of
+    /// `cases` and `versus` have other ends, and get none.
+    #[must_use]
+    pub fn past_the_end(&self, file: &ScenarioFile) -> Option<String> {
+        let at = self.at.filter(|at| *at != END && self.cases.is_empty() && self.versus.is_none())?;
+        if file.scenario().until.is_some_and(|until| at <= until) {
+            return None;
+        }
+        let mut recording = Recording::open(self.seeded(file), Vec::new());
+        let end = run_until(&mut recording, at).at;
+        (end < at && recording.finished() && !recording.is_cut_short()).then(|| {
+            let until = at.to_string().replace(' ', "");
+            format!(
+                "the story ends at {end}, so the figure cannot show {at}; write until = \"{until}\" at the top of the file, or use at=end"
+            )
         })
     }
 

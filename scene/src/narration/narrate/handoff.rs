@@ -96,7 +96,7 @@ pub(super) fn acknowledged(view: &View<'_>, event: &Event, record: &MessageRecor
     } else {
         "the hinted writes. Only now may the hints be deleted."
     };
-    let rest = format!("{from} has confirmed that it holds {they}");
+    let rest = format!("{from} has confirmed that it received {they}");
     if delivered == 0 {
         let lead = format!("{to} keeps its hints for {from}.");
         return Sentence { lead, rest: "They have changed since they were sent.".to_owned() };

@@ -22,7 +22,7 @@ pub(in crate::views) const FONT: f64 = 11.5;
 const PLAIN: Lettering = Lettering::plain(FONT);
 /// The widest name that fits on one line of a phone, after its disc.
 const WIDEST_NAME: f64 = 290.0;
-const RADIUS: f64 = 10.0;
+pub(in crate::views) const RADIUS: f64 = 10.0;
 
 /// An entry for each node: its disc and its whole name. Only the names of the nodes that are `drawn` have to be found.
 pub(in crate::views) fn names(view: &View<'_>, is_drawn: impl Fn(NodeId) -> bool) -> Vec<Entry> {
@@ -31,7 +31,7 @@ pub(in crate::views) fn names(view: &View<'_>, is_drawn: impl Fn(NodeId) -> bool
         let lines = broken(name, if PLAIN.width(name) <= WIDEST_NAME { usize::MAX } else { text::LONGEST });
         let written =
             lines.iter().filter(|_| view.label(node) != name).map(|line| Row::text(line, PLAIN, Ink::Text));
-        let pieces = [node::head(view, node, RADIUS)].into_iter().chain(written.reduce(Row::above)).collect();
+        let pieces = [node::head_before_name(view, node, RADIUS)].into_iter().chain(written.reduce(Row::above)).collect();
         Entry { texts: if is_drawn(node) { lines } else { Vec::new() }, ..Entry::new(Part::Names, pieces) }
     };
     view.setup().nodes().map(entry).collect()

@@ -208,8 +208,9 @@ pub fn predicted_percentile(steps: &[f64], thousandths: u32) -> Option<Span> {
     steps.get(at).filter(|micros| micros.is_finite()).map(|micros| Span::from_micros(*micros as u64))
 }
 
-/// Draws the latencies of puts above those of gets, with a legend, if a request has succeeded.
-pub(crate) fn draw(view: &View<'_>, canvas: &mut Canvas) {
+/// Draws the latencies of puts above those of gets, with a legend, if a request has succeeded. The sides of a comparison have
+/// the same time axes, or the slower one would look as fast as its `opposite`.
+pub(crate) fn draw(view: &View<'_>, opposite: Option<&View<'_>>, canvas: &mut Canvas) {
     /// The height of the legend's row.
     const LEGEND: f64 = 28.0;
     /// The gap above each chart.
@@ -234,13 +235,18 @@ pub(crate) fn draw(view: &View<'_>, canvas: &mut Canvas) {
     };
     let predicted = predicted.unwrap_or_default();
     let half = (size.height - LEGEND) / 2.0;
-    let mut chart = |title: &'static str, measured: &[u64], predicted: &[f64], top: f64| {
+    let other = opposite.map(Measured::of);
+    let mut chart = |title: &'static str, of: fn(&Measured) -> &[u64], predicted: &[f64], top: f64| {
+        let longest = match &other {
+            Some(other) => axis(of(&measured), &[]).max(axis(of(other), &[])),
+            None => axis(of(&measured), predicted),
+        };
         let mut part = canvas.part(Size { height: half - GAP, ..size });
-        part.draw_all(latencies(&view.word(title), measured, predicted, part.size()));
+        part.draw_all(curves(&view.word(title), of(&measured), predicted, longest, part.size()));
         canvas.paste(part, 1.0, Point::new(0.0, top + GAP));
     };
-    chart("Puts answered within", &measured.puts, &predicted.puts, 0.0);
-    chart("Gets answered within", &measured.gets, &predicted.gets, half);
+    chart("Puts answered within", |it| &it.puts, &predicted.puts, 0.0);
+    chart("Gets answered within", |it| &it.gets, &predicted.gets, half);
     let lettering = Lettering::plain(12.0);
     let lines = wrapped(&legend, lettering, size.width - 8.0);
     let first =
@@ -265,19 +271,24 @@ fn predicted(model: Model) -> Predicted {
 /// `predicted`.
 #[must_use]
 pub fn latencies(title: &str, measured: &[u64], predicted: &[f64], size: Size) -> Vec<Mark> {
+    curves(title, measured, predicted, axis(measured, predicted), size)
+}
+
+/// The longest time, in µs, that a chart's axis must have.
+fn axis(measured: &[u64], predicted: &[f64]) -> u64 {
     /// The percentile, in thousandths, that sets the length of the time axis, so that a few outliers do not squeeze the curve.
     const AXIS_PERCENTILE: u32 = 995;
-    /// The shortest time axis, in µs.
     const SHORTEST_AXIS: u64 = 1_000;
+    let ends = [percentile(measured, AXIS_PERCENTILE), predicted_percentile(predicted, AXIS_PERCENTILE)];
+    ends.into_iter().flatten().map(Span::as_micros).fold(SHORTEST_AXIS, u64::max)
+}
+
+fn curves(title: &str, measured: &[u64], predicted: &[f64], longest: u64, size: Size) -> Vec<Mark> {
     /// The measured curve is thinned to about this many steps, since finer steps could not be seen.
     const MOST_STEPS: usize = 200;
     let mut marks = Vec::new();
     let top = 22.0;
     let bottom = size.height - 22.0;
-    let longest = percentile(measured, AXIS_PERCENTILE).map_or(0, Span::as_micros);
-    let longest = longest
-        .max(predicted_percentile(predicted, AXIS_PERCENTILE).map_or(0, Span::as_micros))
-        .max(SHORTEST_AXIS);
     let scale = Scale::new(Time::ZERO, Time::from_micros(longest + longest / 10), 44.0, size.width - 20.0);
     let small = Lettering::plain(12.0);
     marks.push(Mark::text(Point::new(scale.left, 9.0), title, left(small.size).bold(), Ink::Text));
@@ -295,7 +306,8 @@ pub fn latencies(title: &str, measured: &[u64], predicted: &[f64], size: Size) -
     let within = |x: f64| scale.x(Time::from_micros(x as u64)).min(scale.right);
     if predicted.len() > 1 {
         let last = (predicted.len() - 1) as f64;
-        let finite = predicted.iter().enumerate().filter(|(_, micros)| micros.is_finite());
+        // Drawn at the end of the axis, a longer time would look shorter than it is.
+        let finite = predicted.iter().enumerate().filter(|(_, micros)| **micros <= (longest + longest / 10) as f64);
         let points: Vec<Point> =
             finite.map(|(at, micros)| Point::new(within(*micros), y(at as f64 / last))).collect();
         marks.push(Mark::path(&points).stroke(Stroke::dashed(Ink::Text, 1.6)));

@@ -45,7 +45,7 @@ fn still(scene: &Scene<'_>, canvas: &mut Canvas) {
     };
     let gets = || view.begun().iter().filter(is_answered_get);
     if scene.side.is_none() || gets().next().is_none() {
-        return latency::draw(view, canvas);
+        return latency::draw(view, scene.opposite, canvas);
     }
     let stale = gets().filter(|get| !missed(view.recording, get).is_empty()).count();
     let words = format!("Stale gets: {} of {}", text::grouped(stale), text::grouped(gets().count()));
@@ -57,6 +57,6 @@ fn still(scene: &Scene<'_>, canvas: &mut Canvas) {
         Ink::Text,
     ));
     let mut charts = canvas.part(Size { height: size.height - HEADING, ..size });
-    latency::draw(view, &mut charts);
+    latency::draw(view, scene.opposite, &mut charts);
     canvas.paste(charts, 1.0, Point::new(0.0, HEADING));
 }

@@ -93,6 +93,14 @@ impl Chips {
         if self.is_nothing { 5.8 } else { 0.0 }
     }
 
+    /// The width of a single value's [short form](shorten::short_form) at this font size; `None` unless it has one that fits beside
+    /// a node.
+    pub(crate) fn short_width(&self, view: &View<'_>, size: f64) -> Option<f64> {
+        let [only] = &self.versions[..] else { return None };
+        let letters = text::cells(&shorten::short_form(view.trace(), &only.words)?);
+        (letters <= USUAL_LETTERS).then_some((letters as f64 + 0.5) * size * MONO + PADDING)
+    }
+
     /// The values among the versions, without tombstones and the placeholder `nothing`.
     pub(crate) fn values(&self) -> impl Iterator<Item = &str> {
         self.versions.iter().filter(|it| !it.is_tombstone && !self.is_nothing).map(|it| it.words.as_str())

@@ -23,6 +23,7 @@ use crate::{Size, View};
 use ringside_core::order::by_number;
 use ringside_core::ring::Placement;
 use ringside_core::{Key, NodeId, Ring, hash};
+use ringside_sim::Act;
 use std::f64::consts::{FRAC_PI_2, TAU};
 use std::ops::Deref;
 
@@ -460,8 +461,12 @@ fn token_positions(view: &View<'_>, node: NodeId) -> Vec<u64> {
     let held = |ring: &Ring| ring.tokens_of(node).map(|token| token.position).collect::<Vec<_>>();
     let placed =
         options.tokens().filter(|(name, _)| *name == view.name(node)).map(|(_, at)| options.to_ring(at));
-    let candidates =
-        [held(plan.ring()), plan.next_ring().map(|ring| held(ring)).unwrap_or_default(), placed.collect()];
+    let replaced = actions(view.recording).find_map(|act| {
+        if let Act::Replace { dead, new } = act { (*new == node).then_some(*dead) } else { None }
+    });
+    let inherited = replaced.into_iter().flat_map(|dead| plan.ring().tokens_of(dead)).map(|token| token.position);
+    let next = plan.next_ring().map(|ring| held(ring)).unwrap_or_default();
+    let candidates = [held(plan.ring()), next, inherited.collect(), placed.collect()];
     candidates
         .into_iter()
         .find(|own| !own.is_empty())

@@ -321,7 +321,7 @@ fn shorten_alike<'a>(dial: &Dial, labels: &'a [NodeLabel], values: &mut [Option<
         let alike = labels.iter().zip(&cuts).filter(|(other, _)| other.spelling == label.spelling);
         let shortest = alike.filter_map(|(_, cut)| *cut).min().and_then(|index| label.values.get(index));
         if let Some((form, placed)) =
-            shortest.zip(placed.as_mut()).filter(|(form, it)| form.size.width < it.form.size.width)
+            shortest.zip(placed.as_mut()).filter(|(form, it)| form.size.width <= it.form.size.width)
         {
             *placed =
                 Placed { form, rect: Rect::new(dial.node(label.node), form.size).kept_within(placed.rect) };

@@ -136,6 +136,21 @@ pub(crate) fn head(view: &View<'_>, node: NodeId, radius: f64) -> Row {
     Row::of_marks(Canvas::layer_of(size, draw).marks, size)
 }
 
+/// What stands before a node's whole name in a row: its [`head`], or a plain disc if a tag would only repeat a part of that name.
+pub(crate) fn head_before_name(view: &View<'_>, node: NodeId, radius: f64) -> Row {
+    if !is_tag_in_name(view, node, radius) {
+        return head(view, node, radius);
+    }
+    let disc = Mark::circle(Point::default(), radius * 0.75).fill(Ink::Node(node)).line_of(Ink::Rim, 1.0);
+    Row::of_marks(vec![disc], Size::new(radius * 1.5, radius * 2.0))
+}
+
+/// Whether a node's short label is a part of its name, and too long for a disc of this radius: `euw1-a` of `sess-euw1-a`.
+pub(crate) fn is_tag_in_name(view: &View<'_>, node: NodeId, radius: f64) -> bool {
+    let label = view.label(node);
+    label != view.name(node) && view.name(node).contains(label) && name_inside(view, node, radius).is_none()
+}
+
 /// The column width that the name tags of these nodes need; 0 if every name fits inside a disc of this radius.
 pub(crate) fn column_width(view: &View<'_>, nodes: impl Iterator<Item = NodeId>, radius: f64) -> f64 {
     let tagged = nodes.filter(|node| name_inside(view, *node, radius).is_none());

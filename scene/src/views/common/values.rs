@@ -5,7 +5,7 @@ use crate::View;
 use crate::draw::chip::Finish;
 use crate::facts::writes::{Defeat, newest};
 use crate::narration::{label, text};
-use ringside_core::{Key, NodeId, Siblings};
+use ringside_core::{Key, NodeId, Rules, Siblings};
 use ringside_sim::{NodeSnapshot, Op};
 
 /// Gives a node's whole name, or its short label.
@@ -85,7 +85,12 @@ impl Values {
         let holding = self.at(view, node)?;
         let node = view.snapshot.nodes.get(node.index())?;
         let held = self.own_copy(node).or_else(|| Some(self.best_hint(view, node.id)?.0));
-        let chips = Chips::of(view, held.unwrap_or(&Siblings::new()), &self.newest);
+        // The replicas do not converge on the copy of a former member, but it may be newer than theirs.
+        let mut newest = self.newest.clone();
+        if let Some(held) = held.filter(|_| view.has_left(node.id)) {
+            Rules::of(&view.snapshot.config).merge(&mut newest, held);
+        }
+        let chips = Chips::of(view, held.unwrap_or(&Siblings::new()), &newest);
         Some(Chips { is_hint: !holding.hint_for.is_empty(), ..chips })
     }
 

@@ -9,6 +9,7 @@ use crate::draw::label::Label;
 use crate::draw::mark::{Ink, Lettering, Mark, Point};
 use crate::draw::parts::{SMALLEST_TEXT, arrow, is_narrow, left, right};
 use crate::facts::exchange::Exchange;
+use crate::facts::harm::Harm;
 use crate::facts::replicas::{Hash, Outdated, Replicas};
 use crate::narration::shortfalls;
 use crate::narration::text::{counted, few, grouped};
@@ -77,13 +78,17 @@ pub(super) const fn warning(outdated: Outdated) -> &'static str {
     }
 }
 
-/// The line that takes the place of the cost summary if the trees alone would mislead, in several wordings, the longest first.
-pub(super) fn caveat(view: &View<'_>, exchange: &Exchange, replicas: &Replicas) -> Option<Vec<String>> {
-    missed_peers(view, exchange).map(Vec::from).or_else(|| {
+/// The line that takes the place of the cost summary if the trees alone would mislead: its wordings, the longest first, and its ink.
+pub(super) fn caveat(view: &View<'_>, exchange: &Exchange, replicas: &Replicas) -> Option<(Vec<String>, Ink)> {
+    if let Some(harm) = Harm::of_exchange(view, exchange).filter(|_| !view.selection.quiz) {
+        return Some((harm.alarms(view), Ink::Alarm));
+    }
+    let forms = missed_peers(view, exchange).map(Vec::from).or_else(|| {
         let changed = exchange.has_lost_its_difference().then_some("Their data changed during the exchange");
         let line = replicas.outdated(exchange, view).map(warning).or(changed)?;
         Some(vec![line.to_owned()])
-    })
+    });
+    Some((forms?, Ink::Text))
 }
 
 /// The wordings for the peers that the exchange's repair has missed, the longest first.
@@ -140,16 +145,16 @@ impl Picture<'_> {
     pub(super) fn draw_cost(&self, y: f64, canvas: &mut Canvas) {
         let grid = &self.grid;
         let lettering = Lettering::plain(grid.font_size + 1.5).bold();
-        let lines = match caveat(self.view, self.exchange, self.replicas) {
-            Some(forms) => vec![forms],
+        let (lines, ink) = match caveat(self.view, self.exchange, self.replicas) {
+            Some((forms, ink)) => (vec![forms], ink),
             None if is_narrow(grid.size) => {
-                cost(self.exchange, self.replicas).map(|part| vec![part]).to_vec()
+                (cost(self.exchange, self.replicas).map(|part| vec![part]).to_vec(), Ink::Text)
             }
-            None => vec![cost_in_one_line(self.exchange, self.replicas).to_vec()],
+            None => (vec![cost_in_one_line(self.exchange, self.replicas).to_vec()], Ink::Text),
         };
         for (line, forms) in (0..).zip(lines) {
             let at = Point::new(grid.size.width / 2.0, y + grid.font_size * 1.3 * f64::from(line));
-            let label = Label::of_forms(forms, lettering, Ink::Text).down_to(SMALLEST_TEXT);
+            let label = Label::of_forms(forms, lettering, ink).down_to(SMALLEST_TEXT);
             if let Some(text) = label.whole_within(grid.size.width) {
                 canvas.comment(text.at(at));
             }

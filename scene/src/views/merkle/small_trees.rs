@@ -226,17 +226,16 @@ impl Trees<'_> {
     /// parent's hash is computed.
     fn draw_footer(&self, canvas: &mut Canvas) {
         let Mirror { footer, font_size, .. } = *self.mirror;
-        let forms = if self.replicas.written.is_some() {
+        let (forms, ink) = if self.replicas.written.is_some() {
             let effect = write::effect(self.exchange, self.replicas, |node| self.view.name(node));
-            vec![effect, format!("{} changed", write::changed_hashes(self.replicas))]
+            (vec![effect, format!("{} changed", write::changed_hashes(self.replicas))], Ink::Text)
         } else if !self.exchange.has_begun(self.view) {
-            Vec::new()
-        } else if let Some(forms) = caveat(self.view, self.exchange, self.replicas) {
-            forms
+            (Vec::new(), Ink::Text)
         } else {
-            cost_in_one_line(self.exchange, self.replicas).to_vec()
+            caveat(self.view, self.exchange, self.replicas)
+                .unwrap_or_else(|| (cost_in_one_line(self.exchange, self.replicas).to_vec(), Ink::Text))
         };
-        let summary = Label::of_forms(forms, Lettering::plain(font_size + 1.0).bold(), Ink::Text)
+        let summary = Label::of_forms(forms, Lettering::plain(font_size + 1.0).bold(), ink)
             .down_to(SMALLEST_TEXT + 0.5);
         let first = Point::new(footer.centre.x, footer.top() + font_size * 0.85);
         canvas.draw_all(summary.whole_within(footer.size.width).map(|text| text.at(first)));

@@ -9,7 +9,7 @@ use crate::draw::mark::{Ink, Lettering, Mark, Point, Stroke};
 use crate::draw::parts::{SMALLEST_TEXT, bar, left, right};
 use crate::facts::balance::percent;
 use crate::facts::movement::{Movement, Phase};
-use crate::narration::text::grouped;
+use crate::narration::text::{counted, grouped};
 use crate::story::Scene;
 use crate::views::Disc;
 use crate::views::split::{bar_disc, bar_label};
@@ -79,6 +79,9 @@ impl Bars {
             |movement: &Movement| movement.phase(view) == Phase::Done && movement.awaits_cleanup(view);
         let note = if movement.is_some_and(awaits_cleanup) {
             ", before cleanup".to_owned()
+        } else if let Some(newer @ 1..) = movement.map(|movement| movement.newer_arrivals(view)) {
+            // A receiver gains these copies, but no bar loses them.
+            format!(", with {}", counted(newer, "new one"))
         } else if loads.iter().any(|load| load.newer > 0) {
             ", without newer ones".to_owned()
         } else {

@@ -22,7 +22,7 @@ use crate::views::common::tally::siblings::Listed;
 use crate::views::common::tally::{Said, Table};
 use crate::views::common::values::Values;
 use crate::views::common::verdict::{self, Verdict};
-use crate::views::common::worst_case;
+use crate::views::common::{node, worst_case};
 use crate::{Selection, Size, View};
 use ringside_core::{Siblings, Value};
 use ringside_sim::trace::OpKind;
@@ -138,7 +138,11 @@ pub(super) fn of(scene: &Scene<'_>, width: f64, place: Place) -> Panel {
         notes.splice(0..0, siblings.entries(view, width));
     }
     let has_row = |node| table.is_some_and(|it| it.index_of(node).is_some());
-    notes.extend(entries::other_names(view, has_row, below));
+    // A figure that chooses its height has found out whether the ring lacks a name.
+    let is_on_ring = |node| {
+        scene.presentation.is_whole() && !below.has(Part::Names) && node::is_tag_in_name(view, node, entries::RADIUS)
+    };
+    notes.extend(entries::other_names(view, |node| has_row(node) || is_on_ring(node), below));
     let diagrams = work.map(|work| work.diagrams(view, width, place)).unwrap_or_default();
     Panel { heading, tables, diagrams, notes }
 }

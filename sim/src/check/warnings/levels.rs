@@ -17,7 +17,7 @@ pub(super) fn unmet(setup: &Setup, snapshot: &Snapshot, members: &[NodeId]) -> V
             let copies: usize = copies.sum();
             let short = copies < level.of(setup.config.n) as usize;
             return short
-                .then(|| format!("{what}: there are nodes for {copies} copies of a key. {requests} fails."));
+                .then(|| format!("{what}: there are nodes for {copies} copies of a key. {requests} fails at that level."));
         }
         let short =
             |centre: &&Centre| present(centre).min(centre.copies as usize) < level.of(centre.copies) as usize;
@@ -32,7 +32,7 @@ pub(super) fn unmet(setup: &Setup, snapshot: &Snapshot, members: &[NodeId]) -> V
         Some(if level.is_local() {
             format!("{what} in {}, which has {has}. {requests} there fails at that level.", centre.name)
         } else {
-            format!("{what}: {} has {has}. {requests} fails.", centre.name)
+            format!("{what}: {} has {has}. {requests} fails at that level.", centre.name)
         })
     };
     levels.into_iter().filter_map(told).collect()
@@ -60,13 +60,13 @@ mod tests {
             warnings(&copies("r = \"local-quorum\"\nw = \"each-quorum\"")),
             [
                 "R = local-quorum cannot be met in west, which has only 1 node. Every get there fails at that level.",
-                "W = each-quorum cannot be met: west has only 1 node. Every put and every delete fails.",
+                "W = each-quorum cannot be met: west has only 1 node. Every put and every delete fails at that level.",
             ]
         );
         assert_eq!(
             warnings(&copies("r = 1\nw = \"all\"")),
             [
-                "W = all cannot be met: there are nodes for 4 copies of a key. Every put and every delete fails."
+                "W = all cannot be met: there are nodes for 4 copies of a key. Every put and every delete fails at that level."
             ]
         );
         assert_eq!(

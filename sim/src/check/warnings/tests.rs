@@ -53,18 +53,18 @@ fn steps_that_wait_in_vain_say_for_what() {
 #[test]
 fn quorums_above_the_number_of_members_are_reported() {
     let alone = run(&format!("[cluster]\nnodes = 1\n{PUT}"));
-    let told = "R = 2 and W = 2 cannot be met: the cluster has 1 member, A. Every request fails.";
+    let told = "R = 2 and W = 2 cannot be met: the cluster has 1 member, A. Every request fails, unless it asks for fewer replicas.";
     assert_eq!(at_end(&alone), [told]);
     assert_eq!(warnings(&alone, &alone.snapshot(0)), [told], "from the beginning on");
 
     let leaves =
         run(&format!("[cluster]\nnodes = 3\nr = 1\nw = 3\n{PUT}[[step]]\nat = \"5s\"\nleave = \"C\"\n"));
-    let told = "W = 3 cannot be met: the cluster has 2 members, A and B. Every put and every delete fails.";
+    let told = "W = 3 cannot be met: the cluster has 2 members, A and B. Every put and every delete fails, unless it asks for fewer replicas.";
     assert_eq!(at_end(&leaves), [told]);
     let before = leaves.snapshot(leaves.position_at(Time::from_micros(4_999_999)));
     assert_eq!(warnings(&leaves, &before), [""; 0]);
     let left = leaves.snapshot(leaves.position_at(Time::from_micros(5_000_000)));
-    let told = "W = 3 cannot be met without C: the cluster then has 2 members, A and B. Every put and every delete fails.";
+    let told = "W = 3 cannot be met without C: the cluster then has 2 members, A and B. Every put and every delete fails, unless it asks for fewer replicas.";
     assert_eq!(warnings(&leaves, &left), [told], "as soon as the leave is accepted");
 }
 

@@ -119,3 +119,13 @@ fn a_place_without_a_key_is_on_the_walk_of_the_operation_s_own() {
     let elsewhere = format!("ringside = 1\n{step}crash = ‸\"#2\"");
     wrong(&elsewhere, "\"#2\" names a place but no key: write the key before the #, such as \"cart#2\"");
 }
+
+#[test]
+fn a_top_level_key_below_a_table_is_told_where_it_belongs() {
+    for line in ["until = '60s'", "title = 'A crash'", "filler = 9", "data = { k = 'v' }"] {
+        let table = "[ring]\ntokens = { A = 10, B = 50, C = 90 }";
+        let error = crate::model::scenario::ScenarioFile::parse(&format!("ringside = 2\n{table}\n{line}")).unwrap_err();
+        assert!(error.message.contains("above the first [table]"), "{error}");
+        assert!(crate::model::scenario::ScenarioFile::parse(&format!("ringside = 2\n{line}\n{table}")).is_ok(), "{line}");
+    }
+}

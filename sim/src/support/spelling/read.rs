@@ -13,6 +13,9 @@ use toml::de::{DeTable, DeValue};
 /// The result of reading something from a scenario file.
 pub(crate) type Read<T> = Result<T, ScenarioError>;
 
+/// Top-level keys that authors add at the end of a file, where TOML puts them into its last table.
+const OFTEN_APPENDED: [&str; 8] = ["title", "about", "seed", "until", "data", "filler", "step", "expect"];
+
 /// A value and its key.
 #[derive(Clone, Copy)]
 pub(crate) struct Item<'t> {
@@ -319,7 +322,14 @@ impl<'t> Table<'t> {
                 }
                 let similar = || meant(key, known.iter().copied().flat_map(spellings));
                 let hint = synonym(key).filter(|word| known.contains(word)).or_else(similar).map_or_else(
-                    || format!("the keys are {}", listed(known.iter().copied())),
+                    || {
+                        let keys = format!("the keys are {}", listed(known.iter().copied()));
+                        if OFTEN_APPENDED.contains(&key) {
+                            format!("write it at the top of the file, above the first [table]; here, {keys}")
+                        } else {
+                            keys
+                        }
+                    },
                     |word| format!("did you mean \"{word}\"?"),
                 );
                 let inside =

@@ -39,7 +39,8 @@ pub(crate) fn label(
             } else {
                 chips.least_width()
             };
-            let row = |width: f64| chips.row(view, small.size, width.max(least) * small.size);
+            let short = chips.short_width(view, small.size).unwrap_or(0.0);
+            let row = |width: f64| chips.row(view, small.size, short.max(width.max(least) * small.size));
             WIDTHS.map(|width| with_name(Some(row(width)))).into()
         }
         _ => vec![with_name(chips.map(|chips| chips.dot(view)))],

@@ -292,5 +292,6 @@ fn head(view: &View<'_>, table: &Table, node: NodeId, density: Density, wording:
     let owner = table.owners.get(&node).filter(|_| wording == Wording::Full);
     let owner = owner
         .map(|owner| Row::text(view.say("for {node}", &[view.label(*owner)]), density.small(), Ink::Muted));
-    Row::joined([node::head(view, node, density.radius())].into_iter().chain(name).chain(owner), GAP - 1.0)
+    let disc = if has_name { node::head_before_name } else { node::head };
+    Row::joined([disc(view, node, density.radius())].into_iter().chain(name).chain(owner), GAP - 1.0)
 }

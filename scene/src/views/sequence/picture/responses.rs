@@ -1,6 +1,6 @@
 //! Marks the responses that counted towards a quorum, and shows how long each client waited.
 
-use super::{Labels, Picture};
+use super::{Labels, Picture, is_response};
 use crate::Size;
 use crate::draw::bow::Bow;
 use crate::draw::mark::{Ink, Lettering, Mark, Point};
@@ -8,7 +8,7 @@ use crate::draw::placer::ANY_LINES;
 use crate::facts::{delivery, timing};
 use crate::narration::text;
 use crate::story::detail::Detail;
-use crate::views::sequence::arrows::Role;
+use crate::views::sequence::arrows::{Arrow, Role};
 use crate::views::sequence::episodes::Tick;
 use crate::views::sequence::labels::LINE;
 
@@ -33,6 +33,7 @@ impl Picture<'_, '_> {
             let offsets =
                 [(1.0, -1.0), (1.0, 1.0), (2.5, -1.0), (2.5, 1.0), (0.0, -1.3), (0.0, 1.3), (3.5, -1.0)];
             let places = offsets.map(|(x, y)| line.to.moved(x * across * (CHECK_MARK + 1.0), y * CHECK_MARK));
+            let places = if matches!(arrow.role, Role::Counted) { places.to_vec() } else { self.at_response(*line, &places) };
             let Some(rect) = labels.take(&places, Size::new(CHECK_MARK, CHECK_MARK), None, ANY_LINES) else {
                 continue;
             };
@@ -43,6 +44,20 @@ impl Picture<'_, '_> {
                 labels.marks.push(check_mark.line_of(Ink::Text, 1.9));
             }
         }
+    }
+
+    /// The places for the check mark of a response: those of `usual`, and then further back along its line. None is nearer to a
+    /// response that did not count.
+    fn at_response(&self, line: Bow, usual: &[Point]) -> Vec<Point> {
+        let is_uncounted = |arrow: &Arrow<'_>| {
+            is_response(arrow) && matches!(arrow.role, Role::Message(it) if !delivery::counts(self.view.trace(), it))
+        };
+        let uncounted = self.diagram.arrows.iter().zip(&self.lines).filter(|(arrow, _)| is_uncounted(arrow));
+        let back = [2.0, 3.0, 4.0, 5.5].map(|marks| line.reversed().along(marks * CHECK_MARK));
+        let beside = back.into_iter().flat_map(|at| [-CHECK_MARK, CHECK_MARK, 0.0].map(|x| at.moved(x, 0.0)));
+        let is_plain = |at: &Point| uncounted.clone().all(|(_, other)| line.distance(*at) <= other.distance(*at));
+        let has_rival = !usual.iter().all(is_plain);
+        usual.iter().copied().chain(beside.filter(|_| has_rival)).filter(is_plain).collect()
     }
 
     /// Writes the latency of each request beside its answer, if there is space.
@@ -76,7 +91,7 @@ impl Picture<'_, '_> {
     /// the axis is to scale.
     pub(super) fn waits(&self) -> Vec<Mark> {
         let axis = &self.diagram.axis;
-        let bar = |(arrow, line): (&super::Arrow<'_>, &Bow)| {
+        let bar = |(arrow, line): (&Arrow<'_>, &Bow)| {
             let Role::Answer(op) = arrow.role else { return None };
             let start = Point::new(axis.x(Tick::at(op.start_at)), line.to.y);
             self.has_reached(arrow.end).then(|| Mark::line(start, line.to).line_of(Ink::Text, 5.0))

@@ -5,7 +5,7 @@ use crate::draw::canvas::Canvas;
 use crate::draw::geometry::Rect;
 use crate::draw::mark::{Ink, Lettering, Point};
 use crate::draw::parts::wrapped;
-use crate::facts::delivery::was_lost;
+use crate::facts::delivery::{counts, was_lost};
 use crate::narration::{label, text};
 use crate::views::below::entries::{self, FONT};
 use crate::views::common::chips::Chips;
@@ -127,14 +127,8 @@ impl Heading {
             }
             self.paragraphs.push(line);
         }
-        for arrow in whole.iter().filter(|arrow| fold >= Fold::Values && is_reply(arrow)) {
-            let Party::Node(node) = arrow.from else { continue };
-            let chip = |(value, is_current): &(String, bool)| {
-                Chips::of_value(value.clone(), *is_current).whole_row(view, NOTE.size)
-            };
-            let name = Row::text(format!("{}:", view.name(node)), NOTE, Ink::Muted);
-            let rows = [name].into_iter().chain(arrow.label.values.versions.iter().map(chip)).collect();
-            self.paragraphs.push(pieces(rows, arrow.start.position()).collect());
+        if fold >= Fold::Values && whole.iter().any(is_reply) {
+            self.paragraphs.extend(whole.iter().filter_map(|arrow| reply(view, arrow, whole)));
         }
         let messages = whole.iter().filter(|arrow| matches!(arrow.role, Role::Message(_))).count();
         self.omitted = match fold {
@@ -200,6 +194,35 @@ impl Heading {
             }
         }
     }
+}
+
+/// The line for one of a get's replies, which says so if the reply did not count. `None` for any other of the `row`'s arrows.
+fn reply(view: &View<'_>, arrow: &Arrow<'_>, row: &[Arrow<'_>]) -> Option<Vec<Piece>> {
+    let Party::Node(node) = arrow.from else { return None };
+    let chip = |(value, is_current): &(String, bool)| {
+        Chips::of_value(value.clone(), *is_current).whole_row(view, NOTE.size)
+    };
+    let chips = if is_reply(arrow) {
+        arrow.label.values.versions.iter().map(chip).collect()
+    } else {
+        // The coordinator's own copy has a label only if it is stale, but a quorum would seem incomplete without it.
+        let has_label = row.iter().any(|other| other.thing == arrow.thing && is_reply(other));
+        let own = arrow.op(view)?.own.as_ref().filter(|_| matches!(arrow.role, Role::Counted) && !has_label)?;
+        Chips::of(view, own, own).pieces(view, NOTE.size)
+    };
+    let sent = arrow.start.position();
+    let name = Row::text(format!("{}:", view.name(node)), NOTE, Ink::Muted);
+    let mut line: Vec<Piece> =
+        [name].into_iter().chain(chips).map(|row| Piece { row, from: sent, is_comment: false }).collect();
+    if let Role::Message(message) = arrow.role
+        && !counts(view.trace(), message)
+        && let Some(end) = message.envelope.message.request().and_then(|get| view.trace().op(get)?.end.as_ref())
+    {
+        let is_late = message.fate.is_none_or(|fate| fate.position > end.position);
+        let row = Row::text(view.word(if is_late { "late" } else { "does not count" }), NOTE, Ink::Muted);
+        line.push(Piece { row, from: sent.max(end.position), is_comment: false });
+    }
+    Some(line)
 }
 
 /// Whether an arrow shows what a replica has replied to a get, or what the coordinator's own copy is.
