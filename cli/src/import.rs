@@ -1,6 +1,7 @@
 //! `ringside import`: the scenario for the output of `nodetool status`.
 
 use crate::failure::Failure;
+use crate::text::escaped;
 use crate::{input, options, print};
 use ringside_sim::import::{Import, Replication};
 use std::path::PathBuf;
@@ -11,7 +12,7 @@ Example:
   nodetool status | ringside import - > cluster.toml
 
 The scenario has the cluster's datacenters, racks, tokens per node and down nodes. Its \"about\" lists what was
-assumed, such as token positions and delays.";
+assumed, such as token positions and delays. Standard error says which nodes and racks were read.";
 
 /// Print the scenario for a Cassandra or ScyllaDB cluster
 #[derive(Debug, clap::Args)]
@@ -27,12 +28,15 @@ pub(crate) struct Options {
 
 pub(crate) fn run(Options { file, rf }: Options) -> Result<ExitCode, Failure> {
     let bytes = input::bytes(&file, "file with the output of nodetool status")?;
-    print(
-        &Import::read(&bytes, rf)
-            .and_then(Import::upgraded)
-            .map_err(|error| input::invalid(&file, &bytes, &error))?
-            .toml,
-    )
+    let import =
+        Import::read(&bytes, rf).and_then(Import::upgraded).map_err(|error| input::invalid(&file, &bytes, &error))?;
+    for line in &import.summary {
+        eprintln!("{}", escaped(line));
+    }
+    for warning in &import.warnings {
+        eprintln!("warning: {}", escaped(warning));
+    }
+    print(&import.toml)
 }
 
 fn replication(given: &str) -> Result<Replication, Failure> {

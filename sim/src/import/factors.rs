@@ -46,6 +46,14 @@ fn implied(rows: &[Row], datacenter: Option<&str>) -> Option<Factor> {
     Some(Factor { copies: copies.max(assumed.into()), assumed })
 }
 
+/// The sum of a datacenter's effective ownership in per cent, if every row has a share and no replication factor explains that sum.
+pub(super) fn odd_ownership(rows: &[Row], datacenter: &str) -> Option<u32> {
+    let own = rows.iter().filter(|row| row.datacenter == datacenter && row.is_on_ring());
+    let sum: u32 = own.map(|row| row.owns).sum::<Option<u32>>()?;
+    let is_odd = counts_replicas(rows) && implied(rows, Some(datacenter))?.assumed && implied(rows, None)?.assumed;
+    is_odd.then_some((sum * 100 + WHOLE / 2) / WHOLE)
+}
+
 /// Infers `SimpleStrategy` if ownership adds up to a whole number of replicas across the cluster, but not in every datacenter.
 pub(super) fn across_datacenters(rows: &[Row], assumptions: &mut Vec<String>) -> Option<Replication> {
     let all = implied(rows, None).filter(|all| !all.assumed)?;

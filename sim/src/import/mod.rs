@@ -9,6 +9,7 @@
 //! ```
 
 mod factors;
+mod findings;
 mod fitting;
 mod keyspace;
 mod ownership;
@@ -25,12 +26,11 @@ pub use placement::ownership_error;
 use crate::model::labels::Labels;
 use crate::model::scenario::{Scenario, ScenarioFile};
 use crate::support::names::MAX_NAME;
-use crate::support::plural;
 use crate::support::spelling::read::Read;
 use crate::support::spelling::text::{self, listed};
 use crate::support::spelling::write::{quoted, text};
 use crate::support::spelling::{ScenarioError, source};
-use factors::Factor;
+use findings::Findings;
 use placement::{Cluster, Placed, Placements};
 use ringside_core::{Key, NodeId};
 use status::{Row, at_line};
@@ -49,8 +49,10 @@ pub struct Import {
     pub file: ScenarioFile,
     /// The scenario of `file`. It lacks the token counts of single nodes, and the routing of requests.
     pub scenario: Scenario,
-    /// A sentence per datacenter about what was read.
+    /// A line per datacenter about what was read.
     pub summary: Vec<String>,
+    /// The signs that a row is missing or was misread, each with its remedy. The scenario's `about` has them, too.
+    pub warnings: Vec<String>,
     /// What the input does not say or Ringside does not model, as sentences. The scenario's `about` has them, too.
     pub assumptions: Vec<String>,
     /// An alternative import with `[ring]` or a salt, if that comes closer to the real ring. It is
@@ -95,19 +97,20 @@ impl Import {
         let factors = factors::factors(replication.as_ref(), &all, &datacenters, &mut assumptions)?;
         let simple = replication.is_some_and(|replication| replication.simple);
         let tables = Tables::new(&rows, &datacenters, &factors, simple, &mut assumptions);
-        let summary: Vec<String> = datacenters.iter().zip(factors).map(summary).collect();
+        let findings = Findings::of(&all, &datacenters, &factors);
         let Placements { plain, best } =
             Cluster { tables: &tables, rows: &rows, datacenters: &datacenters }.place()?;
-        let import = Self::of(&plain, &rows, &summary, &assumptions)?;
+        let import = Self::of(&plain, &rows, &findings, &assumptions)?;
         let best = best.filter(|best| best.tables != plain.tables);
-        let best = best.map(|placed| Self::of(&placed, &rows, &summary, &assumptions)).transpose()?;
+        let best = best.map(|placed| Self::of(&placed, &rows, &findings, &assumptions)).transpose()?;
         Ok(Self { best: best.map(|best| Box::new((import.toml.clone(), best))), ..import })
     }
 
-    fn of(placed: &Placed, rows: &[&Row], summary: &[String], assumptions: &[String]) -> Read<Self> {
+    fn of(placed: &Placed, rows: &[&Row], findings: &Findings, assumptions: &[String]) -> Read<Self> {
         let mut assumptions = [&[placed.assumption()], assumptions].concat();
         let steps = steps(rows, placed, &mut assumptions);
-        let about = text(&format!("{}\n\n**Assumed:**\n{}\n", summary.join("\n"), assumptions.join("\n")));
+        let found = [&findings.summary[..], &findings.warnings].concat().join("\n");
+        let about = text(&format!("{found}\n\n**Assumed:**\n{}\n", assumptions.join("\n")));
         let toml =
             format!("ringside = 1\ntitle = \"{}\"\nabout = {about}\n{}{steps}", Self::TITLE, placed.tables);
         let file = parsed(&toml)?;
@@ -115,7 +118,8 @@ impl Import {
             scenario: file.scenario().clone(),
             file,
             toml,
-            summary: summary.to_vec(),
+            summary: findings.summary.clone(),
+ warnings: findings.warnings.clone(),
             assumptions,
             best: None,
         })
@@ -230,16 +234,6 @@ fn groups<'r>(rows: impl IntoIterator<Item = &'r Row>, name: fn(&Row) -> &String
         }
     }
     groups
-}
-
-fn summary((datacenter, factor): (&Group<'_>, Factor)) -> String {
-    let Group { name, rows } = datacenter;
-    let nodes = plural::count(rows.len(), "node");
-    let racks = plural::count(groups(rows.iter().copied(), |row| &row.rack).len(), "rack");
-    let down = rows.iter().filter(|row| !row.is_up()).count();
-    let down = if down == 0 { String::new() } else { format!(" ({down} down)") };
-    let assumed = if factor.assumed { " (assumed)" } else { "" };
-    format!("{name}: {nodes}{down} in {racks}, replication factor {}{assumed}.", factor.copies)
 }
 
 /// Crashes the nodes that are down, and sends a first put to the first listed replica that is up.

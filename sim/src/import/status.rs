@@ -1,18 +1,21 @@
 //! Finds the rows of `nodetool status` among prompts, quote marks, log prefixes and notes.
 //!
-//! Columns are recognised by their content, since pasting rarely keeps their alignment. A line that looks like a row but
-//! cannot be read is an error: skipping it would drop a node.
+//! Columns are recognised by their content, since pasting rarely keeps their alignment. A *row* has a status or an IP address,
+//! and then two adjacent columns. A row that cannot be read is an error, and so is a shortened one: skipping it would drop a node.
+//! Any other line is a heading, a header or prose.
 
 mod cells;
+mod line;
+mod markup;
 
 use crate::model::setup::Setup;
 use crate::support::names::MAX_NAME;
 use crate::support::spelling::ScenarioError;
 use crate::support::spelling::read::Read;
 use crate::support::spelling::text::{quoted, same_word};
-use cells::{
-    after_load, bare, columns, has_columns, is_code, is_ip, is_masked, is_printed_code, is_share, share,
-};
+use cells::{after_load, bare, columns, is_code, is_ip, is_masked, is_printed_code, is_share, share};
+use line::{Column, Line};
+use markup::Markup;
 
 pub(super) const EXAMPLE: &str = "\"UN 192.0.2.1 1.2 GiB 16 50.0% HOST-ID rack1\"";
 
@@ -79,6 +82,8 @@ struct Reader {
     has_rows: bool,
     /// Whether the previous line was a header or a row.
     is_in_table: bool,
+    /// The number of words before the status in the last row, such as those of a log's prefix.
+    prefix: usize,
     /// Whether a header has announced the Rack column.
     has_racks: bool,
     /// Whether the last header has `Owns (effective)`.
@@ -94,13 +99,15 @@ struct Reader {
 /// All nodes in the text, in order.
 pub(super) fn rows(text: &str) -> Read<Vec<Row>> {
     let mut reader = Reader::default();
+    let markup = Markup::of(text);
     for (number, line) in (1..).zip(text.lines()) {
-        let line = without_colours(line).replace("center:", "center: ").replace(" %", "%").replace("\\r", "");
         // A JSON log holds the whole output in one line.
-        for part in line.split("\\n") {
-            let (words, before) = (words(part), reader.rows.len());
-            reader.line(number, part, &words).map_err(|message| at_line(number, message))?;
-            reader.check_source(number, &words, reader.rows.len() > before)?;
+        let plain = markup.strip(&line.replace("\\r", "").replace("\\n", "\n"));
+        for part in plain.replace("center:", "center: ").replace(" %", "%").trim().split('\n') {
+            let line = Line::of(part);
+            let before = reader.rows.len();
+            reader.line(number, &line).map_err(|message| at_line(number, message))?;
+            reader.check_source(number, &line.words, reader.rows.len() > before)?;
         }
     }
     remove_annotations(&mut reader.rows);
@@ -136,37 +143,66 @@ fn is_command(words: &[&str]) -> bool {
     rest.any(|word| bare(word) == "status")
 }
 
-fn without_colours(line: &str) -> String {
-    let mut in_escape = false;
-    let visible = |letter: &char| {
-        let hidden = in_escape || *letter == '\u{1b}';
-        in_escape = hidden && !letter.is_ascii_alphabetic();
-        !hidden && !matches!(letter, '\u{200b}' | '\u{feff}')
-    };
-    line.chars().filter(visible).collect()
-}
-
 /// Splits at white space, quotes and table borders.
 pub(super) fn words(line: &str) -> Vec<&str> {
-    let words = line.split(|letter: char| letter.is_whitespace() || "|\"'`“”‘’".contains(letter));
-    words.map(|word| word.trim_end_matches([',', ';'])).filter(|word| !matches!(*word, "" | "%")).collect()
+    Line::of(line).words
+}
+
+/// The index of the status that an address and a load follow, in a row whose adjacent columns begin at the word `columns`.
+fn readable_status(line: &Line<'_>, columns: usize) -> Result<usize, String> {
+    let words = &line.words;
+    let mut statuses = (0..columns).filter(|at| is_code(words[*at]));
+    let has_load = |at: &usize| is_code(words[*at]) && line.end_of(Column::Load, at + 2).is_some();
+    let has_further_row = line.status_from(columns).is_some_and(|next| line.columns_from(next).is_some());
+    if has_further_row || (0..words.len()).filter(has_load).nth(1).is_some() {
+        return Err("this line has several nodes; paste the output with its line breaks".to_owned());
+    }
+    statuses.clone().find(has_load).ok_or_else(|| {
+        match statuses.clone().find(|at| is_printed_code(words[*at])).or_else(|| statuses.next()) {
+            Some(status) => unreadable(line, status),
+            None => without_status(words[..columns].iter().rfind(|word| is_ip(word)).unwrap_or(&words[0])),
+        }
+    })
+}
+
+fn without_status(address: &str) -> String {
+    format!("the row of {} does not begin with a status such as UN or DN", quoted(address))
+}
+
+/// What is wrong with a row that is no node. Its status is the word at index `status`, and is not the last.
+fn unreadable(line: &Line<'_>, status: usize) -> String {
+    let words = &line.words[status..];
+    let why = match after_load(&words[2..]) {
+        Some(rest) => columns(line.text, rest).err().unwrap_or_else(|| "is incomplete".to_owned()),
+        None if is_ip(words[1]) => "has no load with a unit".to_owned(),
+        None => {
+            let end = (2..words.len()).find(|at| after_load(&words[*at..]).is_some()).unwrap_or(words.len());
+            return format!(
+                "the row {} cannot be read; write its address as one word, and its load as a size or ?: {EXAMPLE}",
+                quoted(&words[..end].join(" "))
+            );
+        }
+    };
+    format!("the row of {} {why}; expected {EXAMPLE}", quoted(words[1]))
 }
 
 impl Reader {
-    fn line(&mut self, line: u32, text: &str, words: &[&str]) -> Result<(), String> {
+    fn line(&mut self, number: u32, line: &Line<'_>) -> Result<(), String> {
         let was_in_table = std::mem::take(&mut self.is_in_table);
-        let mut starts = (0..words.len().saturating_sub(1)).filter(|at| is_code(words[*at]));
-        let mut rows = starts.clone().filter_map(|at| Some((at, after_load(&words[at + 2..])?)));
-        if let Some((at, rest)) = rows.next() {
-            let is_row = |words: &[&str]| {
-                words.iter().position(|word| is_code(word)).is_some_and(|code| has_columns(&words[code..]))
-            };
-            if rows.next().is_some() || is_row(&words[..at]) || is_row(rest) {
-                return Err("this line has several nodes; paste the output with its line breaks".to_owned());
-            }
-            (self.has_rows, self.is_in_table) = (true, true);
-            return self.row(line, text, bare(words[at]), words[at + 1], rest);
+        if let Some(columns) = line.row() {
+            self.has_rows = true;
+            self.is_in_table = true;
+            let status = readable_status(line, columns)?;
+            self.prefix = status;
+            let rest = after_load(&line.words[status + 2..]).unwrap_or_default();
+            return self.row(number, line.text, bare(line.words[status]), line.words[status + 1], rest);
         }
+        self.heading(number, &line.words, was_in_table)?;
+        self.refuse_shortened_row(line, was_in_table)
+    }
+
+    /// Reads the heading of a datacenter or the header of a table, if the line is one.
+    fn heading(&mut self, line: u32, words: &[&str], was_in_table: bool) -> Result<(), String> {
         let has = |name: &str| words.iter().any(|word| same_word(word, name));
         if let Some(at) =
             words.iter().position(|word| word.ends_with(':') && same_word(bare(word), "datacenter"))
@@ -196,67 +232,41 @@ impl Reader {
         } else if was_in_table && !self.has_rows && words.last() == Some(&"Rack") {
             // The header is wrapped, and so the rows probably are.
             (self.has_racks, self.is_in_table) = (true, true);
-        } else if !self.datacenter.is_empty() || !self.rows.is_empty() {
-            // A note may mention a node that is listed above it.
-            let is_new = |word: &str| is_ip(word) && self.row_of(word.trim_end_matches('.')).is_none();
-            if let Some(at) = starts.find(|at| is_new(words[at + 1])) {
-                return Err(format!(
-                    "the row of {} has no load with a unit; expected {EXAMPLE}",
-                    quoted(words[at + 1])
-                ));
-            }
-            if let Some(at) =
-                (0..words.len()).find(|at| is_new(words[*at]) && after_load(&words[at + 1..]).is_some())
-            {
-                return Err(format!(
-                    "the row of {} does not begin with a status such as UN or DN",
-                    quoted(words[at])
-                ));
-            }
+        } else if !self.has_rows && !words.iter().any(|word| word.contains(char::is_alphanumeric)) {
+            // A paste may have an empty line after every line.
+            self.is_in_table = was_in_table;
         }
-        self.refuse_unread_row(words)?;
-        if was_in_table { self.refuse_shortened_row(text, words) } else { Ok(()) }
+        Ok(())
     }
 
-    /// Refuses a line such as `DN  [redacted]` or `DN  db6 (as above)`. Unlike a note, it has a column's gap before a new address,
-    /// or nothing after it.
-    fn refuse_shortened_row(&self, text: &str, words: &[&str]) -> Result<(), String> {
-        let is_shortened = |pair: &&[&str]| {
-            let (code, address) = (pair[0], pair[1]);
-            let is_new_host = address.starts_with(char::is_alphabetic)
-                && address.contains(|letter: char| letter.is_ascii_digit())
-                && self.row_of(address.trim_end_matches(['.', ':'])).is_none();
-            let is_column = || ["  ", "\t"].iter().any(|gap| text.contains(&format!("{code}{gap}")));
-            (is_new_host || is_masked(address)) && (words.last() == Some(&address) || is_column())
-        };
-        match words.windows(2).find(|pair| is_printed_code(pair[0])).filter(is_shortened) {
-            Some(pair) => Err(format!("the row of {} is incomplete; expected {EXAMPLE}", quoted(pair[1]))),
-            None => Ok(()),
+    /// Refuses a line that has too few columns for a row, but lists a new node. A note may mention one that is listed above it.
+    fn refuse_shortened_row(&self, line: &Line<'_>, is_in_table: bool) -> Result<(), String> {
+        let words = &line.words;
+        let is_new = |word: &str| is_masked(word) || self.row_of(word.trim_end_matches(['.', ':'])).is_none();
+        let is_new_ip = |word: &str| is_ip(word) && self.row_of(word.trim_end_matches(['.', ':'])).is_none();
+        let has_begun = !self.datacenter.is_empty() || !self.rows.is_empty();
+        if let Some(at) = words.windows(2).position(|pair| has_begun && is_code(pair[0]) && is_new_ip(pair[1])) {
+            return Err(unreadable(line, at));
         }
-    }
-
-    /// Refuses a line that was not read as a row, although it has a status, and later a load or a host ID.
-    fn refuse_unread_row(&self, words: &[&str]) -> Result<(), String> {
-        let is_load = |at: &usize| {
-            words[*at].ends_with("iB") || words[*at] != "?" && after_load(&words[*at..]).is_some()
-        };
-        let Some(first) = words.iter().position(|word| is_code(word)) else { return Ok(()) };
-        // Without further columns, "us" is a word, and a node that is listed above is the subject of a note.
-        let is_status = |at: &usize| {
-            is_printed_code(words[*at])
-                && words.get(at + 1).is_none_or(|next| self.row_of(next).is_none() || is_masked(next))
-        };
-        let status = (first..words.len()).find(is_status);
-        if !has_columns(&words[first..]) && status.is_none_or(|at| !(at..words.len()).any(|it| is_load(&it)))
-        {
-            return Ok(());
+        let has_load = |at: &usize| is_new_ip(words[*at]) && line.end_of(Column::Load, at + 1).is_some();
+        if let Some(at) = (0..words.len()).find(has_load).filter(|_| is_in_table) {
+            return Err(without_status(words[at]));
         }
-        let start = status.unwrap_or(first);
-        let end = (start + 2..words.len()).find(is_load).unwrap_or(words.len());
-        Err(format!(
-            "the row {} cannot be read; write its address as one word, and its load as a size or ?: {EXAMPLE}",
-            quoted(&words[start..end].join(" "))
-        ))
+        let status = words.windows(2).position(|pair| is_printed_code(pair[0]));
+        let Some(at) = status.filter(|at| is_new(words[at + 1])) else { return Ok(()) };
+        let address = words[at + 1];
+        let has_gap = line.has_gap_after(at);
+        let mut later = (at + 1..words.len()).filter(|it| words[*it] != "?" || *it == at + 2);
+        let end = later.find_map(|it| line.end_of(Column::Load, it).or_else(|| line.end_of(Column::HostId, it)));
+        let is_aligned = at == self.prefix || !words[..at].iter().any(|word| word.contains(char::is_alphanumeric));
+        if end.is_some_and(|end| has_gap || is_aligned && (is_in_table || end == words.len())) {
+            return Err(unreadable(line, at));
+        }
+        let is_host = address.starts_with(char::is_alphabetic) && address.contains(|it: char| it.is_ascii_digit());
+        if is_in_table && (is_host || is_masked(address)) && (has_gap || at + 2 == words.len()) {
+            return Err(format!("the row of {} is incomplete; expected {EXAMPLE}", quoted(address)));
+        }
+        Ok(())
     }
 
     /// Notices a line that shows the text to be something other than one output of `nodetool status`.

@@ -1,5 +1,6 @@
 //! Tests with realistic pasted input, both readable and unreadable.
 
+mod columns;
 mod printed;
 mod replication;
 
@@ -67,8 +68,8 @@ fn the_cluster_runs_with_its_topology_and_its_down_node() {
     assert_eq!(
         summary,
         [
-            "north: 3 nodes (1 down) in 3 racks, replication factor 3.",
-            "south: 2 nodes in 1 rack, replication factor 1."
+            "north: 3 nodes (1 down) in 3 racks, replication factor 3. Nodes by rack: 1 in r1, 1 in r2, 1 in r3.",
+            "south: 2 nodes in 1 rack, replication factor 1. Nodes by rack: 2 in r1."
         ]
     );
     let setup = &scenario.setup;

@@ -66,19 +66,8 @@ pub(super) fn after_load<'w, 't>(words: &'w [&'t str]) -> Option<&'w [&'t str]> 
 }
 
 /// Whether a word begins like a UUID. A date has only the letters of one.
-fn is_uuid(word: &str) -> bool {
+pub(super) fn is_uuid(word: &str) -> bool {
     word.split_once('-').is_some_and(|(first, _)| first.len() == 8 && is_host_id(first))
-}
-
-/// Whether `words` have a host ID, a load with a further column of numbers, or tokens and ownership. Prose has none of these.
-pub(super) fn has_columns(words: &[&str]) -> bool {
-    let mut after_loads = (0..words.len()).filter_map(|at| after_load(&words[at..])?.first());
-    let are_tokens = |three: &[&str]| {
-        three[0].parse::<u32>().is_ok() && three[1].ends_with(['%', '?']) && is_share(three[1])
-    };
-    words.iter().any(|word| is_uuid(word))
-        || after_loads.any(|next| is_number(next) || is_share(next))
-        || words.windows(3).any(are_tokens)
 }
 
 /// The number of tokens and the rack, from `Tokens Owns Host-ID Rack` or, without vnodes, `Owns Host-ID Token Rack`.
@@ -103,7 +92,7 @@ pub(super) fn columns(line: &str, words: &[&str]) -> Result<(Option<u32>, String
         [] => String::new(),
         [only] if is_host_id(only) => String::new(),
         // In the next three cases, the host ID was removed before sharing.
-        [rack] if rack.contains(char::is_alphanumeric) => without_markup(rack).to_owned(),
+        [rack] if rack.contains(char::is_alphanumeric) => trimmed(rack).to_owned(),
         [mask] => (*mask).to_owned(),
         [first, second, ..] if begins_a_name(line, first, second) => rack_name(line, rest),
         [_, rack @ ..] => rack_name(line, rack),
@@ -137,11 +126,12 @@ fn rack_name(line: &str, words: &[&str]) -> String {
         is_close && pair[1].starts_with(char::is_alphanumeric) && !pair[1].contains(['=', ':'])
     };
     let further = words.windows(2).zip(gaps.into_iter().rev()).take_while(goes_on).count();
-    without_markup(&words[..=further].join(" ")).to_owned()
+    trimmed(&words[..=further].join(" ")).to_owned()
 }
 
-/// A rack's name without the end of its row's emphasis, as in `r1**` or `r1</b>`, which would make a rack of its own.
-fn without_markup(rack: &str) -> &str {
-    let end = ["</", "<br", "<-", "[/", "{color"].iter().filter_map(|markup| rack.find(markup)).min();
-    rack[..end.unwrap_or(rack.len())].trim_end_matches(['*', '.', '_', '~'])
+/// A rack's name without an arrow, a full stop or unpaired emphasis at its end, which would make a rack of its own. A mask of
+/// asterisks is a name.
+fn trimmed(rack: &str) -> &str {
+    let name = rack.split("<-").next().unwrap_or(rack);
+    if name.bytes().all(|byte| byte == b'*') { name } else { name.trim_end_matches(['*', '.', '_', '~']) }
 }

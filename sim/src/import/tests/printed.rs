@@ -72,7 +72,8 @@ proptest! {
             prop_assert!(import.unwrap_err().message.contains("add up to 0"));
             return Ok(());
         }
-        let scenario = import.unwrap().scenario;
+        let Import { scenario, warnings, .. } = import.unwrap();
+        prop_assert!(warnings.is_empty(), "{:?} for\n{}", warnings, status);
         let (setup, table) = (&scenario.setup, Availability::at_start(&scenario));
         prop_assert_eq!((super::factors(setup), assumed_replication(&scenario)), (factors, None), "{}", status);
         let joining = scenario.about.lines().find(|line| line.starts_with("Joining")).unwrap_or_default();

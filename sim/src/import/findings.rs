@@ -1,0 +1,68 @@
+//! Says what was read from a paste, and what suggests that it was misread.
+
+use super::factors::{self, Factor};
+use super::status::Row;
+use super::{Group, groups};
+use crate::support::plural;
+use crate::support::spelling::text::quoted;
+
+pub(super) struct Findings {
+    pub(super) summary: Vec<String>,
+    pub(super) warnings: Vec<String>,
+}
+
+impl Findings {
+    /// `rows` has all nodes of the input, including those that `datacenters` omits.
+    pub(super) fn of(rows: &[Row], datacenters: &[Group<'_>], factors: &[Factor]) -> Self {
+        let warnings = datacenters.iter().flat_map(|it| [ownership(rows, it), twin_racks(it), no_racks(it)]);
+        Self {
+            summary: datacenters.iter().zip(factors).map(|(it, factor)| summary(it, *factor)).collect(),
+            warnings: warnings.flatten().collect(),
+        }
+    }
+}
+
+fn racks<'r>(datacenter: &Group<'r>) -> Vec<Group<'r>> {
+    groups(datacenter.rows.iter().copied(), |row| &row.rack)
+}
+
+fn summary(datacenter: &Group<'_>, factor: Factor) -> String {
+    let Group { name, rows } = datacenter;
+    let nodes = plural::count(rows.len(), "node");
+    let size = |rack: &Group<'_>| match rack.name {
+        "" => format!("{} without a rack", rack.rows.len()),
+        name => format!("{} in {name}", rack.rows.len()),
+    };
+    let sizes: Vec<String> = racks(datacenter).iter().map(size).collect();
+    let racks = plural::count(sizes.len(), "rack");
+    let down = rows.iter().filter(|row| !row.is_up()).count();
+    let down = if down == 0 { String::new() } else { format!(" ({down} down)") };
+    let assumed = if factor.assumed { " (assumed)" } else { "" };
+    format!(
+        "{name}: {nodes}{down} in {racks}, replication factor {}{assumed}. Nodes by rack: {}.",
+        factor.copies,
+        sizes.join(", ")
+    )
+}
+
+fn ownership(rows: &[Row], Group { name, .. }: &Group<'_>) -> Option<String> {
+    let percent = factors::odd_ownership(rows, name)?;
+    Some(format!(
+        "In {name}, effective ownership adds up to {percent} %, and not to 100 % for each replica. Check that no row is missing."
+    ))
+}
+
+/// A mark on one row's rack makes a further rack, with which the cluster would seem to survive more than it does.
+fn twin_racks(datacenter: &Group<'_>) -> Option<String> {
+    let racks = racks(datacenter);
+    let unmarked = |rack: &Group<'_>| rack.name.replace(|it: char| !it.is_alphanumeric(), "").to_ascii_lowercase();
+    let names: Vec<String> = racks.iter().map(unmarked).collect();
+    let twins = (0..names.len()).find_map(|at| Some([names[..at].iter().position(|it| *it == names[at])?, at]))?;
+    let [one, other] = twins.map(|at| quoted(racks[at].name));
+    Some(format!("In {}, {one} and {other} count as two racks. If they are one, spell it in one way.", datacenter.name))
+}
+
+fn no_racks(Group { name, rows }: &Group<'_>) -> Option<String> {
+    (!rows.iter().any(|row| row.rack.contains(char::is_alphanumeric)))
+        .then(|| format!("In {name}, no rack names were found. If it has several racks, end each row with its rack."))
+}

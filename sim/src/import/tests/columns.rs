@@ -1,0 +1,58 @@
+//! Columns make a row, whatever its markup, and an odd paste gets a warning.
+
+use super::{EFFECTIVE, STATUS, east, read};
+use crate::import::Import;
+
+#[test]
+fn markup_around_any_cells_of_a_row_changes_nothing() {
+    let cells = ["DN", "db6", "1.2 GiB", "32", "?", "0a0a0a0a-06", "r1"];
+    let expected = read(&format!("{STATUS}{}", cells.join("  "))).toml;
+    for (open, close) in
+        [("<b>", "</b>"), ("<span style=\"color: red\">", "</span>"), ("**", "**"), ("_", "_"), ("[u]", "[/u]"), ("{color:red}", "{color}")]
+    {
+        for (first, last) in (0..cells.len()).flat_map(|last| (0..=last).map(move |first| (first, last))) {
+            let mut row = cells.map(str::to_owned);
+            row[first].insert_str(0, open);
+            row[last] += close;
+            assert_eq!(read(&format!("{STATUS}{}", row.join("  "))).toml, expected, "{row:?}");
+        }
+    }
+    for row in [format!("<tr><td>{}</td></tr>", cells.join("</td><td>")), cells.join(", "), cells.join("&nbsp;") + "<br>"] {
+        assert_eq!(read(&format!("{STATUS}{row}")).toml, expected, "{row}");
+    }
+}
+
+#[test]
+fn a_sentence_with_a_status_and_numbers_is_prose_wherever_it_stands() {
+    for sentence in [
+        "It is still DN with 415 GB, 3 days after the reboot.",
+        "five nodes are UN, and every machine has 64 GB of RAM.",
+        "That leaves us about 2 GB, 10% of the disk",
+        "The one that is DN has the ID 0a0a0a0a-02",
+        "10:11:12 INFO compacted 12 GiB 40%",
+    ] {
+        for text in [format!("{sentence}\n{STATUS}"), format!("{STATUS}{sentence}"), format!("{STATUS}\n{sentence}")] {
+            assert_eq!(read(&text).toml, read(STATUS).toml, "{text}");
+        }
+    }
+}
+
+#[test]
+fn a_wrapped_table_is_refused_with_empty_lines_too() {
+    let wrapped = STATUS.replace("Rack", "\nRack").replace(" r", "\nr").replace('\n', "\n\n");
+    assert!(Import::read(wrapped.as_bytes(), None).unwrap_err().message.contains("has no rack"));
+}
+
+#[test]
+fn an_odd_paste_gets_a_warning() {
+    for (rows, warning) in [
+        (["UN 8 100.0% r1", "UN 8 50.0% r2"], "adds up to 150 %"),
+        (["UN 8 50.0% r1", "DN 8 50.0% r1!!"], "\"r1\" and \"r1!!\" count as two racks"),
+        (["UN 8 50.0% ****", "UN 8 50.0% ****"], "no rack names were found"),
+    ] {
+        let Import { warnings, scenario, .. } = read(&east(EFFECTIVE, &rows));
+        assert!(matches!(&warnings[..], [only] if only.contains(warning)), "{warnings:?}");
+        assert!(scenario.about.contains(warning));
+    }
+    assert_eq!(read(STATUS).warnings, [""; 0]);
+}
