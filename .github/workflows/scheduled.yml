@@ -90,6 +90,31 @@ jobs:
           path: target/e2e
           if-no-files-found: ignore
 
+  # The documentation tools release versions of their own.
+  hosts:
+    runs-on: ubuntu-latest
+    timeout-minutes: 90
+    steps:
+      - uses: actions/checkout@v7
+        with:
+          persist-credentials: false
+      - uses: ./.github/actions/prepare
+      - run: cargo xtask hosts
+
+  other-systems:
+    strategy:
+      fail-fast: false
+      matrix:
+        system: [macos-latest, windows-latest]
+    runs-on: ${{ matrix.system }}
+    timeout-minutes: 60
+    steps:
+      - uses: actions/checkout@v7
+        with:
+          persist-credentials: false
+      - uses: ./.github/actions/prepare
+      - run: cargo test --locked
+
   dependencies:
     runs-on: ubuntu-latest
     timeout-minutes: 15

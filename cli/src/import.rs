@@ -28,8 +28,9 @@ pub(crate) struct Options {
 
 pub(crate) fn run(Options { file, rf }: Options) -> Result<ExitCode, Failure> {
     let bytes = input::bytes(&file, "file with the output of nodetool status")?;
-    let import =
-        Import::read(&bytes, rf).and_then(Import::upgraded).map_err(|error| input::invalid(&file, &bytes, &error))?;
+    let import = Import::read(&bytes, rf)
+        .and_then(Import::upgraded)
+        .map_err(|error| input::invalid(&file, &bytes, &error))?;
     for line in &import.summary {
         eprintln!("{}", escaped(line));
     }

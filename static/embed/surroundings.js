@@ -11,15 +11,17 @@ const HEAD_START = 1500;
 export const prefersStill = () => matchMedia("(prefers-reduced-motion: reduce)").matches;
 
 /**
- * Red, green, blue and alpha from 0 to 255. A canvas converts from any colour space.
- * @param {string} colour
+ * How light a computed colour is, from 0 to 1; nothing if it is mostly transparent. A canvas could convert any colour, but a browser
+ * that resists fingerprinting returns noise from it.
+ * @param {string} colour Such as `rgba(0, 0, 0, 0.5)`, `oklch(0.2 0 none)` or `color(display-p3 1 1 1 / 0.5)`.
  */
-function channels(colour) {
-  const context = document.createElement("canvas").getContext("2d", { willReadFrequently: true });
-  if (!context) return [];
-  context.fillStyle = colour;
-  context.fillRect(0, 0, 1, 1);
-  return [...context.getImageData(0, 0, 1, 1).data];
+function lightness(colour) {
+  const [space = "", ...values] = colour.replace(/^color\(/, "").split(/[\s(),/]+/).filter(Boolean);
+  const [first = 0, second = 0, third = 0, alpha = 1] = values.map((value) => Number.parseFloat(value) || 0);
+  if (values.length < 3 || alpha < 0.5) return undefined;
+  if (space.startsWith("ok")) return first;
+  if (space === "lab" || space === "lch") return first / 100;
+  return (0.3 * first + 0.6 * second + 0.1 * third) / (space.startsWith("rgb") ? 255 : 1);
 }
 
 /**
@@ -36,8 +38,8 @@ export function isDark(element) {
   const only = /^(?:only )?(dark|light)(?: only)?$/.exec(colorScheme)?.[1];
   if (only) return only === "dark";
   for (const root of roots) {
-    const [red = 0, green = 0, blue = 0, alpha = 0] = channels(getComputedStyle(root).backgroundColor);
-    if (alpha > 127) return 0.3 * red + 0.6 * green + 0.1 * blue < 128;
+    const background = lightness(getComputedStyle(root).backgroundColor);
+    if (background !== undefined) return background < 0.5;
   }
   // A document that declares no colour scheme is white, whatever the system prefers.
   const scheme = document.querySelector("meta[name=color-scheme]")?.getAttribute("content") ?? colorScheme;

@@ -198,9 +198,17 @@ async function paint(canvas, svg, density) {
   Object.assign(canvas, { width: image.width * density, height: image.height * density });
   const context = canvas.getContext("2d", { willReadFrequently: true });
   if (!context) throw new Error("this browser has no canvas to draw the picture on");
+  if (!isReadable(context)) throw new Error("this browser does not let the page read its canvas; allow that for this site, or save an SVG");
   context.drawImage(image, 0, 0, canvas.width, canvas.height);
   return context;
 }
+
+/**
+ * Whether a blank canvas reads as blank. A browser that resists fingerprinting returns noise or white, and reports no error.
+ * Others change only the lowest bits, which nobody sees.
+ * @param {CanvasRenderingContext2D} context
+ */
+const isReadable = (context) => context.getImageData(0, 0, 4, 1).data.every((byte) => byte < 8);
 
 /**
  * @param {string} svg

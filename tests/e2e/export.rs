@@ -239,3 +239,19 @@ fn a_rejected_action_and_a_step_that_never_ran_are_warnings() {
     warnings.wait_text("\"join B\" was rejected. It is already a member.");
     warnings.wait_text("The run ended at 1 s, before ");
 }
+
+/// Makes every canvas read as noise, as in a browser that resists fingerprinting.
+pub(crate) const NOISY_CANVAS: &str = "CanvasRenderingContext2D.prototype.getImageData = (x, y, width, height) =>
+    new ImageData(new Uint8ClampedArray(width * height * 4).map((_, at) => [40, 9, 77, 255][at % 4]), width);";
+
+#[test]
+#[ignore = "needs dist/ and Chromium: cargo xtask test"]
+fn a_canvas_that_cannot_be_read_gives_no_file() {
+    let (_site, page) = open();
+    page.execute(NOISY_CANVAS, &[]);
+    for format in ["png", "gif"] {
+        let error = run(&page, &format!("return (await save('{format}', fence)).type"));
+        assert!(error.as_str().is_some_and(|it| it.ends_with("or save an SVG")), "{error}");
+    }
+    assert_eq!(run(&page, "return (await save('svg', fence)).type"), "image/svg+xml");
+}

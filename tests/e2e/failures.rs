@@ -161,3 +161,17 @@ fn a_missing_script_is_reported_on_the_page_and_in_a_frame() {
     page.open_raw(&site.url("embed.html"));
     page.get("link", "open Ringside").wait();
 }
+
+#[test]
+#[ignore = "needs dist/ and Chromium: cargo xtask test"]
+fn a_page_whose_relative_urls_all_miss_asks_for_the_trailing_slash() {
+    let html = fs::read_to_string(dist().join("index.html")).expect("there is a page");
+    let site = Site::start(&dist(), &[("elsewhere/page.html", &html)]);
+    site.withhold(".wasm", 3);
+    let page = Browser::start();
+    for (path, is_shown) in [("elsewhere/page.html", true), ("", false)] {
+        page.open_raw(&site.url(path));
+        page.wait_until("it has loaded", "document.readyState === 'complete'");
+        assert_eq!(page.execute("return document.body.innerText.includes('Add a slash')", &[]), is_shown);
+    }
+}

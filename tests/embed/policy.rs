@@ -1,5 +1,7 @@
-//! A document with a strict policy of its own, on the host of the page.
+//! A document with a strict policy of its own, on the host of the page, and browsers that withhold a feature.
 
+use super::{Host, scripted};
+use crate::e2e::export::NOISY_CANVAS;
 use ringside_tests::browser::{Browser, Site, dist};
 
 #[test]
@@ -50,5 +52,38 @@ fn a_policy_that_is_too_strict_is_named_above_the_fallback_text() {
         page.open_raw(&site.url("strict.html"));
         page.all("alert").wait_text(lacks);
         page.wait_until("the text is shown", "document.querySelector('p').offsetHeight > 0");
+    }
+}
+
+#[test]
+#[ignore = "needs dist/ and Chromium: cargo xtask test"]
+fn without_webassembly_a_player_says_what_it_needs() {
+    let host = Host::open(&scripted(
+        r#"<script>delete window.WebAssembly</script><ringside-player at="5ms"></ringside-player>"#,
+    ));
+    host.page.wait_until("it has failed", "heard(0, 'error').length > 0");
+    host.wait_text(0, "problem", "It needs a browser with WebAssembly");
+}
+
+#[test]
+#[ignore = "needs dist/ and Chromium: cargo xtask test"]
+fn the_theme_follows_a_background_in_any_colour_space_without_a_canvas() {
+    let host = Host::open(&format!(
+        r#"<script type="module">{NOISY_CANVAS} window.isDark = (await import("RINGSIDE/embed/surroundings.js")).isDark</script>"#
+    ));
+    host.page.wait_until("the module has loaded", "window.isDark");
+    let light = [
+        "#fff",
+        "#0001",
+        "oklch(95% 0 none)",
+        "lab(90 -5 5)",
+        "color(display-p3 1 1 0.9)",
+        "oklab(0.1 0 0 / 0.2)",
+    ];
+    let dark = ["#123", "oklch(20% 0.1 250)", "lch(10 5 200)", "color-mix(in srgb, black 90%, white)"];
+    for colour in light.iter().chain(&dark) {
+        let is_dark =
+            host.value(&format!("(document.body.style.background = '{colour}', isDark(document.body))"));
+        assert_eq!(is_dark, dark.contains(colour), "{colour}");
     }
 }

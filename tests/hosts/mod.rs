@@ -82,7 +82,7 @@ fn starlight() {
 }
 
 #[test]
-#[ignore = "needs dist/, Chromium, npm and mdBook: cargo xtask hosts mdbook"]
+#[ignore = "needs dist/, Chromium, npm and the manual's mdBook: cargo xtask hosts mdbook"]
 fn mdbook() {
     let book = Project::new("mdbook", "mdBook").with_fence("src/page.md").with_package();
     // xtask puts the mdBook that builds the manual on the search path.

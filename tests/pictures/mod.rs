@@ -356,7 +356,8 @@ fn verdict(sentence: &str, subject: &Subject<'_>) -> Option<(&'static str, bool)
         .unwrap_or(sentence);
     let mut rules = outcomes::RULES
         .iter()
-        .chain(repairs::ALARMS).chain(waits::DURATIONS)
+        .chain(repairs::ALARMS)
+        .chain(waits::DURATIONS)
         .chain(all_rules())
         .chain(balance::RULES.into_iter().flatten())
         .chain(topics::RULES);

@@ -127,7 +127,8 @@ fn run_of(file: &str) -> Recording {
 
 /// The texts of a figure's picture, without its caption and its text alternative.
 pub(super) fn drawn(options: &str, file: &str, size: &str) -> String {
-    let (mut request, _) = Request::of_file(format!("#:player {options}\n{file}").as_bytes()).expect("they are valid");
+    let (mut request, _) =
+        Request::of_file(format!("#:player {options}\n{file}").as_bytes()).expect("they are valid");
     request.set("size", size).expect("it is a size");
     let svg = request.svg(&mut run_of(file)).expect("there is a figure");
     let texts = svg.split("</text>").filter_map(|part| Some(part.rsplit_once("<text")?.1.split_once('>')?.1));
@@ -151,7 +152,9 @@ fn story_of_harm(seed: u64) -> String {
         0 => ("versions = 'lww'", race + other),
         1 => (
             "versions = 'lww', w = 1",
-            format!("{{ partition = [['{three}']] }}, {race} {other} {{ at = '5s', heal = true }}, {{ repair = '{three}' }}"),
+            format!(
+                "{{ partition = [['{three}']] }}, {race} {other} {{ at = '5s', heal = true }}, {{ repair = '{three}' }}"
+            ),
         ),
         2 => (
             "tombstones = '2s'",
@@ -164,7 +167,8 @@ fn story_of_harm(seed: u64) -> String {
         _ => {
             let mut puts = [put("", "cart", "eggs", two), user.clone()];
             puts.rotate_left(dice.below(2));
-            let outage = ["crash", "restart"].map(|act| nodes.map(|node| format!("{{ {act} = '{node}' }},")).concat());
+            let outage =
+                ["crash", "restart"].map(|act| nodes.map(|node| format!("{{ {act} = '{node}' }},")).concat());
             ("sync = '1s'", format!("{}{} {{ get.key = 'user' }}", puts.concat(), outage.concat()))
         }
     };
@@ -190,7 +194,8 @@ fn the_picture_itself_names_a_lost_write_or_returning_data() {
         for claim in violated.map(|it| it.claim) {
             let is_told: fn(&str) -> bool = match claim {
                 Claim::NoLostWrites => |texts| {
-                    texts.contains("eggs is lost") || texts.contains("Lost write") && texts.contains("discarded eggs")
+                    texts.contains("eggs is lost")
+                        || texts.contains("Lost write") && texts.contains("discarded eggs")
                 },
                 Claim::NoResurrection => |texts| texts.contains("deleted milk"),
                 _ => continue,
@@ -327,7 +332,8 @@ fn a_change_is_drawn_at_its_end_with_what_each_node_gave() {
         );
         assert_eq!(drawn("", &file, "900"), drawn("view=rebalancing at=end", &file, "900"));
     }
-    let retried = format!("{FIVE}\nstep = [{{ crash = 'C' }}, {{ join = 'F' }}, {{ plus = '10s', remove = 'C' }}]");
+    let retried =
+        format!("{FIVE}\nstep = [{{ crash = 'C' }}, {{ join = 'F' }}, {{ plus = '10s', remove = 'C' }}]");
     assert_has(&drawn("", &retried.replace("E = 90", "E = 90, F = 20"), "688"), &["F has joined"]);
 }
 
@@ -339,9 +345,13 @@ fn a_replacement_waits_at_the_token_that_it_will_get() {
 
 #[test]
 fn a_timeout_names_the_crash_of_a_coordinator_that_is_up_again() {
-    let steps = "{ at = '100ms', put = { key = 'cart', value = 'eggs', via = 'A' } }, { at = '115ms', crash = 'A' },
+    let steps =
+        "{ at = '100ms', put = { key = 'cart', value = 'eggs', via = 'A' } }, { at = '115ms', crash = 'A' },
         { at = '118ms', restart = 'A' }";
-    assert_has(&drawn("", &format!("{FIVE}\nstep = [{steps}]"), "688"), &["the coordinator crashed before it answered"]);
+    assert_has(
+        &drawn("", &format!("{FIVE}\nstep = [{steps}]"), "688"),
+        &["the coordinator crashed before it answered"],
+    );
 }
 
 #[test]
@@ -352,7 +362,8 @@ fn a_moment_past_the_end_gets_a_warning_whose_remedy_works() {
     };
     for at in ["5001ms", "5000400us", "30s", "90s", "2m"] {
         let given = warning(at, "");
-        let remedy = given.split_once("write ").and_then(|(_, rest)| rest.split_once(" at the top")).expect(at).0;
+        let remedy =
+            given.split_once("write ").and_then(|(_, rest)| rest.split_once(" at the top")).expect(at).0;
         assert_eq!(warning(at, remedy), "", "{given}");
     }
     assert_eq!(["1s", "5s", "end"].map(|at| warning(at, "")), [""; 3]);

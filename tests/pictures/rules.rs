@@ -137,8 +137,9 @@ const ANSWERS: &[Rule] = &[
     }),
     ("{} discarded {}: its timestamp, {}, loses a tie.", |s, said| {
         let put = s.op?;
-        let wins_tie =
-            |other: &&Op| s.reading.timestamp(other) == s.reading.timestamp(put) && s.reading.outranks(other, put);
+        let wins_tie = |other: &&Op| {
+            s.reading.timestamp(other) == s.reading.timestamp(put) && s.reading.outranks(other, put)
+        };
         Some(s.reading.writes(&put.key).iter().any(wins_tie) && discarded(s, said[0], put)?)
     }),
     ("{} discarded {}: its timestamp, {}, is not the latest.", |s, said| discarded(s, said[0], s.op?)),

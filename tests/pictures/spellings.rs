@@ -12,18 +12,24 @@ const RING: &str = "ringside = 2\nring.keys.session = 2
 #[test]
 fn a_shortened_value_has_one_spelling_with_the_word_that_differs() {
     let mut shortened = 0;
-    for (pattern, old, new) in
-        [("user=alice;role=*", "viewer", "admin"), ("*@mail.example.org/inbox", "ada", "grace"), ("id=7;state=*;region=west", "open", "paid")]
-    {
+    for (pattern, old, new) in [
+        ("user=alice;role=*", "viewer", "admin"),
+        ("*@mail.example.org/inbox", "ada", "grace"),
+        ("id=7;state=*;region=west", "open", "paid"),
+    ] {
         let [before, after] = [old, new].map(|word| pattern.replace('*', word));
-        for (down, size) in ["euw1-b", "use1-a", "use1-b"].into_iter().flat_map(|it| ["343", "480", "720"].map(|size| (it, size))) {
+        for (down, size) in ["euw1-b", "use1-a", "use1-b"]
+            .into_iter()
+            .flat_map(|it| ["343", "480", "720"].map(|size| (it, size)))
+        {
             let file = format!(
                 "{RING}\ndata.session = '{before}'
                 step = [{{ crash = 'sess-{down}' }}, {{ put = {{ key = 'session', value = '{after}', via = 'sess-euw1-a' }} }}]"
             );
             let texts = drawn("view=ring", &file, size);
             for (value, word) in [(&before, old), (&after, new)] {
-                let cuts: BTreeSet<&str> = texts.split(' ').filter(|it| it.contains('…') && shows(it, value)).collect();
+                let cuts: BTreeSet<&str> =
+                    texts.split(' ').filter(|it| it.contains('…') && shows(it, value)).collect();
                 assert!(cuts.len() <= 1 && cuts.iter().all(|cut| cut.trim_matches('…') == word), "{texts}");
                 shortened += cuts.len();
             }
@@ -57,6 +63,7 @@ fn compared_charts_have_the_same_axes() {
     let file = "ringside = 2\ncluster.w = 1\nnetwork.delay = 'lnkd-disk'
         step = [{ workload = { clients = 1, rate = 100, keys = 1, reads = '50%', for = '500ms' } }]";
     let texts = drawn("view=charts at=end versus=\"w=3\"", file, "1200x500");
-    let axes: Vec<&str> = texts.split("Puts answered").skip(1).filter_map(|it| it.split("Gets").next()).collect();
+    let axes: Vec<&str> =
+        texts.split("Puts answered").skip(1).filter_map(|it| it.split("Gets").next()).collect();
     assert!(matches!(axes[..], [left, right] if left == right), "{texts}");
 }

@@ -72,7 +72,8 @@ fn action<'a>(s: &Subject<'a>) -> Option<&'a Act> {
 fn mistaken_about(s: &Subject<'_>, node: NodeId) -> usize {
     let now = &s.reading.now;
     let observers = now.nodes.iter().filter(|it| it.id != node && it.members.get(node).is_some());
-    let beliefs = observers.filter_map(|it| Some(it.mind.as_ref()?.detector.suspected(now.at).any(|it| it == node)));
+    let beliefs =
+        observers.filter_map(|it| Some(it.mind.as_ref()?.detector.suspected(now.at).any(|it| it == node)));
     beliefs.filter(|suspects| *suspects == now.nodes[node.index()].runs()).count()
 }
 

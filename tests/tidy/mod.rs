@@ -3,6 +3,7 @@
 mod layers;
 mod lists;
 mod settings;
+mod versions;
 
 use std::fs;
 use std::path::{Path, PathBuf};

@@ -13,6 +13,8 @@ const WITHOUT_PAGE: [&str; 4] = ["peers", "growth", "native", "search"];
 /// Those that need the page and a browser.
 const WITH_PAGE: [&str; 10] =
     ["editor", "guarantees", "load", "manual", "small", "large", "seeks", "stills", "topics", "wasm"];
+/// Those that the document leaves out. One that misses a budget belongs there.
+const ONLY_PRINTED: [&str; 6] = ["native", "wasm", "search", "manual", "large", "topics"];
 /// The end of a table in the document. `<!-- bench NAME -->` is its beginning.
 const END: &str = "<!-- end -->";
 
@@ -37,10 +39,13 @@ pub(crate) fn measure(tools: &mut Toolbox, names: &[String]) -> Result<(), Failu
     for name in all {
         let table = table(tools, name)?;
         print!("{table}");
+        if ONLY_PRINTED.contains(&name) {
+            continue;
+        }
         let failed = |error| Failure::at(&document, &error);
         let text = fs::read_to_string(&document).map_err(failed)?;
-        let text =
-            with_table(&text, name, &format!("{table}\n`cargo xtask bench {name}`, on {}.", machine()))?;
+        let text = with_table(&text, name, table.trim_end())?;
+        let text = with_table(&text, "machine", &format!("The machine has {}.", machine()))?;
         fs::write(&document, text).map_err(failed)?;
     }
     Ok(())
@@ -106,7 +111,9 @@ mod tests {
 
     #[test]
     fn the_document_has_a_place_for_every_benchmark() {
-        for name in WITHOUT_PAGE.iter().chain(&WITH_PAGE) {
+        for name in
+            WITHOUT_PAGE.iter().chain(&WITH_PAGE).chain(&["machine"]).filter(|it| !ONLY_PRINTED.contains(it))
+        {
             assert!(
                 with_table(include_str!("../../docs/contributing/performance.md"), name, "").is_ok(),
                 "{name}"

@@ -172,3 +172,21 @@ fn ring_names_the_faults_that_it_leaves_out() {
         (percent_now(&advised, "quorum") - 50.9).abs() < 0.1 && !advised.to_string().contains("leave out")
     );
 }
+
+#[test]
+fn the_guide_has_what_the_sample_prints_and_a_step_that_counts() {
+    let guide = include_str!("../../../docs/guides/import.md");
+    let block = |language: &str| {
+        guide.split_once(&format!("```{language}\n")).unwrap().1.split("```").next().unwrap()
+    };
+    let imported = crate::ringside(&["import", STATUS]);
+    assert_eq!(String::from_utf8(imported.stderr).unwrap(), block("text"));
+    let with =
+        |step: &str| stdout(&["ring", "-"], &format!("{}{step}", String::from_utf8_lossy(&imported.stdout)));
+    assert!(!with(block("toml")).contains("leave out"));
+    let later = with("[[step]]\ncrash = 'eu-west/1a'\n[[step]]\npause = 'us-east'");
+    assert!(
+        later.contains("leave out step 3 (crash eu-west/1a) and a later step (pause us-east)."),
+        "{later}"
+    );
+}

@@ -145,13 +145,18 @@ pub(super) fn repeat_unbalanced(deck: &mut Deck) -> Result<(), String> {
     Ok(())
 }
 
+/// Whether [`Experiment::Balance`] suits a cluster: a small one whose shares depend only on its hashed tokens.
+pub(crate) fn has_balance(setup: &Setup) -> bool {
+    let is_plain = setup.centres.is_empty() && setup.zones.is_empty() && setup.placement == Placement::Random;
+    is_plain && (2..=16).contains(&(setup.names.len() - setup.joiners as usize))
+}
+
 /// The file with a salt under which its founders' shares get more even with each doubling of their tokens.
 fn with_instructive_salt(file: &ScenarioFile) -> Option<ScenarioFile> {
     let setup = file.setup();
     let founders = setup.names.len() - setup.joiners as usize;
     let members: Vec<_> = setup.nodes().take(founders).map(|node| (node, setup.name(node))).collect();
-    let is_plain = setup.centres.is_empty() && setup.zones.is_empty() && setup.placement == Placement::Random;
-    let salt = is_plain.then(|| instructive_salt(&members))??;
+    let salt = has_balance(setup).then(|| instructive_salt(&members))??;
     Some(file.with_ring_options(file.ring_options().clone().with_salt(salt)))
 }
 

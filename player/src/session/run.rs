@@ -209,6 +209,11 @@ impl Session {
         restarts::setup_in_force(&self.deck.run)
     }
 
+    /// Whether [`Experiment::Balance`] can run on this cluster.
+    pub fn has_balance(&self) -> bool {
+        crate::actions::rings::has_balance(self.deck.run.file().setup())
+    }
+
     /// The fault and membership experiments on offer. While a fault is active, the experiment that ends it replaces the one that causes it.
     pub fn experiments(&self) -> [Experiment; 4] {
         experiments::on_offer(&self.deck.run)

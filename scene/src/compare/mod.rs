@@ -309,8 +309,11 @@ impl Comparison {
         story.show(&View { selection: &selections[0], ..*left }, false, |left: &Scene<'_>| {
             self.story.show(&right, false, |right| {
                 let caption = self.caption(left.view.recording, progress);
-                let scenes = [(left, right, 0), (right, left, 1)]
-                    .map(|(scene, other, side)| Scene { periods: &self.periods[side], opposite: Some(&other.view), ..*scene });
+                let scenes = [(left, right, 0), (right, left, 1)].map(|(scene, other, side)| Scene {
+                    periods: &self.periods[side],
+                    opposite: Some(&other.view),
+                    ..*scene
+                });
                 let has_authors_titles = !compares_at_a_stop(left.view.recording);
                 let is_about_shares = is_uneventful(left.view.recording)
                     && left.view.setup().vnodes != right.view.setup().vnodes;

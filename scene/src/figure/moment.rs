@@ -87,9 +87,11 @@ fn highlight(search: &Search<'_>, view: StageView) -> Spot {
     }
     let own = match view.highlight() {
         Highlight::Point => None,
-        Highlight::Exchange => {
-            search.harmful_exchange().or_else(|| search.exchange(1)).or_else(|| search.incomplete_repair()).or_else(|| search.exchange(0))
-        }
+        Highlight::Exchange => search
+            .harmful_exchange()
+            .or_else(|| search.exchange(1))
+            .or_else(|| search.incomplete_repair())
+            .or_else(|| search.exchange(0)),
         Highlight::Suspicion => search.false_suspicion().or_else(|| search.suspicion()),
         Highlight::Rebalancing => search.rebalancing().or(Some(search.spot(search.end))),
         Highlight::LastWrite => {

@@ -40,7 +40,8 @@ fn at_separators(rivals: &[&str], text: &str) -> Option<String> {
     let heads = words[..last].iter().map(|word| 0..word.end);
     let tails = words[1..].iter().rev().map(|word| word.start..text.len());
     let inner = &words[1..last];
-    let middles = (1..=3).flat_map(|count| inner.windows(count)).map(|run| run[0].start..run[run.len() - 1].end);
+    let middles =
+        (1..=3).flat_map(|count| inner.windows(count)).map(|run| run[0].start..run[run.len() - 1].end);
     let parts = heads.chain(tails).chain(middles);
     let form = |part: Range<usize>, most: usize| {
         let before = if part.start > 0 { "…" } else { "" };
@@ -52,14 +53,16 @@ fn at_separators(rivals: &[&str], text: &str) -> Option<String> {
             _ => other.contains(kept),
         };
         let fits = (LEAST_KEPT..=most - cells(before) - cells(after)).contains(&cells(kept));
-        (fits && !kept.contains('…') && !rivals.iter().any(could_be)).then(|| format!("{before}{kept}{after}"))
+        (fits && !kept.contains('…') && !rivals.iter().any(could_be))
+            .then(|| format!("{before}{kept}{after}"))
     };
     [USUAL_FORM, WIDEST_FORM].into_iter().find_map(|most| parts.clone().find_map(|part| form(part, most)))
 }
 
 /// The byte ranges of the words, between which stand spaces and ASCII punctuation. A number such as `1,200.50` or `18:30` is one word.
 fn words(text: &str) -> Vec<Range<usize>> {
-    let is_digit = |at: Option<usize>| at.and_then(|at| text.as_bytes().get(at)).is_some_and(u8::is_ascii_digit);
+    let is_digit =
+        |at: Option<usize>| at.and_then(|at| text.as_bytes().get(at)).is_some_and(u8::is_ascii_digit);
     let mut words: Vec<Range<usize>> = Vec::new();
     for (at, letter) in text.char_indices() {
         let is_in_number = ".,:".contains(letter) && is_digit(at.checked_sub(1)) && is_digit(Some(at + 1));

@@ -5,8 +5,8 @@ use crate::View;
 use crate::facts::answer::{Failure, Flaw};
 use crate::facts::cause::Freshness;
 use crate::facts::delivery;
-use crate::facts::progress::Progress;
 use crate::facts::harm::{Effect, Harm, Mechanism};
+use crate::facts::progress::Progress;
 use crate::facts::progress::Progress;
 use crate::facts::relay::Relay;
 use crate::facts::writes::Defeat;
@@ -66,7 +66,9 @@ impl Failure {
         };
         match self {
             Self::NodeDown => format!("node {} is down", view.name(op.via)),
-            Self::Unanswered if Progress::outline(view, op).is_some_and(|progress| progress.crashed) && !verb => {
+            Self::Unanswered
+                if Progress::outline(view, op).is_some_and(|progress| progress.crashed) && !verb =>
+            {
                 "the coordinator crashed before it answered".to_owned()
             }
             Self::Unanswered => "the client got no answer".to_owned(),
@@ -226,7 +228,9 @@ impl Harm {
         let write = written(view, self.write);
         let write = write.strip_prefix("the ").unwrap_or(&write);
         let (named, general) = match self.effect {
-            Effect::Discarded { is_lost: true, .. } => (format!("The acknowledged {write} is lost"), "Lost write"),
+            Effect::Discarded { is_lost: true, .. } => {
+                (format!("The acknowledged {write} is lost"), "Lost write")
+            }
             Effect::Discarded { is_lost: false, .. } => {
                 (format!("The acknowledged {write} was discarded"), "Discarded write")
             }

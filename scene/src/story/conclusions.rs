@@ -8,6 +8,7 @@ use crate::facts::cause::{self, Reach, fallbacks};
 use crate::facts::delivery;
 use crate::facts::exchange::Exchange;
 use crate::facts::harm::Harm;
+use crate::facts::{answer, writes};
 use crate::narration::narrate::Sentence;
 use crate::narration::text::{self, few};
 use crate::narration::wording;
@@ -137,14 +138,24 @@ fn repaired(view: &View<'_>, get: &Op) -> Sentence {
     let held = |node: &NodeId| view.snapshot.nodes.get(node.index()).map(|node| node.store.get(&get.key));
     let owners = view.snapshot.owners(&get.key);
     let agree = owners.iter().all(|node| held(node) == owners.first().and_then(held));
-    Sentence::new(
-        lead,
-        if agree {
-            "The replicas agree again: that is eventual consistency."
-        } else {
-            "The replicas still differ."
-        },
-    )
+    let state = if agree {
+        "The replicas agree again: that is eventual consistency."
+    } else {
+        "The replicas still differ."
+    };
+    Sentence::new(caught_up(view, get).filter(|_| updated.is_empty()).unwrap_or(lead), state)
+}
+
+/// Says which nodes of a stale get's quorum have the missed write by now. Their chips alone would contradict the answer.
+fn caught_up(view: &View<'_>, get: &Op) -> Option<String> {
+    let write = *answer::missed(view.recording, get).first()?;
+    let mut nodes = get.end.as_ref()?.replies.clone();
+    nodes.retain(|node| {
+        view.snapshot.nodes[node.index()].store.get(&get.key).is_some_and(|it| writes::has(it, write))
+    });
+    let value = text::written(view.trace(), write);
+    (!nodes.is_empty())
+        .then(|| format!("After the stale read, {value} reached {}, without read repair.", few(view, &nodes)))
 }
 
 /// The conclusion for a get that returned the put before it. `None` if the get did not, or if its read repair discarded or

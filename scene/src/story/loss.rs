@@ -32,9 +32,12 @@ impl SilentLoss {
         let is_read = |get: &&Op| !get.kind.is_write() && !get.is_of_workload() && succeeded(get, end);
         let gets = recording.trace().requests().iter().filter(is_read).take_while(|_| !lost.is_empty());
         let missed = gets.flat_map(|get| answer::missed(recording, get));
-        let shown: Vec<&Key> =
-            missed.filter(|write| lost.iter().any(|it| it.request == write.request)).map(|it| &it.key).collect();
-        let is_silent = |write: &&&Op| !shown.contains(&&write.key) && !filler::is_put(recording, write.request);
+        let shown: Vec<&Key> = missed
+            .filter(|write| lost.iter().any(|it| it.request == write.request))
+            .map(|it| &it.key)
+            .collect();
+        let is_silent =
+            |write: &&&Op| !shown.contains(&&write.key) && !filler::is_put(recording, write.request);
         let violation = if shown.is_empty() && !lost.is_empty() {
             Violation::find(recording, &[Claim::NoLostWrites], end)
         } else {
@@ -65,7 +68,11 @@ impl<'a> Scene<'a> {
             Subject::Handoff(_) | Subject::Exchange(_) => {
                 self.harm().is_some_and(|it| matches!(it.effect, Effect::Discarded { is_lost: true, .. }))
             }
-            Subject::Cluster | Subject::Request(_) | Subject::Workload | Subject::Suspicion(_) | Subject::Recovery(_) => false,
+            Subject::Cluster
+            | Subject::Request(_)
+            | Subject::Workload
+            | Subject::Suspicion(_)
+            | Subject::Recovery(_) => false,
         };
         (!is_told).then_some(write)
     }

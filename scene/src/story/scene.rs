@@ -155,7 +155,7 @@ impl<'a> Scene<'a> {
             presentation: Presentation::default(),
             side: None,
             periods: &[],
- opposite: None,
+            opposite: None,
             gesture: None,
             keys: &[],
             has_every_message: false,

@@ -73,7 +73,7 @@ impl Stamp {
             has_durations,
             stop,
             periods,
- opposite,
+            opposite,
             // The cache belongs to this story.
             story: _,
             // This only adds messages in flight, which are on the moving layer.
@@ -98,7 +98,7 @@ impl Stamp {
             has_durations,
             stop,
             periods: periods.to_vec(),
- opposite: opposite.map(|other| (other.position, other.snapshot.config.clone())),
+            opposite: opposite.map(|other| (other.position, other.snapshot.config.clone())),
             presentation,
             selection: selection.clone(),
             config: snapshot.config.clone(),

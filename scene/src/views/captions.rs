@@ -77,13 +77,17 @@ impl Scene<'_> {
     fn untold(&self) -> Option<String> {
         let is_aside =
             self.beat.say.is_none() && matches!(self.beat.subject, Subject::Cluster | Subject::Suspicion(_));
-        let loss = self.untold_loss().filter(|write| !self.discards(write)).map(|write| wording::loss(self.view.trace(), write));
+        let loss = self
+            .untold_loss()
+            .filter(|write| !self.discards(write))
+            .map(|write| wording::loss(self.view.trace(), write));
         loss.or_else(|| is_aside.then(|| wait::of(&self.view))?.map(|wait| wait.sentence()))
     }
 
     /// Whether the scene is about this write, and a replica has discarded it.
     fn discards(&self, write: &Op) -> bool {
-        self.beat.subject == Subject::Request(write.request) && !requests::discards(&self.view, write).is_empty()
+        self.beat.subject == Subject::Request(write.request)
+            && !requests::discards(&self.view, write).is_empty()
     }
 
     /// The two parts of `caption`, lead and rest, with the Markdown styles of the author's `say` text applied.

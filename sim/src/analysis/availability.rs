@@ -281,7 +281,7 @@ pub fn omitted_faults(file: &ScenarioFile) -> Option<String> {
     let Scenario { setup, steps, .. } = file.scenario();
     let omitted: Vec<(u32, &Step)> = (0..).zip(steps).filter(|(_, step)| is_omitted(step)).collect();
     let loss = (setup.network.loss.numerator > 0).then(|| "the network's loss".to_owned());
-    let all: Vec<String> = loss.into_iter().chain(named_steps(setup, &omitted)).collect();
+    let all: Vec<String> = loss.into_iter().chain(named_steps(file.scenario(), &omitted)).collect();
     (!all.is_empty()).then(|| {
         format!("The tables leave out {}. Only crashes and pauses with at = \"0ms\" count.", list(&all))
     })

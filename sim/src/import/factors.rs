@@ -50,7 +50,8 @@ fn implied(rows: &[Row], datacenter: Option<&str>) -> Option<Factor> {
 pub(super) fn odd_ownership(rows: &[Row], datacenter: &str) -> Option<u32> {
     let own = rows.iter().filter(|row| row.datacenter == datacenter && row.is_on_ring());
     let sum: u32 = own.map(|row| row.owns).sum::<Option<u32>>()?;
-    let is_odd = counts_replicas(rows) && implied(rows, Some(datacenter))?.assumed && implied(rows, None)?.assumed;
+    let is_odd =
+        counts_replicas(rows) && implied(rows, Some(datacenter))?.assumed && implied(rows, None)?.assumed;
     is_odd.then_some((sum * 100 + WHOLE / 2) / WHOLE)
 }
 

@@ -55,14 +55,20 @@ fn ownership(rows: &[Row], Group { name, .. }: &Group<'_>) -> Option<String> {
 /// A mark on one row's rack makes a further rack, with which the cluster would seem to survive more than it does.
 fn twin_racks(datacenter: &Group<'_>) -> Option<String> {
     let racks = racks(datacenter);
-    let unmarked = |rack: &Group<'_>| rack.name.replace(|it: char| !it.is_alphanumeric(), "").to_ascii_lowercase();
+    let unmarked =
+        |rack: &Group<'_>| rack.name.replace(|it: char| !it.is_alphanumeric(), "").to_ascii_lowercase();
     let names: Vec<String> = racks.iter().map(unmarked).collect();
-    let twins = (0..names.len()).find_map(|at| Some([names[..at].iter().position(|it| *it == names[at])?, at]))?;
+    let twins =
+        (0..names.len()).find_map(|at| Some([names[..at].iter().position(|it| *it == names[at])?, at]))?;
     let [one, other] = twins.map(|at| quoted(racks[at].name));
-    Some(format!("In {}, {one} and {other} count as two racks. If they are one, spell it in one way.", datacenter.name))
+    Some(format!(
+        "In {}, {one} and {other} count as two racks. If they are one, spell it in one way.",
+        datacenter.name
+    ))
 }
 
 fn no_racks(Group { name, rows }: &Group<'_>) -> Option<String> {
-    (!rows.iter().any(|row| row.rack.contains(char::is_alphanumeric)))
-        .then(|| format!("In {name}, no rack names were found. If it has several racks, end each row with its rack."))
+    (!rows.iter().any(|row| row.rack.contains(char::is_alphanumeric))).then(|| {
+        format!("In {name}, no rack names were found. If it has several racks, end each row with its rack.")
+    })
 }

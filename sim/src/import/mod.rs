@@ -119,7 +119,7 @@ impl Import {
             file,
             toml,
             summary: findings.summary.clone(),
- warnings: findings.warnings.clone(),
+            warnings: findings.warnings.clone(),
             assumptions,
             best: None,
         })

@@ -245,7 +245,9 @@ impl Reader {
         let is_new = |word: &str| is_masked(word) || self.row_of(word.trim_end_matches(['.', ':'])).is_none();
         let is_new_ip = |word: &str| is_ip(word) && self.row_of(word.trim_end_matches(['.', ':'])).is_none();
         let has_begun = !self.datacenter.is_empty() || !self.rows.is_empty();
-        if let Some(at) = words.windows(2).position(|pair| has_begun && is_code(pair[0]) && is_new_ip(pair[1])) {
+        if let Some(at) =
+            words.windows(2).position(|pair| has_begun && is_code(pair[0]) && is_new_ip(pair[1]))
+        {
             return Err(unreadable(line, at));
         }
         let has_load = |at: &usize| is_new_ip(words[*at]) && line.end_of(Column::Load, at + 1).is_some();
@@ -257,12 +259,15 @@ impl Reader {
         let address = words[at + 1];
         let has_gap = line.has_gap_after(at);
         let mut later = (at + 1..words.len()).filter(|it| words[*it] != "?" || *it == at + 2);
-        let end = later.find_map(|it| line.end_of(Column::Load, it).or_else(|| line.end_of(Column::HostId, it)));
-        let is_aligned = at == self.prefix || !words[..at].iter().any(|word| word.contains(char::is_alphanumeric));
+        let end =
+            later.find_map(|it| line.end_of(Column::Load, it).or_else(|| line.end_of(Column::HostId, it)));
+        let is_aligned =
+            at == self.prefix || !words[..at].iter().any(|word| word.contains(char::is_alphanumeric));
         if end.is_some_and(|end| has_gap || is_aligned && (is_in_table || end == words.len())) {
             return Err(unreadable(line, at));
         }
-        let is_host = address.starts_with(char::is_alphabetic) && address.contains(|it: char| it.is_ascii_digit());
+        let is_host =
+            address.starts_with(char::is_alphabetic) && address.contains(|it: char| it.is_ascii_digit());
         if is_in_table && (is_host || is_masked(address)) && (has_gap || at + 2 == words.len()) {
             return Err(format!("the row of {} is incomplete; expected {EXAMPLE}", quoted(address)));
         }

@@ -117,7 +117,8 @@ pub(super) fn take_merkle_verdicts(
     story: &Story,
     reading: &Reading<'_>,
 ) -> Vec<String> {
-    const VERDICTS: [&str; 5] = ["no saving", "past exchange", "roots matched", "One hash shows", "nothing to repair"];
+    const VERDICTS: [&str; 5] =
+        ["no saving", "past exchange", "roots matched", "One hash shows", "nothing to repair"];
     let mut verdicts: Vec<String> =
         sentences.extract_if(.., |sentence| VERDICTS.iter().any(|words| sentence.contains(words))).collect();
     if verdicts.is_empty() {
@@ -126,10 +127,19 @@ pub(super) fn take_merkle_verdicts(
     let exchange = Exchange::shown(story, reading);
     let subject = &Subject { reading, op: scene.view().op(), key: scene.view().key(), other: None };
     let lines = &StageView::MERKLE.describe(scene);
-    let shown = Shown { subject, at: None, beside: None, texts: &[], lines, exchange: exchange.as_ref(), member: None };
+    let shown = Shown {
+        subject,
+        at: None,
+        beside: None,
+        texts: &[],
+        lines,
+        exchange: exchange.as_ref(),
+        member: None,
+    };
     verdicts.retain(|sentence| {
         let mut rules = merkle::RULES.into_iter().flatten();
-        rules.find_map(|(pattern, rule)| rule(&shown, &parts(pattern, sentence.trim_end_matches('.'))?)) != Some(true)
+        rules.find_map(|(pattern, rule)| rule(&shown, &parts(pattern, sentence.trim_end_matches('.'))?))
+            != Some(true)
     });
     verdicts
 }

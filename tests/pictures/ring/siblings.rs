@@ -27,7 +27,10 @@ const REASONS: [(&str, Reason); 5] = [
 /// A request whose answer has siblings has their cause in its caption, and a cause that any caption gives is true.
 pub(super) fn check_caption(scene: &Scene<'_>, reading: &Reading<'_>, checked: &mut Checked) {
     let caption = scene.caption().whole();
-    let stated = KEPT.iter().find_map(|end| caption.strip_suffix(end)).map(|text| text.rsplit(". ").next().unwrap_or(text));
+    let stated = KEPT
+        .iter()
+        .find_map(|end| caption.strip_suffix(end))
+        .map(|text| text.rsplit(". ").next().unwrap_or(text));
     if let (Some(clause), Some(key)) = (stated, scene.view().key()) {
         let reason = true_reason(reading, key, clause);
         checked.expect(reason.unwrap_or("a cause of siblings"), reason.is_some(), || caption.clone());

@@ -27,7 +27,8 @@ impl Search<'_> {
             subjects.dedup();
             let attempts = subjects.iter().filter_map(|subject| self.attempt(*subject)).take(MAX_CANDIDATES);
             let first = attempts.clone().next()?;
-            let mut done = attempts.filter(|it| it.has_taken_effect && self.wait_at(it.outcome.position).is_none());
+            let mut done =
+                attempts.filter(|it| it.has_taken_effect && self.wait_at(it.outcome.position).is_none());
             let ended = done.clone().find(|it| it.change == first.change).or_else(|| done.next());
             Some(ended.map_or(first.outcome, |attempt| self.after_cleanup(&attempt)))
         })
@@ -45,8 +46,9 @@ impl Search<'_> {
 
     /// The moment at which the previous owners have dropped what they gave, unless the story has moved on by then.
     fn after_cleanup(&self, &Attempt { begun, outcome, .. }: &Attempt) -> Spot {
-        let is_clean =
-            |position| self.look(self.spot(position), |scene| !scene.movement(begun).awaits_cleanup(&scene.view));
+        let is_clean = |position| {
+            self.look(self.spot(position), |scene| !scene.movement(begun).awaits_cleanup(&scene.view))
+        };
         let next = self.beats().map(Beat::position).find(|position| *position > outcome.position);
         let last = next.map_or(self.end, |next| next - 1);
         if is_clean(outcome.position) || !is_clean(last) {

@@ -31,7 +31,10 @@ pub(in crate::views) fn names(view: &View<'_>, is_drawn: impl Fn(NodeId) -> bool
         let lines = broken(name, if PLAIN.width(name) <= WIDEST_NAME { usize::MAX } else { text::LONGEST });
         let written =
             lines.iter().filter(|_| view.label(node) != name).map(|line| Row::text(line, PLAIN, Ink::Text));
-        let pieces = [node::head_before_name(view, node, RADIUS)].into_iter().chain(written.reduce(Row::above)).collect();
+        let pieces = [node::head_before_name(view, node, RADIUS)]
+            .into_iter()
+            .chain(written.reduce(Row::above))
+            .collect();
         Entry { texts: if is_drawn(node) { lines } else { Vec::new() }, ..Entry::new(Part::Names, pieces) }
     };
     view.setup().nodes().map(entry).collect()

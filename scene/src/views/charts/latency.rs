@@ -307,7 +307,8 @@ fn curves(title: &str, measured: &[u64], predicted: &[f64], longest: u64, size: 
     if predicted.len() > 1 {
         let last = (predicted.len() - 1) as f64;
         // Drawn at the end of the axis, a longer time would look shorter than it is.
-        let finite = predicted.iter().enumerate().filter(|(_, micros)| **micros <= (longest + longest / 10) as f64);
+        let finite =
+            predicted.iter().enumerate().filter(|(_, micros)| **micros <= (longest + longest / 10) as f64);
         let points: Vec<Point> =
             finite.map(|(at, micros)| Point::new(within(*micros), y(at as f64 / last))).collect();
         marks.push(Mark::path(&points).stroke(Stroke::dashed(Ink::Text, 1.6)));

@@ -464,7 +464,8 @@ fn token_positions(view: &View<'_>, node: NodeId) -> Vec<u64> {
     let replaced = actions(view.recording).find_map(|act| {
         if let Act::Replace { dead, new } = act { (*new == node).then_some(*dead) } else { None }
     });
-    let inherited = replaced.into_iter().flat_map(|dead| plan.ring().tokens_of(dead)).map(|token| token.position);
+    let inherited =
+        replaced.into_iter().flat_map(|dead| plan.ring().tokens_of(dead)).map(|token| token.position);
     let next = plan.next_ring().map(|ring| held(ring)).unwrap_or_default();
     let candidates = [held(plan.ring()), next, inherited.collect(), placed.collect()];
     candidates

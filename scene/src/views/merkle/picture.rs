@@ -79,7 +79,11 @@ pub(super) const fn warning(outdated: Outdated) -> &'static str {
 }
 
 /// The line that takes the place of the cost summary if the trees alone would mislead: its wordings, the longest first, and its ink.
-pub(super) fn caveat(view: &View<'_>, exchange: &Exchange, replicas: &Replicas) -> Option<(Vec<String>, Ink)> {
+pub(super) fn caveat(
+    view: &View<'_>,
+    exchange: &Exchange,
+    replicas: &Replicas,
+) -> Option<(Vec<String>, Ink)> {
     if let Some(harm) = Harm::of_exchange(view, exchange).filter(|_| !view.selection.quiz) {
         return Some((harm.alarms(view), Ink::Alarm));
     }

@@ -140,7 +140,9 @@ pub(super) fn of(scene: &Scene<'_>, width: f64, place: Place) -> Panel {
     let has_row = |node| table.is_some_and(|it| it.index_of(node).is_some());
     // A figure that chooses its height has found out whether the ring lacks a name.
     let is_on_ring = |node| {
-        scene.presentation.is_whole() && !below.has(Part::Names) && node::is_tag_in_name(view, node, entries::RADIUS)
+        scene.presentation.is_whole()
+            && !below.has(Part::Names)
+            && node::is_tag_in_name(view, node, entries::RADIUS)
     };
     notes.extend(entries::other_names(view, |node| has_row(node) || is_on_ring(node), below));
     let diagrams = work.map(|work| work.diagrams(view, width, place)).unwrap_or_default();

@@ -16,8 +16,11 @@ pub(super) fn unmet(setup: &Setup, snapshot: &Snapshot, members: &[NodeId]) -> V
             let copies = setup.centres.iter().map(|centre| present(centre).min(centre.copies as usize));
             let copies: usize = copies.sum();
             let short = copies < level.of(setup.config.n) as usize;
-            return short
-                .then(|| format!("{what}: there are nodes for {copies} copies of a key. {requests} fails at that level."));
+            return short.then(|| {
+                format!(
+                    "{what}: there are nodes for {copies} copies of a key. {requests} fails at that level."
+                )
+            });
         }
         let short =
             |centre: &&Centre| present(centre).min(centre.copies as usize) < level.of(centre.copies) as usize;

@@ -19,10 +19,15 @@ pub(super) fn warnings(recording: &Recording, snapshot: &Snapshot) -> Vec<String
         return if unmet.is_empty() { levels::unmet(setup, snapshot, &stay) } else { unmet };
     }
     if let Some((quorums, fail)) = unmet(snapshot, now.len()) {
-        vec![format!("{quorums} cannot be met: the cluster has {}. {fail}, unless it asks for fewer replicas.", members(setup, now))]
+        vec![format!(
+            "{quorums} cannot be met: the cluster has {}. {fail}, unless it asks for fewer replicas.",
+            members(setup, now)
+        )]
     } else if let Some((quorums, fail)) = unmet(snapshot, stay.len()) {
         let (leave, stay) = (nodes(setup, &leave), members(setup, &stay));
-        vec![format!("{quorums} cannot be met without {leave}: the cluster then has {stay}. {fail}, unless it asks for fewer replicas.")]
+        vec![format!(
+            "{quorums} cannot be met without {leave}: the cluster then has {stay}. {fail}, unless it asks for fewer replicas."
+        )]
     } else {
         Vec::new()
     }

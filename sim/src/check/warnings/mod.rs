@@ -10,6 +10,7 @@ mod levels;
 mod members;
 pub mod refusal;
 mod repairs;
+mod step_names;
 mod stopped_clock;
 mod unreached;
 mod unsuspected;
@@ -17,7 +18,7 @@ pub mod waits;
 
 pub use differences::{compared_store, differences};
 pub use repairs::IncompleteRepair;
-pub(crate) use unreached::named_steps;
+pub(crate) use step_names::named_steps;
 pub use unreached::not_begun;
 pub use unsuspected::unsuspected;
 

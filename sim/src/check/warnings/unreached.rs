@@ -1,17 +1,15 @@
 //! Warnings about steps that a run never reached.
 
+use super::step_names::{NAMED, named_steps};
 use crate::history::snapshot::Snapshot;
 use crate::history::trace::What;
 use crate::model::act::Act;
 use crate::model::scenario::{Step, When};
-use crate::model::setup::Setup;
 use crate::recording::Recording;
 use crate::support::lists::list;
 use ringside_core::order::inserted;
 use std::collections::BTreeSet;
 
-/// The most steps that are named; the rest are only counted.
-const NAMED: usize = 5;
 /// The reason given for an untimed step that never ran.
 const UNFINISHED: &str = "the step before it had not played out in time";
 
@@ -26,15 +24,14 @@ pub(super) fn warnings(recording: &Recording, snapshot: &Snapshot) -> Vec<String
     let left: Vec<(u32, &Step)> = left.collect();
     let (late, waiting): (Vec<_>, Vec<_>) =
         left.into_iter().partition(|(_, step)| matches!(step.when, When::At(_)));
-    let setup = recording.setup();
     let mut told = Vec::new();
     if !late.is_empty() {
-        let (end, late) = (recording.ended(), list(&named_steps(setup, &late)));
+        let (end, late) = (recording.ended(), list(&named_steps(recording.scenario(), &late)));
         told.push(format!("The run ended at {end}, before {late}."));
     }
     let (waiting, more) = waiting.split_at(waiting.len().min(NAMED));
     for (number, step) in waiting {
-        let name = list(&named_steps(setup, &[(*number, *step)]));
+        let name = list(&named_steps(recording.scenario(), &[(*number, *step)]));
         told.push(match step.when.awaited() {
             Some(op) => {
                 format!("The run never reached {name}, which waits for {op}: {op} {}.", fate(recording, op))
@@ -79,29 +76,4 @@ fn fate(recording: &Recording, op: &str) -> String {
             Some(end) => format!("ended at {}, too close to the end of the run", end.at),
         },
     }
-}
-
-/// Names the first few steps, as in `step 2 (get r1, at 5 s)`, and counts the rest.
-pub(crate) fn named_steps(setup: &Setup, steps: &[(u32, &Step)]) -> Vec<String> {
-    let name = |(number, step): &(u32, &Step)| {
-        let when = if let When::At(at) = step.when { format!(", at {at}") } else { String::new() };
-        format!("step {} ({}{when})", number + 1, act(setup, &step.act))
-    };
-    let mut names: Vec<String> = steps.iter().take(NAMED).map(name).collect();
-    if steps.len() > NAMED {
-        names.push(format!("{} more", steps.len() - NAMED));
-    }
-    names
-}
-
-/// Describes an action briefly: `get r1`, `crash B`, `heal`.
-fn act(setup: &Setup, act: &Act) -> String {
-    let about = if let Act::Operation(operation) = act {
-        operation.id.clone()
-    } else if matches!(act, Act::Partition(_)) {
-        String::new()
-    } else {
-        act.nodes().into_iter().map(|node| setup.name(node)).collect::<Vec<_>>().join(" ")
-    };
-    format!("{} {about}", act.name()).trim_end().to_owned()
 }

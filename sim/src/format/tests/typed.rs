@@ -124,8 +124,12 @@ fn a_place_without_a_key_is_on_the_walk_of_the_operation_s_own() {
 fn a_top_level_key_below_a_table_is_told_where_it_belongs() {
     for line in ["until = '60s'", "title = 'A crash'", "filler = 9", "data = { k = 'v' }"] {
         let table = "[ring]\ntokens = { A = 10, B = 50, C = 90 }";
-        let error = crate::model::scenario::ScenarioFile::parse(&format!("ringside = 2\n{table}\n{line}")).unwrap_err();
+        let error = crate::model::scenario::ScenarioFile::parse(&format!("ringside = 2\n{table}\n{line}"))
+            .unwrap_err();
         assert!(error.message.contains("above the first [table]"), "{error}");
-        assert!(crate::model::scenario::ScenarioFile::parse(&format!("ringside = 2\n{line}\n{table}")).is_ok(), "{line}");
+        assert!(
+            crate::model::scenario::ScenarioFile::parse(&format!("ringside = 2\n{line}\n{table}")).is_ok(),
+            "{line}"
+        );
     }
 }

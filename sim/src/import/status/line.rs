@@ -43,7 +43,9 @@ impl<'t> Line<'t> {
             Column::Tokens => word.parse::<u32>().is_ok(),
             Column::Share => {
                 // Without its sign, only the host ID tells a share from any other number.
-                is_share(word) && !is_ip(word) && (word == "?" || word.ends_with('%') || self.end_of(Column::HostId, at + 1).is_some())
+                is_share(word)
+                    && !is_ip(word)
+                    && (word == "?" || word.ends_with('%') || self.end_of(Column::HostId, at + 1).is_some())
             }
             Column::HostId => is_uuid(word),
         };
@@ -59,8 +61,9 @@ impl<'t> Line<'t> {
     /// Whether two adjacent columns begin at a word. Across a comma, as in `415 GB, 3 days`, it takes three.
     fn has_columns_at(&self, at: usize) -> bool {
         self.columns_at(at, None).any(|(first, between)| {
-            self.columns_at(between, Some(first))
-                .any(|(second, end)| !self.has_comma[between - 1] || self.columns_at(end, Some(second)).next().is_some())
+            self.columns_at(between, Some(first)).any(|(second, end)| {
+                !self.has_comma[between - 1] || self.columns_at(end, Some(second)).next().is_some()
+            })
         })
     }
 
@@ -77,7 +80,8 @@ impl<'t> Line<'t> {
     /// If the line is a row, the index at which its columns begin: after a status, or else after an IP address.
     pub(super) fn row(&self) -> Option<usize> {
         // The time in a log's prefix has colons too.
-        let is_address = |word: &&str| is_ip(word) && (word.matches('.').count() >= 3 || word.parse::<Ipv6Addr>().is_ok());
+        let is_address =
+            |word: &&str| is_ip(word) && (word.matches('.').count() >= 3 || word.parse::<Ipv6Addr>().is_ok());
         let starts = [self.status_from(0), self.words.iter().position(is_address)];
         starts.into_iter().find_map(|start| self.columns_from(start? + 1))
     }

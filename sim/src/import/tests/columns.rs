@@ -7,9 +7,14 @@ use crate::import::Import;
 fn markup_around_any_cells_of_a_row_changes_nothing() {
     let cells = ["DN", "db6", "1.2 GiB", "32", "?", "0a0a0a0a-06", "r1"];
     let expected = read(&format!("{STATUS}{}", cells.join("  "))).toml;
-    for (open, close) in
-        [("<b>", "</b>"), ("<span style=\"color: red\">", "</span>"), ("**", "**"), ("_", "_"), ("[u]", "[/u]"), ("{color:red}", "{color}")]
-    {
+    for (open, close) in [
+        ("<b>", "</b>"),
+        ("<span style=\"color: red\">", "</span>"),
+        ("**", "**"),
+        ("_", "_"),
+        ("[u]", "[/u]"),
+        ("{color:red}", "{color}"),
+    ] {
         for (first, last) in (0..cells.len()).flat_map(|last| (0..=last).map(move |first| (first, last))) {
             let mut row = cells.map(str::to_owned);
             row[first].insert_str(0, open);
@@ -17,7 +22,11 @@ fn markup_around_any_cells_of_a_row_changes_nothing() {
             assert_eq!(read(&format!("{STATUS}{}", row.join("  "))).toml, expected, "{row:?}");
         }
     }
-    for row in [format!("<tr><td>{}</td></tr>", cells.join("</td><td>")), cells.join(", "), cells.join("&nbsp;") + "<br>"] {
+    for row in [
+        format!("<tr><td>{}</td></tr>", cells.join("</td><td>")),
+        cells.join(", "),
+        cells.join("&nbsp;") + "<br>",
+    ] {
         assert_eq!(read(&format!("{STATUS}{row}")).toml, expected, "{row}");
     }
 }
@@ -31,7 +40,9 @@ fn a_sentence_with_a_status_and_numbers_is_prose_wherever_it_stands() {
         "The one that is DN has the ID 0a0a0a0a-02",
         "10:11:12 INFO compacted 12 GiB 40%",
     ] {
-        for text in [format!("{sentence}\n{STATUS}"), format!("{STATUS}{sentence}"), format!("{STATUS}\n{sentence}")] {
+        for text in
+            [format!("{sentence}\n{STATUS}"), format!("{STATUS}{sentence}"), format!("{STATUS}\n{sentence}")]
+        {
             assert_eq!(read(&text).toml, read(STATUS).toml, "{text}");
         }
     }

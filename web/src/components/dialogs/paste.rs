@@ -79,8 +79,11 @@ fn outcome(read: &Result<Import, ScenarioError>) -> Html {
     };
     match read {
         Ok(import) => {
-            let warnings = import.warnings.iter().map(|it| html! { <p class="said warning">{ it }</p> }).collect();
-            [warnings, list("Found", &import.summary), list("Assumed", &import.assumptions)].into_iter().collect()
+            let warnings =
+                import.warnings.iter().map(|it| html! { <p class="said warning">{ it }</p> }).collect();
+            [warnings, list("Found", &import.summary), list("Assumed", &import.assumptions)]
+                .into_iter()
+                .collect()
         }
         Err(ScenarioError { place, message }) => {
             let line = place.map(|(line, _)| format!("Line {line}: ")).unwrap_or_default();

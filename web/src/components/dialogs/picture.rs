@@ -82,7 +82,7 @@ pub(crate) fn SavePicture() -> Html {
                         <button type="button" class="primary" onclick={as_svg}>{ "Save SVG" }</button>
                         <button type="button" onclick={as_png}>{ "Save PNG" }</button>
                     </div>
-                    if *failed { <p role="alert">{ "This browser cannot make a PNG. Save the SVG instead." }</p> }
+                    if *failed { <p role="alert">{ "This browser cannot make a PNG. Allow this site to read its canvas, or save the SVG instead." }</p> }
                 </>
             }
         }

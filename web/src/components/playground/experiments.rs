@@ -28,17 +28,19 @@ pub(crate) fn Experiments() -> Html {
             </button>
         }
     };
-    // The buttons are ordered as the course teaches their mechanisms.
-    let [crash, split, repair, add] = page.session().experiments();
-    let balance = (page.mode() == Mode::Playground).then_some(Experiment::Balance);
-    let offered = [add].into_iter().chain(balance).chain([
-        Experiment::Race,
-        Experiment::ReadRepair,
-        crash,
-        split,
-        repair,
-    ]);
-    html! { <div class="experiments">{ for offered.map(button) }</div> }
+    let offered = offered(&page.session(), page.mode());
+    html! { <div class="experiments">{ for offered.into_iter().map(button) }</div> }
+}
+
+/// The experiments, ordered as the course teaches their mechanisms.
+fn offered(session: &Session, mode: Mode) -> Vec<Experiment> {
+    let [crash, split, repair, add] = session.experiments();
+    let balance = (mode == Mode::Playground && session.has_balance()).then_some(Experiment::Balance);
+    [add]
+        .into_iter()
+        .chain(balance)
+        .chain([Experiment::Race, Experiment::ReadRepair, crash, split, repair])
+        .collect()
 }
 
 /// Plays an experiment through to its outcome.
@@ -73,7 +75,24 @@ fn replacement_key(session: &Session) -> Option<String> {
 mod tests {
     use super::*;
     use crate::state::route::Route;
-    use ringside_player::{Past, Request};
+    use ringside_player::{Past, Request, Seek};
+    use ringside_sim::import::Import;
+
+    #[test]
+    fn every_experiment_that_the_imported_sample_offers_runs() {
+        let sample = include_bytes!("../../../../docs/nodetool-status.txt");
+        let file = Import::read(sample, None).and_then(Import::upgraded).unwrap().file;
+        let open = || {
+            let mut session = Session::open(file.clone(), Vec::new());
+            session.reduce_motion(true);
+            session.handle(Seek::End).unwrap();
+            session
+        };
+        for experiment in offered(&open(), Mode::Playground) {
+            let outcome = open().handle(Action::Experiment(experiment, "cart".into(), Until::Outcome));
+            assert!(outcome.is_ok(), "{experiment:?}: {outcome:?}");
+        }
+    }
 
     #[test]
     fn an_invalid_key_gives_way_to_that_of_the_picture() {

@@ -33,7 +33,11 @@ impl Picture<'_, '_> {
             let offsets =
                 [(1.0, -1.0), (1.0, 1.0), (2.5, -1.0), (2.5, 1.0), (0.0, -1.3), (0.0, 1.3), (3.5, -1.0)];
             let places = offsets.map(|(x, y)| line.to.moved(x * across * (CHECK_MARK + 1.0), y * CHECK_MARK));
-            let places = if matches!(arrow.role, Role::Counted) { places.to_vec() } else { self.at_response(*line, &places) };
+            let places = if matches!(arrow.role, Role::Counted) {
+                places.to_vec()
+            } else {
+                self.at_response(*line, &places)
+            };
             let Some(rect) = labels.take(&places, Size::new(CHECK_MARK, CHECK_MARK), None, ANY_LINES) else {
                 continue;
             };
@@ -50,12 +54,14 @@ impl Picture<'_, '_> {
     /// response that did not count.
     fn at_response(&self, line: Bow, usual: &[Point]) -> Vec<Point> {
         let is_uncounted = |arrow: &Arrow<'_>| {
-            is_response(arrow) && matches!(arrow.role, Role::Message(it) if !delivery::counts(self.view.trace(), it))
+            is_response(arrow)
+                && matches!(arrow.role, Role::Message(it) if !delivery::counts(self.view.trace(), it))
         };
         let uncounted = self.diagram.arrows.iter().zip(&self.lines).filter(|(arrow, _)| is_uncounted(arrow));
         let back = [2.0, 3.0, 4.0, 5.5].map(|marks| line.reversed().along(marks * CHECK_MARK));
         let beside = back.into_iter().flat_map(|at| [-CHECK_MARK, CHECK_MARK, 0.0].map(|x| at.moved(x, 0.0)));
-        let is_plain = |at: &Point| uncounted.clone().all(|(_, other)| line.distance(*at) <= other.distance(*at));
+        let is_plain =
+            |at: &Point| uncounted.clone().all(|(_, other)| line.distance(*at) <= other.distance(*at));
         let has_rival = !usual.iter().all(is_plain);
         usual.iter().copied().chain(beside.filter(|_| has_rival)).filter(is_plain).collect()
     }

@@ -207,7 +207,8 @@ fn reply(view: &View<'_>, arrow: &Arrow<'_>, row: &[Arrow<'_>]) -> Option<Vec<Pi
     } else {
         // The coordinator's own copy has a label only if it is stale, but a quorum would seem incomplete without it.
         let has_label = row.iter().any(|other| other.thing == arrow.thing && is_reply(other));
-        let own = arrow.op(view)?.own.as_ref().filter(|_| matches!(arrow.role, Role::Counted) && !has_label)?;
+        let own =
+            arrow.op(view)?.own.as_ref().filter(|_| matches!(arrow.role, Role::Counted) && !has_label)?;
         Chips::of(view, own, own).pieces(view, NOTE.size)
     };
     let sent = arrow.start.position();
@@ -216,7 +217,8 @@ fn reply(view: &View<'_>, arrow: &Arrow<'_>, row: &[Arrow<'_>]) -> Option<Vec<Pi
         [name].into_iter().chain(chips).map(|row| Piece { row, from: sent, is_comment: false }).collect();
     if let Role::Message(message) = arrow.role
         && !counts(view.trace(), message)
-        && let Some(end) = message.envelope.message.request().and_then(|get| view.trace().op(get)?.end.as_ref())
+        && let Some(end) =
+            message.envelope.message.request().and_then(|get| view.trace().op(get)?.end.as_ref())
     {
         let is_late = message.fate.is_none_or(|fate| fate.position > end.position);
         let row = Row::text(view.word(if is_late { "late" } else { "does not count" }), NOTE, Ink::Muted);

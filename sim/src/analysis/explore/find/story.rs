@@ -9,7 +9,7 @@ use crate::model::references::OpOutcome;
 use crate::model::scenario::{Expectation, Expected, Scenario, ScenarioFile, Step};
 use crate::model::setup::Setup;
 use crate::recording::Recording;
-use ringside_core::Kind;
+use ringside_core::{Kind, Message, NodeId};
 
 /// A replay is given up after this many events.
 const MOST_EVENTS: u64 = 120_000;
@@ -144,8 +144,36 @@ fn outcome(recording: &Recording, op: &Op) -> String {
         OpOutcome::Unknown => ", which times out".to_owned(),
         OpOutcome::Ok if op.kind.is_write() => format!(", acknowledged by {nodes}"),
         OpOutcome::Ok if values.is_empty() => format!(", and gets nothing from {nodes}"),
-        OpOutcome::Ok => format!(", and gets {} from {nodes}", words::list(&values)),
+        OpOutcome::Ok => {
+            // With the answer ascribed to all of them, a stale replica would later seem to have lost it.
+            let (agreeing, others): (Vec<&NodeId>, Vec<&NodeId>) =
+                end.replies.iter().partition(|node| replied(recording, op, **node) == values);
+            if agreeing.is_empty() || others.is_empty() {
+                return format!(", and gets {} from {nodes}", words::list(&values));
+            }
+            let other = |node: &&NodeId| match &replied(recording, op, **node)[..] {
+                [] => format!("{} has nothing", name(node)),
+                own => format!("{} has {}", name(node), words::list(own)),
+            };
+            let agreeing: Vec<String> = agreeing.into_iter().map(name).collect();
+            let others: Vec<String> = others.iter().map(other).collect();
+            format!(
+                ", and gets {} from {}, while {}",
+                words::list(&values),
+                words::list(&agreeing),
+                words::list(&others)
+            )
+        }
     }
+}
+
+/// The values in a node's reply to a get. The coordinator's own copy needs no message.
+fn replied(recording: &Recording, get: &Op, node: NodeId) -> Vec<String> {
+    let sent = get.sent.iter().map(|id| &recording.trace().message(*id).envelope);
+    let reply = sent.filter(|sent| sent.from == node).find_map(|sent| {
+        if let Message::ReadReply { versions, .. } = &sent.message { Some(versions) } else { None }
+    });
+    reply.or(get.own.as_ref()).map(words::values).unwrap_or_default()
 }
 
 /// Whether the clause of [`fault`] begins with the name of a node.
@@ -201,4 +229,23 @@ fn fault(setup: &Setup, act: &Act) -> String {
 pub(super) fn capital(text: &str) -> String {
     let mut letters = text.chars();
     letters.next().map(|first| first.to_ascii_uppercase()).into_iter().chain(letters).collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_value_comes_only_from_the_replicas_that_had_it() {
+        for via in ["A", "B"] {
+            let file = format!(
+                "ringside = 2\ncluster = {{ nodes = 2, n = 2, r = 2, w = 1, quorum = 'strict', hinted_handoff = false }}
+                step = [{{ drop.kind = 'write' }}, {{ put = {{ key = 'k', value = 'milk', via = 'A' }} }},
+                    {{ get = {{ key = 'k', via = '{via}' }} }}]"
+            );
+            let mut run = Recording::open(ScenarioFile::parse(&file).unwrap(), Vec::new());
+            run.run_to_end();
+            assert_eq!(outcome(&run, &run.trace().ops[1]), ", and gets milk from A, while B has nothing");
+        }
+    }
 }
