@@ -8,7 +8,7 @@ use super::statement::{Rule, Subject};
 
 pub(super) const RULES: &[Rule] = &[
     ("{}, and it succeeds at once.", |s, _| Some(succeeded(s.op?, s.op?.start_at))),
-    ("{} received an error: {}.", |s, said| Some(s.op?.end.as_ref()?.error.as_ref()?.to_string() == said[1])),
+    ("{} received an error: {}.", |s, said| Some(s.op?.end.as_ref()?.error.as_deref()? == said[1])),
     ("Only {} of {} acks came from {}.", |s, said| {
         let centre = s.reading.run.setup().centres.iter().find(|centre| centre.name == said[2])?;
         let came = replies(s.op?).iter().filter(|node| centre.nodes.contains(node)).count();

@@ -7,7 +7,6 @@ use crate::facts::cause::Freshness;
 use crate::facts::delivery;
 use crate::facts::harm::{Effect, Harm, Mechanism};
 use crate::facts::progress::Progress;
-use crate::facts::progress::Progress;
 use crate::facts::relay::Relay;
 use crate::facts::writes::Defeat;
 use crate::narration::narrate::Sentence;

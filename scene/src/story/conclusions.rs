@@ -8,7 +8,7 @@ use crate::facts::cause::{self, Reach, fallbacks};
 use crate::facts::delivery;
 use crate::facts::exchange::Exchange;
 use crate::facts::harm::Harm;
-use crate::facts::{answer, writes};
+use crate::facts::writes;
 use crate::narration::narrate::Sentence;
 use crate::narration::text::{self, few};
 use crate::narration::wording;

@@ -52,7 +52,7 @@ impl Request {
     #[must_use]
     pub fn past_the_end(&self, file: &ScenarioFile) -> Option<String> {
         let at = self.at.filter(|at| *at != END && self.cases.is_empty() && self.versus.is_none())?;
-        if file.scenario().until.is_some_and(|until| at <= until) {
+        if file.scenario().until.is_some_and(|until| at <= Time::ZERO + until) {
             return None;
         }
         let mut recording = Recording::open(self.seeded(file), Vec::new());

@@ -369,7 +369,7 @@ mod tests {
     }
 
     fn picture(view: &View<'_>, size: Size) -> Vec<Mark> {
-        Canvas::layer_of(size, |canvas| draw(view, canvas)).marks
+        Canvas::layer_of(size, |canvas| draw(view, None, canvas)).marks
     }
 
     #[test]
