@@ -213,3 +213,36 @@ fn arrows_from_one_point_part_and_a_cross_touches_only_its_own() {
     assert!(faults.is_empty(), "{}", faults.join("\n"));
     assert!(pairs > 0 && crosses > 0);
 }
+
+#[test]
+fn a_tick_is_nearer_to_the_reply_that_counted_than_to_a_late_one() {
+    for (via, stale) in [("A", "B"), ("A", "C"), ("B", "A"), ("B", "C"), ("C", "A"), ("C", "B")] {
+        let file = format!(
+            "ringside = 2\ndata.k = 'active'\ncluster = {{ nodes = 3, quorum = 'strict', hinted_handoff = false }}
+            step = [{{ wipe = '{stale}' }}, {{ get = {{ key = 'k', via = '{via}' }} }}]"
+        );
+        let run = &super::outcomes::run_of(&file);
+        let position = run.len();
+        let snapshot = &run.snapshot(position);
+        let view =
+            View { recording: run, snapshot, position, now: run.ended(), selection: &Selection::default() };
+        for width in [343.0, 420.0, 688.0] {
+            let size = Size { width, height: 360.0 };
+            let layer = Story::of(run).show(&view, false, |scene| StageView::SEQUENCE.still(scene, size));
+            let ticks = layer.marks.iter().filter_map(|mark| match &mark.shape {
+                Shape::Path { points, closed: false } if points.len() == 3 && mark.stroke?.width == 1.9 => {
+                    Some(Point::new(points[0].x.midpoint(points[2].x), points[1].y.midpoint(points[2].y)))
+                }
+                _ => None,
+            });
+            assert_eq!(ticks.clone().count(), 2, "{width}: {file}");
+            let last = ticks.max_by(|one, other| one.x.total_cmp(&other.x)).expect("there are two");
+            let mut replies = arrows(run, &layer.areas);
+            replies.retain(|it| {
+                it.message.is_some_and(|it| it.envelope.message.kind() == ringside_core::Kind::ReadReply)
+            });
+            replies.sort_by_key(Arrow::arrival);
+            assert!(replies[0].distance(last) <= replies[1].distance(last), "{width}: {file}");
+        }
+    }
+}

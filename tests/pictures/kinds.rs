@@ -203,8 +203,12 @@ fn each_membership_change_has_its_own_transfers_and_loads() {
         MEMBERSHIP,
         &["stream 2 copies to cass-05.", "Keys per node|cass-01|6|cass-03|"],
     );
-    says("", MEMBERSHIP, &["cass-06 has joined|", "before cleanup|", "!max/min"]);
-    says("view=rebalancing at=15s", MEMBERSHIP, &["max/min 2.0|"]);
+    says("", MEMBERSHIP, &["cass-06 has joined|", "max/min 2.0|"]);
+    let mut early = (1..60).map(|step| figure(&format!("view=rebalancing at={}ms", step * 250), MEMBERSHIP));
+    assert_has(
+        &early.find(|it| it.contains("has joined|")).expect("it joins"),
+        &["before cleanup|", "!max/min"],
+    );
     says("at=end", MEMBERSHIP, &["cass-04 removed", "2 moved|", "|left|", "!suspect"]);
 }
 

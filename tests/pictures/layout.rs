@@ -86,6 +86,11 @@ pub(crate) fn faults(marks: &[Mark], (room, least): (Size, f64), values: &[&str]
         texts.iter().map(|(text, at, lettering)| Letters::of(*at, text, *lettering)).collect();
     let solids: Vec<(usize, Letters)> =
         marks.iter().enumerate().filter_map(|(index, mark)| Some((index, solid(mark)?))).collect();
+    // A short form is narrower than its place. The rest of that place is no free room for its neighbours.
+    let wanted: Vec<Option<Letters>> = texts
+        .iter()
+        .map(|(text, at, lettering)| Some(Letters::of(*at, &restored(text, values)?, *lettering)))
+        .collect();
     let mut faults = Vec::new();
     for (index, ((text, at, lettering), own)) in texts.iter().zip(&boxes).enumerate() {
         let covered = |letters: Letters| {
@@ -117,7 +122,10 @@ pub(crate) fn faults(marks: &[Mark], (room, least): (Size, f64), values: &[&str]
                     && !Letters { half: (own.half.0 + lettering.size, letters.half.1), ..*own }
                         .touches(point, (0.0, 0.0))
             };
+            let mut others =
+                wanted.iter().enumerate().filter(|(other, _)| *other != index).filter_map(|(_, it)| *it);
             letters.is_within(room)
+                && !others.any(|other| letters.touches(other.middle, other.half))
                 && covered(letters).next().is_none()
                 && !marks.iter().flat_map(points).any(is_near)
                 && !marks.windows(2).filter_map(disc_of_tag).flat_map(|disc| points(&disc)).any(is_near)
@@ -217,6 +225,8 @@ fn each_kind_of_fault_is_found() {
     assert_eq!(found(&[text(100.0, "milk", 8.0)]), "small: \"milk\" has 8.0 px");
     assert_eq!(found(&[text(100.0, "put oat…", 12.0)]), "cut: \"put oat…\"");
     assert_eq!(found(&[text(100.0, "put oat…", 12.0), text(160.0, "tea", 12.0)]), "");
+    let two_cuts = |x| found(&[text(100.0, "oat…", 12.0), text(x, "oat…", 12.0)]).matches("cut").count();
+    assert_eq!([two_cuts(155.0), two_cuts(200.0)], [0, 2]);
     let at_the_edge = [text(335.0, "oat…", 12.0)];
     assert_eq!(faults(&at_the_edge, ROOMS[0], &["oat", "oat milk and honey"]), [""; 0]);
     assert_eq!(found(&[text(100.0, "A has jo…", 12.0), text(160.0, "tea", 12.0)]), "cut: \"A has jo…\"");

@@ -38,6 +38,7 @@ mod drawn;
 mod explanations;
 mod facts;
 mod files;
+mod harms;
 mod incidents;
 mod kept;
 mod kinds;

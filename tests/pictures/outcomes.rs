@@ -1,10 +1,7 @@
 //! A default figure agrees with the report of its run: it names a lost write, and says for whom a change waits.
 
-use std::collections::BTreeSet;
-
 use ringside_core::{Kind, NodeId};
 use ringside_scene::figure::Request;
-use ringside_sim::check::Verdict;
 use ringside_sim::warnings::warnings;
 use ringside_sim::{Claim, Op, Recording, ScenarioFile};
 
@@ -14,7 +11,7 @@ use super::kinds::{assert_has, figure_of};
 use super::reading::{Reading, succeeded, value};
 use super::statement::{Rule, Subject};
 
-const SIZES: [&str; 2] = ["688", "358"];
+pub(super) const SIZES: [&str; 2] = ["688", "358"];
 
 pub(super) const RULES: &[Rule] = &[
     ("The {} of {} waits for {}, which {}", |s, said| waits_for(s, said[2])),
@@ -116,7 +113,7 @@ fn story(seed: u64) -> String {
     )
 }
 
-fn run_of(file: &str) -> Recording {
+pub(super) fn run_of(file: &str) -> Recording {
     let mut run = Recording::open(
         ScenarioFile::parse(file).unwrap_or_else(|error| panic!("{error}\n{file}")),
         Vec::new(),
@@ -133,82 +130,6 @@ pub(super) fn drawn(options: &str, file: &str, size: &str) -> String {
     let svg = request.svg(&mut run_of(file)).expect("there is a figure");
     let texts = svg.split("</text>").filter_map(|part| Some(part.rsplit_once("<text")?.1.split_once('>')?.1));
     texts.collect::<Vec<_>>().join(" ")
-}
-
-/// A story of two keys, in which a repair or a handoff discards a write or undoes a delete, or all disks lose what they had not
-/// synced. A get may show the harm to `user`, but none shows that to `cart`.
-fn story_of_harm(seed: u64) -> String {
-    let mut dice = Dice::new(seed);
-    let mut nodes = ["A", "B", "C"];
-    nodes.rotate_left(dice.below(3));
-    let [one, two, three] = nodes;
-    let put = |at: &str, key: &str, value: &str, via: &str| {
-        format!("{{ {at}put = {{ key = '{key}', value = '{value}', via = '{via}', client = 'c{via}' }} }},")
-    };
-    let user = put("", "user", "bea", one);
-    let other = ["", &user][dice.below(2)];
-    let race = put("at = '100ms', ", "cart", "eggs", one) + &put("at = '105ms', ", "cart", "jam", three);
-    let (settings, steps) = match seed % 4 {
-        0 => ("versions = 'lww'", race + other),
-        1 => (
-            "versions = 'lww', w = 1",
-            format!(
-                "{{ partition = [['{three}']] }}, {race} {other} {{ at = '5s', heal = true }}, {{ repair = '{three}' }}"
-            ),
-        ),
-        2 => (
-            "tombstones = '2s'",
-            format!(
-                "{{ crash = '{three}' }}, {{ delete = {{ key = 'cart', via = '{one}' }} }}, {other}
-                {{ plus = '10s', restart = '{three}' }}, {{ repair = '{}' }}",
-                [two, three][dice.below(2)]
-            ),
-        ),
-        _ => {
-            let mut puts = [put("", "cart", "eggs", two), user.clone()];
-            puts.rotate_left(dice.below(2));
-            let outage =
-                ["crash", "restart"].map(|act| nodes.map(|node| format!("{{ {act} = '{node}' }},")).concat());
-            ("sync = '1s'", format!("{}{} {{ get.key = 'user' }}", puts.concat(), outage.concat()))
-        }
-    };
-    format!(
-        "ringside = 2\nseed = {seed}\ndata = {{ cart = 'milk', user = 'ann' }}\nfiller = {}\nnetwork.delay = '10ms'
-        cluster = {{ nodes = 3, quorum = 'strict', hinted_handoff = false, anti_entropy = 'off', gossip = 'off', {settings}{} }}
-        step = [{steps}]",
-        [0, 12][dice.below(2)],
-        ["", ", merkle = { width = 2, depth = 2 }"][dice.below(2)],
-    )
-}
-
-#[test]
-#[ignore = "slow: cargo xtask test --only native"]
-fn the_picture_itself_names_a_lost_write_or_returning_data() {
-    let mut faults = Vec::new();
-    let mut harmed = BTreeSet::new();
-    for seed in super::chosen_seeds().unwrap_or(0..80) {
-        let file = story_of_harm(seed);
-        let run = run_of(&file);
-        let violated = run.judge(run.len()).into_iter().filter(|it| it.verdict == Verdict::Broken);
-        let views = if file.contains("repair =") { &["", "view=merkle"][..] } else { &[""] };
-        for claim in violated.map(|it| it.claim) {
-            let is_told: fn(&str) -> bool = match claim {
-                Claim::NoLostWrites => |texts| {
-                    texts.contains("eggs is lost")
-                        || texts.contains("Lost write") && texts.contains("discarded eggs")
-                },
-                Claim::NoResurrection => |texts| texts.contains("deleted milk"),
-                _ => continue,
-            };
-            harmed.insert(seed % 4);
-            for (view, size) in views.iter().flat_map(|view| SIZES.map(|size| (view, size))) {
-                let texts = drawn(view, &file, size);
-                faults.extend((!is_told(&texts)).then(|| format!("{view} at {size}: {texts}\n{file}")));
-            }
-        }
-    }
-    assert!(faults.is_empty(), "{} faults:\n{}", faults.len(), faults.join("\n"));
-    assert!(super::chosen_seeds().is_some() || harmed.len() == 4, "only these kinds did harm: {harmed:?}");
 }
 
 #[test]

@@ -61,7 +61,7 @@ fn a_list_of_replies_has_the_quorum_and_marks_a_late_one() {
 #[test]
 fn compared_charts_have_the_same_axes() {
     let file = "ringside = 2\ncluster.w = 1\nnetwork.delay = 'lnkd-disk'
-        step = [{ workload = { clients = 1, rate = 100, keys = 1, reads = '50%', for = '500ms' } }]";
+        step = [{ workload = { clients = 1, rate = 100, keys = 1, reads = '50%', for = '500ms' } }, { at = '1s', note = true }]";
     let texts = drawn("view=charts at=end versus=\"w=3\"", file, "1200x500");
     let axes: Vec<&str> =
         texts.split("Puts answered").skip(1).filter_map(|it| it.split("Gets").next()).collect();

@@ -19,10 +19,8 @@ pub(super) const RULES: &[Rule] = &[
         let node = s.node(said[1])?;
         Some(s.op?.coordinator?.0 == node && !s.reading.preference(s.op?).contains(&node))
     }),
-    ("{} siblings.", |s, said| {
-        let values = s.op?.end_by(s.reading.now.position)?.returned.as_ref()?.values().count();
-        Some(said[0].parse() == Ok(values))
-    }),
+    ("2 siblings.", |s, _| has_siblings(s, 2)),
+    ("3 siblings.", |s, _| has_siblings(s, 3)),
     ("Read repair is off", |s, _| Some(s.reading.now.config.read_repair == ReadRepair::Off)),
     ("All beliefs are correct.", |s, _| Some(wrong_beliefs(s) == 0)),
     ("{} beliefs are wrong.", |s, said| Some(said[0].parse() == Ok(wrong_beliefs(s)))),
@@ -55,6 +53,10 @@ pub(super) const RULES: &[Rule] = &[
         Some(!others.any(|other| run.trace().ops.iter().any(|op| share(now, [*node, other], &op.key))))
     }),
 ];
+
+fn has_siblings(s: &Subject<'_>, count: usize) -> Option<bool> {
+    Some(s.op?.end_by(s.reading.now.position)?.returned.as_ref()?.values().count() == count)
+}
 
 fn state<'a>(s: &Subject<'a>, name: &str) -> Option<&'a NodeSnapshot> {
     s.reading.now.nodes.get(s.node(name)?.index())

@@ -183,7 +183,8 @@ fn the_guide_has_what_the_sample_prints_and_a_step_that_counts() {
     assert_eq!(String::from_utf8(imported.stderr).unwrap(), block("text"));
     let with =
         |step: &str| stdout(&["ring", "-"], &format!("{}{step}", String::from_utf8_lossy(&imported.stdout)));
-    assert!(!with(block("toml")).contains("leave out"));
+    let counted = with(block("toml"));
+    assert!(!counted.contains("leave out") && !counted.contains("without eu-west/1a"), "{counted}");
     let later = with("[[step]]\ncrash = 'eu-west/1a'\n[[step]]\npause = 'us-east'");
     assert!(
         later.contains("leave out step 3 (crash eu-west/1a) and a later step (pause us-east)."),

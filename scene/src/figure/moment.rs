@@ -178,7 +178,15 @@ impl<'a> Search<'a> {
                 claims.retain(|claim| *claim != Claim::Linearizable);
             }
         }
-        Violation::find(self.recording, &claims, self.end).map(|violation| self.spot(violation.position))
+        let violation = Violation::find(self.recording, &claims, self.end)?;
+        // A transfer has no beat for each batch, so the harm that one does is drawn at the change's end.
+        let subject = self.story.at(violation.position).subject;
+        let outcome = self.outcome(subject).filter(|spot| {
+            matches!(subject, Subject::Rebalance(_))
+                && spot.position > violation.position
+                && self.look(*spot, |scene| scene.harm().is_some())
+        });
+        Some(outcome.unwrap_or(self.spot(violation.position)))
     }
 
     /// The outcome of the first exchange that repairs at least `keys` keys.

@@ -10,7 +10,7 @@ const RIVALS: usize = 64;
 /// The width of a short form that fits beside a node, and the most that one may have if none of that width is distinct.
 const USUAL_FORM: usize = 8;
 const WIDEST_FORM: usize = 14;
-/// A shorter part of a value, such as `a` or `42`, would say too little.
+/// A shorter beginning or end of a value, such as `a` or `42`, would say too little.
 const LEAST_KEPT: usize = 3;
 /// A value with more words is a text, which is cut between any two letters.
 const MOST_WORDS: usize = 32;
@@ -33,13 +33,14 @@ fn recent(trace: &Trace) -> impl Iterator<Item = &str> + Clone {
     latest.filter_map(|op| if let OpKind::Put(value) = &op.kind { Some(value.as_str()) } else { None })
 }
 
-/// Prefers the beginning of `text` to its end, and that to its middle.
+/// Prefers the beginning of `text` to its end. Its middle serves only where a rival begins with the same word.
 fn at_separators(rivals: &[&str], text: &str) -> Option<String> {
     let words = Some(words(text)).filter(|words| (2..=MOST_WORDS).contains(&words.len()))?;
     let last = words.len() - 1;
     let heads = words[..last].iter().map(|word| 0..word.end);
     let tails = words[1..].iter().rev().map(|word| word.start..text.len());
-    let inner = &words[1..last];
+    let has_common_start = rivals.iter().any(|other| other.starts_with(&text[..words[0].end]));
+    let inner = if has_common_start { &words[1..last] } else { &[] };
     let middles =
         (1..=3).flat_map(|count| inner.windows(count)).map(|run| run[0].start..run[run.len() - 1].end);
     let parts = heads.chain(tails).chain(middles);
@@ -52,7 +53,8 @@ fn at_separators(rivals: &[&str], text: &str) -> Option<String> {
             (_, "") => other.ends_with(kept),
             _ => other.contains(kept),
         };
-        let fits = (LEAST_KEPT..=most - cells(before) - cells(after)).contains(&cells(kept));
+        let least = if before == after { 1 } else { LEAST_KEPT };
+        let fits = (least..=most - cells(before) - cells(after)).contains(&cells(kept));
         (fits && !kept.contains('…') && !rivals.iter().any(could_be))
             .then(|| format!("{before}{kept}{after}"))
     };
@@ -147,6 +149,8 @@ mod tests {
             ("milk, eggs, bread", "milk, bread", Some("…eggs…")),
             ("total 1,200.50", "total 1,300.50", Some("…1,200.50")),
             ("größe: übergroß", "größe: klein", Some("…übergroß")),
+            ("Hauptstrasse 12, Berlin", "Hauptstrasse 98, Berlin", Some("…12…")),
+            ("550e8400-e29b-41d4-a716-446655440000", "tea", Some("550e8400…")),
             ("withdrawn", "assigned", None),
         ] {
             assert_eq!(at_separators(&[rival], value).as_deref(), form);

@@ -222,8 +222,8 @@ impl Harm {
         Sentence::new(format!("{}.", self.line(view)), consequence)
     }
 
-    /// The result as a line of a picture, in several wordings, the longest first.
-    pub(crate) fn alarms(&self, view: &View<'_>) -> Vec<String> {
+    /// The result as a line of a picture, with and without the value.
+    pub(crate) fn alarms(&self, view: &View<'_>) -> [String; 2] {
         let write = written(view, self.write);
         let write = write.strip_prefix("the ").unwrap_or(&write);
         let (named, general) = match self.effect {
@@ -235,7 +235,7 @@ impl Harm {
             }
             Effect::Resurrected => (format!("The deleted {write} came back"), "Deleted data came back"),
         };
-        vec![format!("✕ {named}"), format!("✕ {general}")]
+        [named, general.to_owned()]
     }
 
     /// The result in a few words, for a headline: `milk is lost`.

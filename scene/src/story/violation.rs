@@ -2,7 +2,7 @@
 
 use super::Scene;
 use super::path::Phase;
-use crate::facts::filler;
+use crate::facts::{answer, filler};
 use crate::narration::first_change;
 use ringside_core::{NodeId, RequestId};
 use ringside_sim::check::{Claim, Verdict};
@@ -98,7 +98,11 @@ impl Violation {
         let is_read = reads.clone().any(|(_, position)| position == after);
         let read =
             reads.find(|(op, position)| !op.is_of_workload() && Some(&op.key) == key && *position > after);
-        let position = read.filter(|_| !is_read).map_or(after, |(_, position)| position);
+        // A get that finds nothing would hide the data that has come back to another replica.
+        let hides =
+            |get: &Op| judgement.claim == Claim::NoResurrection && answer::missed(recording, get).is_empty();
+        let position =
+            read.filter(|(get, _)| !is_read && !hides(get)).map_or(after, |(_, position)| position);
         Some(Self { position, evidence: evidence(recording, &judgement, after), judgement })
     }
 }

@@ -46,6 +46,11 @@ fn implied(rows: &[Row], datacenter: Option<&str>) -> Option<Factor> {
     Some(Factor { copies: copies.max(assumed.into()), assumed })
 }
 
+/// The replication factor that a datacenter's effective ownership adds up to, if it does.
+pub(super) fn owned(rows: &[Row], datacenter: &str) -> Option<u32> {
+    Some(implied(rows, Some(datacenter)).filter(|it| !it.assumed && counts_replicas(rows))?.copies)
+}
+
 /// The sum of a datacenter's effective ownership in per cent, if every row has a share and no replication factor explains that sum.
 pub(super) fn odd_ownership(rows: &[Row], datacenter: &str) -> Option<u32> {
     let own = rows.iter().filter(|row| row.datacenter == datacenter && row.is_on_ring());

@@ -14,7 +14,10 @@ pub(super) struct Findings {
 impl Findings {
     /// `rows` has all nodes of the input, including those that `datacenters` omits.
     pub(super) fn of(rows: &[Row], datacenters: &[Group<'_>], factors: &[Factor]) -> Self {
-        let warnings = datacenters.iter().flat_map(|it| [ownership(rows, it), twin_racks(it), no_racks(it)]);
+        let warnings = datacenters
+            .iter()
+            .zip(factors)
+            .flat_map(|(it, factor)| [ownership(rows, it, *factor), twin_racks(it), no_racks(it)]);
         Self {
             summary: datacenters.iter().zip(factors).map(|(it, factor)| summary(it, *factor)).collect(),
             warnings: warnings.flatten().collect(),
@@ -45,7 +48,15 @@ fn summary(datacenter: &Group<'_>, factor: Factor) -> String {
     )
 }
 
-fn ownership(rows: &[Row], Group { name, .. }: &Group<'_>) -> Option<String> {
+fn ownership(rows: &[Row], Group { name, rows: own }: &Group<'_>, factor: Factor) -> Option<String> {
+    let used = factor.copies;
+    if let Some(owned) =
+        factors::owned(rows, name).filter(|owned| *owned < used && (*owned as usize) < own.len())
+    {
+        return Some(format!(
+            "In {name}, effective ownership adds up to the replication factor {owned}, but {used} is used. Check the keyspace."
+        ));
+    }
     let percent = factors::odd_ownership(rows, name)?;
     Some(format!(
         "In {name}, effective ownership adds up to {percent} %, and not to 100 % for each replica. Check that no row is missing."

@@ -160,7 +160,7 @@ fn readable_status(line: &Line<'_>, columns: usize) -> Result<usize, String> {
     statuses.clone().find(has_load).ok_or_else(|| {
         match statuses.clone().find(|at| is_printed_code(words[*at])).or_else(|| statuses.next()) {
             Some(status) => unreadable(line, status),
-            None => without_status(words[..columns].iter().rfind(|word| is_ip(word)).unwrap_or(&words[0])),
+            None => without_status(words[columns - 1]),
         }
     })
 }
@@ -268,7 +268,7 @@ impl Reader {
         }
         let is_host =
             address.starts_with(char::is_alphabetic) && address.contains(|it: char| it.is_ascii_digit());
-        if is_in_table && (is_host || is_masked(address)) && (has_gap || at + 2 == words.len()) {
+        if (is_host || is_masked(address)) && (has_begun && has_gap || is_in_table && at + 2 == words.len()) {
             return Err(format!("the row of {} is incomplete; expected {EXAMPLE}", quoted(address)));
         }
         Ok(())

@@ -326,6 +326,12 @@ fn the_rebalancing_view_shows_where_the_keys_are() {
         .map(balance::story)
         .chain(seeds().step_by(4).map(stories::troubled_change))
         .chain([stories::LOST_KEY.to_owned()])
+        // In this lesson, keys are written during the transfer.
+        .chain(
+            ringside_sim::scenario::builtin("a-node-joins")
+                .and_then(|it| it.split("[lesson]").next())
+                .map(str::to_owned),
+        )
         .chain(kept::all("rebalancing"));
     let examiner = Examiner::new(StageView::REBALANCING, &rebalancing::RULES, rebalancing::PLAIN);
     let overlaps = overlaps().filter(|file| file.contains("join") || file.contains("leave")).step_by(2);

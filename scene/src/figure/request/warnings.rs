@@ -58,9 +58,10 @@ impl Request {
         let mut recording = Recording::open(self.seeded(file), Vec::new());
         let end = run_until(&mut recording, at).at;
         (end < at && recording.finished() && !recording.is_cut_short()).then(|| {
-            let until = at.to_string().replace(' ', "");
+            let millis = at.as_micros().div_ceil(1_000);
+            let until = if millis % 1_000 == 0 { format!("{}s", millis / 1_000) } else { format!("{millis}ms") };
             format!(
-                "the story ends at {end}, so the figure cannot show {at}; write until = \"{until}\" at the top of the file, or use at=end"
+                "the story ends at {end}, before the moment that \"at\" names; write until = \"{until}\" at the top of the file, or use at=end"
             )
         })
     }

@@ -85,7 +85,7 @@ pub(super) fn caveat(
     replicas: &Replicas,
 ) -> Option<(Vec<String>, Ink)> {
     if let Some(harm) = Harm::of_exchange(view, exchange).filter(|_| !view.selection.quiz) {
-        return Some((harm.alarms(view), Ink::Alarm));
+        return Some((harm.alarms(view).map(|words| format!("✕ {words}")).into(), Ink::Alarm));
     }
     let forms = missed_peers(view, exchange).map(Vec::from).or_else(|| {
         let changed = exchange.has_lost_its_difference().then_some("Their data changed during the exchange");

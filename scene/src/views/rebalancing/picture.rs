@@ -14,7 +14,7 @@ use crate::facts::movement::{DOTS, Movement, NAMED, Phase, keys_in};
 use crate::facts::transit::Stand;
 use crate::narration::text::{counted, grouped};
 use crate::narration::{label, shortfalls};
-use crate::story::Scene;
+use crate::story::{Scene, Subject};
 use crate::views::common::alarms;
 use crate::views::common::course::Course;
 use crate::views::common::dial::Dial;
@@ -107,7 +107,7 @@ pub(super) fn still(scene: &Scene<'_>, canvas: &mut Canvas) {
     }
     let earlier = canvas.texts().len();
     draw_headline(scene, &layout, canvas);
-    draw_alarms(view, &layout, movement, canvas);
+    draw_alarms(scene, &layout, movement, canvas);
     // A key's label right beside the headline would read as a part of it.
     canvas.texts().into_iter().skip(earlier).for_each(|line| canvas.placer().take(line.padded(10.0, 2.0)));
     draw_charts(scene, &layout, movement, canvas);
@@ -171,13 +171,14 @@ fn draw_headline(scene: &Scene<'_>, layout: &Layout, canvas: &mut Canvas) {
     // A small ring has space only for the heading, or for no text. The caption gives the same facts.
     if room.size.width >= WIDTH_FOR_SUBHEADING {
         headline(canvas, room, &[heading, below]);
-    } else if room.size.width >= WIDTH_FOR_HEADING && layout.modulo_centre.is_none() {
+    } else if room.size.width >= WIDTH_FOR_HEADING && (layout.modulo_centre.is_none() || canvas.is_whole()) {
         headline(canvas, room, &[heading, String::new()]);
     }
 }
 
-/// Says what a change waits for, which writes it has lost, and how many copies it has left missing.
-fn draw_alarms(view: &View<'_>, layout: &Layout, movement: Option<&Movement>, canvas: &mut Canvas) {
+/// Says what a change waits for, which writes it has lost or brought back, and how many copies it has left missing.
+fn draw_alarms(scene: &Scene<'_>, layout: &Layout, movement: Option<&Movement>, canvas: &mut Canvas) {
+    let view = &scene.view;
     let charts: Vec<Rect> = [layout.bars, layout.curve, layout.table].into_iter().flatten().collect();
     alarms::draw_wait(view, &layout.dial, &charts, canvas);
     let Some(movement) = movement else { return };
@@ -185,6 +186,12 @@ fn draw_alarms(view: &View<'_>, layout: &Layout, movement: Option<&Movement>, ca
         let counted = format!("{} lost", counted(movement.lost.len(), "write"));
         let forms: Vec<String> = shortfalls::lost_by(view, movement).into_iter().chain([counted]).collect();
         alarms::draw(&forms, &layout.dial, &charts, canvas);
+    }
+    if let Some(harm) = scene
+        .harm()
+        .filter(|_| scene.beat.subject == Subject::Rebalance(movement.begun) && !view.selection.quiz)
+    {
+        alarms::draw(&harm.alarms(view), &layout.dial, &charts, canvas);
     }
     let missing = movement.missing(view).count();
     if missing > 0 {

@@ -196,10 +196,13 @@ fn sentence(view: &View<'_>, arrow: &Arrow<'_>) -> String {
     };
     let from = name(arrow.from);
     let to = name(arrow.to);
+    // A text has room for the values that the picture shortens.
+    let whole = arrow.label.whole();
+    let label = whole.as_ref().unwrap_or(&arrow.label);
     let mut content: Vec<String> =
-        arrow.label.values.versions.iter().map(|(value, _)| text::typed(value)).collect();
-    content.extend(arrow.label.timestamp.iter().map(|stamp| format!("timestamp {stamp}")));
-    content.extend((!arrow.label.words.is_empty()).then(|| arrow.label.words.clone()));
+        label.values.versions.iter().map(|(value, _)| text::typed(value)).collect();
+    content.extend(label.timestamp.iter().map(|stamp| format!("timestamp {stamp}")));
+    content.extend((!label.words.is_empty()).then(|| label.words.clone()));
     let content = content.join(", ");
     match arrow.role {
         Role::Request => format!("{from} to {to}: {content}."),

@@ -72,6 +72,16 @@ impl<'t> Line<'t> {
         (start..self.words.len()).find(|at| self.has_columns_at(*at))
     }
 
+    /// The index of the first word at which a load and two further columns begin. That is a row even without a status.
+    fn three_columns(&self) -> Option<usize> {
+        (1..self.words.len()).find(|at| {
+            self.end_of(Column::Load, *at).is_some_and(|end| {
+                self.columns_at(end, Some(Column::Load))
+                    .any(|(second, end)| self.columns_at(end, Some(second)).next().is_some())
+            })
+        })
+    }
+
     /// The index of the first status from `start` on.
     pub(super) fn status_from(&self, start: usize) -> Option<usize> {
         (start..self.words.len()).find(|at| is_code(self.words[*at]))
@@ -83,7 +93,7 @@ impl<'t> Line<'t> {
         let is_address =
             |word: &&str| is_ip(word) && (word.matches('.').count() >= 3 || word.parse::<Ipv6Addr>().is_ok());
         let starts = [self.status_from(0), self.words.iter().position(is_address)];
-        starts.into_iter().find_map(|start| self.columns_from(start? + 1))
+        starts.into_iter().find_map(|start| self.columns_from(start? + 1)).or_else(|| self.three_columns())
     }
 
     /// Whether the gap between two columns follows a word.

@@ -14,7 +14,11 @@ pub(super) struct Markup<'t>(BTreeSet<&'t str>);
 impl<'t> Markup<'t> {
     pub(super) fn of(text: &'t str) -> Self {
         let closed = ["</", "[/"].into_iter().flat_map(|start| text.split(start).skip(1)).map(name);
-        Self(inserted(closed.filter(|name| name.starts_with(char::is_alphabetic)).chain(["br", "color"])))
+        Self(inserted(
+            closed
+                .filter(|name| name.starts_with(char::is_alphabetic))
+                .chain(["br", "color", "code", "noformat"]),
+        ))
     }
 
     /// The line as its reader sees it. That may be several lines.
@@ -37,7 +41,7 @@ impl<'t> Markup<'t> {
             };
             rest = &inside[end + 1..];
             match tag {
-                "br" | "tr" => plain.push('\n'),
+                "br" | "tr" | "div" | "p" | "pre" | "li" => plain.push('\n'),
                 "td" | "th" => plain.push('\t'),
                 _ if rest.starts_with(' ') => end_span(&mut plain),
                 _ => {}

@@ -25,6 +25,8 @@ fn markup_around_any_cells_of_a_row_changes_nothing() {
     for row in [
         format!("<tr><td>{}</td></tr>", cells.join("</td><td>")),
         cells.join(", "),
+        format!("<div>{}</div><div>Thanks</div>", cells.join("  ")),
+        cells.join("  ") + "{noformat}",
         cells.join("&nbsp;") + "<br>",
     ] {
         assert_eq!(read(&format!("{STATUS}{row}")).toml, expected, "{row}");
@@ -65,5 +67,15 @@ fn an_odd_paste_gets_a_warning() {
         assert!(matches!(&warnings[..], [only] if only.contains(warning)), "{warnings:?}");
         assert!(scenario.about.contains(warning));
     }
+    let planned = east(EFFECTIVE, &["UN 8 50.0% r1", "UN 8 50.0% r2"]) + &super::keyspace("a", "'east': 2");
+    assert!(read(&planned).warnings.concat().contains("factor 1, but 2 is used"));
     assert_eq!(read(STATUS).warnings, [""; 0]);
+}
+
+#[test]
+fn a_host_name_without_its_status_or_its_columns_is_refused() {
+    for row in ["db6  1 GiB  32  ?  <id>  r1", "\nDN  db6"] {
+        let error = Import::read(format!("{STATUS}{row}").as_bytes(), None).unwrap_err();
+        assert!(error.message.starts_with("the row of \"db6\""), "{error}");
+    }
 }
