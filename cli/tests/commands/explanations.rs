@@ -250,7 +250,7 @@ fn a_cut_gets_a_warning_whose_advice_works() {
         format!("ringside = 2\nstep = [{{ put = {{ key = 'k', value = '{uuid}' }} }}, {{ get.key = 'k' }}]");
     for view in ["ring", "spacetime", "overlap"] {
         let warning = figure_warnings(&file, view, "358x300");
-        assert_has(&warning, if view == "spacetime" { "leaves out" } else { "cuts “" });
+        assert_has(&warning, "cuts “");
         assert_has(&warning, "; --size 358 shows everything");
         assert_eq!(figure_warnings(&file, view, "358"), "");
         assert_has(
@@ -259,4 +259,5 @@ fn a_cut_gets_a_warning_whose_advice_works() {
         );
         assert_eq!(figure_warnings(&file.replace(uuid, "hm…"), view, "700x400"), "");
     }
+    assert_has(&figure_warnings(&file.replace('-', "0"), "spacetime", "358x300"), "leaves out");
 }
