@@ -16,7 +16,7 @@
 //!   allowed, in each view at 340, 358 and 688 pixels. It draws some with `cases` and as comparisons too.
 //! - `crossed.rs` checks each view with each control that a story accepts.
 //!
-//! The default seeds give no false statement among 133,000, and a fault in 0.1 % of 26,000 figures. Most of those are cut
+//! The default seeds give no false statement among 136,000, and a fault in 9 of 26,000 figures. Most of those are cut
 //! values.
 
 #![expect(
