@@ -227,11 +227,13 @@ fn keys_are_completed_from_the_schema_and_a_phone_has_two_tabs() {
 
 #[test]
 #[ignore = "needs dist/ and Chromium: cargo xtask test"]
-fn a_request_to_a_node_that_is_down_gets_advice() {
+fn a_request_to_a_node_that_is_down_and_a_moment_past_the_end_get_advice() {
     let visit = Visit::to("#editor");
     let steps = "step = [{ crash = 'A' }, { get = { key = 'k' } }]";
     paste(&visit.page, &format!("#:player at=end\nringside = 1\ncluster.nodes = 1\n{steps}"));
     visit.page.get("main", "Editor").wait_text("The get went to A, which is down.");
+    paste(&visit.page, "#:player at=30s\nringside = 2\nstep = [{ crash = 'A' }]");
+    visit.page.get("main", "Editor").wait_text("write until = \"30s\"");
 }
 
 #[test]

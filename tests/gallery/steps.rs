@@ -39,7 +39,7 @@ fn every_step_of_every_lesson() {
             take(step, "");
             if let Some(question) = &stop.question {
                 panel.get("button", &question.choices[question.answer as usize - 1]).click();
-                panel.wait_text(&question.because);
+                panel.wait_text(&ringside_scene::markdown::plain(&question.because));
                 take(step, "-answered");
             }
             if stop.task.is_some() {

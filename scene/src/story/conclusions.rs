@@ -30,6 +30,10 @@ pub(crate) fn caption(scene: &Scene<'_>, usual: &Sentence) -> Option<Sentence> {
         let is_answered =
             scene.beat.position == end.position && scene.beat.subject == Subject::Request(get.request);
         return match Flaw::of(view.recording, get) {
+            // Without a read repair, the answer is the last beat, and the put's late writes arrive under its caption.
+            Some(_) if is_answered && is_over && view.position > end.position => {
+                Some(stale(view, put, get).and(&caught_up(view, get).unwrap_or_default()))
+            }
             Some(_) if is_answered => Some(stale(view, put, get)),
             Some(_) if is_over => Some(repaired(view, get)),
             None if is_over => fresh(view, put, get),
@@ -138,12 +142,14 @@ fn repaired(view: &View<'_>, get: &Op) -> Sentence {
     let held = |node: &NodeId| view.snapshot.nodes.get(node.index()).map(|node| node.store.get(&get.key));
     let owners = view.snapshot.owners(&get.key);
     let agree = owners.iter().all(|node| held(node) == owners.first().and_then(held));
-    let state = if agree {
-        "The replicas agree again: that is eventual consistency."
-    } else {
-        "The replicas still differ."
-    };
-    Sentence::new(caught_up(view, get).filter(|_| updated.is_empty()).unwrap_or(lead), state)
+    Sentence::new(
+        lead,
+        if agree {
+            "The replicas agree again: that is eventual consistency."
+        } else {
+            "The replicas still differ."
+        },
+    )
 }
 
 /// Says which nodes of a stale get's quorum have the missed write by now. Their chips alone would contradict the answer.
@@ -155,7 +161,7 @@ fn caught_up(view: &View<'_>, get: &Op) -> Option<String> {
     });
     let value = text::written(view.trace(), write);
     (!nodes.is_empty())
-        .then(|| format!("After the stale read, {value} reached {}, without read repair.", few(view, &nodes)))
+        .then(|| format!("Only later did {value} reach {}.", few(view, &nodes)))
 }
 
 /// The conclusion for a get that returned the put before it. `None` if the get did not, or if its read repair discarded or

@@ -89,8 +89,14 @@ mod tests {
             session
         };
         for experiment in offered(&open(), Mode::Playground) {
-            let outcome = open().handle(Action::Experiment(experiment, "cart".into(), Until::Outcome));
+            let mut session = open();
+            let outcome = session.handle(Action::Experiment(experiment, "cart".into(), Until::Outcome));
             assert!(outcome.is_ok(), "{experiment:?}: {outcome:?}");
+            if experiment == Experiment::Race {
+                session.handle(Seek::End).unwrap();
+                let caption = session.scene(&Selection::default(), |scene| scene.caption().whole());
+                assert!(caption.contains("Only later did"), "{caption}");
+            }
         }
     }
 
