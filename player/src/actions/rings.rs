@@ -10,7 +10,7 @@ use crate::refusal::Refusal;
 use crate::stage::sketch::{name_of, with_moved};
 use crate::status::{Status, StatusKind};
 use ringside_core::ring::Placement;
-use ringside_core::{Config, Key, NodeId};
+use ringside_core::{Config, Key, NodeId, Ring};
 use ringside_scene::{Experiment, Movable, Performed, instructive_salt, text};
 use ringside_sim::{Act, Recording, ScenarioFile, Setup, plural};
 
@@ -92,10 +92,10 @@ pub(super) fn change(
     let is_move = matches!(change, RingChange::Move(..));
     let recording = deck.run.recording();
     let has_own_story = activity.is_playground(&deck.run) && !recording.acts().is_empty();
-    let changed = Recording::open(file.clone(), Vec::new());
+    let changed = file.ring();
     let keeps = |position, act: &Act| match key_of_missed_write(recording, position) {
         // With other replicas, the drop might wait for a later put.
-        Some(key) => matches!(act, Act::Operation(_)) || walk(recording, key) == walk(&changed, key),
+        Some(key) => matches!(act, Act::Operation(_)) || walk(recording.ring(), key) == walk(&changed, key),
         None => !(is_move && is_of_experiment(recording, position, act)),
     };
     let repeated = recording
@@ -121,8 +121,8 @@ fn key_of_missed_write(recording: &Recording, position: u64) -> Option<&Key> {
 }
 
 /// The founding nodes in the order in which they become replicas of a key.
-fn walk(recording: &Recording, key: &Key) -> Vec<NodeId> {
-    recording.ring().preference(key, Config::MAX_N)
+fn walk(ring: &Ring, key: &Key) -> Vec<NodeId> {
+    ring.preference(key, Config::MAX_N)
 }
 
 /// Whether the action at a position only serves an experiment: a note that marks one, or a link that a race has slowed or healed.
