@@ -160,8 +160,7 @@ fn caught_up(view: &View<'_>, get: &Op) -> Option<String> {
         view.snapshot.nodes[node.index()].store.get(&get.key).is_some_and(|it| writes::has(it, write))
     });
     let value = text::written(view.trace(), write);
-    (!nodes.is_empty())
-        .then(|| format!("Only later did {value} reach {}.", few(view, &nodes)))
+    (!nodes.is_empty()).then(|| format!("Only later did {value} reach {}.", few(view, &nodes)))
 }
 
 /// The conclusion for a get that returned the put before it. `None` if the get did not, or if its read repair discarded or

@@ -69,6 +69,7 @@ fn listed<'a>(reading: &Reading<'a>, op: &Op) -> Vec<&'a Op> {
 }
 
 /// Below the rows, each sibling has one clock. It has the write's own dot, and of each other sibling only what the writer had seen.
+/// Plain vectors have no dots, so all siblings then have the vector of the answer.
 pub(super) fn check_siblings(picture: &Picture<'_>, op: &Op, checked: &mut Checked) {
     let reading = picture.reading;
     let listed = listed(reading, op);
@@ -97,7 +98,12 @@ pub(super) fn check_siblings(picture: &Picture<'_>, op: &Op, checked: &mut Check
             && others.all(|dot| covers(dot) == has_seen(dot) || !covers(dot) && !has_exact_clocks(reading))
     };
     if !listed.is_empty() && reading.now.replicas() > 1 {
-        let are_true = clocks.len() == listed.len() && listed.iter().zip(&clocks).all(is_true);
+        let answer = op.end.as_ref().and_then(|end| end.returned.as_ref());
+        let are_true = match answer.filter(|_| reading.now.config.versions == ringside_core::Versions::Plain)
+        {
+            Some(answer) => pieces == clock(reading, answer).repeat(listed.len()),
+            None => clocks.len() == listed.len() && listed.iter().zip(&clocks).all(is_true),
+        };
         checked.expect("the clocks of siblings", are_true, || format!("{clocks:?}"));
     }
 }

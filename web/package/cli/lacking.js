@@ -47,7 +47,12 @@ function remedy(attribute) {
  */
 export function pastTheEnd(text, attribute) {
   if (!attribute("at") || attribute("scenario") || ScenarioFile.isLink(text)) return [];
-  const figure = new Figure(new TextEncoder().encode(text));
+  // The other options become comments: a mistake in one that a player ignores, such as `duration`, must not fail the check.
+  const figure = new Figure(new TextEncoder().encode(text.replace(/^\s*#:/gm, "# ")));
+  for (const name of ["at", "seed", "versus", "cases"]) {
+    const value = attribute(name);
+    if (value) figure.set(name, value);
+  }
   const warning = figure.pastTheEnd();
   figure.free();
   return warning ? [warning] : [];

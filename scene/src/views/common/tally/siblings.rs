@@ -49,7 +49,8 @@ impl<'a> Listed<'a> {
         let clock = |(write, chip)| {
             let version: &Version =
                 history.iter().rfind(|it| view.trace().op(write).is_some_and(|op| it.is_of(op)))?;
-            let vector = Vector::all(then, std::slice::from_ref(version), text::dot_label).pop()?;
+            let own = || Vector::all(then, std::slice::from_ref(version), text::dot_label).pop();
+            let vector = Vector::shared(then, self.returned, text::dot_label).or_else(own)?;
             Some((Chips { versions: vec![chip], ..chips }, vector.without_forgotten()))
         };
         self.writes().zip(chips.versions.clone()).filter_map(clock).collect()
