@@ -226,7 +226,7 @@ fn each_kind_of_fault_is_found() {
     assert_eq!(found(&[text(100.0, "put oat…", 12.0)]), "cut: \"put oat…\"");
     assert_eq!(found(&[text(100.0, "put oat…", 12.0), text(160.0, "tea", 12.0)]), "");
     let two_cuts = |x| found(&[text(100.0, "oat…", 12.0), text(x, "oat…", 12.0)]).matches("cut").count();
-    assert_eq!([two_cuts(155.0), two_cuts(200.0)], [0, 2]);
+    assert_eq!([two_cuts(200.0), two_cuts(260.0)], [0, 2]);
     let at_the_edge = [text(335.0, "oat…", 12.0)];
     assert_eq!(faults(&at_the_edge, ROOMS[0], &["oat", "oat milk and honey"]), [""; 0]);
     assert_eq!(found(&[text(100.0, "A has jo…", 12.0), text(160.0, "tea", 12.0)]), "cut: \"A has jo…\"");
