@@ -184,7 +184,7 @@ fn the_guide_has_what_the_sample_prints_and_a_step_that_counts() {
     let with =
         |step: &str| stdout(&["ring", "-"], &format!("{}{step}", String::from_utf8_lossy(&imported.stdout)));
     let counted = with(block("toml"));
-    assert!(!counted.contains("leave out") && !counted.contains("without eu-west/1a"), "{counted}");
+    assert!(!counted.contains("leave out"), "{counted}");
     let later = with("[[step]]\ncrash = 'eu-west/1a'\n[[step]]\npause = 'us-east'");
     assert!(
         later.contains("leave out step 3 (crash eu-west/1a) and a later step (pause us-east)."),

@@ -83,7 +83,7 @@ pub struct Row {
 pub struct Outage {
     /// The keys for which requests still succeed.
     pub available: Share,
-    /// The name of what is lost; `None` if all failures of the scope are equally bad, or none makes anything worse.
+    /// The name of what is lost; `None` if all failures of the scope are equally bad.
     pub lost: Option<String>,
 }
 

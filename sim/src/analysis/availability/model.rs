@@ -128,7 +128,6 @@ impl Model {
             (request, keys.map(|(_, keys)| keys).sum())
         };
         let served: Vec<(Request, u128)> = homes.into_iter().map(served).collect();
-        let now = self.available(&served, None);
         let worst = |scope| {
             let domains = self.domains.iter().filter(|domain| domain.scope == scope);
             let outcomes: Vec<(Share, &String)> =
@@ -136,13 +135,10 @@ impl Model {
             let (first, name) = *outcomes.iter().min()?;
             let differ = outcomes.iter().any(|(other, _)| other.positions != first.positions);
             let available = outcomes.iter().map(|(share, _)| *share).reduce(worse)?;
-            // A failure that makes nothing worse is not named: it may be that of a node that is down already.
-            Some(Outage {
-                available,
-                lost: (differ && first.positions < now.positions).then(|| name.clone()),
-            })
+            Some(Outage { available, lost: differ.then(|| name.clone()) })
         };
-        (Outage { available: now, lost: None }, self.scopes().into_iter().filter_map(worst).collect())
+        let now = Outage { available: self.available(&served, None), lost: None };
+        (now, self.scopes().into_iter().filter_map(worst).collect())
     }
 
     /// The share of keys that stays available after `failed` is lost, for the clients of the worst-off datacenter. `served` has
