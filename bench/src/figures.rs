@@ -8,7 +8,7 @@ use serde_json::json;
 const SCRIPT: &str = "const [of, done] = arguments, root = document.querySelectorAll('ringside-player')[of].shadowRoot;
     const middle = (element) => { const box = element.getBoundingClientRect(); return [box.x + box.width / 2, box.y + box.height / 2]; };
     const frame = () => new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve)));
-    const [slider, grip, drawing] = ['.knob input', '.grip', '.drawing'].map((part) => root.querySelector(part));
+    const [slider, grip, drawing] = ['.knob input[type=range]', '.grip', '.drawing'].map((part) => root.querySelector(part));
     const cases = root.querySelectorAll('[role=radio]');
     const point = (kind, [clientX, clientY]) =>
         grip.dispatchEvent(new PointerEvent(kind, { bubbles: true, isPrimary: true, pointerId: 1, pointerType: 'mouse', clientX, clientY }));
@@ -40,10 +40,20 @@ const SCRIPT: &str = "const [of, done] = arguments, root = document.querySelecto
         done(took);
     })();";
 
-/// Uses each figure with `tune` or `cases` in the manual.
+/// Uses each figure with `tune` or `cases` in the guide to tuning.
 pub(crate) fn controls(table: &mut Table) {
+    table.add("control of a figure to its picture, p95, slowest figure", slowest("tuning.md"), Some(50.0));
+}
+
+/// Uses the example of an outage, which repeats a workload for each move.
+pub(crate) fn outage(table: &mut Table) {
+    table.add("slider of the example of an outage to its picture, p95", slowest("examples.md"), Some(200.0));
+}
+
+/// The 95th percentile of the slowest figure with `tune` or `cases` in a guide, in ms.
+fn slowest(guide: &str) -> f64 {
     let manual =
-        std::fs::read_to_string(root().join("docs/guides/tuning.md")).expect("the manual has this page");
+        std::fs::read_to_string(root().join("docs/guides").join(guide)).expect("the manual has this page");
     let fences = manual.split("```ringside\n").skip(1).filter_map(|part| Some(part.split_once("```")?.0));
     let fences: Vec<&str> = fences
         .filter(|fence| ["#:player tune=", "#:player cases="].iter().any(|start| fence.starts_with(start)))
@@ -64,6 +74,6 @@ pub(crate) fn controls(table: &mut Table) {
         quantile(&took, 0.95)
     };
     let slowest = fences.iter().enumerate().map(p95).fold(0.0, f64::max);
-    table.add("control of a figure to its picture, p95, slowest figure", slowest, Some(50.0));
     page.assert_no_errors();
+    slowest
 }

@@ -15,6 +15,7 @@ mod search;
 mod stills;
 mod table;
 mod topics;
+mod traffic;
 mod wasm;
 
 use ringside_scene::StageView;
@@ -73,6 +74,10 @@ fn main() -> ExitCode {
         page::grips(&mut table);
         figures::controls(&mut table);
         page::counterexamples(&mut table);
+    }
+    if wanted("traffic") {
+        traffic::counting(&mut table);
+        figures::outage(&mut table);
     }
     if wanted("topics") {
         topics::measure(&mut table);

@@ -2,8 +2,9 @@
 
 use ringside_core::{Kind, Note};
 use ringside_sim::hints::HintTally;
+use ringside_sim::traffic::Requests;
 use ringside_sim::wire::encoded_bytes;
-use ringside_sim::{OpOutcome, Recording, Snapshot, Trace};
+use ringside_sim::{Recording, Snapshot, Trace};
 use serde::Serialize;
 use serde_json::Value as Json;
 use std::collections::BTreeMap;
@@ -125,7 +126,8 @@ impl Metrics {
             *bytes.entry(kind).or_default() += encoded_bytes(message);
         }
         let read_repairs = notes(trace).map(|note| u64::from(matches!(note, Note::Repairs { .. }))).sum();
-        let latency_ms = Latencies { put: Latency::of(trace, true), get: Latency::of(trace, false) };
+        let traffic = recording.traffic(recording.len());
+        let latency_ms = Latencies { put: Latency::of(traffic.puts()), get: Latency::of(traffic.gets()) };
         let (merkle, hints) = (Merkle::of(trace), Hints::of(trace, end));
         let (detector, tombstones) = (Detector::of(trace), Tombstones::of(trace));
         let membership = Membership::of(trace);
@@ -208,18 +210,8 @@ impl Merkle {
 }
 
 impl Latency {
-    fn of(trace: &Trace, writes: bool) -> Self {
-        let ended = trace.requests().iter().filter(|op| op.kind.is_write() == writes);
-        let took = ended.filter_map(|op| {
-            let end = op.end.as_ref().filter(|end| end.outcome == OpOutcome::Ok)?;
-            Some(end.at.since(op.start).as_micros())
-        });
-        let mut took: Vec<u64> = took.collect();
-        took.sort_unstable();
-        let rank = |per_mille: usize| {
-            let rank = (took.len() * per_mille).div_ceil(1_000).max(1);
-            took.get(rank - 1).map_or(Json::Null, |micros| ms(*micros))
-        };
+    fn of(requests: &Requests) -> Self {
+        let rank = |thousandths| requests.percentile(thousandths).map_or(Json::Null, |it| ms(it.as_micros()));
         Self { p50: rank(500), p90: rank(900), p99: rank(990), p999: rank(999), max: rank(1_000) }
     }
 }

@@ -20,7 +20,7 @@ mod tuned;
 
 #[expect(deprecated, reason = "released programs use it")]
 pub use crate::compat::documents::document;
-pub use compared::PairExtent;
+pub use compared::{PairExtent, pair_marks};
 pub use cuts::Cuts;
 pub use extent::{Extent, Space};
 pub use gist::Gist;
@@ -324,16 +324,7 @@ fn captioned_pair(
     caption: &str,
 ) -> String {
     let left = &pair.scenes()[0];
-    let frame = Frame::new(left, &Styled::default(), caption, size);
-    let (marks, size) = if let Some(extent) = extent {
-        let grown = extent.size();
-        let size = Size { height: libm::ceil(grown.height + frame.height()), ..grown };
-        (frame.around(extent.marks(pair, shown), grown.height), size)
-    } else {
-        let draw = |room| Ok::<_, std::convert::Infallible>(pair.for_still(shown, room).marks(shown, room));
-        let Ok(marks) = frame.fill(size, draw);
-        (marks, size)
-    };
+    let (marks, size) = compared::framed(pair, shown, size, extent, caption);
     let attributes = attributes(left, shown, &pair.caption(shown), "");
     svg::single(
         &marks,

@@ -30,11 +30,12 @@ pub use draw::inks::Inks;
 pub use draw::{board, hit, mark, palette, runs, scale};
 pub use facts::balance::instructive_salt;
 pub use facts::latency::Latencies;
+pub use facts::load::load_duration;
 pub use facts::timing::settling_time;
 pub use facts::{progress as quorum, spells};
 pub use layout::Layout;
 pub use mark::{Area, Ink, Mark, Point, Shape, Thing};
-pub use narration::{absence, explain, markdown, narrate, next, sift, survival, text, why};
+pub use narration::{absence, explain, markdown, narrate, next, sift, survival, text, traffic, why};
 pub use palette::{Hues, Palette, Rgb, Theme};
 pub use story::{
     Answer, Beat, Chapter, Experiment, Gesture, Held, Holdings, Landmark, Opening, Path, Performed,
@@ -242,7 +243,17 @@ impl<'a> View<'a> {
     {
         match &self.selection.key {
             Some(key) => Some(key),
-            None => self.lesson_key().or_else(|| self.op().map(|op| &op.key)).or_else(|| self.only_key()),
+            None => self.lesson_key().or_else(|| self.key_of_request()).or_else(|| self.only_key()),
+        }
+    }
+
+    /// The key of the request shown. A workload keeps to one key, unless one of its requests is selected.
+    fn key_of_request(&self) -> Option<&'a Key> {
+        let op = self.op()?;
+        if op.is_of_workload() && self.selection.request != Some(op.request) {
+            facts::load::watched_key(self.recording, op.start_at)
+        } else {
+            Some(&op.key)
         }
     }
 

@@ -107,6 +107,12 @@ pub mod guarantee {
     pub use crate::check::guarantee::*;
 }
 
+/// The count of a run's requests up to a moment, which pictures and reports share.
+pub mod traffic {
+    pub use crate::check::traffic::{Counts, Losses, Requests, Traffic};
+    pub use crate::support::sorted::percentile;
+}
+
 /// Warnings about facts that are easy to miss: an assumed replication factor, a run that reached its memory limit, requests
 /// that cannot succeed, changes that wait for a silent node, steps that never ran, and messages that were never released.
 pub mod warnings {

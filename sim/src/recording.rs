@@ -6,6 +6,7 @@
 mod admit;
 mod branch;
 mod ends;
+mod loads;
 mod manual;
 mod periodic;
 mod picks;
@@ -17,6 +18,7 @@ mod twin;
 
 pub use crate::model::limits::{check_key, check_value};
 pub use ends::Effect;
+pub use loads::LoadPeriod;
 pub(crate) use twin::Recasting;
 pub use twin::{Telling, Twin, TwinError};
 
@@ -29,6 +31,7 @@ use crate::model::labels::Labels;
 use crate::model::lesson::Lesson;
 use crate::model::scenario::{Scenario, ScenarioFile};
 use crate::model::setup::Setup;
+use crate::support::derived::Derived;
 use crate::world::{SnapshotCache, Standstill, World};
 use ringside_core::{NodeId, Ring, Span, Time};
 use std::collections::BTreeSet;
@@ -101,6 +104,7 @@ pub struct Recording {
     head: World,
     finished: bool,
     diagnoses: Diagnoses,
+    derived: Derived,
 }
 
 /// What the scenario had that a run repeats under other settings. The run's own scenario has neither its steps nor its lesson.
@@ -114,6 +118,10 @@ struct Repeated {
 impl Recording {
     pub(crate) const fn diagnoses(&self) -> &Diagnoses {
         &self.diagnoses
+    }
+
+    pub(crate) const fn derived(&self) -> &Derived {
+        &self.derived
     }
 
     /// A run in which nothing has happened yet.
@@ -155,6 +163,7 @@ impl Recording {
             head,
             finished: false,
             diagnoses: Diagnoses::default(),
+            derived: Derived::default(),
         }
     }
 

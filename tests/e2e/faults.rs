@@ -205,7 +205,7 @@ fn the_network_loses_messages_and_a_workload_starts_and_stops() {
     let loss = Act::Network(NetworkChange { loss: Some(Ratio::new(1, 10)), ..NetworkChange::default() });
     let load = Workload {
         clients: 3,
-        rate: 20,
+        rate: 200,
         keys: 2,
         zipf: None,
         reads: Ratio::new(1, 2),
@@ -214,7 +214,7 @@ fn the_network_loses_messages_and_a_workload_starts_and_stops() {
     let mut headless = native("sandbox").branch(0, Time::ZERO, loss).expect("it can be done");
     headless = headless.branch(1, Time::ZERO, Act::Workload(load)).expect("it can be done");
     headless.run_to_end();
-    assert_eq!(headless.trace().ops.len(), 20);
+    assert_eq!(headless.trace().ops.len(), 200);
     same_as(&visit, &headless);
 
     // Stopped where the clock stands, and undone.

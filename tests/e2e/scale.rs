@@ -1,7 +1,7 @@
 //! Large clusters and heavy traffic: what is drawn, what remains a DOM element, and that the numbers are the run's.
 
 use super::visit::{Visit, native, seen};
-use ringside_scene::charts::{Measured, percentile};
+use ringside_scene::charts::percentile;
 use ringside_scene::overlap::Overlap;
 use ringside_scene::text::rounded;
 use ringside_sim::share::link::Link;
@@ -87,13 +87,14 @@ fn charts_say_what_the_run_measured_and_what_is_predicted() {
     visit.wait_moment("all of it is known", |now| now.of == recording.len());
     visit.to_end();
     let panel = visit.tab("Charts");
-    let measured = seen(&recording, recording.len(), Measured::of);
-    assert!(measured.puts.len() > 10 && measured.gets.len() > 10, "{measured:?}");
-    panel.wait_text(&format!("puts {}, gets {}", measured.puts.len(), measured.gets.len()));
-    for (sorted, thousandths) in [(&measured.puts, 500), (&measured.gets, 990)] {
+    let traffic = recording.traffic(recording.len());
+    let [puts, gets] = [traffic.puts().latencies(), traffic.gets().latencies()];
+    assert!(puts.len() > 10 && gets.len() > 10, "{traffic:?}");
+    panel.wait_text(&format!("puts {}, gets {}", puts.len(), gets.len()));
+    for (sorted, thousandths) in [(puts, 500), (gets, 990)] {
         panel.wait_text(&rounded(percentile(sorted, thousandths).expect("there are some")));
     }
-    for title in ["Put latency", "Get latency"] {
+    for title in ["Requests", "Put latency", "Get latency"] {
         panel.get("image", title).wait();
     }
     // The worker answers when the page is idle.
@@ -169,7 +170,7 @@ fn many_nodes_are_a_list_beside_the_ring_of_a_phone() {
 #[test]
 #[ignore = "needs dist/ and Chromium: cargo xtask test"]
 fn at_four_times_the_size_everything_is_in_one_column() {
-    let visit = Visit::to("#s=stale-read");
+    let visit = visit(&under_load("nodes = 5"));
     visit.to_end();
     visit.tab("Charts");
     // A window of 1280 by 1024 at 400 %.

@@ -69,7 +69,7 @@ fn who_chooses_a_tab_sees_what_is_in_it() {
         return Math.min(panel.height, room.height * 0.7) - (Math.min(panel.bottom, room.bottom) - panel.top)";
     for (width, height) in [(1024, 768), LAPTOP] {
         page.resize(width, height);
-        for name in ["Members", "Properties", "Charts"] {
+        for name in ["Members", "Properties"] {
             page.execute("document.querySelector('.panes').scrollTop = 0", &[]);
             page.tab(name).click();
             page.poll(|| match page.execute(hidden, &[]).as_f64() {

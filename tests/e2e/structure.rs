@@ -93,10 +93,8 @@ fn every_control_has_its_name() {
     for name in ["Key", "Value"] {
         page.textbox(name).wait();
     }
-    let lists = [
-        ("Selected", &["Request", "Node", "Key", "Message"][..]),
-        ("Cluster", &["Members", "Properties", "Charts"]),
-    ];
+    let lists =
+        [("Selected", &["Request", "Node", "Key", "Message"][..]), ("Cluster", &["Members", "Properties"])];
     for (label, names) in lists {
         let list = page.get("tablist", label);
         for name in names {

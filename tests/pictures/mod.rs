@@ -60,6 +60,7 @@ mod statement;
 mod states;
 mod story;
 mod topics;
+mod traffic;
 mod trees;
 mod tuned;
 mod unchecked;

@@ -11,8 +11,19 @@ use crate::tools::Toolbox;
 /// The benchmarks that measure the simulator alone.
 const WITHOUT_PAGE: [&str; 4] = ["peers", "growth", "native", "search"];
 /// Those that need the page and a browser.
-const WITH_PAGE: [&str; 10] =
-    ["editor", "guarantees", "load", "manual", "small", "large", "seeks", "stills", "topics", "wasm"];
+const WITH_PAGE: [&str; 11] = [
+    "editor",
+    "guarantees",
+    "load",
+    "manual",
+    "small",
+    "large",
+    "seeks",
+    "stills",
+    "topics",
+    "traffic",
+    "wasm",
+];
 /// Those that the document leaves out. One that misses a budget belongs there.
 const ONLY_PRINTED: [&str; 6] = ["native", "wasm", "search", "manual", "large", "topics"];
 /// The end of a table in the document. `<!-- bench NAME -->` is its beginning.

@@ -8,7 +8,8 @@ use ringside_scene::markdown;
 use ringside_sim::check::words;
 use ringside_sim::import::assumed_replication;
 use ringside_sim::trace::OpKind;
-use ringside_sim::{Expected, Op, OpEnd, OpOutcome, Scenario, Setup, Verdict, plural};
+use ringside_sim::traffic::Counts;
+use ringside_sim::{Expected, Op, OpEnd, OpOutcome, Recording, Scenario, Setup, Verdict, plural};
 use std::collections::BTreeMap;
 
 /// Without `--verbose`, a table has at most this many rows.
@@ -20,6 +21,7 @@ pub(super) fn full(checked: &Checked, prefix: &str, verbose: bool) -> String {
     let limit = if verbose { usize::MAX } else { MAX_ROWS };
     let mut out = headline(checked, prefix);
     failures(&mut out, checked);
+    traffic(&mut out, recording);
     operations(&mut out, checked, limit);
     for Property { checked: property, guarantee, .. } in &report.properties {
         if property.verdict == Verdict::Broken.name() && !property.owed && !guarantee.is_intact() {
@@ -184,14 +186,21 @@ fn list<T>(out: &mut String, name: &str, items: &[T], limit: usize, write: impl 
 }
 
 /// The last line of a shortened table: how many rows there are of each kind.
-fn totals<'a>(out: &mut String, kinds: impl Iterator<Item = &'a str>) {
-    let mut counts = BTreeMap::<&str, usize>::new();
-    for kind in kinds {
-        *counts.entry(kind).or_default() += 1;
-    }
-    let all: usize = counts.values().sum();
-    let counts: Vec<String> = counts.iter().map(|(kind, count)| format!("{count} {kind}")).collect();
+fn totals(out: &mut String, counts: &[(&str, usize)]) {
+    let all: usize = counts.iter().map(|(_, count)| count).sum();
+    let present = counts.iter().filter(|(_, count)| *count > 0);
+    let counts: Vec<String> = present.map(|(kind, count)| format!("{count} {kind}")).collect();
     line(out, &format!("  … {all} in all: {}; --verbose lists them", counts.join(", ")));
+}
+
+/// The count of a run with a workload, as its figure has it.
+fn traffic(out: &mut String, recording: &Recording) {
+    if recording.load_period(recording.len()).is_some() {
+        section(out, "Traffic");
+        for sentence in ringside_scene::traffic::sentences(recording, &recording.snapshot(recording.len())) {
+            sentences(out, &sentence);
+        }
+    }
 }
 
 fn operations(out: &mut String, Checked { recording, report, .. }: &Checked, limit: usize) {
@@ -229,7 +238,8 @@ fn operations(out: &mut String, Checked { recording, report, .. }: &Checked, lim
     section(out, "Operations");
     out.push_str(&table(&rows));
     if ops.len() > limit {
-        totals(out, ops.iter().map(outcome));
+        let Counts { ok, stale, failed, pending, .. } = recording.traffic(recording.len()).counts();
+        totals(out, &[("ok", ok), ("stale", stale), ("failed", failed), ("pending", pending)]);
     }
 }
 
@@ -275,7 +285,11 @@ fn nodes(out: &mut String, report: &Report, limit: usize) {
     });
     out.push_str(&table(&[head].into_iter().chain(nodes).collect::<Vec<_>>()));
     if report.nodes.len() > limit {
-        totals(out, report.nodes.iter().map(|node| node.state));
+        let mut counts = BTreeMap::<&str, usize>::new();
+        for node in &report.nodes {
+            *counts.entry(node.state).or_default() += 1;
+        }
+        totals(out, &Vec::from_iter(counts));
     }
 }
 

@@ -7,6 +7,7 @@ mod flights;
 mod glide;
 mod interruption;
 mod lecture;
+mod load;
 pub(crate) mod outcome;
 mod pace;
 mod scripted;

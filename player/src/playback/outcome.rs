@@ -9,9 +9,6 @@ use ringside_core::{Kind, RequestId, Time};
 use ringside_scene::text;
 use ringside_sim::{Act, MessageId, MessageRecord, Op, Recording, What};
 
-/// A workload is played until this many of its requests have ended, or all of them if it has fewer.
-const MOST_REQUESTS: u64 = 1_000;
-
 /// The event that shows that a manual action has had its effect.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Outcome {
@@ -27,13 +24,8 @@ pub(crate) enum Outcome {
     Recovered(u64),
     /// The messages that the action sent or released have arrived or are lost. With no messages, the outcome is immediate.
     Arrived(Vec<MessageId>),
-    /// Since position `from`, this many requests of workloads have ended.
-    Served {
-        /// The position that the action leads to.
-        from: u64,
-        /// How many requests.
-        requests: usize,
-    },
+    /// The last request has ended of the workload that begins at position `from`.
+    Served { from: u64 },
     /// By position `to`, the nodes that came back at position `from` have received every write that they missed.
     CaughtUp { from: u64, to: u64 },
     /// The membership change is complete at this position.
@@ -56,9 +48,7 @@ impl Outcome {
         let event = usize::try_from(position).ok().and_then(|at| trace.events.get(at.checked_sub(1)?));
         match event.map(|event| &event.what) {
             Some(What::Act { request: Some(request), .. }) => Self::Answered(*request),
-            Some(What::Act { act: Act::Workload(load), .. }) => {
-                Self::Served { from: position, requests: load.operations().min(MOST_REQUESTS) as usize }
-            }
+            Some(What::Act { act: Act::Workload(_), .. }) => Self::Served { from: position },
             // Only these actions wait for their messages. After the others, traffic continues for as long as the cluster runs.
             Some(What::Act {
                 act:
@@ -87,13 +77,7 @@ impl Outcome {
             Self::Arrived(messages) => {
                 messages.iter().try_fold(0, |last: u64, id| Some(last.max(arrived(recording, *id)?)))
             }
-            Self::Served { from, requests } => {
-                let first = trace.ops.partition_point(|op| op.start_at <= *from);
-                let asked = trace.ops[first..].iter().filter(|op| op.is_of_workload()).take(*requests);
-                let ended = asked.map_while(|op| Some(op.end.as_ref()?.position));
-                let (count, last) = ended.fold((0, 0), |(count, last), end| (count + 1, last.max(end)));
-                (count == *requests).then_some(last)
-            }
+            Self::Served { from } => recording.load_period(*from).and_then(|period| period.ends),
             Self::Finished { to, .. }
             | Self::HandedOff(to)
             | Self::Recovered(to)
@@ -119,16 +103,12 @@ impl Outcome {
             Self::Answered(request) | Self::Settled(request) | Self::Finished { request, .. } => {
                 how_it_ended(trace.op(*request)?)
             }
-            Self::Served { from, .. } => {
-                let asked = trace.ops.iter().filter(|op| op.start_at > *from && op.is_of_workload());
-                let ended = asked.filter(|op| op.end_by(to).is_some()).count();
-                Some(format!("Paused: {ended} requests of the workload have ended."))
-            }
             Self::CaughtUp { from, .. } => Some(format!(
                 "Catching up took {}.",
                 text::rounded(trace.time_of(to).since(trace.time_of(*from)))
             )),
             Self::Arrived(_)
+            | Self::Served { .. }
             | Self::HandedOff(_)
             | Self::Recovered(_)
             | Self::Raised(_)

@@ -4,6 +4,8 @@
 use super::Playback;
 use super::flights::{SKIP, flights, follow, follow_gossip};
 use super::interruption::request_before;
+use super::load::LIVE_EVENT;
+use super::outcome::Outcome;
 use crate::run::{AT_ONCE, Run};
 use ringside_core::{Span, Time};
 use ringside_scene::Beat;
@@ -20,7 +22,7 @@ const WORD: f64 = 210.0;
 const LEAST_READING: f64 = 1_400.0;
 /// The most words of a caption that get time to be read. A reader who wants more can pause.
 const MOST_WORDS: usize = 60;
-/// The time per event of a workload, and the longest that one of its beats takes.
+/// The time per event of a lesson's workload, and the longest that one of its beats takes.
 const WORKLOAD_EVENT: f64 = 25.0;
 const LONGEST_WORKLOAD: f64 = 3_000.0;
 /// The least time for a level of two Merkle trees that rules out keys. Its caption hardly differs from the last, but its
@@ -173,12 +175,14 @@ impl Playback {
         if self.pace.from != Some((run.generation(), position, now)) || self.pace.legs.is_empty() {
             self.pace = self.plan(run, run.spot(), &self.pace);
         }
-        let left = frame_ms * self.hurry(run).of(&self.pace);
+        let beat = run.story().at(position);
+        let is_served = matches!(self.aim(), Some(Outcome::Served { .. }));
+        let left =
+            if beat.is_live() || is_served { frame_ms } else { frame_ms * self.hurry(run).of(&self.pace) };
         self.pace.spent += frame_ms;
         let (now, last) = Leg::advance(&mut self.pace.legs, now, left);
         let mut skips = last.map_or_else(|| self.state.playing()?.skips, |leg| leg.skips);
         // Keys and heartbeats move in bursts, between rounds of gossip. A notice for each of those pauses would blink.
-        let beat = run.story().at(position);
         skips.take_if(|span| *span < BETWEEN_BURSTS && (beat.is_rebalancing() || beat.is_recovery()));
         self.state.set_skips(skips);
         let passed = run.recording().position_at(Time::from_micros(now as u64));
@@ -257,7 +261,9 @@ impl Playback {
         let mut read = before.read.clone();
         let mut shown = before.shown + legs.iter().map(|leg| leg.lasts).sum::<f64>();
         let mut skimming: f64 = 0.0;
-        if next.is_some_and(|next| next.position() == to.position && !beat.prepares(trace, &next))
+        if !beat.is_live()
+            && !beat.only_counts()
+            && next.is_some_and(|next| next.position() == to.position && !beat.prepares(trace, &next))
             && let Some(caption) = Some(self.options.watched.caption(run, from))
                 .filter(|caption| *caption != self.options.watched.caption(run, to))
         {
@@ -317,6 +323,7 @@ impl Playback {
         let is_far = to.position > from.position + HORIZON;
         let begun = |position| trace.ops.partition_point(|op| op.start_at <= position);
         let jumps = is_far
+            && !beat.is_live()
             && (run.recording().scenario().lesson.is_some()
                 || next.is_some() && begun(from.position) == begun(to.position - 1));
         if is_far && !jumps {
@@ -329,7 +336,18 @@ impl Playback {
         if jumps {
             return (to, vec![fast(start, SKIP), fast(end, 0.0)]);
         }
-        let mut legs = if beat.is_workload() {
+        let slowness = (AT_ONCE / run.at_once()).min(MOST_SLOWNESS) as f64;
+        if beat.is_live() {
+            let mut legs = vec![Leg::live(start, end)];
+            stretch(&mut legs, start, events * LIVE_EVENT * slowness, |_| true);
+            return (to, legs);
+        }
+        let mut legs = if beat.is_under_load()
+            && !beat.is_rebalancing()
+            && let Some(leg) = Leg::scripted(run.recording(), from.position, start, end)
+        {
+            vec![leg]
+        } else if beat.is_workload() {
             vec![fast(end, (events * WORKLOAD_EVENT).min(LONGEST_WORKLOAD))]
         } else if let Some(gossip) = run.story().gossip_between(run.recording(), from.position, to.position) {
             follow_gossip(&gossip, start, end)
@@ -344,8 +362,7 @@ impl Playback {
             follow(&flights(run, from, to, is_followed), start, end)
         };
         self.shorten_unseen(run, from, to, &mut legs);
-        let slowness = (AT_ONCE / run.at_once()).min(MOST_SLOWNESS);
-        stretch(&mut legs, start, events * EVENT * slowness as f64, |_| true);
+        stretch(&mut legs, start, events * EVENT * slowness, |_| true);
         (to, legs)
     }
 }

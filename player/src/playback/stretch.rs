@@ -13,12 +13,17 @@ pub(crate) struct Stretch(VecDeque<Leg>);
 impl Stretch {
     /// Plans playback from `from` to the next stop.
     pub(crate) fn of(comparison: &Comparison, left: &Recording, from: Progress) -> Self {
-        let flights: Vec<Flight> = comparison
-            .flights(left, from.stop)
-            .into_iter()
-            .map(|(from, to)| Flight::between(from, to))
-            .collect();
-        Self(follow(&flights, from.elapsed, comparison.span(from.stop)).into())
+        let times = comparison.flights(left, from.stop);
+        let flights: Vec<Flight> = times.iter().map(|(from, to)| Flight::between(*from, *to)).collect();
+        let end = comparison.span(from.stop);
+        // A workload has the time up to the first message of the next stop's request.
+        let first = times.iter().map(|(departure, _)| *departure).fold(end, f64::min).max(from.elapsed);
+        let [here, next] =
+            [from, Progress::at(from.stop + 1)].map(|progress| comparison.spots(left, progress)[0].position);
+        let loaded = left.load_period(next).map(|period| period.begins.max(here));
+        let load = loaded.and_then(|position| Leg::scripted(left, position, from.elapsed, first));
+        let start = load.map_or(from.elapsed, |leg| leg.until);
+        Self(load.into_iter().chain(follow(&flights, start, end)).collect())
     }
 
     /// As [`Stretch::of`], but it first waits long enough to read the caption at `from`.

@@ -9,7 +9,7 @@ use crate::run::verdicts::Verdicts;
 use crate::run::{BEYOND, Run};
 use crate::status::Status;
 use ringside_core::{RequestId, Time};
-use ringside_sim::{OpOutcome, Standstill, What};
+use ringside_sim::{Standstill, What};
 
 pub(super) const NOTICED: &str = "The nodes have now noticed the change.";
 
@@ -241,9 +241,9 @@ pub(super) fn answer_between(run: &Run, before: u64, after: u64) -> Option<Strin
     let events = trace.events.get(between)?.iter().rev();
     let ended = |request: &RequestId| {
         let op = trace.op(*request)?;
-        let end = op.end.as_ref().filter(|end| before < end.position && end.position <= after)?;
-        // A workload sends hundreds of requests a second: report only those that did not succeed.
-        if end.outcome == OpOutcome::Ok && op.is_of_workload() { None } else { how_it_ended(op) }
+        op.end.as_ref().filter(|end| before < end.position && end.position <= after)?;
+        // A workload sends hundreds of requests a second, which the picture counts.
+        if op.is_of_workload() { None } else { how_it_ended(op) }
     };
     let mut requests = events.flat_map(|event| {
         let at_once = match &event.what {

@@ -16,7 +16,7 @@ const DOCS: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../docs");
 const ROOMS: [Size; 2] = [Size { width: 700.0, height: 400.0 }, Size { width: 360.0, height: 370.0 }];
 
 /// Each figure by the name of its picture, with the texts that it must show, and those that it must not.
-const FIGURES: [(&str, &[&str], &[&str]); 19] = [
+const FIGURES: [(&str, &[&str], &[&str]); 20] = [
     (
         "join",
         &["k1 at 5", "k2 at 38", "k3 at 90", "C → E", "10", "30", "45", "55", "80", "1 of 3 keys moved"],
@@ -48,6 +48,7 @@ const FIGURES: [(&str, &[&str], &[&str]); 19] = [
     ("returning", &["delete user", "tombstone collected", "anti-entropy", "Ann", "✕ stale"], &["hashes"]),
     ("racks", &["r1", "r2", "r3", "tea", "nothing"], &[]),
     ("latency", &["8 ms", "80 ms", "slow"], &[]),
+    ("outage", &["C down", "D down", "0 stale"], &["0 failed"]),
 ];
 
 /// Each fence, with the name of the picture that follows it.
@@ -157,15 +158,25 @@ fn the_views_that_have_pictures_of_their_own_show_their_fences() {
 }
 
 #[test]
-fn each_player_of_the_article_has_one_control_and_its_own_picture() {
+fn each_player_of_the_article_has_its_own_picture_and_that_of_a_topic_has_one_control() {
     let article = fs::read_to_string(format!("{DOCS}/how-it-works.md")).unwrap();
     let players: Vec<&str> = article.split("<ringside-player").skip(1).collect();
-    assert_eq!(players.len(), 10);
+    assert_eq!(players.len(), 11);
     for player in players {
         let (tag, inside) = player.split_once('>').unwrap();
         let value = |name| tag.split_once(&format!(" {name}=\"")).expect(name).1.split_once('"').unwrap().0;
-        let file = ScenarioFile::parse(builtin(value("scenario")).expect(tag)).unwrap();
-        assert!(!file.lesson_tune().is_empty() && !value("tune").contains(','), "{tag}");
+        let file = if tag.contains(" src=") {
+            let text = fs::read_to_string(format!("{DOCS}/{}", value("src"))).unwrap().replace('\r', "");
+            assert!(
+                fences().iter().any(|(_, fence)| fence.ends_with(&text)),
+                "{tag} is not among the examples"
+            );
+            ScenarioFile::parse(&text).unwrap()
+        } else {
+            let file = ScenarioFile::parse(builtin(value("scenario")).expect(tag)).unwrap();
+            assert!(!file.lesson_tune().is_empty() && !value("tune").contains(','), "{tag}");
+            file
+        };
         assert!(inside.trim_start().starts_with(&format!("<img src=\"{}\"", value("figure"))), "{tag}");
         let mut request = Request::default();
         for name in

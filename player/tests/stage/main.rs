@@ -20,4 +20,5 @@ mod ring;
 mod steps;
 mod store;
 mod topics;
+mod traffic;
 mod tuned;

@@ -3,6 +3,7 @@
 
 use super::hindsight::untried_fault;
 use super::sides::Side;
+use super::traffic::Counted;
 use super::{Extent, Stop};
 use crate::facts::answer::{self, Flaw, Reply};
 use crate::facts::balance::percent;
@@ -16,7 +17,7 @@ use ringside_core::{Quorum, Span};
 use ringside_sim::check::Staleness;
 use ringside_sim::check::{Claim, Verdict};
 use ringside_sim::guarantee::quorums_overlap;
-use ringside_sim::{Op, OpOutcome, Recording, Versus, What};
+use ringside_sim::{Op, Recording, Versus, What};
 
 type Runs<'a> = [&'a Recording; 2];
 
@@ -28,6 +29,8 @@ pub(super) struct Point {
     pub(super) sentence: Sentence,
     /// Whether an answer or a property differs.
     pub(super) differs: bool,
+    /// The sentence of the last stop, if that shows the counts of a workload.
+    pub(super) counts: Option<Sentence>,
     /// The name of each side, made of the settings that differ.
     pub(super) names: [Side; 2],
 }
@@ -51,7 +54,15 @@ impl Point {
         });
         let alarm = || requests().find(|(_, ops)| flaws(*ops)[0].is_some());
         let untried = extent.is_manual.then(|| untried_fault(runs[0], extent.ends)).flatten();
-        let (stop, mut sentence, differs) = if extent.is_counterexample {
+        let counted = Counted::of(runs, stops[last].spots.map(|spot| spot.position), extent);
+        let has_other_point = answer.is_some() || extent.is_counterexample;
+        let (stop, mut sentence, differs) = if let Some(counted) = &counted
+            && (counted.workloads_differ() || counted.is_partial() || !has_other_point)
+        {
+            let property = if counted.differs() { None } else { property(runs, checked, &names) };
+            let differs = counted.differs() || property.is_some();
+            (last, counted.sentence(&names).and(&property.unwrap_or_default().whole()), differs)
+        } else if extent.is_counterexample {
             let (sentence, differs) = remedy(runs, checked, &names);
             (alarm().filter(|(at, _)| at + 1 >= last).map_or(last, |(at, _)| at), sentence, differs)
         } else if let Some((at, ops)) = answer
@@ -61,9 +72,7 @@ impl Point {
         } else if let Some((at, ops)) = answer {
             let sentence = Sentence::new(topic(runs, ops, flaws(ops)), contrast(runs, ops, &names));
             (at, sentence.and(&head_start(runs, ops, flaws(ops), &names).unwrap_or_default()), true)
-        } else if let Some(sentence) =
-            workload(runs, checked, extent, &names).or_else(|| property(runs, checked, &names))
-        {
+        } else if let Some(sentence) = property(runs, checked, &names) {
             (last, sentence, true)
         } else if let Some(untried) = &untried {
             (last, Sentence::new(untried, "No answer differs so far."), false)
@@ -76,7 +85,7 @@ impl Point {
                 .max_by_key(|(_, ops)| latency(ops[0]).as_micros().abs_diff(latency(ops[1]).as_micros()));
             (slowest.map_or(last, |(at, _)| at), same(slowest.map(|(_, ops)| ops), &names), false)
         };
-        if let Some(untried) = untried.filter(|_| differs) {
+        if let Some(untried) = untried.filter(|_| differs || counted.is_some()) {
             sentence = sentence.and(&untried);
         }
         if requests().any(|(_, ops)| keeps_its_level(ops[1], versus)) {
@@ -89,7 +98,9 @@ impl Point {
                 text::counted(omitted, "action")
             ));
         }
-        Self { stop, sentence, differs, names }
+        let counts =
+            counted.map(|counted| if stop == last { sentence.clone() } else { counted.sentence(&names) });
+        Self { stop, sentence, differs, counts, names }
     }
 }
 
@@ -325,34 +336,10 @@ fn remedy(runs: Runs<'_>, checked: [u64; 2], [left, right]: &[Side; 2]) -> (Sent
         );
     }
     let [ok_before, ok_after] =
-        [0, 1].map(|side| runs[side].trace().requests().len() - failures(runs[side], 0, u64::MAX));
+        runs.map(|run| run.traffic(run.len()).counts()).map(|counts| counts.all() - counts.failed);
     let cost = if ok_after < ok_before { "Instead, a request fails or times out." } else { "" };
     let rest = format!("These steps violate {} with {left}, but not with {right}.", listed(&expected));
     (Sentence::new("Only one side has the violation.", rest).and(cost), true)
-}
-
-fn failures(run: &Recording, from: u64, to: u64) -> usize {
-    let ends = run.trace().requests().iter().filter(|op| op.start_at >= from).filter_map(|op| op.end_by(to));
-    ends.filter(|end| end.outcome != OpOutcome::Ok).count()
-}
-
-/// The sentence that compares the numbers of failed or timed-out requests in the two runs; `None` if they are equal. It covers
-/// workloads, whose requests are not compared one by one.
-fn workload(
-    runs: Runs<'_>,
-    checked: [u64; 2],
-    extent: &Extent,
-    [left, right]: &[Side; 2],
-) -> Option<Sentence> {
-    let [one, other] = [0, 1].map(|side| failures(runs[side], extent.begins, checked[side]));
-    (one != other).then(|| {
-        let rest = format!(
-            "Requests that fail or time out: {} with {left}, and {} with {right}.",
-            text::grouped(one),
-            text::grouped(other)
-        );
-        Sentence::new("One side is more available.", rest)
-    })
 }
 
 fn property(runs: Runs<'_>, checked: [u64; 2], names: &[Side; 2]) -> Option<Sentence> {

@@ -5,6 +5,7 @@ use crate::facts::{spells, timing};
 use crate::narration::text;
 use crate::story::{Performed, Story};
 use ringside_core::Config;
+use ringside_sim::recording::LoadPeriod;
 use ringside_sim::{Act, NodeState, Op, Placed, Recording, What};
 
 /// The maximum number of events in a story, so that a comparison is ready quickly.
@@ -87,18 +88,51 @@ impl Extent {
         }
     }
 
+    /// The beginning of a story whose workload is too long to compare.
+    fn partial(run: &Recording, begins: u64, ends: u64) -> Self {
+        // The other side runs up to the same time, and so has all events of that instant.
+        let ends = run.position_at(run.trace().time_of(ends));
+        Self {
+            begins,
+            ends,
+            config: run.snapshot(ends).config,
+            configs: configs(run, begins, ends),
+            is_manual: run.own_acts().iter().any(|placed| is_step(run, placed)),
+            later_config: None,
+            is_counterexample: false,
+        }
+    }
+
+    /// A shorter beginning of the story, for settings that take more events. `None` unless that ends during a workload.
+    pub(super) fn shortened(&self, run: &Recording) -> Option<Self> {
+        let ends = self.begins + (self.ends - self.begins) * 2 / 3;
+        let is_worthwhile = run.is_under_load(ends) && ends - self.begins > most_events(run) / 8;
+        is_worthwhile.then(|| Self::partial(run, self.begins, ends)).filter(|it| it.ends < self.ends)
+    }
+
+    /// The story's last period of load; `None` if it has no workload.
+    pub(super) fn load(&self, run: &Recording) -> Option<LoadPeriod> {
+        run.load_period(self.ends).filter(|period| period.ends.is_none_or(|end| end >= self.begins))
+    }
+
     pub(super) fn latest(run: &mut Recording, origin: u64) -> Result<Self, String> {
         let most = most_events(run);
         let limit = run.acts().last().map_or(0, |last| last.after) + most;
-        if !run.run_story(limit.saturating_sub(run.len())) {
+        let is_over = run.run_story(limit.saturating_sub(run.len()));
+        let run = &*run;
+        let begins = latest_beginning(run, origin);
+        let farthest = begins + most;
+        if run.is_under_load(farthest.min(run.len())) && (!is_over || farthest < run.len()) {
+            return Ok(Self::partial(run, begins, farthest.min(run.len())));
+        }
+        if !is_over {
             return Err(too_long(most));
         }
-        let run = &*run;
         let story = Story::of(run);
-        let (steps, sets) =
-            run.own_acts().split_at(run.own_acts().iter().rposition(is_step).map_or(0, |last| last + 1));
+        let (steps, sets) = run.own_acts().split_at(
+            run.own_acts().iter().rposition(|placed| is_step(run, placed)).map_or(0, |last| last + 1),
+        );
         let until = sets.first().filter(|_| !steps.is_empty()).map_or(run.len(), |set| set.after);
-        let begins = latest_beginning(run, origin);
         let is_manual = |position: u64| sets.iter().any(|set| set.after + 1 == position);
         let acts = run.trace().acts().map(|(position, _)| position);
         let last =
@@ -109,7 +143,8 @@ impl Extent {
             let end = op.end.as_ref()?.position;
             Some(timing::last_position(run.trace(), op).min(until).max(end))
         };
-        let answered = ops.filter_map(played_out).fold(last, u64::max);
+        let served = run.load_period(last).map(|period| period.ends.unwrap_or(run.len()));
+        let answered = ops.filter_map(played_out).chain(served).fold(last, u64::max);
         let violation = story.violation().filter(|_| steps.is_empty());
         let (beats, _) = story.around(until);
         let last_caption =
@@ -140,6 +175,9 @@ fn configs(run: &Recording, from: u64, to: u64) -> Vec<Config> {
     let mut configs = Vec::new();
     for (position, event) in run.trace().acts().take_while(|(position, _)| *position <= to) {
         let What::Act { act, .. } = &event.what else { continue };
+        if position >= from && run.is_under_load(position - 1) && configs.last() != Some(&config) {
+            configs.push(config.clone());
+        }
         if let Act::Set(change) = act {
             config = change.apply(&config);
         } else if position >= from
@@ -155,14 +193,15 @@ fn configs(run: &Recording, from: u64, to: u64) -> Vec<Config> {
     configs
 }
 
-/// Whether a manual action is one of the steps that a comparison repeats. A change of settings is not.
-const fn is_step(placed: &Placed) -> bool {
-    !matches!(placed.act, Act::Set(_))
+/// Whether a manual action is one of the steps that a comparison repeats. A change of settings is one only during a workload, whose
+/// later requests it governs.
+fn is_step(run: &Recording, placed: &Placed) -> bool {
+    !matches!(placed.act, Act::Set(_)) || run.is_under_load(placed.after)
 }
 
 /// The position at which the compared part of the run begins: `origin`, unless the user has made manual steps.
 fn latest_beginning(run: &Recording, origin: u64) -> u64 {
-    let last = run.own_acts().iter().rfind(|placed| is_step(placed));
+    let last = run.own_acts().iter().rfind(|placed| is_step(run, placed));
     last.map_or(origin, |last| beginning(run, last.after + 1))
 }
 
@@ -174,12 +213,12 @@ fn beginning(run: &Recording, action: u64) -> u64 {
         Some(experiment) if action <= experiment.ends => experiment.begins,
         _ => {
             let since = experiment.map_or(0, |experiment| experiment.ends);
-            let own = run.own_acts().iter().find(|placed| placed.after >= since && is_step(placed));
+            let own = run.own_acts().iter().find(|placed| placed.after >= since && is_step(run, placed));
             own.map_or(action, |placed| placed.after + 1)
         }
     };
     let before = run.snapshot(begins - 1);
     let is_faulty = before.is_split() || before.nodes.iter().any(|node| node.state == NodeState::Down);
-    let earlier = run.own_acts().iter().rfind(|placed| placed.after + 1 < begins && is_step(placed));
+    let earlier = run.own_acts().iter().rfind(|placed| placed.after + 1 < begins && is_step(run, placed));
     earlier.filter(|_| is_faulty).map_or(begins, |placed| beginning(run, placed.after + 1))
 }

@@ -9,7 +9,9 @@ mod hindsight;
 mod picture;
 mod sides;
 mod so_far;
+mod stops;
 mod suggestions;
+mod traffic;
 
 #[expect(deprecated, reason = "released programs use it")]
 pub use crate::compat::faults::is_after_fault;
@@ -28,13 +30,13 @@ use crate::story::{Chapter, Scene, Story, Subject, Timeline, chapters, requests}
 use crate::views::StageView;
 use crate::{Selection, View};
 use extent::Extent;
-use ringside_core::order::by_number;
-use ringside_core::{Config, RequestId, Span};
+use ringside_core::{Config, Span};
 use ringside_sim::lesson::Spot;
 use ringside_sim::recording::{Twin, TwinError};
-use ringside_sim::{Act, ConfigChange, Cursor, Op, Recording, Snapshot, Versus, What};
+use ringside_sim::{ConfigChange, Cursor, Recording, Snapshot, Versus};
 use std::cell::RefCell;
 use std::rc::Rc;
+use stops::{Stop, action, is_fault_or_recovery, spot, stops};
 
 /// The right-hand side of a comparison, and how it corresponds to a run. Methods take that run as `left`.
 #[derive(Debug)]
@@ -49,16 +51,10 @@ pub struct Comparison {
     point: difference::Point,
     /// The groups of requests that each side draws to scale. Empty unless the sides differ only in how long requests take.
     periods: [Vec<Period>; 2],
+    /// The left side's position from which no request of a workload is pending, and only the last stop is ahead.
+    counted_from: Option<u64>,
     /// Caches the most recently shown snapshot of the right-hand side.
     shown: RefCell<(Cursor, Option<Rc<Snapshot>>)>,
-}
-
-/// A pair of corresponding moments, one in each of the compared runs.
-#[derive(Clone, Copy, Debug)]
-struct Stop {
-    spots: [Spot; 2],
-    /// The request that ends at this stop, with its id in each run.
-    requests: Option<[RequestId; 2]>,
 }
 
 /// A moment of a comparison.
@@ -105,7 +101,7 @@ impl Comparison {
         let mut first = None;
         for versus in suggestions::all(left, &extent) {
             let comparison = Self::of(left, extent.clone(), &versus)?;
-            if comparison.point.differs || extent.later_config.is_some() {
+            if comparison.point.differs || extent.later_config.is_some() || left.is_under_load(extent.ends) {
                 return Ok(comparison);
             }
             first.get_or_insert(comparison);
@@ -134,13 +130,21 @@ impl Comparison {
     fn of(left: &Recording, extent: Extent, versus: &Versus) -> Result<Self, String> {
         let versus = versus.constant(&extent.configs, extent.is_manual);
         let most = extent::most_events(left);
-        let mut twin =
-            left.try_twin(extent.begins..=extent.ends, &versus, most).map_err(|error| match error {
-                why @ (TwinError::Unanswered(_) | TwinError::OutOfRoom) => {
-                    format!("with these settings, {why}")
-                }
-                TwinError::TooLong | _ => extent::too_long(most),
-            })?;
+        // Only this right side may need a shorter story, so the comparison keeps the whole one for other settings.
+        let whole = extent;
+        let mut extent = whole.clone();
+        let twin = loop {
+            match left.try_twin(extent.begins..=extent.ends, &versus, most) {
+                Err(TwinError::TooLong) if let Some(shorter) = extent.shortened(left) => extent = shorter,
+                twin => break twin,
+            }
+        };
+        let mut twin = twin.map_err(|error| match error {
+            why @ (TwinError::Unanswered(_) | TwinError::OutOfRoom) => {
+                format!("with these settings, {why}")
+            }
+            TwinError::TooLong | _ => extent::too_long(most),
+        })?;
         let mut stops = stops(left, &twin, &extent);
         // Run the right side to its end, since some violations show only once the cluster is quiet.
         if extent.is_counterexample && !twin.finish() {
@@ -151,8 +155,22 @@ impl Comparison {
             last.spots[1] = spot(twin.run(), violation.max(last.spots[1].position));
         }
         let point = difference::Point::of([left, twin.run()], &stops, &extent, &versus, twin.omitted());
-        let periods = periods([left, twin.run()], &stops).unwrap_or_default();
-        Ok(Self { extent, versus, twin, story, stops, point, periods, shown: RefCell::default() })
+        let periods =
+            periods([left, twin.run()], &stops).filter(|_| point.counts.is_none()).unwrap_or_default();
+        let before_last = stops[stops.len() - 2].spots[0].position;
+        let counted_from =
+            extent.load(left).and_then(|period| period.ends).map(|end| end.max(before_last + 1));
+        Ok(Self {
+            extent: whole,
+            versus,
+            twin,
+            story,
+            stops,
+            point,
+            periods,
+            counted_from,
+            shown: RefCell::default(),
+        })
     }
 
     /// The settings in which the right-hand side differs.
@@ -205,6 +223,10 @@ impl Comparison {
         let is_at = |stop: &Stop| stop.spots[0] == left;
         if is_at(&self.stops[self.point.stop]) {
             return Progress::at(self.point.stop);
+        }
+        // Once the left side has its last answer, its count is final, and the right side's must be too.
+        if self.counted_from.is_some_and(|position| position <= left.position) {
+            return Progress::at(self.last());
         }
         let stop = self.stops.partition_point(|stop| stop.spots[0].position <= left.position).max(1) - 1;
         let since = self.stops[stop].spots[0].at;
@@ -264,6 +286,9 @@ impl Comparison {
         // Between stops, the caption changes only if the next stop is the answer to a request.
         let next = self.stops.get(progress.stop + 1);
         let is_moving = progress.elapsed > 0.0 && next.is_some_and(|next| next.requests.is_some());
+        if let Some(counts) = self.point.counts.as_ref().filter(|_| progress.stop >= self.last()) {
+            return counts.clone();
+        }
         if !is_moving && (progress.stop == self.point.stop || progress.stop >= self.last()) {
             return self.point.sentence.clone();
         }
@@ -295,6 +320,8 @@ impl Comparison {
     ) -> T {
         let stop = self.stops.get(progress.stop + usize::from(progress.elapsed > 0.0));
         let requests = stop.and_then(|stop| stop.requests);
+        let is_count = self.point.counts.is_some() && progress.stop >= self.last();
+        let shows_traffic = is_count || requests.is_none() && left.recording.is_under_load(left.position);
         let selections =
             [0, 1].map(|side| Selection { request: requests.map(|both| both[side]), ..Selection::default() });
         let [_, Spot { position, at }] = self.spots(left.recording, progress);
@@ -312,13 +339,13 @@ impl Comparison {
                 let scenes = [(left, right, 0), (right, left, 1)].map(|(scene, other, side)| Scene {
                     periods: &self.periods[side],
                     opposite: Some(&other.view),
-                    ..*scene
+                    ..if shows_traffic { scene.about_traffic() } else { *scene }
                 });
                 let has_authors_titles = !compares_at_a_stop(left.view.recording);
                 let is_about_shares = is_uneventful(left.view.recording)
                     && left.view.setup().vnodes != right.view.setup().vnodes;
                 let view = is_about_shares.then_some(StageView::REBALANCING);
-                look(&Pair { scenes, names: &self.point.names, caption, view, has_authors_titles })
+                look(&Pair { scenes, names: &self.point.names, caption, view, has_authors_titles, is_count })
             })
         })
     }
@@ -336,13 +363,6 @@ impl Comparison {
     }
 }
 
-impl Stop {
-    fn ops<'a>(&self, runs: [&'a Recording; 2]) -> Option<[&'a Op; 2]> {
-        let [left, right] = self.requests?;
-        Some([runs[0].trace().op(left)?, runs[1].trace().op(right)?])
-    }
-}
-
 /// The groups of requests to draw to scale, if the two runs differ only in time; see [`timing::periods`]. `None` also if either
 /// run narrates a handoff, a repair or a transfer, since the comparison is then about more than time.
 fn periods(runs: [&Recording; 2], stops: &[Stop]) -> Option<[Vec<Period>; 2]> {
@@ -357,58 +377,6 @@ fn periods(runs: [&Recording; 2], stops: &[Stop]) -> Option<[Vec<Period>; 2]> {
         })
     };
     (is_plain(0) && is_plain(1)).then_some(periods)
-}
-
-fn spot(run: &Recording, position: u64) -> Spot {
-    Spot { position, at: run.trace().time_of(position) }
-}
-
-fn action(run: &Recording, position: u64) -> Option<&Act> {
-    if let What::Act { act, .. } = &run.trace().event(position)?.what { Some(act) } else { None }
-}
-
-fn is_fault_or_recovery(act: &Act) -> bool {
-    act.stops().or(act.starts()).is_some()
-        || matches!(
-            act,
-            Act::Partition(_) | Act::Heal | Act::Pause(_) | Act::Resume(_) | Act::Join(_) | Act::Leave(_)
-        )
-}
-
-/// The stops of a comparison: the start, each fault, each request's answer, and the end.
-fn stops(left: &Recording, twin: &Twin, extent: &Extent) -> Vec<Stop> {
-    let right = twin.run();
-    let acts =
-        || left.trace().acts().filter(|(position, _)| (extent.begins..=extent.ends).contains(position));
-    let outcome = |(position, event): (u64, &ringside_sim::Event)| {
-        let What::Act { act, request, .. } = &event.what else { return None };
-        if let Some(op) = request.and_then(|request| left.trace().op(request)) {
-            let ops = [op, right.trace().op_named(&op.id)?];
-            let ends = [ops[0].end_by(extent.ends)?.position, ops[1].end.as_ref()?.position];
-            return Some((ends, Some(ops.map(|op| op.request))));
-        }
-        let is_shown =
-            is_fault_or_recovery(act) && crate::story::Performed::race_until(left, position).is_none();
-        is_shown.then_some(([position, twin.action(position)?], None))
-    };
-    let mut outcomes: Vec<([u64; 2], Option<[RequestId; 2]>)> = acts().filter_map(outcome).collect();
-    by_number(&mut outcomes, |(positions, _)| positions[0]);
-    let first = acts().find_map(|(position, _)| Some([position, twin.action(position)?]));
-    let first = first.unwrap_or([extent.begins.max(1), 1]);
-    let before = |run: &Recording, position: u64| Spot {
-        position: position - 1,
-        ..spot(run, position.min(run.len()))
-    };
-    let mut stops = vec![Stop { spots: [before(left, first[0]), before(right, first[1])], requests: None }];
-    for (positions, requests) in outcomes.into_iter().chain([([extent.ends, right.len()], None)]) {
-        let last = stops[stops.len() - 1].spots;
-        // Concurrent requests may end in another order on the right.
-        let spots = [spot(left, positions[0]), spot(right, positions[1].max(last[1].position))];
-        if requests.is_some() || spots != last || stops.len() == 1 {
-            stops.push(Stop { spots, requests });
-        }
-    }
-    stops
 }
 
 /// Whether a lesson has a comparison of its own. The headings of its file are then meant for that, and need not be true of another.

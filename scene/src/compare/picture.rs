@@ -40,6 +40,8 @@ pub struct Pair<'a> {
     pub(super) view: Option<StageView>,
     /// Whether the headings of the file's `[words]` apply to this comparison.
     pub(super) has_authors_titles: bool,
+    /// Whether the sides show the final counts of a workload.
+    pub(crate) is_count: bool,
 }
 
 /// The panels of a comparison that has grown. They take its whole width, since a phone has none to spare.
@@ -171,7 +173,10 @@ impl<'a> Pair<'a> {
     fn key(&self, room: Size) -> (Vec<Mark>, f64) {
         let key = needs::key_of_names(&self.scenes[0].view, room.width);
         // The pictures of a figure that may grow have the names themselves.
-        if key.1 <= room.height * MOST_FOR_KEY && !self.scenes[0].presentation.is_whole() {
+        if key.1 <= room.height * MOST_FOR_KEY
+            && !self.scenes[0].shows_traffic()
+            && !self.scenes[0].presentation.is_whole()
+        {
             key
         } else {
             (Vec::new(), 0.0)

@@ -3,7 +3,7 @@
 use super::extent::Extent;
 use ringside_core::{Config, Level, Quorum, Versions};
 use ringside_sim::guarantee::quorums_overlap;
-use ringside_sim::{Act, ConfigChange, Op, OpOutcome, Recording, Versus, What};
+use ringside_sim::{Act, ConfigChange, Op, Recording, Versus, What};
 
 /// The most changes that are tried. Each one repeats the whole story.
 const MOST_SUGGESTIONS: usize = 3;
@@ -25,9 +25,10 @@ pub(super) fn all(run: &Recording, extent: &Extent) -> Vec<Versus> {
         .iter()
         .filter(|op| story.contains(&op.start_at) && !op.is_of_workload())
         .collect();
-    let is_stale = ops.iter().any(|op| run.missed_write(op).is_some());
+    let counts = run.traffic_between(extent.begins.saturating_sub(1), extent.ends).counts();
+    let is_stale = counts.stale > 0;
     let ends = || ops.iter().filter_map(|op| op.end.as_ref());
-    let fails = ends().any(|end| end.outcome != OpOutcome::Ok);
+    let fails = counts.failed > 0;
     let has_siblings = ends().filter_map(|end| end.returned.as_ref()).any(|found| found.values().count() > 1);
     let has_fault = run.trace().acts().filter(|(position, _)| story.contains(position)).any(|(_, event)| {
         matches!(event.what, What::Act { act: Act::Partition(_) | Act::Crash(_) | Act::Pause(_), .. })

@@ -4,5 +4,6 @@ pub(crate) mod documents;
 pub mod exchange;
 pub(crate) mod faults;
 pub(crate) mod layout;
+pub(crate) mod measured;
 pub mod pictures;
 pub mod spacetime;

@@ -160,10 +160,7 @@ fn changes_nothing(recording: &Recording, write: &Op, end: &OpEnd) -> bool {
 /// at the end. A write is left out if another write in the list supersedes it.
 pub(crate) fn missed<'a>(recording: &'a Recording, get: &'a Op) -> Vec<&'a Op> {
     let Some(end) = get.end.as_ref().filter(|end| end.outcome == OpOutcome::Ok) else { return Vec::new() };
-    // The checker reads all earlier requests, which is too slow for every get of a workload.
-    if get.is_of_workload()
-        && last_write(recording.trace(), get).is_none_or(|last| reflects(recording, end, last))
-    {
+    if !recording.is_stale(get) {
         return Vec::new();
     }
     let Some(first) = recording.missed_write(get) else { return Vec::new() };

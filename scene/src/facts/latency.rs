@@ -24,6 +24,10 @@ impl Latencies {
     /// This is done in advance, so that the first caption already states a latency for the reader to compare with.
     #[must_use]
     pub fn of_choices(tuner: &Tuner, tune: Tune) -> Self {
+        // The panel of a workload has its latencies anyway, and each trial would repeat all its requests.
+        if tuner.original().run().trace().requests().iter().all(Op::is_of_workload) {
+            return Self::default();
+        }
         let opening = tuner.opening();
         let cases = (0..tuner.cases().labels().len()).map(Pick::Case);
         let tunables = Tunable::ALL.into_iter().filter(|tunable| tune.has(Knob::Setting(*tunable)));

@@ -1,8 +1,11 @@
 //! The height of a comparison. Both sides share one [`Extent`], so that their pictures have the same layout.
 
-use super::extent::{Extent, MOST_MOMENTS, Moments, Space};
+use super::extent::{Extent, MOST_MOMENTS, Moments, Space, TRAFFIC, has_traffic};
+use super::frame::Frame;
 use crate::compare::{Comparison, Frames, Pair, Progress};
 use crate::draw::mark::Mark;
+use crate::draw::parts::is_narrow;
+use crate::narration::markdown::Styled;
 use crate::story::presentation::Height;
 use crate::story::{Presentation, Scene, Story};
 use crate::views::StageView;
@@ -21,7 +24,7 @@ pub struct PairExtent {
 
 impl PairExtent {
     /// The extent for every stop of a comparison with the run `left`, in the view `asked` or else the best one. A figure that does not
-    /// fit its `usual` size grows, and is then `width` wide. `None` if the story is not small.
+    /// fit its `usual` size grows, and is then `width` wide. `None` if the story is not small, and has no workload to count.
     #[must_use]
     pub fn of_story(
         comparison: &Comparison,
@@ -31,6 +34,9 @@ impl PairExtent {
         usual: Size,
         width: f64,
     ) -> Option<Self> {
+        if has_traffic(left, presentation, asked) {
+            return Some(Self::of_traffic(width));
+        }
         let story = Extent::suits(left).then(|| Story::of(left))?;
         let moments = |look: &mut dyn FnMut(&Scene<'_>, StageView)| {
             for progress in (0..=comparison.last().min(MOST_MOMENTS)).map(Progress::at) {
@@ -47,13 +53,26 @@ impl PairExtent {
         Some(Self::of(&moments, Height::OfStory, usual, width))
     }
 
-    /// The extent for one moment in one view; `None` if the story is not small.
+    /// The extent for one moment in one view; `None` as for [`PairExtent::of_story`].
     pub(super) fn of_moment(pair: &Pair<'_>, shown: StageView, usual: Size) -> Option<Self> {
+        let left = &pair.scenes()[0];
+        if pair.is_count && has_traffic(left.view.recording, left.presentation, Some(shown)) {
+            return Some(Self::of_traffic(usual.width));
+        }
         let moments = |look: &mut dyn FnMut(&Scene<'_>, StageView)| {
             pair.sides().iter().for_each(|scene| look(scene, shown));
         };
         Extent::suits(pair.scenes()[0].view.recording)
             .then(|| Self::of(&moments, Height::OfMoment, usual, usual.width))
+    }
+
+    /// The extent at which each side has the whole count of a workload. Narrow sides stand above each other.
+    fn of_traffic(width: f64) -> Self {
+        /// The share of its usual height that a side keeps on a phone.
+        const STACKED: f64 = 0.85;
+        let square = Size::new(width, width);
+        let height = if is_narrow(square) { TRAFFIC * 2.0 * STACKED } else { TRAFFIC };
+        Self { usual: Size::new(width, libm::round(height)), of_side: Extent::GIVEN, frames: None }
     }
 
     fn of(moments: Moments<'_>, height: Height, usual: Size, width: f64) -> Self {
@@ -79,4 +98,33 @@ impl PairExtent {
                 .marks(shown, self.usual),
         }
     }
+}
+
+/// The marks of [`of_pair`](super::of_pair), at the size [`Pair::SIZE`].
+#[must_use]
+pub fn pair_marks(pair: &Pair<'_>, shown: StageView) -> Vec<Mark> {
+    framed(pair, shown, Pair::SIZE, None, "").0
+}
+
+/// The marks and the size of a comparison with the texts around it. Without an author's `caption`, the counts of a workload get
+/// their sentence, unless that would take the room of a small picture.
+pub(super) fn framed(
+    pair: &Pair<'_>,
+    shown: StageView,
+    size: Size,
+    extent: Option<&PairExtent>,
+    caption: &str,
+) -> (Vec<Mark>, Size) {
+    let has_room = extent.is_some() || size.height >= Pair::SIZE.height && !is_narrow(size);
+    let sentence = (pair.is_count && has_room && caption.is_empty()).then(|| pair.caption(shown).whole());
+    let frame =
+        Frame::new(&pair.scenes()[0], &Styled::default(), sentence.as_deref().unwrap_or(caption), size);
+    if let Some(extent) = extent {
+        let grown = extent.size();
+        let size = Size { height: libm::ceil(grown.height + frame.height()), ..grown };
+        return (frame.around(extent.marks(pair, shown), grown.height), size);
+    }
+    let draw = |room| Ok::<_, std::convert::Infallible>(pair.for_still(shown, room).marks(shown, room));
+    let Ok(marks) = frame.fill(size, draw);
+    (marks, size)
 }

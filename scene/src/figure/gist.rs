@@ -148,7 +148,7 @@ impl Answer {
         Some(Self {
             outcome: end.outcome,
             values: end.returned.as_ref().map(values).unwrap_or_default(),
-            is_stale: view.recording.missed_write(op).is_some(),
+            is_stale: view.recording.is_stale(op),
         })
     }
 }

@@ -1,6 +1,7 @@
 //! Finds the moment that best shows what a run demonstrates, using its checkers and its story.
 
 mod changes;
+mod workloads;
 
 use super::rest;
 use crate::facts::exchange::Exchange;
@@ -27,7 +28,9 @@ const MAX_CANDIDATES: usize = 16;
 /// anti-entropy, siblings, a stored hint, a read repair, a get that asked a further replica, a detected failure, an answer.
 /// Acks that are then in flight arrive first, if nothing else happens meanwhile.
 ///
-/// Runs the recording as far as it is searched, which is at most 20,000 events.
+/// The end of a workload takes the place of that moment, unless a scripted request or a later step is the story's point.
+///
+/// Runs the recording as far as it is searched, which is at most 20,000 events, or 200,000 to the end of a workload.
 pub fn moment(recording: &mut Recording) -> Spot {
     let search = Search::new(recording);
     search.at_rest(search.point())
@@ -112,20 +115,30 @@ struct Search<'a> {
     /// The last position that is searched, however far the recording has been run.
     end: u64,
     violation: Option<Spot>,
+    /// The position at which the last request of a workload has ended. It may lie beyond `end`.
+    end_of_load: Option<u64>,
 }
 
 impl<'a> Search<'a> {
     fn new(recording: &'a mut Recording) -> Self {
         let limit = violation::searched_events(recording);
         recording.run_story(limit.saturating_sub(recording.len()));
+        let end_of_load = workloads::run_to_end_of_load(recording, limit);
         let story = Story::of(recording);
         let end = recording.len().min(limit);
-        let search = Self { recording, story, end, violation: None };
+        let search = Self { recording, story, end, violation: None, end_of_load };
+        if search.only_traffic().is_some() {
+            return search;
+        }
         Self { violation: search.find_violation(), ..search }
     }
 
     /// The moment that best shows what the run demonstrates; see [`moment`].
     fn point(&self) -> Spot {
+        self.only_traffic().unwrap_or_else(|| self.or_traffic(self.point_of_steps()))
+    }
+
+    fn point_of_steps(&self) -> Spot {
         self.stops()
             .find(|spot| self.best_view(*spot) == StageView::CHARTS)
             .or(self.violation)
@@ -147,7 +160,9 @@ impl<'a> Search<'a> {
 
     /// The moment at which the acks in flight at `spot` have arrived. A violation and a lesson's stop keep their moments.
     fn at_rest(&self, spot: Spot) -> Spot {
-        if self.stops().chain(self.violation).any(|fixed| fixed == spot) {
+        if self.stops().chain(self.violation).any(|fixed| fixed == spot)
+            || self.end_of_load == Some(spot.position)
+        {
             return spot;
         }
         rest::after_acks(self.recording, &self.story, spot.position, self.end)
@@ -279,7 +294,11 @@ impl<'a> Search<'a> {
     }
 
     fn last_answer(&self) -> Option<Spot> {
-        self.answers().map(|(_, end)| end.position).max().map(|position| self.spot(position))
+        self.answers()
+            .map(|(_, end)| end.position)
+            .chain(self.end_of_load)
+            .max()
+            .map(|position| self.spot(position))
     }
 
     fn last_read(&self) -> Option<Spot> {

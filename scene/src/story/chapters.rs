@@ -146,6 +146,7 @@ impl Story {
         let beat = &self.beats[at];
         match (beat.subject, action(recording, beat), first) {
             (.., None) => true,
+            (_, None, _) if beat.is_outshone => false,
             (_, Some(act @ (Act::Set(_) | Act::Link(_))), Some(first)) => {
                 action(recording, first).is_none_or(|first| discriminant(first) != discriminant(act))
             }

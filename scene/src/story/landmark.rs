@@ -15,6 +15,8 @@ pub struct Landmark(Place);
 #[derive(Clone, Debug, PartialEq, Eq)]
 enum Place {
     End,
+    /// The moment at which the last request has ended of the workload that begins with this many actions.
+    EndOfLoad(usize),
     /// The moment at which the request with this name has its answer, and its last messages have arrived.
     PlayedOut(String),
     /// The beat with this `index`, or else the last, among those whose subject is of this `kind`, after `actions` actions and
@@ -48,6 +50,9 @@ impl Landmark {
         if spot.position >= run.len() && spot.position > 0 {
             return Self::END;
         }
+        if let Some(end) = Self::end_of_load(telling, spot) {
+            return end;
+        }
         let actions = actions_by(telling, spot.position);
         let answers = requests(run).filter_map(|op| Some((op.end_by(spot.position)?.position, op)));
         let latest = answers.max_by_key(|(position, _)| *position);
@@ -63,6 +68,9 @@ impl Landmark {
     /// the same outcome, whenever that happens.
     #[must_use]
     pub fn of_point(telling: &Telling, spot: Spot) -> Self {
+        if let Some(end) = Self::end_of_load(telling, spot) {
+            return end;
+        }
         let run = telling.run();
         let story = Story::of(run);
         let beat = story.at(spot.position);
@@ -94,6 +102,13 @@ impl Landmark {
         }
     }
 
+    fn end_of_load(telling: &Telling, spot: Spot) -> Option<Self> {
+        let run = telling.run();
+        let period = run.load_period(spot.position)?;
+        let has_just_ended = run.trace().time_of(period.ends?) == run.trace().time_of(spot.position);
+        has_just_ended.then(|| Self(Place::EndOfLoad(actions_by(telling, period.begins))))
+    }
+
     /// The landmark's moment in the run `telling`. If its mechanism, such as a handoff, does not occur in that run, this is the
     /// last moment before the next action.
     #[must_use]
@@ -102,6 +117,10 @@ impl Landmark {
         let spot = |position| Spot { position, at: run.trace().time_of(position) };
         match &self.0 {
             Place::End => spot(run.len()),
+            Place::EndOfLoad(actions) => {
+                let period = run.load_period(after_actions(telling, *actions));
+                spot(period.and_then(|period| period.ends).unwrap_or(run.len()))
+            }
             Place::PlayedOut(id) => {
                 let answer = Anchor::Answer(id.clone()).position(telling);
                 let last =

@@ -5,9 +5,11 @@ use super::violation::{Violation, searched_events};
 use super::{Scene, Story, Subject};
 use crate::facts::harm::Effect;
 use crate::facts::{answer, filler, succeeded};
-use ringside_core::Key;
+use ringside_core::order::inserted;
+use ringside_core::{Key, RequestId};
 use ringside_sim::check::Claim;
 use ringside_sim::{Op, Recording};
+use std::collections::BTreeSet;
 
 /// The search of a story for such a loss, which can begin only when the story is simulated.
 #[derive(Debug)]
@@ -28,7 +30,9 @@ impl SilentLoss {
         }
         let end = recording.len().min(limit);
         let snapshot = recording.snapshot(end);
-        let lost = recording.lost_writes(&snapshot);
+        let mut lost = recording.lost_writes(&snapshot);
+        let counted = if lost.is_empty() { BTreeSet::new() } else { counted_with_traffic(recording, end) };
+        lost.retain(|write| !counted.contains(&write.request));
         let is_read = |get: &&Op| !get.kind.is_write() && !get.is_of_workload() && succeeded(get, end);
         let gets = recording.trace().requests().iter().filter(is_read).take_while(|_| !lost.is_empty());
         let missed = gets.flat_map(|get| answer::missed(recording, get));
@@ -38,13 +42,21 @@ impl SilentLoss {
             .collect();
         let is_silent =
             |write: &&&Op| !shown.contains(&&write.key) && !filler::is_put(recording, write.request);
-        let violation = if shown.is_empty() && !lost.is_empty() {
+        let violation = if shown.is_empty() && counted.is_empty() && !lost.is_empty() {
             Violation::find(recording, &[Claim::NoLostWrites], end)
         } else {
             lost.iter().find(is_silent).and_then(|write| Violation::of_loss(recording, write, end))
         };
         violation.map_or(Self::None, Self::Found)
     }
+}
+
+/// The lost writes of workloads that the panel of their traffic counts: those up to the first action after the load, or to `end`.
+fn counted_with_traffic(recording: &Recording, end: u64) -> BTreeSet<RequestId> {
+    let Some(period) = recording.load_period(end) else { return BTreeSet::new() };
+    let next = recording.trace().acts.iter().find(|action| period.ends.is_some_and(|last| **action > last));
+    let snapshot = recording.snapshot(next.map_or(end, |next| end.min(next - 1)));
+    inserted(recording.lost_writes(&snapshot).iter().filter(|it| it.is_of_workload()).map(|it| it.request))
 }
 
 impl Story {

@@ -14,6 +14,7 @@ mod gesture;
 pub(crate) mod handoffs;
 mod holdings;
 mod landmark;
+mod load;
 mod loss;
 pub(crate) mod member;
 mod notches;
@@ -52,6 +53,7 @@ use crate::facts::movement::{Movement, keys_in};
 use crate::facts::race::Case;
 use crate::facts::recovery::Tiding;
 use crate::facts::replicas::Replicas;
+use load::Load;
 use loss::SilentLoss;
 use reader::Reader;
 use ringside_core::{Config, Kind, Message, NodeId, Note, RequestId};
@@ -104,6 +106,9 @@ pub struct Beat {
     /// The index of the scenario step whose `say` text is the caption, if there is one.
     pub(crate) say: Option<u32>,
     watches: bool,
+    load: Load,
+    /// Whether the beat is about background work that a workload outshines. Only the view of that work shows it.
+    is_outshone: bool,
 }
 
 /// What a part of the story is about.
@@ -235,7 +240,9 @@ impl Story {
             let What::Act { step: Some(its), request, .. } = event.what else { return None };
             (its as usize == step).then_some((position, request))
         })?;
-        let last = self.at(acts.next().map_or(recording.len(), |(next, _)| next - 1)).position;
+        let (beats, _) = self.around(acts.next().map_or(recording.len(), |(next, _)| next - 1));
+        let is_own = |beat: &&Beat| request.is_none() || !beat.is_workload() && !beat.is_outshone;
+        let last = beats.iter().rfind(is_own)?.position;
         let end =
             request.and_then(|request| trace.op(request)?.end.as_ref()).map_or(begin, |end| end.position);
         Some(last.max(end))
@@ -249,7 +256,14 @@ impl Story {
 }
 
 impl Beat {
-    const START: Self = Self { position: 0, subject: Subject::Cluster, say: None, watches: false };
+    const START: Self = Self {
+        position: 0,
+        subject: Subject::Cluster,
+        say: None,
+        watches: false,
+        load: Load::None,
+        is_outshone: false,
+    };
 
     /// A beat that is not part of the story's list, for a scene whose subject is chosen in another way.
     const fn about(subject: Subject, position: u64) -> Self {

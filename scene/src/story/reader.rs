@@ -1,28 +1,24 @@
 //! Finds the beats of a run (the events that get a caption), one event at a time.
-//!
-//! An *episode* is background work that becomes the story's subject: a hinted handoff, an anti-entropy exchange, or the purge of
-//! a tombstone or an expired hint.
 
+mod episodes;
 mod interruptions;
 mod membership;
 mod recovery;
+mod workloads;
 
+use super::load::Load;
 use super::{Beat, Performed, Subject, message_of};
 use crate::facts::delivery::is_lost_by;
 use crate::facts::exchange::Exchange;
 use crate::facts::news::only_gossip;
 use crate::facts::{actions, is_manual};
-use ringside_core::node::anti_entropy::Comparison;
-use ringside_core::{Kind, Message, NodeId, Note, RequestId, Span, Time, Wake};
+use ringside_core::{Kind, NodeId, Note, RequestId, Span, Time, Wake};
 use ringside_sim::trace::HintFact;
 use ringside_sim::{Act, Event, MessageId, OpOutcome, Recording, Setup, Trace, What};
 use std::collections::BTreeSet;
 
 /// After this long without a beat, background activity may become the subject: a workload, a silent node or a range transfer.
 const LULL: Span = Span::from_millis(500);
-/// The most episodes of background work (handoffs, exchanges, purges) that are narrated after one action. Further ones would be
-/// repetitive.
-const MAX_EPISODES: u32 = 3;
 /// A beat is final once this many further events are simulated, even if its hint is still in flight or its exchange has not
 /// ended.
 const MAX_LOOKAHEAD: u64 = 2_000;
@@ -63,6 +59,8 @@ pub(super) struct Reader {
     change: Option<(Subject, u32)>,
     /// The latest membership change that has ended.
     ended_change: Option<Subject>,
+    /// The position of the last action, other than a note.
+    last_action: u64,
     /// When a workload last sent a request.
     last_workload_request: Option<Time>,
     /// The position of a violation, which is a beat whatever its event is.
@@ -89,6 +87,7 @@ impl Reader {
             is_after_last_step: false,
             change: None,
             ended_change: None,
+            last_action: 0,
             last_workload_request: None,
             violation: None,
         }
@@ -119,6 +118,9 @@ impl Reader {
         let mut say = None;
         let subject = if let What::Act { step, act, request } = &event.what {
             say = step.filter(|step| self.has_caption(recording, *step));
+            if *act != Act::Note {
+                self.last_action = self.position;
+            }
             let is_step = !is_manual(recording, self.position);
             self.steps += usize::from(is_step);
             self.is_after_last_step =
@@ -133,6 +135,7 @@ impl Reader {
         } else {
             self.subject_of_other_event(recording, event, change, suspicion)
         };
+        let subject = self.end_of_load(recording).or(subject);
         let subject = subject.or((self.violation == Some(self.position)).then_some(Subject::Cluster))?;
         self.is_change_interrupted = change != Some(subject) && !matches!(subject, Subject::Rebalance(_));
         self.awaits_handoff &= !matches!(subject, Subject::Handoff(_));
@@ -140,7 +143,9 @@ impl Reader {
             && matches!(event.what, What::Act { act: Act::Join(_) | Act::Leave(_), step: None, .. });
         let watches =
             spreads || self.silent.as_ref().is_some_and(|(node, _)| subject == Subject::Suspicion(*node));
-        self.last = Beat { position: self.position, subject, say, watches };
+        let load = self.load(recording);
+        let is_outshone = load != Load::None && self.is_background(trace, subject);
+        self.last = Beat { position: self.position, subject, say, watches, load, is_outshone };
         Some(self.last)
     }
 
@@ -291,66 +296,6 @@ impl Reader {
         found.map(Subject::Suspicion)
     }
 
-    /// The subject, if the event continues the current hinted handoff or anti-entropy exchange, or begins background work that is
-    /// worth a caption.
-    fn episode(&mut self, trace: &Trace, event: &Event) -> Option<Subject> {
-        let subject = self.last.subject;
-        let arrived = message_of(event);
-        let continues = |id: MessageId| {
-            subject == Subject::Handoff(id)
-                || matches!(subject, Subject::Exchange(_)) && subject.follows(trace, id)
-        };
-        if arrived.is_some_and(continues) || breaks_off_same_repair(trace, event, subject) {
-            return Some(subject).filter(|_| !only_asks_for_keys(trace, event));
-        }
-        if self.position <= self.busy_until || self.episodes >= MAX_EPISODES || self.is_under_load(event) {
-            return None;
-        }
-        let delivered = |id| Some((id, trace.message(id).fate.filter(|fate| fate.lost.is_none())?.position));
-        let noted = |wanted: fn(&Note) -> bool| event.notes.iter().any(wanted);
-        let changes_a_replica = |note: &Note| matches!(note, Note::HintMerged { changed: true, .. });
-        // A story does not end with a handoff that changes nothing.
-        let matters = |(_, arrives): &(MessageId, u64)| {
-            !self.is_after_last_step
-                || trace.event(*arrives).is_some_and(|it| it.notes.iter().any(changes_a_replica))
-        };
-        let found =
-            if let Some((id, arrives)) = sent(trace, event, Kind::Hint).filter_map(delivered).find(matters) {
-                self.busy_until = arrives;
-                Subject::Handoff(id)
-            } else if noted(changes_a_replica) {
-                Subject::Handoff(arrived?)
-            } else if noted(|note| matches!(note, Note::Synchronised { changed: true, .. })) {
-                Subject::Exchange(Exchange::root_of(trace, arrived?)?)
-            } else if noted(|note| matches!(note, Note::Collected { .. } | Note::HintExpired { .. })) {
-                Subject::Cluster
-            } else {
-                self.exchange(trace, event, 1)?
-            };
-        self.episodes += 1;
-        Some(found)
-    }
-
-    /// Picks as the subject the anti-entropy exchange among those that an event begins: one that repairs the key of the latest
-    /// request, which the ring shows, and then the most keys. `None` if it repairs fewer than `least`.
-    fn exchange(&mut self, trace: &Trace, event: &Event, least: usize) -> Option<Subject> {
-        let latest = trace.ops[..trace.ops.partition_point(|op| op.start_at <= self.position)].last();
-        let shown = latest.filter(|op| !op.is_of_workload() && !op.is_preloaded()).map(|op| &op.key);
-        let rank = |exchange: &Exchange| {
-            (
-                exchange.repaired.iter().any(|(_, key)| Some(key) == shown),
-                exchange.repaired.len(),
-                exchange.levels.len(),
-            )
-        };
-        let best = Exchange::begun_by(trace, event)
-            .min_by_key(|exchange| std::cmp::Reverse(rank(exchange)))
-            .filter(|best| best.repaired.len() >= least)?;
-        self.busy_until = best.end(trace).unwrap_or(self.position);
-        self.open_exchanges.push(best.root);
-        Some(Subject::Exchange(best.root))
-    }
-
     /// A running workload, or else the silence of a stopped node, as the new subject once there has been no beat for [`LULL`].
     fn background(&mut self, trace: &Trace, event: &Event) -> Option<Subject> {
         let asked = matches!(event.what, What::Asked(..));
@@ -361,6 +306,7 @@ impl Reader {
             return None;
         }
         let subject = match &self.silent {
+            _ if asked && self.outlasts_lull(trace, event) => return None,
             _ if asked && self.change.is_none() => Subject::Workload,
             Some((node, _))
                 if matches!(event.what, What::Woke(_, Wake::Gossip))
@@ -406,10 +352,6 @@ impl Reader {
         })
     }
 
-    fn is_under_load(&self, event: &Event) -> bool {
-        self.last_workload_request.is_some_and(|at| event.at.since(at) < LULL)
-    }
-
     fn is_lull(&self, trace: &Trace, event: &Event) -> bool {
         event.at.since(trace.time_of(self.last.position)) > LULL
     }
@@ -433,22 +375,6 @@ fn holds_hints(trace: &Trace, position: u64) -> bool {
     !held.is_empty()
 }
 
-/// Whether an event answers the key list of an anti-entropy exchange without sending any version. A beat for it would show the
-/// lowest level of the Merkle trees a second time.
-fn only_asks_for_keys(trace: &Trace, event: &Event) -> bool {
-    let comparison = |id: MessageId| {
-        if let Message::Merkle { comparison, .. } = &trace.message(id).envelope.message {
-            Some(comparison)
-        } else {
-            None
-        }
-    };
-    let asks =
-        |id| matches!(comparison(id), Some(Comparison::Versions { versions, .. }) if versions.is_empty());
-    matches!(message_of(event).and_then(comparison), Some(Comparison::Keys { .. }))
-        && event.sent.iter().copied().any(asks)
-}
-
 /// The request that an event belongs to.
 pub(super) fn request_of(trace: &Trace, event: &Event) -> Option<RequestId> {
     let request = match event.what {
@@ -466,11 +392,4 @@ pub(super) fn request_of(trace: &Trace, event: &Event) -> Option<RequestId> {
         What::Woke(..) => None,
     };
     event.answers.last().map(|(answered, _)| *answered).or(request)
-}
-
-/// Whether an event is the loss of a message of the repair that `subject` shows another exchange of.
-fn breaks_off_same_repair(trace: &Trace, event: &Event, subject: Subject) -> bool {
-    let (Subject::Exchange(shown), What::Lost(id, _)) = (subject, &event.what) else { return false };
-    Exchange::root_of(trace, *id)
-        .is_some_and(|root| trace.message(root).sent_at == trace.message(shown).sent_at)
 }

@@ -34,7 +34,7 @@ pub struct Scene<'a> {
     /// In a comparison whose runs differ only in timing, the periods that both sequence diagrams draw to the same time scale.
     /// Otherwise empty.
     pub(crate) periods: &'a [Period],
-    /// The other side of a comparison, with which the charts share their axes.
+    /// The other side of a comparison, with which the charts and the bars share their axes.
     pub(crate) opposite: Option<&'a View<'a>>,
     pub(crate) gesture: Option<Gesture>,
     /// Further keys to draw on the ring. See [`Scene::with_keys`].
@@ -67,7 +67,9 @@ impl Story {
     /// key and request. This is separate from [`Story::show`], which is generic and so is compiled once for each caller.
     fn focus(&self, view: &View<'_>, exact: bool) -> (Beat, bool, Selection) {
         let mut beat = self.at(view.position);
-
+        if beat.is_outshone && !exact {
+            beat.subject = Subject::Workload;
+        }
         if exact
             && beat.position != view.position
             && let Some(event) = view.trace().event(view.position)

@@ -37,6 +37,7 @@ impl Scene<'_> {
         match self.beat.subject {
             _ if self.phase.is_some_and(|(_, phase)| phase != Phase::Answer) => home,
             _ if stop.is_some_and(|stop| has_task(stop, |way| matches!(way, Way::Select(_)))) => home,
+            _ if self.beat.is_live() => home,
             _ if self.loss_in_headline().is_some() => StageView::RING,
             _ if self.untold_loss().is_some() => StageView::VERSIONS,
             // Of the views for these subjects, only the ring says that a change waits.

@@ -10,7 +10,7 @@ use crate::facts::wiped::Wipe;
 use crate::facts::{is_uneventful, wait};
 use crate::narration::markdown::Styled;
 use crate::narration::narrate::{self, Sentence};
-use crate::narration::{label, text, wording};
+use crate::narration::{label, text, traffic, wording};
 use crate::story::path::{self, Phase};
 use crate::story::violation::Violation;
 use crate::story::{Gesture, Scene, Subject, conclusions, handoffs, opening, requests, stop_at};
@@ -230,10 +230,14 @@ impl Scene<'_> {
             Subject::Suspicion(_) => gossip::caption_of_subject(self),
             Subject::Recovery(_) => self.tiding_of_beat().map(|tiding| tiding.caption(&self.view)),
             Subject::Rebalance(_) => rebalancing::caption(self),
-            Subject::Workload if self.view.snapshot.loads > 0 => {
-                Some(Sentence::new("A workload is running.", "Its requests are shown in fast forward."))
+            // Numbers that change in every frame can be neither read nor spoken.
+            Subject::Workload if self.is_in_motion && then.recording.is_under_load(self.view.position) => {
+                Some(Sentence::new(traffic::RUNNING, ""))
             }
-            Subject::Workload => Some(Sentence::new("The workload has sent all its requests.", "")),
+            Subject::Workload if self.view.selection.quiz => {
+                Some(Sentence::new("A workload has sent requests.", ""))
+            }
+            Subject::Workload => Some(traffic::caption(&self.view)),
             Subject::Cluster if self.is_about_placement() || is_uneventful(self.view.recording) => {
                 placement_caption(&self.view).or_else(|| rebalancing::of_raised_n(self))
             }

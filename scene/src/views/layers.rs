@@ -4,8 +4,10 @@
 
 use super::StageView;
 use super::callouts::{self, Placed};
+use super::common::traffic;
 use crate::Size;
 use crate::draw::canvas::{Canvas, Layer};
+use crate::draw::geometry::Rect;
 use crate::draw::mark::Mark;
 use crate::draw::needs::Part;
 use crate::narration::text;
@@ -28,6 +30,9 @@ impl StageView {
     /// The lowest layer, which changes only with the ring and the state of its nodes.
     #[must_use]
     pub fn base(self, scene: &Scene<'_>, size: Size) -> Vec<Mark> {
+        if self.has_only_traffic(scene) {
+            return Vec::new();
+        }
         let mut canvas = scene.presentation.canvas(self.inner(scene, size));
         (self.0.base)(scene, &mut canvas);
         canvas.into_layer().marks
@@ -42,7 +47,7 @@ impl StageView {
     /// The top layer, which has the callouts and changes in every frame.
     #[must_use]
     pub fn moving(self, scene: &Scene<'_>, size: Size) -> Layer {
-        if self.0.moving.is_none() && callouts::wanted(scene).is_empty() {
+        if self.0.moving.is_none() && callouts::wanted(scene).is_empty() || self.has_only_traffic(scene) {
             return Layer::default();
         }
         let cached = scene.story.stills.find(&self.stamp(scene, size));
@@ -63,6 +68,11 @@ impl StageView {
     }
 
     fn draw_still(self, scene: &Scene<'_>, size: Size) -> Canvas {
+        if self.has_only_traffic(scene) {
+            let mut canvas = scene.presentation.canvas(size);
+            traffic::draw(scene, Rect::new(size.centre(), size).padded(-traffic::INSET, 0.0), &mut canvas);
+            return canvas;
+        }
         let mut canvas = scene.presentation.canvas(self.inner(scene, size));
         let mut presentation = scene.presentation;
         if self.has_names_in_panel(scene, size) {

@@ -112,6 +112,8 @@ struct Row {
     omitted_requests: fn(&Scene<'_>, Size) -> usize,
     /// The panel, which takes the place of the table below the picture; `None` if the view has none.
     panel: Option<panels::Panelled>,
+    /// Whether the view has a panel with the count of a workload.
+    counts_traffic: bool,
     /// What can go into a table of this width below the picture, besides the names of the nodes.
     below: fn(&Scene<'_>, f64) -> Vec<below::Entry>,
     /// The height that is worth trying for a picture of this size before these parts go below it.
@@ -156,6 +158,7 @@ impl Row {
         omitted: |_, _| Vec::new(),
         omitted_requests: |_, _| 0,
         panel: None,
+        counts_traffic: false,
         below: |_, _| Vec::new(),
         roomy: |_, _, _| 0.0,
     };
@@ -282,6 +285,10 @@ impl StageView {
         (self.0.has_tab)(setup)
     }
 
+    pub(crate) const fn counts_traffic(self) -> bool {
+        self.0.counts_traffic
+    }
+
     pub(crate) const fn boards(self) -> Option<&'static Boards> {
         self.0.boards.as_ref()
     }
@@ -401,7 +408,12 @@ impl StageView {
     pub fn describe(self, scene: &Scene<'_>) -> Vec<String> {
         let callouts =
             callouts::wanted(scene).into_iter().map(|(_, callout)| callouts::describe(&scene.view, callout));
-        (self.0.describe)(scene).into_iter().chain(callouts).collect()
+        let own = if self.has_only_traffic(scene) {
+            common::traffic::describe(&scene.view)
+        } else {
+            (self.0.describe)(scene)
+        };
+        own.into_iter().chain(callouts).collect()
     }
 
     /// The caption and the text alternative as one text, for the title of an SVG file.

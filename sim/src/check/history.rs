@@ -47,10 +47,18 @@ pub(super) struct Superseded {
 
 /// The writes that a get must not miss, indexed so that a missed one is found without checking each.
 #[derive(Debug, Default)]
-struct Dues<'a> {
-    by_write: BTreeMap<WriteId, Due<'a>>,
+pub(super) struct Dues {
+    by_write: BTreeMap<WriteId, DueEntry>,
     /// Replaces `by_write` under last-write-wins. Keyed by the position at which the write was acknowledged.
-    by_end: BTreeMap<(u64, WriteId), Due<'a>>,
+    by_end: BTreeMap<(u64, WriteId), DueEntry>,
+}
+
+/// A [`Due`] that does not borrow the trace, so that it can be kept while the run grows.
+#[derive(Clone, Copy, Debug)]
+struct DueEntry {
+    write: RequestId,
+    by: RequestId,
+    since: u64,
 }
 
 /// A get that has ended, with its result.
@@ -91,9 +99,19 @@ impl<'a> History<'a> {
     /// A history of only the given `ops`, all of which had begun by `position`. If `ops` has no delete, the trace is not searched
     /// for collected tombstones, so `ops` must include all deletes of the keys that the caller asks about.
     pub(super) fn of_some(setup: &'a Setup, trace: &'a Trace, position: u64, ops: Vec<&'a Op>) -> Self {
-        let mut collected: BTreeMap<&Key, BTreeMap<RequestId, (u64, &Op)>> = BTreeMap::new();
         let searched = if ops.iter().any(|op| op.kind == OpKind::Delete) { position } else { 0 };
-        for (at, key, versions) in collections_in(trace, searched) {
+        Self { ops, ..Self::of_notes(setup, trace, position, &mut notes_until(trace, searched)) }
+    }
+
+    /// A history that lists no operations, and knows the collected tombstones among these notes, each with its position.
+    pub(super) fn of_notes(
+        setup: &'a Setup,
+        trace: &'a Trace,
+        position: u64,
+        notes: &mut dyn Iterator<Item = (u64, &'a Note)>,
+    ) -> Self {
+        let mut collected: BTreeMap<&Key, BTreeMap<RequestId, (u64, &Op)>> = BTreeMap::new();
+        for (at, key, versions) in notes.filter_map(collection) {
             let deletes = versions.versions().iter().filter_map(|version| trace.op(version.request));
             for delete in deletes {
                 collected.entry(key).or_default().entry(delete.request).or_insert((at, delete));
@@ -104,7 +122,7 @@ impl<'a> History<'a> {
         } else {
             Clocks::default()
         };
-        Self { setup, position, ops, trace, clocks, reads_only_needed: false, collected }
+        Self { setup, position, ops: Vec::new(), trace, clocks, reads_only_needed: false, collected }
     }
 
     /// The end of an operation, if it had ended by this history's position.
@@ -167,7 +185,8 @@ impl<'a> History<'a> {
 
     /// Whether `later` saw `earlier` or, under last-write-wins, began after `earlier` was acknowledged. Both must be on one key.
     pub(super) fn supersedes(&self, later: &Op, earlier: &Op) -> bool {
-        self.is_superseded(earlier, &self.superseded_by(std::iter::once(later)))
+        self.saw(later, earlier)
+            || self.is_last_write_wins() && self.acknowledged_at(earlier) < later.start_at
     }
 
     /// Whether the context that `op` carried covers `write`.
@@ -189,6 +208,11 @@ impl<'a> History<'a> {
     /// Whether some node has garbage-collected the tombstone of this delete. If so, the tombstone's absence is not data loss.
     pub(super) fn is_collected(&self, delete: &Op) -> bool {
         self.collected.get(&delete.key).is_some_and(|deletes| deletes.contains_key(&delete.request))
+    }
+
+    /// The deletes of a key whose tombstones have been collected.
+    pub(super) fn collected_deletes(&self, key: &Key) -> impl Iterator<Item = &'a Op> {
+        self.collected.get(key).into_iter().flat_map(BTreeMap::values).map(|(_, delete)| *delete)
     }
 
     /// The deletes that a get counts as having returned, although their tombstones had been collected. No node can return a
@@ -245,31 +269,37 @@ impl<'a> History<'a> {
         first
     }
 
-    fn add_due(&self, dues: &mut Dues<'a>, due: Due<'a>) {
+    pub(super) fn add_due(&self, dues: &mut Dues, due: Due<'a>) {
         let Some(write) = self.write(due.write) else { return };
+        let entry = DueEntry { write: due.write.request, by: due.by.request, since: due.since };
         if self.is_last_write_wins() {
-            dues.by_end.entry((self.acknowledged_at(due.write), write)).or_insert(due);
+            dues.by_end.entry((self.acknowledged_at(due.write), write)).or_insert(entry);
         } else {
-            dues.by_write.entry(write).or_insert(due);
+            dues.by_write.entry(write).or_insert(entry);
         }
     }
 
     /// A write among `dues` that `get` missed: the get returned neither that write nor one that supersedes it. Writes that became
     /// due early are preferred. Under last-write-wins, returning a concurrent write with a higher timestamp is not a miss.
-    fn missing(&self, dues: &Dues<'a>, get: Get<'a>) -> Option<Due<'a>> {
+    /// `dues` may have writes that became due after the get began.
+    pub(super) fn missing(&self, dues: &Dues, get: Get<'a>) -> Option<Due<'a>> {
         let implied_deletes: Vec<&Op> = self.implied_deletes(get).collect();
         let mut returned = BTreeSet::new();
         returned.extend(get.versions().iter().map(|version| version.request));
         returned.extend(implied_deletes.iter().map(|delete| delete.request));
         let answer = || self.returned(get).chain(implied_deletes.iter().copied());
-        let superseded = self.superseded_by(answer());
-        let missed = |due: &&Due<'a>| !returned.contains::<RequestId>(&due.write.request);
-        let unseen = superseded.seen.outside(&dues.by_write).filter_map(|mut dues| dues.find(missed));
-        let late = dues.by_end.range((superseded.began, WriteId::FIRST)..).map(|(_, due)| due);
-        let late = late.filter(missed).find(|due| {
-            !self.is_superseded(due.write, &superseded) && !answer().any(|write| self.wins(write, due.write))
-        });
-        unseen.chain(late).min_by_key(|due| due.since).copied()
+        let missed = |due: &DueEntry| {
+            let DueEntry { write, by, since } = *due;
+            let is_missed = since < get.op.start_at && !returned.contains(&write);
+            is_missed.then(|| Some(Due { write: self.trace.op(write)?, by: self.trace.op(by)?, since }))?
+        };
+        if self.is_last_write_wins() {
+            let began = answer().map(|write| write.start_at).max().unwrap_or(0);
+            let mut late = dues.by_end.range((began, WriteId::FIRST)..).filter_map(|(_, due)| missed(due));
+            return late.find(|due| !answer().any(|write| self.replaces(write, due.write)));
+        }
+        let seen = self.superseded_by(answer()).seen;
+        seen.outside(&dues.by_write).filter_map(|mut dues| dues.find_map(missed)).min_by_key(|due| due.since)
     }
 }
 
@@ -282,14 +312,12 @@ impl<'a> Get<'a> {
 
 /// Every garbage collection of a tombstone up to `evidence.position`, as its position, the key and the collected versions.
 pub(super) fn collections(evidence: Evidence<'_>) -> impl Iterator<Item = (u64, &Key, &Siblings)> {
-    collections_in(evidence.trace, evidence.position)
+    notes_until(evidence.trace, evidence.position).filter_map(collection)
 }
 
-fn collections_in(trace: &Trace, position: u64) -> impl Iterator<Item = (u64, &Key, &Siblings)> {
-    notes_until(trace, position).filter_map(|(position, note)| {
-        let Note::Collected { key, versions } = note else { return None };
-        Some((position, key, versions))
-    })
+const fn collection((position, note): (u64, &Note)) -> Option<(u64, &Key, &Siblings)> {
+    let Note::Collected { key, versions } = note else { return None };
+    Some((position, key, versions))
 }
 
 /// Groups items by `key`. Each group keeps its items in their original order.

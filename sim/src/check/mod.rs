@@ -35,6 +35,7 @@ mod staleness;
 mod story;
 mod threats;
 mod timestamps;
+pub(crate) mod traffic;
 mod unique_dots;
 mod verdict;
 pub(crate) mod warnings;

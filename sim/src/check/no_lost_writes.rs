@@ -10,10 +10,10 @@ use crate::history::snapshot::{LostWrite, NodeSnapshot, NodeState, Snapshot, is_
 use crate::history::trace::{Op, OpEnd};
 use crate::model::claim::Claim;
 use crate::support::plural::count;
-use ringside_core::order::by_number;
+use ringside_core::order::{by_number, inserted};
 use ringside_core::version::Rules;
 use ringside_core::{Key, NodeId, RequestId, Siblings};
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 /// An acknowledged write that is lost.
 pub(super) struct Lost<'a> {
@@ -28,13 +28,33 @@ pub(super) struct Lost<'a> {
 impl Lost<'_> {
     /// The versions of the write's key that were left on all disks when the write was found missing, merged.
     pub(super) fn remains(&self, snapshot: &Snapshot) -> Siblings {
-        self.earlier.map(|lost| lost.remains.clone()).unwrap_or_else(|| {
-            let mut merged = Siblings::new();
-            for (.., versions) in snapshot.copies(&self.op.key) {
-                Rules::of(&snapshot.config).merge(&mut merged, versions);
-            }
-            merged
-        })
+        self.earlier.map_or_else(|| remains(snapshot, &self.op.key), |lost| lost.remains.clone())
+    }
+}
+
+/// The versions of a key on all disks, merged.
+pub(super) fn remains(snapshot: &Snapshot, key: &Key) -> Siblings {
+    let mut merged = Siblings::new();
+    for (.., versions) in snapshot.copies(key) {
+        Rules::of(&snapshot.config).merge(&mut merged, versions);
+    }
+    merged
+}
+
+/// The writes of one key that are on some disk. A delete whose tombstone was collected counts, too.
+pub(super) struct Kept<'a>(BTreeMap<RequestId, &'a Op>);
+
+impl<'a> Kept<'a> {
+    pub(super) fn of(history: &History<'a>, snapshot: &Snapshot, key: &Key) -> Self {
+        let versions = snapshot.copies(key).flat_map(|(.., kept)| kept.versions());
+        let writes =
+            versions.filter_map(|version| history.writer(version)).chain(history.collected_deletes(key));
+        Self(inserted(writes.map(|write| (write.request, write))))
+    }
+
+    /// Whether `write` is among them, or one that supersedes it.
+    pub(super) fn covers(&self, history: &History<'_>, write: &Op) -> bool {
+        self.0.contains_key(&write.request) || self.0.values().any(|kept| history.supersedes(kept, write))
     }
 }
 

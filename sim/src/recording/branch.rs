@@ -4,6 +4,7 @@ use super::room::Room;
 use super::{Placed, Recording};
 use crate::history::staleness::Diagnoses;
 use crate::model::act::Act;
+use crate::support::derived::Derived;
 use crate::world::World;
 use ringside_core::Time;
 use std::sync::Arc;
@@ -93,6 +94,7 @@ impl Recording {
             head: World::clone(head),
             finished: false,
             diagnoses: Diagnoses::default(),
+            derived: Derived::default(),
         };
         (recording.head.now() <= recording.end_at()).then_some(recording)
     }

@@ -104,6 +104,9 @@ impl Recording {
             pending.extend(self.begun_by(event));
         }
         twin.run_as_far_as(self, *story.end(), &mut pending)?;
+        if self.load_period(*story.end()).is_some_and(|period| !period.covers(*story.end())) {
+            twin.run_while(|run| run.is_under_load(run.len()))?;
+        }
         Ok(twin)
     }
 
@@ -298,18 +301,29 @@ impl Twin {
             }
             return Ok(());
         }
-        self.await_ended(pending, position - 1)?;
-        self.await_repair(original, position)?;
+        if matches!(act, Act::Operation(_)) || !original.is_under_load(position - 1) {
+            self.await_ended(pending, position - 1)?;
+            self.await_repair(original, position)?;
+        }
         let is_picked = original.is_picked(position);
         if let Act::Operation(request) = &mut act
             && is_picked
         {
             self.pick_again(original, position, request)?;
         }
+        let keeps_time = self.keeps_time();
         self.act(position, self.time(at), original.simultaneous(position - 1, at), act)?;
         self.run.mark_picked(is_picked.then(|| self.run.acts.len() - 1));
-        self.anchor = (at, self.run.head.now());
+        if !keeps_time {
+            self.anchor = (at, self.run.head.now());
+        }
         Ok(())
+    }
+
+    /// Whether later steps keep their times, however long a request takes. A workload does not wait for other requests, so its
+    /// faults must not either: they would hit other requests than in the original.
+    fn keeps_time(&self) -> bool {
+        self.run.is_under_load(self.run.len())
     }
 
     /// If this run has another ring than the original, picks a new coordinator for the request at `position` of the original.
@@ -393,7 +407,7 @@ impl Twin {
             let ends = op.end.as_ref().map(|end| end.at).zip(end(&self.run)).ok_or_else(unanswered)?;
             last = Some(last.map_or(ends, |last| (last.0.max(ends.0), last.1.max(ends.1))));
         }
-        self.anchor = last.unwrap_or(self.anchor);
+        self.anchor = last.filter(|_| !self.keeps_time()).unwrap_or(self.anchor);
         Ok(())
     }
 

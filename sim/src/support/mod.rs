@@ -3,11 +3,13 @@
 
 pub mod clock;
 pub mod delay;
+pub(crate) mod derived;
 pub(crate) mod growing;
 pub(crate) mod lists;
 pub mod names;
 pub mod plural;
 pub(crate) mod ratio;
 pub mod rng;
+pub(crate) mod sorted;
 pub(crate) mod spelling;
 pub(crate) mod zipf;

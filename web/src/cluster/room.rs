@@ -72,9 +72,6 @@ impl Cluster {
     ) -> Result<Option<f64>, String> {
         self.give_height();
         self.shown(view)?;
-        if !Extent::suits(self.session.recording()) {
-            return Ok(None);
-        }
         if let Some(comparison) = self.session.comparison() {
             let asked = Self::views(view)?[0];
             let compared = PairExtent::of_story(
@@ -85,9 +82,12 @@ impl Cluster {
                 usual,
                 width,
             );
-            let size = compared.as_ref().map_or(usual, PairExtent::size);
+            let Some(size) = compared.as_ref().map(PairExtent::size) else { return Ok(None) };
             self.chosen = Some(Chosen { size, panes: self.panes(size, view), compared });
             return Ok((size != usual).then_some(size.height));
+        }
+        if !Extent::suits(self.session.recording()) {
+            return self.choose_height_of_traffic(Size { width, ..usual }, view);
         }
         let runs = self.runs()?;
         let mut panes = self.panes(usual, view);
@@ -113,6 +113,23 @@ impl Cluster {
         let size = if has_grown { Size { width, height: top } } else { usual };
         self.chosen = Some(Chosen { size, panes, compared: None });
         Ok(has_grown.then_some(top))
+    }
+
+    /// As [`Cluster::choose_height`] for a long story, which grows only to make room for the count of a workload.
+    fn choose_height_of_traffic(&mut self, least: Size, view: Option<&str>) -> Result<Option<f64>, String> {
+        let below_labels = Size { height: least.height - TOP, ..least };
+        let extent = Extent::of_traffic(
+            self.session.recording(),
+            self.presented(),
+            Self::views(view)?[0],
+            below_labels,
+        );
+        let Some(grown) = extent.as_ref().and_then(Extent::grown).filter(|_| view != Some("both")) else {
+            return Ok(None);
+        };
+        let size = Size { height: grown.height + TOP, ..grown };
+        self.chosen = Some(Chosen { size, panes: vec![Pane { top: 0.0, size, extent }], compared: None });
+        Ok(Some(size.height))
     }
 
     /// The longest caption of a small story, so that a player can keep room for it. Empty for any other story.

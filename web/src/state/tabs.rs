@@ -37,20 +37,17 @@ pub(crate) enum ClusterTab {
     /// The properties and their verdicts.
     #[default]
     Claims,
-    /// How long requests take and how fresh gets are.
-    Charts,
 }
 
 impl ClusterTab {
     /// All of them, in the order of the list.
-    pub(crate) const ALL: [Self; 3] = [Self::Members, Self::Claims, Self::Charts];
+    pub(crate) const ALL: [Self; 2] = [Self::Members, Self::Claims];
 
     /// Its name on the page.
     pub(crate) const fn name(self) -> &'static str {
         match self {
             Self::Members => "Members",
             Self::Claims => "Properties",
-            Self::Charts => "Charts",
         }
     }
 }

@@ -177,8 +177,9 @@ fn choose(visit: &mut Visit, name: &str, value: &str) -> Option<()> {
         "context" => visit.sender.is_blind = !on,
         "step" => ui.unit = Unit::named(value)?,
         "tab" => ui.tab = named(Tab::ALL, Tab::name, value)?,
-        // Visits saved by earlier releases may name `Claims`, `Merkle` or `Versions` as a tab of the inspector.
+        // Visits saved by earlier releases may name `Claims`, `Charts`, `Merkle` or `Versions` as a tab of the inspector.
         "cluster" if value == "Claims" => ui.cluster = ClusterTab::Claims,
+        "cluster" if value == "Charts" => visit.view = visit.view.or(Some(StageView::CHARTS)),
         "cluster" if matches!(value, "Merkle" | "Versions") => visit.view = StageView::named(value),
         "cluster" => ui.cluster = named(ClusterTab::ALL, ClusterTab::name, value)?,
         "panel" => ui.panel = Some(named(Panel::ALL, Panel::name, value)?),

@@ -166,7 +166,9 @@ impl Playback {
             && self.run_on(run, AT_ONCE)
         {}
         let here = run.position();
-        let to = outcome.position(run.recording()).map_or(here, |to| to.max(here));
+        // A workload that is too long to jump over is counted as far as it is simulated.
+        let partly = matches!(outcome, Outcome::Served { .. }).then(|| run.recording().len());
+        let to = outcome.position(run.recording()).or(partly).map_or(here, |to| to.max(here));
         let at = outcome.time(run.recording(), to);
         let stop = run.stop_on_the_way(at.as_micros() as f64).filter(|_| at > run.time());
         if let Some((number, spot)) = stop {

@@ -2,7 +2,6 @@
 
 use super::Request;
 use super::drawing::{Drawn, run_until};
-use crate::Size;
 use crate::compare::Pair;
 use crate::figure::frame::Frame;
 use crate::figure::still::{Framed, Sizing};
@@ -10,6 +9,7 @@ use crate::figure::{Cuts, END, Extent};
 use crate::narration::markdown::Styled;
 use crate::narration::text;
 use crate::views::StageView;
+use crate::{Size, View};
 use ringside_core::Time;
 use ringside_sim::look::Look;
 use ringside_sim::warnings::differences;
@@ -40,6 +40,7 @@ impl Request {
             Ok(omission
                 .into_iter()
                 .chain(self.unfinished(view.recording))
+                .chain(self.uncounted(view))
                 .chain(late)
                 .chain(english)
                 .chain(differences(view.recording, view.snapshot))
@@ -101,6 +102,18 @@ impl Request {
             "the figure has only the first {simulated} of the story. {}",
             recording.periodic_advice()?
         ))
+    }
+
+    /// The warning for a workload that is too long to count, unless the author has chosen the moment.
+    fn uncounted(&self, view: &View<'_>) -> Option<String> {
+        let recording = view.recording;
+        let is_own_moment = self.at.is_some() || self.step.is_some();
+        let is_cut = recording.load_period(view.position)?.ends.is_none() && !recording.story_is_over();
+        let remedy = if self.versus.is_some() { "shorten it" } else { "shorten it, or use at=end" };
+        (is_cut && !is_own_moment).then(|| {
+            let counted = text::counted(view.begun().len(), "request");
+            format!("the figure has only the first {counted}, since the workload is long; {remedy}")
+        })
     }
 
     /// The warning about English labels that remain in a `bare` figure whose file names another language.

@@ -1,6 +1,7 @@
 //! Returns to an exchange or a transfer that goes on after the story has turned to something else.
 
-use super::{Reader, only_asks_for_keys};
+use super::Reader;
+use super::episodes::only_asks_for_keys;
 use crate::facts::exchange::Exchange;
 use crate::story::Subject;
 use ringside_sim::{Event, Trace, What};

@@ -1,62 +1,109 @@
-//! The Charts view: the latency of puts and gets, measured in the run and predicted by the model.
+//! The Charts view: the count of a run's requests, and the latency of its puts and gets, measured and predicted.
 //!
-//! The chart for puts is above the chart for gets, with a legend below both. The charts stretch to the available space; a
-//! narrow one gets fewer ticks on the time axis, and a wrapped legend. The staleness curves and the table of all R and W are
-//! not part of the view, but belong to the same predictions.
+//! A wide picture has the panel of a workload beside the two latency charts. Any other has the heading and the counts above them.
+//! With little height the charts stand side by side, then the legend goes, and last the charts. The staleness curves and the table
+//! of all R and W are not part of the view, but belong to the same predictions.
 
+mod curve;
 pub mod latency;
 pub mod quorum_table;
 pub mod staleness;
 
+use super::common::row;
+use super::common::traffic::{self, INSET};
 use super::{Experiment, Row};
 use crate::Size;
 use crate::draw::canvas::Canvas;
-use crate::draw::mark::{Ink, Lettering, Mark, Point};
-use crate::facts::answer::missed;
-use crate::narration::text;
+use crate::draw::geometry::Rect;
+use crate::draw::mark::{Ink, Lettering, Point};
 use crate::story::Scene;
 use crate::views::highlight::Highlight;
-use ringside_sim::{Op, OpOutcome};
+use curve::{Chart, RequestKind};
+
+/// The least size of one chart, and the height from which the charts stand above each other.
+const LEAST_CHART: Size = Size::new(150.0, 64.0);
+const ROOMY_CHART: f64 = 90.0;
+/// The least width of a picture that has the bars beside the charts, and the share that the bars then take.
+const WIDE: f64 = 600.0;
+const SHARE_OF_BARS: f64 = 0.44;
+const GAP: f64 = 6.0;
 
 pub(super) const ROW: Row = Row {
     name: "charts",
     title: "Charts",
     highlight: Highlight::LastAnswer,
     has_tab: |_| false,
+    has_low_layout: true,
     size: Size { width: 560.0, height: 320.0 },
     empty,
     offer: |scene| empty(scene).map(|_| Experiment::Put),
     still,
+    describe: |scene| traffic::describe(&scene.view),
     ..Row::BLANK
 };
 
 fn empty(scene: &Scene<'_>) -> Option<&'static str> {
-    let measured = latency::Measured::of(&scene.view);
-    (measured.puts.is_empty() && measured.gets.is_empty())
+    let view = &scene.view;
+    let has_bars = view.recording.load_period(view.position).is_some();
+    (!has_bars && latency::measured(view).counts().ended() == 0)
         .then_some("no request has succeeded yet with these settings")
 }
 
-/// A side of a comparison is headed by its stale gets. By latency alone, the smaller quorum would simply look better.
+/// The counts come first. By latency alone, a smaller quorum would simply look better.
 fn still(scene: &Scene<'_>, canvas: &mut Canvas) {
-    const HEADING: f64 = 22.0;
     let view = &scene.view;
-    let is_answered_get = |op: &&Op| {
-        !op.kind.is_write() && op.end_by(view.position).is_some_and(|end| end.outcome == OpOutcome::Ok)
-    };
-    let gets = || view.begun().iter().filter(is_answered_get);
-    if scene.side.is_none() || gets().next().is_none() {
-        return latency::draw(view, scene.opposite, canvas);
-    }
-    let stale = gets().filter(|get| !missed(view.recording, get).is_empty()).count();
-    let words = format!("Stale gets: {} of {}", text::grouped(stale), text::grouped(gets().count()));
     let size = canvas.size();
-    canvas.comment(Mark::text(
-        Point::new(size.width / 2.0, HEADING / 2.0),
-        words,
-        Lettering::plain(14.0).bold(),
-        Ink::Text,
-    ));
-    let mut charts = canvas.part(Size { height: size.height - HEADING, ..size });
-    latency::draw(view, scene.opposite, &mut charts);
-    canvas.paste(charts, 1.0, Point::new(0.0, HEADING));
+    let whole =
+        Rect::new(size.centre(), size).padded(-INSET, if scene.side.is_some() { 0.0 } else { -INSET });
+    let charts: Vec<Chart> =
+        RequestKind::ALL.into_iter().filter_map(|kind| Chart::of(view, scene.opposite, kind)).collect();
+    if canvas.is_bare() && !charts.is_empty() {
+        return draw_charts(scene, &charts, whole, canvas);
+    }
+    let (counts, rest) = if size.width >= WIDE && view.recording.load_period(view.position).is_some() {
+        let width = whole.size.width * SHARE_OF_BARS;
+        (Size { width, ..whole.size }, whole.corner().moved(width + GAP * 3.0, 0.0))
+    } else {
+        let height = traffic::summary_height(scene, whole.size.width);
+        (Size { height, ..whole.size }, whole.corner().moved(0.0, height))
+    };
+    if charts.is_empty() || whole.bottom() - rest.y < LEAST_CHART.height {
+        return traffic::draw(scene, whole, canvas);
+    }
+    traffic::draw(scene, Rect::from_corner(whole.corner(), counts), canvas);
+    draw_charts(scene, &charts, Rect::between(rest, Point::new(whole.right(), whole.bottom())), canvas);
+}
+
+fn draw_charts(scene: &Scene<'_>, charts: &[Chart], room: Rect, canvas: &mut Canvas) {
+    let Size { width, mut height } = room.size;
+    let mut predicted = latency::prediction(&scene.view);
+    let words = match &predicted {
+        Ok(_) => "Solid: measured. Dashed: predicted via a replica, without faults.".to_owned(),
+        Err(why) => format!("Measured. No prediction: {why}"),
+    };
+    let legend = row::Row::paragraph(&words, Lettering::plain(11.0), Ink::Muted, width);
+    if height - legend.height >= ROOMY_CHART {
+        height -= legend.height;
+        let start = room.corner().moved(0.0, height + legend.height / 2.0);
+        legend.starting_at(start).into_iter().for_each(|mark| canvas.comment(mark));
+    } else {
+        // A dashed line needs its legend.
+        predicted = Ok(latency::Predicted::default());
+    }
+    let predicted = predicted.unwrap_or_default();
+    let count = charts.len() as f64;
+    let is_across = height / count < ROOMY_CHART && width / count >= LEAST_CHART.width;
+    let shown = if is_across || height / count >= LEAST_CHART.height { charts } else { &charts[..1] };
+    let cell = if is_across {
+        Size::new(width / count, height)
+    } else {
+        Size::new(width, height / shown.len() as f64)
+    };
+    let mut corner = room.corner().moved(0.0, GAP / 2.0);
+    for chart in shown {
+        let mut part = canvas.part(Size { height: cell.height - GAP, ..cell });
+        part.draw_all(chart.marks(&predicted, part.size()));
+        canvas.paste(part, 1.0, corner);
+        corner = if is_across { corner.moved(cell.width, 0.0) } else { corner.moved(0.0, cell.height) };
+    }
 }

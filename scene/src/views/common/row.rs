@@ -91,6 +91,13 @@ impl Row {
         all
     }
 
+    /// The row, scaled down if it is wider than `width`.
+    pub(crate) fn shrunk_to(mut self, width: f64) -> Self {
+        let scale = (width / self.width).min(1.0);
+        transform(&mut self.marks, scale, Point::default());
+        Self { width: self.width * scale, height: self.height * scale, ..self }
+    }
+
     /// This row, with another one below it.
     pub(crate) fn above(self, lower: Self) -> Self {
         let width = self.width.max(lower.width);

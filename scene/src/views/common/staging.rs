@@ -88,6 +88,9 @@ impl<'a> Staging<'a> {
             }
             Subject::Cluster | Subject::Suspicion(_) | Subject::Recovery(_) | Subject::Rebalance(_) => {}
         }
+        if scene.shows_traffic() {
+            return Self { request: None, follows_key: false, only_of: None, ..staging };
+        }
         if let Some(op) = staging.request.filter(|_| scene.has_durations) {
             let at_the_end =
                 Scene { view: View { position: staging.last_position(view), ..*view }, ..*scene };

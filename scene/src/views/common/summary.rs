@@ -1,6 +1,6 @@
 //! What a picture of nodes and clients shows, as text: its caption, its text alternative, and the entries of its table.
 
-use super::{beliefs, clients, part, places, values, verdict};
+use super::{beliefs, clients, part, places, traffic, values, verdict};
 use crate::View;
 use crate::facts::answer::Flaw;
 use crate::facts::client;
@@ -66,7 +66,9 @@ pub(in crate::views) fn describe(scene: &Scene<'_>) -> Vec<String> {
     let scene = &scene.back_at_request().unwrap_or(*scene);
     let view = &scene.view;
     let mut lines = Vec::new();
-    if let Some([heading, _]) = scene.headline() {
+    if scene.shows_traffic() {
+        lines.extend(traffic::describe(view));
+    } else if let Some([heading, _]) = scene.headline() {
         lines.push(format!("{heading}."));
         lines.extend(scene.harm().map(|harm| format!("{}.", harm.line(view))));
     } else {

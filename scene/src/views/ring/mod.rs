@@ -7,6 +7,7 @@
 //! - The key's *walk*: the clockwise path from the key's position to its replicas.
 //! - The *panel*: a verdict, the *tally* (a table of the replicas' responses and replies), and the cause of the request's outcome.
 //!   In place of the tally, it may have a diagram of the cluster's own [`work`], or of the [`worst_case`] for N, R and W.
+//!   Under a workload, it counts the requests.
 //! - The [`belt`] inside the band, with the unnamed keys and the ranges that such work concerns.
 //! - A *bubble* beside a node that has left a replica out of the request, with the belief that made it do so.
 //! - The clients, outside the ring. Each has a *card* with its request and the answer.
@@ -78,6 +79,7 @@ pub(super) const ROW: Row = Row {
     caption,
     describe,
     panel: Some(Panelled { contents: panel::contents, of: panel::of, is_tall: panel::is_tall }),
+    counts_traffic: true,
     below: entries,
     // A taller picture has room for the clients and the keys above and below the ring.
     roomy: |_, size, below| match below.has(Part::Requests) || below.has(Part::Keys) {

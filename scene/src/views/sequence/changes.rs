@@ -4,10 +4,11 @@
 use super::episodes::Tick;
 use super::labels::{LINE, Style};
 use crate::draw::mark::Lettering;
+use crate::narration::settings::line;
 use crate::{Size, View};
-use ringside_core::{Config, Detector, Tombstones};
-use ringside_sim::vocabulary::{SETTINGS, Setting, lasting};
-use ringside_sim::{Act, ConfigChange, What, look};
+use ringside_core::Config;
+use ringside_sim::vocabulary::SETTINGS;
+use ringside_sim::{Act, ConfigChange, What};
 
 /// The most lines in the label of a change. If more settings change, the last line counts the rest.
 const LINES: usize = 3;
@@ -70,37 +71,4 @@ impl History {
         }
         (!lines.is_empty()).then(|| Change { tick: Tick::at(*position), lines })
     }
-}
-
-/// The label line for one setting, such as `W = 1`. `None` if `change` leaves the setting alone, or the figure's
-/// author hides the label.
-fn line(view: &View<'_>, setting: &Setting, change: &ConfigChange) -> Option<String> {
-    let shown = setting.value(change)?;
-    // Look up the value as a scenario file spells it first, because the web page's wording adds a warning to some keywords.
-    let value = word(view, setting.written(change)?.trim_matches('"'))
-        .or_else(|| word(view, &shown))
-        .or_else(|| quantity(view, &setting.only(change)))
-        .unwrap_or(shown);
-    let name = word(view, setting.label).unwrap_or_else(|| setting.label.to_owned());
-    Some(view.say("{setting} = {value}", &[&name, &value]))
-        .filter(|line| !line.is_empty() && !name.is_empty())
-}
-
-/// The new value of a single changed setting that holds a duration or a limit, such as `every 5s`; `None` for other settings.
-fn quantity(view: &View<'_>, change: &ConfigChange) -> Option<String> {
-    if let Some(every) = change.anti_entropy.or(change.gossip).flatten() {
-        Some(view.say("every {time}", &[&lasting(every)]))
-    } else if let Some(Tombstones::Grace(grace)) = change.tombstones {
-        Some(view.say("for {time}", &[&lasting(grace)]))
-    } else if let Some(Detector::Timeout(limit)) = change.failure_detector {
-        Some(view.say("timeout {time}", &[&lasting(limit)]))
-    } else {
-        change.clock_limit.filter(|entries| *entries > 0).map(|entries| entries.to_string())
-    }
-}
-
-/// A setting's name or keyword as the figure's author words it. `None` for a text that authors cannot replace,
-/// such as a number or `N`.
-fn word(view: &View<'_>, english: &str) -> Option<String> {
-    look::labels().find(|label| *label == english).map(|label| view.word(label))
 }

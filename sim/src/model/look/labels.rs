@@ -89,7 +89,13 @@ const LABELS: &[&str] = &[
     "{from} to {to}: {delay}, back: {back}", "various delays", "{low} to {high}", "about {mean}", "{least} or more",
     "{one} or {other}",
     // The Charts view.
-    "Puts answered within", "Gets answered within",
+    "Puts answered within", "Gets answered within", "leaves out {requests}", "{n} earlier",
+    // The count of a workload.
+    "1 write lost", "{n} writes lost", "{n} of {all} failed", "{n} of {all} gets stale", "{n} of {all} ok",
+    "{n} ok", "{n} stale", "{n} failed", "{n} pending", "1 request a second", "{n} requests a second",
+    "1 concurrent write discarded", "{n} concurrent writes discarded",
+    "1 failed put may have taken effect", "{n} failed puts may have taken effect", "if answered", "median",
+    "link changed", "network changed", "messages held", "message fault", "clock changed",
     // The headings of the two sides of a comparison. Each shows that side's settings, unless an author replaces it.
     "{left}", "{right}",
     // Callouts that have no room.

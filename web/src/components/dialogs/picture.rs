@@ -11,7 +11,7 @@ use crate::state::{OpenDialog, UiAction, file_name};
 use ringside_player::Seek;
 
 use ringside_scene::compare::Pair;
-use ringside_scene::{StageView, svg};
+use ringside_scene::{StageView, figure, svg};
 use yew::prelude::*;
 
 /// The dialog, on the page only while it is open.
@@ -41,7 +41,7 @@ pub(crate) fn SavePicture() -> Html {
         super::views(&page).map(|view| (view.name().to_owned(), view.title().to_owned())).collect();
     let compared = page
         .session()
-        .pair(|pair| Ok((pair.marks(*picture, Pair::SIZE), Pair::SIZE, pair.alternative(*picture))));
+        .pair(|pair| Ok((figure::pair_marks(pair, *picture), Pair::SIZE, pair.alternative(*picture))));
     let drawn = compared.unwrap_or_else(|| {
         page.with_scene(|scene| {
             let (marks, size) = picture.draw(scene, picture.size())?;

@@ -1,6 +1,5 @@
 //! The inspector: tabs for the selected request, node, key or message, and for the whole cluster.
 
-pub(super) mod charts;
 mod key;
 mod members;
 mod message;
@@ -16,7 +15,6 @@ use crate::components::widgets::fold::use_fold;
 use crate::components::widgets::tabs::Tabs;
 use crate::hooks::use_page;
 use crate::state::{ClusterTab, Tab, UiAction};
-use charts::ChartsTab;
 use key::KeyTab;
 use members::MembersTab;
 use message::MessageTab;
@@ -56,7 +54,6 @@ pub(crate) fn Inspector() -> Html {
                     { match cluster {
                         ClusterTab::Members => html! { <MembersTab/> },
                         ClusterTab::Claims => html! { <Properties/> },
-                        ClusterTab::Charts => html! { <ChartsTab/> },
                     } }
                 </Tabs>
                 <FoldedAbout/>

@@ -3,6 +3,7 @@
 mod actions;
 mod availability;
 pub(super) mod bar;
+mod charts;
 mod column;
 pub(super) mod datacenters;
 mod gestures;

@@ -24,7 +24,10 @@ pub(crate) fn ViewTabs() -> Html {
     let is_folded = page.mode() == Mode::Playground && !*shows_more;
     let offered = |view: &StageView| {
         let is_common = [StageView::RING, StageView::QUORUM, StageView::SEQUENCE].contains(view);
-        *view == shown || (is_common || !is_folded) && view.has_tab(page.session().recording().setup())
+        let session = page.session();
+        let has_charts = || session.recording().load_period(session.position()).is_some();
+        let has_tab = view.has_tab(session.recording().setup()) || *view == StageView::CHARTS && has_charts();
+        *view == shown || (is_common || !is_folded) && has_tab
     };
     let views: Vec<StageView> = StageView::ALL.iter().copied().filter(offered).collect();
     let has_guarantees =

@@ -2,6 +2,7 @@
 //! alternative.
 
 use super::actions::Actions;
+use super::charts::ChartsTab;
 use super::column::Column;
 use super::gestures::{Gestures, use_gestures};
 use super::handles::Handles;
@@ -9,7 +10,6 @@ use super::nodes::Nodes;
 use super::pointer::Pointer;
 use super::{bar, datacenters, tabs};
 use crate::components::guarantees::{Guarantees, Memory};
-use crate::components::inspector::charts::ChartsTab;
 use crate::components::layout::{Width, use_width};
 use crate::components::workbench::request::sentence;
 use crate::hooks::{Page, use_page, use_picture, use_size};
@@ -74,7 +74,7 @@ fn Stage() -> Html {
                     <div class="empty"><p>{ sentence(why) }</p>{ bar::offer(&page, view) }</div>
                 } else if view == StageView::CHARTS {
                     // These charts get their prediction from the worker, and have a table of staleness.
-                    <div class="exhibit tab-panel" role="group" aria-label="Latency and staleness" tabindex="0"><ChartsTab/></div>
+                    <div class="exhibit tab-panel" role="group" aria-label="Latency and staleness" tabindex="0"><ChartsTab height={size.height}/></div>
                 } else {
                     <Canvases {size} {line} {selected} panel={if beside && has_request_path(&page) { panel.width } else { 0.0 }}/>
                 }

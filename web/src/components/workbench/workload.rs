@@ -24,8 +24,9 @@ struct Typed {
 }
 
 impl Typed {
+    /// These requests are close enough together to race, and last long enough for a few faults.
     fn new() -> Self {
-        let [rate, clients, keys, reads, lasts] = ["20", "3", "5", "50", "10"].map(str::to_owned);
+        let [rate, clients, keys, reads, lasts] = ["200", "3", "5", "50", "15"].map(str::to_owned);
         Self { rate, clients, keys, reads, zipf: String::new(), lasts }
     }
 
@@ -115,5 +116,26 @@ pub(crate) fn WorkloadForm() -> Html {
                 <button type="button" onclick={stop}>{ "Stop" }</button>
             </div>
         </form>
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use ringside_sim::scenario::{PLAYGROUND, builtin};
+    use ringside_sim::{ConfigChange, Recording, ScenarioFile};
+
+    #[test]
+    fn the_defaults_give_stale_gets_at_the_lowest_quorums() {
+        let file = ScenarioFile::parse(builtin(PLAYGROUND).unwrap()).unwrap();
+        for seed in 1..=10 {
+            let mut run = Recording::open(file.edited(|scenario| scenario.setup.seed = seed), Vec::new());
+            run.run_to_end();
+            let lowest = ConfigChange { r: Some(1), w: Some(1), ..ConfigChange::default() };
+            let acts = vec![Act::Set(lowest), Act::Workload(Typed::new().workload().unwrap())];
+            let mut run = run.branch_all(run.len(), run.ended(), acts).unwrap();
+            run.run_to_end();
+            assert!(run.traffic(run.len()).counts().stale > 0, "seed {seed}");
+        }
     }
 }

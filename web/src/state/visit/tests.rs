@@ -42,7 +42,7 @@ fn a_visit_comes_back_as_it_was() {
         UiAction::Unit(Unit::Round),
         UiAction::Value(String::new()),
         UiAction::Panel(Panel::Log),
-        UiAction::Cluster(ClusterTab::Charts),
+        UiAction::Cluster(ClusterTab::Members),
         UiAction::Select(Thing::Message(MessageId(3))),
         UiAction::Select(Thing::Request(RequestId(1))),
         UiAction::Key("tea".into()),
@@ -94,6 +94,8 @@ fn a_visit_that_names_inspector_tabs_opens_whole() {
     let usual = ClusterTab::default();
     for (view, tab, shown, cluster) in [
         ("view cluster\n", "Claims", StageView::DATACENTERS, ClusterTab::Claims),
+        ("", "Charts", StageView::CHARTS, usual),
+        ("view cluster\n", "Charts", StageView::DATACENTERS, usual),
         ("", "Merkle", StageView::MERKLE, usual),
         ("", "Versions", StageView::VERSIONS, usual),
     ] {

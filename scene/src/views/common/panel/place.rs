@@ -6,6 +6,7 @@ use crate::draw::board::Board;
 use crate::draw::geometry::{Rect, Segment};
 use crate::draw::mark::Point;
 use crate::views::common::dial::has_long_labels;
+use crate::views::common::traffic;
 use crate::{Size, View};
 
 /// The space between the panel's rule and its content, and at the picture's edges.
@@ -29,6 +30,12 @@ pub(crate) const TALL_RING: Size = Size::new(Board::TALL.size.width, Board::TALL
 const TOP: f64 = 24.0;
 /// How far above the ring's centre a panel beside it begins, so that a usual table is level with the messages.
 const ABOVE_CENTRE: f64 = 125.0;
+/// The share of the width that the count of a workload takes beside the ring, within [`TRAFFIC_WIDTHS`].
+const TRAFFIC_SHARE: f64 = 0.43;
+const TRAFFIC_WIDTHS: [f64; 2] = [240.0, 420.0];
+/// In a narrower picture, that count stands below the ring.
+pub(crate) const LEAST_WIDTH_BESIDE_TRAFFIC: f64 = 540.0;
+const LEAST_RING_ABOVE_TRAFFIC: f64 = 190.0;
 
 /// The most that a story has for its panel.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -36,6 +43,8 @@ pub(crate) enum Contents {
     Nothing,
     Verdict,
     Table,
+    /// The bars and counts of a workload.
+    Traffic,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -65,7 +74,10 @@ impl Allotment {
             (width * if has_long_labels(view) { WIDE_SHARE } else { SHARE }).clamp(WIDTHS[0], WIDTHS[1]);
         match contents {
             Contents::Nothing => None,
-            Contents::Table if width - column >= LEAST_RING.width => Some(Self::beside(size, column)),
+            Contents::Traffic => Some(Self::for_traffic(size)),
+            Contents::Table if width - column >= LEAST_RING.width => {
+                Some(Self::beside(size, column, (height / 2.0 - ABOVE_CENTRE).min(height * 0.22).max(TOP)))
+            }
             Contents::Table if height - LEAST_HEIGHT >= LEAST_RING.height => {
                 let share = (height * 0.29).max(height - TALL_RING.height);
                 // A ring has no use for more height than width.
@@ -78,9 +90,19 @@ impl Allotment {
         }
     }
 
-    fn beside(size: Size, width: f64) -> Self {
+    /// The count of a workload says more than the ring, so the ring gives way further than for a table.
+    fn for_traffic(size: Size) -> Self {
+        let Size { width, height } = size;
+        let column = (width * TRAFFIC_SHARE).clamp(TRAFFIC_WIDTHS[0], TRAFFIC_WIDTHS[1]);
+        if width >= LEAST_WIDTH_BESIDE_TRAFFIC {
+            return Self::beside(size, column, ((height - traffic::FULL_HEIGHT) / 2.0).max(TOP));
+        }
+        let panel = (height - LEAST_RING_ABOVE_TRAFFIC).min(height / 2.0);
+        Self::below(size, panel.clamp(traffic::LEAST_HEIGHT + BELOW_RULE, traffic::FULL_HEIGHT))
+    }
+
+    fn beside(size: Size, width: f64, top: f64) -> Self {
         let left = size.width - width;
-        let top = (size.height / 2.0 - ABOVE_CENTRE).min(size.height * 0.22).max(TOP);
         Self {
             place: Place::Beside,
             ring: Size::new(left, size.height),

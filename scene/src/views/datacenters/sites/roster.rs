@@ -39,7 +39,9 @@ impl SiteClient<'_> {
 pub(super) fn clients<'a>(view: &View<'a>, sites: &[Site<'a>]) -> Vec<SiteClient<'a>> {
     let site_of = |via: NodeId| sites.iter().position(|site| site.nodes.contains(&via));
     let selected = view.op().filter(|op| !op.is_of_workload() && !op.is_preloaded());
-    let requests: Vec<&Op> = selected.into_iter().chain(recent_requests(view)).collect();
+    // Under a workload the nodes show one of its keys, and an earlier answer would seem to be about that.
+    let is_current = |_: &&Op| !view.op().is_some_and(Op::is_of_workload);
+    let requests: Vec<&Op> = selected.into_iter().chain(recent_requests(view)).filter(is_current).collect();
     let planned = actions(view.recording).take(SEARCHED).filter_map(|act| {
         if let Act::Operation(operation) = act {
             Some((operation.client.as_str(), operation.via))

@@ -1,0 +1,123 @@
+//! A workload in the workbench, in a comparison and in a figure with controls.
+
+use crate::common::{Visit, caption, look, open, playground, resume_lesson, texts, total, watch, workbench};
+use ringside_core::{NodeId, Span};
+use ringside_player::{Action, Intent, Quorum, Seek, Session, Setting};
+use ringside_scene::{Selection, Shape, Size, StageView};
+use ringside_sim::challenge::Tunable;
+use ringside_sim::traffic::Counts;
+use ringside_sim::tuning::{Pick, Tune};
+use ringside_sim::{Act, Ratio, ScenarioFile, Workload};
+
+const C: NodeId = NodeId(2);
+const D: NodeId = NodeId(3);
+
+/// Starts 1,200 requests, over 12 seconds.
+fn start(session: &mut Session) {
+    let lasts = Span::from_secs(12);
+    let load = Workload { clients: 3, rate: 100, keys: 5, zipf: None, reads: Ratio::new(1, 2), lasts };
+    session.send(Action::Act(Act::Workload(load)));
+}
+
+fn play_a_second(session: &mut Session) {
+    for _ in 0..50 {
+        session.look_ahead(400);
+        session.frame(20.0);
+    }
+}
+
+fn counts_of_sides(session: &Session) -> [Counts; 2] {
+    let counts =
+        session.pair(|pair| pair.scenes().map(|it| it.view().recording.traffic(it.view().position).counts()));
+    counts.expect("it compares")
+}
+
+#[test]
+fn a_workload_plays_in_real_time_on_one_key_through_faults_and_settings() {
+    let mut session = workbench(playground());
+    start(&mut session);
+    play_a_second(&mut session);
+    let key = |session: &Session| look(session, |scene| scene.view().key().cloned());
+    let first_key = key(&session);
+    for (action, lane) in [
+        (Action::Act(Act::Crash(C)), "C down"),
+        (Action::Set(Setting::Quorum(Quorum::R, 1)), "R = 1"),
+        (Action::Act(Act::Partition(vec![vec![D]])), "partition"),
+        (Action::Act(Act::Heal), "partition"),
+        (Action::Act(Act::Restart(C)), "C down"),
+        (Action::Set(Setting::Quorum(Quorum::N, 4)), "N = 4"),
+        (Action::Join("F".to_owned(), None), "F join"),
+    ] {
+        let before = session.time();
+        session.send(action);
+        play_a_second(&mut session);
+        let passed = session.time().since(before).as_micros();
+        assert!(session.playing() && (900_000..=1_000_100).contains(&passed), "{lane}: {passed} µs");
+        assert_eq!(session.staged_view(&Selection::default()), StageView::RING, "{lane}");
+        assert!(texts(&session, StageView::RING).contains(&lane.to_owned()), "{lane}");
+        assert_eq!((key(&session), session.skipping()), (first_key.clone(), None), "{lane}");
+    }
+    assert!((4_000..5_500).contains(&total(&watch(&mut session))));
+    assert!(caption(&session).starts_with("The workload has ended. 1,201 requests"), "{}", caption(&session));
+}
+
+#[test]
+fn both_compared_sides_run_until_their_last_request_has_ended() {
+    let mut session = workbench(playground());
+    for node in [C, D] {
+        session.send(Action::Act(Act::Crash(node)));
+    }
+    start(&mut session);
+    play_a_second(&mut session);
+    session.send(Action::Compare(Some("quorum=strict".to_owned())));
+    let [sloppy, strict] = counts_of_sides(&session);
+    assert_eq!([sloppy.ended(), strict.ended()], [1_201; 2]);
+    assert!(strict.failed > 100 + sloppy.failed, "{strict:?}");
+    session.send(Seek::TowardsEnd);
+    assert_eq!(counts_of_sides(&session), [sloppy, strict]);
+}
+
+#[test]
+fn a_setting_that_changes_during_a_workload_does_not_end_its_comparison() {
+    let mut session = workbench(playground());
+    start(&mut session);
+    play_a_second(&mut session);
+    session.send(Action::Set(Setting::Quorum(Quorum::R, 1)));
+    session.send(Action::Compare(None));
+    assert_eq!(counts_of_sides(&session).map(|it| it.ended()), [1_201; 2]);
+    let sides = session.pair(|pair| pair.describe(StageView::RING)).unwrap();
+    assert!(sides[0].starts_with("R = 2, then 1:") && sides[1].starts_with("R = 1:"), "{sides:?}");
+}
+
+#[test]
+fn the_outage_of_the_article_counts_every_request_and_loses_no_write_under_any_choice() {
+    let file = ScenarioFile::parse(include_str!("../../../docs/figures/outage.toml")).unwrap();
+    let mut session = Session::open_scripted(file, Vec::new());
+    session.send(Intent::BeginTuning(Tune::parse("quorum,r,w").unwrap()));
+    session.send(Seek::Figure(None));
+    for (quorum, r, w) in
+        ["strict", "sloppy"].into_iter().flat_map(|it| (0..9).map(move |n| (it, n / 3 + 1, n % 3 + 1)))
+    {
+        let picks =
+            [(Tunable::Quorum, quorum.to_owned()), (Tunable::R, r.to_string()), (Tunable::W, w.to_string())];
+        session.send(Intent::Choose(picks.map(|(tunable, value)| Pick::Setting(tunable, value)).into()));
+        let caption = caption(&session);
+        assert!(caption.starts_with("The workload has ended. 800 requests"), "{quorum} {r} {w}: {caption}");
+        assert!(session.recording().lost_writes(&session.snapshot()).is_empty(), "{quorum} {r} {w}");
+    }
+}
+
+#[test]
+fn the_lesson_on_latency_has_its_counts_and_curves_on_a_phone_and_in_a_lecture() {
+    let mut session = open("latency-and-staleness");
+    resume_lesson(&mut session, 2);
+    for (width, height) in [(390.0, 490.0), (390.0, 340.0), (1_300.0, 240.0)] {
+        let marks = session.pair(|pair| pair.marks(pair.best_view(), Size { width, height })).unwrap();
+        for wanted in ["gets stale", "Puts answered within"] {
+            let found = marks
+                .iter()
+                .filter(|it| matches!(&it.shape, Shape::Text { text, .. } if text.ends_with(wanted)));
+            assert_eq!(found.count(), 2, "{wanted} at {width} × {height}");
+        }
+    }
+}

@@ -1,0 +1,77 @@
+//! Finds the stops of a comparison: the pairs of corresponding moments in its two runs.
+
+use super::extent::Extent;
+use ringside_core::RequestId;
+use ringside_core::order::by_number;
+use ringside_sim::lesson::Spot;
+use ringside_sim::recording::Twin;
+use ringside_sim::{Act, Op, Recording, What};
+
+/// A pair of corresponding moments, one in each of the compared runs.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Stop {
+    pub(super) spots: [Spot; 2],
+    /// The request that ends at this stop, with its id in each run.
+    pub(super) requests: Option<[RequestId; 2]>,
+}
+
+impl Stop {
+    pub(super) fn ops<'a>(&self, runs: [&'a Recording; 2]) -> Option<[&'a Op; 2]> {
+        let [left, right] = self.requests?;
+        Some([runs[0].trace().op(left)?, runs[1].trace().op(right)?])
+    }
+}
+
+pub(super) fn spot(run: &Recording, position: u64) -> Spot {
+    Spot { position, at: run.trace().time_of(position) }
+}
+
+pub(super) fn action(run: &Recording, position: u64) -> Option<&Act> {
+    if let What::Act { act, .. } = &run.trace().event(position)?.what { Some(act) } else { None }
+}
+
+pub(super) fn is_fault_or_recovery(act: &Act) -> bool {
+    act.stops().or(act.starts()).is_some()
+        || matches!(
+            act,
+            Act::Partition(_) | Act::Heal | Act::Pause(_) | Act::Resume(_) | Act::Join(_) | Act::Leave(_)
+        )
+}
+
+/// The stops of a comparison: the start, each fault, each request's answer, and the end.
+pub(super) fn stops(left: &Recording, twin: &Twin, extent: &Extent) -> Vec<Stop> {
+    let right = twin.run();
+    let acts =
+        || left.trace().acts().filter(|(position, _)| (extent.begins..=extent.ends).contains(position));
+    let outcome = |(position, event): (u64, &ringside_sim::Event)| {
+        let What::Act { act, request, .. } = &event.what else { return None };
+        if let Some(op) = request.and_then(|request| left.trace().op(request)) {
+            let ops = [op, right.trace().op_named(&op.id)?];
+            let ends = [ops[0].end_by(extent.ends)?.position, ops[1].end.as_ref()?.position];
+            return Some((ends, Some(ops.map(|op| op.request))));
+        }
+        let is_shown =
+            is_fault_or_recovery(act) && crate::story::Performed::race_until(left, position).is_none();
+        is_shown.then_some(([position, twin.action(position)?], None))
+    };
+    let mut outcomes: Vec<([u64; 2], Option<[RequestId; 2]>)> = acts().filter_map(outcome).collect();
+    by_number(&mut outcomes, |(positions, _)| positions[0]);
+    let first = acts().find_map(|(position, _)| Some([position, twin.action(position)?]));
+    let first = first.unwrap_or([extent.begins.max(1), 1]);
+    let before = |run: &Recording, position: u64| Spot {
+        position: position - 1,
+        ..spot(run, position.min(run.len()))
+    };
+    let mut stops = vec![Stop { spots: [before(left, first[0]), before(right, first[1])], requests: None }];
+    for (positions, requests) in outcomes.into_iter().chain([([extent.ends, right.len()], None)]) {
+        let last = stops[stops.len() - 1].spots;
+        // Concurrent requests may end in another order on the right.
+        let spots = [spot(left, positions[0]), spot(right, positions[1].max(last[1].position))];
+        // The counts of a workload need a last stop that is not about one request.
+        let is_for_counts = stops[stops.len() - 1].requests.is_some() && extent.load(left).is_some();
+        if requests.is_some() || spots != last || stops.len() == 1 || is_for_counts {
+            stops.push(Stop { spots, requests });
+        }
+    }
+    stops
+}

@@ -1,0 +1,55 @@
+//! A story under load. From the start of a workload until the first action after its end, the picture counts its requests.
+
+use super::{Beat, Scene, Subject};
+
+/// Where a beat stands in relation to the latest workload. A lesson's own workloads do not count, since its stops decide what
+/// is shown.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Load {
+    None,
+    /// A workload of the scenario is running, or has pending requests.
+    Scripted,
+    /// The same, for a workload that a visitor has started.
+    Live,
+    /// The last request has ended, and no action has followed.
+    Ended,
+}
+
+impl Beat {
+    /// Whether a workload is running at this beat, and the beat is not about a single request.
+    #[must_use]
+    pub const fn is_under_load(&self) -> bool {
+        matches!(self.load, Load::Scripted | Load::Live) && !matches!(self.subject, Subject::Request(_))
+    }
+
+    /// Whether the beat is [under load](Self::is_under_load) from a workload that a visitor has started.
+    #[must_use]
+    pub const fn is_live(&self) -> bool {
+        self.is_under_load() && matches!(self.load, Load::Live)
+    }
+
+    /// Whether the caption of this beat only counts a workload's requests, so that playback need not wait for its reader.
+    #[must_use]
+    pub fn only_counts(&self) -> bool {
+        self.is_under_load() && self.say.is_none() && (self.is_workload() || self.is_outshone)
+    }
+}
+
+impl Scene<'_> {
+    /// Whether the panel counts the run's requests. A single request keeps its own panel, also during a fault.
+    pub(crate) fn shows_traffic(&self) -> bool {
+        let view = &self.view;
+        let has_other_subject =
+            self.gesture.is_some() || self.has_worst_case || self.phase.is_some() || view.selection.quiz;
+        let awaits_answer =
+            || view.op().is_some_and(|op| !op.is_of_workload() && op.end_by(view.position).is_none());
+        let is_violation = self.story.shown_violation().is_some_and(|it| it.position == self.beat.position);
+        !has_other_subject
+            && (self.beat.is_workload() || self.beat.is_under_load() && !is_violation && !awaits_answer())
+    }
+
+    /// The same moment, with the count of the run's requests as its subject.
+    pub(crate) const fn about_traffic(&self) -> Self {
+        Self { beat: Beat::about(Subject::Workload, self.view.position), ..*self }
+    }
+}

@@ -1,0 +1,64 @@
+//! Follows a workload to its last answer, and keeps it the subject while the cluster does its background work.
+
+use super::{LULL, Reader};
+use crate::facts::is_manual;
+use crate::story::load::Load;
+use crate::story::{Subject, action_at};
+use ringside_core::Span;
+use ringside_sim::recording::LoadPeriod;
+use ringside_sim::{Act, Event, Recording, Trace};
+
+/// For how long a fault or a setting stays the subject during a workload. Playback may run in real time, so this is the time to
+/// read its caption.
+const ACTION_STAYS: Span = Span::from_secs(2);
+
+impl Reader {
+    /// The workload as the subject, if its last request ends in this event.
+    pub(super) fn end_of_load(&self, recording: &Recording) -> Option<Subject> {
+        (self.last.load != Load::None && self.period(recording)?.ends == Some(self.position))
+            .then_some(Subject::Workload)
+    }
+
+    /// The load at a beat at the reader's position.
+    pub(super) fn load(&self, recording: &Recording) -> Load {
+        let Some(period) = self.period(recording) else { return Load::None };
+        match period.ends.filter(|end| *end <= self.position) {
+            None if is_manual(recording, period.begins) => Load::Live,
+            None => Load::Scripted,
+            Some(end) if self.last_action <= end => Load::Ended,
+            Some(_) => Load::None,
+        }
+    }
+
+    /// Whether a beat at the reader's position is background work that no action has asked for.
+    pub(super) fn is_background(&self, trace: &Trace, subject: Subject) -> bool {
+        self.violation != Some(self.position)
+            && match subject {
+                Subject::Suspicion(_) | Subject::Recovery(_) | Subject::Handoff(_) => true,
+                Subject::Exchange(root) => action_at(trace, trace.message(root).sent_at).is_none(),
+                Subject::Cluster => action_at(trace, self.position).is_none_or(|act| *act == Act::Note),
+                Subject::Request(_) | Subject::Workload | Subject::Rebalance(_) => false,
+            }
+    }
+
+    /// Whether the subject stays, although a workload sends a request after a lull.
+    pub(super) fn outlasts_lull(&self, trace: &Trace, event: &Event) -> bool {
+        if self.last.load == Load::None {
+            return false;
+        }
+        if let Subject::Request(request) = self.last.subject {
+            return trace.op(request).is_some_and(|op| op.end_by(self.position).is_none());
+        }
+        self.last.position == self.last_action
+            && event.at.since(trace.time_of(self.last_action)) < ACTION_STAYS
+    }
+
+    pub(super) fn is_under_load(&self, event: &Event) -> bool {
+        self.last_workload_request.is_some_and(|at| event.at.since(at) < LULL)
+    }
+
+    fn period(&self, recording: &Recording) -> Option<LoadPeriod> {
+        let period = recording.load_period(self.position)?;
+        (!recording.is_of_lesson() || is_manual(recording, period.begins)).then_some(period)
+    }
+}

@@ -1,0 +1,250 @@
+//! The panel of a workload: a heading, a bar for each stretch of time with the faults beneath, the counts, and the latencies.
+//!
+//! With little room, the latencies go first, then the bars, and last the remarks on what the counts hide.
+
+mod bars;
+mod lanes;
+
+use super::panel::Heading;
+use super::row::Row;
+use crate::draw::canvas::Canvas;
+use crate::draw::geometry::Rect;
+use crate::draw::label::Label;
+use crate::draw::mark::{Anchor, Ink, Lettering, Point};
+use crate::draw::parts::left;
+use crate::facts::load::{Gravest, Schedule};
+use crate::narration::traffic::{MEDIAN, TAIL, sentences};
+use crate::narration::{label, text};
+use crate::story::Scene;
+use crate::{Size, View};
+use bars::{Axes, Fill};
+use lanes::Lanes;
+use ringside_sim::traffic::{Counts, Losses, Traffic};
+use std::sync::Arc;
+
+/// The height at which a usual panel has everything at its full size.
+pub(crate) const FULL_HEIGHT: f64 = 320.0;
+/// The height of the heading and the counts.
+pub(crate) const LEAST_HEIGHT: f64 = HEADING + COUNTS;
+/// The space at the sides of a panel that fills its picture.
+pub(crate) const INSET: f64 = 6.0;
+const HEADING: f64 = 24.0;
+const COUNTS: f64 = 20.0;
+const LINE: f64 = 15.0;
+const LATENCIES: f64 = 3.0 * LINE + GAP;
+const GAP: f64 = 4.0;
+/// The least and the greatest height of the bars.
+const BARS: [f64; 2] = [30.0, 130.0];
+/// The lines that are kept free for faults and remarks, so that the bars keep their height when the first of those appear.
+const SPARE_LINES: f64 = 3.0;
+const HEADING_SIZE: f64 = 17.0;
+const SMALL: Lettering = Lettering::plain(11.5);
+
+/// What a run has counted up to a moment.
+struct Count<'v, 'a> {
+    view: &'v View<'a>,
+    traffic: Arc<Traffic>,
+    losses: Losses,
+}
+
+/// What fits into a room. Both sides of a comparison get the same.
+struct Form {
+    /// The height of the bars, and the number of lanes beneath them.
+    bars: Option<(f64, usize)>,
+    has_rate: bool,
+    has_latencies: bool,
+}
+
+/// Draws the fullest form of the panel that fits.
+pub(crate) fn draw(scene: &Scene<'_>, room: Rect, canvas: &mut Canvas) {
+    let view = &scene.view;
+    let width = room.size.width;
+    let count = Count::of(view);
+    let sides = || [view].into_iter().chain(scene.opposite);
+    let axes = Axes::of(view, scene.opposite, room);
+    let lanes = axes.as_ref().map(|_| sides().map(|side| Lanes::of(side).len()).fold(0, usize::max));
+    let form =
+        Form::fitting(room.size.height - summary_height(scene, width), lanes, remarks_height(scene, width));
+
+    count.draw_heading(room.corner(), width, canvas);
+    let mut top = room.corner().moved(0.0, HEADING);
+    if let Some((axes, (height, lanes))) = axes.zip(form.bars) {
+        if form.has_rate {
+            count.draw_rate(top, width, canvas);
+            top.y += LINE + GAP / 2.0;
+        }
+        axes.draw_bars(&count.traffic, top.y, height, canvas);
+        top.y += height + GAP / 2.0;
+        Lanes::of(view).draw(view, &axes, top.y, lanes, canvas);
+        top.y += lanes as f64 * LINE;
+        axes.draw_times(top.y + LINE / 2.0, canvas);
+        top.y += LINE;
+    }
+    count.draw_counts(Rect::between(top, Point::new(room.right(), room.bottom())), canvas);
+    if form.has_latencies {
+        count.draw_latencies(top.moved(0.0, COUNTS + remarks_height(scene, width) + GAP), width, canvas);
+    }
+    canvas.placer().take(room);
+}
+
+/// The height of the heading, the counts and the remarks. In a room of this height, [`draw`] draws only those.
+pub(crate) fn summary_height(scene: &Scene<'_>, width: f64) -> f64 {
+    LEAST_HEIGHT + remarks_height(scene, width)
+}
+
+fn remarks_height(scene: &Scene<'_>, width: f64) -> f64 {
+    let of_side = |view: &View<'_>| Count::of(view).remarks(width).iter().map(|row| row.height + 1.0).sum();
+    [&scene.view].into_iter().chain(scene.opposite).map(of_side).fold(0.0, f64::max)
+}
+
+/// The panel's text alternative.
+pub(crate) fn describe(view: &View<'_>) -> Vec<String> {
+    [sentences(view.recording, view.snapshot), Lanes::of(view).describe(view)].concat()
+}
+
+impl Form {
+    /// `free` is the height that the heading, the counts and the `remarks` leave. `lanes` is `None` if there are no bars to draw.
+    fn fitting(free: f64, lanes: Option<usize>, remarks: f64) -> Self {
+        /// The lanes that count for more than the latencies, and those that count for more than tall bars.
+        const LANES: [usize; 2] = [2, 5];
+        let without_bars = Self { bars: None, has_rate: false, has_latencies: free >= LATENCIES };
+        let Some(lanes) = lanes else { return without_bars };
+        let needed = lanes.min(LANES[0]);
+        let mut spare = free - (BARS[0] + GAP / 2.0 + LINE + needed as f64 * LINE);
+        if spare < 0.0 {
+            return without_bars;
+        }
+        let mut take = |height: f64| {
+            let fits = height <= spare;
+            spare -= if fits { height } else { 0.0 };
+            fits
+        };
+        let has_latencies = take(LATENCIES);
+        let lanes = needed + (needed..lanes.min(LANES[1])).filter(|_| take(LINE)).count();
+        let has_rate = take(LINE + GAP / 2.0);
+        let reserved = (SPARE_LINES * LINE - lanes as f64 * LINE - remarks).max(0.0);
+        let height = (BARS[0] + spare - reserved).clamp(BARS[0], BARS[1]);
+        Self { bars: Some((height, lanes)), has_rate, has_latencies }
+    }
+}
+
+impl<'v, 'a> Count<'v, 'a> {
+    fn of(view: &'v View<'a>) -> Self {
+        Self {
+            view,
+            traffic: view.recording.traffic(view.position),
+            losses: view.recording.losses(view.snapshot),
+        }
+    }
+
+    fn draw_heading(&self, corner: Point, width: f64, canvas: &mut Canvas) {
+        let view = self.view;
+        let share = |label, part, all| view.say(label, &[&text::grouped(part), &text::grouped(all)]);
+        let gravest = Gravest::of(&self.traffic, self.losses);
+        let words = match gravest {
+            Gravest::LostWrites(lost) => view.count(lost, ["1 write lost", "{n} writes lost"]),
+            Gravest::Failures { failed, of } => share("{n} of {all} failed", failed, of),
+            Gravest::StaleGets { stale, of } => share("{n} of {all} gets stale", stale, of),
+            Gravest::Nothing { ok, of } => share("{n} of {all} ok", ok, of),
+        };
+        let is_alarm = gravest.is_alarm();
+        let words = if is_alarm { label::joined(["✕".to_owned(), words], " ") } else { words };
+        let heading = Heading { wordings: vec![words], is_alarm, cause: String::new() };
+        heading.in_one_line(HEADING_SIZE, width).draw(corner, Anchor::Start, canvas);
+    }
+
+    fn draw_rate(&self, corner: Point, width: f64, canvas: &mut Canvas) {
+        let view = self.view;
+        let Some(schedule) = Schedule::of(view.trace(), view.position) else { return };
+        let [low, high] = schedule.rates().map(|rate| rate as usize);
+        let words = if low == high {
+            view.count(high, ["1 request a second", "{n} requests a second"])
+        } else {
+            let range = view.say("{low} to {high}", &[&text::grouped(low), &text::grouped(high)]);
+            view.say("{n} requests a second", &[&range])
+        };
+        canvas.label(&Label::new(words, left(SMALL.size), Ink::Muted), corner.moved(0.0, LINE / 2.0), width);
+    }
+
+    /// Draws the legend with its numbers, and as many remarks below it as fit.
+    fn draw_counts(&self, room: Rect, canvas: &mut Canvas) {
+        if room.size.height < COUNTS - 1.0 {
+            return;
+        }
+        canvas.draw_all(self.legend(room.size.width).starting_at(room.corner().moved(0.0, COUNTS / 2.0)));
+        let mut top = room.corner().moved(0.0, COUNTS);
+        for remark in self.remarks(room.size.width) {
+            let height = remark.height;
+            if top.y + height <= room.bottom() {
+                canvas.draw_all(remark.starting_at(top.moved(0.0, height / 2.0)));
+                top.y += height + 1.0;
+            }
+        }
+    }
+
+    /// The pending requests come and go during playback, so they stand last and only take the room that is left.
+    fn legend(&self, width: f64) -> Row {
+        const SIZES: [f64; 3] = [12.5, 11.0, 10.0];
+        let Counts { ok, stale, failed, pending, .. } = self.traffic.counts();
+        let entry = |fill: Fill, label, number, size: f64| {
+            let side = size * 0.85;
+            let swatch =
+                Row::of_marks(fill.marks(Rect::square(Point::default(), side)), Size::new(side, side));
+            let words = Row::text(self.view.say_number(label, number), Lettering::plain(size), Ink::Text);
+            if words.width > 0.0 { Row::joined([swatch, words], size / 3.0) } else { Row::default() }
+        };
+        let ended = |size: f64| {
+            let kinds = [
+                (Fill::Ok, "{n} ok", ok),
+                (Fill::Stale, "{n} stale", stale),
+                (Fill::Failed, "{n} failed", failed),
+            ];
+            Row::joined(kinds.map(|(fill, label, number)| entry(fill, label, number, size)), size * 0.8)
+        };
+        let size = SIZES.into_iter().find(|size| ended(*size).width <= width).unwrap_or(SIZES[2]);
+        let all = Row::joined([ended(size), entry(Fill::Pending, "{n} pending", pending, size)], size * 0.8);
+        if pending > 0 && all.width <= width { all } else { ended(size).shrunk_to(width) }
+    }
+
+    /// What the counts hide: writes that were ok and are gone, and writes that failed and may be there.
+    fn remarks(&self, width: f64) -> Vec<Row> {
+        const DISCARDED: label::Noun = ["1 concurrent write discarded", "{n} concurrent writes discarded"];
+        const UNKNOWN: label::Noun =
+            ["1 failed put may have taken effect", "{n} failed puts may have taken effect"];
+        [(self.losses.discarded, DISCARDED), (self.traffic.unknown_puts(), UNKNOWN)]
+            .into_iter()
+            .filter(|(number, _)| *number > 0)
+            .map(|(number, noun)| Row::paragraph(&self.view.count(number, noun), SMALL, Ink::Text, width))
+            .collect()
+    }
+
+    fn draw_latencies(&self, corner: Point, width: f64, canvas: &mut Canvas) {
+        /// In a wider table, a number would stand too far from its name.
+        const WIDEST: f64 = 300.0;
+        /// The edges of the columns, as shares of the table's width.
+        const EDGES: [f64; 4] = [0.0, 0.38, 0.7, 1.0];
+        let view = self.view;
+        let mut rows = vec![([view.word("if answered"), view.word("median"), "99 %".to_owned()], Ink::Muted)];
+        for (kind, requests) in [("put", self.traffic.puts()), ("get", self.traffic.gets())] {
+            if let [Some(median), Some(tail)] =
+                [MEDIAN, TAIL].map(|rank| requests.percentile(rank).map(text::rounded))
+            {
+                rows.push(([view.word(kind), median, tail], Ink::Text));
+            }
+        }
+        if rows.len() == 1 {
+            return;
+        }
+        let edges = EDGES.map(|share| share * width.min(WIDEST));
+        for (row, (cells, ink)) in (0..).zip(rows) {
+            for (cell, column) in cells.into_iter().zip(edges.windows(2)) {
+                let at = corner.moved(column[0], LINE * (f64::from(row) + 0.5));
+                canvas.label(
+                    &Label::new(cell, left(12.0), ink).down_to(10.0),
+                    at,
+                    column[1] - column[0] - GAP,
+                );
+            }
+        }
+    }
+}

@@ -1,0 +1,159 @@
+//! The *lanes* beneath a workload's bars: a row for each fault or changed setting, with a stripe for each time that it held.
+
+use super::bars::Axes;
+use super::{LINE, SMALL};
+use crate::View;
+use crate::draw::canvas::Canvas;
+use crate::draw::geometry::Rect;
+use crate::draw::label::Label;
+use crate::draw::mark::{Ink, Point};
+use crate::draw::parts::left;
+use crate::facts::incidents::{self, Kind, Mishap};
+use crate::facts::load::Schedule;
+use crate::facts::spells::Outage;
+use crate::narration::{label, settings, text};
+use ringside_core::{NodeId, Time};
+use ringside_sim::vocabulary::SETTINGS;
+
+/// The height of a stripe, and the width of one that marks an instant.
+const STRIPE: f64 = 5.0;
+/// The space between a stripe and its label.
+const APART: f64 = 5.0;
+
+pub(super) struct Lanes(Vec<Lane>);
+
+struct Lane {
+    /// The nodes that it is about. Nodes with the same fault at the same times share a lane.
+    nodes: Vec<NodeId>,
+    words: String,
+    /// The start and the end of each stripe. One that still lasts has no end.
+    times: Vec<(Time, Option<Time>)>,
+}
+
+impl Lanes {
+    pub(super) fn of(view: &View<'_>) -> Self {
+        let schedule = Schedule::of(view.trace(), view.position);
+        let mut single: Vec<Lane> = Vec::new();
+        for incident in schedule.iter().flat_map(|it| incidents::within(view, &it.times())) {
+            let nodes = if let Kind::Node(node, _) = incident.kind { vec![node] } else { Vec::new() };
+            let words = words(view, &incident.kind);
+            match single.iter_mut().find(|lane| lane.nodes == nodes && lane.words == words) {
+                Some(lane) => lane.times.push((incident.from, incident.to)),
+                None => single.push(Lane { nodes, words, times: vec![(incident.from, incident.to)] }),
+            }
+        }
+        let mut lanes: Vec<Lane> = Vec::new();
+        for lane in single.into_iter().filter(|lane| !lane.words.is_empty()) {
+            match lanes.iter_mut().find(|known| known.words == lane.words && known.times == lane.times) {
+                Some(known) => known.nodes.extend(lane.nodes),
+                None => lanes.push(lane),
+            }
+        }
+        Self(lanes)
+    }
+
+    pub(super) const fn len(&self) -> usize {
+        self.0.len()
+    }
+
+    /// Draws at most this many `rows`. If there are more lanes, the last row has the stripes of all the rest.
+    pub(super) fn draw(mut self, view: &View<'_>, axes: &Axes, top: f64, rows: usize, canvas: &mut Canvas) {
+        if self.len() > rows {
+            let rest = self.0.split_off(rows.saturating_sub(1));
+            let words = view.say_number("and {n} more", rest.len());
+            self.0.push(Lane {
+                nodes: Vec::new(),
+                words,
+                times: rest.into_iter().flat_map(|it| it.times).collect(),
+            });
+        }
+        for (row, lane) in (0..).zip(&self.0) {
+            lane.draw(view, axes, top + LINE * (f64::from(row) + 0.5), canvas);
+        }
+    }
+
+    pub(super) fn describe(&self, view: &View<'_>) -> Vec<String> {
+        let time = |at: Time| text::rounded(at.since(Time::ZERO));
+        let when = |&(from, to): &(Time, Option<Time>)| match to {
+            None => format!("since {}", time(from)),
+            Some(to) if to == from => format!("at {}", time(from)),
+            Some(to) => format!("from {} to {}", time(from), time(to)),
+        };
+        let sentence = |lane: &Lane| {
+            format!("{}: {}.", lane.label(view), text::list(lane.times.iter().map(when).collect()))
+        };
+        self.0.iter().map(sentence).collect()
+    }
+}
+
+impl Lane {
+    fn label(&self, view: &View<'_>) -> String {
+        label::joined([label::few(view, &self.nodes), self.words.clone()], " ")
+    }
+
+    fn draw(&self, view: &View<'_>, axes: &Axes, y: f64, canvas: &mut Canvas) {
+        let stripe = |&(from, to): &(Time, Option<Time>)| {
+            let start = axes.x(from).min(axes.right - STRIPE);
+            [start, axes.x(to.unwrap_or(view.snapshot.at)).max(start + STRIPE)]
+        };
+        let stripes: Vec<[f64; 2]> = self.times.iter().map(stripe).collect();
+        let label = Label::new(self.label(view), left(SMALL.size), Ink::Text).down_to(10.0);
+        // The room beside a stripe, or within it.
+        let beside = |[from, to]: &[f64; 2]| {
+            (from - axes.left).max(axes.right - to).max(to - from - STRIPE * 2.0 - APART)
+        };
+        let text = label.within(stripes.iter().map(beside).fold(0.0, f64::max) - APART - 0.5);
+        let start = place_of_label(&stripes, text.width(), axes);
+        let gap = [start - APART, start + text.width() + APART];
+        let ink = if let [node] = self.nodes[..] { Ink::Node(node) } else { Ink::Muted };
+        let pieces = stripes.iter().flat_map(|[from, to]| [[*from, to.min(gap[0])], [from.max(gap[1]), *to]]);
+        for [from, to] in pieces.filter(|[from, to]| from < to) {
+            let rect = Rect::between(Point::new(from, y - STRIPE / 2.0), Point::new(to, y + STRIPE / 2.0));
+            canvas.draw(rect.polygon().fill(ink));
+        }
+        canvas.draw(text.at(Point::new(start, y)));
+    }
+}
+
+/// Where a label of this width begins: after a stripe, or else before one, or else in the middle of the longest, which it interrupts.
+fn place_of_label(stripes: &[[f64; 2]], width: f64, axes: &Axes) -> f64 {
+    let is_free = |start: &f64| {
+        let end = start + width;
+        axes.left <= *start
+            && end <= axes.right
+            && stripes.iter().all(|[from, to]| to < start || end + APART / 2.0 < *from)
+    };
+    let after = stripes.iter().rev().map(|[_, to]| to + APART);
+    let before = stripes.iter().map(|[from, _]| from - APART - width);
+    after.chain(before).find(is_free).unwrap_or_else(|| {
+        let longest = stripes.iter().max_by(|one, other| (one[1] - one[0]).total_cmp(&(other[1] - other[0])));
+        let Some(&[from, to]) = longest else { return axes.left };
+        // The start of the stripe stays in sight, even if the stripe is shorter than its label.
+        ((from + to - width) / 2.0).max(from + STRIPE + APART).min(axes.right - width)
+    })
+}
+
+fn words(view: &View<'_>, kind: &Kind) -> String {
+    view.word(match kind {
+        Kind::Setting(index, change) => {
+            return settings::line(view, &SETTINGS[*index], change).unwrap_or_default();
+        }
+        Kind::Partition => "partition",
+        Kind::Link => "link changed",
+        Kind::Network => "network changed",
+        Kind::Hold(_) => "messages held",
+        Kind::Messages => "message fault",
+        Kind::Node(_, mishap) => match mishap {
+            Mishap::Outage(Outage::Down) => "down",
+            Mishap::Outage(Outage::Paused) => "paused",
+            Mishap::Slow => "slow",
+            Mishap::Clock => "clock changed",
+            Mishap::Wipe => "disk wiped",
+            Mishap::OldSnapshot => "old snapshot restored",
+            Mishap::Join => "join",
+            Mishap::Leave => "leave",
+            Mishap::Removal => "removal",
+            Mishap::Replacement => "replacement",
+        },
+    })
+}

@@ -1,0 +1,281 @@
+//! The count of a workload. The picture's own text is compared with the report of `run --json` and with the checkers.
+
+use std::ops::Range;
+
+use ringside_core::Span;
+use ringside_report::Report;
+use ringside_scene::compare::{Comparison, Pair, Progress};
+use ringside_scene::text::{grouped, rounded};
+use ringside_scene::{Mark, Selection, Size, StageView, Story, View, figure};
+use ringside_sim::lesson::Spot;
+use ringside_sim::{Recording, ScenarioFile};
+use serde_json::Value as Json;
+
+use super::dice::Dice;
+use super::drawn::texts;
+use super::layout::faults;
+use super::outcomes::drawn;
+
+const OUTAGE: &str = include_str!("../../docs/figures/outage.toml");
+
+fn run(file: &str) -> Recording {
+    let file = ScenarioFile::parse(file).unwrap_or_else(|error| panic!("{error}\n{file}"));
+    let mut run = Recording::open(file, Vec::new());
+    run.run_story(u64::MAX);
+    run
+}
+
+/// A workload with faults, whose `[cluster]` has these settings.
+fn story(seed: u64, settings: &str) -> String {
+    let mut dice = Dice::new(seed);
+    let nodes = dice.pick(&[
+        "nodes = 5",
+        "nodes = 7",
+        "rf = 2, datacenters = { east = ['A', 'B', 'C'], west = ['D', 'E'] }",
+    ]);
+    let versions = dice.pick(&["dotted", "lww"]);
+    let rate = dice.pick(&[20, 100, 150]);
+    let keys = dice.pick(&[1, 5, 40]);
+    let mut steps = format!(
+        "{{ at = '1ms', workload = {{ rate = {rate}, for = '3s', keys = {keys}, clients = 3 }} }},\n"
+    );
+    let mut at = 0;
+    for _ in 0..dice.below(8) {
+        at += 20 * dice.below(20) + 10;
+        let fault = dice.pick(&[
+            "crash = '*'",
+            "crash = '*'",
+            "restart = '*'",
+            "wipe = '*'",
+            "pause = '*'",
+            "partition = [['*']]",
+            "heal = true",
+            "slow = { node = '*', factor = 20 }",
+            "skew = { node = '*', by = '300ms' }",
+            "set = { read_repair = 'off' }",
+        ]);
+        steps +=
+            &format!("{{ at = '{at}ms', {} }},\n", fault.replace('*', dice.pick(&["A", "B", "C", "D", "E"])));
+    }
+    format!(
+        "ringside = 2\nseed = {seed}\ncluster = {{ {nodes}, versions = '{versions}', {settings} }}
+         network.delay = 'exponential 8ms'\nstep = [{steps}]"
+    )
+}
+
+fn at<T>(run: &Recording, Spot { position, at }: Spot, look: impl FnOnce(&Story, &View<'_>) -> T) -> T {
+    let snapshot = &run.snapshot(position);
+    look(
+        &Story::of(run),
+        &View { recording: run, snapshot, position, now: at, selection: &Selection::default() },
+    )
+}
+
+fn compared<T>(left: &mut Recording, versus: &str, look: impl FnOnce(&Pair<'_>) -> T) -> T {
+    let comparison = Comparison::new(left, 0, Some(versus)).expect("it can be compared");
+    let progress = Progress::at(comparison.point());
+    at(left, comparison.spots(left, progress)[0], |story, view| comparison.show(story, view, progress, look))
+}
+
+/// What the report and the checker of fresh reads say of a whole run.
+struct Reported {
+    all: usize,
+    failed: usize,
+    unknown: usize,
+    stale: usize,
+    /// The kind of request, its median and its 99th percentile.
+    latencies: Vec<[String; 3]>,
+}
+
+impl Reported {
+    fn of(run: &Recording) -> Self {
+        let json: Json = serde_json::from_str(&Report::of(run).to_json()).expect("it is JSON");
+        let ops = json["ops"].as_array().expect("it has operations");
+        let latency = |kind: &str, rank: &str| {
+            let ms = json["metrics"]["latency_ms"][kind][rank].as_f64()?;
+            Some(rounded(Span::from_micros((ms * 1_000.0).round() as u64)))
+        };
+        let row = |kind: &str| Some([kind.to_owned(), latency(kind, "p50")?, latency(kind, "p99")?]);
+        Self {
+            all: ops.len(),
+            failed: ops.iter().filter(|op| op["outcome"] != "ok").count(),
+            unknown: ops.iter().filter(|op| op["outcome"] == "unknown").count(),
+            stale: run.trace().requests().iter().filter(|op| run.missed_write(op).is_some()).count(),
+            latencies: ["put", "get"].into_iter().filter_map(row).collect(),
+        }
+    }
+
+    fn assert_counts_in(&self, texts: &[&str], file: &str) {
+        for (count, kind) in
+            [(self.all - self.failed - self.stale, "ok"), (self.stale, "stale"), (self.failed, "failed")]
+        {
+            assert!(
+                texts.contains(&&*format!("{} {kind}", grouped(count))),
+                "{count} {kind}: {texts:?}\n{file}"
+            );
+        }
+    }
+
+    fn assert_all_in(&self, texts: &[&str], file: &str) {
+        self.assert_counts_in(texts, file);
+        assert_eq!(number_before(texts, " failed put"), self.unknown, "{texts:?}\n{file}");
+        for row in &self.latencies {
+            assert!(texts.windows(3).any(|three| three == row), "{row:?}: {texts:?}\n{file}");
+        }
+    }
+}
+
+/// The number with which a text begins that goes on with `words`; 0 without such a text.
+fn number_before(texts: &[&str], words: &str) -> usize {
+    texts.iter().find_map(|text| text.trim_start_matches("✕ ").split_once(words)?.0.parse().ok()).unwrap_or(0)
+}
+
+fn words(marks: &[Mark]) -> Vec<&str> {
+    texts(marks).map(|(text, _)| text).collect()
+}
+
+fn check_figure(run: &mut Recording, reported: &Reported, file: &str) {
+    let spot = figure::moment(run);
+    at(run, spot, |story, view| {
+        story.show(view, false, |scene| {
+            let draw = |width, height| {
+                scene.best_view().draw(scene, Size { width, height }).expect("it has nodes").0
+            };
+            reported.assert_counts_in(&words(&draw(320.0, 220.0)), file);
+            let marks = draw(760.0, 440.0);
+            let texts = words(&marks);
+            reported.assert_all_in(&texts, file);
+            let lost = number_before(&texts, " write");
+            assert_eq!(
+                lost + number_before(&texts, " concurrent"),
+                view.recording.lost_writes(view.snapshot).len(),
+                "{file}"
+            );
+            let [start, end] = match (lost, reported.failed, reported.stale) {
+                (0, 0, 0) => [format!("{} of", reported.all), " ok".to_owned()],
+                (0, 0, stale) => [format!("✕ {stale} of"), " gets stale".to_owned()],
+                (0, failed, _) => [format!("✕ {failed} of {}", reported.all), " failed".to_owned()],
+                _ => [format!("✕ {lost} write"), " lost".to_owned()],
+            };
+            assert!(
+                texts.iter().any(|text| text.starts_with(&start) && text.ends_with(&end)),
+                "{start}: {texts:?}"
+            );
+        });
+    });
+}
+
+fn check_pair(pair: &Pair<'_>, sides: [&Reported; 2], file: &str) {
+    let marks = pair.marks(pair.best_view(), Pair::SIZE);
+    let caption = pair.caption(pair.best_view()).whole();
+    for (side, reported) in sides.into_iter().enumerate() {
+        let own = texts(&marks).filter(|(_, at)| usize::from(at.x > Pair::SIZE.width / 2.0) == side);
+        reported.assert_all_in(&own.map(|(text, _)| text).collect::<Vec<_>>(), file);
+        let Reported { failed, all, stale, .. } = reported;
+        assert!(
+            *failed == sides[1 - side].failed || caption.contains(&format!(" {failed} of {all} failed")),
+            "{caption}"
+        );
+        assert!(*stale == sides[1 - side].stale || caption.contains(&format!(" {stale} stale")), "{caption}");
+    }
+    for (width, height) in [(960.0, 440.0), (640.0, 350.0), (760.0, 240.0), (360.0, 595.0), (390.0, 490.0)] {
+        for view in [pair.best_view(), StageView::CHARTS] {
+            let room = Size { width, height };
+            let marks = pair.marks(view, room);
+            sides.iter().for_each(|side| side.assert_counts_in(&words(&marks), file));
+            assert_eq!(faults(&marks, (room, 8.5), &[]), [""; 0], "{} at {room:?}\n{file}", view.name());
+        }
+    }
+}
+
+fn check_stories(seeds: Range<u64>) {
+    const SETTINGS: [&str; 4] = [
+        "quorum='strict', r=2, w=2",
+        "quorum='sloppy', r=2, w=2",
+        "quorum='strict', r=1, w=1",
+        "quorum='strict', r=1, w=3",
+    ];
+    let mut failed = 0;
+    let mut stale = 0;
+    for seed in seeds {
+        let [own, other] = [seed, seed + 1 + seed / 4 % 3].map(|index| SETTINGS[index as usize % 4]);
+        let file = story(seed, own);
+        let mut left = run(&file);
+        let sides = [&Reported::of(&left), &Reported::of(&run(&story(seed, other)))];
+        check_figure(&mut left, sides[0], &file);
+        compared(&mut left, &other.replace([',', '\''], ""), |pair| check_pair(pair, sides, &file));
+        failed += sides[0].failed;
+        stale += sides[0].stale;
+    }
+    assert!(failed > 0 && stale > 0, "{failed} failed, {stale} stale");
+}
+
+#[test]
+fn a_figure_and_each_compared_side_agree_with_the_report_and_the_checkers() {
+    check_stories(0..4);
+}
+
+#[test]
+#[ignore = "slow: cargo xtask test --only native"]
+fn many_figures_and_compared_sides_agree_with_the_report_and_the_checkers() {
+    check_stories(4..80);
+}
+
+#[test]
+fn a_curve_says_how_many_requests_it_leaves_out() {
+    let texts = drawn("view=charts", OUTAGE, "560x320");
+    let numbers = texts.split("leaves out ").skip(1).map(|rest| number_before(&[rest], " failed"));
+    assert_eq!(numbers.sum::<usize>(), Reported::of(&run(OUTAGE)).failed, "{texts}");
+}
+
+#[test]
+fn a_scripted_request_keeps_its_panel_until_it_has_ended() {
+    let get = "{ at = '3100ms', get = { key = 'cart', via = 'B' } },\n{ at = \"6s\"";
+    let file = OUTAGE.replacen("{ at = \"6s\"", get, 1).replace("step = [", "ring.keys.cart = 25\nstep = [");
+    for (options, is_count) in [("at=3050ms", true), ("at=4s", false), ("", false), ("at=5500ms", true)] {
+        let texts = drawn(options, &file, "760x400");
+        assert_eq!(
+            (texts.contains("0 stale"), texts.contains("cart")),
+            (is_count, !is_count),
+            "{options}: {texts}"
+        );
+    }
+}
+
+#[test]
+fn a_fault_meets_the_same_requests_on_both_sides_although_a_scripted_request_takes_longer() {
+    let put = "{ at = '1001ms', put = { key = 'cart', value = 'tea', via = 'B' } },\n{ at = \"3s\"";
+    let file = OUTAGE.replacen("{ at = \"3s\"", put, 1).replace("step = [", "ring.keys.cart = 25\nstep = [");
+    for side in compared(&mut run(&file), "w=3", |pair| pair.describe(StageView::RING)) {
+        assert!(side.contains("D down: from 3 s to 6 s."), "{side}");
+    }
+}
+
+#[test]
+fn a_join_under_load_is_counted_or_drawn_after_its_cleanup() {
+    let file = "ringside = 2\ncluster.preset = 'cassandra'\nfiller = 50
+        step = [{ at = '1ms', workload = { rate = 20, for = '10s', keys = 5 } }, { at = '2s', join = 'F' }]";
+    let texts = drawn("", file, "760x400");
+    assert!(texts.contains("200 of 200 ok") && texts.contains("F join"), "{texts}");
+    for texts in
+        [drawn("view=rebalancing", file, "760x400"), drawn("", &file.replace("'2s'", "'12s'"), "760x400")]
+    {
+        assert!(texts.contains("moved") && !texts.contains("before cleanup"), "{texts}");
+    }
+}
+
+#[test]
+#[ignore = "slow: cargo xtask test --only native"]
+fn a_comparison_beyond_its_limit_says_what_it_has_counted() {
+    let file =
+        ScenarioFile::parse("ringside = 2\nstep = [{ workload = { rate = 1000, for = '100s', keys = 50 } }]")
+            .unwrap();
+    for versus in ["read_repair=blocking", "n=5"] {
+        compared(&mut Recording::open(file.clone(), Vec::new()), versus, |pair| {
+            let [left, right] = pair.scenes().map(|scene| scene.view().begun().len());
+            assert!(left == right && left > 1_000, "{left} and {right}");
+            let lead = format!("Only the first {} requests could be compared.", grouped(left));
+            assert_eq!(pair.caption(StageView::RING).lead, lead);
+        });
+    }
+}
