@@ -247,14 +247,16 @@ impl<'a> View<'a> {
         }
     }
 
-    /// The key of the request shown. A workload keeps to one key, unless one of its requests is selected.
+    /// The request shown, unless it is merely the latest of a workload, which is another in every frame.
+    pub(crate) fn steady_op(&self) -> Option<&'a Op> {
+        self.op().filter(|op| !op.is_of_workload() || self.selection.request == Some(op.request))
+    }
+
+    /// The key of the request shown. A workload keeps to one key.
     fn key_of_request(&self) -> Option<&'a Key> {
-        let op = self.op()?;
-        if op.is_of_workload() && self.selection.request != Some(op.request) {
-            facts::load::watched_key(self.recording, op.start_at)
-        } else {
-            Some(&op.key)
-        }
+        self.steady_op()
+            .map(|op| &op.key)
+            .or_else(|| facts::load::watched_key(self.recording, self.op()?.start_at))
     }
 
     /// The key to which the scenario file gives a ring position, or else a value, if there is exactly one such key.

@@ -31,7 +31,7 @@ fn story(seed: u64, settings: &str) -> String {
     let nodes = dice.pick(&[
         "nodes = 5",
         "nodes = 7",
-        "rf = 2, datacenters = { east = ['A', 'B', 'C'], west = ['D', 'E'] }",
+        "rf = { east = 2, west = 2 }, datacenters = { east = ['A', 'B', 'C'], west = ['D', 'E'] }",
     ]);
     let versions = dice.pick(&["dotted", "lww"]);
     let rate = dice.pick(&[20, 100, 150]);
@@ -235,7 +235,7 @@ fn a_scripted_request_keeps_its_panel_until_it_has_ended() {
     for (options, is_count) in [("at=3050ms", true), ("at=4s", false), ("", false), ("at=5500ms", true)] {
         let texts = drawn(options, &file, "760x400");
         assert_eq!(
-            (texts.contains("0 stale"), texts.contains("cart")),
+            (texts.contains("0 stale"), texts.contains("get cart")),
             (is_count, !is_count),
             "{options}: {texts}"
         );

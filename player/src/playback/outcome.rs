@@ -126,7 +126,7 @@ impl Outcome {
                 "Playing until the client has its answer."
             }
             Self::Arrived(_) => "Playing until the messages have arrived.",
-            Self::Served { .. } => "Playing: the workload begins.",
+            Self::Served { .. } => "Playing until the last request has ended.",
             Self::HandedOff(_) => "Playing until the hints are delivered.",
             Self::CaughtUp { .. } => "Playing until the replicas have caught up.",
             Self::Recovered(_) => "Playing until the nodes have noticed the change.",

@@ -1,7 +1,7 @@
 //! A workload in the workbench, in a comparison and in a figure with controls.
 
 use crate::common::{Visit, caption, look, open, playground, resume_lesson, texts, total, watch, workbench};
-use ringside_core::{NodeId, Span};
+use ringside_core::{NodeId, Span, Time};
 use ringside_player::{Action, Intent, Quorum, Seek, Session, Setting};
 use ringside_scene::{Selection, Shape, Size, StageView};
 use ringside_sim::challenge::Tunable;
@@ -104,6 +104,17 @@ fn the_outage_of_the_article_counts_every_request_and_loses_no_write_under_any_c
         let caption = caption(&session);
         assert!(caption.starts_with("The workload has ended. 800 requests"), "{quorum} {r} {w}: {caption}");
         assert!(session.recording().lost_writes(&session.snapshot()).is_empty(), "{quorum} {r} {w}");
+        let traffic = session.recording().traffic(session.position());
+        let [healthy, one_down, all] =
+            [1, 3, 9].map(|end| traffic.begun_within(Time::ZERO..Time::ZERO + Span::from_secs(end)));
+        let is_as_the_article_says = match (quorum, r, w) {
+            ("strict", 2, 2) => one_down.failed == 0 && all.failed > 100 && all.stale == 0,
+            ("sloppy", 2, 2) => all.failed == 0 && all.stale > 1,
+            (_, 1, 1) => healthy.stale > 0,
+            ("strict", _, 3) => one_down.failed > 10,
+            _ => continue,
+        };
+        assert!(is_as_the_article_says, "{quorum} {r} {w}: {healthy:?} {one_down:?} {all:?}");
     }
 }
 

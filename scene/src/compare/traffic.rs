@@ -71,8 +71,8 @@ impl Counted {
         };
         let mut sentence = Sentence::new(lead, "");
         if !self.differs() {
-            let [failed, all, stale] = [counts.failed, counts.all(), counts.stale].map(grouped);
-            sentence = sentence.and(&format!("On both sides: {failed} of {all} failed, {stale} stale."));
+            let [failed, stale] = [counts.failed, counts.stale].map(grouped);
+            sentence = sentence.and(&format!("On both sides: {failed} failed, {stale} stale."));
         }
         if figures.is_empty() { sentence } else { sentence.and(&of_side(0)).and(&of_side(1)) }
     }
@@ -95,7 +95,7 @@ impl Counted {
     /// The numbers of bad outcomes that differ.
     fn outcomes(&self) -> Vec<Figures> {
         let counts = [0, 1].map(|side| self.traffic[side].counts());
-        let failed = counts.map(|it| format!("{} of {} failed", grouped(it.failed), grouped(it.all())));
+        let failed = counts.map(|it| format!("{} of {} failed", grouped(it.failed), grouped(it.ended())));
         let all = [
             Some(self.losses.map(|it| format!("{} lost", counted(it.lost, "write")))),
             (counts[0].failed != counts[1].failed).then_some(failed),

@@ -15,7 +15,7 @@ struct Sending {
     times: Range<Time>,
 }
 
-/// The gravest thing that a count has.
+/// The gravest thing that a count has. Each `of` counts only requests that have ended.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Gravest {
     LostWrites(usize),
@@ -69,11 +69,11 @@ impl Gravest {
         if losses.lost > 0 {
             Self::LostWrites(losses.lost)
         } else if counts.failed > 0 {
-            Self::Failures { failed: counts.failed, of: counts.all() }
+            Self::Failures { failed: counts.failed, of: counts.ended() }
         } else if counts.stale > 0 {
-            Self::StaleGets { stale: counts.stale, of: traffic.gets().counts().all() }
+            Self::StaleGets { stale: counts.stale, of: traffic.gets().counts().ended() }
         } else {
-            Self::Nothing { ok: counts.ok, of: counts.all() }
+            Self::Nothing { ok: counts.ok, of: counts.ended() }
         }
     }
 

@@ -104,7 +104,7 @@ impl Story {
         let mut selection = view.selection.clone();
         selection.key =
             own.filter(|_| selection.key.is_none() && !is_lesson_stop).or_else(|| view.key()).cloned();
-        selection.request = op.or_else(|| view.op()).map(|op| op.request);
+        selection.request = op.or_else(|| view.steady_op()).map(|op| op.request);
         (beat, exact, selection)
     }
 

@@ -97,8 +97,8 @@ impl StageView {
 
     /// Whether a panel has the nodes' whole names, so that a picture of this size need not.
     pub(super) fn has_names_in_panel(self, scene: &Scene<'_>, size: Size) -> bool {
-        self.has_panel(scene)
-            && !self.shows_traffic(scene)
+        self.0.panel.is_some()
+            && self.has_panel(scene)
             && self.allotment(scene, size).is_none_or(|it| it.place != Place::Line)
     }
 

@@ -170,11 +170,11 @@ impl Plot {
     fn axes(&self) -> Vec<Mark> {
         let mut marks = Vec::new();
         let mut labelled: Vec<f64> = Vec::new();
-        for percent in [100, 0, 50, 90] {
+        for percent in [90, 0, 50, 100] {
             let [from, to] = [0, self.end].map(|micros| self.point(micros, f64::from(percent) / 100.0));
+            marks.push(Mark::line(from, to).line_of(Ink::Hair, 1.0));
             if labelled.iter().all(|y| (y - from.y).abs() >= SMALL.size) {
                 labelled.push(from.y);
-                marks.push(Mark::line(from, to).line_of(Ink::Hair, 1.0));
                 marks.push(Mark::text(
                     from.moved(-6.0, 0.0),
                     format!("{percent} %"),

@@ -78,7 +78,7 @@ fn draw_charts(scene: &Scene<'_>, charts: &[Chart], room: Rect, canvas: &mut Can
     let Size { width, mut height } = room.size;
     let mut predicted = latency::prediction(&scene.view);
     let words = match &predicted {
-        Ok(_) => "Solid: measured. Dashed: predicted via a replica, without faults.".to_owned(),
+        Ok(_) => "Dashed: predicted via a replica, without faults.".to_owned(),
         Err(why) => format!("Measured. No prediction: {why}"),
     };
     let legend = row::Row::paragraph(&words, Lettering::plain(11.0), Ink::Muted, width);

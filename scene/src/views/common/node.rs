@@ -345,7 +345,7 @@ pub(crate) fn slash(Circle { centre, radius }: Circle, name_half_width: f64) -> 
 
 /// The radius of a node's disc: smaller if the node is not a replica of the current key, holds none of it, and did not get the request.
 pub(crate) fn radius(view: &View<'_>, dial: &Dial, node: NodeId) -> f64 {
-    let was_asked = |key: &Key| view.op().is_some_and(|op| op.key == *key && op.via == node);
+    let was_asked = |key: &Key| view.steady_op().is_some_and(|op| op.key == *key && op.via == node);
     let concerned = |key| view.snapshot.owners(key).contains(&node) || was_asked(key);
     let small = dial.around && !view.selection.asked && view.key().is_some_and(|key| !concerned(key));
     let holds = || {

@@ -4,6 +4,7 @@ use crate::View;
 use crate::facts::answer::counterpart;
 use crate::facts::delivery::{carried, carries_value, delivered_at};
 use crate::facts::exchange::{Exchange, exchange_of};
+use crate::facts::load::workloads;
 use crate::facts::recovery::Tiding;
 use crate::facts::transit::Stand;
 use crate::facts::{before, client};
@@ -36,6 +37,11 @@ pub(crate) struct Staging<'a> {
     pub(crate) hidden: Hidden,
     /// Whether the scene is about one key. If so, the key's walk to its replicas and the messages that carry the key are highlighted.
     pub(crate) follows_key: bool,
+    /// Whether the nodes show their values of the key. Beside the count of a workload over several keys they do not: a value is
+    /// replaced many times a second, and a copy that is marked stale would seem to contradict the count.
+    pub(crate) has_values: bool,
+    /// Whether the panel counts a workload.
+    is_count: bool,
     /// The settings that the reader of a figure may change. The clients keep their positions under all of them.
     pub(crate) tune: Tune,
     /// The keys to show in addition to the selected key.
@@ -69,6 +75,8 @@ impl<'a> Staging<'a> {
             hidden: scene.presentation.hidden,
             // While a node is being dragged, the picture is about token ranges, not about the key.
             follows_key: view.key().is_some() && !matches!(scene.gesture, Some(Gesture::Node { .. })),
+            has_values: true,
+            is_count: false,
             tune: scene.presentation.tune,
             keys: scene.keys,
             only_of: Some(scene.beat.subject)
@@ -89,7 +97,17 @@ impl<'a> Staging<'a> {
             Subject::Cluster | Subject::Suspicion(_) | Subject::Recovery(_) | Subject::Rebalance(_) => {}
         }
         if scene.shows_traffic() {
-            return Self { request: None, follows_key: false, only_of: None, ..staging };
+            let is_count =
+                !scene.presentation.bare && (!view.recording.is_of_lesson() || scene.beat.is_live());
+            let has_values = !is_count || workloads(view.recording).all(|load| load.keys == 1);
+            return Self {
+                request: None,
+                follows_key: false,
+                has_values,
+                is_count,
+                only_of: None,
+                ..staging
+            };
         }
         if let Some(op) = staging.request.filter(|_| scene.has_durations) {
             let at_the_end =
@@ -116,6 +134,8 @@ impl<'a> Staging<'a> {
             shows_distrust: false,
             hidden: Hidden::NONE,
             follows_key: view.key().is_some(),
+            has_values: true,
+            is_count: false,
             tune: Tune::default(),
             keys: &[],
             only_of: None,
@@ -144,7 +164,11 @@ impl<'a> Staging<'a> {
     }
 
     /// Whether a message is an ack or a repair message that the story does not mention. Drawing it would only puzzle the reader.
+    /// So would any message of a workload at rest.
     pub(crate) fn is_stray(&self, view: &View<'a>, id: MessageId) -> bool {
+        if self.is_count {
+            return !self.has_specks;
+        }
         let message = &view.trace().message(id).envelope.message;
         let is_awaited = || {
             let op = message.request().and_then(|request| view.trace().op(request));

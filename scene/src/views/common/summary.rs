@@ -95,7 +95,7 @@ pub(in crate::views) fn describe(scene: &Scene<'_>) -> Vec<String> {
             text::brief(key.as_str()),
             text::nodes(view, &view.snapshot.owners(key))
         ));
-        let values = values::Values::of_key(view);
+        let values = values::Values::of_key(view).filter(|_| staging.has_values);
         for (values, node) in
             values.iter().flat_map(|values| view.setup().nodes().map(move |node| (values, node)))
         {

@@ -31,7 +31,7 @@ pub(crate) const INSET: f64 = 6.0;
 const HEADING: f64 = 24.0;
 const COUNTS: f64 = 20.0;
 const LINE: f64 = 15.0;
-const LATENCIES: f64 = 3.0 * LINE + GAP;
+const LATENCIES: f64 = 3.0 * LINE + 2.0 * GAP;
 const GAP: f64 = 4.0;
 /// The least and the greatest height of the bars.
 const BARS: [f64; 2] = [30.0, 130.0];
@@ -145,6 +145,7 @@ impl<'v, 'a> Count<'v, 'a> {
             Gravest::LostWrites(lost) => view.count(lost, ["1 write lost", "{n} writes lost"]),
             Gravest::Failures { failed, of } => share("{n} of {all} failed", failed, of),
             Gravest::StaleGets { stale, of } => share("{n} of {all} gets stale", stale, of),
+            Gravest::Nothing { of: 0, .. } => view.word("No answer yet"),
             Gravest::Nothing { ok, of } => share("{n} of {all} ok", ok, of),
         };
         let is_alarm = gravest.is_alarm();

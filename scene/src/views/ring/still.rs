@@ -23,6 +23,7 @@ use crate::views::common::panel::Heading;
 use crate::views::common::partition::Partition;
 use crate::views::common::reach::FaultyLink;
 use crate::views::common::staging::Staging;
+use crate::views::common::values::Values;
 use crate::views::common::{alarms, beliefs, cards, node, places, reach, walk};
 use ringside_core::{Key, NodeId};
 use ringside_sim::Op;
@@ -153,7 +154,8 @@ impl<'p, 'a> Painter<'p, 'a> {
     /// Draws the nodes' values and notes, in their allotted room and whatever else is free.
     fn label_nodes(&self, fixtures: &Fixtures<'a>, allotted: &Allotted, canvas: &mut Canvas) {
         let roles = nodes::roles(self.view, self.staging, self.work);
-        nodes::draw_labels(self.view, self.dial, &roles, &fixtures.discs, allotted, canvas);
+        let values = Values::of_key(self.view).filter(|_| self.staging.has_values);
+        nodes::draw_labels(self.view, self.dial, values.as_ref(), &roles, &fixtures.discs, allotted, canvas);
     }
 
     /// Places the labels that the picture can do without, the most useful first.

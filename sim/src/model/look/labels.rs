@@ -95,7 +95,7 @@ const LABELS: &[&str] = &[
     "{n} ok", "{n} stale", "{n} failed", "{n} pending", "1 request a second", "{n} requests a second",
     "1 concurrent write discarded", "{n} concurrent writes discarded",
     "1 failed put may have taken effect", "{n} failed puts may have taken effect", "if answered", "median",
-    "link changed", "network changed", "messages held", "message fault", "clock changed",
+    "No answer yet", "link changed", "network changed", "messages held", "message fault", "clock changed",
     // The headings of the two sides of a comparison. Each shows that side's settings, unless an author replaces it.
     "{left}", "{right}",
     // Callouts that have no room.

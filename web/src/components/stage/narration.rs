@@ -123,8 +123,10 @@ pub(crate) fn Narration() -> Html {
                 <div class="asides" key={page.scenario().unwrap_or_default()}>
                     if departure.is_none() { <Offers/> }
                     if *differs { <Why of={Of::Differences}/> }
-                    // The Rebalancing view is about the ring, and not about the last event.
-                    if view != StageView::REBALANCING && !is_before_request { <Why of={Of::Event}/> }
+                    // The Rebalancing view and the count of a workload are not about the last event.
+                    if view != StageView::REBALANCING && !is_before_request && !page.with_scene(|scene| scene.beat().is_workload()) {
+                        <Why of={Of::Event}/>
+                    }
                 </div>
             } else if is_about_run && mode == Mode::Playground {
                 // The buttons keep their room during playback, so that the caption does not wrap again when they appear.

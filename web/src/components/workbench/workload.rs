@@ -24,9 +24,10 @@ struct Typed {
 }
 
 impl Typed {
-    /// These requests are close enough together to race, and last long enough for a few faults.
+    /// These requests are close enough together to race, and last long enough for a few faults. Their run is still short enough
+    /// for a figure with `tune`.
     fn new() -> Self {
-        let [rate, clients, keys, reads, lasts] = ["200", "3", "5", "50", "15"].map(str::to_owned);
+        let [rate, clients, keys, reads, lasts] = ["200", "3", "5", "50", "12"].map(str::to_owned);
         Self { rate, clients, keys, reads, zipf: String::new(), lasts }
     }
 

@@ -59,7 +59,7 @@ pub(crate) fn whole_label(
     role: Role,
 ) -> NodeLabel {
     let is_named = is_named(view, node, radius);
-    let mut state = note_lines(view, dial, node, is_named);
+    let mut state = note_lines(view, dial, node, is_named, values);
     let name = (!is_named && !state.is_empty()).then(|| state.remove(0));
     // A disc that has only a short label gets the whole name as a note, unless the panel has it.
     let is_spelled_out = is_named
@@ -111,7 +111,13 @@ pub(crate) fn whole_label(
 
 /// The lines of text beside a node: its name unless the disc shows it (`named`), its state, its hints, and faults such as
 /// clock skew.
-fn note_lines(view: &View<'_>, dial: &Dial, node: NodeId, named: bool) -> Vec<String> {
+fn note_lines(
+    view: &View<'_>,
+    dial: &Dial,
+    node: NodeId,
+    named: bool,
+    values: Option<&Values>,
+) -> Vec<String> {
     let pointed = view.selection.hover == Some(Thing::Node(node)) || view.selection.node == Some(node);
     let mut words = Vec::new();
     if dial.nodes > MOST_WITH_NOTES && !pointed {
@@ -119,7 +125,7 @@ fn note_lines(view: &View<'_>, dial: &Dial, node: NodeId, named: bool) -> Vec<St
         // mere dots, every node that has a disc is named.
         let concerned = !view.selection.asked
             && (view.key().is_some_and(|key| view.snapshot.owners(key).contains(&node))
-                || view.op().is_some_and(|op| op.via == node));
+                || view.steady_op().is_some_and(|op| op.via == node));
         if concerned || dial.nodes > CROWD {
             words.push(view.name_within(node, FULL_NAME).to_owned());
         }
@@ -134,7 +140,7 @@ fn note_lines(view: &View<'_>, dial: &Dial, node: NodeId, named: bool) -> Vec<St
     } else if view.selection.node.is_some_and(|selected| reach::is_cut_off(view, selected, node)) {
         words.push(view.word("cut off"));
     }
-    words.extend(hints(view, node));
+    words.extend(hints(view, node, values));
 
     if state == NodeState::Up {
         words.extend(
@@ -145,10 +151,11 @@ fn note_lines(view: &View<'_>, dial: &Dial, node: NodeId, named: bool) -> Vec<St
     words
 }
 
-/// The number of hints that a node holds for other keys, in words. A hint for the current key is shown as a chip instead.
-fn hints(view: &View<'_>, node: NodeId) -> Option<String> {
+/// The number of hints that a node holds for other keys, in words. A hint for the current key is a chip instead, if the
+/// picture has its `values`.
+fn hints(view: &View<'_>, node: NodeId, values: Option<&Values>) -> Option<String> {
     let kept = &view.snapshot.nodes.get(node.index())?.hints;
-    let shown = view.key().map_or(0, |key| kept.of_key(key).count());
+    let shown = values.and(view.key()).map_or(0, |key| kept.of_key(key).count());
     match kept.len() - shown {
         0 => None,
         1 if shown > 0 => Some(view.word("1 more hint")),

@@ -35,6 +35,8 @@ const TRAFFIC_SHARE: f64 = 0.43;
 const TRAFFIC_WIDTHS: [f64; 2] = [240.0, 420.0];
 /// In a narrower picture, that count stands below the ring.
 pub(crate) const LEAST_WIDTH_BESIDE_TRAFFIC: f64 = 540.0;
+/// The greatest share of the height that it then takes.
+const TRAFFIC_SHARE_BELOW: f64 = 0.55;
 const LEAST_RING_ABOVE_TRAFFIC: f64 = 190.0;
 
 /// The most that a story has for its panel.
@@ -95,9 +97,10 @@ impl Allotment {
         let Size { width, height } = size;
         let column = (width * TRAFFIC_SHARE).clamp(TRAFFIC_WIDTHS[0], TRAFFIC_WIDTHS[1]);
         if width >= LEAST_WIDTH_BESIDE_TRAFFIC {
-            return Self::beside(size, column, ((height - traffic::FULL_HEIGHT) / 2.0).max(TOP));
+            let beside = Self::beside(size, column, ((height - traffic::FULL_HEIGHT) / 2.0).max(TOP));
+            return Self { panel: beside.panel.padded(-2.0, 0.0), ..beside };
         }
-        let panel = (height - LEAST_RING_ABOVE_TRAFFIC).min(height / 2.0);
+        let panel = (height - LEAST_RING_ABOVE_TRAFFIC).min(height * TRAFFIC_SHARE_BELOW);
         Self::below(size, panel.clamp(traffic::LEAST_HEIGHT + BELOW_RULE, traffic::FULL_HEIGHT))
     }
 

@@ -106,7 +106,7 @@ impl Axes {
     /// Writes round times of the run's clock along the axis.
     pub(super) fn draw_times(&self, y: f64, canvas: &mut Canvas) {
         /// The least distance between two times, and between their labels, in pixels.
-        const APART: [f64; 2] = [64.0, 8.0];
+        const APART: [f64; 2] = [52.0, 8.0];
         let start = self.start.as_micros();
         let length = self.step * self.bars;
         let every = round_time((length as f64 * APART[0] / (self.right - self.left).max(APART[0])) as u64);

@@ -73,7 +73,8 @@ pub(super) fn draw<'a>(
     ownership: &[(NodeId, Share)],
     canvas: &mut Canvas,
 ) {
-    let holders = KeyHolders::of(view);
+    let mut holders = KeyHolders::of(view);
+    holders.values.take_if(|_| followed.iter().any(|staging| !staging.has_values));
     let mut spaces = Vec::new();
     for (node, at) in floor.places() {
         draw_disc(view, floor, &holders, node, at, canvas);

@@ -94,16 +94,15 @@ pub(super) fn roles<'a>(
 pub(super) fn draw_labels(
     view: &View<'_>,
     dial: &Dial,
+    values: Option<&Values>,
     roles: &BTreeMap<NodeId, part::Role>,
     named: &[(NodeId, f64)],
     allotted: &labels::Allotted,
     canvas: &mut Canvas,
 ) {
-    let values = Values::of_key(view);
-
     let label = |(node, radius): &(NodeId, f64)| {
         let role = roles.get(node).filter(|_| !dial.bare).cloned().unwrap_or_default();
-        let label = node::whole_label(view, dial, *node, *radius, values.as_ref(), role);
+        let label = node::whole_label(view, dial, *node, *radius, values, role);
         labels::NodeLabel { allotted: allotted.notes_of(*node), ..label }
     };
     labels::draw(dial, &named.iter().map(label).collect::<Vec<_>>(), canvas);
@@ -132,8 +131,12 @@ pub(super) fn draw_discs(view: &View<'_>, dial: &Dial, canvas: &mut Canvas) -> V
 }
 
 /// The nodes involved in the selected request: the node that the client contacted, the coordinator, the replicas and their fallbacks.
+/// Under a workload, they are the replicas of its key.
 fn parties(view: &View<'_>) -> Vec<NodeId> {
-    let Some(op) = view.op() else { return Vec::new() };
+    let Some(op) = view.steady_op() else {
+        let key = view.op().and(view.key());
+        return key.map(|key| view.snapshot.owners(key)).unwrap_or_default();
+    };
     let progress = progress::Progress::outline(view, op);
     let slots = progress.iter().flat_map(|progress| &progress.slots);
     let slots = slots.flat_map(|slot| slot.fallback.into_iter().chain([slot.node]));
