@@ -6,7 +6,7 @@ use ringside_scene::overlap::Overlap;
 use ringside_scene::text::rounded;
 use ringside_sim::share::link::Link;
 use ringside_sim::{Recording, Scenario};
-use ringside_tests::browser::PHONE;
+use ringside_tests::browser::{Browser, PHONE, Site, dist};
 use serde_json::{Value, json};
 
 fn under_load(cluster: &str) -> Scenario {
@@ -106,6 +106,33 @@ fn charts_say_what_the_run_measured_and_what_is_predicted() {
     });
     assert_eq!(visit.page.accessibility_violations(), Vec::<String>::new());
     visit.page.assert_no_errors();
+}
+
+#[test]
+#[ignore = "needs dist/ and Chromium: cargo xtask test"]
+fn an_embedded_workload_has_room_for_its_whole_count_on_a_phone() {
+    let story = include_str!("../../docs/figures/outage.toml");
+    let fences = ["", "versus=quorum=sloppy", "view=charts versus=quorum=sloppy"]
+        .map(|options| format!("<pre class='ringside'>#:player controls=none {options}\n{story}</pre>"));
+    let article = format!(
+        "<!doctype html><link rel='icon' href='data:,'><script type='module' src='ringside.js'></script><body style='width: 360px'>{}",
+        fences.concat()
+    );
+    let site = Site::start(&dist(), &[("article.html", &article)]);
+    let page = Browser::start();
+    page.open_raw(&site.url("article.html"));
+    page.wait_until("it has its players", "document.querySelectorAll('ringside-player').length === 3");
+    for (number, (sides, wanted)) in
+        [(1, "median"), (2, "median"), (2, "Puts answered within")].into_iter().enumerate()
+    {
+        let player = format!("document.querySelectorAll('ringside-player')[{number}]");
+        page.execute(&format!("{player}.scrollIntoView()"), &[]);
+        let texts =
+            format!("[...{player}.shadowRoot.querySelectorAll('.drawing text')].map((it) => it.textContent)");
+        page.wait_until(wanted, &format!("{texts}.filter((it) => it === '{wanted}').length === {sides}"));
+        page.wait_until("it has the failures", &format!("{texts}.some((it) => /of.800.failed/.test(it))"));
+    }
+    page.assert_no_errors();
 }
 
 #[test]

@@ -358,6 +358,7 @@ fn verdict(sentence: &str, subject: &Subject<'_>) -> Option<(&'static str, bool)
         .unwrap_or(sentence);
     let mut rules = outcomes::RULES
         .iter()
+        .chain(traffic::rules::RULES)
         .chain(repairs::ALARMS)
         .chain(waits::DURATIONS)
         .chain(all_rules())

@@ -1,5 +1,7 @@
 //! The count of a workload. The picture's own text is compared with the report of `run --json` and with the checkers.
 
+pub(super) mod rules;
+
 use std::ops::Range;
 
 use ringside_core::Span;
@@ -178,7 +180,9 @@ fn check_pair(pair: &Pair<'_>, sides: [&Reported; 2], file: &str) {
         );
         assert!(*stale == sides[1 - side].stale || caption.contains(&format!(" {stale} stale")), "{caption}");
     }
-    for (width, height) in [(960.0, 440.0), (640.0, 350.0), (760.0, 240.0), (360.0, 595.0), (390.0, 490.0)] {
+    for (width, height) in
+        [(960.0, 440.0), (640.0, 350.0), (760.0, 240.0), (360.0, 595.0), (390.0, 490.0), (330.0, 210.0)]
+    {
         for view in [pair.best_view(), StageView::CHARTS] {
             let room = Size { width, height };
             let marks = pair.marks(view, room);
@@ -232,6 +236,7 @@ fn a_curve_says_how_many_requests_it_leaves_out() {
 fn a_scripted_request_keeps_its_panel_until_it_has_ended() {
     let get = "{ at = '3100ms', get = { key = 'cart', via = 'B' } },\n{ at = \"6s\"";
     let file = OUTAGE.replacen("{ at = \"6s\"", get, 1).replace("step = [", "ring.keys.cart = 25\nstep = [");
+    let file = file.replace("cluster = {", "cluster = { timeout = '1s',");
     for (options, is_count) in [("at=3050ms", true), ("at=4s", false), ("", false), ("at=5500ms", true)] {
         let texts = drawn(options, &file, "760x400");
         assert_eq!(
@@ -278,4 +283,43 @@ fn a_comparison_beyond_its_limit_says_what_it_has_counted() {
             assert_eq!(pair.caption(StageView::RING).lead, lead);
         });
     }
+}
+
+/// A healthy workload that ends after two seconds, and then these steps.
+fn after_workload(rate: u32, steps: &str) -> String {
+    let (setup, _) = OUTAGE.split_once("step = [").expect("it has steps");
+    format!(
+        "{setup}step = [{{ workload = {{ rate = {rate}, for = '2s', keys = 5, clients = 3 }} }}, {steps}]"
+    )
+}
+
+#[test]
+fn a_healthy_workload_of_any_length_does_not_hide_the_steps_after_it() {
+    for rate in [50, 1_500] {
+        for (steps, wanted) in [
+            ("{ crash = 'C' }, { crash = 'D' }, { get = { key = 'key1', via = 'A' } }", "✕ The get failed"),
+            ("{ put = { key = 'cart', value = 'tea' } }", "put tea"),
+            ("{ leave = 'C' }", "C has left"),
+        ] {
+            let texts = drawn("", &after_workload(rate, steps), "760x400");
+            assert!(texts.contains(wanted) && !texts.contains("0 failed"), "{rate}, {steps}: {texts}");
+        }
+    }
+    let file = after_workload(50, "{ leave = 'C' }");
+    assert_eq!(compared(&mut run(&file), "w=3", |pair| pair.best_view()), StageView::REBALANCING);
+}
+
+#[test]
+fn compared_counts_name_the_better_side_with_its_cost_and_no_settings_that_came_later() {
+    let lead = |versus| compared(&mut run(OUTAGE), versus, |pair| pair.caption(StageView::RING).lead);
+    assert_eq!(lead("quorum=sloppy"), "Fewer requests fail with a sloppy quorum, but more gets are stale.");
+    assert_eq!(lead("w=3"), "Fewer requests fail with W = 2.");
+    let texts = drawn("versus=r=3", &after_workload(50, "{ set = { w = 1 } }"), "960x440");
+    assert!(texts.contains("100 ok") && !texts.contains("W 1"), "{texts}");
+}
+
+#[test]
+fn the_axis_of_a_long_workload_grows_with_it() {
+    let texts = drawn("at=20s", "ringside = 2\nstep = [{ workload = { rate = 5, for = '1h' } }]", "760x400");
+    assert!(texts.contains("30 s") && !texts.contains("min"), "{texts}");
 }

@@ -108,7 +108,8 @@ fn a_workload_plays_to_its_end_in_bounded_time_and_what_is_done_meanwhile_happen
     session.send(Action::Act(Act::Crash(NodeId(1))));
     assert_eq!((session.position(), session.playing()), (here + 1, true));
     assert!(watch(&mut session) < 25_000.0);
-    assert_eq!(session.status(), "Paused: 200 requests of the workload have ended.");
+    let caption = session.scene(&Default::default(), |scene| scene.caption().whole());
+    assert!(caption.starts_with("The workload has ended. 200 requests: "), "{caption}");
     let ended = session.recording().trace().ops.iter().filter(|op| op.end_by(session.position()).is_some());
     assert_eq!(ended.count(), 200);
 }

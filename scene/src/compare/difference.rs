@@ -54,14 +54,16 @@ impl Point {
         });
         let alarm = || requests().find(|(_, ops)| flaws(*ops)[0].is_some());
         let untried = extent.is_manual.then(|| untried_fault(runs[0], extent.ends)).flatten();
-        let counted = Counted::of(runs, stops[last].spots.map(|spot| spot.position), extent);
+        let counted = Counted::of(runs, stops[last].spots.map(|spot| spot.position), extent)
+            .filter(|counted| !counted.is_filler(runs[0], extent));
         let has_other_point = answer.is_some() || extent.is_counterexample;
         let (stop, mut sentence, differs) = if let Some(counted) = &counted
             && (counted.workloads_differ() || counted.is_partial() || !has_other_point)
         {
             let property = if counted.differs() { None } else { property(runs, checked, &names) };
             let differs = counted.differs() || property.is_some();
-            (last, counted.sentence(&names).and(&property.unwrap_or_default().whole()), differs)
+            let further = property.or_else(|| shares(runs, checked, &names)).unwrap_or_default();
+            (last, counted.sentence(&names).and(&further.whole()), differs)
         } else if extent.is_counterexample {
             let (sentence, differs) = remedy(runs, checked, &names);
             (alarm().filter(|(at, _)| at + 1 >= last).map_or(last, |(at, _)| at), sentence, differs)

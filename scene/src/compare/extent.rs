@@ -29,6 +29,8 @@ pub(super) struct Extent {
     pub(super) later_config: Option<Config>,
     /// Whether the story ends on the violation that its scenario expects.
     pub(super) is_counterexample: bool,
+    /// Whether the story is cut off during a workload, at the limit of events.
+    pub(super) is_partial: bool,
 }
 
 pub(super) fn most_events(run: &Recording) -> u64 {
@@ -85,6 +87,7 @@ impl Extent {
             is_manual: false,
             later_config: None,
             is_counterexample: false,
+            is_partial: false,
         }
     }
 
@@ -100,6 +103,7 @@ impl Extent {
             is_manual: run.own_acts().iter().any(|placed| is_step(run, placed)),
             later_config: None,
             is_counterexample: false,
+            is_partial: true,
         }
     }
 
@@ -165,6 +169,7 @@ impl Extent {
             is_manual,
             later_config,
             is_counterexample: violation.is_some(),
+            is_partial: false,
         })
     }
 }

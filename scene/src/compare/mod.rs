@@ -101,7 +101,7 @@ impl Comparison {
         let mut first = None;
         for versus in suggestions::all(left, &extent) {
             let comparison = Self::of(left, extent.clone(), &versus)?;
-            if comparison.point.differs || extent.later_config.is_some() || left.is_under_load(extent.ends) {
+            if comparison.point.differs || extent.later_config.is_some() || extent.is_partial {
                 return Ok(comparison);
             }
             first.get_or_insert(comparison);
@@ -158,8 +158,11 @@ impl Comparison {
         let periods =
             periods([left, twin.run()], &stops).filter(|_| point.counts.is_none()).unwrap_or_default();
         let before_last = stops[stops.len() - 2].spots[0].position;
-        let counted_from =
-            extent.load(left).and_then(|period| period.ends).map(|end| end.max(before_last + 1));
+        let counted_from = extent
+            .load(left)
+            .and_then(|period| period.ends)
+            .filter(|_| point.counts.is_some())
+            .map(|end| end.max(before_last + 1));
         Ok(Self {
             extent: whole,
             versus,

@@ -14,7 +14,9 @@ use crate::draw::parts::{self, left, right, transform};
 use crate::narration::narrate::Sentence;
 use crate::narration::text;
 use crate::story::{Presentation, Scene};
-use crate::views::{StageView, needs, slide_scale};
+use crate::views::common::traffic;
+use crate::views::{LEGIBLE_SCALE, StageView, needs, slide_scale};
+use ringside_sim::{Act, What};
 
 /// The space around and between the panels, in pixels.
 const GAP: f64 = 8.0;
@@ -28,6 +30,9 @@ const LINE: f64 = 17.0;
 const INSET: f64 = 12.0;
 /// The largest fraction of the height that the key of names may take.
 const MOST_FOR_KEY: f64 = 0.16;
+/// The share of its width from which a narrow picture is tall enough to stack its sides. Counts need width more than height.
+const STACKED: f64 = 0.75;
+const COUNTS_STACKED: f64 = 0.5;
 const SMALL: Lettering = Lettering::plain(12.5);
 
 /// Both sides of a comparison at one moment.
@@ -165,7 +170,7 @@ impl<'a> Pair<'a> {
 
     /// The size at which each side is laid out when the pair has the size `room`; `None` if it would be too small to read.
     pub(crate) fn layout(view: StageView, room: Size) -> Option<Size> {
-        let room = inside(panels(room.before_scaling(slide_scale(room)), 0.0)[0]).size;
+        let room = inside(panels(room.before_scaling(slide_scale(room)), 0.0, STACKED)[0]).size;
         view.scale_in_panel(room).map(|scale| room.before_scaling(scale))
     }
 
@@ -184,7 +189,7 @@ impl<'a> Pair<'a> {
     }
 
     fn panels(&self, room: Size) -> [Rect; 2] {
-        panels(room, self.key(room).1)
+        panels(room, self.key(room).1, if self.scenes[0].shows_traffic() { COUNTS_STACKED } else { STACKED })
     }
 
     fn draw_heading(&self, side: usize, panel: Rect, canvas: &mut Canvas) {
@@ -196,6 +201,15 @@ impl<'a> Pair<'a> {
         let setting = text::setting(view);
         // Omit the default N, R and W if the request has its own consistency level, since the defaults would seem to apply to it.
         let applies = view.op().is_none_or(|op| op.level.is_none()) && !view.has_single_copies();
+        // The counts of a workload may stem from earlier settings.
+        let has_changed = || {
+            view.recording.load_period(view.position).is_some_and(|period| {
+                let mut later =
+                    view.trace().acts().filter(|(at, _)| (period.begins..=view.position).contains(at));
+                later.any(|(_, event)| matches!(event.what, What::Act { act: Act::Set(_), .. }))
+            })
+        };
+        let applies = applies && !(self.scenes[side].shows_traffic() && has_changed());
         if applies && bold.width(&title) + SMALL.width(&setting) + INSET < width {
             canvas.comment(Mark::text(start.moved(width, 0.0), setting, right(SMALL.size), Ink::Muted));
         }
@@ -257,7 +271,7 @@ impl<'a> Pair<'a> {
         let scenes = self.scenes;
         (0..2).filter_map(move |side| {
             let scene = Scene { side: Some(side), ..scenes[side] };
-            let scale = view.scale_in_panel(room)?;
+            let scale = scale_of(view, &scene, room)?;
             view.empty(&scene).is_none().then_some((scene, room.before_scaling(scale)))
         })
     }
@@ -280,7 +294,8 @@ impl<'a> Pair<'a> {
         for (side, panel) in self.panels(room).into_iter().enumerate() {
             let scene = Scene { side: Some(side), ..self.scenes[side] };
             let room = inside(panel);
-            let Some(scale) = view.scale_in_panel(room.size).filter(|_| view.empty(&scene).is_none()) else {
+            let Some(scale) = scale_of(view, &scene, room.size).filter(|_| view.empty(&scene).is_none())
+            else {
                 continue;
             };
             let mut marks = layer(view, &scene, room.size.before_scaling(scale));
@@ -289,6 +304,17 @@ impl<'a> Pair<'a> {
         }
         all
     }
+}
+
+/// The scale of one side. The count of a workload drops its parts rather than shrink.
+fn scale_of(view: StageView, scene: &Scene<'_>, room: Size) -> Option<f64> {
+    const LEAST: Size = Size::new(200.0, traffic::LEAST_HEIGHT);
+    if view.has_only_traffic(scene) || view == StageView::CHARTS {
+        let legible =
+            if view == StageView::CHARTS { view.scale_in_panel(room)?.max(LEGIBLE_SCALE) } else { 1.0 };
+        return Some(legible.min(room.width / LEAST.width).min(room.height / LEAST.height));
+    }
+    view.scale_in_panel(room)
 }
 
 fn frame(panel: Rect) -> Mark {
@@ -342,12 +368,12 @@ fn inside(panel: Rect) -> Rect {
     Rect::from_corner(panel.corner().moved(PADDING, HEADING), size)
 }
 
-/// The left and the right panel, or the upper and the lower one, above a key of this height.
-fn panels(room: Size, key: f64) -> [Rect; 2] {
+/// The left and the right panel, or the upper and the lower one, above a key of this height. See [`STACKED`].
+fn panels(room: Size, key: f64, stacked: f64) -> [Rect; 2] {
     let width = (room.width - GAP * 2.0).max(20.0);
     let height = (room.height - key - GAP).max(20.0);
     let corner = Point::new(GAP, GAP / 2.0);
-    if parts::is_narrow(room) && room.height > room.width * 0.75 {
+    if parts::is_narrow(room) && room.height > room.width * stacked {
         let size = Size::new(width, (height - GAP) / 2.0);
         [corner, corner.moved(0.0, size.height + GAP)].map(|corner| Rect::from_corner(corner, size))
     } else {

@@ -7,9 +7,11 @@ use crate::narration::text::{self, counted, grouped};
 use crate::narration::traffic::{MEDIAN, TAIL};
 use ringside_core::Span;
 use ringside_sim::traffic::{Losses, Requests, Traffic};
-use ringside_sim::{Op, OpOutcome, Recording};
-use std::cmp::Ordering;
+use ringside_sim::{Act, Op, OpOutcome, Recording, What};
 use std::sync::Arc;
+
+/// The factor by which two latencies differ markedly.
+const MARKED: f64 = 2.0;
 
 /// The counts of both sides.
 pub(super) struct Counted {
@@ -38,12 +40,26 @@ impl Counted {
             [all.failed - failed, all.stale - stale]
         });
         let losses = [0, 1].map(|side| runs[side].losses(&runs[side].snapshot(positions[side])));
-        Some(Self { traffic, losses, of_workloads, is_partial: runs[0].is_under_load(positions[0]) })
+        Some(Self { traffic, losses, of_workloads, is_partial: extent.is_partial })
     }
 
     /// Whether the workloads themselves have other numbers of failed or stale requests.
     pub(super) fn workloads_differ(&self) -> bool {
         self.of_workloads[0] != self.of_workloads[1]
+    }
+
+    /// Whether the workload only fills the store for a later repair or membership change, which is then the story's point.
+    pub(super) fn is_filler(&self, left: &Recording, extent: &Extent) -> bool {
+        let Some(end) = extent.load(left).and_then(|period| period.ends) else { return false };
+        let moves_data = |act: &Act| {
+            matches!(
+                act,
+                Act::Repair(_) | Act::Join(_) | Act::Leave(_) | Act::Remove(_) | Act::Replace { .. }
+            )
+        };
+        let mut later = left.trace().acts().filter(|(position, _)| (end..=extent.ends).contains(position));
+        self.of_workloads == [[0; 2]; 2]
+            && later.any(|(_, event)| matches!(&event.what, What::Act { act, .. } if moves_data(act)))
     }
 
     /// Whether the sides differ in more than latency.
@@ -58,7 +74,9 @@ impl Counted {
 
     pub(super) fn sentence(&self, names: &[Side; 2]) -> Sentence {
         let latencies = [self.latencies("put", Traffic::puts), self.latencies("get", Traffic::gets)];
-        let figures = [self.outcomes(), latencies.concat()].concat();
+        let pending = [0, 1].map(|side| format!("{} pending", grouped(self.traffic[side].counts().pending)));
+        let pending = Vec::from_iter(Some(pending).filter(|[left, right]| left != right));
+        let figures = [self.outcomes(), pending, latencies.concat()].concat();
         let of_side = |side: usize| {
             let own: Vec<&str> = figures.iter().map(|both| both[side].as_str()).collect();
             format!("With {}: {}.", names[side], own.join(", "))
@@ -67,29 +85,54 @@ impl Counted {
         let lead = if self.is_partial {
             format!("Only the first {} could be compared.", counted(counts.all(), "request"))
         } else {
-            self.lead(!figures.is_empty()).to_owned()
+            self.lead(names, !figures.is_empty())
         };
         let mut sentence = Sentence::new(lead, "");
         if !self.differs() {
             let [failed, stale] = [counts.failed, counts.stale].map(grouped);
             sentence = sentence.and(&format!("On both sides: {failed} failed, {stale} stale."));
         }
+        if let [Losses { lost: left @ 1.., .. }, right] = self.losses
+            && left == right.lost
+        {
+            sentence = sentence.and(&format!("Each side has lost {}.", counted(left, "write")));
+        }
         if figures.is_empty() { sentence } else { sentence.and(&of_side(0)).and(&of_side(1)) }
     }
 
-    fn lead(&self, has_figures: bool) -> &'static str {
-        let [left, right] = [0, 1].map(|side| self.traffic[side].counts());
-        match (left.failed.cmp(&right.failed), left.stale.cmp(&right.stale)) {
-            _ if self.losses[0].lost != self.losses[1].lost => "One side loses more writes.",
-            (Ordering::Less, Ordering::Greater) | (Ordering::Greater, Ordering::Less) => {
-                "One side is more available, but has more stale gets."
-            }
-            (Ordering::Less | Ordering::Greater, _) => "One side is more available.",
-            (_, Ordering::Less | Ordering::Greater) => "One side has more stale gets.",
-            _ if has_figures && !self.differs() => "The same counts, at another speed.",
-            _ if has_figures => "Equally many requests fail or are stale.",
-            _ => "The counts are the same.",
+    /// Names the side that does better in the gravest number that differs, and what that side pays for it.
+    fn lead(&self, names: &[Side; 2], has_figures: bool) -> String {
+        let counts = [0, 1].map(|side| self.traffic[side].counts());
+        let measures = [
+            (self.losses.map(|it| it.lost), "writes are lost"),
+            (counts.map(|it| it.failed), "requests fail"),
+            (counts.map(|it| it.stale), "gets are stale"),
+        ];
+        let Some(([left, right], gain)) = measures.into_iter().find(|([left, right], _)| left != right)
+        else {
+            let lead = match (self.differs(), has_figures) {
+                (true, _) => "Equally many requests fail or are stale.",
+                (false, true) => "The same counts, at another speed.",
+                (false, false) => "The counts are the same.",
+            };
+            return lead.to_owned();
+        };
+        let better = usize::from(right < left);
+        let worse = measures.into_iter().filter(|(numbers, _)| numbers[better] > numbers[1 - better]);
+        let mut costs: Vec<String> = worse.map(|(_, cost)| format!("more {cost}")).collect();
+        let is_slower = |of: fn(&Traffic) -> &Requests| {
+            let [own, other] = [better, 1 - better].map(|side| of(&self.traffic[side]).percentile(MEDIAN));
+            own.zip(other)
+                .is_some_and(|(own, other)| own.as_micros() as f64 > other.as_micros() as f64 * MARKED)
+        };
+        match [is_slower(Traffic::puts), is_slower(Traffic::gets)] {
+            [true, true] => costs.push("answers are slower".to_owned()),
+            [true, false] => costs.push("puts are slower".to_owned()),
+            [false, true] => costs.push("gets are slower".to_owned()),
+            [false, false] => {}
         }
+        let but = if costs.is_empty() { String::new() } else { format!(", but {}", text::list(costs)) };
+        format!("Fewer {gain} with {}{but}.", names[better])
     }
 
     /// The numbers of bad outcomes that differ.
@@ -100,15 +143,13 @@ impl Counted {
             Some(self.losses.map(|it| format!("{} lost", counted(it.lost, "write")))),
             (counts[0].failed != counts[1].failed).then_some(failed),
             Some(counts.map(|it| format!("{} stale", grouped(it.stale)))),
-            Some(self.losses.map(|it| format!("{} discarded", counted(it.discarded, "write")))),
+            Some(self.losses.map(|it| format!("{} discarded", counted(it.discarded, "concurrent write")))),
         ];
         all.into_iter().flatten().filter(|[left, right]| left != right).collect()
     }
 
     /// The medians if they differ. The 99th percentiles follow if only they differ, or if they tell another story.
     fn latencies(&self, kind: &str, of: fn(&Traffic) -> &Requests) -> Vec<Figures> {
-        /// The factor by which the ratio of the tails must exceed that of the medians.
-        const MARKED: f64 = 2.0;
         let both =
             |rank| Some([of(&self.traffic[0]).percentile(rank)?, of(&self.traffic[1]).percentile(rank)?]);
         let Some((medians, tails)) = both(MEDIAN).zip(both(TAIL)) else { return Vec::new() };

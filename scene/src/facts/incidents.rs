@@ -92,7 +92,7 @@ impl Log {
             Act::Slow { node, .. } => self.end(&|kind| *kind == Kind::Node(*node, Mishap::Slow)),
             Act::Hold(matcher) => self.begin(Kind::Hold(*matcher)),
             Act::Release(released) => {
-                self.end(&|kind| matches!(kind, Kind::Hold(held) if released.covers(held)))
+                self.end(&|kind| matches!(kind, Kind::Hold(held) if released.covers(held)));
             }
             Act::Skew { node, .. } | Act::Drift { node, .. } => self.begin(Kind::Node(*node, Mishap::Clock)),
             Act::Network(_) => self.instant(Kind::Network),

@@ -59,7 +59,7 @@ impl Schedule {
         };
         let rates =
             self.0.iter().flat_map(|it| [it.times.start, it.times.end]).map(rate_at).filter(|rate| *rate > 0);
-        [rates.clone().min(), rates.max()].map(|rate| rate.unwrap_or(1))
+        [rates.clone().min(), rates.max()].map(|rate| rate.unwrap_or(self.0[0].rate.max(1).into()))
     }
 }
 

@@ -115,8 +115,10 @@ pub(super) fn framed(
     extent: Option<&PairExtent>,
     caption: &str,
 ) -> (Vec<Mark>, Size) {
+    let shows_count = shown.counts_traffic() || shown == StageView::CHARTS;
     let has_room = extent.is_some() || size.height >= Pair::SIZE.height && !is_narrow(size);
-    let sentence = (pair.is_count && has_room && caption.is_empty()).then(|| pair.caption(shown).whole());
+    let sentence =
+        (pair.is_count && shows_count && has_room && caption.is_empty()).then(|| pair.caption(shown).whole());
     let frame =
         Frame::new(&pair.scenes()[0], &Styled::default(), sentence.as_deref().unwrap_or(caption), size);
     if let Some(extent) = extent {

@@ -115,7 +115,7 @@ struct Search<'a> {
     /// The last position that is searched, however far the recording has been run.
     end: u64,
     violation: Option<Spot>,
-    /// The position at which the last request of a workload has ended. It may lie beyond `end`.
+    /// The position at which the last request of a workload has ended.
     end_of_load: Option<u64>,
 }
 
@@ -124,10 +124,14 @@ impl<'a> Search<'a> {
         let limit = violation::searched_events(recording);
         recording.run_story(limit.saturating_sub(recording.len()));
         let end_of_load = workloads::run_to_end_of_load(recording, limit);
+        // A workload does not use up the events in which the steps after it are searched.
+        let limit =
+            end_of_load.map_or(limit, |end| if recording.is_under_load(end) { end } else { end + limit });
+        recording.run_story(limit.saturating_sub(recording.len()));
         let story = Story::of(recording);
         let end = recording.len().min(limit);
         let search = Self { recording, story, end, violation: None, end_of_load };
-        if search.only_traffic().is_some() {
+        if search.has_only_traffic() {
             return search;
         }
         Self { violation: search.find_violation(), ..search }
@@ -135,27 +139,32 @@ impl<'a> Search<'a> {
 
     /// The moment that best shows what the run demonstrates; see [`moment`].
     fn point(&self) -> Spot {
-        self.only_traffic().unwrap_or_else(|| self.or_traffic(self.point_of_steps()))
+        match self.end_of_load {
+            Some(end) => self.point_beside_load(end).unwrap_or_else(|| self.spot(end)),
+            None => self.candidates().next().unwrap_or_else(|| self.spot(self.story.at(self.end).position)),
+        }
     }
 
-    fn point_of_steps(&self) -> Spot {
-        self.stops()
-            .find(|spot| self.best_view(*spot) == StageView::CHARTS)
-            .or(self.violation)
-            .or_else(|| self.rebalancing())
-            .or_else(|| self.false_suspicion())
-            .or_else(|| self.answer(|_, end| end.outcome != OpOutcome::Ok))
-            .or_else(|| self.exchange(1))
-            .or_else(|| self.incomplete_repair())
-            .or_else(|| self.siblings())
-            .or_else(|| self.hint())
-            .or_else(|| self.noted(|note| matches!(note, Note::Repairs { .. })))
-            .or_else(|| self.further_read())
-            .or_else(|| self.suspicion())
-            .or_else(|| self.first_answer())
-            .or_else(|| self.last_answer())
-            .or_else(|| self.stops().next())
-            .unwrap_or_else(|| self.spot(self.story.at(self.end).position))
+    /// The first moment of each kind that the run has, the most important first.
+    fn candidates(&self) -> impl Iterator<Item = Spot> {
+        let kinds: [fn(&Self) -> Option<Spot>; 15] = [
+            |it| it.stops().find(|spot| it.best_view(*spot) == StageView::CHARTS),
+            |it| it.violation,
+            Self::rebalancing,
+            Self::false_suspicion,
+            |it| it.answer(|_, end| end.outcome != OpOutcome::Ok),
+            |it| it.exchange(1),
+            Self::incomplete_repair,
+            Self::siblings,
+            Self::hint,
+            |it| it.noted(|note| matches!(note, Note::Repairs { .. })),
+            Self::further_read,
+            Self::suspicion,
+            Self::first_answer,
+            Self::last_answer,
+            |it| it.stops().next(),
+        ];
+        kinds.into_iter().filter_map(|kind| kind(self))
     }
 
     /// The moment at which the acks in flight at `spot` have arrived. A violation and a lesson's stop keep their moments.
@@ -172,7 +181,8 @@ impl<'a> Search<'a> {
     /// The first read that shows a violation, or else the event that causes it. Properties that the scenario expects to
     /// be violated come first, and then a lost write that no read shows.
     fn find_violation(&self) -> Option<Spot> {
-        let results = self.recording.judge(self.end).into_iter();
+        let end = self.end.min(violation::searched_events(self.recording));
+        let results = self.recording.judge(end).into_iter();
         let mut claims: Vec<Claim> =
             results.filter(|result| result.verdict == Verdict::Broken).map(|result| result.claim).collect();
         let wanted = violation::expected(self.recording);
@@ -182,6 +192,8 @@ impl<'a> Search<'a> {
         } else if let Some(loss) = self.story.silent_loss() {
             return Some(self.spot(loss.position));
         } else {
+            let of_load = self.violated_by_load(end);
+            claims.retain(|claim| !of_load.contains(claim));
             // Convergence and ring agreement describe the final state, not a moment.
             claims.retain(|claim| !matches!(claim, Claim::Convergence | Claim::RingAgreement));
             // Last-write-wins keeps no siblings by design.
@@ -193,7 +205,7 @@ impl<'a> Search<'a> {
                 claims.retain(|claim| *claim != Claim::Linearizable);
             }
         }
-        let violation = Violation::find(self.recording, &claims, self.end)?;
+        let violation = Violation::find(self.recording, &claims, end)?;
         // A transfer has no beat for each batch, so the harm that one does is drawn at the change's end.
         let subject = self.story.at(violation.position).subject;
         let outcome = self.outcome(subject).filter(|spot| {
@@ -294,11 +306,7 @@ impl<'a> Search<'a> {
     }
 
     fn last_answer(&self) -> Option<Spot> {
-        self.answers()
-            .map(|(_, end)| end.position)
-            .chain(self.end_of_load)
-            .max()
-            .map(|position| self.spot(position))
+        self.answers().map(|(_, end)| end.position).max().map(|position| self.spot(position))
     }
 
     fn last_read(&self) -> Option<Spot> {

@@ -169,6 +169,7 @@ impl Reader {
         self.request(trace, event)
             .or(change)
             .or(resumed)
+            .or_else(|| self.cleanup_under_load(trace, event))
             .or_else(|| self.episode(trace, event))
             .or_else(|| self.end_of_suspicion(recording, event))
             .or(suspicion.filter(|_| is_free))

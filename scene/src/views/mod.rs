@@ -42,7 +42,7 @@ use ringside_core::NodeId;
 use ringside_sim::Setup;
 
 /// The smallest legible scale: it shrinks the smallest font from 10 to 9 pixels.
-const LEGIBLE_SCALE: f64 = 0.9;
+pub(crate) const LEGIBLE_SCALE: f64 = 0.9;
 /// The minimum size of the compact layout that some views have for spaces of little height.
 const LOW_LAYOUT: Size = Size { width: 300.0, height: 180.0 };
 /// Below this height, a narrow view uses its compact layout, since the usual one would be scaled down until it is illegible.

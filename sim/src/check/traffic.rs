@@ -76,7 +76,7 @@ impl Recording {
                 known.unwrap_or_else(|| Arc::new(Traffic { since, position: since, ..Traffic::default() }));
             if traffic.position < position {
                 Ledger::of(self, position, |ledger| {
-                    Arc::make_mut(&mut traffic).advance(self.trace(), ledger, position)
+                    Arc::make_mut(&mut traffic).advance(self.trace(), ledger, position);
                 });
             }
             recent.keep(Arc::clone(&traffic));

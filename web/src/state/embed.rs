@@ -24,6 +24,8 @@ pub(crate) struct Embedded {
     pub(crate) controls: Option<&'static str>,
     /// What the reader may change.
     pub(crate) tune: Option<&'static str>,
+    /// Whether the run has a workload, whose count needs a taller frame.
+    pub(crate) has_workload: bool,
 }
 
 impl Embedded {
@@ -51,6 +53,7 @@ impl Embedded {
         let height = match self.controls {
             Some(CHALLENGE) => 860,
             Some("lesson") => 680,
+            _ if self.has_workload => 620,
             Some("full") => 540,
             _ if self.tune.is_some() => 540,
             _ => 400,
@@ -177,6 +180,7 @@ mod tests {
             view: None,
             controls: None,
             tune: None,
+            has_workload: false,
         }
     }
 

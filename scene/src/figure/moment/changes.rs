@@ -49,11 +49,7 @@ impl Search<'_> {
         let is_clean = |position| {
             self.look(self.spot(position), |scene| !scene.movement(begun).awaits_cleanup(&scene.view))
         };
-        let next = self
-            .beats()
-            .filter(|beat| !beat.is_workload())
-            .map(Beat::position)
-            .find(|position| *position > outcome.position);
+        let next = self.beats().map(Beat::position).find(|position| *position > outcome.position);
         let last = next.map_or(self.end, |next| next - 1);
         if is_clean(outcome.position) || !is_clean(last) {
             return outcome;

@@ -4,7 +4,7 @@ use super::{LULL, Reader};
 use crate::facts::is_manual;
 use crate::story::load::Load;
 use crate::story::{Subject, action_at};
-use ringside_core::Span;
+use ringside_core::{Note, Span};
 use ringside_sim::recording::LoadPeriod;
 use ringside_sim::{Act, Event, Recording, Trace};
 
@@ -17,6 +17,16 @@ impl Reader {
     pub(super) fn end_of_load(&self, recording: &Recording) -> Option<Subject> {
         (self.last.load != Load::None && self.period(recording)?.ends == Some(self.position))
             .then_some(Subject::Workload)
+    }
+
+    /// The last membership change as the subject again, if a previous owner drops its copies. Without a workload, the change
+    /// is still the subject then.
+    pub(super) fn cleanup_under_load(&self, trace: &Trace, event: &Event) -> Option<Subject> {
+        let change = self
+            .ended_change
+            .filter(|it| matches!(it, Subject::Rebalance(_)) && self.last.load == Load::Scripted)?;
+        let drops = event.notes.iter().any(|note| matches!(note, Note::RangeDropped { .. }));
+        (drops && self.change.is_none() && !self.is_occupied(trace, event)).then_some(change)
     }
 
     /// The load at a beat at the reader's position.

@@ -11,7 +11,7 @@ use crate::draw::mark::Mark;
 use crate::story::Scene;
 use crate::views::common::traffic;
 use crate::{Size, View};
-use ringside_core::Span;
+use ringside_core::{Config, Span};
 use ringside_sim::predict::{Coordinator, Latency, Model, Prediction, Waits};
 use ringside_sim::traffic::Traffic;
 use ringside_sim::{Act, Delays, Recording, Scenario, Setup, What};
@@ -96,15 +96,20 @@ impl Fresh {
 
 /// The position of the last action so far that changed N, R, W, a consistency level or the network's delays; 0 if none has.
 fn last_change_of_settings(view: &View<'_>) -> u64 {
-    let changes_model = |act: &Act| {
-        matches!(act, Act::Set(to) if to.n.or(to.r).or(to.w).is_some())
-            || matches!(act, Act::Set(to) if to.read_level.or(to.write_level).is_some())
-            || matches!(act, Act::Network(to) if to.delay.is_some())
-    };
-    let acts = view.trace().acts().take_while(|(position, _)| *position <= view.position);
-    let changes =
-        acts.filter(|(_, event)| matches!(&event.what, What::Act { act, .. } if changes_model(act)));
-    changes.last().map_or(0, |(position, _)| position)
+    let quorums = |config: &Config| (config.n, config.reads(), config.writes());
+    let mut config = view.setup().config.clone();
+    let mut last = 0;
+    for (position, event) in view.trace().acts().take_while(|(position, _)| *position <= view.position) {
+        let What::Act { act, .. } = &event.what else { continue };
+        let before = quorums(&config);
+        if let Act::Set(change) = act {
+            config = change.apply(&config);
+        }
+        if quorums(&config) != before || matches!(act, Act::Network(to) if to.delay.is_some()) {
+            last = position;
+        }
+    }
+    last
 }
 
 /// The input for the prediction model: a scenario without steps, with the network as it is at the view's position.
@@ -198,12 +203,15 @@ pub(super) fn prediction(view: &View<'_>) -> Result<Predicted, String> {
     }
 }
 
-/// [`Predicted::of`] with the last result cached, since a player draws the picture in every frame.
+/// [`Predicted::of`] with the last two results cached, since a player draws both sides of a comparison in every frame.
 fn predicted(model: Model) -> Predicted {
     thread_local! {
-        static LAST: RefCell<Option<(Model, Predicted)>> = const { RefCell::new(None) };
+        static LAST: RefCell<[Option<(Model, Predicted)>; 2]> = const { RefCell::new([None, None]) };
     }
-    LAST.with_borrow_mut(|last| {
+    LAST.with_borrow_mut(|[last, before]| {
+        if last.as_ref().is_some_and(|(of, _)| *of != model) {
+            std::mem::swap(last, before);
+        }
         last.take_if(|(of, _)| *of != model);
         last.get_or_insert_with(|| (model, Predicted::of(model))).1.clone()
     })

@@ -20,7 +20,7 @@ pub(crate) fn Properties() -> Html {
     };
     html! {
         <div class="properties" aria-busy={(!session.is_judged()).then_some("true")}>
-            <h2>{ "Properties so far" }</h2>
+            <h2>{ if page.compares() { "Properties of the left side" } else { "Properties so far" } }</h2>
             if let Some(why) = session.unjudged() {
                 <p>{ "The properties cannot be checked: " }{ why.to_owned() }{ ". Everything else still works." }</p>
                 <div class="buttons">

@@ -78,9 +78,9 @@ fn legend(measured: &Traffic, predicted: &Predicted) -> &'static str {
     if measured.counts().ended() == 0 {
         "No request has ended yet with these settings."
     } else if predicted.puts.is_empty() {
-        "Measured since N, R, W or the delays were last set."
+        "Measured since N, R, W or the delays last changed."
     } else {
-        "Solid: measured since N, R, W or the delays were last set. Dashed: predicted, for requests that need no forwarding."
+        "Solid: measured since N, R, W or the delays last changed. Dashed: predicted, for requests that need no forwarding."
     }
 }
 

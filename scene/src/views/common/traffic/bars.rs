@@ -13,6 +13,8 @@ const MOST_BARS: u64 = 30;
 /// The least height of the failed or the stale part of a bar, so that a single such request stays visible.
 const LEAST_PART: f64 = 4.0;
 const SECOND: u64 = 1_000_000;
+/// The axis of a longer workload begins with this length, and doubles when it is full. Its first bars would be slivers otherwise.
+const FIRST_AXIS: u64 = 30 * SECOND;
 /// From this length on, a bar has whole seconds.
 const BY_SECONDS: u64 = 8 * SECOND;
 
@@ -46,6 +48,10 @@ impl Axes {
         let both = || [&own].into_iter().chain(&other);
         let length =
             both().map(Schedule::times).map(|times| times.end.since(times.start).as_micros()).max()?;
+        let elapsed =
+            |view: &View<'_>| Some(view.snapshot.at.since(schedule(view)?.times().start).as_micros());
+        let elapsed = elapsed(view).max(opposite.and_then(elapsed))?;
+        let length = length.min(FIRST_AXIS * elapsed.div_ceil(FIRST_AXIS).next_power_of_two());
         let rate = both().map(|it| it.rates()[1]).max()?;
         // A bar that is shorter than the time between two requests would be empty, as if the clients had paused.
         let shortest = if length >= BY_SECONDS { SECOND } else { SECOND.div_ceil(rate) };

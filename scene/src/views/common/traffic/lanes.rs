@@ -17,6 +17,7 @@ use ringside_sim::vocabulary::SETTINGS;
 
 /// The height of a stripe, and the width of one that marks an instant.
 const STRIPE: f64 = 5.0;
+const THIN_STRIPE: f64 = 3.0;
 /// The space between a stripe and its label.
 const APART: f64 = 5.0;
 
@@ -97,26 +98,29 @@ impl Lane {
             [start, axes.x(to.unwrap_or(view.snapshot.at)).max(start + STRIPE)]
         };
         let stripes: Vec<[f64; 2]> = self.times.iter().map(stripe).collect();
-        let label = Label::new(self.label(view), left(SMALL.size), Ink::Text).down_to(10.0);
-        // The room beside a stripe, or within it.
-        let beside = |[from, to]: &[f64; 2]| {
-            (from - axes.left).max(axes.right - to).max(to - from - STRIPE * 2.0 - APART)
+        let label = Label::new(self.label(view), left(SMALL.size), Ink::Text);
+        let mut text = label.within(axes.right - axes.left);
+        let mut rows = [y - STRIPE / 2.0, y + STRIPE / 2.0];
+        let at = match place_beside(&stripes, text.width(), axes) {
+            Some(start) => Point::new(start, y),
+            // The label stands above a thinner stripe. Within the stripe, it would make one outage look like two.
+            None => {
+                text.lettering.size = SMALL.size - 1.5;
+                rows = [y + LINE / 2.0 - THIN_STRIPE, y + LINE / 2.0];
+                Point::new(stripes[0][0].min(axes.right - text.width()), y - THIN_STRIPE / 2.0)
+            }
         };
-        let text = label.within(stripes.iter().map(beside).fold(0.0, f64::max) - APART - 0.5);
-        let start = place_of_label(&stripes, text.width(), axes);
-        let gap = [start - APART, start + text.width() + APART];
         let ink = if let [node] = self.nodes[..] { Ink::Node(node) } else { Ink::Muted };
-        let pieces = stripes.iter().flat_map(|[from, to]| [[*from, to.min(gap[0])], [from.max(gap[1]), *to]]);
-        for [from, to] in pieces.filter(|[from, to]| from < to) {
-            let rect = Rect::between(Point::new(from, y - STRIPE / 2.0), Point::new(to, y + STRIPE / 2.0));
-            canvas.draw(rect.polygon().fill(ink));
+        for [from, to] in stripes {
+            canvas
+                .draw(Rect::between(Point::new(from, rows[0]), Point::new(to, rows[1])).polygon().fill(ink));
         }
-        canvas.draw(text.at(Point::new(start, y)));
+        canvas.draw(text.at(at));
     }
 }
 
-/// Where a label of this width begins: after a stripe, or else before one, or else in the middle of the longest, which it interrupts.
-fn place_of_label(stripes: &[[f64; 2]], width: f64, axes: &Axes) -> f64 {
+/// Where a label of this width begins: after a stripe, or else before one. `None` if the stripes leave no room.
+fn place_beside(stripes: &[[f64; 2]], width: f64, axes: &Axes) -> Option<f64> {
     let is_free = |start: &f64| {
         let end = start + width;
         axes.left <= *start
@@ -125,12 +129,7 @@ fn place_of_label(stripes: &[[f64; 2]], width: f64, axes: &Axes) -> f64 {
     };
     let after = stripes.iter().rev().map(|[_, to]| to + APART);
     let before = stripes.iter().map(|[from, _]| from - APART - width);
-    after.chain(before).find(is_free).unwrap_or_else(|| {
-        let longest = stripes.iter().max_by(|one, other| (one[1] - one[0]).total_cmp(&(other[1] - other[0])));
-        let Some(&[from, to]) = longest else { return axes.left };
-        // The start of the stripe stays in sight, even if the stripe is shorter than its label.
-        ((from + to - width) / 2.0).max(from + STRIPE + APART).min(axes.right - width)
-    })
+    after.chain(before).find(is_free)
 }
 
 fn words(view: &View<'_>, kind: &Kind) -> String {

@@ -40,8 +40,9 @@ pub(super) fn clients<'a>(view: &View<'a>, sites: &[Site<'a>]) -> Vec<SiteClient
     let site_of = |via: NodeId| sites.iter().position(|site| site.nodes.contains(&via));
     let selected = view.op().filter(|op| !op.is_of_workload() && !op.is_preloaded());
     // Under a workload the nodes show one of its keys, and an earlier answer would seem to be about that.
-    let is_current = |_: &&Op| !view.op().is_some_and(Op::is_of_workload);
-    let requests: Vec<&Op> = selected.into_iter().chain(recent_requests(view)).filter(is_current).collect();
+    let is_workload = view.op().is_some_and(Op::is_of_workload);
+    let requests: Vec<&Op> =
+        selected.into_iter().chain(recent_requests(view)).filter(|_| !is_workload).collect();
     let planned = actions(view.recording).take(SEARCHED).filter_map(|act| {
         if let Act::Operation(operation) = act {
             Some((operation.client.as_str(), operation.via))
@@ -61,6 +62,12 @@ pub(super) fn clients<'a>(view: &View<'a>, sites: &[Site<'a>]) -> Vec<SiteClient
     let placeholders: Vec<SiteClient<'a>> = vacant.map(|site| placeholder(view, site)).collect();
     clients.extend(placeholders);
     by_number(&mut clients, |client| client.site as u64);
+    if is_workload {
+        // A workload asks the nodes of every datacenter. Its failures would otherwise seem to be those of one local client.
+        for of_site in clients.chunk_by_mut(|one, other| one.site == other.site) {
+            of_site[0].label = view.word("workload");
+        }
+    }
     clients
 }
 
