@@ -14,7 +14,7 @@ const SCRIPT: &str = "const [of, done] = arguments, root = document.querySelecto
         grip.dispatchEvent(new PointerEvent(kind, { bubbles: true, isPrimary: true, pointerId: 1, pointerType: 'mouse', clientX, clientY }));
     const move = (step) => {
         if (slider) {
-            slider.value = Number(slider.min) + step % (slider.max - slider.min + 1);
+            slider.value = Number(slider.min) + (slider.value - slider.min + 1) % (slider.max - slider.min + 1);
             slider.dispatchEvent(new Event('input'));
         } else if (grip) {
             const [x, y] = middle(drawing), angle = step / 45 * 2 * Math.PI;

@@ -86,7 +86,8 @@ fn charts_say_what_the_run_measured_and_what_is_predicted() {
     let visit = visit(&scenario);
     visit.wait_moment("all of it is known", |now| now.of == recording.len());
     visit.to_end();
-    let panel = visit.tab("Charts");
+    visit.page.tab("Charts").click();
+    let panel = visit.page.get("tabpanel", "Charts");
     let traffic = recording.traffic(recording.len());
     let [puts, gets] = [traffic.puts().latencies(), traffic.gets().latencies()];
     assert!(puts.len() > 10 && gets.len() > 10, "{traffic:?}");
@@ -199,7 +200,8 @@ fn many_nodes_are_a_list_beside_the_ring_of_a_phone() {
 fn at_four_times_the_size_everything_is_in_one_column() {
     let visit = visit(&under_load("nodes = 5"));
     visit.to_end();
-    visit.tab("Charts");
+    visit.page.tab("Charts").click();
+    visit.page.get("image", "Requests").wait();
     // A window of 1280 by 1024 at 400 %.
     visit.page.resize(320, 256);
     visit.page.next_frame();

@@ -307,6 +307,8 @@ fn a_healthy_workload_of_any_length_does_not_hide_the_steps_after_it() {
     }
     let file = after_workload(50, "{ leave = 'C' }");
     assert_eq!(compared(&mut run(&file), "w=3", |pair| pair.best_view()), StageView::REBALANCING);
+    let caption = compared(&mut run(&file), "w=3", |pair| pair.caption(pair.best_view()).whole());
+    assert!(caption.contains("median put"), "{caption}");
 }
 
 #[test]

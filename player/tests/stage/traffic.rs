@@ -132,3 +132,15 @@ fn the_lesson_on_latency_has_its_counts_and_curves_on_a_phone_and_in_a_lecture()
         }
     }
 }
+
+#[test]
+fn an_action_during_a_scripted_workload_compares_all_of_that() {
+    let file = ScenarioFile::parse(include_str!("../../../docs/figures/outage.toml")).unwrap();
+    let mut session = workbench(Session::open(file, Vec::new()));
+    session.simulate_all();
+    session.send(Seek::Time(Time::ZERO + Span::from_secs(7)));
+    session.send(Action::Act(Act::Slow { node: C, factor: 2 }));
+    session.send(Action::Compare(Some("quorum=sloppy".to_owned())));
+    let [strict, sloppy] = counts_of_sides(&session);
+    assert!(strict.failed > 100 && sloppy.failed < 10, "{strict:?} {sloppy:?}");
+}

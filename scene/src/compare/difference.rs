@@ -54,8 +54,7 @@ impl Point {
         });
         let alarm = || requests().find(|(_, ops)| flaws(*ops)[0].is_some());
         let untried = extent.is_manual.then(|| untried_fault(runs[0], extent.ends)).flatten();
-        let counted = Counted::of(runs, stops[last].spots.map(|spot| spot.position), extent)
-            .filter(|counted| !counted.is_filler(runs[0], extent));
+        let counted = Counted::of(runs, stops[last].spots.map(|spot| spot.position), extent);
         let has_other_point = answer.is_some() || extent.is_counterexample;
         let (stop, mut sentence, differs) = if let Some(counted) = &counted
             && (counted.workloads_differ() || counted.is_partial() || !has_other_point)
@@ -100,8 +99,9 @@ impl Point {
                 text::counted(omitted, "action")
             ));
         }
-        let counts =
-            counted.map(|counted| if stop == last { sentence.clone() } else { counted.sentence(&names) });
+        let counts = counted
+            .filter(|counted| !counted.is_filler(runs[0], extent))
+            .map(|counted| if stop == last { sentence.clone() } else { counted.sentence(&names) });
         Self { stop, sentence, differs, counts, names }
     }
 }

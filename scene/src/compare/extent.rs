@@ -207,7 +207,9 @@ fn is_step(run: &Recording, placed: &Placed) -> bool {
 /// The position at which the compared part of the run begins: `origin`, unless the user has made manual steps.
 fn latest_beginning(run: &Recording, origin: u64) -> u64 {
     let last = run.own_acts().iter().rfind(|placed| is_step(run, placed));
-    last.map_or(origin, |last| beginning(run, last.after + 1))
+    let Some(begins) = last.map(|last| beginning(run, last.after + 1)) else { return origin };
+    // The counts include every request of a workload, so all of them must run under the other settings.
+    run.load_period(begins).filter(|period| period.covers(begins - 1)).map_or(begins, |period| period.begins)
 }
 
 /// The first position of the experiment, or of the series of manual steps, that includes the manual action at position `action`.

@@ -110,10 +110,11 @@ impl Counted {
         ];
         let Some(([left, right], gain)) = measures.into_iter().find(|([left, right], _)| left != right)
         else {
-            let lead = match (self.differs(), has_figures) {
-                (true, _) => "Equally many requests fail or are stale.",
-                (false, true) => "The same counts, at another speed.",
-                (false, false) => "The counts are the same.",
+            let is_about_speed = has_figures && !self.differs();
+            let lead = if is_about_speed {
+                "Equally many requests succeed, at another speed."
+            } else {
+                "Equally many requests fail or are stale."
             };
             return lead.to_owned();
         };

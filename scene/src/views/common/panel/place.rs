@@ -37,6 +37,7 @@ const TRAFFIC_WIDTHS: [f64; 2] = [240.0, 420.0];
 pub(crate) const LEAST_WIDTH_BESIDE_TRAFFIC: f64 = 540.0;
 /// The greatest share of the height that it then takes.
 const TRAFFIC_SHARE_BELOW: f64 = 0.55;
+const TALLEST_TRAFFIC_BELOW: f64 = 270.0;
 const LEAST_RING_ABOVE_TRAFFIC: f64 = 190.0;
 
 /// The most that a story has for its panel.
@@ -101,7 +102,7 @@ impl Allotment {
             return Self { panel: beside.panel.padded(-2.0, 0.0), ..beside };
         }
         let panel = (height - LEAST_RING_ABOVE_TRAFFIC).min(height * TRAFFIC_SHARE_BELOW);
-        Self::below(size, panel.clamp(traffic::LEAST_HEIGHT + BELOW_RULE, traffic::FULL_HEIGHT))
+        Self::below(size, panel.clamp(traffic::LEAST_HEIGHT + BELOW_RULE, TALLEST_TRAFFIC_BELOW))
     }
 
     fn beside(size: Size, width: f64, top: f64) -> Self {
