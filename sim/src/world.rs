@@ -20,6 +20,7 @@ mod one_message;
 mod queue;
 mod quiet;
 mod requests;
+mod seeds;
 mod snapshots;
 mod untimed;
 
@@ -343,6 +344,7 @@ impl World {
             },
             Next::Wake(node) => {
                 self.wakes.pop_first();
+                self.name_seeds(node);
                 let host = Arc::make_mut(&mut self.hosts[node.index()]);
                 host.wake = None;
                 let reason = host.node.as_ref().and_then(Node::next_wake).map(|(_, reason)| reason);

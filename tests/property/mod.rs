@@ -2,6 +2,7 @@
 
 mod any_node;
 mod quiet_end;
+mod routines;
 
 use ringside_core::{Key, Kind, NodeId, Note, Quorum, Versions};
 use ringside_sim::explore::{draw, examine_file};

@@ -9,6 +9,7 @@ use ringside_sim::check::words;
 use ringside_sim::import::assumed_replication;
 use ringside_sim::trace::OpKind;
 use ringside_sim::traffic::Counts;
+use ringside_sim::warnings::unreached_steps;
 use ringside_sim::{Expected, Op, OpEnd, OpOutcome, Recording, Scenario, Setup, Verdict, plural};
 use std::collections::BTreeMap;
 
@@ -54,7 +55,7 @@ pub(super) fn full(checked: &Checked, prefix: &str, verbose: bool) -> String {
     out
 }
 
-/// One line for a run that passed; for another, also why it failed. An assumed replication factor is always named.
+/// One line for a run that passed; for another, also why it failed. Unreached steps and an assumed replication factor are always named.
 pub(super) fn brief(checked: &Checked, prefix: &str) -> String {
     let mut out = headline(checked, prefix);
     if !checked.passed() || checked.report.violated_guarantees().next().is_some() {
@@ -71,7 +72,21 @@ fn headline(checked: &Checked, prefix: &str) -> String {
     let title = &markdown::plain(&checked.recording.scenario().title);
     let title = if title.is_empty() { "Untitled scenario" } else { title };
     let (style, word) = if checked.passed() { (GOOD, "PASSED") } else { (BAD, "FAILED") };
-    format!("{style}{word}{style:#}  {prefix}{}\n", escaped(&title.replace(char::is_control, " ")))
+    let title = title.replace(char::is_control, " ");
+    format!("{style}{word}{style:#}  {prefix}{}\n{}", escaped(&title), unreached(&checked.recording))
+}
+
+/// A line on the steps that never ran, about which the verdict says nothing; empty if all ran.
+fn unreached(recording: &Recording) -> String {
+    let all = recording.scenario().steps.len();
+    let steps = match unreached_steps(recording, recording.len())[..] {
+        [] => return String::new(),
+        [(only, _)] => format!("step {} of {all}", only + 1),
+        [(first, _), ref more @ ..] => {
+            format!("step {} and {} more of its {all} steps", first + 1, more.len())
+        }
+    };
+    format!("{NOTICE}The run never reached {steps}.{NOTICE:#}\n")
 }
 
 /// The counts that explain the verdict, and every failure. A passing expectation never hides a violated guarantee.

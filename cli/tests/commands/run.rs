@@ -386,3 +386,17 @@ fn a_run_says_that_it_leaves_the_cases_out() {
     );
     assert_eq!((with_cases.status, with_cases.stdout), (plain.status, plain.stdout));
 }
+
+#[test]
+fn a_step_that_never_ran_is_named_below_the_verdict() {
+    let story = "ringside = 2\nuntil = '1s'\nstep = [{ crash = 'A' }, { plus = '2s', crash = 'B' }, { get.key = 'k' }]";
+    let story = file("unreached.toml", story);
+    for args in [&["run", path(&story)][..], &["run", path(&story), "five-nodes"]] {
+        let report = String::from_utf8(ringside(args).stdout).expect("it is text");
+        assert_eq!(
+            report.lines().nth(1),
+            Some("The run never reached step 2 and 1 more of its 3 steps."),
+            "{report}"
+        );
+    }
+}

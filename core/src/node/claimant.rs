@@ -32,30 +32,93 @@ pub fn claimant(members: &Members) -> Option<NodeId> {
     incumbent.or_else(|| living.next()).or(plan.members().first()).copied()
 }
 
-/// The next plan, if this node is the claimant and has something to decide. `n` is the configured N.
-pub(super) fn decide(turn: &Turn<'_>, membership: &Membership, members: &Members, n: u32) -> Option<Plan> {
-    if claimant(members) != Some(turn.me) || !plan_is_current(turn, membership) {
+/// What the claimant needs before the plan can advance.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Awaited {
+    /// A request: no change is pending, and none is feasible.
+    Request,
+    /// Nothing: it begins, aborts or completes a change as soon as it has no [`unconfirmed`] member.
+    Nothing,
+    /// The reports of these new owners that they have received their ranges.
+    Receivers(Vec<NodeId>),
+}
+
+enum Decision {
+    LowerN,
+    Begin(Change),
+    Abort,
+    Switch,
+}
+
+/// What a claimant that knows `members` awaits. `n` is the configured N.
+#[must_use]
+pub fn awaited(members: &Members, n: u32) -> Awaited {
+    let Some(plan) = members.plan() else { return Awaited::Request };
+    match (decision(members, plan, n), plan.pending()) {
+        (Some(_), _) => Awaited::Nothing,
+        (None, Some(_)) => Awaited::Receivers(members.incomplete_receivers()),
+        (None, None) => Awaited::Request,
+    }
+}
+
+/// A member of `plan` that must gossip with the claimant before that decides anything.
+///
+/// After a restart, the claimant may have lost or missed plans, even its own. So every member that it believes up must first report
+/// that it has no newer plan, and at least one node must do so. `membership` is the claimant's. To look ahead, name the nodes whose
+/// reports are `expected`.
+#[must_use]
+pub fn unconfirmed(
+    claimant: NodeId,
+    membership: &Membership,
+    plan: &Plan,
+    expected: &[NodeId],
+    believes_up: &dyn Fn(NodeId) -> bool,
+) -> Option<NodeId> {
+    if membership.boot() == 0 {
         return None;
     }
-    let (plan, by) = (membership.plan(), Actor { node: turn.me, boot: membership.boot() });
+    let heard = membership.heard();
+    let mut others = plan.members().iter().copied().filter(|member| *member != claimant);
+    if heard.is_empty() && expected.is_empty() {
+        return others.next();
+    }
+    others.find(|member| !heard.contains(member) && !expected.contains(member) && believes_up(*member))
+}
+
+/// The next plan, if this node is the claimant and has something to decide. `n` is the configured N.
+pub(super) fn decide(turn: &Turn<'_>, membership: &Membership, members: &Members, n: u32) -> Option<Plan> {
+    let plan = membership.plan();
+    if claimant(members) != Some(turn.me)
+        || unconfirmed(turn.me, membership, plan, &[], &|member| turn.up(member)).is_some()
+    {
+        return None;
+    }
+    let by = Actor { node: turn.me, boot: membership.boot() };
+    Some(match decision(members, plan, n)? {
+        Decision::LowerN => plan.lower(by, n),
+        Decision::Begin(change) => plan.begin(by, change),
+        Decision::Abort => plan.abort(by),
+        Decision::Switch => plan.switch(by, |node| last_boot(membership, members, node)),
+    })
+}
+
+fn decision(members: &Members, plan: &Plan, n: u32) -> Option<Decision> {
     if n < plan.replicas() && plan.pending().is_none() {
-        return Some(plan.lower(by, n));
+        return Some(Decision::LowerN);
     }
     let Some(change) = plan.pending() else {
-        let change = next(members, plan, n)?;
-        return Some(plan.begin(by, change));
+        return next(members, plan, n).map(Decision::Begin);
     };
     if !still_wished(members, plan, change, n) {
-        return Some(plan.abort(by));
+        return Some(Decision::Abort);
     }
-    let complete =
-        |node: NodeId| members.get(node).is_some_and(|member| member.complete == Some(plan.rank()));
-    let waits = plan.receivers().into_iter().any(|node| !complete(node));
-    if !waits {
-        return Some(plan.switch(by, |node| last_boot(membership, members, node)));
+    let incomplete = members.incomplete_receivers();
+    if incomplete.is_empty() {
+        return Some(Decision::Switch);
     }
     let needs = |dead: NodeId| {
-        let moves = plan.moves().iter().filter(|moved| !complete(moved.to));
+        let moves = plan.moves().iter().filter(|moved| incomplete.contains(&moved.to));
         change.concerns(dead) || moves.into_iter().any(|moved| moved.from == Some(dead) || moved.to == dead)
     };
     let comes_first = |dead: &NodeId| match change {
@@ -67,7 +130,7 @@ pub(super) fn decide(turn: &Turn<'_>, membership: &Membership, members: &Members
     // An infeasible request must not preempt the change, which would otherwise be aborted and restarted forever.
     let granted = |by: NodeId| wanted(members, by).is_some_and(|change| is_feasible(plan, &change));
     let mut first = dead(members).filter(|(dead, by)| comes_first(dead) && needs(*dead) && granted(*by));
-    first.next().map(|_| plan.abort(by))
+    first.next().map(|_| Decision::Abort)
 }
 
 /// The members declared dead, to be replaced or removed, each with the node whose entry holds that request.
@@ -86,17 +149,6 @@ fn is_replaced(members: &Members, dead: NodeId) -> bool {
 /// The latest known boot number of `node`.
 pub(super) fn last_boot(membership: &Membership, members: &Members, node: NodeId) -> u32 {
     members.get(node).map_or(0, |member| member.stamp.boot).max(membership.pulse(node).boot)
-}
-
-/// Whether this node can trust its plan to be current. After a restart it may have lost or missed plans, even its own. So it
-/// decides only after every member that it believes up has reported no newer plan.
-fn plan_is_current(turn: &Turn<'_>, membership: &Membership) -> bool {
-    let mut others = membership.plan().members().iter().filter(|member| **member != turn.me).peekable();
-    if membership.boot() == 0 || others.peek().is_none() {
-        return true;
-    }
-    let heard = membership.heard();
-    !heard.is_empty() && others.all(|member| heard.contains(member) || !turn.up(*member))
 }
 
 /// The next change: the first feasible request, or else an increase of N.

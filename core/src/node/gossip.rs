@@ -4,7 +4,7 @@
 //!
 //! In each round, a node increments its heartbeat and starts an exchange with [`Config::gossip_fanout`] random members that are
 //! believed up. One round in ten also contacts a member that is believed down, to detect that a partition has healed. A node
-//! that believes no peer up does so in every round.
+//! that believes no peer up does so in every round. Every round also contacts one [seed](super::Node::set_seeds) that is still unknown.
 //!
 //! An [`Exchange`] has three messages, like Cassandra's SYN, ACK and ACK2: a *digest* of the sender's state, an *answer* with
 //! newer state and a list of what the responder lacks, and an *update* with that state.
@@ -75,6 +75,8 @@ pub struct Gossip {
     cursor: NodeId,
     /// The recently changed members, and for how many more rounds each is prioritised.
     news: BTreeMap<NodeId, u32>,
+    /// The members that the host has named, until this node knows them.
+    seeds: Vec<NodeId>,
 }
 
 /// The in-memory and on-disk parts of the member map.
@@ -97,6 +99,10 @@ impl Gossip {
             let offset = random.below(interval.as_micros()) + 1;
             now + Span::from_micros(offset)
         });
+    }
+
+    pub(super) fn set_seeds(&mut self, seeds: &[NodeId]) {
+        self.seeds = seeds.to_vec();
     }
 
     pub(super) fn next_wake(&self) -> Option<(Time, Wake)> {
@@ -134,6 +140,11 @@ impl Gossip {
         for _ in 1..turn.config.gossip_fanout {
             up.retain(|member| !peers.contains(member));
             peers.extend(any(&up, random));
+        }
+        self.seeds.retain(|seed| view.members.get(*seed).is_none());
+        // Without seeds, no random number is drawn, so that such a run keeps its trace.
+        if !self.seeds.is_empty() {
+            peers.extend(any(&self.seeds, random));
         }
         for to in peers {
             self.ask(turn, view, to);

@@ -312,6 +312,12 @@ impl Membership {
         self.wished != Some(false)
     }
 
+    /// Whether it is certain that this node knows of no pending or requested change. `n` is the configured N. Takes constant time.
+    #[must_use]
+    pub fn is_settled(&self, n: u32) -> bool {
+        !self.wished() && self.plan.pending().is_none() && self.plan.replicas() == n
+    }
+
     /// Marks this epoch's plan as requested. Returns whether it is later than all epochs requested before.
     pub(super) fn mark_requested(&mut self, epoch: u32) -> bool {
         let later = epoch > self.requested_epoch;

@@ -150,7 +150,7 @@ impl Node {
         node
     }
 
-    /// Handles one input. This is the only way to change a node.
+    /// Handles one input.
     ///
     /// Messages, client responses and notes are appended to `out`, in order. Afterwards, persist [`Node::disk`] before
     /// delivering them, and call [`Node::next_wake`] again.

@@ -31,6 +31,25 @@ macro_rules! parts {
 }
 
 impl Node {
+    /// Names current members, like Cassandra's seeds. Each round of gossip also contacts one of those that this node does not know yet.
+    ///
+    /// A node with an empty disk knows only the founders, so it needs seeds once none of them is reachable. Seeds are not stored on disk.
+    pub fn set_seeds(&mut self, seeds: &[NodeId]) {
+        self.gossip.set_seeds(seeds);
+    }
+
+    /// Asks a former member to join again, or to replace a `dead` member, although it has not learnt of its removal yet. It would refuse
+    /// an [`Admin::Wish`] until then.
+    ///
+    /// The node must have started since its removal. The request has no effect on a node that still is a member, except that it replaces
+    /// an earlier one. Afterwards, persist [`Node::disk`].
+    pub fn rejoin(&mut self, dead: Option<NodeId>, out: &mut Outbox) {
+        let want = dead.map_or(Want::Join, |dead| Want::Replace { dead });
+        let wish = Some(Wish { boot: self.actor.boot, want });
+        out.note(Note::Wished { want: Some(want) });
+        self.membership.update_own(self.actor.node, &mut self.disk.members, |own| own.wish = wish);
+    }
+
     /// Resumes the transfers recorded on disk, after a start.
     pub(super) fn resume_transfers(&mut self, at: Time) {
         self.apply_quorums();
@@ -259,8 +278,7 @@ impl Node {
 
     fn decide(&mut self, now: Now, out: &mut Outbox) -> Option<Plan> {
         self.membership.refresh_wished(&self.disk.members);
-        let plan = self.membership.plan();
-        if !self.membership.wished() && plan.pending().is_none() && plan.replicas() == self.wanted.n {
+        if self.membership.is_settled(self.wanted.n) {
             return None;
         }
         let Self { actor, config, disk, membership, detector, .. } = self;

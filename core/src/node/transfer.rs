@@ -157,6 +157,16 @@ impl Receiving {
     pub fn sources(&self) -> impl Iterator<Item = (NodeId, &Source)> {
         self.sources.iter().map(|(node, source)| (*node, source))
     }
+
+    /// The sources of which one must answer for the transfer to advance: all unfinished ones, unless requests to [`MAX_SOURCES`] of
+    /// them that are believed up keep the others from being asked.
+    #[must_use]
+    pub fn awaited(&self, believes_up: &dyn Fn(NodeId) -> bool) -> Vec<NodeId> {
+        let is_asked = |(node, source): &(NodeId, &Source)| source.again.is_some() && believes_up(*node);
+        let is_throttled = self.sources().filter(is_asked).count() >= MAX_SOURCES;
+        let unfinished = self.sources().filter(|(_, source)| !source.done);
+        unfinished.filter(|source| !is_throttled || is_asked(source)).map(|(node, _)| node).collect()
+    }
 }
 
 impl Transfers {

@@ -9,6 +9,7 @@ use crate::run::verdicts::Verdicts;
 use crate::run::{BEYOND, Run};
 use crate::status::Status;
 use ringside_core::{RequestId, Time};
+use ringside_sim::warnings::waits::Waits;
 use ringside_sim::{Standstill, What};
 
 pub(super) const NOTICED: &str = "The nodes have now noticed the change.";
@@ -169,8 +170,18 @@ impl Playback {
 
     /// Says what the run waits for at the end of its story, or else `over`.
     fn report_end(&mut self, run: &Run, over: &str) {
-        match standstill(run) {
-            Some(awaited) => self.notify(awaited),
+        let recording = run.recording();
+        match recording.standstill().filter(|_| !recording.finished()) {
+            Some(Standstill::Held) => self.notify("Only held messages are left: release them, or play on."),
+            // This is no notice, since the picture has it too.
+            Some(Standstill::Down) => {
+                let waits = Waits { setup: recording.setup(), snapshot: &run.snapshot() }.blocked().join(" ");
+                self.say(if waits.is_empty() {
+                    "A node that is cut off has missed a membership change."
+                } else {
+                    &waits
+                });
+            }
             None => self.say(over),
         }
     }
@@ -219,16 +230,6 @@ fn routine_work(run: &Run) -> &'static str {
         (None, Some(_)) => ": nodes still compare their data",
         (None, None) => "",
     }
-}
-
-/// What the run waits for at the end of its story, as a sentence; `None` if it waits for nothing.
-fn standstill(run: &Run) -> Option<&'static str> {
-    Some(match run.recording().standstill().filter(|_| !run.recording().finished())? {
-        Standstill::Held => "Only held messages are left: release them, or play on.",
-        Standstill::Down => {
-            "The membership cannot change while a node is down or cut off: bring it back, or play on."
-        }
-    })
 }
 
 /// The last answer that a client got after position `before` and up to `after`, as a sentence.

@@ -37,7 +37,7 @@ fn a_change_of_the_members_waits_for_a_node_that_is_down() {
     session.send(Seek::TowardsEnd);
     assert!(session.recording().len() < FEW, "{} events", session.recording().len());
     assert_eq!(session.recording().standstill(), Some(Standstill::Down));
-    assert!(session.status().contains("bring it back"), "{}", session.status());
+    assert!(session.status().starts_with("The departure of B waits for C, which"), "{}", session.status());
 
     session.send_paused(Action::Act(Act::Restart(NodeId(2))));
     run_on(&mut session);

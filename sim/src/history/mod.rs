@@ -4,6 +4,7 @@
 pub mod causality;
 pub mod hints;
 pub(crate) mod links;
+pub(crate) mod prospect;
 pub mod snapshot;
 pub(crate) mod staleness;
 pub mod trace;

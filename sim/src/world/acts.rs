@@ -5,11 +5,13 @@ use super::untimed::Rest;
 use super::{Draft, World};
 use crate::history::hints;
 use crate::history::links::MessageFault;
+use crate::history::snapshot::is_former_member;
 use crate::history::trace::{Loss, Trace, What};
 use crate::model::act::Act;
 use crate::model::vocabulary::ConfigChange;
 use crate::support::rng::Rng;
 use ringside_core::node::claimant::claimant;
+use ringside_core::node::outbox::Out;
 use ringside_core::{Admin, Disk, Input, Node, NodeId, Note, RequestId, Start, Status, Unwilling, Want};
 use std::sync::Arc;
 
@@ -66,7 +68,7 @@ impl World {
             Act::Network(change) => self.network = self.network.changed(&change),
             Act::Set(change) => self.set(&change, &mut draft),
             Act::Repair(node) => self.handle(node, Input::Repair, &mut draft),
-            Act::Join(node) => self.join(node, Want::Join, &mut draft),
+            Act::Join(node) => self.join(node, None, &mut draft),
             Act::Replace { dead, new } => self.replace(dead, new, &mut draft),
             Act::Remove(dead) => self.remove(dead, &mut draft),
             Act::Leave(node) => self.send_admin(node, Admin::Wish(Want::Leave), &mut draft),
@@ -91,9 +93,12 @@ impl World {
         }
     }
 
-    /// Sends a node the command to join. A running node that has left restarts first, so that it forgets its request to leave.
-    fn join(&mut self, id: NodeId, want: Want, draft: &mut Draft<'_>) {
-        let left = |node: &&Node| node.disk().members.status(id) == Status::Left;
+    /// Sends a node the command to join, or to replace a `dead` member. A running node that has left or was removed restarts first,
+    /// since the plan has cancelled the requests of its earlier boots.
+    fn join(&mut self, id: NodeId, dead: Option<NodeId>, draft: &mut Draft<'_>) {
+        let is_former = is_former_member(self.plan(), id);
+        let is_unaware = |node: &Node| is_former && node.membership().plan().has(id);
+        let left = |node: &&Node| node.disk().members.status(id) == Status::Left || is_unaware(node);
         let disk = self.hosts[id.index()].node.as_ref().filter(left).map(|node| node.disk().clone());
         if let Some(disk) = disk {
             self.crash(id, draft);
@@ -103,13 +108,24 @@ impl World {
         if self.hosts[id.index()].node.is_none() {
             self.start(id, self.hosts[id.index()].disk.clone());
         }
-        self.send_admin(id, Admin::Wish(want), draft);
+        let host = Arc::make_mut(&mut self.hosts[id.index()]);
+        host.sync(self.now, self.scenario.setup.sync);
+        let Some(node) = host.node.as_mut().filter(|node| is_unaware(node)) else {
+            let want = dead.map_or(Want::Join, |dead| Want::Replace { dead });
+            return self.send_admin(id, Admin::Wish(want), draft);
+        };
+        node.rejoin(dead, &mut self.outbox);
+        for out in self.outbox.drain() {
+            if let Out::Note(note) = out {
+                draft.note(id, note, self.position + 1);
+            }
+        }
     }
 
     /// Sends a node the command to replace a dead member.
     fn replace(&mut self, dead: NodeId, new: NodeId, draft: &mut Draft<'_>) {
         if self.is_dead_member(dead, draft) {
-            self.join(new, Want::Replace { dead }, draft);
+            self.join(new, Some(dead), draft);
         }
     }
 

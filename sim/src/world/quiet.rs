@@ -2,12 +2,15 @@
 //!
 //! This uses the actual state of all nodes at once, which no single node knows.
 
-use super::World;
+use super::{Due, World};
 use crate::history::links;
+use crate::history::prospect::{ClusterState, Prospect, Running};
 use ringside_core::merkle::Tree;
-use ringside_core::node::claimant::{claimant, grantable};
-use ringside_core::node::transfer::Receiving;
-use ringside_core::{Kind, Message, Node, NodeId, Span, Tombstones};
+use ringside_core::node::claimant::grantable;
+use ringside_core::node::gossip::Exchange;
+use ringside_core::node::membership::Fact;
+use ringside_core::order::inserted;
+use ringside_core::{Config, Detector, Disk, Envelope, Kind, Message, Node, NodeId, Span, Tombstones};
 use std::collections::BTreeSet;
 
 /// A grace period up to this length ends well within the hour that a run goes on after its last step.
@@ -75,12 +78,14 @@ impl World {
         if self.only_held_wait() {
             return Some(Standstill::Held);
         }
-        let stalled = self.stalled()
-            && self.nothing_waits()
+        let stalled = self.nothing_waits()
+            && self.ranges_move()
             && !self.hints_wait()
             && self.views_agree()
+            && self.stalled()
             && self.replicas_agree()
-            && !self.up().any(|(id, node)| self.moves(id, node)[2..].contains(&true));
+            && !self.has_handovers()
+            && !self.has_cleanup();
         stalled.then_some(Standstill::Down)
     }
 
@@ -102,54 +107,26 @@ impl World {
                 || held(&[Kind::Gossip, Kind::Transfer, Kind::TransferAck]))
     }
 
-    /// Whether a membership change waits for nodes that are down or cut off: for the claimant, for the receivers of ranges, or
-    /// for the sources of these ranges. [`Waits`](crate::waits::Waits) says for which, by the same rules.
+    /// Whether a membership change keeps the run from being quiet, and cannot advance.
     pub(super) fn stalled(&self) -> bool {
-        let rank = |(_, node): &(NodeId, &Node)| node.disk().members.plan().map(|plan| plan.rank());
-        let Some((newest, node)) = self.up().filter(|_| self.config().gossip.is_some()).max_by_key(rank)
-        else {
-            return false;
-        };
-        let members = &node.disk().members;
-        let Some(plan) = members.plan() else { return false };
-        let change = plan.pending().is_some();
-        let is_wished = || self.up().any(|(id, node)| grantable(&node.disk().members, id));
-        if !change && (!is_wished() || self.up().any(|(id, node)| self.will_begin_change(id, node))) {
-            return false;
-        }
-        let heard = |node: NodeId| self.node(node).is_some() && self.hears(node, newest);
-        let incomplete = |node: &NodeId| members.get(*node).is_none_or(|it| it.complete != Some(plan.rank()));
-        let receivers: Vec<NodeId> = plan.receivers().into_iter().filter(incomplete).collect();
-        let can_ask = |claimant: NodeId| {
-            let mut asking = self.up().filter(|(id, node)| grantable(&node.disk().members, *id));
-            let knows = |id| self.node(claimant).is_some_and(|node| grantable(&node.disk().members, id));
-            change || asking.any(|(id, _)| self.hears(id, claimant) || knows(id))
-        };
-        if !change || receivers.is_empty() {
-            return !claimant(members).is_some_and(|claimant| heard(claimant) && can_ask(claimant));
-        }
-        let blocked = |receiver: NodeId| {
-            let Some(node) = self.node(receiver).filter(|_| heard(receiver)) else { return true };
-            let sources = node.transfers().receiving().into_iter().flat_map(Receiving::sources);
-            let mut left = sources.filter(|(_, source)| !source.done).peekable();
-            left.peek().is_some() && left.all(|(source, _)| !self.reachable(receiver, source))
-        };
-        receivers.into_iter().all(blocked)
+        self.config().gossip.is_some()
+            && (self.has_pending_change() || self.has_own_request())
+            && !Prospect::all(self).iter().any(|prospect| prospect.advances)
     }
 
     /// What keeps the run from being quiet, as a clause without a full stop; `None` if it is quiet.
     pub(crate) fn unrest(&self) -> Option<&'static str> {
         let gossips = self.config().gossip.is_some();
-        let still = |which: usize| !gossips || !self.up().any(|(id, node)| self.moves(id, node)[which]);
+        let has_no = |has_work: fn(&Self) -> bool| !gossips || !has_work(self);
         let settled = [
             (self.nothing_waits(), "a step or a client still waits, or a message is held"),
             (!self.coordinating(), "a request is still coordinated"),
             (!self.hints_wait(), "a hint still waits for an owner that is up and reachable"),
             (self.views_agree(), "nodes that reach each other still know different members"),
-            (still(0), "a membership change is still pending"),
-            (still(1), "a requested membership change has yet to begin"),
-            (still(2), "a node still has keys to transfer"),
-            (still(3), "a node still holds keys that it does not own"),
+            (has_no(Self::has_pending_change), "a membership change is still pending"),
+            (has_no(Self::has_requested_change), "a requested membership change has yet to begin"),
+            (has_no(Self::has_handovers), "a node still has keys to transfer"),
+            (has_no(Self::has_cleanup), "a node still holds keys that it does not own"),
             (self.replicas_agree() || self.awaits_purge(), "replicas that reach each other still differ"),
             (self.in_flight().all(background), "a message other than background traffic is still in flight"),
         ];
@@ -189,40 +166,47 @@ impl World {
         matches!(config.tombstones, Tombstones::Grace(grace) if grace > SHORT_GRACE) && self.up().any(lingers)
     }
 
-    /// Whether a node has work left, of four kinds: a pending membership change, a requested change that could be granted, keys
-    /// to hand over to reachable nodes, and keys that it holds but neither owns nor has to hand over.
-    fn moves(&self, id: NodeId, node: &Node) -> [bool; 4] {
-        let members = &node.disk().members;
-        let changes = members.plan().is_some_and(|plan| plan.pending().is_some());
-        let wished = grantable(members, id) || self.will_begin_change(id, node);
-        let owes = node.disk().owed.creditors().any(|to| self.reachable(id, to));
-        let owed = || {
-            ringside_core::order::inserted::<_, BTreeSet<_>>(node.disk().owed.iter().map(|(_, key)| key))
-                .len()
-        };
-        let held = node.transfers().strange();
-        let strange = held > 0 && members.plan().is_some_and(|plan| plan.has(id)) && held > owed();
-        [changes, wished, owes, strange]
+    fn has_pending_change(&self) -> bool {
+        self.up().any(|(_, node)| node.membership().plan().pending().is_some())
     }
 
-    /// Whether a node is the claimant, and will act on a request or on another N. After a restart, it first has to gossip with each
-    /// member that it believes up, and with at least one.
-    fn will_begin_change(&self, id: NodeId, node: &Node) -> bool {
-        let members = &node.disk().members;
-        let Some(plan) = members.plan().filter(|plan| plan.pending().is_none()) else { return false };
-        let has_request =
-            || self.config().n != plan.replicas() || members.iter().any(|(of, _)| grantable(members, of));
-        let peers = || plan.members().iter().copied().filter(|peer| *peer != id);
-        let is_only_heard_of = |peer: NodeId| !self.reachable(id, peer) && self.hears(peer, id);
-        claimant(members) == Some(id)
-            && has_request()
-            && (peers().next().is_none() || peers().any(|peer| self.reachable(id, peer)))
-            && !peers().any(is_only_heard_of)
+    /// Whether a running node asks to join or to leave, and that is feasible.
+    fn has_own_request(&self) -> bool {
+        self.up().any(|(id, node)| grantable(&node.disk().members, id))
+    }
+
+    /// Whether a change has yet to begin. A removal or another N counts only if the claimant can act on it.
+    fn has_requested_change(&self) -> bool {
+        self.has_own_request() || Prospect::all(self).iter().any(Prospect::will_decide)
+    }
+
+    /// Whether a node has keys to hand over to one that it can reach.
+    fn has_handovers(&self) -> bool {
+        self.up().any(|(id, node)| node.disk().owed.creditors().any(|to| self.reachable(id, to)))
+    }
+
+    /// Whether a member is going to drop keys that it has handed over. Without a failure detector, a silent member prevents that.
+    fn has_cleanup(&self) -> bool {
+        self.up().any(|(id, node)| {
+            let Disk { members, owed, .. } = node.disk();
+            let unowned = node.transfers().strange();
+            let is_blocked = || {
+                self.config().failure_detector == Detector::Off
+                    && members.lagging().any(|member| !self.hears(member, id))
+            };
+            unowned > 0
+                && node.membership().plan().has(id)
+                && unowned > inserted::<_, BTreeSet<_>>(owed.iter().map(|(_, key)| key)).len()
+                && !is_blocked()
+        })
     }
 
     pub(super) fn ranges_move(&self) -> bool {
-        let moves = |(id, node): (NodeId, &Node)| self.moves(id, node).contains(&true);
-        self.config().gossip.is_some() && self.up().any(moves)
+        self.config().gossip.is_some()
+            && (self.has_pending_change()
+                || self.has_handovers()
+                || self.has_cleanup()
+                || self.has_requested_change())
     }
 
     /// Whether nodes that can reach each other know the same members; always true without gossip. Heartbeats do not
@@ -237,7 +221,27 @@ impl World {
             };
             !self.up().any(differs)
         };
-        self.config().gossip.is_none() || all_equal() || self.up().all(agrees)
+        self.config().gossip.is_none() || (all_equal() || self.up().all(agrees)) && !self.has_news_in_flight()
+    }
+
+    /// Whether gossip is about to bring a node a newer plan or request. Its sender may have stopped, or lost its disk.
+    fn has_news_in_flight(&self) -> bool {
+        self.queue.iter().any(|due| {
+            let Due::Arrival(_, Envelope { from, to, message: Message::Gossip(exchange), .. }, None) = due
+            else {
+                return false;
+            };
+            let (Exchange::Answer { facts, plan, .. } | Exchange::Update { facts, plan }) = exchange else {
+                return false;
+            };
+            let Some(node) = self.node(*to).filter(|_| !self.cut(*from, *to)) else { return false };
+            let is_request = |fact: &Fact| {
+                let (sent, known) = (fact.member.as_deref(), node.disk().members.get(fact.node));
+                sent > known && sent.and_then(|it| it.wish) != known.and_then(|it| it.wish)
+            };
+            plan.as_ref().is_some_and(|plan| plan.rank() > node.membership().plan().rank())
+                || facts.iter().any(is_request)
+        })
     }
 
     fn coordinating(&self) -> bool {
@@ -260,5 +264,29 @@ impl World {
     fn hears(&self, one: NodeId, other: NodeId) -> bool {
         let nodes = self.up().map(|(id, _)| id);
         links::hears((one, other), nodes, |one, other| self.reachable(one, other))
+    }
+}
+
+impl ClusterState for World {
+    fn settings(&self) -> &Config {
+        &self.config
+    }
+
+    fn machines(&self) -> usize {
+        self.hosts.len()
+    }
+
+    fn running(&self, id: NodeId) -> Option<Running<'_>> {
+        let node = self.node(id)?;
+        Some(Running {
+            id,
+            members: &node.disk().members,
+            membership: node.membership(),
+            transfers: node.transfers(),
+        })
+    }
+
+    fn is_cut(&self, from: NodeId, to: NodeId) -> bool {
+        self.cut(from, to)
     }
 }

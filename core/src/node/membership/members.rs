@@ -115,6 +115,28 @@ impl Members {
         Some(wish.want).filter(|_| waits && !over)
     }
 
+    /// The new owners of the pending change that have not reported that they have all their ranges.
+    #[must_use]
+    pub fn incomplete_receivers(&self) -> Vec<NodeId> {
+        let Some(plan) = &self.plan else { return Vec::new() };
+        let mut receivers = plan.receivers();
+        receivers.retain(|node| self.get(*node).is_none_or(|member| member.complete != Some(plan.rank())));
+        receivers
+    }
+
+    /// The members that have not reported the plan's epoch. A previous owner keeps its copies while it believes one of them up.
+    pub fn lagging(&self) -> impl Iterator<Item = NodeId> + '_ {
+        let members = self.plan.iter().flat_map(|plan| plan.members()).copied();
+        members.filter(|node| self.get(*node).is_none_or(|member| member.epoch < self.epoch()))
+    }
+
+    /// Merges the entry that `others` have for one node, if it is newer.
+    pub fn merge_entry(&mut self, node: NodeId, others: &Self) {
+        if let Some(member) = others.map.get(&node) {
+            self.merge_one(node, member);
+        }
+    }
+
     /// Merges the newer entries and plan from `others`. Returns whether anything changed.
     pub fn merge(&mut self, others: &Self) -> bool {
         let mut changed = others.plan.as_ref().is_some_and(|plan| self.adopt(plan));

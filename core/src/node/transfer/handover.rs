@@ -271,8 +271,7 @@ impl Transfers {
         roles: Roles<'_>,
     ) -> Vec<(Key, Siblings)> {
         let Roles { plan, members } = roles;
-        let knows = |node: NodeId| members.get(node).is_some_and(|member| member.epoch >= plan.epoch());
-        if !plan.has(turn.me) || !plan.members().iter().all(|node| !turn.up(*node) || knows(*node)) {
+        if !plan.has(turn.me) || members.lagging().any(|node| turn.up(node)) {
             return Vec::new();
         }
         self.drop_handed_over(turn, disk, plan)

@@ -19,7 +19,7 @@ pub mod waits;
 pub use differences::{compared_store, differences};
 pub use repairs::IncompleteRepair;
 pub(crate) use step_names::named_steps;
-pub use unreached::not_begun;
+pub use unreached::{not_begun, unreached_steps};
 pub use unsuspected::unsuspected;
 
 use crate::history::snapshot::Snapshot;

@@ -104,6 +104,28 @@ fn a_change_that_stands_still_says_for_whom_it_waits() {
 }
 
 #[test]
+fn a_restarted_claimant_says_whom_it_must_hear_from() {
+    let told = |detector: &str, steps: &str| {
+        let steps = format!("{{ crash = 'A' }}, {{ restart = 'A' }}, {steps}, {{ get.key = 'k' }}");
+        let text = format!("ringside = 2\ncluster.failure_detector = '{detector}'\nstep = [{steps}]");
+        let mut recording = Recording::open(ScenarioFile::parse(&text).unwrap(), Vec::new());
+        assert!(recording.run_story(5_000), "{text}");
+        assert_eq!(recording.trace().requests().len(), 1, "{text}");
+        at_end(&recording).concat()
+    };
+    let removal = "{ crash = 'C' }, { remove = 'C' }";
+    assert_eq!(told("phi 8", removal), "");
+    assert_eq!(
+        told("off", removal),
+        "The removal of C waits for C, which is down: the restarted A must first hear from it, and the failure detector is off."
+    );
+    assert_eq!(
+        told("phi 8", "{ link = { from = 'C', to = 'A', cut = true } }, { join = 'F' }"),
+        "The join of F waits for C, which is cut off from A: the restarted A must first hear from it."
+    );
+}
+
+#[test]
 fn nothing_is_missed_in_what_is_built_in() {
     for (name, file) in builtins() {
         let mut recording = Recording::open(ScenarioFile::parse(file).unwrap(), Vec::new());

@@ -13,15 +13,20 @@ use std::collections::BTreeSet;
 /// The reason given for an untimed step that never ran.
 const UNFINISHED: &str = "the step before it had not played out in time";
 
-pub(super) fn warnings(recording: &Recording, snapshot: &Snapshot) -> Vec<String> {
-    if !is_over(recording, snapshot.position) {
+/// The steps that have not run when the run is over at `position`, each with its index. Empty while the run still goes on.
+#[must_use]
+pub fn unreached_steps(recording: &Recording, position: u64) -> Vec<(u32, &Step)> {
+    if !is_over(recording, position) {
         return Vec::new();
     }
     let of_step = |what: &What| if let What::Act { step, .. } = what { *step } else { None };
     let done: BTreeSet<u32> =
         inserted(recording.trace().acts().filter_map(|(_, event)| of_step(&event.what)));
-    let left = (0..).zip(&recording.scenario().steps).filter(|(number, _)| !done.contains(number));
-    let left: Vec<(u32, &Step)> = left.collect();
+    (0..).zip(&recording.scenario().steps).filter(|(number, _)| !done.contains(number)).collect()
+}
+
+pub(super) fn warnings(recording: &Recording, snapshot: &Snapshot) -> Vec<String> {
+    let left = unreached_steps(recording, snapshot.position);
     let (late, waiting): (Vec<_>, Vec<_>) =
         left.into_iter().partition(|(_, step)| matches!(step.when, When::At(_)));
     let mut told = Vec::new();

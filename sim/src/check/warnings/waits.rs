@@ -2,10 +2,11 @@
 //! them at the end of a run.
 
 use crate::check::words::nodes;
+use crate::history::prospect::{Blocker, Prospect, Role};
 use crate::history::snapshot::{NodeSnapshot, NodeState, Snapshot};
 use crate::model::setup::Setup;
-use ringside_core::node::claimant::{claimant, grantable};
-use ringside_core::{Change, NodeId, Want};
+use ringside_core::node::claimant::{Awaited, claimant, grantable};
+use ringside_core::{Change, Detector, Members, NodeId, Want};
 
 /// Describes what membership changes are waiting for at one moment of a run.
 #[derive(Clone, Copy, Debug)]
@@ -20,26 +21,16 @@ pub struct Waits<'a> {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Wait {
     change: String,
-    blocker: Blocker,
-}
-
-/// A silent node, with the clause that says why it is needed and why it is silent.
-#[derive(Clone, Debug, PartialEq, Eq)]
-struct Blocker {
     node: NodeId,
+    /// The silent node's name, why it is needed and why it is silent.
     clause: String,
 }
 
 impl Wait {
-    fn new(mut change: String, blocker: Blocker) -> Self {
-        change[..1].make_ascii_uppercase();
-        Self { change, blocker }
-    }
-
     /// The node that the change waits for.
     #[must_use]
     pub const fn node(&self) -> NodeId {
-        self.blocker.node
+        self.node
     }
 
     /// The change, as the beginning of a sentence: `The join of F`.
@@ -51,7 +42,7 @@ impl Wait {
     /// `The join of F waits for C, which has a range for F and is down.`
     #[must_use]
     pub fn sentence(&self) -> String {
-        format!("{} waits for {}.", self.change, self.blocker.clause)
+        format!("{} waits for {}.", self.change, self.clause)
     }
 }
 
@@ -62,24 +53,35 @@ impl<'a> Waits<'a> {
         if !matches!(node.state, NodeState::Joining | NodeState::Leaving) {
             return None;
         }
-        let plan = &self.snapshot.plan;
-        let decides = claimant(&node.members).or(plan.members().first().copied())?;
-        if let Some(why) = self.silent(decides, node.id) {
-            return Some(format!("It waits for {} and {why}.", self.decider(decides)));
-        }
-        let Some(change) = plan.pending() else {
-            return Some(if grantable(&node.members, node.id) {
-                format!("It waits for {}, to add this to the plan.", self.decider(decides))
-            } else {
-                "It waits for another membership change: it is impossible with the current members."
-                    .to_owned()
-            });
+        let prospects = Prospect::all(self.snapshot);
+        let Some(own) = prospects.iter().find(|group| self.snapshot.hears(node.id, group.newest)) else {
+            return Some("It waits for gossip, which is off.".to_owned());
         };
-        let held = self.holds_up().unwrap_or_else(|| format!("{}, to commit it", self.decider(decides)));
-        Some(if change.concerns(node.id) {
-            format!("It waits for {held}.")
-        } else {
-            format!("It waits for its turn, after {}, which waits for {held}.", self.change(change))
+        let members = together(leading(&prospects)?, own);
+        let blocker = self.silent_claimant(&members, node.id).or(own.blocker);
+        let decider = self.decider(claimant(&members)?);
+        let pending = own.members.plan()?.pending();
+        let awaited = match (blocker, &own.awaited, pending) {
+            (Some(blocker), ..) => self.clause(blocker),
+            (None, Awaited::Receivers(receivers), _) => {
+                format!("{} to receive all keys of their new ranges", nodes(self.setup, receivers))
+            }
+            (None, _, Some(_)) => format!("{decider}, to commit it"),
+            (None, _, None) if grantable(&own.members, node.id) => {
+                format!("{decider}, to add this to the plan")
+            }
+            (None, _, None) if own.members.wish(node.id).is_none() => {
+                "gossip to bring it the new plan".to_owned()
+            }
+            (None, _, None) => {
+                "another membership change: it is impossible with the current members".to_owned()
+            }
+        };
+        Some(match pending.filter(|change| !change.concerns(node.id)) {
+            Some(change) => {
+                format!("It waits for its turn, after {}, which waits for {awaited}.", self.change(change))
+            }
+            None => format!("It waits for {awaited}."),
         })
     }
 
@@ -92,19 +94,27 @@ impl<'a> Waits<'a> {
     /// The membership changes that are blocked by a silent node.
     #[must_use]
     pub fn all(self) -> Vec<Wait> {
-        let Snapshot { plan, nodes, config, .. } = self.snapshot;
-        let Some(newest) = self.newest() else { return Vec::new() };
-        let decides = claimant(&newest.members).and_then(|node| self.silent_decider(node, newest.id));
-        let Some(held) = decides.or_else(|| self.silent_one()) else { return self.unheard(newest) };
-        let changes: Vec<String> = if let Some(change) = plan.pending() {
-            vec![self.change(change)]
-        } else {
-            let wished =
-                nodes.iter().filter_map(|node| Some(self.wish(node.id, newest.members.wish(node.id)?)));
-            let raised = (config.n > plan.replicas()).then(|| self.change(&Change::Replicas(config.n)));
-            wished.chain(raised).collect()
-        };
-        changes.into_iter().map(|change| Wait::new(change, held.clone())).collect()
+        let prospects = Prospect::all(self.snapshot);
+        let Some(leading) = leading(&prospects) else { return Vec::new() };
+        let mut waits = Vec::new();
+        if let Some(blocker) = leading.blocker {
+            waits.extend(self.changes(&leading.members).into_iter().map(|change| self.wait(change, blocker)));
+        }
+        for group in prospects.iter().filter(|group| group.newest != leading.newest) {
+            let members = together(leading, group);
+            let unheard = |node: NodeId| {
+                let want = members.wish(node).filter(|_| leading.members.wish(node).is_none())?;
+                let listener = if self.snapshot.hears(node, group.newest) { node } else { group.newest };
+                let blocker = self.silent_claimant(&members, listener).or(group.blocker)?;
+                Some(self.wait(self.wish(node, want), blocker))
+            };
+            for wait in members.ids().filter_map(unheard) {
+                if waits.iter().all(|known| known.change != wait.change) {
+                    waits.push(wait);
+                }
+            }
+        }
+        waits
     }
 
     /// A sentence for each requested change that gossip cannot carry: gossip is off, or only the change's own node knows of the
@@ -137,24 +147,20 @@ impl<'a> Waits<'a> {
 
     /// Each new owner that still awaits keys in the pending change, with a source of those keys.
     pub fn transfers(self) -> impl Iterator<Item = (NodeId, NodeId)> {
-        self.receivers().flat_map(move |to| self.unfinished_sources(to).map(|from| (to.id, from)))
+        let receivers = self.snapshot.plan.receivers().into_iter();
+        let receivers = receivers.filter_map(move |node| self.snapshot.nodes.get(node.index()));
+        receivers.flat_map(move |to| self.unfinished_sources(to).map(|from| (to.id, from)))
     }
 
-    /// The requests to join or leave that cannot reach the node that decides on them.
-    fn unheard(self, newest: &NodeSnapshot) -> Vec<Wait> {
-        let Snapshot { plan, nodes, .. } = self.snapshot;
-        let unheard = |node: &NodeSnapshot| {
-            let is_granted = plan.pending().is_some_and(|change| change.concerns(node.id));
-            let want = node.members.wish(node.id).filter(|_| node.runs() && !is_granted)?;
-            newest.members.wish(node.id).is_none().then_some(())?;
-            let decides = claimant(&newest.members)?;
-            Some(Wait::new(self.wish(node.id, want), self.silent_decider(decides, node.id)?))
-        };
-        nodes
-            .iter()
-            .filter(|node| node.members.plan().map(|own| own.epoch()) == Some(plan.epoch()))
-            .filter_map(unheard)
-            .collect()
+    /// The pending change, or else all requested ones. A lower N is in effect before the plan has it.
+    fn changes(self, members: &Members) -> Vec<String> {
+        let Some(plan) = members.plan() else { return Vec::new() };
+        if let Some(change) = plan.pending() {
+            return vec![self.change(change)];
+        }
+        let n = self.snapshot.config.n;
+        let wished = members.ids().filter_map(|node| Some(self.wish(node, members.wish(node)?)));
+        wished.chain((n > plan.replicas()).then(|| self.change(&Change::Replicas(n)))).collect()
     }
 
     /// The running node that follows the newest plan.
@@ -167,55 +173,32 @@ impl<'a> Waits<'a> {
         format!("{}, which coordinates membership changes", self.setup.name(node))
     }
 
-    /// The node that decides on changes, if `listener` cannot hear from it.
-    fn silent_decider(self, node: NodeId, listener: NodeId) -> Option<Blocker> {
-        self.silent(node, listener)
-            .map(|why| Blocker { node, clause: format!("{} and {why}", self.decider(node)) })
+    /// The claimant, if gossip cannot get from it to `listener`. The listener itself may know only an earlier claimant.
+    fn silent_claimant(self, members: &Members, listener: NodeId) -> Option<Blocker> {
+        let node = claimant(members).filter(|node| !self.snapshot.hears(*node, listener))?;
+        Some(Blocker { node, role: Role::Claimant, listener })
     }
 
-    /// What the pending change waits for: a silent node, or the receivers that do not have all their keys yet. `None` if all
-    /// have them.
-    fn holds_up(self) -> Option<String> {
-        self.silent_one().map(|blocker| blocker.clause).or_else(|| {
-            let names: Vec<NodeId> = self.receivers().map(|node| node.id).collect();
-            let all = || format!("{} to receive all keys of their new ranges", nodes(self.setup, &names));
-            (!names.is_empty()).then(all)
-        })
+    fn wait(self, mut change: String, blocker: Blocker) -> Wait {
+        change[..1].make_ascii_uppercase();
+        Wait { change, node: blocker.node, clause: self.clause(blocker) }
     }
 
-    /// The nodes that receive ranges in the pending change and do not have all their keys yet, or cannot report that they do.
-    fn receivers(self) -> impl Iterator<Item = &'a NodeSnapshot> {
-        let Snapshot { plan, nodes, .. } = self.snapshot;
-        let newest = self.newest();
-        let lacks = move |node: &&NodeSnapshot| {
-            let silent = newest.filter(|newest| self.silent(node.id, newest.id).is_some());
-            let knows = silent.unwrap_or(node);
-            knows.members.get(node.id).is_none_or(|member| member.complete != Some(plan.rank()))
-        };
-        plan.receivers().into_iter().filter_map(|node| nodes.get(node.index())).filter(lacks)
-    }
-
-    /// The first silent node that the pending change needs, and why nothing comes from it.
-    fn silent_one(self) -> Option<Blocker> {
-        self.receivers().find_map(|to| {
-            let name = self.setup.name(to.id);
-            let heard_by = self.newest().map_or(to.id, |newest| newest.id);
-            if let Some(why) = self.silent(to.id, heard_by) {
-                return Some(Blocker {
-                    node: to.id,
-                    clause: format!("{name}, which is to get a range and {why}"),
-                });
+    /// `C, which has a range for F and is down`
+    fn clause(self, Blocker { node, role, listener }: Blocker) -> String {
+        let is_undetected =
+            self.snapshot.config.failure_detector == Detector::Off && !self.snapshot.hears(node, listener);
+        let [name, listener] = [node, listener].map(|node| self.setup.name(node));
+        let why = self.stopped(node).unwrap_or_else(|| format!("is cut off from {listener}"));
+        match role {
+            Role::Claimant => format!("{} and {why}", self.decider(node)),
+            Role::Witness => {
+                let detector = if is_undetected { ", and the failure detector is off" } else { "" };
+                format!("{name}, which {why}: the restarted {listener} must first hear from it{detector}")
             }
-            // Blame a silent source only if all unfinished sources are silent: while one still sends, the others may not be
-            // needed.
-            let silent: Option<Vec<_>> = self
-                .unfinished_sources(to)
-                .map(|from| Some((from, self.sends_nothing(from, to.id)?)))
-                .collect();
-            let (from, why) = silent?.into_iter().next()?;
-            let clause = format!("{}, which has a range for {name} and {why}", self.setup.name(from));
-            Some(Blocker { node: from, clause })
-        })
+            Role::Receiver => format!("{name}, which is to get a range and {why}"),
+            Role::Source => format!("{name}, which has a range for {listener} and {why}"),
+        }
     }
 
     fn wish(self, node: NodeId, want: Want) -> String {
@@ -238,25 +221,10 @@ impl<'a> Waits<'a> {
         }
     }
 
-    /// Why gossip from one node cannot reach another, as the end of a sentence; `None` if it can.
-    fn silent(self, from: NodeId, to: NodeId) -> Option<String> {
-        self.stopped(from).or_else(|| (!self.snapshot.hears(from, to)).then(|| self.cut_off(to)))
-    }
-
-    /// Why one node cannot send keys to another, as the end of a sentence; `None` if it can. Keys go directly, so one cut
-    /// link is enough.
-    fn sends_nothing(self, from: NodeId, to: NodeId) -> Option<String> {
-        self.stopped(from).or_else(|| (!self.snapshot.reachable(from, to)).then(|| self.cut_off(to)))
-    }
-
     fn stopped(self, node: NodeId) -> Option<String> {
         let node = self.snapshot.nodes.get(node.index())?;
         let why = if node.state == NodeState::Paused { "is paused" } else { "is down" };
         (!node.runs()).then(|| why.to_owned())
-    }
-
-    fn cut_off(self, from: NodeId) -> String {
-        format!("is cut off from {}", self.setup.name(from))
     }
 
     /// The nodes from which a new owner has not received all keys yet. Until it learns of the pending change, its sources are those of
@@ -267,4 +235,17 @@ impl<'a> Waits<'a> {
         let sources = receiving.into_iter().flat_map(|receiving| receiving.sources());
         sources.filter(|(_, source)| !source.done).map(|(from, _)| from)
     }
+}
+
+/// The group with the newest plan. Among several, one that can carry out a change comes first, since that change does not wait.
+fn leading(prospects: &[Prospect]) -> Option<&Prospect> {
+    let is_working = |group: &Prospect| group.awaited != Awaited::Request && group.blocker.is_none();
+    prospects.iter().max_by_key(|group| (group.rank, is_working(group), group.newest))
+}
+
+/// What two groups would know after a heal.
+fn together(one: &Prospect, other: &Prospect) -> Members {
+    let mut members = one.members.clone();
+    members.merge(&other.members);
+    members
 }
