@@ -86,6 +86,9 @@ fn the_picture_itself_names_a_lost_write_or_returning_data() {
         let views = if file.contains("repair =") { &["", "view=merkle"][..] } else { &[""] };
         for claim in violated.map(|it| it.claim) {
             let is_told: fn(&str) -> bool = match claim {
+                Claim::NoLostWrites if run.lost_writes(&run.snapshot(run.len())).len() == 2 => {
+                    |texts| texts.contains("2 writes lost eggs and 1 more are lost")
+                }
                 Claim::NoLostWrites => |texts| {
                     texts.contains("eggs is lost")
                         || texts.contains("Lost write") && texts.contains("discarded eggs")

@@ -451,3 +451,12 @@ fn the_warning_on_an_exchange_does_not_come_and_go_with_the_puts_of_a_workload()
         }
     }
 }
+
+#[test]
+fn the_hint_for_a_paused_node_is_shown_with_its_put_and_drawn_once() {
+    let file = "RING\nstep = [{ pause = 'cart#2' }, { put = { key = 'cart', value = 'eggs', via = 'cart#1' } }, { plus = '3s', resume = 'cart#2' }]";
+    says("", file, &["put eggs", "hint for", "!is up"]);
+    let [early, late] =
+        ["200ms", "2900ms"].map(|at| figure(&format!("view=ring at={at}"), file).matches("|eggs").count());
+    assert_eq!(early, late, "a retry adds no chip");
+}

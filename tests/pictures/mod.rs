@@ -44,6 +44,7 @@ mod kept;
 mod kinds;
 mod known;
 mod layout;
+mod losses;
 mod merges;
 mod motion;
 mod outcomes;

@@ -38,7 +38,9 @@ pub(super) const RULES: &[Rule] = &[
     ("✕ The acknowledged {} and {} more are lost", |s, said| are_lost(s, said)),
     ("✕ {} is lost", |s, said| Some(is_lost(s, said[0]))),
     ("✕ {} and {} more are lost", are_lost),
-    ("✕ {} write{} lost", |s, said| Some(said[0].parse::<usize>().ok()? <= count_lost(s))),
+    ("✕ {} write{} lost{}", |s, said| Some(said[0].parse::<usize>().ok()? <= count_lost(s))),
+    ("1 acknowledged write is lost{}", |s, _| Some(count_lost(s) >= 1)),
+    ("{} acknowledged writes are lost{}", |s, said| Some(said[0].parse::<usize>().ok()? <= count_lost(s))),
 ];
 
 /// Whether the report at the subject's moment says that a change waits for this node.
@@ -187,7 +189,7 @@ fn a_loss_is_named_unless_the_figure_is_bare() {
 
 #[test]
 fn of_several_preloaded_values_the_lost_one_is_named() {
-    for (node, lost) in [("A", "|milk is lost|"), ("B", "|ann is lost|")] {
+    for (node, lost) in [("A", "|milk and "), ("B", "|ann and ")] {
         let file = format!(
             "ringside = 2\nfiller = 20\ndata = {{ cart = 'milk', user = 'ann' }}\ncluster = {{ n = 1, r = 1, w = 1 }}
             ring = {{ tokens = {{ A = 10, B = 50 }}, keys = {{ cart = 5, user = 45 }} }}\nstep = [{{ wipe = '{node}' }}]"

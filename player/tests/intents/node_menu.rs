@@ -9,7 +9,7 @@ use crate::present::{begin, duration, film, ring_texts};
 use crate::sequences::after;
 use crate::{built_in, open};
 use ringside_core::{Key, NodeId};
-use ringside_player::Quorum::{R, W};
+use ringside_player::Quorum::{N, R, W};
 use ringside_player::{Action, Past, Seek, Session};
 use ringside_scene::{Experiment, Selection, text};
 use ringside_sim::scenario::PLAYGROUND;
@@ -172,6 +172,42 @@ fn an_empty_restart_counts_what_is_lost_and_regained() {
     assert_eq!(read.offered_repair(&Selection::default()), Some(NodeId(1)));
     assert_has(&after(&[&wiped[..], &[Repair(1)]].concat()), &format!("too, B regained {keys} keys."));
     assert_has(&after(&[&[Remove(2)], &wiped[..], &[Repair(1)]].concat()), "too, B regained");
+}
+
+#[test]
+fn an_empty_restart_promises_no_recovery_of_a_lost_write() {
+    let [a, b, c] = [0, 1, 2].map(|node| [Crash(node), RestartEmpty(node)]);
+    for moves in [[a, b, c].concat(), [&[Slide(N, 1)][..], &a].concat()] {
+        let session = after(&moves);
+        let lost = session.recording().lost_writes(&session.snapshot()).len();
+        assert_has(&session, &format!("The acknowledged eggs and {} more are lost.", lost - 1));
+        assert!(ring_texts(&session).contains(&format!("✕ {lost} writes lost")), "{moves:?}");
+        assert!(!caption(&session).contains("restores"), "{}", caption(&session));
+    }
+    let alone = [&[Slide(W, 1), Cut(0), PutVia(0, "rice")][..], &a].concat();
+    for session in [after(&alone), after(&[&alone[..], &[Move::Heal]].concat())] {
+        assert_has(&session, "The acknowledged rice is lost.");
+        assert!(!caption(&session).contains("restores"), "{}", caption(&session));
+    }
+}
+
+#[test]
+fn a_repair_is_offered_until_every_replica_has_its_keys() {
+    let wiped = [Crash(1), RestartEmpty(1)];
+    for next in [&[Crash(1), RestartEmpty(1), Get][..], &[Remove(1)], &[Crash(3), RestartEmpty(3)]] {
+        let mut moves = [&wiped[..], next].concat();
+        while let Some(node) = after(&moves).offered_repair(&Selection::default()) {
+            assert!(caption(&after(&moves)).to_lowercase().contains("a repair"), "{moves:?}");
+            moves.push(Repair(node.0));
+            assert!(moves.len() < 10, "{moves:?}");
+        }
+        let now = after(&moves).snapshot();
+        for (key, _) in now.nodes.iter().flat_map(|node| node.store.iter()) {
+            let holds = |node: &NodeId| now.nodes[node.index()].store.get(key).is_some();
+            assert!(now.owners(key).iter().all(holds), "{key:?} after {moves:?}");
+        }
+    }
+    assert_has(&after(&[wiped, [Get, Repair(1)]].concat()), "came from several peers.");
 }
 
 #[test]

@@ -3,6 +3,7 @@
 
 mod deliveries;
 
+use super::loss::Loss;
 use super::modulo::{Reassignment, Slots};
 use super::walk::Strategy;
 use super::writes;
@@ -12,7 +13,7 @@ use ringside_core::config::StreamFrom;
 use ringside_core::node::plan::Plan;
 use ringside_core::order::inserted;
 use ringside_core::ring::Placement;
-use ringside_core::{Change, Key, Message, Move, NodeId, Note, RequestId, Ring, Transfer};
+use ringside_core::{Change, Key, Message, Move, NodeId, Note, Ring, Transfer};
 use ringside_sim::{Act, Op, OperationKind, Recording, Snapshot};
 use std::cell::RefCell;
 use std::collections::BTreeSet;
@@ -53,8 +54,8 @@ pub(crate) struct Movement {
     deliveries: RefCell<Deliveries>,
     /// The keys of which only removed nodes have copies.
     pub(crate) stranded: Vec<Key>,
-    /// The acknowledged writes that only removed nodes had, once the change has taken effect.
-    pub(crate) lost: Vec<RequestId>,
+    /// All lost writes, once the change has taken effect, if only a removed node had one of them.
+    pub(crate) loss: Option<Loss>,
     /// The number of copies of all keys after the change.
     pub(crate) total: usize,
     /// The number of copies that are assigned to a new node. That includes those for which no data moves, since their source
@@ -183,8 +184,7 @@ impl Movement {
         let with_moves = |key: &Key| (key.clone(), moving(key).iter().copied().cloned().collect());
         movement.named = placed().chain(few).map(with_moves).collect();
         movement.count(moves, [old, new], latest);
-        movement.lost =
-            at_end.as_ref().map(|end| movement.lost_with_dead(recording, end)).unwrap_or_default();
+        movement.loss = at_end.as_ref().and_then(|end| movement.loss_with_dead(recording, end));
         movement.listed = movement.list([old, new]).unwrap_or_default();
         movement.parts_before = old.balance().shares().to_vec();
         movement
@@ -212,11 +212,11 @@ impl Movement {
         keys
     }
 
-    /// The writes that are lost at the `end` of the change, and lie on the disk of a node that it has removed. A lesson tells that itself.
-    fn lost_with_dead(&self, recording: &Recording, end: &Snapshot) -> Vec<RequestId> {
+    /// The writes that are lost at the `end` of the change, if one lies on the disk of a node that it has removed. A lesson tells that itself.
+    fn loss_with_dead(&self, recording: &Recording, end: &Snapshot) -> Option<Loss> {
         let dead = self.change.as_ref().map(Change::dead).unwrap_or_default();
         if dead.is_empty() || recording.is_of_lesson() {
-            return Vec::new();
+            return None;
         }
         let is_on_dead = |write: &&Op| {
             dead.iter().map(|node| &end.nodes[node.index()]).any(|node| {
@@ -224,7 +224,8 @@ impl Movement {
                 hints.chain(node.store.get(&write.key)).any(|held| writes::has(held, write))
             })
         };
-        recording.lost_writes(end).into_iter().filter(is_on_dead).map(|write| write.request).collect()
+        let lost = recording.reported_losses(end);
+        Loss::of(&lost).filter(|_| lost.iter().any(is_on_dead))
     }
 
     /// The planned moves of a key that have delivered a copy or, before the end, whose source has one.

@@ -78,6 +78,8 @@ struct Notes {
     decided_at: Option<u64>,
     /// Whether the coordinator has finished the request, or has crashed.
     is_over: bool,
+    /// Whether it ended because each replica or its fallback had responded, and not by a timeout.
+    is_complete: bool,
 }
 
 impl Tally {
@@ -192,7 +194,8 @@ impl Notes {
         let arrival = traffic.arrival();
         if arrival.is_none() && !self.uncounted.contains(&node) {
             traffic.asks.first()?;
-            return Some(if self.is_over || traffic.cannot_respond() {
+            let is_given_up = self.is_over && !(self.is_complete && traffic.is_in_flight());
+            return Some(if is_given_up || traffic.cannot_respond() {
                 Response::Missing
             } else {
                 Response::Awaited
@@ -226,7 +229,10 @@ impl Notes {
                 self.fallbacks.retain(|earlier| earlier.node != fallback);
                 self.fallbacks.push(Fallback { node: fallback, owner, counts });
             }
-            Note::Finished { request, .. } if request == op.request => self.is_over = true,
+            Note::Finished { request, ref silent } if request == op.request => {
+                self.is_over = true;
+                self.is_complete = silent.is_empty();
+            }
             _ => {}
         }
     }
@@ -277,6 +283,13 @@ impl<'a> Traffic<'a> {
         replies.min_by_key(|(_, arrival)| *arrival)
     }
 
+    fn is_in_flight(&self) -> bool {
+        self.asks
+            .iter()
+            .chain(&self.responses)
+            .any(|sent| sent.fate.is_none_or(|fate| fate.position > self.position))
+    }
+
     /// Whether no response can arrive: all messages to the node or all its responses are lost.
     fn cannot_respond(&self) -> bool {
         let is_lost = |message: &&MessageRecord| is_lost_by(message, self.position);
@@ -289,8 +302,24 @@ impl<'a> Traffic<'a> {
 mod tests {
     use super::*;
     use crate::facts::progress::{Progress, Slot};
-    use crate::testing::needed_reads;
+    use crate::testing::{Run, needed_reads};
     use Response::{Awaited, Counted, Missing};
+
+    #[test]
+    fn a_slow_replica_is_still_awaited_once_its_fallback_has_answered() {
+        let run = Run::of_file(
+            "ringside = 2\nring = { tokens = { A = 10, B = 30, C = 50, D = 70 }, keys.cart = 2 }
+            step = [{ slow = { node = 'C', factor = 200 } }, { put = { key = 'cart', value = 'eggs', via = 'A', w = 3 } }]",
+        );
+        let put = &run.recording.trace().requests()[0];
+        for (position, expected) in
+            [(put.end.as_ref().unwrap().position, Awaited), (run.end(), Response::Late)]
+        {
+            run.at(position, |view| {
+                assert_eq!(Tally::of(view, put).unwrap().response(NodeId(2)), Some(expected))
+            });
+        }
+    }
 
     #[test]
     fn a_replica_in_reserve_is_neither_awaited_nor_missing() {

@@ -16,7 +16,7 @@ use ringside_sim::check::{Claim, Verdict};
 use ringside_sim::lesson::Spot;
 use ringside_sim::trace::OpEnd;
 use ringside_sim::warnings::IncompleteRepair;
-use ringside_sim::{Op, OpOutcome, Recording};
+use ringside_sim::{MessageRecord, Op, OpOutcome, Recording};
 use std::cell::LazyCell;
 
 /// The most candidate moments of one kind that are examined, since each needs a snapshot.
@@ -282,9 +282,14 @@ impl<'a> Search<'a> {
     /// hint still exists then. A coordinator stores its own hint before either happens.
     fn hint(&self) -> Option<Spot> {
         let stored = self.noted(|note| matches!(note, Note::HintStored { .. }))?;
+        // A write to a paused node arrives only when that node resumes.
+        let is_prompt_write = |sent: &MessageRecord| {
+            sent.envelope.message.kind() == Kind::Write
+                && sent.fate.zip(sent.travel).is_none_or(|(fate, travel)| fate.at <= travel.due)
+        };
         let outcome = self.answers().find_map(|(op, end)| {
             let (hint, _) = op.hinted.iter().find(|(_, position)| *position == stored.position)?;
-            let spot = self.spot(self.last_arrival(op, end, |kind| kind == Kind::Write).max(stored.position));
+            let spot = self.spot(self.last_arrival(op, end, is_prompt_write).max(stored.position));
             let holder = &self.recording.snapshot(spot.position).nodes[hint.holder.index()];
             holder.hints.of_key(&op.key).any(|(owner, _)| owner == hint.owner).then_some(spot)
         });
@@ -338,10 +343,9 @@ impl<'a> Search<'a> {
 
     /// The position at which the last of a request's `wanted` messages arrives or is lost, and at least that of its answer.
     /// Messages that end after the next request has begun are ignored.
-    fn last_arrival(&self, op: &Op, end: &OpEnd, wanted: fn(Kind) -> bool) -> u64 {
+    fn last_arrival(&self, op: &Op, end: &OpEnd, wanted: fn(&MessageRecord) -> bool) -> u64 {
         let trace = self.recording.trace();
-        let sent =
-            op.sent.iter().map(|id| trace.message(*id)).filter(|sent| wanted(sent.envelope.message.kind()));
+        let sent = op.sent.iter().map(|id| trace.message(*id)).filter(|sent| wanted(sent));
         let next =
             trace.ops.iter().find(|next| next.start_at > end.position).map_or(u64::MAX, |next| next.start_at);
         sent.filter_map(|sent| Some(sent.fate?.position))

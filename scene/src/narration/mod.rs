@@ -5,6 +5,7 @@ mod causes;
 pub mod explain;
 pub(crate) mod label;
 mod lag;
+mod loss;
 pub mod markdown;
 pub mod narrate;
 pub mod next;

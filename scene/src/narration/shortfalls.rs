@@ -1,11 +1,9 @@
 //! Sentences about work that has fallen short of its plan: a repair, or a transfer of keys.
 
 use crate::View;
-use crate::facts::filler;
 use crate::facts::movement::Movement;
 use crate::narration::text;
 use ringside_core::{Key, NodeId};
-use ringside_sim::trace::OpKind;
 use ringside_sim::warnings::IncompleteRepair;
 
 /// `The repair missed C`, where `peers` is the wording of all its [peers](IncompleteRepair::peers).
@@ -41,19 +39,7 @@ pub(crate) fn of_transfer(view: &View<'_>, movement: &Movement) -> Vec<String> {
         }
         _ => Some(format!("{} keys are at least a copy short", text::grouped(keys.len()))),
     };
-    let lost = lost_by(view, movement).map(|lost| format!("The acknowledged {lost}"));
+    let lost = movement.loss.as_ref().map(|loss| loss.statement(view));
     let stranded = stranded.map(|keys| format!("No other node had a copy of {keys}"));
     [stranded, lost, short].into_iter().flatten().collect()
-}
-
-/// `eggs is lost`, for the writes that a change has lost; `None` if it has lost nothing but filler.
-pub(crate) fn lost_by(view: &View<'_>, movement: &Movement) -> Option<String> {
-    let first = movement.lost.iter().find(|write| !filler::is_put(view.recording, **write))?;
-    let first = view.trace().op(*first)?;
-    let first =
-        if first.kind == OpKind::Delete { "delete".to_owned() } else { text::written(view.trace(), first) };
-    Some(match movement.lost.len() - 1 {
-        0 => format!("{first} is lost"),
-        more => format!("{first} and {} more are lost", text::grouped(more)),
-    })
 }

@@ -14,7 +14,6 @@ use crate::narration::text;
 use ringside_core::node::outbox::Refusal;
 use ringside_core::{Level, RequestId, Value};
 use ringside_sim::check::{Removal, Staleness};
-use ringside_sim::trace::OpKind;
 use ringside_sim::{Op, Trace};
 
 /// The most sibling values that a caption has space to name. More are only counted.
@@ -273,14 +272,4 @@ pub(crate) fn no_fallback(view: &View<'_>, get: &Op) -> Option<String> {
         "{} still believed {silent} to be up, and only a put turns to fallbacks while it waits.",
         view.name(get.coordinator?.0)
     ))
-}
-
-/// Says that an acknowledged write is on no disk any more: `Alice’s put of milk was acknowledged, and is lost.`
-pub(crate) fn loss(trace: &Trace, write: &Op) -> String {
-    let value = text::written(trace, write);
-    if write.is_preloaded() {
-        return format!("The preloaded {value} is lost.");
-    }
-    let what = if write.kind == OpKind::Delete { "delete".to_owned() } else { format!("put of {value}") };
-    format!("{}’s {what} was acknowledged, and is lost.", text::client_first(&write.client))
 }

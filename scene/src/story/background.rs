@@ -1,4 +1,4 @@
-//! What the cluster does by itself in a scene, and what it leaves undone.
+//! What the cluster does by itself in a scene.
 
 use super::{Beat, Scene, Subject, message_of, requests};
 use crate::View;
@@ -7,11 +7,8 @@ use crate::facts::exchange::Exchange;
 use crate::facts::movement::{Baseline, Movement};
 use crate::facts::recovery::{MOST_NODES, Tiding};
 use crate::facts::replicas::Replicas;
-use crate::facts::stale::{Cure, StaleCopies};
-use crate::facts::wiped::{Lack, Wipe};
-use crate::narration::text;
 use crate::story::detail::Detail;
-use ringside_core::{Change, NodeId, Note, ReadRepair};
+use ringside_core::{Change, NodeId, Note};
 use std::rc::Rc;
 
 /// The mechanism that mended a replica before an exchange could.
@@ -35,7 +32,11 @@ impl Scene<'_> {
         let key = [begun, baseline as u64];
         let planned = self.story.movement.get(key, || Movement::of(recording, begun, None, baseline));
         match planned.switched_at(&self.view) {
-            Some(end) => self.story.moved.get(key, || Movement::of(recording, begun, Some(end), baseline)),
+            Some(end) => self.story.moved.get(key, || {
+                let mut moved = Movement::of(recording, begun, Some(end), baseline);
+                moved.loss = moved.loss.map(|own| self.story.silent_loss_at(end).cloned().unwrap_or(own));
+                moved
+            }),
             None => planned,
         }
     }
@@ -146,71 +147,5 @@ impl Scene<'_> {
         let exchange = Exchange::of(trace, root, self.beat.position);
         let depth = exchange.levels.len().saturating_sub(1);
         self.beat.compares_hashes(trace) && self.replicas(&exchange).skipped(&exchange, depth) > 0
-    }
-
-    /// A node that a repair would mend: one that has lost its disk, or else a stale replica of the scene's key.
-    #[must_use]
-    pub fn repairable(&self) -> Option<NodeId> {
-        if let Some((wipe, _)) = self.unrepaired_wipe() {
-            return Some(wipe.before.id);
-        }
-        let stale = StaleCopies::of(&self.view, self.view.key()?)?;
-        stale.cures.contains(&Cure::Repair).then_some(stale.nodes[0])
-    }
-
-    /// The latest restart with an empty disk, while a repair would bring its node a key. Another node's stale copy of the scene's
-    /// key comes first, since the picture shows that.
-    fn unrepaired_wipe(&self) -> Option<(Wipe, Lack)> {
-        let wipe = Wipe::latest(&self.view)?;
-        let lack = wipe.lack(&self.view).filter(|lack| lack.repairable > 0)?;
-        let stale = self.view.key().and_then(|key| StaleCopies::of(&self.view, key));
-        stale.is_none_or(|stale| stale.nodes.contains(&wipe.before.id)).then_some((wipe, lack))
-    }
-
-    /// The sentences that say what would bring a wiped node its keys.
-    fn cures_of_wipe(&self) -> Option<String> {
-        let (wipe, Lack { keys, repairable }) = self.unrepaired_wipe()?;
-        let now = self.view.snapshot;
-        let all = if repairable == keys { "all".to_owned() } else { text::grouped(repairable) };
-        let gets_repair = now.config.read_repair != ReadRepair::Off && !now.plan.ring().reads_only_needed();
-        let cures = match (keys, gets_repair) {
-            (1, _) => "A repair restores it.".to_owned(),
-            (_, true) => format!("A get restores one, a repair {all}."),
-            (_, false) => format!("A repair restores {all}."),
-        };
-        // The caption of the restart itself has the count.
-        if wipe.position == self.beat.position {
-            return Some(cures);
-        }
-        Some(text::of_node(format!(
-            "{} still lacks {}. {cures}",
-            self.view.name(wipe.before.id),
-            text::counted(keys, "key")
-        )))
-    }
-
-    /// A sentence that says what would mend the stale replicas of the scene's key; `None` if there are none, or no single action would.
-    #[must_use]
-    pub fn cures(&self) -> Option<String> {
-        let view = &self.view;
-        if let Some(cures) = self.cures_of_wipe() {
-            return Some(cures);
-        }
-        let StaleCopies { nodes, cures } = StaleCopies::of(view, view.key()?)?;
-        let words = cures.iter().map(|cure| match cure {
-            Cure::Get => "a get".to_owned(),
-            Cure::Repair => "a repair".to_owned(),
-            Cure::Return(holder) => format!("{}’s return", view.name(*holder)),
-            Cure::Heal => "healing the network".to_owned(),
-        });
-        let words: Vec<String> = words.collect();
-        let (last, others) = words.split_last()?;
-        let any = if others.is_empty() { last.clone() } else { format!("{} or {last}", others.join(", ")) };
-        let copies = if nodes.len() == 1 { "copy" } else { "copies" };
-        Some(format!(
-            "{} can mend the stale {copies} on {}.",
-            text::opening(view, &any),
-            text::few(view, &nodes)
-        ))
     }
 }

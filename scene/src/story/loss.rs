@@ -1,22 +1,27 @@
-//! An acknowledged write that an author's story loses. Unless a stale read shows that, nothing else in the picture would.
+//! The beats that tell of lost writes: a fault that destroys a last copy, and the loss in an author's story that no stale read shows.
 
 use super::path::Phase;
 use super::violation::{Violation, searched_events};
 use super::{Scene, Story, Subject};
+use crate::View;
 use crate::facts::harm::Effect;
+use crate::facts::loss::Loss;
 use crate::facts::{answer, filler, succeeded};
+use crate::narration::first_change;
 use ringside_core::order::inserted;
 use ringside_core::{Key, RequestId};
 use ringside_sim::check::Claim;
-use ringside_sim::{Op, Recording};
+use ringside_sim::{Act, Op, Recording, Snapshot};
 use std::collections::BTreeSet;
+use std::rc::Rc;
 
-/// The search of a story for such a loss, which can begin only when the story is simulated.
+/// The search of a story for a loss that no stale read shows, which can begin only when the story is simulated.
 #[derive(Debug)]
 pub(super) enum SilentLoss {
     NotSearched,
     None,
-    Found(Violation),
+    /// The moment by which all the story's losses have happened, and those losses.
+    Found(Violation, Loss),
 }
 
 impl SilentLoss {
@@ -47,7 +52,25 @@ impl SilentLoss {
         } else {
             lost.iter().find(is_silent).and_then(|write| Violation::of_loss(recording, write, end))
         };
-        violation.map_or(Self::None, Self::Found)
+        violation.and_then(|first| Self::completed(first, recording, &snapshot)).unwrap_or(Self::None)
+    }
+
+    /// Moves the first loss on to the last one, so that the figure has the count of the report at the `end`.
+    fn completed(first: Violation, recording: &Recording, end: &Snapshot) -> Option<Self> {
+        let loss = Loss::of(&recording.reported_losses(end))?;
+        let is_complete = |position| {
+            let snapshot = recording.snapshot(position);
+            let lost: BTreeSet<RequestId> =
+                inserted(recording.lost_writes(&snapshot).iter().map(|it| it.request));
+            loss.writes().iter().all(|write| lost.contains(write))
+        };
+        let position = if is_complete(first.position) {
+            first.position
+        } else {
+            first_change(first.position, end.position, is_complete)
+        };
+        let evidence = loss.named(recording).map(|write| write.request).or(first.evidence);
+        Some(Self::Found(Violation { position, evidence, ..first }, loss))
     }
 }
 
@@ -63,22 +86,37 @@ impl Story {
     /// The loss that no stale read shows, unless the scenario expects a violation and so has a point of its own.
     pub(crate) const fn silent_loss(&self) -> Option<&Violation> {
         match &self.loss {
-            SilentLoss::Found(violation) if self.violation.is_none() => Some(violation),
-            SilentLoss::Found(_) | SilentLoss::NotSearched | SilentLoss::None => None,
+            SilentLoss::Found(violation, _) if self.violation.is_none() => Some(violation),
+            SilentLoss::Found(..) | SilentLoss::NotSearched | SilentLoss::None => None,
         }
+    }
+
+    /// The writes of that loss, if it is at this position.
+    pub(super) fn silent_loss_at(&self, position: u64) -> Option<&Loss> {
+        let SilentLoss::Found(_, loss) = &self.loss else { return None };
+        self.silent_loss().filter(|violation| violation.position == position).and(Some(loss))
+    }
+
+    /// The writes that are lost at the view's moment.
+    pub(super) fn loss_now(&self, view: &View<'_>) -> Rc<Option<Loss>> {
+        self.lost.get(view.snapshot.position, || Loss::at(view.recording, view.snapshot))
     }
 }
 
-impl<'a> Scene<'a> {
-    /// The write whose silent loss is at the scene's beat, unless the picture of the beat's subject names it already.
-    pub(crate) fn untold_loss(&self) -> Option<&'a Op> {
-        let is_shown = !self.presentation.bare && self.phase.is_none_or(|(_, phase)| phase == Phase::Answer);
-        let loss = self.story.silent_loss().filter(|loss| is_shown && loss.position == self.beat.position)?;
-        let write = loss.lost_write(self.view.trace())?;
+impl Scene<'_> {
+    /// The loss at the scene's beat, unless the picture of the beat's subject has it already.
+    pub(crate) fn untold_loss(&self) -> Option<Loss> {
+        if self.presentation.bare || self.phase.is_some_and(|(_, phase)| phase != Phase::Answer) {
+            return None;
+        }
+        let loss = self.story.silent_loss_at(self.beat.position).cloned().or_else(|| self.loss_by_fault())?;
         let is_told = match self.beat.subject {
-            Subject::Rebalance(begun) => self.movement(begun).lost.contains(&write.request),
+            Subject::Rebalance(begun) => self.movement(begun).loss.is_some(),
             Subject::Handoff(_) | Subject::Exchange(_) => {
-                self.harm().is_some_and(|it| matches!(it.effect, Effect::Discarded { is_lost: true, .. }))
+                loss.writes().len() == 1
+                    && self
+                        .harm()
+                        .is_some_and(|it| matches!(it.effect, Effect::Discarded { is_lost: true, .. }))
             }
             Subject::Cluster
             | Subject::Request(_)
@@ -86,11 +124,39 @@ impl<'a> Scene<'a> {
             | Subject::Suspicion(_)
             | Subject::Recovery(_) => false,
         };
-        (!is_told).then_some(write)
+        (!is_told).then_some(loss)
     }
 
-    /// That write, if the headline names it. A successful get keeps its verdict, and the Versions view shows the loss.
-    pub(crate) fn loss_in_headline(&self) -> Option<&'a Op> {
+    /// The writes that are lost at the beat of the violation that the scenario expects, if that is of `no-lost-writes`.
+    pub(crate) fn loss_of(&self, violation: &Violation) -> Option<Loss> {
+        let recording = self.view.recording;
+        let find = || Loss::of(&recording.reported_losses(&recording.snapshot(violation.position)));
+        let is_loss = violation.judgement.claim == Claim::NoLostWrites;
+        is_loss.then(|| self.story.expected_loss.get((), find).as_ref().clone())?
+    }
+
+    /// All lost writes, if the beat's action has destroyed the last copy of one. A lesson and a workload's panel tell that themselves.
+    fn loss_by_fault(&self) -> Option<Loss> {
+        let recording = self.view.recording;
+        let act = self.action()?;
+        let loses_data = matches!(act, Act::Wipe(_) | Act::RestartOld(_))
+            || matches!(act, Act::Crash(_)) && recording.setup().sync.is_some();
+        if !loses_data || recording.is_of_lesson() || self.shows_traffic() || self.has_worst_case {
+            return None;
+        }
+        let position = self.beat.position;
+        let find = || {
+            let loss = Loss::at(recording, &recording.snapshot(position))?;
+            let before = recording.snapshot(position - 1);
+            let earlier: BTreeSet<RequestId> =
+                inserted(recording.lost_writes(&before).iter().map(|it| it.request));
+            loss.writes().iter().any(|write| !earlier.contains(write)).then_some(loss)
+        };
+        self.story.loss_by_fault.get(position, find).as_ref().clone()
+    }
+
+    /// The untold loss, if the headline has it. A successful get keeps its verdict, and the Versions view shows the loss.
+    pub(crate) fn loss_in_headline(&self) -> Option<Loss> {
         let is_read = |op: &Op| {
             self.beat.subject == Subject::Request(op.request)
                 && !op.kind.is_write()

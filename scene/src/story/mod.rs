@@ -8,6 +8,7 @@ pub(crate) mod answers;
 pub(crate) mod background;
 pub(crate) mod chapters;
 pub(crate) mod conclusions;
+mod cures;
 pub(crate) mod detail;
 mod experiment;
 mod gesture;
@@ -49,6 +50,8 @@ use crate::facts::answer::Flaw;
 use crate::facts::balance::Curve;
 use crate::facts::exchange::exchange_of;
 use crate::facts::harm::Harm;
+use crate::facts::lack::Lack;
+use crate::facts::loss::Loss;
 use crate::facts::movement::{Movement, keys_in};
 use crate::facts::race::Case;
 use crate::facts::recovery::Tiding;
@@ -75,7 +78,15 @@ pub struct Story {
     resume: (Reader, usize),
     /// The violation that the scenario expects, if the run is a counterexample. It is known once the run is over.
     pub(crate) violation: Option<Violation>,
+    /// The writes that are lost at that violation.
+    expected_loss: Memo<Option<Loss>, ()>,
     loss: SilentLoss,
+    /// The writes that are lost after a fault, if it has lost any, keyed by its position.
+    loss_by_fault: Memo<Option<Loss>, u64>,
+    /// The writes that are lost at a position.
+    lost: Memo<Option<Loss>, u64>,
+    /// The nodes that lack keys at a position.
+    lacks: Memo<Vec<Lack>, u64>,
     /// The Merkle view's two replicas, as an anti-entropy exchange compared them.
     pub(crate) replicas: Memo<Replicas>,
     /// The Merkle view's two replicas around a write that changes their hashes.
@@ -149,7 +160,11 @@ impl Story {
             read: 0,
             resume: (Reader::new(recording.setup(), scripted), 1),
             violation: None,
+            expected_loss: Memo(RefCell::new(None)),
             loss: SilentLoss::NotSearched,
+            loss_by_fault: Memo(RefCell::new(None)),
+            lost: Memo(RefCell::new(None)),
+            lacks: Memo(RefCell::new(None)),
             replicas: Memo(RefCell::new(None)),
             rehashed: Memo(RefCell::new(None)),
             ownership: Memo(RefCell::new(None)),

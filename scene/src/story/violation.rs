@@ -7,7 +7,7 @@ use crate::narration::first_change;
 use ringside_core::{NodeId, RequestId};
 use ringside_sim::check::{Claim, Verdict};
 use ringside_sim::scenario::Expected;
-use ringside_sim::{Judgement, Op, Recording, Trace};
+use ringside_sim::{Judgement, Op, Recording};
 
 /// The longest run, in events, that is searched for a violation. The search runs the checkers many times.
 const MAX_EVENTS: u64 = 20_000;
@@ -47,11 +47,6 @@ impl Scene<'_> {
 }
 
 impl Violation {
-    /// The write whose loss violates `no-lost-writes`; `None` for another property.
-    pub(crate) fn lost_write<'a>(&self, trace: &'a Trace) -> Option<&'a Op> {
-        trace.op(self.evidence.filter(|_| self.judgement.claim == Claim::NoLostWrites)?)
-    }
-
     /// The violation in a counterexample: a finished run whose scenario expects one. `None` for a lesson, which explains the
     /// violation itself.
     pub(crate) fn of_counterexample(recording: &Recording) -> Option<Self> {
@@ -115,7 +110,7 @@ fn evidence(recording: &Recording, judgement: &Judgement, position: u64) -> Opti
     }
     let snapshot = recording.snapshot(position);
     let preloaded = if judgement.claim == Claim::NoLostWrites {
-        recording.lost_writes(&snapshot)
+        recording.reported_losses(&snapshot)
     } else {
         let is_missing = |write: &&Op| {
             let lacks = |node: &NodeId| snapshot.nodes[node.index()].store.get(&write.key).is_none();

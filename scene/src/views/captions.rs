@@ -6,11 +6,12 @@ use super::common::{places, verdict, worst_case};
 use super::{gossip, merkle, rebalancing};
 use crate::View;
 use crate::facts::client::standing_failures;
+use crate::facts::loss::Loss;
 use crate::facts::wiped::Wipe;
 use crate::facts::{is_uneventful, wait};
 use crate::narration::markdown::Styled;
 use crate::narration::narrate::{self, Sentence};
-use crate::narration::{label, text, traffic, wording};
+use crate::narration::{label, text, traffic};
 use crate::story::path::{self, Phase};
 use crate::story::violation::Violation;
 use crate::story::{Gesture, Scene, Subject, conclusions, handoffs, opening, requests, stop_at};
@@ -63,8 +64,7 @@ impl Scene<'_> {
                 if !self.is_completed_get() {
                     return Sentence::new(lead, &violation.judgement.why);
                 }
-                let trace = self.view.trace();
-                let loss = violation.lost_write(trace).map(|write| wording::loss(trace, write));
+                let loss = self.loss_of(violation).map(|loss| loss.sentence(&self.view));
                 Sentence::new(lead, loss.unwrap_or_default()).and(&usual.whole())
             }
             None => {
@@ -79,15 +79,16 @@ impl Scene<'_> {
             self.beat.say.is_none() && matches!(self.beat.subject, Subject::Cluster | Subject::Suspicion(_));
         let loss = self
             .untold_loss()
-            .filter(|write| !self.discards(write))
-            .map(|write| wording::loss(self.view.trace(), write));
+            .filter(|loss| loss.writes().len() > 1 || !self.discards(loss))
+            .map(|loss| loss.sentence(&self.view));
         loss.or_else(|| is_aside.then(|| wait::of(&self.view))?.map(|wait| wait.sentence()))
     }
 
-    /// Whether the scene is about this write, and a replica has discarded it.
-    fn discards(&self, write: &Op) -> bool {
-        self.beat.subject == Subject::Request(write.request)
-            && !requests::discards(&self.view, write).is_empty()
+    /// Whether the scene is about one of the lost writes, and a replica has discarded it.
+    fn discards(&self, loss: &Loss) -> bool {
+        let Subject::Request(request) = self.beat.subject else { return false };
+        let write = self.view.trace().op(request).filter(|_| loss.writes().contains(&request));
+        write.is_some_and(|write| !requests::discards(&self.view, write).is_empty())
     }
 
     /// The two parts of `caption`, lead and rest, with the Markdown styles of the author's `say` text applied.
@@ -197,16 +198,20 @@ impl Scene<'_> {
 
     /// The headline of a violation or of a lost write, which takes the place of the subject's own.
     pub(crate) fn alarm(&self) -> Option<[String; 2]> {
-        let trace = self.view.trace();
-        let lost = |write| format!("{} is lost", text::written(trace, write));
+        let view = &self.view;
         let Some(violation) = self.headline_violation() else {
-            let write = self.loss_in_headline()?;
-            let detail = if self.discards(write) { verdict::cause(&self.view) } else { lost(write) };
-            return Some(["✕ Lost write".to_owned(), detail]);
+            let loss = self.loss_in_headline()?;
+            let detail = if self.discards(&loss) { Some(verdict::cause(view)) } else { loss.label(view) };
+            let is_single = loss.writes().len() == 1 && detail.is_some();
+            let heading = if is_single { "Lost write".to_owned() } else { loss.count() };
+            let cause = || {
+                let Act::Wipe(node) = self.action()? else { return None };
+                Some(format!("{} lost its disk", view.name(*node)))
+            };
+            return Some([format!("✕ {heading}"), detail.or_else(cause).unwrap_or_default()]);
         };
-        let named = [text::property(violation.judgement.claim)]
-            .into_iter()
-            .chain(violation.lost_write(trace).map(lost));
+        let lost = self.loss_of(violation).map(|loss| loss.label(view).unwrap_or_else(|| loss.count()));
+        let named = [text::property(violation.judgement.claim)].into_iter().chain(lost);
         Some(["✕ Violated".to_owned(), label::joined(named, ": ")])
     }
 

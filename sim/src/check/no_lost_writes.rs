@@ -2,6 +2,10 @@
 //! write of the key, and at the end. Any disk counts, even that of a node that is down, and so does a hint. The disk of a
 //! former member counts only while that node runs.
 
+mod toll;
+
+pub(super) use toll::has_lost_race;
+
 use super::copies::Copies;
 use super::history::{History, grouped};
 use super::words::{content, dot, nodes, preloaded, quoted, were, who};
@@ -14,6 +18,7 @@ use ringside_core::order::{by_number, inserted};
 use ringside_core::version::Rules;
 use ringside_core::{Key, NodeId, RequestId, Siblings};
 use std::collections::{BTreeMap, BTreeSet};
+use toll::Toll;
 
 /// An acknowledged write that is lost.
 pub(super) struct Lost<'a> {
@@ -82,13 +87,13 @@ pub(super) fn check<'a>(history: &History<'a>, evidence: Evidence<'a>) -> Findin
         );
     }
     let lost = lost(history, evidence.snapshot);
-    if let Some(first) = lost.first() {
+    if !lost.is_empty() {
         let copies = Copies::of(history, evidence, &lost);
-        // Prefer to report a loss that no fault explains, since that loss would be a bug.
-        let lost = lost.iter().find(|lost| copies.excuse(lost.op).is_none()).unwrap_or(first);
+        let toll = Toll::of(history, evidence.snapshot, &copies, lost);
+        let lost = &toll.writes[0];
         let outranked = || timestamps::lost_to(history, lost.op, &lost.remains(evidence.snapshot));
         // Blame timestamps first: a write that lost under last-write-wins would be gone even without a disk fault.
-        return broken(history, evidence.snapshot, lost)
+        return broken(history, evidence.snapshot, lost, toll.sentence())
             .excused(outranked().or_else(|| copies.excuse(lost.op)));
     }
     let (collected, kept): (Vec<_>, Vec<_>) =
@@ -186,7 +191,7 @@ fn stored(snapshot: &Snapshot, only: Option<&Key>) -> BTreeSet<RequestId> {
     stored
 }
 
-fn broken(history: &History<'_>, snapshot: &Snapshot, lost: &Lost<'_>) -> Finding {
+fn broken(history: &History<'_>, snapshot: &Snapshot, lost: &Lost<'_>, count: Option<String>) -> Finding {
     let Lost { op, end, .. } = *lost;
     let when = if lost.earlier.is_some() {
         format!(
@@ -207,7 +212,8 @@ fn broken(history: &History<'_>, snapshot: &Snapshot, lost: &Lost<'_>) -> Findin
             nodes(history.setup, &end.replies),
         )
     });
-    let why = format!("{wrote}. {when}, or a write that supersedes it.");
+    let count = count.map(|count| count + " For example, ").unwrap_or_default();
+    let why = format!("{count}{wrote}. {when}, or a write that supersedes it.");
     Finding::broken(Claim::NoLostWrites, &[op], end.replies.clone(), why)
 }
 

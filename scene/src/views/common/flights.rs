@@ -3,14 +3,31 @@
 use crate::View;
 use crate::draw::mark::Thing;
 use crate::facts::transit::{Stand, under_way};
-use ringside_core::Kind;
+use ringside_core::{Kind, Message};
 use ringside_sim::trace::Loss;
 use ringside_sim::{MessageId, MessageRecord};
 
 /// The messages [in flight](under_way), except those that would [seem to have decided the request](is_confusing).
 pub(crate) fn visible(view: &View<'_>) -> Vec<(MessageId, Stand)> {
-    let mut all = under_way(view);
+    let mut all = without_retries(view);
     all.retain(|(id, stand)| !is_confusing(view, *id, *stand));
+    all
+}
+
+/// The messages [in flight](under_way), with only the first of the equal hints that wait at a paused node.
+pub(crate) fn without_retries(view: &View<'_>) -> Vec<(MessageId, Stand)> {
+    let mut waiting = Vec::new();
+    let mut all = under_way(view);
+    all.retain(|(id, stand)| {
+        let envelope = &view.trace().message(*id).envelope;
+        let (Message::Hint { hints, .. }, true) = (&envelope.message, *stand == Stand::Moving(1.0)) else {
+            return true;
+        };
+        let batch = (envelope.from, envelope.to, hints);
+        let is_first = !waiting.contains(&batch);
+        waiting.extend(is_first.then_some(batch));
+        is_first || is_selected_or_hovered(view, *id)
+    });
     all
 }
 

@@ -166,14 +166,15 @@ pub(super) fn caption(scene: &Scene<'_>) -> Option<Sentence> {
     if !faults.is_empty() {
         return Some(Sentence::new(lead, faults.join(" ")));
     }
-    if let Some(Regained { keys, peers }) =
+    if let Some(Regained { keys, repeated, was_wiped, peers }) =
         Regained::beside(view, &exchange).filter(|_| !exchange.is_past(view))
     {
         let node = view.name(exchange.between[0]);
-        return Some(Sentence::new(
-            lead,
-            format!("With {} too, {node} regained {}.", text::few(view, &peers), counted(keys, "key")),
-        ));
+        let verb = if was_wiped { "regained" } else { "gained" };
+        let total = format!("With {} too, {node} {verb} {}.", text::few(view, &peers), counted(keys, "key"));
+        let twice =
+            (repeated > 0).then(|| format!("Of those, {} came from several peers.", text::grouped(repeated)));
+        return Some(Sentence::new(lead, total).and(&twice.unwrap_or_default()));
     }
     if let Some(outdated) = scene.replicas(&exchange).outdated(&exchange, view) {
         let warning = format!("{}.", picture::warning(outdated));

@@ -12,8 +12,8 @@ use crate::draw::needs::Part;
 use crate::draw::parts::{SMALLEST_HEADING, headline};
 use crate::facts::movement::{DOTS, Movement, NAMED, Phase, keys_in};
 use crate::facts::transit::Stand;
-use crate::narration::text::{counted, grouped};
-use crate::narration::{label, shortfalls};
+use crate::narration::label;
+use crate::narration::text::grouped;
 use crate::story::{Scene, Subject};
 use crate::views::common::alarms;
 use crate::views::common::course::Course;
@@ -182,9 +182,8 @@ fn draw_alarms(scene: &Scene<'_>, layout: &Layout, movement: Option<&Movement>, 
     let charts: Vec<Rect> = [layout.bars, layout.curve, layout.table].into_iter().flatten().collect();
     alarms::draw_wait(view, &layout.dial, &charts, canvas);
     let Some(movement) = movement else { return };
-    if !movement.lost.is_empty() {
-        let counted = format!("{} lost", counted(movement.lost.len(), "write"));
-        let forms: Vec<String> = shortfalls::lost_by(view, movement).into_iter().chain([counted]).collect();
+    if let Some(loss) = &movement.loss {
+        let forms: Vec<String> = loss.label(view).into_iter().chain([loss.count()]).collect();
         alarms::draw(&forms, &layout.dial, &charts, canvas);
     }
     if let Some(harm) = scene

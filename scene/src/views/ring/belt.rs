@@ -48,10 +48,11 @@ pub(super) enum Dot {
 }
 
 impl Belt {
-    /// The belt at rest: the filler keys, if each can have a dot.
+    /// The belt at rest: the filler keys that some node holds, if each can have a dot.
     pub(super) fn of_filler(view: &View<'_>) -> Self {
         let keys = Some(filler::keys(view.recording)).filter(|keys| keys.len() <= MOST_DOTS);
-        let dots = keys.into_iter().flatten().map(|key| ((view.position_of(key), key.clone()), Dot::Quiet));
+        let kept = keys.into_iter().flatten().filter(|key| view.snapshot.copies(key).next().is_some());
+        let dots = kept.map(|key| ((view.position_of(key), key.clone()), Dot::Quiet));
         Self { dots: dots.collect(), ..Self::default() }
     }
 

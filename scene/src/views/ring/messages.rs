@@ -17,7 +17,7 @@ use crate::draw::placer::Weight;
 use crate::facts::transit::is_speck;
 use crate::facts::{delivery, probe, writes};
 use crate::views::common::dial::Dial;
-use crate::views::common::flights::{is_blocked, is_confusing, is_selected_or_hovered};
+use crate::views::common::flights::{is_blocked, is_confusing, is_selected_or_hovered, without_retries};
 use crate::views::common::partition::Partition;
 use crate::views::common::staging::Staging;
 use crate::views::common::symbols::{bars, form};
@@ -32,7 +32,7 @@ pub const MOST: usize = 200;
 
 /// Draws the messages in flight.
 pub(super) fn draw<'a>(view: &View<'a>, dial: &Dial, staging: &Staging<'a>, canvas: &mut Canvas) {
-    let mut all = under_way(view);
+    let mut all = without_retries(view);
     all.retain(|(id, _)| !staging.hidden.hides(view.trace(), view.trace().message(*id)));
     if all.is_empty() {
         return;

@@ -4,9 +4,8 @@
 use super::Recent;
 use super::ledger::Ledger;
 use crate::check::history::History;
-use crate::check::no_lost_writes::{Kept, remains};
+use crate::check::no_lost_writes::{Kept, has_lost_race, remains};
 use crate::history::snapshot::Snapshot;
-use crate::history::staleness::Misorder;
 use crate::history::trace::{Event, Op, Trace, What};
 use crate::model::act::Act;
 use crate::recording::Recording;
@@ -121,14 +120,8 @@ impl Watch {
 impl Gone {
     /// Counts a write of whose key only the versions in `remains` are left.
     fn insert(&mut self, history: &History<'_>, write: &Op, remains: &Siblings) {
-        let has_won_race = |winner: &Op| {
-            winner.end_by(write.start_at.saturating_sub(1)).is_none()
-                && Misorder::of(history, write, winner).is_some()
-        };
-        let is_discarded =
-            remains.versions().iter().filter_map(|version| history.writer(version)).any(has_won_race);
         self.remove(write.request);
-        let set = if is_discarded { &mut self.discarded } else { &mut self.lost };
+        let set = if has_lost_race(history, write, remains) { &mut self.discarded } else { &mut self.lost };
         set.insert(write.request);
     }
 
