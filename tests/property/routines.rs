@@ -4,7 +4,7 @@ use crate::pictures::dice::Dice;
 use ringside_core::{Span, Time};
 use ringside_sim::explore::examine_file;
 use ringside_sim::warnings::obstacles;
-use ringside_sim::{OpOutcome, Recording, ScenarioFile};
+use ringside_sim::{NodeState, OpOutcome, Recording, ScenarioFile};
 
 /// A story, and the members that it should end with.
 struct Routine {
@@ -126,4 +126,16 @@ fn a_few_routines_outlive_their_founders() {
 #[ignore = "slow: cargo xtask test --only native"]
 fn every_routine_outlives_its_founders() {
     crate::pictures::chosen_seeds().unwrap_or(8..120).for_each(check);
+}
+
+#[test]
+fn a_node_that_has_joined_is_still_a_member_after_a_wipe() {
+    for (last, state) in [("note = true", NodeState::Up), ("crash = 'F'", NodeState::Down)] {
+        let text = format!(
+            "ringside = 2\nstep = [{{ join = 'F' }}, {{ partition = [['F']] }}, {{ wipe = 'F' }}, {{ {last} }}]"
+        );
+        let mut run = Recording::open(ScenarioFile::parse(&text).expect(&text), Vec::new());
+        run.run_to_end();
+        assert_eq!(run.snapshot(run.len()).nodes[5].state, state, "{text}");
+    }
 }

@@ -167,7 +167,7 @@ pub(super) fn lost_of<'a>(
 
 /// Whether this node's disk is lost to the cluster: the node is down, and has left, or was removed or replaced.
 pub(super) fn is_abandoned(snapshot: &Snapshot, node: &NodeSnapshot) -> bool {
-    node.mind.is_none() && is_former_member(&snapshot.plan, node.id)
+    node.is_retired || node.mind.is_none() && is_former_member(&snapshot.plan, node.id)
 }
 
 /// Whether a node's stored copy of `key` counts as a surviving copy. The copy of a node that has left the ring counts only while

@@ -267,6 +267,7 @@ impl Story {
             members: Members::default(),
             owed: Owed::default(),
             ring: (!self.down.contains(&id)).then(|| Arc::clone(&ring)),
+            is_retired: false,
             mind: None,
             coordinating: Vec::new(),
             trees: None,

@@ -60,6 +60,8 @@ pub struct NodeSnapshot {
     pub name: String,
     /// Its actual state, whatever other nodes believe.
     pub state: NodeState,
+    /// Whether it is a former member that is down, although every disk that recorded its departure is lost.
+    pub(crate) is_retired: bool,
     /// Its wall clock.
     pub(crate) clock: Clock,
     /// The drift of its wall clock, in millionths; negative if it runs slow.

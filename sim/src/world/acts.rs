@@ -20,6 +20,7 @@ impl World {
         let request = matches!(act, Act::Operation(_)).then_some(RequestId(self.requests));
         let mut draft = Draft::new(self.now, What::Act { step, act: act.clone(), request }, log);
         let machine = machine_of(&act).map(|node| (node, self.hosts[node.index()].disk().hints.clone()));
+        let plan = machine.as_ref().map(|_| Arc::clone(self.plan()));
         if let Some(step) = step {
             self.follow(step + 1, Rest::of(&act, request));
         }
@@ -80,6 +81,9 @@ impl World {
             for note in hints::replaced(&before, &self.hosts[node.index()].disk().hints) {
                 draft.note(node, note, self.position + 1);
             }
+        }
+        if let Some(before) = plan {
+            self.retire_forgotten(&before);
         }
         self.finish(draft);
     }

@@ -34,6 +34,8 @@ pub(crate) struct Host {
     pub(crate) wake: Option<Time>,
     /// Whether a node has ever run on this machine.
     pub(crate) used: bool,
+    /// Whether the node is a former member that is down, although every disk that recorded its departure is lost.
+    pub(crate) is_retired: bool,
 }
 
 /// Something that waits for a node to be resumed.
@@ -61,6 +63,7 @@ impl Host {
             minted: 0,
             wake: None,
             used: false,
+            is_retired: false,
         }
     }
 
@@ -136,13 +139,14 @@ impl Host {
     }
 
     /// The state of the node. Whether it is up comes from the simulator, and its membership status from its own disk. Only the
-    /// newest `plan` shows that the node was removed while it was down.
+    /// newest `plan` shows that the node was removed while it was down, or that it is a member although it has lost its disk.
     pub(crate) fn state(&self, id: NodeId, plan: &Plan) -> NodeState {
         let status = self.node.as_ref().map_or(&self.disk, Node::disk).members.status(id);
+        let has_started = self.disk.members.plan().is_some() || self.node.is_some();
         match (status, &self.node) {
-            (_, None) if !self.used => NodeState::Left,
+            (_, None) if !self.used || self.is_retired => NodeState::Left,
             (_, Some(_)) if self.paused => NodeState::Paused,
-            (Status::Left, _) if self.disk.members.plan().is_some() || self.node.is_some() => NodeState::Left,
+            (Status::Left, _) if has_started && !plan.has(id) => NodeState::Left,
             (Status::Up | Status::Leaving | Status::Left, None) if is_evicted(plan, id) => NodeState::Left,
             (_, None) => NodeState::Down,
             (Status::Joining, Some(_)) => NodeState::Joining,
@@ -170,6 +174,7 @@ impl Host {
             id,
             name: setup.name(id).to_owned(),
             state,
+            is_retired: self.is_retired,
             clock: self.clock,
             slow: 1,
             drift: self.clock.rate(),

@@ -10,7 +10,8 @@ use crate::model::act::Operation;
 use crate::model::references::OpOutcome;
 use crate::support::growing::{Growing, Table};
 use ringside_core::version::Rules;
-use ringside_core::{Disk, Input, Key, Message, Node, NodeId, RequestId, Siblings, Versions};
+use ringside_core::{Disk, Input, Key, Message, Node, NodeId, Plan, RequestId, Siblings, Versions};
+use std::sync::Arc;
 
 /// A write that is pending or acknowledged, and that no acknowledged write supersedes.
 #[derive(Clone, Copy, Debug)]
@@ -147,7 +148,20 @@ impl World {
     }
 
     fn is_abandoned(&self, id: NodeId) -> bool {
-        self.hosts[id.index()].node.is_none() && is_former_member(self.plan(), id)
+        let host = &self.hosts[id.index()];
+        host.is_retired || host.node.is_none() && is_former_member(self.plan(), id)
+    }
+
+    /// Keeps the disks of former members given up if a fault has destroyed the last copy of `before`, which was the newest plan.
+    pub(super) fn retire_forgotten(&mut self, before: &Plan) {
+        if self.plan().rank() >= before.rank() {
+            return;
+        }
+        for (id, host) in self.scenario.setup.nodes().zip(&mut self.hosts) {
+            if host.node.is_none() && is_former_member(before, id) {
+                Arc::make_mut(host).is_retired = true;
+            }
+        }
     }
 
     /// The versions of a key on all other disks that the cluster has not given up, as `no-lost-writes` counts them.

@@ -126,6 +126,19 @@ fn a_restarted_claimant_says_whom_it_must_hear_from() {
 }
 
 #[test]
+fn a_new_node_that_knows_only_former_members_waits_for_the_actual_claimant() {
+    let refresh = "{ crash = 'A' }, { replace = { dead = 'A', new = 'C' } }, { crash = 'B' }, { replace = { dead = 'B', new = 'D' } }";
+    for former in ["", "{ restart = 'A' },"] {
+        let steps = format!("{refresh}, {{ crash = 'C' }}, {{ crash = 'D' }}, {former} {{ join = 'E' }}");
+        let text = format!("ringside = 2\ncluster = {{ nodes = 2, n = 2 }}\nstep = [{steps}]");
+        let mut recording = Recording::open(ScenarioFile::parse(&text).unwrap(), Vec::new());
+        assert!(recording.run_story(5_000), "{text}");
+        let told = "The join of E waits for C, which coordinates membership changes and is down.";
+        assert_eq!(at_end(&recording), [told], "{text}");
+    }
+}
+
+#[test]
 fn nothing_is_missed_in_what_is_built_in() {
     for (name, file) in builtins() {
         let mut recording = Recording::open(ScenarioFile::parse(file).unwrap(), Vec::new());

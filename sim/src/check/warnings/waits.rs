@@ -3,7 +3,7 @@
 
 use crate::check::words::nodes;
 use crate::history::prospect::{Blocker, Prospect, Role};
-use crate::history::snapshot::{NodeSnapshot, NodeState, Snapshot};
+use crate::history::snapshot::{NodeSnapshot, NodeState, Snapshot, is_former_member};
 use crate::model::setup::Setup;
 use ringside_core::node::claimant::{Awaited, claimant, grantable};
 use ringside_core::{Change, Detector, Members, NodeId, Want};
@@ -62,7 +62,7 @@ impl<'a> Waits<'a> {
         let decider = self.decider(claimant(&members)?);
         let pending = own.members.plan()?.pending();
         let awaited = match (blocker, &own.awaited, pending) {
-            (Some(blocker), ..) => self.clause(blocker),
+            (Some(blocker), ..) => self.clause(self.current(blocker)),
             (None, Awaited::Receivers(receivers), _) => {
                 format!("{} to receive all keys of their new ranges", nodes(self.setup, receivers))
             }
@@ -179,7 +179,22 @@ impl<'a> Waits<'a> {
         Some(Blocker { node, role: Role::Claimant, listener })
     }
 
+    /// The blocker, unless it is a former member and the actual claimant has stopped. The running nodes may know only an outdated plan,
+    /// and bringing back one of its members would not help.
+    fn current(self, blocker: Blocker) -> Blocker {
+        let Snapshot { plan, nodes, .. } = self.snapshot;
+        if !is_former_member(plan, blocker.node) {
+            return blocker;
+        }
+        let is_current =
+            |node: &&NodeSnapshot| node.members.plan().is_some_and(|it| it.rank() == plan.rank());
+        let actual = nodes.iter().find(is_current).and_then(|node| claimant(&node.members));
+        let stopped = actual.filter(|node| self.stopped(*node).is_some());
+        stopped.map_or(blocker, |node| Blocker { node, role: Role::Claimant, ..blocker })
+    }
+
     fn wait(self, mut change: String, blocker: Blocker) -> Wait {
+        let blocker = self.current(blocker);
         change[..1].make_ascii_uppercase();
         Wait { change, node: blocker.node, clause: self.clause(blocker) }
     }
