@@ -321,6 +321,18 @@ fn compared_counts_name_the_better_side_with_its_cost_and_no_settings_that_came_
 }
 
 #[test]
+fn a_side_without_stale_gets_does_not_look_as_safe_as_one_that_guarantees_fresh_reads() {
+    const WARNING: &str = "Fresh reads are not guaranteed with";
+    let calm = "ringside = 2\ncluster.quorum = 'strict'\nstep = [{ workload = { rate = 20, for = '2s' } }]";
+    let caption =
+        |file, versus| compared(&mut run(file), versus, |pair| pair.caption(StageView::RING).whole());
+    assert!(caption(calm, "quorum=sloppy").ends_with(&format!("{WARNING} a sloppy quorum.")));
+    assert!(caption(calm, "r=1").ends_with(&format!("{WARNING} R = 1.")));
+    assert!(!caption(calm, "r=3").contains(WARNING), "both sides have the guarantee");
+    assert!(!caption(OUTAGE, "quorum=sloppy").contains(WARNING), "its stale gets are counted");
+}
+
+#[test]
 fn the_axis_of_a_long_workload_grows_with_it() {
     let texts = drawn("at=20s", "ringside = 2\nstep = [{ workload = { rate = 5, for = '1h' } }]", "760x400");
     assert!(texts.contains("30 s") && !texts.contains("min"), "{texts}");

@@ -6,8 +6,9 @@ use crate::narration::narrate::Sentence;
 use crate::narration::text::{self, counted, grouped};
 use crate::narration::traffic::{MEDIAN, TAIL};
 use ringside_core::Span;
+use ringside_sim::guarantee::Settings;
 use ringside_sim::traffic::{Losses, Requests, Traffic};
-use ringside_sim::{Act, Op, OpOutcome, Recording, What};
+use ringside_sim::{Act, Claim, Op, OpOutcome, Recording, What};
 use std::sync::Arc;
 
 /// The factor by which two latencies differ markedly.
@@ -19,6 +20,8 @@ pub(super) struct Counted {
     losses: [Losses; 2],
     /// The numbers of failed and of stale requests among those of the workloads alone.
     of_workloads: [[usize; 2]; 2],
+    /// Whether each side's last settings guarantee fresh reads.
+    guarantees_fresh_reads: [bool; 2],
     is_partial: bool,
 }
 
@@ -39,8 +42,13 @@ impl Counted {
             let all = traffic[side].counts();
             [all.failed - failed, all.stale - stale]
         });
-        let losses = [0, 1].map(|side| runs[side].losses(&runs[side].snapshot(positions[side])));
-        Some(Self { traffic, losses, of_workloads, is_partial: extent.is_partial })
+        let ends = [0, 1].map(|side| runs[side].snapshot(positions[side]));
+        let losses = [0, 1].map(|side| runs[side].losses(&ends[side]));
+        let guarantees_fresh_reads = [0, 1].map(|side| {
+            let settings = Settings::at(runs[side].setup(), &ends[side], &ends[side].config);
+            settings.guarantee(Claim::FreshReads).is_given()
+        });
+        Some(Self { traffic, losses, of_workloads, guarantees_fresh_reads, is_partial: extent.is_partial })
     }
 
     /// Whether the workloads themselves have other numbers of failed or stale requests.
@@ -97,7 +105,19 @@ impl Counted {
         {
             sentence = sentence.and(&format!("Each side has lost {}.", counted(left, "write")));
         }
-        if figures.is_empty() { sentence } else { sentence.and(&of_side(0)).and(&of_side(1)) }
+        if !figures.is_empty() {
+            sentence = sentence.and(&of_side(0)).and(&of_side(1));
+        }
+        match self.fresh_by_luck() {
+            Some(side) => sentence.and(&format!("Fresh reads are not guaranteed with {}.", names[side])),
+            None => sentence,
+        }
+    }
+
+    /// The side that alone lacks the guarantee of fresh reads, if none of its gets is stale. Its counts would look as safe as the other's.
+    fn fresh_by_luck(&self) -> Option<usize> {
+        let given = self.guarantees_fresh_reads;
+        (0..2).find(|side| !given[*side] && given[1 - side] && self.traffic[*side].counts().stale == 0)
     }
 
     /// Names the side that does better in the gravest number that differs, and what that side pays for it.
