@@ -81,3 +81,19 @@ fn a_write_in_flight_is_not_called_lost() {
         step = [{ at = '1ms', put = { key = 'cart', value = 'eggs', via = 'cart#1' } }, { at = '2ms', wipe = 'cart#1' }]";
     assert_has(&figure_of(file, "688"), &["lost its disk", "!is lost"]);
 }
+
+#[test]
+fn writes_that_a_removed_node_brings_back_are_no_longer_called_lost() {
+    let story = |line: &str, steps: &str| {
+        format!(
+            "#:player {line}\nringside = 2\ncluster = {{ nodes = 3, n = 1 }}\nfiller = 20
+            step = [{{ crash = 'B' }}, {{ remove = 'B' }}, {steps}]"
+        )
+    };
+    for line in ["", "view=rebalancing", "view=rebalancing at=end"] {
+        assert_has(&figure_of(&story(line, ""), "688"), &["writes lost"]);
+        for steps in ["{ restart = 'B' }", "{ restart = 'B' }, { join = 'B' }"] {
+            assert_has(&figure_of(&story(line, steps), "688"), &["!writes lost", "!are lost"]);
+        }
+    }
+}

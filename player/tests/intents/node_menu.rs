@@ -192,6 +192,17 @@ fn an_empty_restart_promises_no_recovery_of_a_lost_write() {
 }
 
 #[test]
+fn a_loss_is_still_told_after_the_last_repair_and_after_a_get() {
+    let wiped = [0, 1, 2].map(|node| [Crash(node), RestartEmpty(node)]).concat();
+    let repaired = [&wiped[..], &[Repair(2), Repair(0), Repair(1)]].concat();
+    for moves in [repaired.clone(), [&repaired[..], &[Get]].concat()] {
+        let session = after(&moves);
+        assert_eq!(session.offered_repair(&Selection::default()), None);
+        assert_has(&session, "The acknowledged eggs and 10 more are lost.");
+    }
+}
+
+#[test]
 fn a_repair_is_offered_until_every_replica_has_its_keys() {
     let wiped = [Crash(1), RestartEmpty(1)];
     for next in [&[Crash(1), RestartEmpty(1), Get][..], &[Remove(1)], &[Crash(3), RestartEmpty(3)]] {

@@ -26,6 +26,12 @@ impl Loss {
         &self.writes
     }
 
+    /// Whether at least as many writes are lost in a later snapshot. This is quick enough for every frame.
+    pub(crate) fn lasts(&self, recording: &Recording, later: &Snapshot) -> bool {
+        let losses = recording.losses(later);
+        losses.lost + losses.discarded >= self.writes.len()
+    }
+
     /// The write to name; `None` if only filler is lost.
     pub(crate) fn named<'a>(&self, recording: &'a Recording) -> Option<&'a Op> {
         recording.trace().op(*self.writes.iter().find(|write| !filler::is_put(recording, **write))?)

@@ -228,6 +228,11 @@ impl Movement {
         Loss::of(&lost).filter(|_| lost.iter().any(is_on_dead))
     }
 
+    /// The change's [loss](Self::loss), unless a removed node has come back and handed its writes over by the view's moment.
+    pub(crate) fn lasting_loss(&self, view: &View<'_>) -> Option<&Loss> {
+        self.loss.as_ref().filter(|loss| loss.lasts(view.recording, view.snapshot))
+    }
+
     /// The planned moves of a key that have delivered a copy or, before the end, whose source has one.
     fn moves_of<'p>(&self, key: &Key, plan: &'p Plan, latest: &Snapshot) -> Vec<&'p Move> {
         let has_copy = |moved: &&Move| match self.end {

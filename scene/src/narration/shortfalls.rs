@@ -39,7 +39,7 @@ pub(crate) fn of_transfer(view: &View<'_>, movement: &Movement) -> Vec<String> {
         }
         _ => Some(format!("{} keys are at least a copy short", text::grouped(keys.len()))),
     };
-    let lost = movement.loss.as_ref().map(|loss| loss.statement(view));
+    let lost = movement.lasting_loss(view).map(|loss| loss.statement(view));
     let stranded = stranded.map(|keys| format!("No other node had a copy of {keys}"));
     [stranded, lost, short].into_iter().flatten().collect()
 }

@@ -17,14 +17,42 @@ impl Scene<'_> {
         self.lack().map(|lack| lack.node).or_else(of_key)
     }
 
-    /// A sentence that says what would mend the stale replicas of the scene's key, or a node that lacks keys. `None` if there are none,
-    /// or no single action would.
+    /// A sentence that says what would mend the stale replicas of the scene's key, or a node that lacks keys. Otherwise, it names the
+    /// lost writes that the scene's repair or get could not bring back. `None` if there is nothing to say.
     #[must_use]
     pub fn cures(&self) -> Option<String> {
+        let of_lack = self.lack().map(|lack| self.cures_of_lack(lack));
+        of_lack.or_else(|| self.cures_of_stale()).or_else(|| self.incurable_loss())
+    }
+
+    /// Without this sentence, the last repair would seem to have mended everything, and a get to have met a lagging replica.
+    fn incurable_loss(&self) -> Option<String> {
         let view = &self.view;
-        if let Some(lack) = self.lack() {
-            return Some(self.cures_of_lack(lack));
+        let missed = match self.beat.subject {
+            Subject::Exchange(_) if self.harm().is_none() => None,
+            Subject::Request(request) => {
+                Some(&view.trace().op(request).filter(|get| view.recording.is_stale(get))?.key)
+            }
+            Subject::Exchange(_)
+            | Subject::Cluster
+            | Subject::Workload
+            | Subject::Handoff(_)
+            | Subject::Rebalance(_)
+            | Subject::Suspicion(_)
+            | Subject::Recovery(_) => return None,
+        };
+        // A write that last-write-wins has discarded is no damage that a repair was meant to mend.
+        if view.recording.losses(view.snapshot).lost == 0 || self.untold_loss().is_some() {
+            return None;
         }
+        let loss = self.story.loss_now(view);
+        let loss = loss.as_ref().as_ref()?;
+        let mut writes = loss.writes().iter().filter_map(|write| view.trace().op(*write));
+        missed.is_none_or(|key| writes.any(|write| write.key == *key)).then(|| loss.statement(view) + ".")
+    }
+
+    fn cures_of_stale(&self) -> Option<String> {
+        let view = &self.view;
         let StaleCopies { nodes, cures } = self.stale()?;
         let words = cures.iter().map(|cure| match cure {
             Cure::Get => "a get".to_owned(),
@@ -79,7 +107,7 @@ impl Scene<'_> {
                 text::counted(repairable, "key")
             );
             let is_told = self.untold_loss().is_some()
-                || matches!(self.beat.subject, Subject::Rebalance(begun) if self.movement(begun).loss.is_some());
+                || matches!(self.beat.subject, Subject::Rebalance(begun) if self.movement(begun).lasting_loss(view).is_some());
             return if is_told { cure } else { format!("{}. {cure}", loss.statement(view)) };
         }
         // The caption of the restart itself has a count, which may include keys that the node does not lack.

@@ -111,7 +111,7 @@ impl Scene<'_> {
         }
         let loss = self.story.silent_loss_at(self.beat.position).cloned().or_else(|| self.loss_by_fault())?;
         let is_told = match self.beat.subject {
-            Subject::Rebalance(begun) => self.movement(begun).loss.is_some(),
+            Subject::Rebalance(begun) => self.movement(begun).lasting_loss(&self.view).is_some(),
             Subject::Handoff(_) | Subject::Exchange(_) => {
                 loss.writes().len() == 1
                     && self

@@ -1,6 +1,7 @@
 //! The moment that shows a membership change: its end, or the wait that keeps it from ending.
 
 use super::{MAX_CANDIDATES, Search};
+use crate::facts::loss::Loss;
 use crate::facts::movement::Phase;
 use crate::facts::wait;
 use crate::narration::first_change;
@@ -34,14 +35,17 @@ impl Search<'_> {
         })
     }
 
+    /// `None` also for a removal whose lost writes come back later, since its figure would contradict the report.
     fn attempt(&self, subject: Subject) -> Option<Attempt> {
         let Subject::Rebalance(begun) = subject else { return None };
         let outcome = self.outcome(subject)?;
-        Some(self.look(outcome, |scene| {
+        let lasts = |loss: &Loss| loss.lasts(self.recording, &self.recording.snapshot(self.end));
+        self.look(outcome, |scene| {
             let movement = scene.movement(begun);
             let has_taken_effect = movement.phase(&scene.view) == Phase::Done;
-            Attempt { begun, change: movement.change.clone(), outcome, has_taken_effect }
-        }))
+            let attempt = Attempt { begun, change: movement.change.clone(), outcome, has_taken_effect };
+            movement.loss.as_ref().is_none_or(lasts).then_some(attempt)
+        })
     }
 
     /// The moment at which the previous owners have dropped what they gave, unless the story has moved on by then.

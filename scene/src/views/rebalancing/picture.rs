@@ -182,7 +182,7 @@ fn draw_alarms(scene: &Scene<'_>, layout: &Layout, movement: Option<&Movement>, 
     let charts: Vec<Rect> = [layout.bars, layout.curve, layout.table].into_iter().flatten().collect();
     alarms::draw_wait(view, &layout.dial, &charts, canvas);
     let Some(movement) = movement else { return };
-    if let Some(loss) = &movement.loss {
+    if let Some(loss) = movement.lasting_loss(view) {
         let forms: Vec<String> = loss.label(view).into_iter().chain([loss.count()]).collect();
         alarms::draw(&forms, &layout.dial, &charts, canvas);
     }
