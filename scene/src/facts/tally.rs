@@ -316,7 +316,7 @@ mod tests {
             [(put.end.as_ref().unwrap().position, Awaited), (run.end(), Response::Late)]
         {
             run.at(position, |view| {
-                assert_eq!(Tally::of(view, put).unwrap().response(NodeId(2)), Some(expected))
+                assert_eq!(Tally::of(view, put).unwrap().response(NodeId(2)), Some(expected));
             });
         }
     }
