@@ -195,7 +195,8 @@ fn an_empty_restart_promises_no_recovery_of_a_lost_write() {
 fn a_loss_is_still_told_after_the_last_repair_and_after_a_get() {
     let wiped = [0, 1, 2].map(|node| [Crash(node), RestartEmpty(node)]).concat();
     let repaired = [&wiped[..], &[Repair(2), Repair(0), Repair(1)]].concat();
-    for moves in [repaired.clone(), [&repaired[..], &[Get]].concat()] {
+    // Playback pauses at a stale answer, before the get has come to rest.
+    for moves in [repaired.clone(), [&repaired[..], &[Get, Go(Seek::Next)]].concat()] {
         let session = after(&moves);
         assert_eq!(session.offered_repair(&Selection::default()), None);
         assert_has(&session, "The acknowledged eggs and 10 more are lost.");
