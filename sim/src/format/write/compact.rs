@@ -1,6 +1,8 @@
 //! The layout of a file in a document: a line for each table and for each step.
 
 use super::Body;
+use crate::model::act::Act;
+use crate::model::lesson::Lesson;
 use crate::model::scenario::ScenarioFile;
 use crate::support::spelling::write::Fields;
 use ringside_core::ring::RingOptions;
@@ -18,7 +20,7 @@ impl ScenarioFile {
         let options = self.ring_options();
         let is_placed = |name: &String| options.tokens().any(|(node, _)| node == name);
         if setup.names.iter().all(is_placed) {
-            if setup.joiners == 0 && setup.centres.is_empty() {
+            if setup.centres.is_empty() && !self.brings_in_a_node() {
                 body.cluster.remove("nodes");
             }
             if options.size() == Some(RingOptions::DEFAULT_SIZE * options.unit()) {
@@ -26,6 +28,15 @@ impl ScenarioFile {
             }
         }
         body
+    }
+
+    /// Whether a step or a task lets a node join. Without `nodes`, a reader would not count that node among the initial members, although
+    /// it may be one that has left before.
+    fn brings_in_a_node(&self) -> bool {
+        let scenario = self.scenario();
+        let deeds = scenario.lesson.iter().flat_map(Lesson::deeds).map(|deed| &deed.act);
+        let mut acts = scenario.steps.iter().map(|step| &step.act).chain(deeds);
+        self.setup().joiners > 0 || acts.any(|act| matches!(act, Act::Join(_) | Act::Replace { .. }))
     }
 }
 

@@ -2,8 +2,10 @@ use super::*;
 use crate::analysis::explore::draw;
 use crate::format::builtin::builtins;
 use crate::format::schema;
+use crate::model::act::Act;
 use proptest::prelude::*;
 use ringside_core::Time;
+use ringside_core::ring::{Placement, RingOptions};
 
 #[track_caller]
 fn comes_back(scenario: &Scenario, what: &str) {
@@ -29,6 +31,29 @@ fn every_random_scenario_comes_back() {
     for seed in 0..2_000 {
         comes_back(&draw::scenario(seed), &format!("seed {seed}"));
     }
+}
+
+#[test]
+#[ignore = "slow: cargo xtask test --only native"]
+fn every_random_file_comes_back_from_its_compact_form() {
+    let mut rejoins = 0;
+    for seed in 0..2_000 {
+        let drawn = draw::file(seed);
+        // Only a ring on which every node has a placed token can do without `nodes`, and few drawn files have one.
+        let mut names = drawn.setup().names.iter().zip(0..);
+        let tokens = names.try_fold(RingOptions::default(), |ring, (name, at)| ring.with_token(name, at));
+        let placed = drawn
+            .with_ring_options(tokens.unwrap().with_routing_of(drawn.ring_options()))
+            .edited(|scenario| scenario.setup.placement = Placement::Random);
+        let is_rejoin =
+            |act: &Act| matches!(act, Act::Join(node) if drawn.setup().founding().any(|it| it == *node));
+        rejoins += usize::from(drawn.scenario().steps.iter().any(|step| is_rejoin(&step.act)));
+        for file in [&drawn, &placed] {
+            let text = file.to_compact_toml();
+            assert_eq!(ScenarioFile::parse(&text).as_ref(), Ok(file), "seed {seed}:\n{text}");
+        }
+    }
+    assert!(rejoins >= 10, "only {rejoins} files let an initial member join again");
 }
 
 #[test]
