@@ -1,5 +1,6 @@
 //! The rules of the state machine, on random sequences of intents and on those that visitors are likely to try.
 
+mod comparisons;
 mod controls;
 mod counterexamples;
 mod embeds;

@@ -27,12 +27,21 @@ pub(super) struct Point {
     /// The index of the stop, a pair of corresponding moments in the two runs, that shows the difference.
     pub(super) stop: usize,
     pub(super) sentence: Sentence,
-    /// Whether an answer or a property differs.
-    pub(super) differs: bool,
+    pub(super) shows: Difference,
     /// The sentence of the last stop, if that shows the counts of a workload.
     pub(super) counts: Option<Sentence>,
     /// The name of each side, made of the settings that differ.
     pub(super) names: [Side; 2],
+}
+
+/// The most important way in which the sides differ.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum Difference {
+    None,
+    /// A request takes another time, or a workload has its own latencies on each side.
+    Speed,
+    /// An answer or a property differs.
+    Outcome,
 }
 
 impl Point {
@@ -102,7 +111,16 @@ impl Point {
         let counts = counted
             .filter(|counted| !counted.is_filler(runs[0], extent))
             .map(|counted| if stop == last { sentence.clone() } else { counted.sentence(&names) });
-        Self { stop, sentence, differs, counts, names }
+        let shows = if differs {
+            Difference::Outcome
+        } else if counts.is_some()
+            || stops[stop].ops(runs).is_some_and(|ops| alarm().is_none() && speeds(ops, &names).is_some())
+        {
+            Difference::Speed
+        } else {
+            Difference::None
+        };
+        Self { stop, sentence, shows, counts, names }
     }
 }
 

@@ -1,6 +1,7 @@
 //! Finds the part of a run that a comparison repeats, called its latest *story*: an experiment, the manual actions since the last
 //! experiment, or else the scenario.
 
+use super::governed::Governed;
 use crate::facts::{spells, timing};
 use crate::narration::text;
 use crate::story::{Performed, Story};
@@ -174,27 +175,30 @@ impl Extent {
     }
 }
 
-/// The settings under which the requests between two positions began.
+/// The settings under which the requests between two positions began, and then those at the second position. An R under which no get
+/// began is left out, and so is a W without a write.
 fn configs(run: &Recording, from: u64, to: u64) -> Vec<Config> {
     let mut config = run.setup().config.clone();
-    let mut configs = Vec::new();
+    let mut uses = Vec::new();
     for (position, event) in run.trace().acts().take_while(|(position, _)| *position <= to) {
         let What::Act { act, .. } = &event.what else { continue };
-        if position >= from && run.is_under_load(position - 1) && configs.last() != Some(&config) {
-            configs.push(config.clone());
-        }
+        let used = match act {
+            _ if run.is_under_load(position - 1) || matches!(act, Act::Workload(_)) => Some(Governed::All),
+            Act::Operation(request) if request.kind.is_write() => Some(Governed::Writes),
+            act => matches!(act, Act::Operation(_)).then_some(Governed::Gets),
+        };
+        uses.extend(used.filter(|_| position >= from).map(|used| (used, config.clone())));
         if let Act::Set(change) = act {
             config = change.apply(&config);
-        } else if position >= from
-            && matches!(act, Act::Operation(_) | Act::Workload(_))
-            && configs.last() != Some(&config)
-        {
-            configs.push(config.clone());
         }
     }
-    if configs.last() != Some(&config) {
-        configs.push(config);
+    let mut configs = vec![config.clone()];
+    for (used, then) in uses.iter().rev() {
+        config = used.part_of(then, &config);
+        configs.push(config.clone());
     }
+    configs.dedup();
+    configs.reverse();
     configs
 }
 

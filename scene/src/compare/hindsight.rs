@@ -2,53 +2,16 @@
 
 use super::difference::{at_the_end, differs, remark};
 use super::extent::most_events;
+use super::governed::Governed;
 use crate::facts::answer::{Flaw, Reply};
 use crate::facts::cause;
 use crate::facts::lag::Lag;
 use crate::narration::narrate::Sentence;
 use crate::narration::{text, wording};
 use crate::story::Performed;
+use ringside_sim::recording::Twin;
 use ringside_sim::vocabulary::SETTINGS;
 use ringside_sim::{Act, ConfigChange, Op, OpOutcome, Recording, Versus, What};
-
-/// The kinds of request that a change of settings affects.
-#[derive(Clone, Copy)]
-enum Governed {
-    Gets,
-    Writes,
-    All,
-}
-
-impl Governed {
-    fn by(change: &ConfigChange) -> Self {
-        let for_gets = ConfigChange { r: change.r, read_level: change.read_level, ..ConfigChange::default() };
-        let for_writes =
-            ConfigChange { w: change.w, write_level: change.write_level, ..ConfigChange::default() };
-        if *change == for_gets {
-            Self::Gets
-        } else if *change == for_writes {
-            Self::Writes
-        } else {
-            Self::All
-        }
-    }
-
-    const fn includes(self, op: &Op) -> bool {
-        match self {
-            Self::Gets => !op.kind.is_write(),
-            Self::Writes => op.kind.is_write(),
-            Self::All => true,
-        }
-    }
-
-    const fn noun(self) -> &'static str {
-        match self {
-            Self::Gets => "get",
-            Self::Writes => "put",
-            Self::All => "request",
-        }
-    }
-}
 
 /// Whether a fault is in force at a position, or the last request before it fails or is stale. The run then says more about a
 /// change of settings than the worst case does.
@@ -80,23 +43,43 @@ pub fn hindsight(run: &Recording, position: u64) -> Option<Sentence> {
     let Some(Act::Set(change)) = super::action(run, position) else { return None };
     let news = SETTINGS.iter().filter_map(|setting| setting.said(change)).collect();
     let lead = format!("The settings change: {}.", text::list(news));
-    let governed = Governed::by(change);
-    let rest = if has_fault(run, position) {
-        let (begun, fault) = latest_fault(run, position)?;
-        match last_request(run, position, governed).filter(|op| op.end_by(begun).is_none()) {
-            Some(op) => repeated(run, op, position)?,
-            None if waits_for_copies(run, change, position) => {
-                "The new replicas fetch their copies first.".to_owned()
-            }
-            None => format!("No {} has been made since {fault}.", governed.noun()),
-        }
+    let noun = Governed::by(change).noun();
+    let rest = if let Some(op) = reconsidered(run, position) {
+        Repetition::of(run, op, position)?.sentence(run, op)?
+    } else if !has_fault(run, position) {
+        flawed_request(run, position).map(|_| format!("That applies from the next {noun} on."))?
     } else {
-        match flawed_request(run, position)? {
-            op if governed.includes(op) => repeated(run, op, position)?,
-            _ => format!("That applies from the next {} on.", governed.noun()),
+        let (_, fault) = latest_fault(run, position)?;
+        if waits_for_copies(run, change, position) {
+            "The new replicas fetch their copies first.".to_owned()
+        } else {
+            format!("No {noun} has been made since {fault}.")
         }
     };
     Some(Sentence::new(lead, rest))
+}
+
+/// The request whose two durations the [`hindsight`] at `position` compares, and the settings under which it has the second one.
+/// `None` if that caption compares no durations.
+#[must_use]
+pub fn compared_durations(run: &Recording, position: u64) -> Option<(&Op, Versus)> {
+    let op = reconsidered(run, position)?;
+    let repetition = Repetition::of(run, op, position)?;
+    let twin = repetition.twin.run();
+    durations([run, twin], [op, twin.trace().op_named(&op.id)?])?;
+    Some((op, repetition.versus))
+}
+
+/// The request that a change of settings at `position` is tried on: the last one under the fault, or the one that failed or was stale.
+fn reconsidered(run: &Recording, position: u64) -> Option<&Op> {
+    let Some(Act::Set(change)) = super::action(run, position) else { return None };
+    let governed = Governed::by(change);
+    if has_fault(run, position) {
+        let (begun, _) = latest_fault(run, position)?;
+        last_request(run, position, governed).filter(|op| op.end_by(begun).is_none())
+    } else {
+        flawed_request(run, position).filter(|op| governed.includes(op))
+    }
 }
 
 /// Whether the change at `position` raises N, and requests do not use the new N yet.
@@ -141,27 +124,39 @@ fn latest_fault(run: &Recording, position: u64) -> Option<(u64, String)> {
     faults.last()
 }
 
-/// The sentence that says how `op` would have ended under the settings in force at `position`. `None` if the request is still
-/// pending at that position, or cannot be repeated.
-fn repeated(run: &Recording, op: &Op, position: u64) -> Option<String> {
-    let end = op.end_by(position).filter(|_| !op.is_of_workload())?;
-    let then = run.snapshot(op.start_at).config;
-    let now = run.snapshot(position).config;
-    let versus = Versus::of(&ConfigChange::between(&then, &now), run.setup(), &then);
-    let twin = run.twin(op.start_at..=end.position, &versus, most_events(run))?;
-    let again = twin.run().trace().op_named(&op.id)?;
-    let kind = op.kind.name();
-    let is_other = differs([run, twin.run()], [op, again]);
-    let still = if is_other { "instead" } else { "still" };
-    let counting = counted_fallbacks(twin.run(), again).unwrap_or_default();
-    let ending = format!("The last {kind} would {still} have {}{counting}.", outcome(twin.run(), again));
-    // A stale answer must not be told as merely a quicker one.
-    let is_only_time = !is_other && counting.is_empty() && Flaw::of(twin.run(), again).is_none();
-    Some(match durations([run, twin.run()], [op, again]) {
-        Some(taken) if is_only_time => format!("The last {kind} would have {taken}."),
-        Some(taken) => format!("{ending} It would have {taken}."),
-        None => ending,
-    })
+/// A request, repeated under later settings.
+struct Repetition {
+    versus: Versus,
+    twin: Twin,
+}
+
+impl Repetition {
+    /// Repeats `op` under the settings in force at `position`. `None` if it is still pending there, or cannot be repeated.
+    fn of(run: &Recording, op: &Op, position: u64) -> Option<Self> {
+        let end = op.end_by(position).filter(|_| !op.is_of_workload())?;
+        let then = run.snapshot(op.start_at).config;
+        let now = run.snapshot(position).config;
+        let versus = Versus::of(&ConfigChange::between(&then, &now), run.setup(), &then);
+        Some(Self { twin: run.twin(op.start_at..=end.position, &versus, most_events(run))?, versus })
+    }
+
+    /// The sentence that says how `op` would have ended.
+    fn sentence(&self, run: &Recording, op: &Op) -> Option<String> {
+        let twin = self.twin.run();
+        let again = twin.trace().op_named(&op.id)?;
+        let kind = op.kind.name();
+        let is_other = differs([run, twin], [op, again]);
+        let still = if is_other { "instead" } else { "still" };
+        let counting = counted_fallbacks(twin, again).unwrap_or_default();
+        let ending = format!("The last {kind} would {still} have {}{counting}.", outcome(twin, again));
+        // A stale answer must not be told as merely a quicker one.
+        let is_only_time = !is_other && counting.is_empty() && Flaw::of(twin, again).is_none();
+        Some(match durations([run, twin], [op, again]) {
+            Some(taken) if is_only_time => format!("The last {kind} would have {taken}."),
+            Some(taken) => format!("{ending} It would have {taken}."),
+            None => ending,
+        })
+    }
 }
 
 /// The duration of a repeated request beside that of the actual one. `None` unless both have succeeded, and one duration is notable.

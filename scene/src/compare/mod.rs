@@ -5,6 +5,7 @@
 
 mod difference;
 mod extent;
+mod governed;
 mod hindsight;
 mod picture;
 mod sides;
@@ -17,7 +18,7 @@ mod traffic;
 pub use crate::compat::faults::is_after_fault;
 pub(crate) use extent::ran_during;
 pub use extent::{follows_fault, story_end};
-pub use hindsight::{has_trouble, hindsight};
+pub use hindsight::{compared_durations, has_trouble, hindsight};
 pub(crate) use picture::Frames;
 pub use picture::Pair;
 pub use so_far::StepsSoFar;
@@ -29,6 +30,7 @@ use crate::narration::narrate::Sentence;
 use crate::story::{Chapter, Scene, Story, Subject, Timeline, chapters, requests};
 use crate::views::StageView;
 use crate::{Selection, View};
+use difference::Difference;
 use extent::Extent;
 use ringside_core::{Config, Span};
 use ringside_sim::lesson::Spot;
@@ -98,15 +100,30 @@ impl Comparison {
             let versus = parse(text, left, &extent.config)?;
             return Self::of(left, extent, &versus);
         }
-        let mut first = None;
-        for versus in suggestions::all(left, &extent) {
+        Self::most_instructive(left, &extent)
+    }
+
+    /// The comparison with the visitor's other settings if they show any difference, or else the suggested one that shows the most.
+    fn most_instructive(left: &Recording, extent: &Extent) -> Result<Self, String> {
+        let mut best = None;
+        if let Some(versus) = suggestions::of_visitor(left, extent) {
             let comparison = Self::of(left, extent.clone(), &versus)?;
-            if comparison.point.differs || extent.later_config.is_some() || extent.is_partial {
+            if comparison.point.shows > Difference::None || extent.later_config.is_some() || extent.is_partial
+            {
                 return Ok(comparison);
             }
-            first.get_or_insert(comparison);
+            best = Some(comparison);
         }
-        first.map_or_else(|| Self::new(left, origin, Some("")), Ok)
+        for versus in suggestions::all(left, extent) {
+            let comparison = Self::of(left, extent.clone(), &versus)?;
+            let shows = comparison.point.shows;
+            if shows == Difference::Outcome || extent.is_partial {
+                return Ok(comparison);
+            }
+            best = best.filter(|best| best.point.shows >= shows).or(Some(comparison));
+        }
+        let unchanged = || Versus::of(&ConfigChange::default(), left.setup(), &extent.config);
+        best.map_or_else(|| Self::of(left, extent.clone(), &unchanged()), Ok)
     }
 
     /// As [`Comparison::new`], with `config` as the settings of the right side.

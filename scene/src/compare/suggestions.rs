@@ -1,35 +1,74 @@
 //! The settings that a comparison tries changing by default, the most instructive first.
 
 use super::extent::Extent;
+use super::governed::affects;
 use ringside_core::{Config, Level, Quorum, Versions};
 use ringside_sim::guarantee::quorums_overlap;
+use ringside_sim::preset::Store;
 use ringside_sim::{Act, ConfigChange, Op, Recording, Versus, What};
 
 /// The most changes that are tried. Each one repeats the whole story.
 const MOST_SUGGESTIONS: usize = 3;
 
-pub(super) fn all(run: &Recording, extent: &Extent) -> Vec<Versus> {
-    let setup = run.setup();
+/// The settings that the visitor has chosen after the story, or had chosen before; `None` if no such choice affects its requests.
+pub(super) fn of_visitor(run: &Recording, extent: &Extent) -> Option<Versus> {
     let config = &extent.config;
-    let live = |change: ConfigChange| Versus::of(&change, setup, config);
+    let under = |other: &Config| Versus::of(&ConfigChange::between(config, other), run.setup(), config);
     if let Some(later) = &extent.later_config {
-        return vec![live(ConfigChange::between(config, later))];
+        return Some(under(later));
     }
-    if extent.is_manual && extent.configs.len() > 1 {
-        return vec![live(ConfigChange::default())];
-    }
+    let last = requests(run, extent).next_back().filter(|_| extent.is_manual)?;
+    let own = run.snapshot(last.start_at).config;
+    let mut others = extent.configs.iter().rev().chain([&run.setup().config]);
+    // If the last request is indifferent to the changes, the earlier ones get the settings that came after them.
+    let other =
+        others.find(|other| if last.is_of_workload() { **other != own } else { affects(last, &own, other) });
+    other.or((extent.configs.len() > 1).then_some(config)).map(under)
+}
+
+/// The changes that suit the story's requests and faults.
+pub(super) fn all(run: &Recording, extent: &Extent) -> Vec<Versus> {
+    let is_cassandra = Store::of(run.setup()) == Some(Store::Cassandra);
+    let mut candidates = if is_cassandra { levels(run, extent) } else { any_settings(run, extent) };
+    candidates.retain(|versus| {
+        let other = versus.config();
+        let is_met = |op| affects(op, &extent.config, &other);
+        versus.keys().next().is_some()
+            && (requests(run, extent).next().is_none() || requests(run, extent).any(is_met))
+    });
+    candidates.truncate(MOST_SUGGESTIONS);
+    candidates
+}
+
+fn requests<'r>(run: &'r Recording, extent: &Extent) -> impl DoubleEndedIterator<Item = &'r Op> {
     let story = extent.begins..=extent.ends;
-    let ops: Vec<&Op> = run
-        .trace()
-        .requests()
-        .iter()
-        .filter(|op| story.contains(&op.start_at) && !op.is_of_workload())
-        .collect();
+    run.trace().requests().iter().filter(move |op| story.contains(&op.start_at))
+}
+
+/// The changes for Cassandra, whose users can choose a level, but neither other versions nor a sloppy quorum.
+fn levels(run: &Recording, extent: &Extent) -> Vec<Versus> {
+    let config = &extent.config;
+    // In one datacenter, a local quorum is a quorum.
+    let is_quorum =
+        |level| level == Level::Quorum || level == Level::LocalQuorum && run.setup().centres.len() < 2;
+    let has_quorums = is_quorum(config.reads()) && is_quorum(config.writes());
+    let at = |level| {
+        let change =
+            ConfigChange { read_level: Some(level), write_level: Some(level), ..ConfigChange::default() };
+        Versus::of(&change, run.setup(), config)
+    };
+    [Level::Quorum, Level::One, Level::All].into_iter().skip(has_quorums.into()).map(at).collect()
+}
+
+fn any_settings(run: &Recording, extent: &Extent) -> Vec<Versus> {
+    let config = &extent.config;
+    let live = |change: ConfigChange| Versus::of(&change, run.setup(), config);
+    let story = extent.begins..=extent.ends;
     let counts = run.traffic_between(extent.begins.saturating_sub(1), extent.ends).counts();
     let is_stale = counts.stale > 0;
-    let ends = || ops.iter().filter_map(|op| op.end.as_ref());
     let fails = counts.failed > 0;
-    let has_siblings = ends().filter_map(|end| end.returned.as_ref()).any(|found| found.values().count() > 1);
+    let ends = requests(run, extent).filter(|op| !op.is_of_workload()).filter_map(|op| op.end.as_ref());
+    let has_siblings = ends.filter_map(|end| end.returned.as_ref()).any(|found| found.values().count() > 1);
     let has_fault = run.trace().acts().filter(|(position, _)| story.contains(position)).any(|(_, event)| {
         matches!(event.what, What::Act { act: Act::Partition(_) | Act::Crash(_) | Act::Pause(_), .. })
     });
@@ -48,12 +87,7 @@ pub(super) fn all(run: &Recording, extent: &Extent) -> Vec<Versus> {
         (!is_stale).then(|| quorums(1, 1)),
         Some(quorums(config.n, config.n)),
     ];
-    candidates
-        .into_iter()
-        .flatten()
-        .filter(|versus| versus.keys().next().is_some())
-        .take(MOST_SUGGESTIONS)
-        .collect()
+    candidates.into_iter().flatten().collect()
 }
 
 /// A change that makes R + W > N: both become majorities if neither is a majority, and otherwise the smaller one is raised.

@@ -95,7 +95,8 @@ impl Store {
 
     /// The store whose preset these settings resemble: it has the same `versions`, and at least half of its other typical
     /// settings match. This is a guess, since a setup does not record its preset and a file may override any part of one.
-    pub(crate) fn of(setup: &Setup) -> Option<Self> {
+    #[must_use]
+    pub fn of(setup: &Setup) -> Option<Self> {
         let Config { versions, quorum, clock_limit, hint_window, anti_entropy, tombstones, timeout, .. } =
             setup.config;
         Self::WORDS.into_iter().map(|(_, store)| store).find(|store| {

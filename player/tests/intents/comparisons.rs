@@ -1,0 +1,69 @@
+//! The settings with which *Compare* opens.
+
+use crate::moves::Move::{self, Compare, Crash, Cut, Get, Go, Put, PutVia, Slide, Slow};
+use crate::moves::caption;
+use crate::rules::Visitor;
+use crate::sequences::from_first_picture;
+use crate::{bookmark, for_any};
+use proptest::collection::vec;
+use proptest::prelude::*;
+use proptest::sample::select;
+use ringside_player::Quorum::{R, W};
+use ringside_player::{Seek, Session};
+
+fn after_opening(moves: &[Move]) -> Session {
+    from_first_picture(&[&[Go(Seek::Next); 9], moves].concat())
+}
+
+fn versus(session: &Session) -> String {
+    session.comparison().expect("it compares").versus().to_string()
+}
+
+#[test]
+fn a_request_after_a_change_is_compared_with_the_earlier_setting() {
+    for (moves, said) in [
+        (&[Slide(W, 1), Put("tea")][..], "The put takes 0 ms with W = 1, and "),
+        (&[Slide(W, 1), Cut(0), PutVia(0, "tea")], "With W = 1, the put succeeds; with W = 2, it times out."),
+        (&[Slow(1), Slide(W, 3), Put("tea")], " with W = 3, and "),
+    ] {
+        let session = after_opening(&[moves, &[Compare]].concat());
+        assert_eq!(versus(&session), "w=2", "{moves:?}");
+        assert!(caption(&session).contains(said), "{moves:?}: {}", caption(&session));
+    }
+}
+
+#[test]
+fn a_quorum_that_was_changed_for_the_last_request_differs_between_the_sides() {
+    let earlier =
+        select(vec![Get, Put("jam"), Slow(1), Crash(2), Slide(R, 1), Slide(R, 3), Slide(W, 1), Slide(W, 3)]);
+    let last = (proptest::bool::ANY, select(vec![1, 3]));
+    for_any(&(vec(earlier, 0..4), last), 40, |(earlier, (is_put, quorum))| {
+        let last = if is_put { [Slide(W, quorum), Put("tea")] } else { [Slide(R, quorum), Get] };
+        let session = after_opening(&[&earlier[..], &last, &[Compare]].concat());
+        let right = session.comparison().expect("it compares").config();
+        let is_same = if is_put { right.w == quorum } else { right.r == quorum };
+        prop_assert!(!is_same, "{}: {}", versus(&session), caption(&session));
+        prop_assert!(!caption(&session).starts_with("No difference for clients in"), "{}", versus(&session));
+        Ok(())
+    });
+}
+
+#[test]
+fn a_cassandra_cluster_is_compared_at_another_level() {
+    let two = "datacenters = { east = ['A', 'B', 'C'], west = ['D', 'E', 'F'] }, n = { east = 3, west = 3 }, \
+        r = 'local-quorum', w = 'local-quorum'";
+    for (cluster, moves, wanted) in [
+        ("nodes = 9, r = 'one', w = 'one'", &[Put("tea")][..], "r=quorum w=quorum"),
+        ("nodes = 9, r = 'quorum', w = 'quorum'", &[Put("tea"), Get], "r=one w=one"),
+        ("nodes = 3, r = 'quorum', w = 'quorum'", &[Crash(2), Put("tea")], "r=all w=all"),
+        (two, &[Put("tea")], "r=quorum w=quorum"),
+    ] {
+        let text = format!("ringside = 2\ncluster = {{ preset = 'cassandra', {cluster} }}");
+        let mut start = bookmark("", &text);
+        start.link.name = None;
+        let mut visitor = Visitor::new(&start, true);
+        moves.iter().chain(&[Compare]).for_each(|next| visitor.make(next).expect("the rules hold"));
+        assert_eq!(versus(&visitor.session), wanted, "{cluster}");
+        assert!(!caption(&visitor.session).starts_with("No difference"), "{}", caption(&visitor.session));
+    }
+}
