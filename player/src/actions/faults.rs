@@ -18,7 +18,7 @@ pub(super) fn slow_down(
     node: NodeId,
     motion: Motion,
 ) -> Result<(), Refusal> {
-    add_to_story(deck, activity, &Turn::Fault, motion, |deck, activity| {
+    add_to_story(deck, activity, &Turn::Now, motion, |deck, activity| {
         let now = deck.run.snapshot();
         let others = now.nodes.iter().filter(|other| other.slow > 1 && other.id != node);
         let mut acts: Vec<Act> = others.map(|other| Act::Slow { node: other.id, factor: 1 }).collect();

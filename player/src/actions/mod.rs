@@ -107,13 +107,14 @@ pub(crate) fn carry_out(
 ) -> Result<(), Refusal> {
     match action {
         Action::Ask(request) => {
-            let turn = Turn::of_request(&request);
+            let turn = Turn::of_request(&request, &deck.playback);
             add_to_story(deck, activity, &turn, motion, |deck, activity| {
-                requests::send(deck, activity, &request)
+                requests::send(deck, activity, &request, &turn)
             })?;
         }
         Action::Act(act) => {
-            add_to_story(deck, activity, &Turn::of_act(&act), motion, |deck, _| deck.act(act))?;
+            let turn = Turn::of_act(&act).in_menu(&deck.playback);
+            add_to_story(deck, activity, &turn, motion, |deck, _| deck.act(act))?;
         }
         Action::ActAll(acts, label) => {
             let turn = acts.first().map_or(Turn::Next, Turn::of_act);
@@ -124,7 +125,7 @@ pub(crate) fn carry_out(
             clock::pause(deck, activity);
             turn::act_and_play(deck, activity, motion, |deck, _| deck.act(Act::ToMessage { message, deed }))?;
         }
-        Action::Cut => add_to_story(deck, activity, &Turn::Fault, motion, faults::cut_chosen_side)?,
+        Action::Cut => add_to_story(deck, activity, &Turn::Now, motion, faults::cut_chosen_side)?,
         Action::Join(name, dead) => {
             response::adopt_right_side(deck, activity)?;
             turn::wait_for(deck, activity, &Turn::Next);

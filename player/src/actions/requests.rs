@@ -1,6 +1,7 @@
 //! A visitor's puts, gets and deletes.
 
-use super::{sender, turn};
+use super::sender;
+use super::turn::{self, Turn};
 use crate::activity::Activity;
 use crate::activity::workbench::{Sender, Via};
 use crate::deck::Deck;
@@ -62,6 +63,11 @@ impl Request {
         checked_key(&self.key).ok().filter(|_| !self.kind.is_write())
     }
 
+    /// Whether it is sent to chosen nodes, as from a node's menu.
+    pub(super) const fn has_own_nodes(&self) -> bool {
+        self.from.is_some()
+    }
+
     /// The same request, from a client that is local to these nodes.
     #[must_use]
     pub fn near(self, client: String, nodes: Vec<NodeId>) -> Self {
@@ -103,12 +109,18 @@ pub(super) fn checked_key(text: &str) -> Result<Key, Refusal> {
     check_key(text).map(|()| Key::new(text)).map_err(Refusal::new)
 }
 
-pub(super) fn send(deck: &mut Deck, activity: &Activity, request: &Request) -> Result<(), Refusal> {
+pub(super) fn send(
+    deck: &mut Deck,
+    activity: &Activity,
+    request: &Request,
+    turn: &Turn,
+) -> Result<(), Refusal> {
     request.check()?;
     let is_playground = activity.is_playground(&deck.run);
     let mut addressed = address(&deck.run, activity.sender(), request)?;
-    // A second write of a client that is still waiting would be concurrent with its own first.
+    // A second write of a client that is still waiting would be concurrent with its own first. Only a chosen moment justifies that.
     while is_playground
+        && *turn != Turn::Now
         && let Some(answer) = turn::answer_awaited_by(&mut deck.run, &addressed.operation.client)
     {
         deck.playback.go_to(&mut deck.run, answer);

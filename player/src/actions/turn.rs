@@ -22,8 +22,8 @@ pub(crate) enum Turn {
     Next,
     /// The action changes settings or the ring. It waits too, even for an opening that has not begun, since it is shown on that put.
     Setting,
-    /// The action is a fault. It does not wait, but happens where the visitor has paused.
-    Fault,
+    /// The action happens where the visitor has paused. A fault always does.
+    Now,
     /// A get of this key is sent where the visitor has paused, if a replica is stale there.
     Get(Key),
 }
@@ -43,13 +43,19 @@ impl Turn {
             | Act::Drop { .. }
             | Act::Duplicate { .. }
             | Act::Corrupt { .. }
-            | Act::ToMessage { .. } => Self::Fault,
+            | Act::ToMessage { .. } => Self::Now,
             _ => Self::Next,
         }
     }
 
-    pub(super) fn of_request(request: &Request) -> Self {
-        request.read_key().map_or(Self::Next, Self::Get)
+    pub(super) fn of_request(request: &Request, playback: &Playback) -> Self {
+        let usual = request.read_key().map_or(Self::Next, Self::Get);
+        if request.has_own_nodes() { usual.in_menu(playback) } else { usual }
+    }
+
+    /// The turn of an action that a node's menu offers. If the menu has paused a request, the action happens at the moment on screen.
+    pub(super) fn in_menu(self, playback: &Playback) -> Self {
+        if playback.holds_request() { Self::Now } else { self }
     }
 }
 
@@ -64,7 +70,7 @@ pub(super) fn add_to_story(
     if deck.run.is_scripted() && deck.stage.comparison().is_some() {
         return deck.on_both_sides(|deck| act(deck, activity));
     }
-    let resumes_request = deck.playback.holds_request() && *turn == Turn::Fault;
+    let resumes_request = deck.playback.holds_request() && *turn == Turn::Now;
     response::adopt_right_side(deck, activity)?;
     let has_left_balance = guide::leave_balance(deck, activity);
     wait_for(deck, activity, turn);
@@ -128,15 +134,14 @@ pub(super) fn wait_for(deck: &mut Deck, activity: &mut Activity, turn: &Turn) {
     playback.enter_request(run);
     // The first picture comes before the opening's put. An action that keeps that put must not precede it.
     let origin = run.start_of_opening();
-    if *turn != Turn::Fault && run.position() + 1 == origin {
+    if *turn != Turn::Now && run.position() + 1 == origin {
         playback.go_to(run, origin);
         go_to_end_of_action(run, playback);
     }
     let interrupts = match turn {
         Turn::Next | Turn::Setting => false,
-        Turn::Fault => true,
-        // A visitor who opens a node's menu for a get has not chosen that moment.
-        Turn::Get(key) => !playback.holds_request() && has_stale_replica(run, key),
+        Turn::Now => true,
+        Turn::Get(key) => has_stale_replica(run, key),
     };
     if !interrupts || rests_at_stale_answer(run) {
         go_to_end_of_action(run, playback);

@@ -115,40 +115,6 @@ impl History {
         skipped.or_else(|| self.replaced.get(deck)?.as_deref())
     }
 
-    fn skipped(&self, deck: &Deck) -> Option<&Skipped> {
-        self.skipped
-            .get(deck)?
-            .as_ref()
-            .filter(|it| deck.run.position() < it.until && deck.stage.comparison().is_none())
-    }
-
-    /// Follows a drag of a slider or on the ring, which skips what is playing.
-    pub(crate) fn drag(
-        &mut self,
-        deck: &mut Deck,
-        activity: &mut Activity,
-        drag: impl FnOnce(&mut Deck, &mut Activity),
-    ) {
-        let seen = deck.playback.playing().then(|| Seen::of(deck, activity)).flatten();
-        drag(deck, activity);
-        if let Some(sentence) =
-            seen.as_ref().and_then(|seen| seen.updates(deck, activity, deck.run.position()))
-        {
-            self.skipped = OfRecording::new(deck, Some(Skipped { sentence, until: u64::MAX }));
-            self.before_drag = OfRecording::new(deck, seen);
-        }
-    }
-
-    /// Lets the work that an action has skipped lead its first caption, before any other notice.
-    fn tell_skipped(&mut self, deck: &mut Deck, activity: &Activity, updates: String) {
-        let until = deck.playback.lengthen_caption(&deck.run, &updates);
-        let sentence = match self.notice(deck).or_else(|| activity.prelude(deck)) {
-            Some(notice) => format!("{updates} {notice}"),
-            None => updates,
-        };
-        self.skipped = OfRecording::new(deck, Some(Skipped { sentence, until }));
-    }
-
     /// Whether [`History::undo`] has something to take back.
     pub(crate) fn can_undo(&self, deck: &Deck, activity: &Activity) -> bool {
         !self.entries.is_empty()
@@ -226,8 +192,8 @@ impl History {
         self.entries.drain(..self.entries.len().saturating_sub(MOST_ENTRIES));
         self.moving = OfRecording::new(deck, moved);
         self.skipped = OfRecording::new(deck, still_skipped.filter(|_| has_changed_run));
-        if let Some(updates) = seen.zip(begun).and_then(|(seen, begun)| seen.updates(deck, activity, begun)) {
-            self.tell_skipped(deck, activity, updates);
+        if let Some((seen, begun)) = seen.zip(begun) {
+            self.tell_skipped(deck, activity, &seen, begun);
         }
         Ok(())
     }

@@ -1,7 +1,8 @@
 //! The notice about pending work that an action has skipped. Without it, the action would seem to have changed those copies.
 
+use super::History;
 use crate::activity::Activity;
-use crate::deck::Deck;
+use crate::deck::{Deck, OfRecording};
 use crate::scenes::Scenes;
 use ringside_core::Key;
 use ringside_scene::Selection;
@@ -18,7 +19,7 @@ pub(super) struct Seen {
 pub(super) struct Skipped {
     pub(super) sentence: String,
     /// The position at which playback takes the notice away.
-    pub(super) until: u64,
+    until: u64,
 }
 
 impl Seen {
@@ -31,12 +32,51 @@ impl Seen {
         Some(Self { position: deck.stage.own_spot(&deck.run).position, key })
     }
 
-    /// What has become of the key up to a position; `None` if nothing has, or if the picture has turned to another key.
-    pub(super) fn updates(&self, deck: &Deck, activity: &Activity, position: u64) -> Option<String> {
-        if position <= self.position || Scenes::of(deck, activity).shown_key()? != self.key {
+    /// What has finished up to a position, and what has become of the key unless the picture has turned to another one. `None` if
+    /// there is nothing to tell.
+    fn skipped_until(&self, deck: &Deck, activity: &Activity, position: u64) -> Option<String> {
+        if position <= self.position {
             return None;
         }
+        let key = Scenes::of(deck, activity).shown_key().filter(|key| *key == self.key);
         let spot = Spot { position, at: deck.run.recording().trace().time_of(position) };
-        deck.run.view(spot, &Selection::default(), |view| view.updates_since(self.position, &self.key))
+        deck.run.view(spot, &Selection::default(), |view| view.skipped_since(self.position, key.as_ref()))
+    }
+}
+
+impl History {
+    pub(super) fn skipped(&self, deck: &Deck) -> Option<&Skipped> {
+        self.skipped
+            .get(deck)?
+            .as_ref()
+            .filter(|it| deck.run.position() < it.until && deck.stage.comparison().is_none())
+    }
+
+    /// Follows a drag of a slider or on the ring, which skips what is playing.
+    pub(crate) fn drag(
+        &mut self,
+        deck: &mut Deck,
+        activity: &mut Activity,
+        drag: impl FnOnce(&mut Deck, &mut Activity),
+    ) {
+        let seen = deck.playback.playing().then(|| Seen::of(deck, activity)).flatten();
+        drag(deck, activity);
+        if let Some(sentence) =
+            seen.as_ref().and_then(|seen| seen.skipped_until(deck, activity, deck.run.position()))
+        {
+            self.skipped = OfRecording::new(deck, Some(Skipped { sentence, until: u64::MAX }));
+            self.before_drag = OfRecording::new(deck, seen);
+        }
+    }
+
+    /// Lets the work between `seen` and an action at the position `begun` lead the action's first caption, before any other notice.
+    pub(super) fn tell_skipped(&mut self, deck: &mut Deck, activity: &Activity, seen: &Seen, begun: u64) {
+        let Some(work) = seen.skipped_until(deck, activity, begun) else { return };
+        let until = deck.playback.lengthen_caption(&deck.run, &work);
+        let sentence = match self.notice(deck).or_else(|| activity.prelude(deck)) {
+            Some(notice) => format!("{work} {notice}"),
+            None => work,
+        };
+        self.skipped = OfRecording::new(deck, Some(Skipped { sentence, until }));
     }
 }

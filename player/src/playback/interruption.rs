@@ -1,4 +1,4 @@
-//! A fault during a request: the request waits while a node is selected, and plays to its end after the fault.
+//! An action during a request: the request waits while a node is selected, and plays on after the action.
 
 use super::outcome::{Extent, Outcome};
 use super::state::State;

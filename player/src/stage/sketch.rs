@@ -1,10 +1,10 @@
 //! The picture during a gesture: while a key or a node is dragged, or a line is drawn across the ring.
 
 use crate::run::Run;
-use ringside_core::ring::OptionError;
-use ringside_core::{Key, NodeId, Time};
+use ringside_core::ring::{Change, OptionError};
+use ringside_core::{Key, NodeId, Plan, Time};
 use ringside_scene::{Gesture, Movable, Scene, Selection, Story, View};
-use ringside_sim::{Act, Recording, ScenarioFile, Snapshot};
+use ringside_sim::{Act, NodeState, Recording, ScenarioFile, Snapshot};
 
 /// What a release would do.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -27,7 +27,7 @@ pub(crate) struct Sketch {
 }
 
 impl Sketch {
-    /// The sketch of a drag. `None` if the position is taken, or the cluster cannot be sketched. The error is a warning for the visitor.
+    /// The sketch of a drag. `None` if the position is taken. The error is a warning for the visitor.
     pub(crate) fn of(run: &Run, drag: Drag) -> Result<Option<Self>, String> {
         match drag {
             Drag::Move(what, position) => {
@@ -38,12 +38,13 @@ impl Sketch {
                     _ => None,
                 };
                 match gesture.zip(with_moved(run.recording().file(), &what, position).ok()) {
-                    Some((gesture, file)) => Self::on_ring_of(run, &file, gesture, None),
+                    Some((gesture, file)) => Self::on_ring_of(run, &file, gesture, None).map(Some),
                     None => Ok(None),
                 }
             }
             Drag::Cut(side) => {
                 Self::on_ring_of(run, run.recording().file(), Gesture::Cut, Some(Act::Partition(vec![side])))
+                    .map(Some)
             }
         }
     }
@@ -53,12 +54,8 @@ impl Sketch {
         file: &ScenarioFile,
         gesture: Gesture,
         act: Option<Act>,
-    ) -> Result<Option<Self>, String> {
+    ) -> Result<Self, String> {
         let now = run.snapshot();
-        // A new cluster has all its nodes as members, so it cannot stand for one that lacks some.
-        if now.plan.members().len() != file.setup().names.len() {
-            return Ok(None);
-        }
         let mut setup = file.setup().clone();
         setup.joiners = 0;
         setup.config = now.config.clone();
@@ -67,13 +64,13 @@ impl Sketch {
         if let Some(act) = act {
             recording = recording.branch(0, Time::ZERO, act)?;
         }
-        Ok(Some(Self {
+        Ok(Self {
             gesture,
-            snapshot: recording.snapshot(position),
+            snapshot: with_members_of(&now.plan, recording.snapshot(position)),
             story: Story::of(&recording),
             selection: Selection::default(),
             recording,
-        }))
+        })
     }
 
     /// The same sketch, with the replicas of this key marked.
@@ -86,6 +83,17 @@ impl Sketch {
         let view = View { recording, snapshot, position: snapshot.position, now: snapshot.at, selection };
         self.story.show(&view, false, |scene| look(&scene.during(self.gesture)))
     }
+}
+
+/// A new cluster has all its nodes as members. This takes those off its ring that `plan` lacks.
+fn with_members_of(plan: &Plan, mut new: Snapshot) -> Snapshot {
+    let mut departures = Vec::new();
+    for node in new.plan.members().iter().filter(|node| !plan.has(**node)) {
+        new.nodes[node.index()].state = NodeState::Left;
+        departures.push(Change::Leave(*node));
+    }
+    new.plan = Plan::founded(new.plan.ring().after(&departures).into(), new.plan.replicas()).into();
+    new
 }
 
 pub(crate) fn name_of<'a>(file: &'a ScenarioFile, what: &'a Movable) -> Result<&'a str, String> {

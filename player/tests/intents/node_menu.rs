@@ -1,8 +1,8 @@
 //! A slow node, a node that goes, and a fault during a request.
 
 use crate::moves::Move::{
-    self, Crash, Cut, Deselect, Get, Go, Put, PutVia, Rejoin, Remove, Repair, RestartEmpty, Select, Slide,
-    Slow, SpeedUp, Tab, Tokens, Try,
+    self, Crash, Cut, Deselect, DragKey, Get, GetVia, Go, Put, PutVia, Rejoin, Remove, Repair, Restart,
+    RestartEmpty, Select, Slide, Slow, SpeedUp, Tab, Tokens, Try,
 };
 use crate::moves::caption;
 use crate::present::{begin, duration, film, ring_texts};
@@ -10,8 +10,8 @@ use crate::sequences::after;
 use crate::{built_in, open};
 use ringside_core::{Key, NodeId};
 use ringside_player::Quorum::{N, R, W};
-use ringside_player::{Action, Past, Seek, Session};
-use ringside_scene::{Experiment, Selection, text};
+use ringside_player::{Action, Drag, Intent, Past, Seek, Session};
+use ringside_scene::{Experiment, Grips, Movable, Selection, StageView, text};
 use ringside_sim::scenario::PLAYGROUND;
 
 const PUT: Move = Put("rice");
@@ -234,6 +234,82 @@ fn a_selected_node_holds_the_request_until_a_fault_or_the_end_of_the_selection()
         assert_has(&session, "The put succeeded.");
         assert_eq!(holds_rice(&session, 2), is_reached, "{next:?}");
         assert!(!is_reached || duration(&film) == whole, "{film:?}");
+    }
+}
+
+#[test]
+fn whatever_a_menu_offers_happens_at_the_moment_on_screen() {
+    for frames in [0, 30, 90] {
+        for next in [GetVia(1), PutVia(1, "salt"), Repair(1), Remove(4), Slow(3), SpeedUp(1), Restart(4)] {
+            let mut session = after(&[Slow(1), Crash(4), Slide(R, 1)]);
+            begin(&mut session, PUT);
+            (0..frames).for_each(|_| assert!(session.frame(50.0)));
+            begin(&mut session, Select(1));
+            assert!(session.holds_request() && !holds_rice(&session, 1), "{frames}");
+            let moment = session.time();
+            let earlier = session.recording().acts().len();
+            film(&mut session, next);
+            assert_eq!(session.recording().acts()[earlier].at, moment, "{next:?} after {frames} frames");
+            assert!(!session.holds_request(), "{next:?} after {frames} frames");
+        }
+    }
+}
+
+#[test]
+fn a_get_through_the_menu_of_a_stale_replica_is_stale() {
+    let mut session = after(&[Slow(1), Slide(R, 1)]);
+    begin(&mut session, PUT);
+    while !caption(&session).contains("succeeded") {
+        assert!(session.frame(50.0));
+    }
+    begin(&mut session, Select(1));
+    film(&mut session, GetVia(1));
+    assert_has(&session, "Stale read");
+}
+
+#[test]
+fn an_action_says_what_it_has_finished_first() {
+    for (before, pending, said) in [
+        (&[Get, Try(Experiment::AddNode)][..], Go(Seek::Play), "F finished joining first."),
+        (&[Get], Remove(1), "B finished leaving first."),
+        (&[Crash(1)], Remove(1), "The removal of B finished first."),
+        (&[Crash(1), PUT], Restart(1), "The handoff to B finished first."),
+    ] {
+        for next in [Crash(2), Get, Slide(R, 1)] {
+            let mut session = after(before);
+            begin(&mut session, pending);
+            assert!(session.frame(50.0));
+            begin(&mut session, next);
+            let notice = session.notice().unwrap_or_default();
+            assert!(
+                notice.starts_with(said) && !notice.contains("Hinted"),
+                "{pending:?}, {next:?}: {notice}"
+            );
+        }
+        let mut session = after(before);
+        film(&mut session, pending);
+        begin(&mut session, Crash(2));
+        assert_eq!(session.notice(), None, "{pending:?} was seen to its end");
+    }
+}
+
+#[test]
+fn the_key_can_be_dragged_after_a_removal() {
+    let cart = Movable::Key(Key::new("cart"));
+    for gone in [&[Remove(2)][..], &[Crash(2), Remove(2)], &[Remove(2), PUT]] {
+        let mut session = after(gone);
+        let selection = session.selection(&Selection::default());
+        let grips = session.scene(&selection, |scene| Grips::of(scene, StageView::RING.size()));
+        assert!(grips.all().iter().any(|grip| grip.of == cart), "{gone:?}");
+        session.handle(Intent::Drag(Some(Drag::Move(cart.clone(), 40)))).unwrap();
+        let replicas = |session: &Session| {
+            session.scene(&selection, |scene| {
+                let view = scene.view();
+                Vec::from_iter(view.snapshot.owners(&Key::new("cart")).iter().map(|node| node.0))
+            })
+        };
+        assert_eq!(replicas(&session), [3, 4, 0], "the drag shows the ring without C, after {gone:?}");
+        assert_eq!(replicas(&after(&[gone, &[DragKey(40)]].concat())), [3, 4, 0], "{gone:?}");
     }
 }
 

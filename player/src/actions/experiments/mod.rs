@@ -75,9 +75,12 @@ fn run_whole(
     motion: Motion,
     recipe: impl FnOnce(&mut Rehearsal, &Run, &Activity) -> Result<(), Refusal>,
 ) -> Result<(), Refusal> {
+    // Of these experiments, only a removal and a return are in a node's menu.
+    let turn =
+        if experiment == Experiment::MissWrite { Turn::Next } else { Turn::Next.in_menu(&deck.playback) };
     response::adopt_right_side(deck, activity)?;
     leave_balance(deck, activity);
-    turn::wait_for(deck, activity, &Turn::Next);
+    turn::wait_for(deck, activity, &turn);
     let mut rehearsal = rehearsal_of(&deck.run, deck.run.recording().clone());
     recipe(&mut rehearsal, &deck.run, activity)?;
     let (recording, begun, end) = rehearsal.finish();

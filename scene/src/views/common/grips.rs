@@ -16,6 +16,7 @@ use crate::views::rail::Rail;
 use crate::{Size, View};
 use ringside_core::ring::Placement;
 use ringside_core::{Key, NodeId};
+use ringside_sim::NodeState;
 use std::f64::consts::{PI, TAU};
 
 /// A line that the user draws counts as crossing the ring if both its ends are at least this far from the centre, as a share of the
@@ -258,11 +259,10 @@ fn word_of(mark: &Mark, key: &str) -> Option<[Point; 2]> {
     Some([rect.corner(), Point::new(rect.right(), rect.bottom())])
 }
 
-/// Whether keys and nodes may be dragged: the ring must have numbered positions, and every node must be a member, as in a new
-/// cluster.
+/// Whether keys and nodes may be dragged: the ring must have numbered positions, and no node may be about to get a place on it.
 fn is_movable(view: &View<'_>) -> bool {
-    let ring = view.snapshot.plan.ring();
-    ring.options().size().is_some() && ring.members().len() == view.setup().names.len()
+    let is_to_come = |node| view.has_not_joined(node) || view.standing(node) == NodeState::Joining;
+    view.snapshot.plan.ring().options().size().is_some() && !view.setup().nodes().any(is_to_come)
 }
 
 fn grips<'k>(view: &View<'_>, dial: &Dial, keys: impl Iterator<Item = &'k Key>) -> Vec<Grip> {
