@@ -31,13 +31,16 @@ pub enum Intent {
     View(Option<StageView>),
     /// Opens Guarantees for the visitor's own run.
     Guarantees,
+    /// Sets the number of clients that write in the runs that Guarantees searches, up to
+    /// [`Search::MAX_WRITERS`](ringside_sim::explore::find::Search::MAX_WRITERS).
+    Writers(u32),
     /// Sets the visitor's run aside for a counterexample, whose comparison opens with this remedy.
     Counterexample(ScenarioFile, Option<String>),
     /// Sets the visitor's run aside for a topic, or returns to it.
     Topic(Option<Topic>),
     /// Touches the stage, or a node on it. The worst case gives way to the run, and so does the playground's comparison.
     /// A node counts for the side of a partition that is being chosen, for a task that asks for nodes, or for the reader's choice
-    /// of the nodes that crash. In the playground, a node pauses the request that is playing, until a fault or a touch beside the nodes.
+    /// of the nodes that crash. In the playground, a node pauses the request that is playing, until an action or a touch beside the nodes.
     Touch(Option<NodeId>),
     /// Shows what the release of a gesture would do, or the run again.
     Drag(Option<Drag>),

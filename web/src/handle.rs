@@ -6,6 +6,8 @@
 pub(crate) mod busy;
 mod kept;
 
+pub(crate) use kept::is_of;
+
 use ringside_player::{Intent, Moment, Refusal, Session};
 use ringside_sim::Judged;
 use std::cell::{Cell, Ref, RefCell};

@@ -41,6 +41,8 @@ pub struct Bookmark {
     pub view: Option<StageView>,
     /// Whether the Guarantees view covers the stage.
     pub shows_guarantees: bool,
+    /// The number of writers for which that view searches; `None` for one, and while the view is closed.
+    pub writers: Option<u32>,
     /// Whether the visitor is in the workbench.
     pub is_workbench: bool,
 }
@@ -82,6 +84,7 @@ impl Bookmark {
             tune,
             view: Scenes::of(deck, activity).chosen_view(),
             shows_guarantees: stage.shows_guarantees(),
+            writers: None,
             is_workbench: activity.is_workbench(),
         };
         let key = stage.key(run);

@@ -30,6 +30,8 @@ pub struct Session {
     history: History,
     verdicts: Verdicts,
     motion: Motion,
+    /// See [`Session::writers`]. It belongs to a question about the run, so Undo leaves it alone.
+    writers: u32,
     /// The visitor's own session, while this one is a counterexample or a topic that stands in for it.
     aside: Option<Box<Self>>,
 }
@@ -93,7 +95,13 @@ impl Session {
 
     /// The run, and what the stage shows of it.
     pub fn bookmark(&self) -> Bookmark {
-        Bookmark::of(&self.deck, &self.activity)
+        let writers = Some(self.writers).filter(|writers| *writers > 1 && self.shows_guarantees());
+        Bookmark { writers, ..Bookmark::of(&self.deck, &self.activity) }
+    }
+
+    /// The number of clients that write in the runs that Guarantees searches.
+    pub const fn writers(&self) -> u32 {
+        self.writers
     }
 
     /// What a reload keeps besides the bookmark, with at most this many actions.
@@ -118,6 +126,7 @@ impl Session {
             history: History::default(),
             verdicts: Verdicts::default(),
             motion: Motion::default(),
+            writers: 1,
             aside: None,
         }
     }

@@ -10,6 +10,7 @@ use crate::history::bookmark::Bookmark;
 use crate::intent::Intent;
 use crate::refusal::Refusal;
 use ringside_core::NodeId;
+use ringside_sim::explore::find::Search;
 use ringside_sim::tuning::Choices;
 
 impl Session {
@@ -55,6 +56,7 @@ impl Session {
             Intent::Resume(bookmark) => self.resume(&bookmark),
             Intent::View(view) => views::pick(deck, activity, view),
             Intent::Guarantees => self.show_guarantees(),
+            Intent::Writers(writers) => self.set_writers(writers),
             Intent::Counterexample(file, remedy) => self.open_counterexample(file, remedy),
             Intent::Topic(Some(topic)) => self.open_topic(&topic)?,
             Intent::Topic(None) => self.leave_topic(),
@@ -129,6 +131,13 @@ impl Session {
         if bookmark.shows_guarantees && self.set_aside().is_some() {
             self.show_guarantees();
         }
+        if bookmark.shows_guarantees {
+            self.set_writers(bookmark.writers.unwrap_or(1));
+        }
+    }
+
+    fn set_writers(&mut self, writers: u32) {
+        self.writers = writers.clamp(1, Search::MAX_WRITERS);
     }
 
     pub(super) fn open_workbench(&mut self) {
@@ -183,6 +192,7 @@ impl Session {
             | Intent::Do(_)
             | Intent::Undo
             | Intent::View(_)
+            | Intent::Writers(_)
             | Intent::Counterexample(..)
             | Intent::Slide(_)
             | Intent::TypeKey(_)

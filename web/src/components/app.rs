@@ -45,13 +45,15 @@ pub(crate) fn App() -> Html {
             }
         });
     }
-    let look = Look::of(&page.session());
-    let name = page.scenario();
     let topic = topic::shown(&page.session());
-    let navigation = Rc::clone(&page.navigation);
-    use_effect_with((page.ui.screen.is_none() && topic.is_none()).then_some(look), move |look| {
-        if let Some(look) = look {
-            opening::remember(&mut navigation.borrow_mut(), *look, name.as_deref());
+    // While the page is busy, the URL may be ahead of the session.
+    let is_in_url = page.ui.screen.is_none() && topic.is_none() && !page.handle.busy();
+    let opened =
+        is_in_url.then(|| (Look::of(&page.session()), page.scenario(), page.session().opened_file().clone()));
+    let follower = page.clone();
+    use_effect_with(opened, move |opened| {
+        if opened.is_some() {
+            opening::remember(&mut follower.navigation.borrow_mut(), &follower.session());
         }
     });
     use_effect_with(topic, |topic| topic.as_deref().into_iter().for_each(opening::replace_fragment));

@@ -1,13 +1,14 @@
 //! The page's URL: what it asks to open, and keeping it in step with what is shown.
 
-use crate::handle::Handle;
+use crate::handle::{Handle, is_of};
 use crate::hooks::{Page, STILL, is_revisited, media};
 use crate::state::navigation::{Arrival, Entry, Navigation, is_aside};
 use crate::state::route::{Look, Route};
 use crate::state::visit::Visit;
-use crate::state::{Depth, Mode, Screen, Ui, UiAction, topic};
+use crate::state::{Depth, Mode, Screen, Ui, UiAction, share, topic};
 use ringside_player::{Bookmark, Intent, Past, Seek, Session};
 use ringside_scene::markdown::plain;
+use ringside_sim::ScenarioFile;
 use ringside_sim::scenario::PLAYGROUND;
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -81,11 +82,11 @@ pub(super) fn follow(
     let (bookmark, notice) = asked();
     if arrival == Arrival::SameRun {
         show_depth(handle, ui, Depth::of(bookmark.is_workbench));
-        return handle.send(if bookmark.shows_guarantees {
-            Intent::Guarantees
-        } else {
-            Intent::View(bookmark.view)
-        });
+        if !bookmark.shows_guarantees {
+            return handle.send(Intent::View(bookmark.view));
+        }
+        handle.send(Intent::Guarantees);
+        return handle.send(Intent::Writers(bookmark.writers.unwrap_or(1)));
     }
     ui.dispatch(UiAction::Opened);
     if !(arrival == Arrival::KeptRun && handle.resume(&bookmark)) {
@@ -119,14 +120,36 @@ pub(super) fn show_own_run(page: &Page, depth: Depth) {
     show_depth(&page.handle, &page.ui.dispatcher(), depth);
 }
 
+/// Goes to the workbench, with the current run. From the playground, it returns to the visitor's own file, if that was left for it.
+pub(super) fn show_workbench(page: &Page) {
+    let own_file = page.navigation.borrow().own_file().map(str::to_owned);
+    match own_file.filter(|_| is_playgrounds_run(page)) {
+        Some(fragment) => {
+            page.navigation.borrow_mut().expect_return();
+            go_to_fragment(
+                &Look { depth: Depth::Explore, ..Route::parse(&fragment).look() }.written(&fragment, None),
+            );
+        }
+        None => show_own_run(page, Depth::Explore),
+    }
+}
+
+/// Opens a scenario that is not built in. Back returns to the run before it.
+pub(super) fn open_file(page: &Page, file: ScenarioFile) {
+    add_history_entry();
+    page.dispatch(UiAction::Opened);
+    page.handle.open_file(file);
+}
+
+fn is_playgrounds_run(page: &Page) -> bool {
+    let session = page.session();
+    session.behind_topic().unwrap_or(&session).is_preloaded()
+}
+
 /// Goes to the playground. The current run stays if it is the playground's own scenario; otherwise the run that the visitor left
 /// in the playground is restored.
 pub(super) fn show_playground(page: &Page) {
-    let is_home = {
-        let session = page.session();
-        session.behind_topic().unwrap_or(&session).is_preloaded()
-    };
-    if is_home {
+    if is_playgrounds_run(page) {
         show_own_run(page, Depth::Story);
     } else {
         page.navigation.borrow_mut().expect_return();
@@ -183,12 +206,26 @@ pub(super) fn show(screen: Screen) {
     }
 }
 
-/// Writes the run's [`Look`] into the URL, without opening anything or adding a history entry.
-pub(super) fn remember(navigation: &mut Navigation, look: Look, name: Option<&str>) {
+/// Writes the session's scenario and [`Look`] into the URL, without opening anything or adding a history entry.
+pub(super) fn remember(navigation: &mut Navigation, session: &Session) {
+    let look = Look::of(session);
     let has_returned = is_aside(&fragment());
-    let fragment = if has_returned { navigation.take_behind() } else { fragment() };
-    if has_returned || Route::parse(&fragment).look() != look {
-        replace_fragment(&look.written(&fragment, name));
+    let mut fragment = if has_returned { navigation.take_behind() } else { fragment() };
+    let (named, _) = Route::parse(&fragment).bookmark();
+    let is_other = !is_of(session, &named.link);
+    if is_other {
+        fragment = share::unsolved(session);
+    }
+    if has_returned || is_other || Look::of_bookmark(&named) != look {
+        fragment = look.written(&fragment, session.name());
+        replace_fragment(&fragment);
+    }
+    if is_other {
+        navigation.rename(&fragment);
+    }
+    // A counterexample stands in for the visitor's run, and does not replace it.
+    if session.set_aside().is_none() && (session.name().is_none() || session.is_workbench()) {
+        navigation.keep_own_file(session.name().is_none().then_some(fragment));
     }
 }
 

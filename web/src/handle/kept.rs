@@ -95,18 +95,22 @@ impl Handle {
         }
         tell(&mut last, Seek::Pause);
         let mut kept = self.0.kept.borrow_mut();
-        let is_replaced =
-            |old: &Session| old.name() == last.name() && (last.is_touched() || !old.is_touched());
+        // A visitor's own files have no names.
+        let is_same = |old: &Session| {
+            old.name() == last.name() && (last.name().is_some() || old.opened_file() == last.opened_file())
+        };
+        let is_replaced = |old: &Session| is_same(old) && (last.is_touched() || !old.is_touched());
         kept.retain(|old| !is_replaced(old));
         kept.push(last);
         if kept.len() > MOST {
-            let least =
-                (0..MOST).min_by_key(|at| (kept[*at].is_preloaded(), kept[*at].is_touched())).unwrap_or(0);
+            let worth = |it: &Session| (it.is_preloaded(), it.is_touched(), it.name().is_none());
+            let least = (0..MOST).min_by_key(|at| worth(&kept[*at])).unwrap_or(0);
             kept.remove(least);
         }
     }
 }
 
-fn is_of(session: &Session, link: &FileLink) -> bool {
+/// Whether a session was opened from the scenario of a link.
+pub(crate) fn is_of(session: &Session, link: &FileLink) -> bool {
     session.name() == link.name.as_deref() && *session.opened_file() == link.file
 }

@@ -13,6 +13,8 @@ pub(crate) struct Navigation {
     behind: Option<String>,
     /// Whether the next fragment returns to a kept run, although its history entry is new.
     returns: bool,
+    /// The fragment of the visitor's own file, such as a pasted cluster, until the workbench has shown a built-in scenario instead.
+    own_file: Option<String>,
 }
 
 /// The entry of the browser's history that the page has come to.
@@ -42,7 +44,7 @@ impl Navigation {
     /// If the fragment names a screen or a topic, the run behind that is the default one, which an empty fragment opens.
     pub(crate) fn at(fragment: &str) -> Self {
         let opened = if is_aside(fragment) { "" } else { fragment };
-        Self { opened: opened.to_owned(), behind: None, returns: false }
+        Self { opened: opened.to_owned(), behind: None, returns: false, own_file: None }
     }
 
     /// Notes that the visitor has left the fragment `from` for a screen or a topic.
@@ -69,6 +71,21 @@ impl Navigation {
             Entry::New if behind.as_deref() == Some(fragment) => Arrival::RunBehind,
             Entry::New => Arrival::NewRun,
         }
+    }
+
+    /// Notes that the page has written the fragment of another run into the URL, after opening that run by itself.
+    pub(crate) fn rename(&mut self, fragment: &str) {
+        fragment.clone_into(&mut self.opened);
+    }
+
+    /// Sets the fragment of the visitor's own file, or forgets that file.
+    pub(crate) fn keep_own_file(&mut self, fragment: Option<String>) {
+        self.own_file = fragment;
+    }
+
+    /// The fragment to which *Workbench* leads from the playground.
+    pub(crate) fn own_file(&self) -> Option<&str> {
+        self.own_file.as_deref()
     }
 
     /// Takes the fragment of the run behind a screen or a topic. It is empty if the page has loaded there.

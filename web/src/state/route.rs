@@ -5,6 +5,7 @@ use crate::scenarios;
 use ringside_core::Time;
 use ringside_player::{Bookmark, Session};
 use ringside_scene::StageView;
+use ringside_sim::explore::find::Search;
 use ringside_sim::scenario::PLAYGROUND;
 use ringside_sim::share::copied;
 use ringside_sim::share::link::{FileLink, Place};
@@ -26,6 +27,8 @@ pub(crate) struct Route {
     pub(crate) view: Option<String>,
     /// Whether the worst case of the Quorum view is drawn on the ring.
     on_ring: bool,
+    /// The number of writers for Guarantees.
+    writers: Option<u32>,
     /// Which phase of a request to show, where several share the same moment.
     pub(crate) phase: Option<u32>,
     /// The key of the next request.
@@ -68,6 +71,15 @@ impl Route {
                     let picked: Result<Vec<usize>, _> = list.split(',').map(str::parse).collect();
                     route.expect(picked.is_ok(), list, "a list of actions; write it like picked=0,2");
                     route.picked = picked.unwrap_or_default();
+                }
+                Some(("writers", count)) => {
+                    route.writers =
+                        count.parse().ok().filter(|count| (1..=Search::MAX_WRITERS).contains(count));
+                    let wanted = format!(
+                        "a number of writers from 1 to {}; write it like writers=2",
+                        Search::MAX_WRITERS
+                    );
+                    route.expect(route.writers.is_some(), count, &wanted);
                 }
                 Some(("on", "ring")) => route.on_ring = true,
                 Some(("stage", "story")) => depth = Some(Depth::Story),
@@ -120,7 +132,8 @@ impl Route {
     }
 
     pub(crate) fn look(&self) -> Look {
-        let look = Look::named(self.depth, self.view.as_deref());
+        let mut look = Look::named(self.depth, self.view.as_deref());
+        look.writers = self.writers.filter(|writers| look.guarantees && *writers > 1);
         if self.on_ring && look.view == Some(StageView::QUORUM) {
             Look { view: Some(StageView::WHAT_IF), ..look }
         } else {
@@ -161,6 +174,7 @@ impl Route {
         bookmark.tune = self.tune;
         bookmark.view = look.view;
         bookmark.shows_guarantees = look.guarantees;
+        bookmark.writers = look.writers;
         bookmark.is_workbench = look.depth == Depth::Explore;
         (bookmark, notice)
     }
@@ -170,7 +184,7 @@ impl Route {
         let run = |fragment| {
             let route = Self::parse(fragment);
             let scenario = route.scenario.or_else(|| Some(PLAYGROUND.to_owned()));
-            Self { scenario, depth: Depth::Story, view: None, on_ring: false, ..route }
+            Self { scenario, depth: Depth::Story, view: None, on_ring: false, writers: None, ..route }
         };
         run(one) == run(other)
     }
@@ -187,6 +201,8 @@ pub(crate) struct Look {
     pub(crate) depth: Depth,
     pub(crate) view: Option<StageView>,
     pub(crate) guarantees: bool,
+    /// See [`Bookmark::writers`].
+    pub(crate) writers: Option<u32>,
 }
 
 impl Look {
@@ -195,6 +211,7 @@ impl Look {
             depth: Depth::of(session.is_workbench()),
             view: session.chosen_view(),
             guarantees: session.shows_guarantees(),
+            writers: Some(session.writers()).filter(|writers| session.shows_guarantees() && *writers > 1),
         }
     }
 
@@ -203,6 +220,7 @@ impl Look {
             depth: Depth::of(bookmark.is_workbench),
             view: bookmark.view,
             guarantees: bookmark.shows_guarantees,
+            writers: bookmark.writers,
         }
     }
 
@@ -212,6 +230,7 @@ impl Look {
             depth,
             view: view.and_then(StageView::named),
             guarantees: view.is_some_and(|view| view.eq_ignore_ascii_case("guarantees")),
+            writers: None,
         }
     }
 
@@ -224,11 +243,12 @@ impl Look {
         )
     }
 
-    /// Rewrites a fragment of the scenario `name` with this look's `stage` and `view`.
+    /// Rewrites a fragment of the scenario `name` with this look's `stage`, `view` and `writers`.
     pub(crate) fn written(self, fragment: &str, name: Option<&str>) -> String {
         let parts = fragment.trim_start_matches('#').split('&');
         let others = parts.filter(|part| {
-            !part.is_empty() && !["stage=", "view=", "on="].iter().any(|own| part.starts_with(own))
+            !part.is_empty()
+                && !["stage=", "view=", "on=", "writers="].iter().any(|own| part.starts_with(own))
         });
         let mut parts: Vec<String> = others.map(str::to_owned).collect();
         if parts.is_empty() {
@@ -242,6 +262,7 @@ impl Look {
         parts.extend(self.view.map(|view| format!("view={}", name(view.shared()))));
         parts.extend((self.view == Some(StageView::WHAT_IF)).then(|| "on=ring".to_owned()));
         parts.extend(self.guarantees.then(|| "view=guarantees".to_owned()));
+        parts.extend(self.writers.map(|writers| format!("writers={writers}")));
         format!("#{}", parts.join("&"))
     }
 }
@@ -295,6 +316,8 @@ fn moment(text: &str) -> Option<Time> {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::state::share;
+    use ringside_player::{Intent, Past};
 
     fn with_depth(fragment: &str, depth: Depth) -> String {
         Look::named(depth, None).written(fragment, Some("x"))
@@ -379,7 +402,7 @@ mod tests {
         {
             for view in StageView::ALL.iter().copied().map(Some).chain([None]) {
                 for depth in [Depth::Story, Depth::Explore] {
-                    let text = Look { depth, view, guarantees: false }.written(fragment, name);
+                    let text = Look { depth, view, guarantees: false, writers: None }.written(fragment, name);
                     let (route, before) = (Route::parse(&text), Route::parse(fragment));
                     assert_eq!(
                         (route.view.as_deref().and_then(StageView::named), route.depth),
@@ -394,6 +417,25 @@ mod tests {
                 }
             }
         }
+    }
+
+    #[test]
+    fn a_link_to_guarantees_has_its_writers() {
+        let open = |fragment: &str| {
+            let (bookmark, notice) = Route::parse(fragment).bookmark();
+            let mut session = Session::of_bookmark(&bookmark, Past::default());
+            session.handle(Intent::Resume(Box::new(bookmark))).unwrap();
+            (session, notice)
+        };
+        let (mut session, _) = open("#s=sandbox&view=guarantees");
+        assert_eq!(session.writers(), 1);
+        session.handle(Intent::Writers(2)).unwrap();
+        let link = share::fragment(&session.bookmark());
+        assert_eq!(link, Look::of(&session).written("#s=sandbox&writers=3", None));
+        assert_eq!(open(&link).0.writers(), 2, "{link}");
+        session.handle(Intent::View(None)).unwrap();
+        assert_eq!(Look::of(&session).written(&link, None), "#s=sandbox");
+        assert!(open("#s=sandbox&view=guarantees&writers=0").1.unwrap().contains("like writers=2"));
     }
 
     #[test]

@@ -1,5 +1,6 @@
 //! The dialog that turns the output of `nodetool status` into a running cluster.
 
+use crate::components::opening;
 use crate::components::widgets::dialog::Dialog;
 use crate::hooks::{Page, STILL, media, use_page};
 use crate::state::{OpenDialog, UiAction};
@@ -94,9 +95,8 @@ fn outcome(read: &Result<Import, ScenarioError>) -> Html {
 
 /// Opens an imported cluster in the Datacenters view, and plays its put.
 pub(crate) fn open(page: &Page, scenario: ScenarioFile) {
-    page.dispatch(UiAction::Opened);
     let is_small = scenario.setup().names.len() <= SIMULATED_AHEAD;
-    page.handle.open_file(scenario);
+    opening::open_file(page, scenario);
     page.send(Intent::View(Some(StageView::DATACENTERS)));
     if is_small {
         page.send(Seek::LastStep);

@@ -55,7 +55,7 @@ pub(super) struct GuaranteesProps {
 #[function_component]
 pub(super) fn Guarantees(props: &GuaranteesProps) -> Html {
     let page = use_page();
-    let writers = use_state_eq(|| props.memory.borrow().question.as_ref().map_or(1, |(_, writers)| *writers));
+    let writers = page.session().writers();
     let setup = page.session().setup_in_force();
     let about = page.session().recording().scenario().about.clone();
     let assumed = assumed_replication(&Scenario { about, setup: setup.clone(), ..Scenario::default() });
@@ -66,8 +66,9 @@ pub(super) fn Guarantees(props: &GuaranteesProps) -> Html {
     };
     let options: Vec<_> =
         (1..=Search::MAX_WRITERS).map(|count| (count.to_string(), count.to_string())).collect();
-    let set = writers.setter();
-    let choose = Callback::from(move |count: String| set.set(count.parse().unwrap_or(1)));
+    let handle = page.handle.clone();
+    let choose =
+        Callback::from(move |count: String| handle.send(Intent::Writers(count.parse().unwrap_or(1))));
     let watcher = page.clone();
     let watch = use_callback((), move |watched: Watched, ()| watch(&watcher, watched));
     html! {
@@ -85,7 +86,7 @@ pub(super) fn Guarantees(props: &GuaranteesProps) -> Html {
                 </div>
             </div>
             if let Some(assumed) = assumed { <p class="explanation">{ assumed }</p> }
-            <Results question={(page.session().recording().file().cluster(setup), *writers)} memory={Rc::clone(&props.memory)} {watch}/>
+            <Results question={(page.session().recording().file().cluster(setup), writers)} memory={Rc::clone(&props.memory)} {watch}/>
         </section>
     }
 }

@@ -76,13 +76,14 @@ fn topics_link() -> Html {
 }
 
 /// The navigation buttons: Playground, Workbench, Editor, and Fewer controls, which leaves the workbench for the simpler layout.
-/// Playground returns to the playground's own run; the others keep the current run.
+/// Playground returns to the playground's own run, and Workbench from there to the visitor's own file. Otherwise the run stays.
 pub(super) fn places(page: &Page, pressed: &Callback<()>) -> [Html; 4] {
     let button = |name: &'static str, current: bool, depth: Option<Depth>| {
         let (page, pressed) = (page.clone(), pressed.clone());
         let onclick = Callback::from(move |_: MouseEvent| {
             pressed.emit(());
             match depth {
+                Some(Depth::Explore) => opening::show_workbench(&page),
                 Some(depth) => opening::show_own_run(&page, depth),
                 None => opening::show_playground(&page),
             }

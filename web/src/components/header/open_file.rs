@@ -1,9 +1,9 @@
 //! Opens a visitor's scenario file, or the output of `nodetool status`, in place of the current scenario.
 
 use crate::components::dialogs::paste;
+use crate::components::opening;
 use crate::hooks::Page;
 use crate::judges;
-use crate::state::UiAction;
 use ringside_player::Intent;
 use ringside_sim::Scenario;
 use ringside_sim::import::Import;
@@ -68,9 +68,7 @@ async fn open(page: &Page, file: &js_sys::Uint8Array) -> Result<(), String> {
             Import::read(&bytes, None).and_then(Import::upgraded).map_err(|error| error.to_string())?.file,
         );
     } else {
-        let scenario = judges::read(file).await?;
-        page.dispatch(UiAction::Opened);
-        page.handle.open_file(scenario);
+        opening::open_file(page, judges::read(file).await?);
     }
     Ok(())
 }
