@@ -42,6 +42,81 @@ fn a_pasted_cluster_runs_from_the_menu_of_the_first_screen() {
     page.assert_no_errors();
 }
 
+/// Pastes a cluster with three racks in each datacenter, whose nodes are named by IP address.
+fn paste_cluster(visit: &Visit, datacenters: u32, nodes_in_each: u32) {
+    let datacenter = |number: u32| {
+        let row = |node: u32| {
+            let id = format!("{number:08}-0000-4000-8000-{node:012}");
+            format!("UN  192.0.2.{number}{node}  412.3 GiB  16  ?  {id}  rack{}\n", node % 3)
+        };
+        let rows: String = (1..=nodes_in_each).map(row).collect();
+        format!("Datacenter: dc{number}\n--  Address  Load  Tokens  Owns  Host ID  Rack\n{rows}")
+    };
+    visit.page.button("More").click();
+    visit.page.button("Paste a cluster").click();
+    paste(visit, &(1..=datacenters).map(datacenter).collect::<String>());
+    visit.page.button("Run this cluster").click();
+    visit.picture("Datacenters").wait_text("milk");
+}
+
+#[test]
+#[ignore = "needs dist/ and Chromium: cargo xtask test"]
+fn a_pasted_cluster_is_in_the_url_and_survives_a_visit_to_the_playground() {
+    let visit = Visit::to("#s=five-nodes&stage=explore");
+    let page = &visit.page;
+    paste_cluster(&visit, 1, 9);
+    page.wait_until("the URL has the cluster", "location.hash.startsWith('#v1.')");
+    let url = page.url();
+    page.combobox("W, puts wait for").choose("all");
+    for _ in 0..2 {
+        page.button("Playground").click();
+        page.button("Node A, up").wait();
+        page.wait_until("the URL has the playground", "location.hash === '#s=five-nodes'");
+        page.button("Workbench").click();
+        page.combobox("W, puts wait for").wait_chosen("all");
+        assert_eq!(page.url(), url);
+    }
+    page.combobox("Scenario").choose("five-nodes");
+    page.button("Node A, up").wait();
+    page.back();
+    page.combobox("W, puts wait for").wait_chosen("all");
+    page.open_raw("about:blank");
+    page.open(&url);
+    page.button("Node 192.0.2.19, up").wait();
+    page.assert_no_errors();
+}
+
+#[test]
+#[ignore = "needs dist/ and Chromium: cargo xtask test"]
+fn every_action_is_in_sight_with_nodes_named_by_address() {
+    const ALL_IN_SIGHT: &str =
+        "[...document.querySelectorAll('.stage-bar button, .matrix button')].every((button) => {
+        const { left, right, top, bottom, width } = button.getBoundingClientRect();
+        const shows = (x) => button.contains(document.elementFromPoint(x, (top + bottom) / 2));
+        return !width || !button.checkVisibility() || (shows(left + 3) && shows(right - 3));
+    })";
+    for (datacenters, nodes_in_each) in [(2, 3), (1, 9), (3, 3)] {
+        let visit = Visit::to("#s=sandbox");
+        let page = &visit.page;
+        page.resize(1366, 780);
+        paste_cluster(&visit, datacenters, nodes_in_each);
+        page.button("Partition").click();
+        page.button("Cut").wait();
+        page.wait_until("the partition's buttons are in sight", ALL_IN_SIGHT);
+        page.button("Cancel").click();
+        visit.pick("Quorum");
+        page.get("group", "Trade-offs").wait_text("its model has neither consistency levels nor datacenters");
+        page.tab("Members").click();
+        page.button("Gossip about 192.0.2.11").wait();
+        page.wait_until("the nodes and the members are in sight", ALL_IN_SIGHT);
+        page.button("Node 192.0.2.12, up").click();
+        page.button("Crash").click();
+        page.button("Restart").wait();
+        page.wait_until("a crashed node's actions are in sight", ALL_IN_SIGHT);
+        page.assert_no_errors();
+    }
+}
+
 #[test]
 #[ignore = "needs dist/ and Chromium: cargo xtask test"]
 fn an_assumed_factor_and_a_down_node_show_in_the_results() {

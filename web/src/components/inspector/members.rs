@@ -12,6 +12,9 @@ use yew::prelude::*;
 
 const SILENT: &str = "Gossip is off: failures are not detected, and every member counts as up.";
 
+/// The most columns that fit the inspector with their usual padding.
+const ROOMY: usize = 5;
+
 #[function_component]
 pub(super) fn MembersTab() -> Html {
     let page = use_page();
@@ -78,7 +81,7 @@ fn table(page: &Page, view: &View<'_>, matrix: &Matrix) -> Html {
     let row = |(believer, cells): &(NodeId, Vec<Cell>)| {
         html! {
             <tr key={believer.0}>
-                <th scope="row">{ name(*believer) }</th>
+                <th scope="row" aria-label={name(*believer)}>{ view.recording.labels().get(*believer) }</th>
                 { for cells.iter().enumerate().map(cell) }
             </tr>
         }
@@ -91,7 +94,7 @@ fn table(page: &Page, view: &View<'_>, matrix: &Matrix) -> Html {
     html! {
         <>
             <p>{ differ }</p>
-            <table class="matrix">
+            <table class={classes!("matrix", (matrix.truth.len() > ROOMY).then_some("tight"))}>
                 <thead><tr>
                     <th scope="col">{ "of" }</th>
                     { for matrix.truth.iter().map(head) }

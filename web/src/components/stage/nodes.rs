@@ -141,7 +141,7 @@ fn list(page: &Page, discs: &[Disc], selected: Option<NodeId>) -> Html {
                     <button key={disc.id.0} type="button" aria-label={disc.label.clone()}
                         aria-pressed={(selected == Some(disc.id)).to_string()}
                         aria-description={disc.description.clone()} onclick={select::<MouseEvent>(page, disc.id)}>
-                        { page.session().recording().setup().name(disc.id) }
+                        { page.session().recording().labels().get(disc.id) }
                     </button>
                 }) }
             </div>

@@ -61,8 +61,9 @@ fn Sides(props: &SidesProps) -> Html {
         let pressed = chosen.contains(&id);
         let onclick = page.on(Intent::Touch(Some(id)));
         html! {
-            <button key={id.0} type="button" class="side-node" aria-pressed={pressed.to_string()} {onclick}>
-                { setup.name(id) }
+            <button key={id.0} type="button" class="side-node" aria-label={setup.name(id).to_owned()}
+                aria-pressed={pressed.to_string()} {onclick}>
+                { session.recording().labels().get(id) }
             </button>
         }
     };

@@ -23,6 +23,8 @@ use yew::prelude::*;
 
 /// The highest N whose table needs no scrolling.
 const FEW: u32 = 5;
+const NO_TABLE: &str = "There is no table of latencies and stale gets, since its model has neither consistency levels nor \
+    datacenters. To measure two levels, start a workload in the workbench and press Compare.";
 const TITLE: &str = "quorum-table-title";
 const CONDITIONS: &str = "quorum-table-conditions";
 
@@ -36,9 +38,12 @@ pub(crate) struct TradeOffsProps {
 #[function_component]
 pub(crate) fn TradeOffs(&TradeOffsProps { folded }: &TradeOffsProps) -> Html {
     let page = use_page();
-    // The WARS model behind the table covers neither consistency levels nor datacenters.
     if levels::are_in_use(&page) {
-        return Html::default();
+        return html! {
+            <div class="trade-offs" role="group" aria-label="Trade-offs" tabindex="0">
+                <p class="quiet">{ NO_TABLE }</p>
+            </div>
+        };
     }
     let (snapshot, config) = (page.session().snapshot(), page.session().shown_config());
     let ring = snapshot.plan.ring();
