@@ -1,6 +1,6 @@
 //! From the playground into a document. `player/tests/intents/excerpts.rs` has the rules.
 
-use super::visit::Visit;
+use super::visit::{Visit, text};
 use ringside_tests::browser::{Site, dist, keys};
 
 #[test]
@@ -27,5 +27,39 @@ fn the_element_the_block_and_the_editor_have_the_visitors_story_alone() {
     let shown = "[...document.querySelectorAll('ringside-player')]
         .filter((player) => player.shadowRoot?.textContent.includes('B missed it')).length === 2";
     page.wait_until("both players end on the missed write", shown);
+    page.assert_no_errors();
+}
+
+#[test]
+#[ignore = "needs dist/ and Chromium: cargo xtask test"]
+fn two_durations_are_saved_from_the_block_and_give_way_to_a_readers_slider() {
+    let visit = Visit::to("");
+    let page = &visit.page;
+    page.execute(
+        "HTMLAnchorElement.prototype.click = function () { window.saved = decodeURIComponent(this.href); }",
+        &[],
+    );
+    page.button("Next").click();
+    page.button("Node C, up").click();
+    page.button("Slow down C").click();
+    page.button("Put").click();
+    page.slider("W").set_value("3");
+    page.region("Narration").wait_text(" instead of ");
+    page.button("Embed").click();
+    let block = page.textbox("Code block");
+    assert!(
+        block.value().starts_with("```ringside\n#:player view=spacetime versus=\"w=3\"\n"),
+        "{}",
+        block.value()
+    );
+
+    page.wait_until("the figure is drawn", "document.querySelector('.embed-file button:enabled')");
+    page.execute("document.querySelector('.embed-file button').click()", &[]);
+    let saved = text(&page.execute("return saved", &[]));
+    assert!(saved.contains(">W = 3<") && saved.contains(" ms<") && !saved.contains("eggs"), "{saved:.900}");
+
+    page.get("dialog", "Embed").get("combobox", "Reader changes").choose("W");
+    page.poll(|| Some(block.value()).filter(|text| text.contains("tune=w\n")).ok_or_else(|| block.value()));
+    assert!(!page.textbox("Element").value().contains("versus"));
     page.assert_no_errors();
 }

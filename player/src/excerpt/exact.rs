@@ -26,14 +26,14 @@ pub(super) fn excerpt(page: &Session, picture: &Picture) -> Excerpt {
         });
     }
     if has_own_story(page)
-        && let Some(mut player) = picture.player(file)
+        && let Some(mut player) = picture.player_of_text(&text, None)
     {
         at = best_moment(&mut player, picture, page, at);
         remarks.extend(picture.lacking_at(&mut player, at));
     } else if picture.step.is_some() && page.comparison().is_none() {
         remarks.push(Remark::TextLacksStep);
     }
-    Excerpt { bookmark, text, at, remarks }
+    Excerpt { bookmark, text, at, is_default_moment: false, remarks }
 }
 
 /// Whether the picture is that of the run's story, and not that of a comparison or of a lesson's stop.
@@ -53,6 +53,9 @@ fn bookmark(page: &Session, picture: &Picture) -> Bookmark {
     let mut bookmark = page.bookmark();
     bookmark.link = FileLink::to_run(bookmark.link.name, page.recording(), bookmark.link.place);
     bookmark.tune = None;
+    if page.comparison().is_some() {
+        drop_last_settings(page, &mut bookmark.link);
+    }
     if !has_own_story(page) {
         return bookmark;
     }
@@ -74,6 +77,14 @@ fn bookmark(page: &Session, picture: &Picture) -> Bookmark {
         bookmark.key = picture.key.as_ref().map(ToString::to_string);
     }
     bookmark
+}
+
+/// Drops the changes of settings that no other action follows, since a comparison has them in `versus`. A change during a workload is
+/// part of its story, and stays. Returns the position before the first one that is dropped.
+pub(super) fn drop_last_settings(page: &Session, link: &mut FileLink) -> Option<u64> {
+    let is_idle =
+        |last: &mut Placed| matches!(last.act, Act::Set(_)) && !page.recording().is_under_load(last.after);
+    std::iter::from_fn(|| link.acts.pop_if(is_idle)).last().map(|first| first.after)
 }
 
 /// Drops the playground's actions that come after the page's moment, and names the run after the others. An experiment stays whole.

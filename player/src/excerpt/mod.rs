@@ -2,19 +2,26 @@
 //!
 //! The playground's run is *retold*: the visitor's actions become untimed steps, without the opening. That shifts the delays, so
 //! `search` looks for a seed and a moment that give the page's picture. If there is none, and outside the playground, the excerpt has
-//! the *exact* run.
+//! the *exact* run. A caption that compares two durations becomes a comparison.
 
+mod default_moment;
+mod durations;
 mod exact;
 mod picture;
 mod retelling;
 mod search;
 mod title;
 
-use crate::history::bookmark::Bookmark;
+use crate::history::bookmark::{Bookmark, Past};
+use crate::intent::Intent;
+use crate::refusal::Refusal;
 use crate::session::Session;
 use picture::Picture;
 use ringside_core::Time;
 use ringside_scene::StageView;
+
+/// The events between two looks at whether a bookmark's moment is reached.
+const SLICE: u64 = 10_000;
 
 /// A run, a moment and a view, with which a player shows what a session shows. [`Excerpt::of`] makes one.
 #[derive(Clone, Debug)]
@@ -26,6 +33,9 @@ pub struct Excerpt {
     pub text: String,
     /// The player's `at` for that text, which may be [`figure::END`](ringside_scene::figure::END).
     pub at: Time,
+    /// Whether a player with the bookmark's view opens on this picture anyway. It is then better off without a moment, since its first
+    /// *Play* then starts at the beginning of the story.
+    pub is_default_moment: bool,
     /// What the author should know before publishing it.
     pub remarks: Vec<Remark>,
 }
@@ -70,15 +80,50 @@ impl Excerpt {
     pub fn of(session: &Session) -> Self {
         let picture = Picture::of(session);
         let mut excerpt =
-            search::retold(session, &picture).unwrap_or_else(|| exact::excerpt(session, &picture));
+            durations::excerpt(session, &picture).unwrap_or_else(|| Self::of_picture(session, &picture));
+        excerpt.is_default_moment = default_moment::has(&excerpt, &picture);
+        excerpt
+    }
+
+    /// As [`Excerpt::of`], for the page that a bookmark opens.
+    ///
+    /// # Errors
+    /// Why a session cannot resume the bookmark.
+    pub fn of_bookmark(bookmark: &Bookmark) -> Result<Self, Refusal> {
+        resumed(bookmark).map(|session| Self::of(&session))
+    }
+
+    fn of_picture(session: &Session, picture: &Picture) -> Self {
+        let mut excerpt =
+            search::retold(session, picture).unwrap_or_else(|| exact::excerpt(session, picture));
         excerpt.bookmark.view = Self::view_of(session);
         excerpt
     }
 
-    /// The view of a session's excerpt; `None` if a player that follows the story has the same view as the stage.
+    /// The view of a session's excerpt; `None` if a player that follows the story has the same view as the stage. An excerpt that compares
+    /// two durations has the Sequence view instead.
     pub fn view_of(session: &Session) -> Option<StageView> {
         session
             .chosen_view()
             .or_else(|| (session.keeps_tab() || session.is_preloaded()).then(|| picture::view(session)))
+    }
+}
+
+/// The session of a bookmark, simulated up to its moment.
+fn resumed(bookmark: &Bookmark) -> Result<Session, Refusal> {
+    let mut session = Session::of_bookmark(bookmark, Past::default());
+    session.reduce_motion(true);
+    // Each time, a session goes only a little way past the end of its story.
+    loop {
+        let simulated = session.recording().len();
+        session.handle(Intent::Resume(Box::new(bookmark.clone())))?;
+        let has_arrived = !session.is_seeking() && Some(session.place()) == bookmark.link.place;
+        while session.is_seeking() {
+            session.run_on(SLICE);
+            session.head_on();
+        }
+        if has_arrived || session.recording().len() == simulated {
+            return Ok(session);
+        }
     }
 }

@@ -1,13 +1,14 @@
 //! The picture that an excerpt has to show, and the players on which that is checked.
 
 use super::Remark;
+use crate::actions::Action;
 use crate::actions::seek::Seek;
 use crate::intent::Intent;
 use crate::session::Session;
 use ringside_core::{Key, Time};
 use ringside_scene::figure::Gist;
 use ringside_scene::{Scene, Selection, StageView};
-use ringside_sim::ScenarioFile;
+use ringside_sim::{Placed, ScenarioFile};
 
 /// The longest run that is retold or checked, as a multiple of `Run::at_once`.
 const MOST_SLICES: u64 = 5;
@@ -41,11 +42,24 @@ impl Picture {
         Self { gist, key: self.key.clone(), ..*self }
     }
 
-    /// A player of a file, simulated to the end of its story; `None` if that is too long.
-    pub(super) fn player(&self, file: ScenarioFile) -> Option<Session> {
-        let mut player = Session::open_scripted(file, Vec::new());
+    /// A player of a run, simulated to the end of its story and compared under `versus`; `None` if that is too long.
+    pub(super) fn player(
+        &self,
+        file: ScenarioFile,
+        acts: Vec<Placed>,
+        versus: Option<&str>,
+    ) -> Option<Session> {
+        let mut player = Session::open_scripted(file, acts);
         player.run_on(self.most_events);
-        player.is_complete().then_some(player)
+        let compares = |player: &mut Session| {
+            versus.is_none_or(|versus| player.handle(Action::Compare(Some(versus.to_owned()))).is_ok())
+        };
+        (player.is_complete() && compares(&mut player)).then_some(player)
+    }
+
+    /// The player of a code block. Checks use it, since the file that the text was written from could have another run.
+    pub(super) fn player_of_text(&self, text: &str, versus: Option<&str>) -> Option<Session> {
+        self.player(ScenarioFile::parse(text).ok()?, Vec::new(), versus)
     }
 
     /// Whether a player shows this picture, if it is given the key.
@@ -77,14 +91,6 @@ impl Picture {
         } else {
             (!is_shown).then_some(Remark::TextDiffers)
         }
-    }
-
-    /// A file in which this picture's key is placed where it lies anyway, so that a player marks it before any request.
-    pub(super) fn with_key_placed(&self, file: &ScenarioFile) -> Option<ScenarioFile> {
-        let key = self.key.clone()?;
-        let options = file.ring_options();
-        let position = options.to_whole(file.ring().position(&key));
-        Some(file.with_ring_options(options.clone().with_key(key, position).ok()?))
     }
 }
 

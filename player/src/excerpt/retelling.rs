@@ -40,7 +40,12 @@ impl Retelling {
 
         let (settings, told) = settings_and_steps(recording, acts, picture);
         let steps = steps(recording, &told)?;
-        let has_request = told.iter().any(|placed| request(&placed.act).is_some());
+        let mut keys: Vec<&Key> = told.iter().filter_map(|placed| Some(&request(&placed.act)?.key)).collect();
+        // Without a request, a player marks the picture's key only if that is placed.
+        let needs_place = keys.is_empty();
+        if needs_place {
+            keys.push(picture.key.as_ref()?);
+        }
         let mut setup = file.setup().clone();
         setup.config = settings.iter().fold(setup.config, |config, change| change.apply(&config));
         let file = without_keys(&file, &unused).with_scenario(Scenario {
@@ -52,7 +57,7 @@ impl Retelling {
         let file = without_idle_joiners(&file, acts);
         let start = told.first().map_or(0, |first| first.at.as_micros() / 1_000_000);
         Some(Self {
-            file: if has_request { file } else { picture.with_key_placed(&file)? },
+            file: with_pinned(&file, &keys).or((!needs_place).then_some(file))?,
             picture: picture.with_gist(gist),
             offset: told.last().map_or(Span::ZERO, |last| run.time().max(last.at).since(last.at)),
             start: Time::ZERO + Span::from_secs(start),
@@ -87,6 +92,19 @@ fn unused_keys(file: &ScenarioFile, acts: &[Placed], picture: &Picture) -> Vec<K
 fn without_keys(file: &ScenarioFile, keys: &[Key]) -> ScenarioFile {
     let unplaced = file.with_ring_options(file.ring_options().clone().for_keys(&|key| !keys.contains(key)));
     keys.iter().fold(unplaced, |file, key| file.with_value(key, None))
+}
+
+/// The file with these keys placed where they lie anyway, so that another name keeps their replicas and their Merkle leaves. `None` on
+/// a ring without positions.
+fn with_pinned(file: &ScenarioFile, keys: &[&Key]) -> Option<ScenarioFile> {
+    let ring = file.ring();
+    let mut options = file.ring_options().clone();
+    options.size()?;
+    for key in keys {
+        let position = options.to_whole(ring.position(key));
+        options = options.with_key((*key).clone(), position).ok()?;
+    }
+    Some(file.with_ring_options(options))
 }
 
 /// Drops the machines of nodes that only later actions would bring. A file cannot name a node that never joins.

@@ -49,7 +49,7 @@ pub(super) fn retold(page: &Session, picture: &Picture) -> Option<Excerpt> {
             });
             let mut attempt = Attempt { retelling: &retelling, file, events: 0 };
             if let Some(found) = attempt.find() {
-                return Some(found.excerpt(page, &retelling.picture));
+                return found.excerpt(page, &retelling.picture);
             }
             events_left = events_left.checked_sub(attempt.events)?;
         }
@@ -109,7 +109,7 @@ impl Attempt<'_> {
 
     fn play(&mut self, file: ScenarioFile) -> Option<Session> {
         let picture = &self.retelling.picture;
-        let player = picture.player(file);
+        let player = picture.player(file, Vec::new(), None);
         self.events += player.as_ref().map_or(picture.most_events, |player| player.recording().len());
         player
     }
@@ -154,15 +154,13 @@ fn moment(player: &mut Session, picture: &Picture, last: u64, wanted: Time, orig
 }
 
 impl Found {
-    fn excerpt(mut self, page: &Session, picture: &Picture) -> Excerpt {
-        let mut bookmark = self.player.bookmark();
-        bookmark.looks_up = page.looks_up() || picture.has_other_key_than(&self.player);
+    fn excerpt(self, page: &Session, picture: &Picture) -> Option<Excerpt> {
+        let Self { player, at } = self;
+        let mut bookmark = player.bookmark();
+        bookmark.looks_up = page.looks_up() || picture.has_other_key_than(&player);
         bookmark.key = picture.key.as_ref().filter(|_| bookmark.looks_up).map(ToString::to_string);
-        Excerpt {
-            text: bookmark.link.file.to_compact_toml(),
-            bookmark,
-            at: self.at,
-            remarks: picture.lacking_at(&mut self.player, self.at).into_iter().collect(),
-        }
+        let text = bookmark.link.file.to_compact_toml();
+        let remarks = picture.lacking_at(&mut picture.player_of_text(&text, None)?, at).into_iter().collect();
+        Some(Excerpt { bookmark, text, at, is_default_moment: false, remarks })
     }
 }

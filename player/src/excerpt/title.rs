@@ -28,13 +28,13 @@ pub(super) fn of_lookup(key: &str) -> String {
     escaped(&format!("The replicas of {}", typed(key)))
 }
 
-/// An experiment is one action, named after its button. That of a removal names the node.
+/// An experiment is one action, named after its button. Those of a removal and of a return name the node.
 #[expect(clippy::wildcard_enum_match_arm, reason = "the other actions have a label that suits")]
 fn name(recording: &Recording, placed: &Placed) -> Option<String> {
     let position = placed.after + 1;
-    if let Some(experiment) = Performed::latest(recording, position)
-        .filter(|it| position <= it.ends() && it.kind() != Experiment::RemoveNode)
-    {
+    if let Some(experiment) = Performed::latest(recording, position).filter(|it| {
+        position <= it.ends() && it.kind() != Experiment::RemoveNode && !is_return(recording, *it)
+    }) {
         return (position == experiment.begins()).then(|| experiment.kind().label().to_lowercase());
     }
     let node = |node: &NodeId| recording.setup().name(*node).to_owned();
@@ -48,10 +48,17 @@ fn name(recording: &Recording, placed: &Placed) -> Option<String> {
             format!("cut off {}", text::list(side.iter().map(node).collect()))
         }
         Act::Leave(gone) | Act::Remove(gone) => format!("remove {}", node(gone)),
+        Act::Join(new) => format!("join {}", node(new)),
         Act::Wipe(wiped) => format!("restart {} empty", node(wiped)),
         Act::Set(change) => text::list(SETTINGS.iter().filter_map(|setting| setting.said(change)).collect()),
         act => label(recording, act),
     })
+}
+
+/// Whether an experiment lets an initial member join again.
+fn is_return(recording: &Recording, experiment: Performed) -> bool {
+    let first = recording.acts().iter().find(|placed| placed.after >= experiment.begins());
+    first.is_some_and(|first| recording.setup().founding().any(|node| first.act == Act::Join(node)))
 }
 
 fn typed(word: &str) -> String {

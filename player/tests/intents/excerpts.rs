@@ -13,7 +13,7 @@ use proptest::prelude::*;
 use proptest::sample::select;
 use ringside_core::{Key, Siblings};
 use ringside_player::Quorum::{R, W};
-use ringside_player::{Excerpt, Intent, Remark, Seek, Session};
+use ringside_player::{Action, Bookmark, Excerpt, Intent, Remark, Seek, Session};
 use ringside_scene::figure::END;
 use ringside_scene::{Experiment, Selection, StageView};
 use ringside_sim::ScenarioFile;
@@ -29,19 +29,40 @@ fn after_opening(moves: &[Move]) -> Session {
     from_first_picture(&[&OPENING, moves].concat())
 }
 
+fn compare(player: &mut Session, bookmark: &Bookmark) {
+    if bookmark.versus.is_some() {
+        player.handle(Action::Compare(bookmark.versus.clone())).expect("the page has compared it");
+    }
+}
+
 fn player_of_block(excerpt: &Excerpt) -> Session {
     let file = ScenarioFile::parse(&excerpt.text).unwrap_or_else(|error| panic!("{error}\n{}", excerpt.text));
     let mut player = Session::open_scripted(file, Vec::new());
     while player.run_on(1_000) {}
+    compare(&mut player, &excerpt.bookmark);
+    if excerpt.is_default_moment {
+        return without_moment(player, &excerpt.bookmark);
+    }
     player.handle(Seek::FigureAt(excerpt.at.min(player.recording().ended()))).expect("it is never refused");
     player
 }
 
-fn player_of_link(Excerpt { bookmark, .. }: &Excerpt) -> Session {
+fn without_moment(mut player: Session, bookmark: &Bookmark) -> Session {
+    if bookmark.versus.is_none() {
+        player.handle(Seek::Figure(bookmark.view)).expect("it is never refused");
+    }
+    player
+}
+
+fn player_of_link(Excerpt { bookmark, is_default_moment, .. }: &Excerpt) -> Session {
     let FileLink { name, file, acts, place, .. } =
         FileLink::parse(&bookmark.link.to_text()).expect("it is valid");
     let mut player = Session::open_scripted(file, acts).named(name);
     while player.run_on(1_000) {}
+    compare(&mut player, bookmark);
+    if *is_default_moment {
+        return without_moment(player, bookmark);
+    }
     let place = match place.expect("it has a moment") {
         Place::Event(position) => Seek::Position(position),
         Place::Moment(at) => Seek::Time(at),
@@ -98,7 +119,8 @@ fn checked(page: &Session) -> Excerpt {
     let is_block_whole =
         ![Remark::TextLacksStep, Remark::TextLacksKey, Remark::TextDiffers].into_iter().any(lacks);
     let block = Some(player_of_block(&excerpt)).filter(|_| is_block_whole);
-    let players = block.into_iter().chain([player_of_link(&excerpt)]).filter(|_| page.comparison().is_none());
+    let players =
+        block.into_iter().chain([player_of_link(&excerpt)]).filter(|_| excerpt.bookmark.versus.is_none());
     for player in players {
         assert_eq!(shown_key(&player), key, "{excerpt:?}");
         let requests = player.view(&Selection::default(), |view| view.begun().len());
@@ -132,7 +154,7 @@ title = "Crash C, put session:8f3a2c = honey, restart C"
 seed = 1
 filler = 47
 cluster = { vnodes = 1, merkle = { width = 2, depth = 3 }, anti_entropy = "off" }
-ring = { tokens = { A = 10, B = 30, C = 50, D = 70, E = 90 } }
+ring = { tokens = { A = 10, B = 30, C = 50, D = 70, E = 90 }, keys = { "session:8f3a2c" = 11 } }
 network = { delay = "uniform 1ms 4ms" }
 step = [
   { crash = "C" },
@@ -205,6 +227,78 @@ fn a_link_keeps_what_a_block_cannot_name() {
 }
 
 #[test]
+fn a_node_that_leaves_and_joins_again_is_a_member_at_first() {
+    let excerpt = checked(&after_opening(&[Put("tea"), Move::Remove(2), Move::Rejoin(2), Get]));
+    assert!(!excerpt.remarks.contains(&Remark::TextDiffers));
+    assert_eq!(ScenarioFile::parse(&excerpt.text).unwrap().setup().joiners, 0, "{}", excerpt.text);
+    assert!(excerpt.text.contains("remove C, join C, get"), "{}", excerpt.text);
+}
+
+#[test]
+fn a_key_of_the_story_can_be_renamed() {
+    let moves = [Slide(R, 1), Slide(W, 1), Type("price:7"), Put("10"), Miss, GetVia(1)];
+    let mut excerpt = retold(&moves);
+    let told = caption(&player_of_block(&excerpt));
+    let ring = ScenarioFile::parse(&excerpt.text).unwrap().ring();
+    let key = Key::new("price:7");
+    let own = after_opening(&moves).recording().ring().clone();
+    assert_eq!((ring.preference(&key, 5), ring.leaf(&key)), (own.preference(&key, 5), own.leaf(&key)));
+    excerpt.text = excerpt.text.replace("price:7", "price:sku-77");
+    assert_eq!(caption(&player_of_block(&excerpt)), told);
+    let exact = Excerpt::of(&after_opening(&[Type("dog"), Put("tea"), Compare]));
+    assert!(is_exact(&exact) && !exact.text.contains("dog ="), "{}", exact.text);
+}
+
+#[test]
+fn the_first_play_tells_the_whole_story() {
+    let stale = [Slide(R, 1), Slide(W, 1), Type("price:7"), Put("10"), Miss, GetVia(1)];
+    let excerpt = retold(&stale);
+    assert!(excerpt.is_default_moment, "{excerpt:?}");
+    for mut player in [player_of_block(&excerpt), player_of_link(&excerpt)] {
+        player.reduce_motion(false);
+        player.handle(Seek::Play).unwrap();
+        assert!(player.view(&Selection::default(), |view| view.begun().len()) <= 1);
+    }
+    assert!(!retold(&[&stale[..], &[Crash(4), Put("11")]].concat()).is_default_moment);
+}
+
+#[test]
+fn a_comparison_has_the_last_settings_in_versus_alone() {
+    let excerpt = Excerpt::of(&after_opening(&[Put("tea"), Slide(W, 3), Compare]));
+    assert_eq!(excerpt.bookmark.versus.as_deref(), Some("w=3"));
+    assert!(!excerpt.text.contains("set ="), "{}", excerpt.text);
+    for player in [player_of_block(&excerpt), player_of_link(&excerpt)] {
+        assert!(caption(&player).contains(" with W = 2, and "), "{}", caption(&player));
+    }
+}
+
+#[test]
+fn two_durations_become_a_comparison() {
+    for (moves, versus) in [
+        (&[Move::Slow(2), Put("honey"), Slide(W, 3)][..], "w=3"),
+        (&[Move::Slow(2), Put("honey"), Get, Slide(R, 3)], "r=3"),
+        (&[Move::Slow(2), Put("honey"), Put("tea"), Get, Slide(W, 3)], "w=3"),
+        (&[Slide(W, 3), Move::Slow(2), Put("honey"), Slide(W, 1)], "w=1"),
+        (&[Crash(2), Put("honey"), Slide(W, 3)], "w=3"),
+    ] {
+        let page = after_opening(moves);
+        assert!(caption(&page).contains(" instead of "), "{}", caption(&page));
+        let excerpt = Excerpt::of(&page);
+        assert_eq!(excerpt.bookmark.versus.as_deref(), Some(versus), "{moves:?}");
+        assert_ne!(excerpt.bookmark.view, Some(StageView::WHAT_IF));
+        assert!(!excerpt.text.contains("set ="), "{}", excerpt.text);
+        let kind = if versus.starts_with('r') { "get" } else { "put" };
+        for player in [player_of_block(&excerpt), player_of_link(&excerpt)] {
+            assert!(
+                caption(&player).contains(&format!("The {kind} takes ")),
+                "{moves:?}: {}",
+                caption(&player)
+            );
+        }
+    }
+}
+
+#[test]
 fn a_title_keeps_what_was_typed_as_text() {
     let title = retold(&[Put("*a* `b`")]).bookmark.link.file.scenario().title.clone();
     assert_eq!(ringside_scene::markdown::plain(&title), "Put cart = *a* `b`");
@@ -236,11 +330,16 @@ fn the_exact_run_is_rarely_needed_after_clicks_that_play_out() {
 #[test]
 #[ignore = "slow: cargo xtask test --only native"]
 fn a_player_shows_the_pages_picture_after_any_moves() {
+    const CASES: u32 = 300;
     let start = built_in(PLAYGROUND);
-    for_any(&(proptest::bool::ANY, vec(moves::any(&start.link.file), 1..9)), 300, |(jumps, moves)| {
+    let differing = Cell::new(0);
+    for_any(&(proptest::bool::ANY, vec(moves::any(&start.link.file), 1..9)), CASES, |(jumps, moves)| {
         let mut visitor = Visitor::new(&start, jumps);
         moves.iter().chain(&[Go(Seek::Pause)]).try_for_each(|next| visitor.make(next))?;
-        checked(&visitor.session);
+        let differs = checked(&visitor.session).remarks.contains(&Remark::TextDiffers);
+        differing.set(differing.get() + u32::from(differs));
         Ok(())
     });
+    // `checked` passes over a block with this remark, so it has to stay rare.
+    assert!(differing.get() <= CASES / 100, "{} of {CASES} blocks have another picture", differing.get());
 }

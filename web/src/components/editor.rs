@@ -4,7 +4,6 @@ use crate::editor::Mounted;
 use crate::hooks::use_page;
 use crate::judges;
 use crate::state::Depth;
-use crate::state::embed::PlayerLine;
 use js_sys::Error;
 use wasm_bindgen_futures::future_to_promise;
 use web_sys::Element;
@@ -23,10 +22,9 @@ pub(crate) fn Editor() -> Html {
             let current_run = move || {
                 let session = page.session();
                 let as_challenge = page.depth() == Depth::Story && session.challenge().is_some();
-                let line = PlayerLine::of(&session, as_challenge);
                 let offer = judges::offer(&session, as_challenge);
                 future_to_promise(async move {
-                    Ok(offer.await.map_err(|why| Error::new(&why))?.below(line).into())
+                    Ok(offer.await.map_err(|why| Error::new(&why))?.file(as_challenge).into())
                 })
             };
             let mounted = host.cast::<Element>().map(|host| Mounted::new(&host, current_run, has_run));

@@ -1,9 +1,10 @@
-//! The functions that the page and scripts may call: `read(bytes)`, `write(scenario, acts)`, `excerpt(link)`,
+//! The functions that the page and scripts may call: `read(bytes)`, `write(scenario, acts)`, `excerpt(link)`, `figureOf(text)`,
 //! `judge(scenario, acts, length, position)`, `predict(scenario, n, r, w)`, `predictGrid(scenario, n)`, `digestOf(toml)`
 //! and `run(toml)`.
 
 use super::run_cache::RunCache;
 use super::text;
+use crate::package::Figure;
 use crate::state::offer::Offer;
 use js_sys::{Array, Error};
 use ringside_scene::charts::{self, Predicted, TRIALS, micros};
@@ -59,7 +60,7 @@ pub fn write(scenario: &[u8], acts: &[u8]) -> Result<String, JsValue> {
     text::write(scenario, acts).map_err(thrown)
 }
 
-/// What *Embed* offers for the page that a link opens: `[fragment, title, text, at, remarks]`.
+/// What *Embed* offers for the page that a link opens: `[fragment, title, text, at, remarks]`, and then texts for the dialog's choices.
 ///
 /// # Errors
 /// A JavaScript `Error` where the link cannot be opened.
@@ -71,6 +72,15 @@ pub fn excerpt(link: &str) -> Result<Array, JsValue> {
         .iter()
         .map(|text| JsValue::from_str(text))
         .collect())
+}
+
+/// The SVG that `ringside render` writes for a scenario's text with its `#:player` line.
+///
+/// # Errors
+/// A JavaScript `Error` that says why there is no such figure.
+#[wasm_bindgen(js_name = figureOf)]
+pub fn figure_of(text: &str) -> Result<String, JsValue> {
+    Ok(Figure::new(text.as_bytes())?.svg()?)
 }
 
 thread_local! {

@@ -23,7 +23,7 @@ extern "C" {
     fn call_write(name: &str, scenario: &Uint8Array, acts: &Uint8Array) -> Result<Promise, JsValue>;
 
     #[wasm_bindgen(js_name = ringsideJudges, catch)]
-    fn call_excerpt(name: &str, link: &str) -> Result<Promise, JsValue>;
+    fn call_with_text(name: &str, text: &str) -> Result<Promise, JsValue>;
 
     #[wasm_bindgen(js_name = ringsideJudges, catch)]
     fn call_check(
@@ -97,15 +97,23 @@ pub(crate) fn offer(
             title: plain(&session.opened().title),
             ..Offer::default()
         };
-        return Box::pin(async {
+        return Box::pin(async move {
             Ok(Offer { text: answer(called).await?.as_string().unwrap_or_default(), ..unsolved })
         });
     }
-    let called = call_excerpt("excerpt", &share::fragment(&session.bookmark()));
+    let called = call_with_text("excerpt", &share::fragment(&session.bookmark()));
     Box::pin(async {
         let texts = Array::from(&answer(called).await?);
         Ok(Offer::from_texts(std::array::from_fn(|at| texts.get(at as u32).as_string().unwrap_or_default())))
     })
+}
+
+/// The SVG of a scenario's text with its `#:player` line.
+///
+/// # Errors
+/// Why there is no such figure, or that the worker cannot be reached.
+pub(crate) async fn figure(text: &str) -> Result<String, String> {
+    Ok(answer(call_with_text("figureOf", text)).await?.as_string().unwrap_or_default())
 }
 
 async fn bytes(called: Result<Promise, JsValue>) -> Result<Vec<u8>, String> {

@@ -11,4 +11,4 @@ mod client;
 mod run_cache;
 mod text;
 
-pub(crate) use client::{check, offer, predict, predict_grid, read};
+pub(crate) use client::{check, figure, offer, predict, predict_grid, read};

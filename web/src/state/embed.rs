@@ -1,11 +1,24 @@
 //! Snippets that embed the run on the page in a document: a frame, an element, Markdown, a block of code.
 
 use ringside_core::Time;
-use ringside_player::{Excerpt, Session};
-use ringside_scene::StageView;
 
 /// The controls with which an embed shows a challenge, and not a moment of a run.
 pub(crate) const CHALLENGE: &str = "challenge";
+
+/// The values of `tune`, each with its label.
+pub(crate) const TUNES: [(&str, &str); 11] = [
+    ("r", "R"),
+    ("w", "W"),
+    ("r,w", "R and W"),
+    ("n", "N"),
+    ("quorum", "sloppy or strict"),
+    ("versions", "conflicts"),
+    ("read_repair", "read repair"),
+    ("vnodes", "virtual nodes"),
+    ("keys", "the keys’ positions"),
+    ("tokens", "the nodes’ positions"),
+    ("down", "which nodes crash"),
+];
 
 /// A run to be embedded.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -125,15 +138,6 @@ pub(crate) struct PlayerLine {
 }
 
 impl PlayerLine {
-    /// The view and the comparison of a session or, with `as_challenge`, only the controls of its unsolved challenge.
-    pub(crate) fn of(session: &Session, as_challenge: bool) -> Self {
-        if as_challenge {
-            return Self { controls: Some(CHALLENGE), ..Self::default() };
-        }
-        let versus = session.comparison().map(|comparison| comparison.versus().to_string());
-        Self { view: Excerpt::view_of(session).map(StageView::name), versus, ..Self::default() }
-    }
-
     /// A scenario's text with this line first.
     pub(crate) fn above(&self, toml: &str) -> String {
         // Settings with a table of datacenters may hold double quotes.

@@ -7,13 +7,11 @@ use crate::components::widgets::saving::save;
 use crate::components::workbench::request::sentence;
 use crate::hooks::{Page, use_page};
 use crate::judges;
-use crate::state::embed::{CHALLENGE, Embedded, PlayerLine, block};
+use crate::state::embed::{CHALLENGE, Embedded, PlayerLine, TUNES, block};
 use crate::state::offer::Offer;
 use crate::state::{Mode, OpenDialog, UiAction, file_name};
 use ringside_player::{Excerpt, Seek, Session};
-use ringside_scene::compare::{Comparison, Pair};
-use ringside_scene::{Selection, StageView, figure};
-use ringside_sim::tuning::{Tune, Tuner};
+use ringside_scene::{Selection, StageView};
 use std::rc::Rc;
 use web_sys::HtmlTextAreaElement;
 use yew::platform::spawn_local;
@@ -24,20 +22,6 @@ const AUTO: &str = "automatic";
 /// The controls of an embed; the first is the default.
 const CONTROLS: [&str; 6] = ["transport", "full", "sliders", "lesson", CHALLENGE, "none"];
 
-/// The values of `tune`, each with its label.
-const TUNES: [(&str, &str); 11] = [
-    ("r", "R"),
-    ("w", "W"),
-    ("r,w", "R and W"),
-    ("n", "N"),
-    ("quorum", "sloppy or strict"),
-    ("versions", "conflicts"),
-    ("read_repair", "read repair"),
-    ("vnodes", "virtual nodes"),
-    ("keys", "the keys’ positions"),
-    ("tokens", "the nodes’ positions"),
-    ("down", "which nodes crash"),
-];
 const NOTHING: &str = "nothing";
 
 /// The header's Embed button. When the header is too narrow, the menu has one instead.
@@ -52,24 +36,27 @@ pub(crate) fn embed_button(page: &Page) -> Html {
 pub(crate) fn Embed() -> Html {
     let page = use_page();
     let source = use_memo((), |()| Source { figure: page.session().figure_of_topic(), page: page.clone() });
-    let view =
-        use_state_eq(|| source.read(|session| Excerpt::view_of(session).map_or(AUTO, StageView::name)));
+    // The view and the controls are `None` until the author chooses, since their defaults depend on the offer and on `tune`.
+    let picked_view = use_state_eq(|| None);
+    let picked_controls = use_state_eq(|| (page.mode() == Mode::Challenge).then_some(CHALLENGE));
     let tune = use_state_eq(|| source.tune());
-    let tunes = use_memo((), |()| source.read(tunes));
-    // `None` until the author chooses, since the default depends on `tune`.
-    let picked = use_state_eq(|| (page.mode() == Mode::Challenge).then_some(CHALLENGE));
-    let takes_tune = !matches!(*picked, Some("lesson" | CHALLENGE));
+    let takes_tune = !matches!(*picked_controls, Some("lesson" | CHALLENGE));
     let tuned = Some(*tune).filter(|tune| takes_tune && *tune != NOTHING);
     let usual = if tuned.is_some() { "none" } else { CONTROLS[0] };
-    let controls = picked.unwrap_or(usual);
+    let controls = picked_controls.unwrap_or(usual);
     let is_challenge = controls == CHALLENGE;
     let offer = use_offer(&source, is_challenge);
+    let ready = offer.as_deref().and_then(|offer| offer.as_ref().ok());
+    let offered_view = ready.map_or_else(|| source.read(Excerpt::view_of), |offer| offer.view);
+    let view = picked_view.unwrap_or_else(|| offered_view.map_or(AUTO, StageView::name));
+    let mut tunes = vec![(NOTHING, NOTHING)];
+    tunes.extend(TUNES.into_iter().filter(|(tune, _)| ready.is_some_and(|offer| offer.takes(tune))));
     let chosen = |of: &'static str, usual: &'static str| (of != usual).then_some(of);
     let line = PlayerLine {
-        view: chosen(*view, AUTO),
+        view: chosen(view, AUTO),
         controls: chosen(controls, usual),
         tune: tuned,
-        ..source.read(|session| PlayerLine::of(session, is_challenge))
+        ..PlayerLine::default()
     };
     let closed = {
         let page = page.clone();
@@ -84,13 +71,13 @@ pub(crate) fn Embed() -> Html {
             html! { <p role="alert">{ format!("The figure cannot be made here: {why}") }</p> },
             Html::default(),
         ],
-        Some(Ok(offer)) => source.read(|session| snippets(session, offer, line)),
+        Some(Ok(offer)) => source.read(|session| snippets(session, offer, &offer.line(line))),
     };
     let about = if is_challenge {
         "Readers get the challenge unsolved, whatever settings you have tried."
     } else if source.figure.is_some() {
         "Readers get the figure on which this topic ends, without your choices."
-    } else if *view == StageView::WHAT_IF.name() {
+    } else if view == StageView::WHAT_IF.name() {
         "Readers see the worst case for these settings, and not what your nodes hold."
     } else if tuned.is_some() {
         "Readers see this moment, and the same story under their own choices."
@@ -102,9 +89,9 @@ pub(crate) fn Embed() -> Html {
             <p class="quiet">{ about }</p>
             { above }
             <div class="embed-choices">
-                { choice("View", views(&page), *view, view.setter().to_callback()) }
-                { choice("Controls", offered(&page.session()), controls, picked.setter().to_callback().reform(Some)) }
-                if takes_tune && tunes.len() > 1 { { choice("Reader changes", (*tunes).clone(), *tune, tune.setter().to_callback()) } }
+                { choice("View", views(&page), view, picked_view.setter().to_callback().reform(Some)) }
+                { choice("Controls", offered(&page.session()), controls, picked_controls.setter().to_callback().reform(Some)) }
+                if takes_tune && tunes.len() > 1 { { choice("Reader changes", tunes, *tune, tune.setter().to_callback()) } }
             </div>
             { below }
         </Dialog>
@@ -112,8 +99,10 @@ pub(crate) fn Embed() -> Html {
 }
 
 /// The parts of the dialog above and below its choices.
-fn snippets(session: &Session, offer: &Offer, line: PlayerLine) -> [Html; 2] {
-    let run = embedded(session, offer, &line);
+fn snippets(session: &Session, offer: &Offer, line: &PlayerLine) -> [Html; 2] {
+    let run = embedded(session, offer, line);
+    // On the page, a link without a moment opens at the beginning of the run.
+    let linked = embedded(session, offer, &PlayerLine { at: Some(offer.at.clone()), ..line.clone() });
     let preview = format!("embed.html{}", run.frame_fragment());
     let above = html! {
         <>
@@ -127,10 +116,10 @@ fn snippets(session: &Session, offer: &Offer, line: PlayerLine) -> [Html; 2] {
             <Snippet name="Frame" about="Where scripts are not allowed." text={run.frame()}/>
             // A figure of the run on the stage could give the solution away.
             if run.controls != Some(CHALLENGE) {
-                <Snippet name="Markdown" about="For a README: the figure, with a link to the live run." text={run.markdown()}/>
-                if run.needs_file() { { figure_file(session, &run) } }
+                <Snippet name="Markdown" about="For a README: the figure, with a link to the live run." text={linked.markdown()}/>
+                if linked.needs_file() { <FigureFile name={linked.file} text={still(session, line).above(&offer.text)}/> }
             }
-            <Snippet name="Code block" about="The scenario itself, in Markdown that loads the script." text={block(&offer.below(line))}/>
+            <Snippet name="Code block" about="The scenario itself, in Markdown that loads the script." text={block(&line.above(&offer.text))}/>
         </>
     };
     [above, below]
@@ -161,7 +150,7 @@ fn embedded(session: &Session, offer: &Offer, line: &PlayerLine) -> Embedded {
     let here = web_sys::window().and_then(|window| window.location().href().ok()).unwrap_or_default();
     Embedded {
         base: Embedded::base(&here),
-        fragment: offer.fragment.clone(),
+        fragment: offer.fragment_for(line),
         file: format!("{}.svg", file_name::picture(session.name(), &offer.title, session.time())),
         title: if offer.title.is_empty() { "Ringside".to_owned() } else { offer.title.clone() },
         view: line.view,
@@ -190,24 +179,46 @@ fn use_offer(source: &Rc<Source>, as_challenge: bool) -> Option<Rc<Result<Offer,
     (*offer).clone().filter(|(of_challenge, _)| *of_challenge == as_challenge).map(|(_, offer)| offer)
 }
 
-/// The button that saves the figure of this view, or the reason why there is none. `both` uses the scene's best view.
-fn figure_file(session: &Session, run: &Embedded) -> Html {
-    // Draw the figure as the embedded player will: with the page's key, but without its selection.
-    let key = session.scene(&Selection::default(), |scene| scene.view().key().cloned());
-    let selection = &Selection { key, ..Selection::default() };
-    let shown = run.view.and_then(StageView::named).or_else(|| session.pair(|pair| pair.best_view()));
-    let shown = shown.unwrap_or_else(|| session.scene(selection, |scene| scene.best_view()));
-    let alone = || session.view(selection, |view| figure::of_view(view, shown, &run.title));
-    let drawn = session.pair(|pair| figure::of_pair(pair, shown, Pair::SIZE, None)).map_or_else(alone, Ok);
-    let (figure, name) = match drawn {
-        Ok(figure) => (figure, run.file.clone()),
-        Err(why) => return html! { <p class="embed-file">{ sentence(&why) }</p> },
+/// The options of the saved figure. At a given moment a player follows the story, whereas a figure without a view has the ring.
+fn still(session: &Session, line: &PlayerLine) -> PlayerLine {
+    let follows = line.at.is_some() && line.tune.is_none() && line.controls != Some("sliders");
+    let of_story = || {
+        let compared = session.pair(|pair| pair.best_view());
+        compared.unwrap_or_else(|| session.scene(&Selection::default(), |scene| scene.best_view())).name()
     };
-    let onclick = Callback::from(move |_: MouseEvent| save(&figure, "image/svg+xml", &name));
+    PlayerLine { view: line.view.or_else(|| follows.then(of_story)), ..line.clone() }
+}
+
+#[derive(Properties, PartialEq)]
+struct FigureFileProps {
+    /// The name of the file.
+    name: String,
+    /// The scenario to draw, with its `#:player` line.
+    text: String,
+}
+
+/// The button that saves the figure of a text, or the reason why there is none.
+#[function_component]
+fn FigureFile(FigureFileProps { name, text }: &FigureFileProps) -> Html {
+    let drawn = use_state_eq(|| None);
+    let set = drawn.setter();
+    use_effect_with(text.clone(), move |text| {
+        let text = text.clone();
+        spawn_local(async move { set.set(Some((judges::figure(&text).await, text))) });
+    });
+    let onclick = match drawn.as_ref().filter(|(_, of)| of == text) {
+        Some((Err(why), _)) => return html! { <p class="embed-file">{ sentence(why) }</p> },
+        Some((Ok(figure), _)) => {
+            let figure = figure.clone();
+            let name = name.clone();
+            Some(Callback::from(move |_: MouseEvent| save(&figure, "image/svg+xml", &name)))
+        }
+        None => None,
+    };
     html! {
         <p class="embed-file">
             <span>{ "The Markdown needs this figure beside your document." }</span>
-            <button type="button" {onclick}>{ format!("Save {}", run.file) }</button>
+            <button type="button" disabled={onclick.is_none()} {onclick}>{ format!("Save {name}") }</button>
         </p>
     }
 }
@@ -226,17 +237,6 @@ fn choice(
     });
     let value = value.to_owned();
     html! { <label class="setting"><span aria-hidden="true">{ name }</span><List {name} {options} {value} {choose}/></label> }
-}
-
-/// The values of `tune` that work with the run.
-fn tunes(session: &Session) -> Vec<(&'static str, &'static str)> {
-    let tuner = Tuner::new(session.recording().clone()).ok();
-    let versus = session.comparison().map(Comparison::versus);
-    let works = |(list, _): &(&str, &str)| {
-        let knobs = tuner.as_ref().zip(Tune::parse(list).ok());
-        knobs.is_some_and(|(tuner, tune)| tune.knobs().all(|knob| tuner.check(knob, versus).is_ok()))
-    };
-    [(NOTHING, NOTHING)].into_iter().chain(TUNES.into_iter().filter(works)).collect()
 }
 
 #[derive(Properties, PartialEq)]
