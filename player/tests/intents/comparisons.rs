@@ -9,7 +9,8 @@ use proptest::collection::vec;
 use proptest::prelude::*;
 use proptest::sample::select;
 use ringside_player::Quorum::{R, W};
-use ringside_player::{Seek, Session};
+use ringside_player::{Action, Seek, Session};
+use ringside_sim::import::{Import, has_assumed_tokens};
 
 fn after_opening(moves: &[Move]) -> Session {
     from_first_picture(&[&[Go(Seek::Next); 9], moves].concat())
@@ -53,10 +54,10 @@ fn a_cassandra_cluster_is_compared_at_another_level() {
     let two = "datacenters = { east = ['A', 'B', 'C'], west = ['D', 'E', 'F'] }, n = { east = 3, west = 3 }, \
         r = 'local-quorum', w = 'local-quorum'";
     for (cluster, moves, wanted) in [
-        ("nodes = 9, r = 'one', w = 'one'", &[Put("tea")][..], "r=quorum w=quorum"),
+        ("nodes = 9, r = 'one', w = 'one'", &[Put("tea")][..], "w=quorum"),
         ("nodes = 9, r = 'quorum', w = 'quorum'", &[Put("tea"), Get], "r=one w=one"),
-        ("nodes = 3, r = 'quorum', w = 'quorum'", &[Crash(2), Put("tea")], "r=all w=all"),
-        (two, &[Put("tea")], "r=quorum w=quorum"),
+        ("nodes = 3, r = 'quorum', w = 'quorum'", &[Crash(2), Put("tea")], "w=all"),
+        (two, &[Put("tea")], "w=quorum"),
     ] {
         let text = format!("ringside = 2\ncluster = {{ preset = 'cassandra', {cluster} }}");
         let mut start = bookmark("", &text);
@@ -65,5 +66,17 @@ fn a_cassandra_cluster_is_compared_at_another_level() {
         moves.iter().chain(&[Compare]).for_each(|next| visitor.make(next).expect("the rules hold"));
         assert_eq!(versus(&visitor.session), wanted, "{cluster}");
         assert!(!caption(&visitor.session).starts_with("No difference"), "{}", caption(&visitor.session));
+    }
+}
+
+#[test]
+fn the_right_side_does_not_pass_off_made_up_tokens_as_real_ones() {
+    let import = Import::read(include_bytes!("../../../docs/nodetool-status.txt"), None).unwrap();
+    let mut session = Session::open(import.file, Vec::new());
+    for versus in ["w=one", "versions=dotted"] {
+        session.handle(Action::Compare(Some(versus.to_owned()))).unwrap();
+        let sides =
+            session.pair(|pair| pair.scenes().map(|it| has_assumed_tokens(it.view().recording.scenario())));
+        assert_eq!(sides, Some([true; 2]), "{versus}");
     }
 }

@@ -52,9 +52,12 @@ fn levels(run: &Recording, extent: &Extent) -> Vec<Versus> {
     let is_quorum =
         |level| level == Level::Quorum || level == Level::LocalQuorum && run.setup().centres.len() < 2;
     let has_quorums = is_quorum(config.reads()) && is_quorum(config.writes());
+    let has_only =
+        |writes: bool| requests(run, extent).map(|op| op.kind.is_write() == writes).min() == Some(true);
     let at = |level| {
-        let change =
-            ConfigChange { read_level: Some(level), write_level: Some(level), ..ConfigChange::default() };
+        let read_level = Some(level).filter(|_| !has_only(true));
+        let write_level = Some(level).filter(|_| !has_only(false));
+        let change = ConfigChange { read_level, write_level, ..ConfigChange::default() };
         Versus::of(&change, run.setup(), config)
     };
     [Level::Quorum, Level::One, Level::All].into_iter().skip(has_quorums.into()).map(at).collect()

@@ -231,10 +231,11 @@ impl Twin {
     fn restarted(original: &Recording, file: &ScenarioFile, versus: &Versus, max_events: u64) -> Self {
         let setup = versus.restarts_from().unwrap_or(original.setup());
         let setup = Setup { config: versus.change().apply(&setup.config), ..setup.clone() };
-        let (title, expectations) =
-            (original.scenario().title.clone(), original.scenario().expectations.clone());
+        // `about` says what an import has assumed, which holds for this run too.
+        let Scenario { title, about, expectations, .. } = original.scenario().clone();
         let file = versus.ring().map_or_else(|| file.clone(), |ring| file.with_ring_options(ring.clone()));
-        let stepless = file.with_scenario(Scenario { title, setup, expectations, ..Scenario::default() });
+        let stepless =
+            file.with_scenario(Scenario { title, about, setup, expectations, ..Scenario::default() });
         Self::opened(original, stepless.with_look(file.look().clone()), max_events)
     }
 
