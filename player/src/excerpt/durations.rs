@@ -31,9 +31,11 @@ pub(super) fn excerpt(page: &Session, picture: &Picture) -> Option<Excerpt> {
     let mut requests = player.recording().trace().requests().iter();
     excerpt.at = requests.rfind(|own| own.kind.is_write() == op.kind.is_write())?.end.as_ref()?.at;
     excerpt.remarks.retain(|remark| matches!(remark, Remark::IncludesOpening | Remark::HasExactTimes));
+    let is_retold = page.is_preloaded() && excerpt.remarks.is_empty();
+    excerpt.remarks.extend(is_retold.then_some(Remark::HasOtherDurations));
     let bookmark = &mut excerpt.bookmark;
-    // Only the link of an exact run has manual actions, and it has the page's times.
-    let answered = if bookmark.link.acts.is_empty() { excerpt.at } else { op.end.as_ref()?.at };
+    // The link of an exact run has the page's times, and its text may be some microseconds later.
+    let answered = if is_retold { excerpt.at } else { op.end.as_ref()?.at };
     bookmark.link.place = Some(Place::Moment(answered));
     bookmark.phase = None;
     bookmark.looks_up = false;

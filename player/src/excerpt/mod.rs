@@ -54,6 +54,8 @@ pub enum Remark {
     TextLacksKey,
     /// The text has another picture for another reason, such as a second event in the same microsecond.
     TextDiffers,
+    /// The figure compares two durations of a retold story, whose messages have other delays than on the page.
+    HasOtherDurations,
 }
 
 impl Remark {
@@ -68,6 +70,9 @@ impl Remark {
                 "A code block cannot name a step within a request, and shows the nearest moment."
             }
             Self::TextLacksKey => "A code block cannot look up a key, and shows that of the last request.",
+            Self::HasOtherDurations => {
+                "The figure repeats your steps with other random delays, so its durations are not those of the page."
+            }
             Self::TextDiffers => {
                 "A code block cannot name exactly this picture, and shows the nearest moment."
             }

@@ -285,7 +285,8 @@ fn two_durations_become_a_comparison() {
         assert!(caption(&page).contains(" instead of "), "{}", caption(&page));
         let excerpt = Excerpt::of(&page);
         assert_eq!(excerpt.bookmark.versus.as_deref(), Some(versus), "{moves:?}");
-        assert_ne!(excerpt.bookmark.view, Some(StageView::WHAT_IF));
+        assert_eq!(excerpt.bookmark.view, Some(StageView::SEQUENCE));
+        assert_eq!(excerpt.remarks, [Remark::HasOtherDurations], "{moves:?}");
         assert!(!excerpt.text.contains("set ="), "{}", excerpt.text);
         let kind = if versus.starts_with('r') { "get" } else { "put" };
         for player in [player_of_block(&excerpt), player_of_link(&excerpt)] {
