@@ -1,4 +1,4 @@
-//! The controls below the picture. Their row is always reserved, so they neither cover the picture nor move it.
+//! The controls below the picture. Their row is always reserved, so they never cover the picture, and move it only if they wrap.
 
 use super::availability::Survival;
 use super::legend::Legend;

@@ -45,7 +45,7 @@ fn acts(page: &Page, snapshot: &Snapshot, node: Option<&NodeSnapshot>) -> Html {
         let more = more(snapshot, node);
         html! {
             <>
-                <span class="acts-of">{ format!("Node {}, {}", node.name, page.with_view(|view| view.condition(node.id))) }</span>
+                <span class="acts-of">{ page.with_view(|view| format!("Node {}, {}", view.recording.labels().get(node.id), view.condition(node.id))) }</span>
                 { for deeds(node.state).iter().map(|(verb, act)| button((verb, act(node.id)))) }
                 if !more.is_empty() {
                     <Popover class="more" title="More" closes_on_press=true>
