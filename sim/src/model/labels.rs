@@ -12,9 +12,11 @@ const SHORT: usize = 7;
 /// The length of the shortest beginning of a name that may serve as its label: `fra` for `frankfurt`.
 const FEWEST_LETTERS: usize = 3;
 const SEPARATORS: [char; 6] = ['.', ':', '-', '_', '/', ' '];
+/// The letters that look like 1 or 0 in common fonts.
+const LIKE_DIGITS: [char; 4] = ['l', 'I', 'o', 'O'];
 
-/// A distinct label for each node of a cluster: the part of its name that distinguishes it from the others. A label is never a bare
-/// number, unless that is the name.
+/// A distinct label for each node of a cluster: the part of its name that distinguishes it from the others. A label never reads
+/// as a number, unless it is the name.
 #[derive(Clone, Debug)]
 pub struct Labels {
     labels: Vec<String>,
@@ -99,21 +101,35 @@ impl Labels {
     }
 }
 
-/// Prefixes a label that would read as a number with the first letter of the name, the dot of an IP address, or `#`. In a
-/// picture, a bare number could be mistaken for a counter or the number of a replica.
+/// Prefixes a label that would read as a number with the beginning of the name, the dot of an IP address, or `#`. In a picture, a
+/// bare number could be mistaken for a counter or the number of a replica. The beginning reaches to the first letter that looks like
+/// no digit: `c01` for `cass-01`, but `la01` for `larder-01`.
 fn unlike_a_number(label: String, name: &str) -> String {
-    let is_number = label.starts_with(|letter: char| letter.is_ascii_digit())
-        && label.chars().all(|letter| letter.is_ascii_digit() || letter == '.');
-    if !is_number || label == name {
+    if !reads_as_number(&label) || label == name {
         return label;
     }
-    let other = if name.contains('.') { '.' } else { '#' };
-    format!("{}{label}", name.chars().next().filter(|first| first.is_alphabetic()).unwrap_or(other))
+    let rest = name.trim_start_matches(LIKE_DIGITS);
+    let like_digits = &name[..name.len() - rest.len()];
+    let Some(letter) = rest.chars().next().filter(|letter| letter.is_alphabetic()) else {
+        return format!("{}{label}", if name.contains('.') { '.' } else { '#' });
+    };
+    // An abbreviation already begins with the name's first letter.
+    let number = label.strip_prefix(like_digits.get(..1).unwrap_or_default()).unwrap_or(&label);
+    format!("{like_digits}{letter}{number}")
+}
+
+/// Whether a label looks like a number, as `1.101` and `l01` do. The end of an address, such as `.11`, does not.
+fn reads_as_number(label: &str) -> bool {
+    label.contains(|letter: char| letter.is_ascii_digit())
+        && !label.starts_with('.')
+        && label
+            .chars()
+            .all(|letter| letter.is_ascii_digit() || letter == '.' || LIKE_DIGITS.contains(&letter))
 }
 
 /// At most two characters for each label, by the first rule that keeps all labels distinct: the first and last character (if the
 /// last is a digit or follows a separator), the first two, or the last two. Empty if no rule does.
-/// Initials never cut a number, since `13` for `123` would read as another node.
+/// Initials never read as another number, as `13` would for `123`, and `l1` for `lima-1`.
 fn initials(labels: &[String]) -> Vec<String> {
     let letters: Vec<Vec<char>> =
         labels.iter().map(|label| label.trim_matches(SEPARATORS).chars().collect()).collect();
@@ -134,7 +150,10 @@ fn initials(labels: &[String]) -> Vec<String> {
     let of_all = |choice: Choice| letters.iter().map(|label| String::from_iter(choice(label))).collect();
     let are_clear = |all: &Vec<String>| {
         distinct(all.iter()) == all.len()
-            && all.iter().zip(labels).all(|(initials, label)| keeps_numbers(initials, label))
+            && all.iter().zip(labels).all(|(initials, label)| {
+                let is_misread = reads_as_number(initials) && initials.contains(LIKE_DIGITS);
+                keeps_numbers(initials, label) && (initials == label || !is_misread)
+            })
     };
     choices.into_iter().map(of_all).find(are_clear).unwrap_or_default()
 }
@@ -236,6 +255,10 @@ mod tests {
             ("eastcassandra1 eastcassandra2 westcassandra1", "e1 e2 w1"),
             ("frankfurt-1 frankfurt-2 virginia-1", "f1 f2 v1"),
             ("cassandra101 cassandra102 cassandra201", "c101 c102 c201"),
+            ("larder-01 larder-02", "la01 la02"),
+            ("london-1 london-2 virginia-1", "lon1 lon2 v1"),
+            ("database-l1 database-r1", "dl1 r1"),
+            ("io-node-1 Io-node-2", "i1 #2"),
         ] {
             let names: Vec<String> = names.split(' ').map(str::to_owned).collect();
             assert_eq!(Labels::of(&names).labels.join(" "), labels);
@@ -244,12 +267,14 @@ mod tests {
 
     proptest::proptest! {
         #[test]
-        fn labels_are_distinct_and_neither_cut_nor_numbers(names in proptest::collection::btree_set("(node-0)?[aé1.:-]{1,12}", 1..12)) {
+        fn labels_are_distinct_and_neither_cut_nor_numbers(names in proptest::collection::btree_set("(node-0)?[aélO1.:-]{1,12}", 1..12)) {
             let names: Vec<String> = names.into_iter().collect();
             let labels = Labels::of(&names).labels;
             assert_eq!(distinct(labels.iter().filter(|label| !label.is_empty())), names.len());
             for (label, name) in labels.iter().zip(&names).filter(|(label, name)| label != name) {
                 assert!(!label.contains('…') && label.parse::<u64>().is_err(), "{label} for {name}");
+                let is_misread = label.contains('1') && label.replace(['l', 'O'], "0").parse::<u64>().is_ok();
+                assert!(!is_misread, "{label} for {name}");
             }
         }
     }
@@ -268,5 +293,6 @@ mod tests {
         assert_eq!(of(&["cass-1", "cass-12"]), ["1", "12"]);
         assert_eq!(of(&["cass-11", "cass-12"]), ["11", "12"]);
         assert_eq!(of(&["node-01", "node-02"]), ["n1", "n2"]);
+        assert_eq!(of(&["lima-1", "lima-2"]), ["1", "2"]);
     }
 }
