@@ -40,7 +40,7 @@ fn an_event_and_an_answer_say_why_in_place() {
     let tab = visit.tab("Request");
     tab.get("button", "Why?").click();
     let list = tab.get("list", "Why this answer");
-    list.wait_text("The put of oat milk, a newer write");
+    list.wait_text("The put of “oat milk”, a newer write");
     let told =
         sentences(name, read, |view| why::answer(view, view.trace().op_named("r1").expect("it is there")));
     for said in told {

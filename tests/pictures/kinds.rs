@@ -119,8 +119,8 @@ fn a_comparison_compares_whole_answers_and_names_only_causes_that_it_shows() {
         "versus='w=1'",
         &file,
         &[
-            "42: eggs; with W = 1",
-            "42: milk, which is stale",
+            "42: eggs”; with W = 1",
+            "42: milk”, which is stale",
             "began 10 ms earlier, since the put ended sooner",
         ],
     );

@@ -68,6 +68,7 @@ mod unchecked;
 mod verdicts;
 mod waits;
 mod whole;
+mod words;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;

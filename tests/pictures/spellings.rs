@@ -1,4 +1,4 @@
-//! Long names and values in narrow figures: each has one spelling, and a get's replies show who counted.
+//! Long names and values in narrow figures: a short form keeps what differs, and a get's replies show who counted.
 
 use std::collections::BTreeSet;
 
@@ -10,7 +10,7 @@ const RING: &str = "ringside = 2\nring.keys.session = 2
     ring.tokens = { sess-euw1-a = 10, sess-euw1-b = 30, sess-use1-a = 50, sess-euw1-c = 70, sess-use1-b = 90 }";
 
 #[test]
-fn a_shortened_value_has_one_spelling_with_the_word_that_differs() {
+fn a_shortened_value_has_one_spelling_at_the_nodes_with_the_word_that_differs() {
     let mut shortened = 0;
     for (pattern, old, new) in [
         ("user=alice;role=*", "viewer", "admin"),
@@ -30,7 +30,7 @@ fn a_shortened_value_has_one_spelling_with_the_word_that_differs() {
             for (value, word) in [(&before, old), (&after, new)] {
                 let cuts: BTreeSet<&str> =
                     texts.split(' ').filter(|it| it.contains('…') && shows(it, value)).collect();
-                assert!(cuts.len() <= 1 && cuts.iter().all(|cut| cut.trim_matches('…') == word), "{texts}");
+                assert!(cuts.len() <= 1 && cuts.iter().all(|cut| cut.contains(word)), "{texts}");
                 shortened += cuts.len();
             }
             assert_has(&texts, &["! euw1-a sess-euw1-a", "! use1-b sess-use1-b"]);

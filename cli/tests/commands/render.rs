@@ -125,7 +125,8 @@ fn every_figure_has_the_attributes_that_a_player_reads() {
 #[test]
 fn versus_draws_both_sides_at_the_moment_that_they_differ() {
     let svg = text(&render(&["--versus", "r=2 w=2"]).stdout);
-    for part in ["R = 1 and W = 1<", "Stale read<", "R = 2 and W = 2<", "Fresh read<", "it returns oat milk."]
+    for part in
+        ["R = 1 and W = 1<", "Stale read<", "R = 2 and W = 2<", "Fresh read<", "it returns “oat milk”."]
     {
         assert!(svg.contains(part), "{part}: {svg}");
     }

@@ -29,7 +29,7 @@ const FIGURES: [(&str, &[&str], &[&str]); 20] = [
     ("vnodes", &["A", "D"], &["nothing"]),
     ("gossip", &["D", "F"], &["none yet"]),
     ("hint", &["cart at 2", "tea", "hint for C"], &[]),
-    ("merkle", &["k1", "k2", "k3", "k4", "k5", "k6", "k7", "k8", "b", "was a"], &[]),
+    ("merkle", &["k1", "k2", "k3", "k4", "k5", "k6", "k7", "k8", "b", "was “a”"], &[]),
     (
         "read-repair",
         &["Alice", "Bob", "down", "eggs", "milk", "read repair"],

@@ -9,6 +9,7 @@ mod loss;
 pub mod markdown;
 pub mod narrate;
 pub mod next;
+pub(crate) mod prose;
 mod recovery;
 pub(crate) mod settings;
 pub(crate) mod shorten;

@@ -1,31 +1,33 @@
 //! Shortens long values so that different values still look different. Widths are in cells, as `text::cells` counts them.
 
-use super::text::{LONGEST, cells};
+use super::text::cells;
 use ringside_sim::Trace;
 use ringside_sim::trace::OpKind;
 use std::ops::Range;
 
 /// A shortened value must stay distinct from the values of this many of the run's latest requests.
 const RIVALS: usize = 64;
-/// The width of a short form that fits beside a node, and the most that one may have if none of that width is distinct.
-const USUAL_FORM: usize = 8;
-const WIDEST_FORM: usize = 14;
-/// A shorter beginning or end of a value, such as `a` or `42`, would say too little.
+/// A shorter beginning of a value, such as `a` or `42`, would say too little.
 const LEAST_KEPT: usize = 3;
-/// A value with more words is a text, which is cut between any two letters.
-const MOST_WORDS: usize = 32;
+/// Directly before a word, these belong to it: `-250`, `+$9`, `.5`, `!paid`.
+const SIGNS: [char; 5] = ['-', '+', '$', '.', '!'];
 
-/// Shortens a value to one line of at most `most` cells. Below the width of a sentence's value, that is its [`short_form`]
-/// wherever it fits, since two spellings in a picture would look like two values.
+/// Shortens a value to one line of at most `most` cells. It keeps the first word in which the value differs from the run's other
+/// recent values, and then as many words as fit: `…not paid`.
 pub(crate) fn value(trace: &Trace, value: &str, most: usize) -> String {
-    let is_cut = most < LONGEST && head(value, most) != value;
-    let form = is_cut.then(|| short_form(trace, value)).flatten().filter(|form| cells(form) <= most);
+    let is_cut = head(value, most) != value;
+    let form = is_cut.then(|| Wording::new(rivals(trace, value), value)?.within(most)).flatten();
     form.unwrap_or_else(|| among(recent(trace), value, most)).replace(char::is_control, " ")
 }
 
-/// The fewest whole words that tell a value from the run's other recent values, such as `…admin`. `None` if no few words do.
-pub(crate) fn short_form(trace: &Trace, value: &str) -> Option<String> {
-    at_separators(&recent(trace).filter(|other| *other != value).collect::<Vec<_>>(), value)
+/// The fewest cells, up to `most`, in which whole words tell a value from the run's other recent values. `None` if they need more.
+pub(crate) fn fewest_cells(trace: &Trace, value: &str, most: usize) -> Option<usize> {
+    let wording = Wording::new(rivals(trace, value), value)?;
+    (1..=most).find(|cells| wording.whole_words(*cells).is_some())
+}
+
+fn rivals<'a>(trace: &'a Trace, value: &str) -> Vec<&'a str> {
+    recent(trace).filter(|other| *other != value).collect()
 }
 
 fn recent(trace: &Trace) -> impl Iterator<Item = &str> + Clone {
@@ -33,35 +35,88 @@ fn recent(trace: &Trace) -> impl Iterator<Item = &str> + Clone {
     latest.filter_map(|op| if let OpKind::Put(value) = &op.kind { Some(value.as_str()) } else { None })
 }
 
-/// Prefers the beginning of `text` to its end. Its middle serves only where a rival begins with the same word.
-fn at_separators(rivals: &[&str], text: &str) -> Option<String> {
-    let words = Some(words(text)).filter(|words| (2..=MOST_WORDS).contains(&words.len()))?;
-    let last = words.len() - 1;
-    let heads = words[..last].iter().map(|word| 0..word.end);
-    let tails = words[1..].iter().rev().map(|word| word.start..text.len());
-    let has_common_start = rivals.iter().any(|other| other.starts_with(&text[..words[0].end]));
-    let inner = if has_common_start { &words[1..last] } else { &[] };
-    let middles =
-        (1..=3).flat_map(|count| inner.windows(count)).map(|run| run[0].start..run[run.len() - 1].end);
-    let parts = heads.chain(tails).chain(middles);
-    let form = |part: Range<usize>, most: usize| {
+/// A value of several words, and the values from which its short forms must differ.
+struct Wording<'a> {
+    text: &'a str,
+    rivals: Vec<&'a str>,
+    words: Vec<Range<usize>>,
+    /// The index of the first word that differs from the rival with the longest common beginning.
+    differing: usize,
+}
+
+impl<'a> Wording<'a> {
+    /// `None` for a text of one word.
+    fn new(rivals: Vec<&'a str>, text: &'a str) -> Option<Self> {
+        let own = Some(words(text)).filter(|own| own.len() > 1)?;
+        let closest =
+            rivals.iter().fold(
+                "",
+                |closest, other| {
+                    if shared(text, other) > shared(text, closest) { other } else { closest }
+                },
+            );
+        let pairs = own.iter().zip(words(closest));
+        let equal = pairs.take_while(|(own, other)| text[..own.end] == closest[..other.end]).count();
+        Some(Self { text, rivals, differing: equal.min(own.len() - 1), words: own })
+    }
+
+    /// Whole words if they fit, or else the beginning of the differing word, which has its sign.
+    fn within(&self, most: usize) -> Option<String> {
+        self.whole_words(most).or_else(|| {
+            let start = self.words[self.differing].start;
+            let part = start..start + head(&self.text[start..], most.saturating_sub(cells("……"))).len();
+            (self.differing > 0 && self.is_distinct(part.clone())).then(|| self.form(part))
+        })
+    }
+
+    /// The differing word and as many following words as fit. Earlier words are added if a rival could be meant without them, and
+    /// in the room that is left.
+    fn whole_words(&self, most: usize) -> Option<String> {
+        let fits = |first: usize, last: usize| cells(&self.form(self.part(first, last))) <= most;
+        let firsts = (0..=self.differing).rev().take_while(|first| fits(*first, self.differing));
+        for mut first in firsts {
+            let last = (self.differing..self.words.len()).take_while(|last| fits(first, *last)).last()?;
+            if self.is_distinct(self.part(first, last)) {
+                while first > 0 && fits(first - 1, last) {
+                    first -= 1;
+                }
+                return Some(self.form(self.part(first, last)));
+            }
+        }
+        None
+    }
+
+    /// The bytes from one word to another. The outermost words include the punctuation around the text.
+    fn part(&self, first: usize, last: usize) -> Range<usize> {
+        let start = if first == 0 { 0 } else { self.words[first].start };
+        let end = if last + 1 == self.words.len() { self.text.len() } else { self.words[last].end };
+        start..end
+    }
+
+    /// A part of the text, with an ellipsis for each end that it lacks.
+    fn form(&self, part: Range<usize>) -> String {
         let before = if part.start > 0 { "…" } else { "" };
-        let after = if part.end < text.len() { "…" } else { "" };
-        let kept = &text[part];
-        let could_be = |other: &&str| match (before, after) {
-            ("", _) => other.starts_with(kept),
-            (_, "") => other.ends_with(kept),
-            _ => other.contains(kept),
+        let after = if part.end < self.text.len() { "…" } else { "" };
+        format!("{before}{}{after}", &self.text[part])
+    }
+
+    /// Whether the [form](Self::form) of a part says something, and could be that of no rival.
+    fn is_distinct(&self, part: Range<usize>) -> bool {
+        let is_beginning = part.start == 0;
+        let is_end = part.end == self.text.len();
+        let kept = &self.text[part];
+        let could_be = |other: &&str| match (is_beginning, is_end) {
+            (true, _) => other.starts_with(kept),
+            (false, true) => other.ends_with(kept),
+            (false, false) => other.contains(kept),
         };
-        let least = if before == after { 1 } else { LEAST_KEPT };
-        let fits = (least..=most - cells(before) - cells(after)).contains(&cells(kept));
-        (fits && !kept.contains('…') && !rivals.iter().any(could_be))
-            .then(|| format!("{before}{kept}{after}"))
-    };
-    [USUAL_FORM, WIDEST_FORM].into_iter().find_map(|most| parts.clone().find_map(|part| form(part, most)))
+        let least = if is_beginning { LEAST_KEPT } else { 1 };
+        cells(kept) >= least && !kept.contains('…') && !self.rivals.iter().any(could_be)
+    }
 }
 
 /// The byte ranges of the words, between which stand spaces and ASCII punctuation. A number such as `1,200.50` or `18:30` is one word.
+/// A word includes its [sign](SIGNS), but the hyphen of `db-1` is none.
 fn words(text: &str) -> Vec<Range<usize>> {
     let is_digit =
         |at: Option<usize>| at.and_then(|at| text.as_bytes().get(at)).is_some_and(u8::is_ascii_digit);
@@ -72,10 +127,19 @@ fn words(text: &str) -> Vec<Range<usize>> {
         match words.last_mut() {
             _ if letter.is_whitespace() || letter.is_ascii_punctuation() && !is_in_number => {}
             Some(word) if word.end == at => word.end = end,
-            Some(_) | None => words.push(at..end),
+            previous => {
+                let signed = text[..at].trim_end_matches(SIGNS).len();
+                let is_joined = previous.is_some_and(|word| word.end == signed);
+                words.push(if is_joined { at..end } else { signed..end });
+            }
         }
     }
     words
+}
+
+/// The number of characters with which two texts both begin.
+fn shared(one: &str, other: &str) -> usize {
+    one.chars().zip(other.chars()).take_while(|(one, other)| one == other).count()
 }
 
 /// Shortens `text` to `most` cells, keeping it distinct from the other texts in `all`. It tries the beginning, both ends and the
@@ -102,9 +166,7 @@ pub(crate) fn among<'a>(all: impl Iterator<Item = &'a str> + Clone, text: &str, 
             format!("{head}…{tail}")
         };
     }
-    let shared =
-        |other: &str| text.chars().zip(other.chars()).take_while(|(one, other)| one == other).count();
-    let skipped = rivals.map(shared).max().unwrap_or(0).saturating_sub(kept / 3);
+    let skipped = rivals.map(|other| shared(text, other)).max().unwrap_or(0).saturating_sub(kept / 3);
     let rest = text.char_indices().nth(skipped).map_or("", |(at, _)| &text[at..]);
     if skipped == 0 {
         format!("{}…", head(text, kept))
@@ -139,22 +201,52 @@ mod tests {
         all.map(|text| among(all.into_iter(), text, most))
     }
 
+    fn short(value: &str, rivals: &[&str], most: usize) -> Option<String> {
+        Wording::new(rivals.to_vec(), value)?.within(most)
+    }
+
     #[test]
     fn a_short_form_is_cut_at_a_separator_and_has_what_differs() {
-        for (value, rival, form) in [
-            ("user=alice;role=admin", "user=alice;role=viewer", Some("…admin")),
-            ("ada@example.org", "bob@example.org", Some("ada…")),
-            ("status = away since noon", "status = busy since noon", Some("…away…")),
-            ("milk, bread", "milk", Some("…bread")),
-            ("milk, eggs, bread", "milk, bread", Some("…eggs…")),
-            ("total 1,200.50", "total 1,300.50", Some("…1,200.50")),
-            ("größe: übergroß", "größe: klein", Some("…übergroß")),
-            ("Hauptstrasse 12, Berlin", "Hauptstrasse 98, Berlin", Some("…12…")),
-            ("550e8400-e29b-41d4-a716-446655440000", "tea", Some("550e8400…")),
-            ("withdrawn", "assigned", None),
+        for (value, rival, most, form) in [
+            ("user=alice;role=admin", "user=alice;role=viewer", 8, Some("…admin")),
+            ("ada@example.org", "bob@example.org", 8, Some("ada…")),
+            ("status = away since noon", "status = busy since noon", 8, Some("…away…")),
+            ("milk, bread", "milk", 8, Some("…bread")),
+            ("milk, eggs, bread", "milk, bread", 8, Some("…eggs…")),
+            ("total 1,200.50", "total 1,300.50", 12, Some("…1,200.50")),
+            ("größe: übergroß", "größe: klein", 12, Some("…übergroß")),
+            ("Hauptstrasse 12, Berlin", "Hauptstrasse 98, Berlin", 8, Some("…12…")),
+            ("550e8400-e29b-41d4-a716-446655440000", "tea", 12, Some("550e8400…")),
+            ("withdrawn", "assigned", 8, None),
         ] {
-            assert_eq!(at_separators(&[rival], value).as_deref(), form);
+            assert_eq!(short(value, &[rival], most).as_deref(), form);
         }
+    }
+
+    #[test]
+    fn a_short_form_keeps_the_sign_of_its_word() {
+        for (value, rival, most, form) in [
+            ("account balance: -250", "account balance: 500", 8, "…-250"),
+            ("account balance: -250", "account balance: 250", 8, "…-250"),
+            ("account balance: -250", "account balance: 500", 4, "…-2…"),
+            ("account balance=-$.50", "account balance=$.50", 8, "…-$.50"),
+            ("served by cassandra-12", "served by cassandra-7", 8, "…12"),
+        ] {
+            assert_eq!(short(value, &[rival], most).as_deref(), Some(form));
+        }
+    }
+
+    #[test]
+    fn a_short_form_grows_by_the_following_words_and_then_by_the_earlier_ones() {
+        let forms = [5, 8, 9, 12].map(|most| short("order 17 is not paid", &["order 17 is shipped"], most));
+        assert_eq!(forms.map(Option::unwrap), ["…not…", "…is not…", "…not paid", "…is not paid"]);
+    }
+
+    #[test]
+    fn a_short_form_has_an_earlier_word_if_a_rival_could_be_meant_without_it() {
+        let rivals = ["order 17 is not paid", "order 17 is shipped"];
+        assert_eq!(short("order 17 is paid", &rivals, 8).as_deref(), Some("…is paid"));
+        assert_eq!(short("order 17 is paid", &rivals, 5), None);
     }
 
     #[test]

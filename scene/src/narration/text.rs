@@ -1,5 +1,6 @@
 //! Text formatting that several views share: names of versions, lists and values.
 
+use super::{prose, shorten};
 use crate::View;
 use crate::facts::client::Client;
 use crate::facts::levels::Levels;
@@ -48,8 +49,8 @@ pub fn content(content: &Content) -> &str {
     }
 }
 
-/// Formats a key or value for use inside a sentence. It is quoted if it is empty, begins or ends with white space, or could be
-/// mistaken for a list.
+/// Formats a key for use inside a sentence, or a value after `=`. It is quoted if it is empty, begins or ends with white space, or
+/// could be mistaken for a list.
 #[must_use]
 pub fn typed(text: &str) -> String {
     if text.contains(',') || text.contains(" and ") { format!("“{text}”") } else { visible(text) }
@@ -99,7 +100,7 @@ pub fn values(view: &View<'_>, siblings: &Siblings) -> String {
     }
     let named = siblings.versions().iter().map(|version| {
         let content = match &version.content {
-            Content::Value(value) => typed(value.as_str()),
+            Content::Value(value) => prose::set_apart(value.as_str()),
             Content::Tombstone => "a tombstone".to_owned(),
         };
         format!("{content} ({})", dot(view, version.dot))
@@ -359,9 +360,9 @@ pub(crate) fn brief(text: &str) -> String {
     typed(&clipped(text, LONGEST))
 }
 
-/// A value, short enough for a caption.
+/// A value, short enough for a caption and set apart from its words.
 pub(crate) fn value(trace: &Trace, value: &str) -> String {
-    typed(&super::shorten::value(trace, value, LONGEST))
+    prose::set_apart(&shorten::value(trace, value, LONGEST))
 }
 
 /// The content of a write for a caption: its value, or `the delete`.

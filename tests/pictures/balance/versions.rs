@@ -195,7 +195,7 @@ fn is_any_current_superseded(s: &Subject<'_>) -> Option<bool> {
 
 /// Whether a name is a write's value, its writer or its dot.
 fn goes_by(s: &Subject<'_>, write: &Op, name: &str) -> bool {
-    value(write).unwrap_or("deleted") == name
+    value(write).unwrap_or("deleted") == name.trim_matches(['“', '”'])
         || name.strip_suffix("’s") == Some(&write.client)
         || dot_named(s, write, name).is_some()
 }

@@ -29,7 +29,7 @@ fn a_stale_read_names_the_newer_write_who_had_it_and_the_settings() {
     assert_eq!(
         words,
         [
-            "The put of oat milk, a newer write, was acknowledged at 18 ms, but was on B and D when the get began.",
+            "The put of “oat milk”, a newer write, was acknowledged at 18 ms, but was on B and D when the get began.",
             "C did not have it: the write from D to C was held back (at 15 ms: From now on writes to C are held back).",
             "B and D were asked, too, but 1 answer came sooner, and that was enough.",
             "R + W = 1 + 1 is not more than N = 3: a get may miss every node that has it.",
@@ -174,7 +174,7 @@ fn a_violated_property_explains_its_witness_and_ends_with_the_checker() {
     let violated = results.iter().find(|one| one.claim == Claim::FreshReads).unwrap();
     assert_eq!(violated.verdict, Verdict::Broken);
     let words = look(&run, run.len(), |view| property(view, violated));
-    assert!(words[0].starts_with("r1: The put of oat milk, a newer write"), "{words:?}");
+    assert!(words[0].starts_with("r1: The put of “oat milk”, a newer write"), "{words:?}");
     assert_eq!(words[words.len() - 2..], ["C held milk (D:1): that is the answer.", &violated.why]);
 }
 

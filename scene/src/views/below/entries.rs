@@ -7,7 +7,7 @@ use crate::draw::needs::{Part, Parts};
 use crate::draw::parts::{broken, wrapped};
 use crate::facts::answer::{Flaw, Reply};
 use crate::facts::small;
-use crate::narration::{label, text};
+use crate::narration::{label, prose, text};
 use crate::views::common::cards::Line;
 use crate::views::common::chips::Chips;
 use crate::views::common::clients::{self, Answered};
@@ -145,7 +145,7 @@ fn quotes(view: &View<'_>, op: &Op) -> Vec<Quote> {
     }
     for value in written(op)
         .into_iter()
-        .flat_map(|value| [text::visible, text::typed].map(|form| form(value.as_str())))
+        .flat_map(|value| [text::visible, prose::set_apart].map(|form| form(value.as_str())))
     {
         requests.push(view.say("put {value}", &[&value]));
         requests.push(view.say("put {key} = {value}", &[&text::visible(op.key.as_str()), &value]));
@@ -174,7 +174,7 @@ pub(in crate::views) fn asked(view: &View<'_>, op: &Op, lettering: Lettering, wi
         OpKind::Put(value) if view.has_word_like("put {key} = {value}", "put {value}") => {
             view.say("put {key} = {value}", &[&key, &text::visible(value.as_str())])
         }
-        OpKind::Put(value) => view.say("put {value}", &[&text::visible(value.as_str())]),
+        OpKind::Put(value) => view.say("put {value}", &[&prose::set_apart(value.as_str())]),
         OpKind::Get => view.say("get {key}", &[&key]),
         OpKind::Delete => view.say("delete {key}", &[&key]),
     };

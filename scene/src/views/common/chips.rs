@@ -5,9 +5,9 @@ use super::row::Row;
 use crate::draw::advances::MONO;
 use crate::draw::chip::{Chip, Finish};
 use crate::draw::mark::{Ink, Lettering, Mark, Point};
-use crate::narration::{shorten, text};
+use crate::narration::{prose, shorten, text};
 use crate::{Size, View};
-use ringside_core::{Content, Kind, Message, Rules, Siblings};
+use ringside_core::{Content, Kind, Message, Rules, Siblings, Value};
 
 /// The horizontal padding of a chip: left and right together.
 const PADDING: f64 = 7.0;
@@ -36,6 +36,8 @@ pub(crate) struct Chips {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Version {
     pub(crate) words: String,
+    /// The whole value, if `words` may be cut already. A second cut has to start from it, or it could lose what differs.
+    pub(crate) whole: Option<Value>,
     pub(crate) is_tombstone: bool,
     /// Whether the version is among the key's newest, so that it would survive a merge of all replicas.
     pub(crate) is_current: bool,
@@ -51,6 +53,12 @@ pub(crate) fn content_text(view: &View<'_>, content: &Content) -> String {
     }
 }
 
+/// The text of a chip for use in a sentence. The labels `nothing` and `deleted` are no values, so they are not set apart.
+pub(crate) fn in_sentence(view: &View<'_>, chip: &str) -> String {
+    let is_label = chip == view.word("nothing") || chip == view.word("deleted");
+    if is_label { chip.to_owned() } else { prose::set_apart(chip) }
+}
+
 impl Chips {
     /// A chip for each version in `held`, or the single chip `nothing` if there is none. A version is current if it is in `newest`,
     /// the versions that the key's replicas would converge on.
@@ -60,6 +68,7 @@ impl Chips {
         }
         let versions = held.versions().iter().map(|version| Version {
             words: content_text(view, &version.content),
+            whole: if let Content::Value(value) = &version.content { Some(value.clone()) } else { None },
             is_tombstone: matches!(version.content, Content::Tombstone),
             is_current: newest.versions().iter().any(|new| new.request == version.request),
         });
@@ -80,7 +89,7 @@ impl Chips {
 
     pub(crate) fn of_value(words: String, is_current: bool) -> Self {
         Self {
-            versions: vec![Version { words, is_tombstone: false, is_current }],
+            versions: vec![Version { words, whole: None, is_tombstone: false, is_current }],
             is_hint: false,
             is_nothing: false,
             is_pale: false,
@@ -93,12 +102,12 @@ impl Chips {
         if self.is_nothing { 5.8 } else { 0.0 }
     }
 
-    /// The width of a single value's [short form](shorten::short_form) at this font size; `None` unless it has one that fits beside
+    /// The width of a single value's shortest form in whole words, at this font size; `None` unless it has one that fits beside
     /// a node.
     pub(crate) fn short_width(&self, view: &View<'_>, size: f64) -> Option<f64> {
         let [only] = &self.versions[..] else { return None };
-        let letters = text::cells(&shorten::short_form(view.trace(), &only.words)?);
-        (letters <= USUAL_LETTERS).then_some((letters as f64 + 0.5) * size * MONO + PADDING)
+        let letters = shorten::fewest_cells(view.trace(), &only.uncut(), USUAL_LETTERS)?;
+        Some((letters as f64 + 0.5) * size * MONO + PADDING)
     }
 
     /// The values among the versions, without tombstones and the placeholder `nothing`.
@@ -223,15 +232,19 @@ impl Chips {
             let words = if version.is_tombstone {
                 String::new()
             } else {
-                shorten::value(view.trace(), &version.words, letters)
+                shorten::value(view.trace(), &version.uncut(), letters)
             };
-            Version { words, ..*version }
+            Version { words, ..version.clone() }
         };
         self.versions.iter().map(cut).collect()
     }
 }
 
 impl Version {
+    fn uncut(&self) -> String {
+        self.whole.as_ref().map_or_else(|| self.words.clone(), |value| text::visible(value.as_str()))
+    }
+
     fn chip(&self, size: f64, height: f64) -> Chip<'_> {
         // Values are set in a monospace font. The word "deleted" is not a value, so it uses the plain font.
         let lettering = Lettering { mono: !self.is_tombstone, ..Lettering::plain(size) };

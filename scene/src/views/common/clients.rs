@@ -9,7 +9,7 @@ use crate::draw::mark::Lettering;
 use crate::draw::parts::wrapped;
 use crate::facts::answer::{self, Failure, Flaw, Reply};
 use crate::facts::small::LONGEST_NAME;
-use crate::narration::{label, shorten, text};
+use crate::narration::{label, prose, shorten, text};
 use crate::{Selection, View};
 use ringside_core::{Span, Value};
 use ringside_sim::Op;
@@ -200,7 +200,7 @@ fn largest_form(view: &View<'_>, op: &Op, Verbosity { letters, shape }: Verbosit
             [view.word("not found"), view.say_number("{n} siblings", 2)].into_iter().chain(longest.clone());
         answers.extend(found.map(|words| Line::Answer(format!("✕ {words}"))));
         remark = Some(Line::Remark(
-            view.say("misses {value}", &[&longest.as_deref().map(text::typed).unwrap_or_default()]),
+            view.say("misses {value}", &[&longest.as_deref().map(prose::set_apart).unwrap_or_default()]),
         ));
     }
     // A card shows one answer and is as wide as its widest line, so only the longest possible answer matters.
@@ -286,12 +286,13 @@ fn answer_lines(
         Some(flaw) => {
             let why = missed(view, op, verbosity.letters).filter(|_| flaw == Flaw::Stale);
             let why = why.unwrap_or_else(|| view.word(flaw.word()));
-            let answer = format!("✕ {words}");
             // Two cut values on one line would run into each other.
             if verbosity.shape == Shape::Wide && verbosity.letters == text::LONGEST {
+                let found = if let Some(Reply::Found(found)) = Reply::of(op) { found } else { Vec::new() };
+                let answer = format!("✕ {}", among_words(&words, &found));
                 vec![Line::Answer(label::joined([answer, why], ", "))]
             } else {
-                vec![Line::Answer(answer), Line::Remark(why)]
+                vec![Line::Answer(format!("✕ {words}")), Line::Remark(why)]
             }
         }
     }
@@ -302,7 +303,7 @@ fn answer_lines(
 fn beside_others(view: &View<'_>, write: &Op, others: &[&Value], most: usize) -> String {
     let [named, unnamed] = labels_beside_others(view, write);
     let is_long = matches!(others, [only] if text::cells(only.as_str()) > most);
-    let others = values(view, others, most, "nothing");
+    let others = among_words(&values(view, others, most, "nothing"), others);
     if !view.has_word_like(named, OLDER) {
         view.say(OLDER, &[&others])
     } else if is_long && view.has_word_like(unnamed, named) {
@@ -326,18 +327,21 @@ pub(crate) fn missed(view: &View<'_>, get: &Op, letters: usize) -> Option<String
     let OpKind::Put(value) = &write.kind else {
         return view.has_word_like("misses the delete", "stale").then(|| view.word("misses the delete"));
     };
-    let value = text::typed(&shorten::value(view.trace(), value.as_str(), letters));
+    let value = prose::set_apart(&shorten::value(view.trace(), value.as_str(), letters));
     view.has_word_like("misses {value}", "stale").then(|| view.say("misses {value}", &[&value]))
 }
 
 /// The request with at most `most` letters of its value or key: `put oat milk`, `get cart`.
 pub(crate) fn request(view: &View<'_>, op: &Op, most: usize) -> String {
+    let key = || text::typed(&text::clipped(op.key.as_str(), most));
     let (label, object) = match &op.kind {
-        OpKind::Put(value) => ("put {value}", shorten::value(view.trace(), value.as_str(), most)),
-        OpKind::Get => ("get {key}", text::clipped(op.key.as_str(), most)),
-        OpKind::Delete => ("delete {key}", text::clipped(op.key.as_str(), most)),
+        OpKind::Put(value) => {
+            ("put {value}", prose::set_apart(&shorten::value(view.trace(), value.as_str(), most)))
+        }
+        OpKind::Get => ("get {key}", key()),
+        OpKind::Delete => ("delete {key}", key()),
     };
-    view.say(label, &[&text::typed(&object)])
+    view.say(label, &[&object])
 }
 
 /// The request with its per-request consistency level, if it has one: `put oat milk, W = one`.
@@ -352,6 +356,11 @@ pub(crate) fn values(view: &View<'_>, values: &[&Value], most: usize, none: &'st
         [value] => text::visible(&shorten::value(view.trace(), value.as_str(), most)),
         many => view.say_number("{n} siblings", many.len()),
     }
+}
+
+/// The `words` that [`values`] has for an answer, for a line that has further words. A count or a label is not set apart.
+fn among_words(words: &str, answer: &[&Value]) -> String {
+    if answer.len() == 1 { prose::set_apart(words) } else { words.to_owned() }
 }
 
 #[cfg(test)]

@@ -175,7 +175,7 @@ impl Table {
             Some(format!(
                 "{}: {}",
                 view.name(*node),
-                said.describe()
+                said.describe(view)
                     .or_else(|| self.mishaps.get(node).cloned())
                     .filter(|words| !words.is_empty())?
             ))

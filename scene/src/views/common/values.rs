@@ -1,6 +1,6 @@
 //! What each node holds of the current key.
 
-use super::chips::{Chips, content_text};
+use super::chips::{Chips, content_text, in_sentence};
 use crate::View;
 use crate::draw::chip::Finish;
 use crate::facts::writes::{Defeat, newest};
@@ -190,7 +190,8 @@ impl Holding {
     /// A description for screen readers: `holds milk`, `holds milk, stale`, `keeps milk for C`.
     #[must_use]
     pub fn words(&self, view: &View<'_>) -> String {
-        let values = text::list(self.versions.iter().map(|(wording, _)| text::typed(wording)).collect());
+        let values =
+            text::list(self.versions.iter().map(|(wording, _)| in_sentence(view, wording)).collect());
         if !self.hint_for.is_empty() {
             return format!("keeps {values} for {}", text::nodes(view, &self.hint_for));
         }

@@ -13,7 +13,7 @@ use crate::draw::parts::SMALLEST_TEXT;
 use crate::facts::difference::Difference;
 use crate::facts::replicas::Replicas;
 use crate::facts::small;
-use crate::narration::{shorten, text};
+use crate::narration::{prose, shorten, text};
 use crate::views::below::{Entry, Quote, entries};
 use crate::views::common::chips::Chips;
 use ringside_core::{Content, NodeId, Siblings};
@@ -158,7 +158,9 @@ pub(super) fn replaced(
     let words = if before.is_empty() && view.has_word_like("had none", "was {value}") {
         view.word("had none")
     } else {
-        view.say("was {value}", &[&value(view, before, usize::MAX)?])
+        let words = value(view, before, usize::MAX)?;
+        let is_value = matches!(before.versions(), [one] if one.content != Content::Tombstone);
+        view.say("was {value}", &[&if is_value { prose::set_apart(&words) } else { words }])
     };
     Label::new(words, lettering, Ink::Muted).down_to(SMALLEST_TEXT).whole_within(width)
 }

@@ -29,7 +29,7 @@ use crate::{Size, View};
 use caveat::Caveat;
 use picture::{Discs, Quorums, Replica};
 use request::{Action, Request};
-use ringside_core::{Key, Level, NodeId};
+use ringside_core::{Key, Level, NodeId, Value};
 use ringside_sim::Claim;
 use ringside_sim::guarantee::Settings;
 use ringside_sim::race::Race;
@@ -111,18 +111,18 @@ impl Roles {
         }
     }
 
-    /// The text of the value that a replica holds; `None` if it holds nothing.
-    fn value(&self, view: &View<'_>, age: Age, letters: usize) -> Option<String> {
-        let value = match age {
-            Age::Old => self.old.as_ref()?,
-            Age::New => &self.new,
-        };
-        Some(text::visible(&shorten::value(view.trace(), value, letters)))
+    /// The value that a replica holds; `None` if it holds nothing.
+    fn whole(&self, age: Age) -> Option<&str> {
+        match age {
+            Age::Old => self.old.as_deref(),
+            Age::New => Some(&self.new),
+        }
     }
 
     /// The text for the box that shows a value, cut to `letters` characters; `nothing` if there is no value.
     fn chip(&self, view: &View<'_>, age: Age, letters: usize) -> String {
-        self.value(view, age, letters).unwrap_or_else(|| view.word("nothing"))
+        let Some(value) = self.whole(age) else { return view.word("nothing") };
+        text::visible(&shorten::value(view.trace(), value, letters))
     }
 }
 
@@ -161,8 +161,10 @@ impl Case {
     /// The box with the value that a replica holds when the get begins.
     fn held_value(&self, view: &View<'_>, roles: &Roles, node: NodeId) -> Chips {
         let is_reached = self.reached.contains(&node);
-        let value = roles.chip(view, if is_reached { Age::New } else { Age::Old }, text::LONGEST);
-        Chips::of_value(value, is_reached)
+        let age = if is_reached { Age::New } else { Age::Old };
+        let mut chips = Chips::of_value(roles.chip(view, age, text::LONGEST), is_reached);
+        chips.versions[0].whole = roles.whole(age).map(Value::new);
+        chips
     }
 
     fn replica(&self, view: &View<'_>, roles: &Roles, node: NodeId) -> Replica {
@@ -327,7 +329,11 @@ impl Case {
         let mut lines = vec![format!("{}: {}.", self.headline(), self.whole_reason(view))];
         if self.result != Outcome::Unavailable {
             let roles = Roles::of(view);
-            let value = |age| roles.value(view, age, text::LONGEST).unwrap_or_else(|| "nothing".to_owned());
+            let value = |age| {
+                roles
+                    .whole(age)
+                    .map_or_else(|| "nothing".to_owned(), |value| text::value(view.trace(), value))
+            };
             let new = value(Age::New);
             let got = value(self.returned());
             let writer = text::client_first(&roles.writer);

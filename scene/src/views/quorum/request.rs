@@ -6,7 +6,7 @@ use crate::draw::geometry::Rect;
 use crate::draw::mark::{Anchor, Ink, Lettering, Point};
 use crate::draw::parts::left;
 use crate::facts::small::LONGEST_NAME;
-use crate::narration::{label, shorten, text};
+use crate::narration::{label, text};
 use crate::{Size, View};
 use ringside_core::{Level, NodeId, RequestId};
 use ringside_sim::look::RIGHT_TO_LEFT;
@@ -63,7 +63,7 @@ impl Action {
     }
 
     pub(super) fn puts(view: &View<'_>, client: &str, value: &str) -> Self {
-        let value = text::visible(&shorten::value(view.trace(), value, text::LONGEST));
+        let value = text::value(view.trace(), value);
         Self::new(view, "{client} puts {value}", client, Object::Plain(value))
     }
 

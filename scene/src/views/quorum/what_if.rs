@@ -11,13 +11,13 @@ use crate::draw::needs::Parts;
 use crate::facts::race::{Case, Outcome};
 use crate::facts::tally::Response;
 use crate::narration::narrate::Sentence;
-use crate::narration::{label, text};
+use crate::narration::{label, prose, text};
 use crate::story::Scene;
 use crate::views::Row;
 use crate::views::StageView;
 use crate::views::below::entries;
 use crate::views::common::cards::{self, Client, Form, Line};
-use crate::views::common::chips::FEWEST_LETTERS;
+use crate::views::common::chips::{FEWEST_LETTERS, in_sentence};
 use crate::views::common::dial::Dial;
 use crate::views::common::layout::CROWD;
 use crate::views::common::panel::place::Contents;
@@ -102,7 +102,7 @@ fn panel(view: &View<'_>, case: &Case, roles: &Roles) -> Panel {
         cells: nodes.iter().map(|node| counted.contains(node).then_some(Response::Counted)).collect(),
         pins: Vec::new(),
     };
-    let put = view.say("put {value}", &[&roles.chip(view, Age::New, clients::LETTERS)]);
+    let put = view.say("put {value}", &[&prose::set_apart(&roles.chip(view, Age::New, clients::LETTERS))]);
     let requests = vec![
         series(put, "put", "W", config.writes(), &case.written),
         series(view.word("get"), "get", "R", config.reads(), &case.read),
@@ -132,7 +132,7 @@ fn panel(view: &View<'_>, case: &Case, roles: &Roles) -> Panel {
 /// The cards of the writer, at the put's coordinator, and of the reader, at the get's coordinator. `None` if the requests fail.
 fn racing_clients(view: &View<'_>, case: &Case, roles: &Roles) -> Option<[Client; 2]> {
     let key = text::typed(&text::clipped(key(view).as_str(), clients::LETTERS));
-    let new = text::typed(&roles.chip(view, Age::New, clients::LETTERS));
+    let new = roles.chip(view, Age::New, clients::LETTERS);
     let got = roles.chip(view, case.returned(), clients::LETTERS);
     let is_stale = case.result == Outcome::Stale;
     let client = |name: &str, via: NodeId, cards: [Vec<Line>; 3], is_alarm: bool| Client {
@@ -148,16 +148,16 @@ fn racing_clients(view: &View<'_>, case: &Case, roles: &Roles) -> Option<[Client
     };
     let ok = || Line::Answer(view.word("ok"));
     let puts = [
-        vec![Line::Request(view.say("put {key} = {value}", &[&key, &new])), ok()],
-        vec![Line::Request(view.say("put {value}", &[&new])), ok()],
+        vec![Line::Request(view.say("put {key} = {value}", &[&key, &text::typed(&new)])), ok()],
+        vec![Line::Request(view.say("put {value}", &[&prose::set_apart(&new)])), ok()],
         vec![ok()],
     ];
     let get = || Line::Request(view.say("get {key}", &[&key]));
     let gets = if is_stale {
         let answer = format!("✕ {got}");
-        let misses = view.say("misses {value}", &[&new]);
+        let misses = view.say("misses {value}", &[&prose::set_apart(&new)]);
         [
-            vec![get(), Line::Answer(format!("{answer}, {misses}"))],
+            vec![get(), Line::Answer(format!("✕ {}, {misses}", in_sentence(view, &got)))],
             vec![get(), Line::Answer(answer.clone()), Line::Remark(misses)],
             vec![Line::Answer(answer)],
         ]

@@ -35,6 +35,7 @@ use crate::narration::text;
 use crate::story::detail::Detail;
 use crate::story::presentation::Height;
 use crate::story::{Scene, Subject};
+use crate::views::common::chips::in_sentence;
 use crate::views::common::clients;
 use crate::views::highlight::Highlight;
 use crate::{Size, View};
@@ -200,7 +201,7 @@ fn sentence(view: &View<'_>, arrow: &Arrow<'_>) -> String {
     let whole = arrow.label.whole();
     let label = whole.as_ref().unwrap_or(&arrow.label);
     let mut content: Vec<String> =
-        label.values.versions.iter().map(|(value, _)| text::typed(value)).collect();
+        label.values.versions.iter().map(|(value, _)| in_sentence(view, value)).collect();
     content.extend(label.timestamp.iter().map(|stamp| format!("timestamp {stamp}")));
     content.extend((!label.words.is_empty()).then(|| label.words.clone()));
     let content = content.join(", ");

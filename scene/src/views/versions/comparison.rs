@@ -9,6 +9,7 @@ use crate::facts::client::Client;
 use crate::facts::versions::Versions;
 use crate::facts::writes::Write;
 use crate::narration::text;
+use crate::views::common::chips;
 use crate::{Size, View};
 use ringside_core::Actor;
 use ringside_sim::check::words;
@@ -33,8 +34,8 @@ const LONGEST_NAME_BESIDE_TWO: usize = 17;
 pub(super) struct Comparison {
     /// The names of the earlier and the later version.
     values: [String; 2],
-    /// Whether these names can stand in a sentence. A writer's name, or a dot with a short label, cannot.
-    are_quotable: bool,
+    /// These names as they stand in a sentence. `None` for writers' names, and for dots with a short label.
+    in_sentence: Option<[String; 2]>,
     entries: Vec<Entry>,
     pub(super) are_concurrent: bool,
 }
@@ -95,15 +96,15 @@ impl Comparison {
         let by_values = Some([earlier, later].map(value)).filter(are_names);
         let by_writers = || Some([writer(earlier)?, writer(later)?]).filter(are_names);
         let by_dots = || [earlier, later].map(|at| text::dot_label(view, versions.shown[at].dot));
-        let (values, are_quotable) = match (by_values, by_writers()) {
-            (Some(values), _) => (values, true),
-            (None, Some(writers)) => (writers, false),
-            (None, None) => (by_dots(), entries.iter().all(|entry| entry.label == entry.name)),
+        let (values, in_sentence) = match (by_values, by_writers()) {
+            (Some(values), _) => (values.clone(), Some(values.map(|value| chips::in_sentence(view, &value)))),
+            (None, Some(writers)) => (writers, None),
+            (None, None) => (by_dots(), entries.iter().all(|entry| entry.label == entry.name).then(by_dots)),
         };
         let is_true = is_ahead(1) && is_ahead(0) == sibling.is_some();
         (is_true && entries.len() <= MOST_ENTRIES).then_some(Self {
             values,
-            are_quotable,
+            in_sentence,
             entries,
             are_concurrent: sibling.is_some(),
         })
@@ -113,12 +114,11 @@ impl Comparison {
         if self.are_concurrent {
             return "Each is ahead somewhere: keep both.".to_owned();
         }
-        let named = format!("No counter is lower: {} supersedes {}.", self.values[1], self.values[0]);
-        let is_short = self.values.iter().all(|name| text::cells(name) <= LONGEST_NAME);
-        if self.are_quotable && is_short {
-            named
-        } else {
-            "No counter is lower: keep the newer one.".to_owned()
+        match &self.in_sentence {
+            Some([earlier, later]) if self.values.iter().all(|name| text::cells(name) <= LONGEST_NAME) => {
+                format!("No counter is lower: {later} supersedes {earlier}.")
+            }
+            _ => "No counter is lower: keep the newer one.".to_owned(),
         }
     }
 
@@ -147,7 +147,7 @@ impl Comparison {
         let room = pitch - 4.0;
         let have_names = self.entries.iter().all(|entry| NAME.width(&entry.name) <= room);
         let fits = |name: &String| SMALL.width(&format!("{name} is ahead")) <= room;
-        let names_rows = self.are_quotable && self.values.iter().all(fits);
+        let names_rows = self.in_sentence.is_some() && self.values.iter().all(fits);
         for (column, Entry { name, label, counters }) in (0..).zip(&self.entries) {
             let at = |y| Point::new(left + heads_width + pitch * (f64::from(column) + 0.5), y);
             let head = if have_names && name != label {

@@ -6,7 +6,7 @@ use crate::facts::tally::{ReadReply, Tally};
 use crate::facts::writes::{made, newest};
 use crate::narration::{label, text, wording};
 use crate::story::detail::{Detail, Hidden};
-use crate::views::common::chips::Chips;
+use crate::views::common::chips::{Chips, in_sentence};
 use ringside_core::{Actor, NodeId, Siblings};
 use ringside_sim::Op;
 
@@ -62,12 +62,13 @@ impl Said {
     }
 
     /// The words for a text alternative, such as `milk [A:1]`; `None` for a blank.
-    pub(super) fn describe(&self) -> Option<String> {
+    pub(super) fn describe(&self, view: &View<'_>) -> Option<String> {
         match self {
             Self::Blank | Self::Stored(..) => None,
             Self::Unasked(words) | Self::Remark(words) => Some(words.clone()),
             Self::Value(chips, decider) => {
-                let values = text::list(chips.versions.iter().map(|it| text::typed(&it.words)).collect());
+                let values =
+                    text::list(chips.versions.iter().map(|it| in_sentence(view, &it.words)).collect());
                 Some(decider.iter().fold(values, |values, decider| format!("{values} {decider}")))
             }
         }

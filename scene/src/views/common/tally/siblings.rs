@@ -7,7 +7,7 @@ use crate::facts::versions::{Version, Versions};
 use crate::narration::{label, text};
 use crate::story::detail::{Detail, Hidden};
 use crate::views::below::{Entry, entries};
-use crate::views::common::chips::Chips;
+use crate::views::common::chips::{Chips, in_sentence};
 use crate::views::common::row::Row;
 use crate::views::common::vector::Vector;
 use crate::{Size, View};
@@ -83,8 +83,9 @@ impl<'a> Listed<'a> {
     pub(in crate::views) fn describe(&self, view: &View<'_>) -> Option<String> {
         self.op.end_by(view.position)?;
         let clocks = self.clocks(view).into_iter();
-        let pairs = clocks
-            .map(|(chips, vector)| format!("{} {}", text::typed(&chips.versions[0].words), vector.text()));
+        let pairs = clocks.map(|(chips, vector)| {
+            format!("{} {}", in_sentence(view, &chips.versions[0].words), vector.text())
+        });
         Some(format!("Clocks: {}.", label::joined(pairs, "; ")))
     }
 }
