@@ -60,6 +60,10 @@ impl Letters {
             && (self.middle.y - other.y).abs() < self.half.1 + half.1
     }
 
+    fn is_inside(self, frame: Self) -> bool {
+        (self.middle.x - frame.middle.x).abs() + self.half.0 <= frame.half.0
+    }
+
     fn is_within(self, room: Size) -> bool {
         let Self { middle, half } = self;
         middle.x >= half.0
@@ -86,10 +90,11 @@ pub(crate) fn faults(marks: &[Mark], (room, least): (Size, f64), values: &[&str]
         texts.iter().map(|(text, at, lettering)| Letters::of(*at, text, *lettering)).collect();
     let solids: Vec<(usize, Letters)> =
         marks.iter().enumerate().filter_map(|(index, mark)| Some((index, solid(mark)?))).collect();
-    // A short form is narrower than its place. The rest of that place is no free room for its neighbours.
-    let wanted: Vec<Option<Letters>> = texts
+    let grown: Vec<Option<Letters>> = texts
         .iter()
-        .map(|(text, at, lettering)| Some(Letters::of(*at, &restored(text, values)?, *lettering)))
+        .map(|(text, at, lettering)| {
+            Some(Letters::of(*at, &restored(text, values, with_next_word)?, *lettering))
+        })
         .collect();
     let mut faults = Vec::new();
     for (index, ((text, at, lettering), own)) in texts.iter().zip(&boxes).enumerate() {
@@ -122,19 +127,67 @@ pub(crate) fn faults(marks: &[Mark], (room, least): (Size, f64), values: &[&str]
                     && !Letters { half: (own.half.0 + lettering.size, letters.half.1), ..*own }
                         .touches(point, (0.0, 0.0))
             };
-            let mut others =
-                wanted.iter().enumerate().filter(|(other, _)| *other != index).filter_map(|(_, it)| *it);
             letters.is_within(room)
-                && !others.any(|other| letters.touches(other.middle, other.half))
+                && frames(marks, *at).all(|frame| letters.is_inside(frame))
+                && !has_used_its_share(&grown, index, lettering.size)
                 && covered(letters).next().is_none()
                 && !marks.iter().flat_map(points).any(is_near)
                 && !marks.windows(2).filter_map(disc_of_tag).flat_map(|disc| points(&disc)).any(is_near)
         };
-        if text.contains('…') && restored(text, values).is_none_or(has_room) {
+        if text.contains('…') && restored(text, values, |_, value| value.to_owned()).is_none_or(has_room) {
             faults.push(format!("cut: {text:?}"));
         }
     }
     faults
+}
+
+/// Cut neighbours share the room between them. A text has used its share unless both could have one more word and still be `gap`
+/// apart. `grown` has each cut text with that word.
+fn has_used_its_share(grown: &[Option<Letters>], index: usize, gap: f64) -> bool {
+    let Some(own) = grown[index] else { return false };
+    let own = Letters { half: (own.half.0 + gap, gap), ..own };
+    let mut others = grown.iter().enumerate().filter(|(other, _)| *other != index).filter_map(|(_, it)| *it);
+    others.any(|other| own.touches(other.middle, other.half))
+}
+
+/// A cut value with its next word or, if it has its end, with the word before. A value that is cut in the middle becomes whole.
+fn with_next_word(shown: &str, value: &str) -> String {
+    let kept = shown.trim_matches(['“', '”', '…']);
+    let found =
+        if shown.trim_end_matches('”').ends_with('…') { value.find(kept) } else { value.rfind(kept) };
+    let Some(mut start) = found else { return value.to_owned() };
+    let mut end = start + kept.len();
+    let is_gap = |letter: char| !letter.is_alphanumeric();
+    if end < value.len() {
+        end = value.len()
+            - value[end..].trim_start_matches(is_gap).trim_start_matches(char::is_alphanumeric).len();
+    } else {
+        start = value[..start].trim_end_matches(is_gap).trim_end_matches(char::is_alphanumeric).len();
+    }
+    let mark = |is_cut: bool| if is_cut { "…" } else { "" };
+    [mark(start > 0), &value[start..end], mark(end < value.len())].concat()
+}
+
+/// The outlined boxes around a point that have a node in them, such as a side of a comparison or a quorum. Unlike a chip or a card,
+/// they do not grow with a text, so what lies beyond them is no free room.
+fn frames(marks: &[Mark], at: Point) -> impl Iterator<Item = Letters> {
+    let has_node = |frame: &Letters| {
+        let mut nodes = marks.iter().filter(|mark| matches!(mark.fill, Some(Ink::Node(_)))).filter_map(solid);
+        nodes.any(|node| frame.touches(node.middle, (0.0, 0.0)))
+    };
+    let boxes = marks.iter().filter_map(|mark| match &mark.shape {
+        Shape::Path { points, closed: true } if mark.stroke.is_some() => Some(plaque(points)),
+        _ => None,
+    });
+    boxes.filter(move |frame| frame.touches(at, (0.0, 0.0))).filter(has_node)
+}
+
+/// The inner part of a rounded box with this outline.
+fn plaque(points: &[Point]) -> Letters {
+    let middle = points[0].towards(points[points.len() / 2], 0.5);
+    let reach =
+        |off: fn(Point, Point) -> f64| points.iter().map(|at| off(*at, middle)).fold(0.0, f64::max) - 1.0;
+    Letters { middle, half: (reach(|at, middle| at.x - middle.x), reach(|at, middle| at.y - middle.y)) }
 }
 
 /// The disc in whose place a node has its tag. Lines end there, so it is no free room.
@@ -158,22 +211,13 @@ fn solid(mark: &Mark) -> Option<Letters> {
         Shape::Circle { centre, radius } => {
             Some(Letters { middle: *centre, half: (radius * 0.7, radius * 0.7) })
         }
-        Shape::Path { points, closed: true } if points.len() > 4 => {
-            let middle = points[0].towards(points[points.len() / 2], 0.5);
-            let reach = |off: fn(Point, Point) -> f64| {
-                points.iter().map(|at| off(*at, middle)).fold(0.0, f64::max) - 1.0
-            };
-            Some(Letters {
-                middle,
-                half: (reach(|at, middle| at.x - middle.x), reach(|at, middle| at.y - middle.y)),
-            })
-        }
+        Shape::Path { points, closed: true } if points.len() > 4 => Some(plaque(points)),
         _ => None,
     }
 }
 
-/// A text with its cut value whole; `None` if something else is cut.
-fn restored(text: &str, values: &[&str]) -> Option<String> {
+/// A text with a `longer` form of its cut value, made from the shown and the whole one; `None` if something else is cut.
+fn restored(text: &str, values: &[&str], longer: fn(&str, &str) -> String) -> Option<String> {
     let (first, last) = (text.find('…')?, text.rfind('…')? + '…'.len_utf8());
     let starts = (0..=first).filter(|at| *at == 0 || text.as_bytes()[at - 1] == b' ');
     let ends =
@@ -182,7 +226,7 @@ fn restored(text: &str, values: &[&str]) -> Option<String> {
         let shown = &text[start..end];
         // `cart…` is the beginning of a value, and not the key `cart`.
         let is_cut = |value: &&&str| shown != "…" && shows(shown, value) && **value != shown.replace('…', "");
-        let value = values.iter().find(is_cut)?;
+        let value = longer(shown, values.iter().find(is_cut)?);
         let (open, close) = if shown.starts_with('“') { ("“", "”") } else { ("", "") };
         Some(format!("{}{open}{value}{close}{}", &text[..start], &text[end..]))
     })
@@ -226,7 +270,13 @@ fn each_kind_of_fault_is_found() {
     assert_eq!(found(&[text(100.0, "put oat…", 12.0)]), "cut: \"put oat…\"");
     assert_eq!(found(&[text(100.0, "put oat…", 12.0), text(160.0, "tea", 12.0)]), "");
     let two_cuts = |x| found(&[text(100.0, "oat…", 12.0), text(x, "oat…", 12.0)]).matches("cut").count();
-    assert_eq!([two_cuts(200.0), two_cuts(260.0)], [0, 2]);
+    assert_eq!([two_cuts(155.0), two_cuts(200.0), two_cuts(260.0)], [0, 2, 2]);
+    let in_frame = |half| {
+        let node = Mark::plaque(Point::new(100.0, 90.0), 10.0, 8.0).fill(Ink::Node(ringside_core::NodeId(0)));
+        let frame = Mark::plaque(Point::new(100.0, 70.0), half, 50.0).line_of(Ink::Hair, 1.0);
+        found(&[frame, node, text(100.0, "oat…", 12.0)])
+    };
+    assert_eq!([in_frame(40.0), in_frame(90.0)], ["", "cut: \"oat…\""]);
     let at_the_edge = [text(335.0, "oat…", 12.0)];
     assert_eq!(faults(&at_the_edge, ROOMS[0], &["oat", "oat milk and honey"]), [""; 0]);
     assert_eq!(found(&[text(100.0, "A has jo…", 12.0), text(160.0, "tea", 12.0)]), "cut: \"A has jo…\"");
