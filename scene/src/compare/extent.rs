@@ -182,10 +182,12 @@ fn configs(run: &Recording, from: u64, to: u64) -> Vec<Config> {
     let mut uses = Vec::new();
     for (position, event) in run.trace().acts().take_while(|(position, _)| *position <= to) {
         let What::Act { act, .. } = &event.what else { continue };
-        let used = match act {
-            _ if run.is_under_load(position - 1) || matches!(act, Act::Workload(_)) => Some(Governed::All),
-            Act::Operation(request) if request.kind.is_write() => Some(Governed::Writes),
-            act => matches!(act, Act::Operation(_)).then_some(Governed::Gets),
+        let used = if run.is_under_load(position - 1) || matches!(act, Act::Workload(_)) {
+            Some(Governed::All)
+        } else if let Act::Operation(request) = act {
+            Some(if request.kind.is_write() { Governed::Writes } else { Governed::Gets })
+        } else {
+            None
         };
         uses.extend(used.filter(|_| position >= from).map(|used| (used, config.clone())));
         if let Act::Set(change) = act {

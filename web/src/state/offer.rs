@@ -67,7 +67,7 @@ impl Offer {
     }
 
     /// The author's `chosen` view, controls and `tune`, with the moment and the comparison that they need.
-    pub(crate) fn line(&self, chosen: PlayerLine) -> PlayerLine {
+    pub(crate) fn line(&self, chosen: &PlayerLine) -> PlayerLine {
         // Each of these choices may give a player another default moment.
         let keeps_default = chosen.view == self.view.map(StageView::name)
             && chosen.tune.is_none()
@@ -76,17 +76,18 @@ impl Offer {
         // A reader who changes the compared setting needs no second side.
         let compares =
             chosen.tune.is_none_or(|tune| self.tunes_with_versus.split(' ').any(|own| own == tune));
+        let versus = Route::parse(&self.fragment).versus;
         PlayerLine {
             at: needs_moment.then(|| self.at.clone()),
-            versus: Route::parse(&self.fragment).versus.filter(|_| compares),
-            ..chosen
+            versus: versus.filter(|_| compares).map(|versus| versus.replace('+', " ")),
+            ..*chosen
         }
     }
 
     /// The scenario's text below the `#:player` line for the page's picture or, with `as_challenge`, for its unsolved challenge.
     pub(crate) fn file(&self, as_challenge: bool) -> String {
         let view = self.view.map(StageView::name);
-        self.line(PlayerLine { view, controls: as_challenge.then_some(CHALLENGE), ..PlayerLine::default() })
+        self.line(&PlayerLine { view, controls: as_challenge.then_some(CHALLENGE), ..PlayerLine::default() })
             .above(&self.text)
     }
 
@@ -96,10 +97,9 @@ impl Offer {
             return self.fragment.clone();
         }
         let (mut bookmark, _) = Route::parse(&self.fragment).bookmark();
-        if bookmark.versus != line.versus {
+        if line.versus.is_none() && bookmark.versus.take().is_some() {
             // The phase of a comparison means nothing in a single run.
             bookmark.phase = None;
-            bookmark.versus = None;
         }
         bookmark.link.place.take_if(|_| line.at.is_none());
         share::embedded(&bookmark)
@@ -188,10 +188,16 @@ mod tests {
         assert!(["r", "w", "r,w", "quorum"].iter().all(|tune| offer.takes(tune)), "{offer:?}");
         assert!(offer.file(false).starts_with("#:player view=ring\n"), "{offer:?}");
         for (view, has_moment) in [("ring", false), ("versions", true)] {
-            let line = offer.line(PlayerLine { view: Some(view), ..PlayerLine::default() });
+            let line = offer.line(&PlayerLine { view: Some(view), ..PlayerLine::default() });
             let link = Route::parse(&offer.fragment_for(&line)).link.unwrap();
             assert_eq!([line.at.is_some(), link.place.is_some()], [has_moment; 2], "{view}");
         }
+    }
+
+    #[test]
+    fn the_line_has_the_compared_settings_as_an_author_writes_them() {
+        let file = Offer::of_link("#s=stale-read&versus=r=2+w=2").unwrap().file(false);
+        assert!(file.lines().next().unwrap().ends_with(" versus=\"r=2 w=2\""), "{file}");
     }
 
     #[test]
@@ -202,7 +208,7 @@ mod tests {
             [(None, Some("w=3")), (Some("r"), Some("w=3")), (Some("w"), None), (Some("r,w"), None)]
         {
             assert!(tune.is_none_or(|tune| offer.takes(tune)), "{offer:?}");
-            let line = offer.line(PlayerLine { tune, ..PlayerLine::default() });
+            let line = offer.line(&PlayerLine { tune, ..PlayerLine::default() });
             assert_eq!(line.versus.as_deref(), versus, "{tune:?}");
             assert_eq!(Route::parse(&offer.fragment_for(&line)).versus.as_deref(), versus, "{tune:?}");
         }

@@ -71,7 +71,7 @@ pub(crate) fn Embed() -> Html {
             html! { <p role="alert">{ format!("The figure cannot be made here: {why}") }</p> },
             Html::default(),
         ],
-        Some(Ok(offer)) => source.read(|session| snippets(session, offer, &offer.line(line))),
+        Some(Ok(offer)) => source.read(|session| snippets(session, offer, &offer.line(&line))),
     };
     let about = if is_challenge {
         "Readers get the challenge unsolved, whatever settings you have tried."
