@@ -88,6 +88,12 @@ fn a_value_that_reads_as_prose_is_quoted_in_the_caption_the_card_and_the_tally()
 }
 
 #[test]
+fn a_number_beside_the_counters_of_a_vector_is_quoted() {
+    let figure = figure_of(&stale_read("versions", "jam", "417"), "720");
+    assert_has(&figure, &["|“417” is ahead|", "“417” supersedes jam"]);
+}
+
+#[test]
 fn a_lost_number_is_not_read_as_a_count() {
     let file = "ringside = 2\ncluster = { nodes = 1, n = 1 }\ndata = { a = '1', b = '1', c = '1' }\nstep = [{ wipe = 'A' }]";
     assert_has(&figure_of(file, "688"), &["“1” and 2 more are lost", "!1 and 2 more"]);

@@ -147,7 +147,7 @@ impl Comparison {
         let room = pitch - 4.0;
         let have_names = self.entries.iter().all(|entry| NAME.width(&entry.name) <= room);
         let fits = |name: &String| SMALL.width(&format!("{name} is ahead")) <= room;
-        let names_rows = self.in_sentence.is_some() && self.values.iter().all(fits);
+        let row_names = self.in_sentence.as_ref().filter(|names| names.iter().all(fits));
         for (column, Entry { name, label, counters }) in (0..).zip(&self.entries) {
             let at = |y| Point::new(left + heads_width + pitch * (f64::from(column) + 0.5), y);
             let head = if have_names && name != label {
@@ -163,7 +163,9 @@ impl Comparison {
             }
             let ahead = match counters[0].cmp(&counters[1]) {
                 Ordering::Equal => "equal".to_owned(),
-                order if names_rows => format!("{} is ahead", self.values[usize::from(order.is_lt())]),
+                order if let Some(names) = row_names => {
+                    format!("{} is ahead", names[usize::from(order.is_lt())])
+                }
                 Ordering::Greater => "↑ ahead".to_owned(),
                 Ordering::Less => "↓ ahead".to_owned(),
             };
