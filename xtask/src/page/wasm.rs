@@ -126,8 +126,22 @@ fn generate(
     let [glue, wasm] = [".js", "_bg.wasm"].map(|end| folder.join(format!("{name}{end}")));
     if profile == Profile::Release {
         run(tools.wasm_opt().arg(&wasm).args(WASM_OPT).arg("--output").arg(&wasm))?;
+        let text = fs::read_to_string(&glue).map_err(|error| Failure::at(&glue, &error))?;
+        fs::write(&glue, without_docs(&text)).map_err(|error| Failure::at(&glue, &error))?;
     }
     Ok([glue, wasm])
+}
+
+/// The glue without the doc comments that wasm-bindgen copies into it, which are a quarter of its download. Each begins and ends on a
+/// line of its own.
+fn without_docs(glue: &str) -> String {
+    let mut is_in_docs = false;
+    let is_code = |line: &&str| {
+        let is_docs = is_in_docs || line.trim() == "/**";
+        is_in_docs = is_docs && line.trim() != "*/";
+        !is_docs
+    };
+    glue.split_inclusive('\n').filter(is_code).collect()
 }
 
 /// The flags of rustc, with some that keep this machine's folders out of the page. Panics name their source file, so a
@@ -156,4 +170,16 @@ fn flags(tools: &Toolbox) -> OsString {
         }
     }
     flags
+}
+
+#[cfg(test)]
+mod tests {
+    use super::without_docs;
+
+    #[test]
+    fn the_glue_loses_its_docs_and_keeps_its_code() {
+        let code = ["export class Cluster {\n", "    step() { return \"/** */\"; }\n}\n"];
+        let docs = "    /**\n     * Goes on.\n     */\n";
+        assert_eq!(without_docs(&[docs, code[0], docs, code[1]].concat()), code.concat());
+    }
 }
