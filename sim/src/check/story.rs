@@ -110,7 +110,7 @@ impl Story {
     /// What these wrote, side by side.
     pub(super) fn siblings(&self, ids: &[&str]) -> Siblings {
         let mut writes: Vec<&Op> = ids.iter().map(|id| self.named(id)).collect();
-        writes.sort_by_key(|op| op.dot);
+        ringside_core::order::sort_by(&mut writes, |one, other| one.dot.cmp(&other.dot));
         let mut siblings = Siblings::new();
         for op in writes {
             let content = match &op.kind {

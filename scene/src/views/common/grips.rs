@@ -110,7 +110,7 @@ impl Grips {
     pub(crate) fn on_dial(view: &View<'_>, dial: &Dial, further: Option<&Key>) -> Self {
         let mut keys: Vec<&Key> = places::placed(view).take(places::MOST).collect();
         keys.extend(further.filter(|key| !keys.contains(key)));
-        keys.sort();
+        ringside_core::order::sort(&mut keys);
         Self { grips: grips(view, dial, keys.into_iter()), ..Self::empty(view, Track::of(dial)) }
     }
 

@@ -112,7 +112,7 @@ impl<'a> EndedRequest<'a> {
         let own = self.op.coordinator.filter(|_| self.op.own.as_ref().is_some_and(has));
         let mut heard = Vec::new();
         let mut replies: Vec<_> = self.op.sent.iter().map(|id| history.trace.message(*id)).collect();
-        replies.sort_by_key(|message| message.fate.map(|fate| fate.position));
+        ringside_core::order::by_number(&mut replies, |message| message.fate.map_or(0, |fate| fate.position));
         let first_replies = replies.into_iter().filter_map(|message| {
             let Message::ReadReply { versions, .. } = &message.envelope.message else { return None };
             message.fate.filter(|fate| fate.lost.is_none() && fate.position <= self.end.position)?;
