@@ -106,6 +106,19 @@ fn a_get_that_misses_only_a_tombstone_is_not_called_stale() {
 }
 
 #[test]
+fn a_saved_comparison_of_speeds_has_both_durations() {
+    let file = |view: &str| {
+        format!(
+            "#:player view={view} versus='w=3'\nringside = 2\ncluster.nodes = 3\nnetwork.delay = '2ms'
+            step = [{{ slow = {{ node = 'C', factor = 10 }} }}, {{ put = {{ key = 'cart', value = 'tea', via = 'A' }} }}]"
+        )
+    };
+    // The caption in the figure's attributes ends the list, and is not drawn.
+    let drawn = |view| figure_of(&file(view), "960").matches("The same answers").count() - 1;
+    assert_eq!([drawn("ring"), drawn("sequence")], [1, 0]);
+}
+
+#[test]
 fn a_comparison_compares_whole_answers_and_names_only_causes_that_it_shows() {
     let value = |item| format!("the shopping cart of the user with the number 42: {item}");
     let file = format!(

@@ -341,6 +341,9 @@ impl Comparison {
         let stop = self.stops.get(progress.stop + usize::from(progress.elapsed > 0.0));
         let requests = stop.and_then(|stop| stop.requests);
         let is_count = self.point.counts.is_some() && progress.stop >= self.last();
+        let compares_durations = self.is_about_time()
+            && self.point.shows == Difference::Speed
+            && (progress == Progress::at(self.point.stop) || progress.stop >= self.last());
         let shows_traffic = is_count || requests.is_none() && left.recording.is_under_load(left.position);
         let selections =
             [0, 1].map(|side| Selection { request: requests.map(|both| both[side]), ..Selection::default() });
@@ -365,7 +368,15 @@ impl Comparison {
                 let is_about_shares = is_uneventful(left.view.recording)
                     && left.view.setup().vnodes != right.view.setup().vnodes;
                 let view = is_about_shares.then_some(StageView::REBALANCING);
-                look(&Pair { scenes, names: &self.point.names, caption, view, has_authors_titles, is_count })
+                look(&Pair {
+                    scenes,
+                    names: &self.point.names,
+                    caption,
+                    view,
+                    has_authors_titles,
+                    is_count,
+                    compares_durations,
+                })
             })
         })
     }

@@ -107,7 +107,7 @@ pub fn pair_marks(pair: &Pair<'_>, shown: StageView) -> Vec<Mark> {
 }
 
 /// The marks and the size of a comparison with the texts around it. Without an author's `caption`, the counts of a workload get
-/// their sentence, unless that would take the room of a small picture.
+/// their sentence, and so do two durations that the view does not draw, unless that would take the room of a small picture.
 pub(super) fn framed(
     pair: &Pair<'_>,
     shown: StageView,
@@ -117,8 +117,10 @@ pub(super) fn framed(
 ) -> (Vec<Mark>, Size) {
     let shows_count = shown.counts_traffic() || shown == StageView::CHARTS;
     let has_room = extent.is_some() || size.height >= Pair::SIZE.height && !is_narrow(size);
-    let sentence =
-        (pair.is_count && shows_count && has_room && caption.is_empty()).then(|| pair.caption(shown).whole());
+    let lacks_durations =
+        pair.compares_durations && [StageView::RING, StageView::DATACENTERS].contains(&shown);
+    let needs_sentence = pair.is_count && shows_count || lacks_durations;
+    let sentence = (needs_sentence && has_room && caption.is_empty()).then(|| pair.caption(shown).whole());
     let frame =
         Frame::new(&pair.scenes()[0], &Styled::default(), sentence.as_deref().unwrap_or(caption), size);
     if let Some(extent) = extent {
