@@ -62,13 +62,18 @@ pub(crate) async fn read(page: Page, file: File) {
 async fn open(page: &Page, file: &js_sys::Uint8Array) -> Result<(), String> {
     // One byte over the limit is enough to have a file refused.
     let bytes = file.subarray(0, Scenario::MAX_BYTES as u32 + 1).to_vec();
-    if Import::recognises(&bytes) {
-        paste::open(
-            page,
-            Import::read(&bytes, None).and_then(Import::upgraded).map_err(|error| error.to_string())?.file,
-        );
+    let is_status = Import::recognises(&bytes);
+    let scenario = if is_status {
+        Import::read(&bytes, None).and_then(Import::upgraded).map_err(|error| error.to_string())?.file
     } else {
-        opening::open_file(page, judges::read(file).await?);
+        judges::read(file).await?
+    };
+    // The run that is left is kept, and would still say "Reading" when the visitor returns to it.
+    page.say("");
+    if is_status {
+        paste::open(page, scenario);
+    } else {
+        opening::open_file(page, scenario);
     }
     Ok(())
 }
