@@ -12,7 +12,7 @@ fn the_element_the_block_and_the_editor_have_the_visitors_story_alone() {
     page.button("Miss a write").click();
     page.button("Embed").click();
     let block = page.textbox("Code block").value();
-    assert!(block.starts_with("```ringside\n#:player view=ring at=end\n"), "{block}");
+    assert!(block.starts_with("```ringside\n#:player view=ring\n"), "{block}");
     assert!(block.contains("data = { cart = \"eggs\" }") && block.matches("put =").count() == 1, "{block}");
     let element = page.textbox("Element").value().replace(&visit.site.url(""), "./");
     page.press(keys::ESCAPE);

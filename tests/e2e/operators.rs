@@ -76,7 +76,7 @@ fn a_pasted_cluster_is_in_the_url_and_survives_a_visit_to_the_playground() {
         page.combobox("W, puts wait for").wait_chosen("all");
         assert_eq!(page.url(), url);
     }
-    page.combobox("Scenario").choose("five-nodes");
+    page.combobox("Scenario").choose("Playground");
     page.button("Node A, up").wait();
     page.back();
     page.combobox("W, puts wait for").wait_chosen("all");
@@ -148,6 +148,9 @@ fn a_saved_status_opens_like_a_scenario() {
     visit.page.status().wait_text("cut.txt was not opened: 2:1: the row of");
     give(&visit, "status.txt", STATUS.as_bytes());
     wait_for_the_cluster(&visit);
+    visit.page.back();
+    visit.page.button("Node A, up").wait();
+    assert!(!visit.caption().contains("Reading"), "{}", visit.caption());
     visit.page.assert_no_errors();
 }
 

@@ -59,7 +59,8 @@ fn a_cassandra_cluster_is_compared_at_another_level() {
         ("nodes = 3, r = 'quorum', w = 'quorum'", &[Crash(2), Put("tea")], "w=all"),
         (two, &[Put("tea")], "w=quorum"),
     ] {
-        let text = format!("ringside = 2\ncluster = {{ preset = 'cassandra', {cluster} }}");
+        let network = if cluster == two { "network.between.delay = '40ms'" } else { "" };
+        let text = format!("ringside = 2\ncluster = {{ preset = 'cassandra', {cluster} }}\n{network}");
         let mut start = bookmark("", &text);
         start.link.name = None;
         let mut visitor = Visitor::new(&start, true);
