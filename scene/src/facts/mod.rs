@@ -10,7 +10,6 @@ pub(crate) mod descent;
 pub(crate) mod difference;
 pub(crate) mod exchange;
 pub(crate) mod filler;
-pub(crate) mod finished;
 pub(crate) mod fork;
 pub(crate) mod harm;
 pub(crate) mod hint;

@@ -18,7 +18,7 @@ pub mod sift;
 pub mod survival;
 pub mod text;
 pub mod traffic;
-mod updates;
+pub(crate) mod updates;
 pub mod why;
 pub(crate) mod wording;
 

@@ -28,6 +28,7 @@ mod reader;
 pub(crate) mod requests;
 mod requirements;
 mod scene;
+mod skipped;
 pub(crate) mod stills;
 pub(crate) mod violation;
 mod waypoints;

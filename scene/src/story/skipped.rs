@@ -1,13 +1,16 @@
-//! The membership changes and handoffs that have come to their end between two moments.
+//! The work that an action has let finish before it: membership changes, handoffs and updates of a key.
 
+use super::Performed;
 use crate::View;
-use crate::story::Performed;
-use ringside_core::NodeId;
+use crate::facts::updates::{self, Update};
+use crate::narration::text;
+use crate::narration::updates::joined;
+use ringside_core::{Key, NodeId};
 use ringside_sim::{Act, Snapshot, What};
 
 /// Work that takes longer than a request, with the node that it concerns.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Finished {
+enum Finished {
     Join(NodeId),
     Leave(NodeId),
     Removal(NodeId),
@@ -15,8 +18,39 @@ pub(crate) enum Finished {
     Handoff(NodeId),
 }
 
+impl View<'_> {
+    /// What an action at the view's position has let happen first, since an earlier position: the end of a membership change or of a
+    /// handoff, and the [updates](View::updates_since) of a key. `None` if there is nothing of the kind.
+    #[must_use]
+    pub fn skipped_since(&self, position: u64, key: Option<&Key>) -> Option<String> {
+        let earlier = self.recording.snapshot(position);
+        let finished = finished_since(self, &earlier);
+        let mut updates = key.map(|key| updates::since(self, &earlier, key)).unwrap_or_default();
+        let is_told = |(update, node): &(Update, NodeId)| {
+            *update == Update::Handoff && finished.contains(&Finished::Handoff(*node))
+                || *update == Update::HintGone && finished.iter().any(|it| matches!(it, Finished::Handoff(_)))
+        };
+        updates.retain(|update| !is_told(update));
+        let mut sentences: Vec<String> = finished.iter().map(|it| it.sentence(self)).collect();
+        sentences.extend(self.update_sentences(updates)?);
+        joined(&sentences)
+    }
+}
+
+impl Finished {
+    fn sentence(self, view: &View<'_>) -> String {
+        let name = |node| text::nodes(view, &[node]);
+        match self {
+            Self::Join(node) => format!("{} finished joining first.", name(node)),
+            Self::Leave(node) => format!("{} finished leaving first.", name(node)),
+            Self::Removal(node) => format!("The removal of {} finished first.", name(node)),
+            Self::Handoff(node) => format!("The handoff to {} finished first.", name(node)),
+        }
+    }
+}
+
 /// What was pending in an `earlier` snapshot, and has finished by the view's position.
-pub(crate) fn since(view: &View<'_>, earlier: &Snapshot) -> Vec<Finished> {
+fn finished_since(view: &View<'_>, earlier: &Snapshot) -> Vec<Finished> {
     let has_hints =
         |then: &Snapshot, owner| then.nodes.iter().any(|node| node.hints.of(owner).next().is_some());
     let is_served = |owner: &NodeId| {
