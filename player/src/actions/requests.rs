@@ -118,7 +118,7 @@ pub(super) fn send(
     request.check()?;
     let is_playground = activity.is_playground(&deck.run);
     let mut addressed = address(&deck.run, activity.sender(), request)?;
-    // A second write of a client that is still waiting would be concurrent with its own first. Only a chosen moment justifies that.
+    // A second write of a client that is still waiting would be concurrent with its own first, so it waits unless a menu sent it.
     while is_playground
         && *turn != Turn::Now
         && let Some(answer) = turn::answer_awaited_by(&mut deck.run, &addressed.operation.client)

@@ -33,8 +33,8 @@ pub struct Excerpt {
     pub text: String,
     /// The player's `at` for that text, which may be [`figure::END`](ringside_scene::figure::END).
     pub at: Time,
-    /// Whether a player with the bookmark's view opens on this picture anyway. It is then better off without a moment, since its first
-    /// *Play* then starts at the beginning of the story.
+    /// Whether a player with the bookmark's view opens on this picture anyway. If it is given no moment, its first *Play* starts at
+    /// the beginning of the story.
     pub is_default_moment: bool,
     /// What the author should know before publishing it.
     pub remarks: Vec<Remark>,

@@ -10,7 +10,7 @@ use ringside_sim::{Act, ConfigChange, Op, Recording, Versus, What};
 /// The most changes that are tried. Each one repeats the whole story.
 const MOST_SUGGESTIONS: usize = 3;
 
-/// The settings that the visitor has chosen after the story, or had chosen before; `None` if no such choice affects its requests.
+/// The visitor's other settings: those chosen after the story, or else those from before the last change. `None` if there are none.
 pub(super) fn of_visitor(run: &Recording, extent: &Extent) -> Option<Versus> {
     let config = &extent.config;
     let under = |other: &Config| Versus::of(&ConfigChange::between(config, other), run.setup(), config);
@@ -20,7 +20,7 @@ pub(super) fn of_visitor(run: &Recording, extent: &Extent) -> Option<Versus> {
     let last = requests(run, extent).next_back().filter(|_| extent.is_manual)?;
     let own = run.snapshot(last.start_at).config;
     let mut others = extent.configs.iter().rev().chain([&run.setup().config]);
-    // If the last request is indifferent to the changes, the earlier ones get the settings that came after them.
+    // A change that does not affect the last request is tried on the earlier requests instead.
     let other =
         others.find(|other| if last.is_of_workload() { **other != own } else { affects(last, &own, other) });
     other.or((extent.configs.len() > 1).then_some(config)).map(under)

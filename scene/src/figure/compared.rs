@@ -106,8 +106,8 @@ pub fn pair_marks(pair: &Pair<'_>, shown: StageView) -> Vec<Mark> {
     framed(pair, shown, Pair::SIZE, None, "").0
 }
 
-/// The marks and the size of a comparison with the texts around it. Without an author's `caption`, the counts of a workload get
-/// their sentence, and so do two durations that the view does not draw, unless that would take the room of a small picture.
+/// The marks and the size of a comparison with the texts around it. Without an author's `caption`, it gets its own sentence if that has
+/// the counts of a workload, or two durations that the view does not draw. A small picture has no room for it.
 pub(super) fn framed(
     pair: &Pair<'_>,
     shown: StageView,

@@ -63,7 +63,7 @@ fn finished_since(view: &View<'_>, earlier: &Snapshot) -> Vec<Finished> {
     change(view, earlier).into_iter().chain(handoffs).collect()
 }
 
-/// The last membership change that was requested by the `earlier` snapshot, if it has finished since.
+/// The last membership change up to the view's position, if it has finished since the `earlier` snapshot.
 #[expect(clippy::wildcard_enum_match_arm, reason = "the playground has no other membership changes")]
 fn change(view: &View<'_>, earlier: &Snapshot) -> Option<Finished> {
     let acts = view.trace().acts().take_while(|(position, _)| *position <= view.position);
