@@ -14,10 +14,9 @@ pub(super) struct Findings {
 impl Findings {
     /// `rows` has all nodes of the input, including those that `datacenters` omits.
     pub(super) fn of(rows: &[Row], datacenters: &[Group<'_>], factors: &[Factor]) -> Self {
-        let warnings = datacenters
-            .iter()
-            .zip(factors)
-            .flat_map(|(it, factor)| [ownership(rows, it, *factor), twin_racks(it), no_racks(it)]);
+        let warnings = datacenters.iter().zip(factors).flat_map(|(it, factor)| {
+            [ownership(rows, it, *factor), twin_racks(it), no_racks(it), mask_as_rack(it), merged_tables(it)]
+        });
         Self {
             summary: datacenters.iter().zip(factors).map(|(it, factor)| summary(it, *factor)).collect(),
             warnings: warnings.flatten().collect(),
@@ -50,9 +49,9 @@ fn summary(datacenter: &Group<'_>, factor: Factor) -> String {
 
 fn ownership(rows: &[Row], Group { name, rows: own }: &Group<'_>, factor: Factor) -> Option<String> {
     let used = factor.copies;
-    if let Some(owned) =
-        factors::owned(rows, name).filter(|owned| *owned < used && (*owned as usize) < own.len())
-    {
+    // No node owns more than 100 %, so ownership cannot show a factor above the number of nodes.
+    let contradicts = |owned: &u32| *owned > used || *owned < used && (*owned as usize) < own.len();
+    if let Some(owned) = factors::owned(rows, name).filter(contradicts) {
         return Some(format!(
             "In {name}, effective ownership adds up to the replication factor {owned}, but {used} is used. Check the keyspace."
         ));
@@ -75,6 +74,27 @@ fn twin_racks(datacenter: &Group<'_>) -> Option<String> {
     Some(format!(
         "In {}, {one} and {other} count as two racks. If they are one, spell it in one way.",
         datacenter.name
+    ))
+}
+
+/// A host ID is read as one word, so the rest of a mask such as `<host id>` takes the place of the rack.
+fn mask_as_rack(Group { name, rows }: &Group<'_>) -> Option<String> {
+    let has_unread_column = rows.iter().all(|row| row.ends_in_other_name);
+    let closes_mask = |rack: &str| rack.contains(['>', ']', ')']) && !rack.contains(['<', '[', '(']);
+    let row =
+        rows.iter().find(|row| row.host_id.is_empty() && (has_unread_column || closes_mask(&row.rack)))?;
+    Some(format!(
+        "In {name}, {} counts as a rack. If it is part of a masked host ID, write that as one word.",
+        quoted(&row.rack)
+    ))
+}
+
+/// The reader refuses a second table of nodetool without a heading, but not one with the header of another tool.
+fn merged_tables(Group { name, rows }: &Group<'_>) -> Option<String> {
+    let row = rows.iter().find(|row| row.table != rows[0].table)?;
+    Some(format!(
+        "In {name}, a second table begins at {}. If it is another datacenter, write \"Datacenter: NAME\" above it.",
+        quoted(&row.address)
     ))
 }
 

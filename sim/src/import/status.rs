@@ -13,7 +13,10 @@ use crate::support::names::MAX_NAME;
 use crate::support::spelling::ScenarioError;
 use crate::support::spelling::read::Read;
 use crate::support::spelling::text::{quoted, same_word};
-use cells::{after_load, bare, columns, is_code, is_ip, is_masked, is_printed_code, is_share, share};
+use cells::{
+    after_load, bare, columns, ends_in_other_name, is_code, is_full_uuid, is_ip, is_masked, is_printed_code,
+    is_share, is_uuid, share,
+};
 use line::{Column, Line};
 use markup::Markup;
 
@@ -49,6 +52,12 @@ pub(super) struct Row {
     pub(super) is_annotated: bool,
     /// The node's rack; empty if the column is missing.
     pub(super) rack: String,
+    /// Its host ID, which may be shortened; empty if that is missing or masked.
+    pub(super) host_id: String,
+    /// Whether it ends in a word that was skipped, but could be its rack.
+    pub(super) ends_in_other_name: bool,
+    /// The number of table headers above it.
+    pub(super) table: u32,
 }
 
 impl Row {
@@ -84,6 +93,8 @@ struct Reader {
     is_in_table: bool,
     /// The number of words before the status in the last row, such as those of a log's prefix.
     prefix: usize,
+    /// The number of table headers so far, including those of other tools, such as `dsetool status`.
+    tables: u32,
     /// Whether a header has announced the Rack column.
     has_racks: bool,
     /// Whether the last header has `Owns (effective)`.
@@ -110,11 +121,34 @@ pub(super) fn rows(text: &str) -> Read<Vec<Row>> {
             reader.check_source(number, &line.words, reader.rows.len() > before)?;
         }
     }
+    refuse_repeated_table(&reader.rows)?;
     remove_annotations(&mut reader.rows);
     match reader.other_command {
         Some((line, message)) if reader.rows.is_empty() => Err(at_line(line, message.to_owned())),
         Some(_) | None => Ok(reader.rows),
     }
+}
+
+/// Refuses a table that was pasted twice, which only the host IDs show if the addresses are masked. A single ID that repeats may
+/// be a placeholder, and a joining node may have the ID of the node that it replaces.
+fn refuse_repeated_table(rows: &[Row]) -> Read<()> {
+    let mut seen: Vec<&Row> = Vec::new();
+    let mut first_repeat = None;
+    for row in rows.iter().filter(|row| !row.is_joining() && is_full_uuid(&row.host_id)) {
+        let has_same_id = |other: &Row| other.host_id.eq_ignore_ascii_case(&row.host_id);
+        if let Some(earlier) = seen.iter().find(|other| has_same_id(other)) {
+            let (original, repeat) = *first_repeat.get_or_insert((*earlier, row));
+            if !has_same_id(repeat) {
+                let message = format!(
+                    "this row repeats the host ID of line {}, and another ID repeats too; {KEEP_ONE}",
+                    original.line
+                );
+                return Err(at_line(repeat.line, message));
+            }
+        }
+        seen.push(row);
+    }
+    Ok(())
 }
 
 /// Shortens a rack such as `r1 DOWN`, which one row has, to the rack `r1` of other rows. A rack of its own would make the cluster
@@ -204,6 +238,9 @@ impl Reader {
     /// Reads the heading of a datacenter or the header of a table, if the line is one.
     fn heading(&mut self, line: u32, words: &[&str], was_in_table: bool) -> Result<(), String> {
         let has = |name: &str| words.iter().any(|word| same_word(word, name));
+        if words.windows(2).any(|pair| same_word(pair[0], "address") && same_word(pair[1], "load")) {
+            self.tables += 1;
+        }
         if let Some(at) =
             words.iter().position(|word| word.ends_with(':') && same_word(bare(word), "datacenter"))
         {
@@ -325,6 +362,7 @@ impl Reader {
             return Err(wrong("exceeds the limit of 1,024 nodes"));
         }
         let owns = rest.iter().take(2).filter(|word| is_share(word)).find_map(|word| share(word));
+        let host_id = rest.iter().take(3).find(|word| is_uuid(word)).copied().unwrap_or_default();
         let unplaced = self.datacenter.is_empty();
         let datacenter = if unplaced { "datacenter1" } else { &self.datacenter }.to_owned();
         self.rows.push(Row {
@@ -337,6 +375,9 @@ impl Reader {
             datacenter,
             unplaced,
             is_annotated: false,
+            host_id: host_id.to_owned(),
+            ends_in_other_name: ends_in_other_name(rest, &rack),
+            table: self.tables,
             rack,
         });
         Ok(())

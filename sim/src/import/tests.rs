@@ -1,6 +1,7 @@
 //! Tests with realistic pasted input, both readable and unreadable.
 
 mod columns;
+mod masks;
 mod printed;
 mod replication;
 

@@ -53,12 +53,14 @@ fn is_host_id(word: &str) -> bool {
 /// The words after the Load column, if `words` begins with a load: `?`, `1.2 GiB`, `1.2GiB` or `1200`.
 pub(super) fn after_load<'w, 't>(words: &'w [&'t str]) -> Option<&'w [&'t str]> {
     let is_unit = |word: &str| word.ends_with(['B', 'b']) || same_word(word, "bytes");
+    // ScyllaDB can print a negative load.
+    let is_size = |word: &str| is_number(word.strip_prefix('-').unwrap_or(word));
     match words {
         ["?", rest @ ..] => Some(rest),
-        [size, rest @ ..] if is_number(size) && is_unit(size) => Some(rest),
-        [size, unit, rest @ ..] if is_number(size) && is_unit(unit) => Some(rest),
+        [size, rest @ ..] if is_size(size) && is_unit(size) => Some(rest),
+        [size, unit, rest @ ..] if is_size(size) && is_unit(unit) => Some(rest),
         // Only the columns that follow tell a load without a unit from the number of tokens.
-        [size, tokens, owns, ..] if is_number(size) && tokens.parse::<u32>().is_ok() && is_share(owns) => {
+        [size, tokens, owns, ..] if is_size(size) && tokens.parse::<u32>().is_ok() && is_share(owns) => {
             Some(&words[1..])
         }
         _ => None,
@@ -68,6 +70,22 @@ pub(super) fn after_load<'w, 't>(words: &'w [&'t str]) -> Option<&'w [&'t str]> 
 /// Whether a word begins like a UUID. A date has only the letters of one.
 pub(super) fn is_uuid(word: &str) -> bool {
     word.split_once('-').is_some_and(|(first, _)| first.len() == 8 && is_host_id(first))
+}
+
+/// Whether a word is a UUID of which nothing is masked or cut off.
+pub(super) fn is_full_uuid(word: &str) -> bool {
+    const LENGTH: usize = 36;
+    word.len() == LENGTH && is_uuid(word) && is_host_id(word)
+}
+
+/// Whether the last of a row's `words` comes after its `rack`, and could itself be a rack's name.
+pub(super) fn ends_in_other_name(words: &[&str], rack: &str) -> bool {
+    words.last().is_some_and(|last| can_be_in_name(last) && !is_share(last) && !rack.ends_with(trimmed(last)))
+}
+
+/// Whether a word can be part of a rack's name, unlike an arrow or a field of a log.
+fn can_be_in_name(word: &str) -> bool {
+    word.starts_with(char::is_alphanumeric) && !word.contains(['=', ':'])
 }
 
 /// The number of tokens and the rack, from `Tokens Owns Host-ID Rack` or, without vnodes, `Owns Host-ID Token Rack`.
@@ -123,7 +141,7 @@ fn rack_name(line: &str, words: &[&str]) -> String {
         // A mail program may have turned the space into a no-break space. The word "rack" alone is no name, whatever follows it.
         let is_close = matches!(*gap, " " | "\u{a0}") && !pair[0].ends_with(['*', '.', ':'])
             || same_word(pair[0], "rack");
-        is_close && pair[1].starts_with(char::is_alphanumeric) && !pair[1].contains(['=', ':'])
+        is_close && can_be_in_name(pair[1])
     };
     let further = words.windows(2).zip(gaps.into_iter().rev()).take_while(goes_on).count();
     trimmed(&words[..=further].join(" ")).to_owned()

@@ -79,3 +79,30 @@ fn a_host_name_without_its_status_or_its_columns_is_refused() {
         assert!(error.message.starts_with("the row of \"db6\""), "{error}");
     }
 }
+
+#[test]
+fn a_factor_below_the_effective_ownership_gets_a_warning() {
+    let text = east(EFFECTIVE, &["UN 8 100.0% r1"; 3]);
+    let warnings =
+        |factor: &str| Import::read(text.as_bytes(), factor.parse().ok()).unwrap().warnings.concat();
+    assert!(warnings("2").contains("factor 3, but 2 is used"));
+    assert_eq!(warnings("3"), "");
+}
+
+#[test]
+fn two_tables_that_become_one_datacenter_get_a_warning() {
+    let header = "--  Address  Load  Effective-Ownership  VNodes  Rack  Health [0,1]";
+    let table = |name| format!("DC: {name}\n{header}\nUN  {name}1  2 GiB  100.0%  16  r1  0.90\n");
+    let text = table("east") + &table("west");
+    let warnings = read(&text).warnings;
+    assert!(matches!(&warnings[..], [only] if only.contains("table begins at \"west1\"")), "{warnings:?}");
+    assert_eq!(read(&text.replace("DC:", "Datacenter:")).warnings, [""; 0]);
+    assert_eq!(read(&(table("east") + header)).warnings, [""; 0]);
+}
+
+#[test]
+fn a_negative_load_is_a_load() {
+    for load in ["-3.20 GB", "-3.20GB", "-980 bytes", "-980"] {
+        assert_eq!(read(&STATUS.replace("12.5 GiB", load)).toml, read(STATUS).toml, "{load}");
+    }
+}
