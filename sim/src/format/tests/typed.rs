@@ -133,3 +133,19 @@ fn a_top_level_key_below_a_table_is_told_where_it_belongs() {
         );
     }
 }
+
+#[test]
+fn a_top_level_key_inside_an_action_is_taken_for_the_key_that_it_means_there() {
+    for (text, hint) in [
+        ("[[step]]\nput = { key = 'k', data = 'v' }", "did you mean \"value\"?"),
+        ("[[step]]\nput.key = 'k'\nput.data = 'v'", "did you mean \"value\"?"),
+        ("[[step]]\nworkload = { rate = 5, until = '9s' }", "did you mean \"for\"?"),
+        ("[[step]]\n[step.workload]\nrate = 5\nfor = '1s'\nuntil = '9s'", "at the top of the file"),
+        ("[[step]]\ncrash = 'A'\nuntil = '9s'", "at the top of the file"),
+        ("cluster = { until = '9s' }", "at the top of the file"),
+    ] {
+        let error =
+            crate::model::scenario::ScenarioFile::parse(&format!("ringside = 2\n{text}")).unwrap_err();
+        assert!(error.message.contains(hint), "{text}: {error}");
+    }
+}

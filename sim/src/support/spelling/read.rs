@@ -321,22 +321,35 @@ impl<'t> Table<'t> {
                     return Err(mistake(self.text, start, message));
                 }
                 let similar = || meant(key, known.iter().copied().flat_map(spellings));
-                let hint = synonym(key).filter(|word| known.contains(word)).or_else(similar).map_or_else(
-                    || {
-                        let keys = format!("the keys are {}", listed(known.iter().copied()));
-                        if OFTEN_APPENDED.contains(&key) {
-                            format!("write it at the top of the file, above the first [table]; here, {keys}")
-                        } else {
-                            keys
-                        }
-                    },
-                    |word| format!("did you mean \"{word}\"?"),
-                );
+                let hint =
+                    self.synonym(key).filter(|word| known.contains(word)).or_else(similar).map_or_else(
+                        || {
+                            let keys = format!("the keys are {}", listed(known.iter().copied()));
+                            if OFTEN_APPENDED.contains(&key) {
+                                format!(
+                                    "write it at the top of the file, above the first [table]; here, {keys}"
+                                )
+                            } else {
+                                keys
+                            }
+                        },
+                        |word| format!("did you mean \"{word}\"?"),
+                    );
                 let inside =
                     if self.name.is_empty() { String::new() } else { format!(" in \"{}\"", self.name) };
                 Err(mistake(self.text, start, format_args!("unknown key {}{inside}, {hint}", quoted(key))))
             },
         )
+    }
+
+    /// The key that an unknown one may stand for. Below a `[header]`, a top-level key is more likely just misplaced.
+    fn synonym(&self, key: &str) -> Option<&'static str> {
+        let has_header = self.text.as_bytes().get(self.start) == Some(&b'[');
+        match key {
+            "data" if !has_header => Some("value"),
+            "until" if !has_header => Some("for"),
+            _ => synonym(key),
+        }
     }
 
     fn check_spellings(&self, known: &[&'static str]) -> Read<()> {
