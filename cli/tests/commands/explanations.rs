@@ -131,6 +131,13 @@ fn cassandra_streams_from_one_survivor() {
 }
 
 #[test]
+fn stream_from_does_not_hide_that_all_survivors_were_asked() {
+    let file =
+        input("cassandra-replace-streams-once.toml").replace("nodes = 5", "nodes = 5, stream_from = 'any'");
+    assert_has(&warnings(&file), "streams each range from one replica");
+}
+
+#[test]
 fn heartbeats_do_not_cross_a_partition() {
     assert_has(
         &figure(&input("gossip-in-a-partition.toml"), "gossip --node A --at 15s"),

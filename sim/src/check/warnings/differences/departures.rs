@@ -6,7 +6,6 @@ use crate::check::words::quoted;
 use crate::history::snapshot::Snapshot;
 use crate::history::trace::{HintFact, What};
 use crate::recording::{Cursor, Recording};
-use ringside_core::config::StreamFrom;
 use ringside_core::version::Rules;
 use ringside_core::{Change, Key, NodeId, Note, Siblings};
 
@@ -74,13 +73,12 @@ fn kept_hint(recording: &Recording, departure: &Departure<'_>, now: &Snapshot) -
     ))
 }
 
-/// Warns if a dead node's successor got a version that one of its sources lacked.
+/// Warns if a dead node's successor got a version that one of its sources lacked. It asks all of them, whatever `stream_from` says.
 fn stale_source(recording: &Recording, departure: &Departure<'_>) -> Option<String> {
     if matches!(departure.change, Change::Leave(_)) {
         return None;
     }
-    let before =
-        Some(recording.snapshot(departure.begun)).filter(|it| it.config.stream_from == StreamFrom::Giver)?;
+    let before = recording.snapshot(departure.begun);
     let after = recording.snapshot(departure.switched);
     let setup = recording.setup();
     let mut copies =
