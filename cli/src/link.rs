@@ -1,6 +1,7 @@
 //! `ringside link` and `ringside unlink`: from a scenario file to a share link, and back.
 
 use crate::failure::Failure;
+use crate::text::escaped;
 use crate::{input, options, print};
 use ringside_sim::ScenarioFile;
 use ringside_sim::scenario::builtin;
@@ -33,7 +34,7 @@ pub(crate) struct UnlinkOptions {
 pub(crate) fn link(LinkOptions { file, base }: LinkOptions) -> Result<ExitCode, Failure> {
     let base = base.unwrap_or_default();
     if base.contains('#') || base.chars().any(|letter| letter.is_control() || letter == ' ') {
-        let base = base.escape_debug();
+        let base = escaped(&base);
         return Err(Failure::usage(format!(
             "--base {base} is not a URL for a link: leave out spaces, and everything from # on"
         )));

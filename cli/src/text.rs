@@ -16,9 +16,9 @@ const LONGEST: usize = 40;
 /// Prose is wrapped before this column.
 const WIDTH: usize = 100;
 
-/// A path as error messages show it.
+/// A path as error messages show it: as it was typed, so that the backslashes of Windows stay single.
 pub(crate) fn path_name(path: &Path) -> String {
-    path.to_string_lossy().escape_debug().to_string()
+    escaped(&path.to_string_lossy())
 }
 
 pub(crate) fn section(out: &mut String, name: &str) {

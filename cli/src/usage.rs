@@ -39,7 +39,7 @@ pub(crate) fn explain(error: &clap::Error, command: &Command) -> Failure {
         }
         (ErrorKind::InvalidValue, _, None) => format!("missing argument for option '{option}'"),
         (ErrorKind::TooManyValues, _, value) => {
-            format!("unexpected argument for option '{option}': {:?}", value.unwrap_or_default())
+            format!("unexpected argument for option '{option}': \"{}\"", value.unwrap_or_default())
         }
         _ => return Failure::usage(error.to_string().trim_start_matches("error: ").trim_end()),
     };

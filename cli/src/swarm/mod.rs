@@ -3,6 +3,7 @@
 mod options;
 
 use crate::failure::Failure;
+use crate::text::path_name;
 use crate::{output, print, progress};
 use cpu_time::ThreadTime;
 pub(crate) use options::Options;
@@ -167,11 +168,9 @@ fn shrink_and_save(options: &Options, seed: u64, failure: &Break) -> Result<Fail
 /// Writes the scenario of a seed into the folder, and returns its path.
 fn save(options: &Options, seed: u64, scenario: &ScenarioFile) -> Result<String, Failure> {
     let path = options.out.join(format!("seed-{seed}.toml"));
-    fs::create_dir_all(&options.out).and_then(|()| fs::write(&path, scenario.to_toml())).map_err(
-        |error| {
-            Failure::usage(format!("--out {}: {error}", options.out.display().to_string().escape_debug()))
-        },
-    )?;
+    fs::create_dir_all(&options.out)
+        .and_then(|()| fs::write(&path, scenario.to_toml()))
+        .map_err(|error| Failure::usage(format!("--out {}: {error}", path_name(&options.out))))?;
     Ok(path.display().to_string())
 }
 

@@ -171,3 +171,18 @@ fn long_tables_are_summarised_unless_verbose() {
         assert!(short.contains(part), "{part}: {short}");
     }
 }
+
+#[test]
+fn a_message_shows_a_path_as_it_was_typed() {
+    let path = r"Ann's docs\cart.toml";
+    for args in [
+        &["run", path][..],
+        &["import", path],
+        &["run", "five-nodes", "--trace", &format!("missing/{path}")],
+        &["run", "five-nodes", &format!("--json={path}")],
+        &["link", "five-nodes", "--base", path],
+    ] {
+        let message = String::from_utf8(ringside(args).stderr).unwrap();
+        assert!(message.contains(path), "{args:?}: {message}");
+    }
+}
