@@ -81,7 +81,7 @@ pub fn inline_scene(scene: &Scene<'_>, title: &str, boards: &[Board]) -> String 
     let shown = StageView::home(scene.view.setup());
     let paint = Paint::variables(Inks::of_nodes(scene.view.recording.file(), Palette::default()));
     let content = drawn_on(scene, shown, &paint, boards, true);
-    svg::root(SIZE, &root_attributes(scene, shown), &markdown::plain(title), &content)
+    svg::root(SIZE, &root_attributes(scene, shown), &title_or(title, &|| shown.alternative(scene)), &content)
 }
 
 /// The Ring view for use inside a page, with only the layout for one `room`. It is scaled to any other.
@@ -94,13 +94,13 @@ pub fn inline_for(scene: &Scene<'_>, title: &str, room: Size) -> String {
 /// The ring's [panel](StageView::panel) by itself, for use inside a page.
 #[must_use]
 pub fn inline_panel(scene: &Scene<'_>, size: Size) -> String {
-    inline_marks(scene, "", &StageView::RING.panel(scene, size), size)
+    inline_marks(scene, "Replicas", &StageView::RING.panel(scene, size), size)
 }
 
 fn inline_marks(scene: &Scene<'_>, title: &str, marks: &[Mark], size: Size) -> String {
     let paint = Paint::variables(Inks::of_nodes(scene.view.recording.file(), Palette::default()));
     let content = svg::nested(marks, size, "only", &paint, true);
-    svg::root(size, " class=\"figure\"", &markdown::plain(title), &content)
+    svg::root(size, " class=\"figure\"", &title_or(title, &|| StageView::RING.alternative(scene)), &content)
 }
 
 /// The figure of a run at [`moment`], in the view that shows it best, with nothing selected.
@@ -131,7 +131,14 @@ fn on_boards(scene: &Scene<'_>, shown: StageView, title: &str, own: Option<&[Mar
     }
     content += &drawn_on(scene, shown, &paint, &Board::ALL, own.is_none());
     let sheet = Sheet::choosing(SIZE, &layouts);
-    svg::file(SIZE, &root_attributes(scene, shown), &markdown::plain(title), &paint, sheet, &content)
+    svg::file(
+        SIZE,
+        &root_attributes(scene, shown),
+        &title_or(title, &|| shown.alternative(scene)),
+        &paint,
+        sheet,
+        &content,
+    )
 }
 
 /// The ring or the datacenters as one nested `<svg>` for each size in `boards`, and for the view's extra sizes. Without a style
@@ -214,8 +221,8 @@ pub fn has_quorums(view: &View<'_>, shown: StageView) -> bool {
 }
 
 /// Any view of a moment as a standalone file for both themes. The ring and the datacenters are 640 × 400 pixels unless shown
-/// in another size, and `title`, without its Markdown, is their name for screen readers. The name of any other view is its
-/// text alternative.
+/// in another size, and `title`, without its Markdown, is their name for screen readers. Without a title, and in any other
+/// view, the name is the text alternative.
 ///
 /// The root element also holds the text below the figure in a document: `data-lead` and `data-rest` are the narration,
 /// `data-setting` is N, R and W unless the picture shows them, `data-at` the moment in ms, `data-view` the view, and
@@ -306,7 +313,13 @@ fn said(scene: &Scene<'_>) -> Styled {
 /// generated text, has the scenario's title instead if there is one.
 fn name(scene: &Scene<'_>, alternative: &dyn Fn() -> String) -> String {
     let title = &scene.view().recording.scenario().title;
-    if scene.presentation.bare && !title.is_empty() { markdown::plain(title) } else { alternative() }
+    if scene.presentation.bare { title_or(title, alternative) } else { alternative() }
+}
+
+/// `title` without its Markdown, or `fallback` if that is blank: every SVG needs a name for screen readers.
+fn title_or(title: &str, fallback: &dyn Fn() -> String) -> String {
+    let plain = markdown::plain(title);
+    if plain.trim().is_empty() { fallback() } else { plain }
 }
 
 /// Both sides of a comparison as a standalone file. Without a palette it is for both themes.

@@ -134,7 +134,9 @@ impl Screen {
         // The background must be opaque, since the GIF encoder uses transparency for pixels that have not changed.
         let paint = Paint::fixed(Inks::of(scene.view.recording.file(), self.palette).opaque());
         let marks = frame.around(marks, room.height + self.band);
-        svg::single(&marks, self.size, &paint, "", &super::language(&scene.view))
+        // Equal frames are merged, so the name must not change while the picture stays the same, as a text alternative may.
+        let name = super::title_or(&scene.view.recording.scenario().title, &|| shown.title().to_owned());
+        svg::single(&marks, self.size, &paint, &name, &super::language(&scene.view))
     }
 
     fn shown(&self, shot: Shot<'_>) -> StageView {

@@ -416,10 +416,11 @@ impl StageView {
         own.into_iter().chain(callouts).collect()
     }
 
-    /// The caption and the text alternative as one text, for the title of an SVG file.
+    /// The caption and the text alternative as one text, for the title of an SVG file. If both are empty, it is the view's title.
     #[must_use]
     pub fn alternative(self, scene: &Scene<'_>) -> String {
-        self.caption(scene).and(&self.describe(scene).join(" ")).whole()
+        let text = self.caption(scene).and(&self.describe(scene).join(" ")).whole();
+        if text.trim().is_empty() { self.title().to_owned() } else { text }
     }
 }
 

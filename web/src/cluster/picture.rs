@@ -96,7 +96,7 @@ impl Cluster {
             compared.unwrap_or_else(|| self.panes(room, view).iter().zip(views).map(drawn).collect());
         let view_box =
             self.chosen.as_ref().map(|_| format!(" viewBox=\"0 0 {width} {height}\"")).unwrap_or_default();
-        let title = if self.title().is_empty() { shown.title() } else { self.title() };
+        let title = if self.title().trim().is_empty() { shown.title() } else { self.title() };
         let (title, class) = (svg::escape(&plain(title)), shown.class());
         let described = svg::escape(
             &lines
