@@ -12,6 +12,9 @@ use ringside_sim::ScenarioFile;
 /// The whole file. It is small, so nothing is written until it is complete.
 pub(super) fn encode(request: &Request, scenario: &ScenarioFile) -> Result<Vec<u8>, Failure> {
     let animation = Animation::new(request, scenario).map_err(Failure::usage)?;
+    if let Some(warning) = request.past_the_end(scenario) {
+        eprintln!("warning: {warning}");
+    }
     let (size, length) = (animation.size(), Span::from_millis(animation.duration_ms().into()));
     let failure = |cause| Failure::usage(format!("the GIF cannot be encoded: {cause}"));
     let mut encoder = Encoder::new(size.width as u16, size.height as u16).map_err(failure)?;

@@ -4,6 +4,7 @@ mod authored;
 mod challenge;
 mod conventions;
 mod explanations;
+mod figures;
 mod find;
 mod gif;
 mod import;

@@ -14,7 +14,7 @@ use crate::narration::text;
 use crate::story::Presentation;
 use crate::views::StageView;
 use ringside_core::{Span, Time};
-use ringside_sim::scenario::{PlayerOption, ScenarioError, builtin, span};
+use ringside_sim::scenario::{PlayerOption, ScenarioError, builtin, builtins, span};
 use ringside_sim::tuning::{Cases, Tune};
 use ringside_sim::{ScenarioFile, Setup};
 
@@ -55,6 +55,8 @@ pub struct Request {
     controls: String,
     /// The playback speed factor, unparsed. Only an animation reads it, so an invalid value does not fail a still image.
     speed: Option<String>,
+    /// Whether the scenario is a built-in one, which the figure's author cannot edit.
+    is_built_in: bool,
 }
 
 impl Request {
@@ -72,6 +74,7 @@ impl Request {
                 scenario = builtin(&option.value).ok_or_else(unknown)?.as_bytes();
             }
         }
+        request.is_built_in = builtins().any(|(_, text)| text.as_bytes() == scenario);
         Ok((request, scenario))
     }
 

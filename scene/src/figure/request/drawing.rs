@@ -72,6 +72,9 @@ impl Request {
     /// # Errors
     /// Why there is no such figure.
     pub fn svg(&self, recording: &mut Recording) -> Result<String, String> {
+        if self.seed.is_some() {
+            *recording = Recording::open(self.seeded(recording.file()), Vec::new());
+        }
         self.show(recording, |drawn, shown| match drawn {
             Drawn::Pair(pair) => {
                 let size = self.size_or(Pair::SIZE);
@@ -93,9 +96,6 @@ impl Request {
         recording: &mut Recording,
         draw: impl FnOnce(Drawn<'_, '_>, StageView) -> Result<T, String>,
     ) -> Result<T, String> {
-        if self.seed.is_some() {
-            *recording = Recording::open(self.seeded(recording.file()), Vec::new());
-        }
         let offer = Offer::of(self, recording)?;
         let mut presentation = self.presentation(recording.setup())?;
         if let Some(offer) = &offer {

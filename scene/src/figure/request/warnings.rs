@@ -21,13 +21,16 @@ const SUGGESTED_SIZES: [(f64, f64); 6] =
 
 impl Request {
     /// What an author should know before publishing the figure: what it leaves out or cuts, the labels that are not in its language,
-    /// and where a run with the rules of Cassandra or Riak differs from that store.
+    /// whether the run ends before `at`, and where a run with the rules of Cassandra or Riak differs from that store.
     ///
     /// # Errors
     /// Why there is no such figure.
     pub fn warnings(&self, recording: &mut Recording) -> Result<Vec<String>, String> {
         let english = self.untranslated(recording.file())?;
-        let late = self.past_the_end(recording.file());
+        // A run that `svg` has restarted with the seed is not simulated again.
+        if self.seed.is_some_and(|seed| seed != recording.setup().seed || !recording.acts().is_empty()) {
+            *recording = Recording::open(self.seeded(recording.file()), Vec::new());
+        }
         self.show(recording, |drawn, shown| {
             let sizing = match drawn {
                 Drawn::One(_) => self.sizing(shown),
@@ -39,9 +42,9 @@ impl Request {
             let view = &drawn.scene().view;
             Ok(omission
                 .into_iter()
-                .chain(self.unfinished(view.recording))
+                .chain(self.out_of_memory(view.recording).or_else(|| self.unfinished(view.recording)))
                 .chain(self.uncounted(view))
-                .chain(late)
+                .chain(self.ends_early(view.recording))
                 .chain(english)
                 .chain(differences(view.recording, view.snapshot))
                 .collect())
@@ -49,20 +52,46 @@ impl Request {
     }
 
     /// The warning for an `at` that the story of this file does not reach, so that the figure shows an earlier moment. The runs of
-    /// `cases` and `versus` have other ends, and get none.
+    /// `cases` and `versus` have other ends, and get none. This simulates the story, whereas [`Request::warnings`] uses the figure's run.
     #[must_use]
     pub fn past_the_end(&self, file: &ScenarioFile) -> Option<String> {
-        let at = self.at.filter(|at| *at != END && self.cases.is_empty() && self.versus.is_none())?;
+        let at = self.time_to_reach()?;
         if file.scenario().until.is_some_and(|until| at <= Time::ZERO + until) {
             return None;
         }
         let mut recording = Recording::open(self.seeded(file), Vec::new());
-        let end = run_until(&mut recording, at).at;
-        (end < at && recording.finished() && !recording.is_cut_short()).then(|| {
+        run_until(&mut recording, at);
+        self.ends_early(&recording).filter(|_| recording.finished())
+    }
+
+    /// The time that `at` names, if the figure shows only the scenario's own run.
+    fn time_to_reach(&self) -> Option<Time> {
+        self.at.filter(|at| *at != END && self.cases.is_empty() && self.versus.is_none())
+    }
+
+    /// The warning for a story that is over before `at`. The run must have been simulated towards that moment.
+    fn ends_early(&self, recording: &Recording) -> Option<String> {
+        let end = recording.ended();
+        let at = self.time_to_reach().filter(|at| end < *at && !recording.is_cut_short())?;
+        let remedy = if self.is_built_in {
+            "name an earlier one".to_owned()
+        } else {
             let millis = at.as_micros().div_ceil(1_000);
-            let until = if millis % 1_000 == 0 { format!("{}s", millis / 1_000) } else { format!("{millis}ms") };
+            let until =
+                if millis % 1_000 == 0 { format!("{}s", millis / 1_000) } else { format!("{millis}ms") };
+            format!("write until = \"{until}\" at the top of the file")
+        };
+        Some(format!("the story ends at {end}, before the moment that \"at\" names; {remedy}, or use at=end"))
+    }
+
+    /// The warning for a run that reached its memory limit before `at`.
+    fn out_of_memory(&self, recording: &Recording) -> Option<String> {
+        let end = recording.ended();
+        (recording.is_cut_short() && end < self.at?).then(|| {
+            let advice = recording.periodic_advice();
+            let advice = advice.as_deref().unwrap_or("Use fewer requests, nodes or messages to run longer.");
             format!(
-                "the story ends at {end}, before the moment that \"at\" names; write until = \"{until}\" at the top of the file, or use at=end"
+                "the run reached its memory limit at {end}, before the moment that \"at\" names. {advice}"
             )
         })
     }
