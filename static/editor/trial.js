@@ -2,6 +2,7 @@
 
 import { choosesMoments, mistakeIn } from "../embed/attributes.js";
 import { AttributeError, applying, begin, viewFor } from "../embed/begin.js";
+import { pastTheEnd } from "../embed/ending.js";
 import { fenceOptions } from "../embed/fences.js";
 import { messageOf } from "../embed/files.js";
 import { sentence } from "./warnings.js";
@@ -18,18 +19,6 @@ const HEAVY = 120;
 function advice(cluster) {
   const refused = cluster.isLarge() ? undefined : cluster.ops().find(({ via, error }) => error?.endsWith(`node ${via} is down`));
   return refused && `The ${refused.kind} went to ${refused.via}, which is down. To ask another node, give it via = "NODE".`;
-}
-
-/**
- * The warning for an `at` that the story of a fence does not reach.
- * @param {Page["code"]} code
- * @param {string} text
- */
-function pastTheEnd(code, text) {
-  const figure = new code.Figure(new TextEncoder().encode(text));
-  const warning = figure.pastTheEnd();
-  figure.free();
-  return warning;
 }
 
 /**
@@ -66,7 +55,7 @@ export async function attempt(code, { text, at: kept, step, room: [width, height
     const view = viewFor(attribute);
     await begin(cluster, attribute, view, pause);
     pause();
-    const late = named("at") && !builtIn && !code.ScenarioFile.isLink(text) && pastTheEnd(code, text);
+    const [late] = pastTheEnd(code, text, (name) => named(name)?.value);
     const remarks = [cluster.challengeAdvice(), advice(cluster), late && sentence(late)];
     const outcome = { at, view: cluster.viewName(view), advice: remarks.filter(Boolean).join(" ") };
     // On a busy machine, even a small run can take that long once.

@@ -1,12 +1,13 @@
 // What the parts of the editor know of each other, and of the page.
 
+import type { FigureCode } from "../embed/ending.js";
 import type { Cluster, Code } from "../embed/types.js";
 
 /** What static/boot.js has loaded. */
 export interface Page {
   glue: string;
   module: WebAssembly.Module;
-  code: Code & { schema(): string; views(): string; Figure: new (bytes: Uint8Array) => { pastTheEnd(): string | undefined; free(): void }; ScenarioFile: { isLink(text: string): boolean } };
+  code: Code & FigureCode & { schema(): string; views(): string };
 }
 
 /** Offsets in UTF-16 units. */

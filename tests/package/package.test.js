@@ -71,6 +71,12 @@ test("check warns of an at past the end of the story, and still passes", () => {
   assert.equal(run("check", write("reached.md", figure('until = "30s"'))).stderr, "");
 });
 
+test("check accepts an at beside a seed", () => {
+  const { status, stderr } = run("check", write("seeded.md", fence('#:player at=30s seed=7\nringside = 2\nstep = [{ at = "5s", crash = "E" }]\n')));
+  assert.match(stderr, /the story ends at 5 s/);
+  assert.equal(status, 0);
+});
+
 test("check reports each mistake at its position in the file", () => {
   const withOptions = (options) => fence(`#:player ${options}\n${SCENARIO}`);
   const cases = [

@@ -1,11 +1,13 @@
 // `ringside-player check`: finds at build time the mistakes that a player would show to readers.
 
+import { pastTheEnd } from "../embed/ending.js";
 import { fenceOptions } from "../embed/fences.js";
+import { Figure, ScenarioFile } from "../glue.js";
 import init from "../node.js";
 import { isBuiltInTag } from "./blocks.js";
 import { count, visitScenarios } from "./documents.js";
 import { locate, readArguments } from "./input.js";
-import { lacking, pastTheEnd } from "./lacking.js";
+import { lacking } from "./lacking.js";
 import { checkBlock, checkScenario } from "./trial.js";
 
 /** @param {string[]} args */
@@ -16,7 +18,7 @@ export async function check(args) {
   const { scenarios, files, errors } = await visitScenarios(paths, async ({ file, text, bytes, block }) => {
     if (isBuiltInTag(block)) return;
     if (!block && fenceOptions(text).length === 0) return checkScenario(bytes);
-    const warnings = await checkBlock(text, (cluster, attribute) => [...lacking(cluster, attribute), ...pastTheEnd(text, attribute)]);
+    const warnings = await checkBlock(text, (cluster, attribute) => [...lacking(cluster, attribute), ...pastTheEnd({ Figure, ScenarioFile }, text, attribute)]);
     for (const warning of warnings) console.error(`warning: ${locate(warning, file, block)}`);
   });
   console.log(`Checked ${count(scenarios, "scenario")} in ${count(files, "file")}: ${count(errors, "error")}.`);

@@ -1,9 +1,8 @@
-// The warnings of `check` about what a figure leaves out, cuts or never reaches.
+// The warnings of `check` about what a figure leaves out or cuts.
 
 import { choosesMoments, isTuned } from "../embed/attributes.js";
 import { viewFor } from "../embed/begin.js";
 import { givenPicture, usualPicture } from "../embed/style.js";
-import { Figure, ScenarioFile } from "../glue.js";
 
 /** The widths of a column of text on a phone and on a desktop, in pixels. */
 const WIDTHS = [358, 688];
@@ -36,24 +35,4 @@ function remedy(attribute) {
   if (attribute("figure")) return "`figure` fixes its height; remove it, and draw its still with `copy --stills`";
   if (attribute("height")) return "remove `height`, so that the story decides it";
   return "it can grow only with up to 8 nodes, 3 clients, 6 requests and 12 steps, and keys and values of 40 characters";
-}
-
-/**
- * A warning if the story of a block ends before its `at`. The author of a link or a built-in scenario cannot prolong it.
- *
- * @param {string} text
- * @param {import("../embed/begin.js").Attributes} attribute
- * @returns {string[]}
- */
-export function pastTheEnd(text, attribute) {
-  if (!attribute("at") || attribute("scenario") || ScenarioFile.isLink(text)) return [];
-  // The other options become comments: a mistake in one that a player ignores, such as `duration`, must not fail the check.
-  const figure = new Figure(new TextEncoder().encode(text.replace(/^\s*#:/gm, "# ")));
-  for (const name of ["at", "seed", "versus", "cases"]) {
-    const value = attribute(name);
-    if (value) figure.set(name, value);
-  }
-  const warning = figure.pastTheEnd();
-  figure.free();
-  return warning ? [warning] : [];
 }
