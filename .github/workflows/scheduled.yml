@@ -90,7 +90,8 @@ jobs:
           path: target/e2e
           if-no-files-found: ignore
 
-  # The documentation tools release versions of their own.
+  # Checks embeds in the documentation tools, at the versions that tests/hosts/ pins. It notices changes in Ringside and in the tools'
+  # unpinned dependencies, but not a new release of a tool.
   hosts:
     runs-on: ubuntu-latest
     timeout-minutes: 90

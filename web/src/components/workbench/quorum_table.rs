@@ -70,7 +70,6 @@ pub(crate) fn TradeOffs(&TradeOffsProps { folded }: &TradeOffsProps) -> Html {
     }
 }
 
-/// Everything that the table depends on, so that it is not rendered while the clock runs.
 /// A paragraph that is scrolled into view when it appears. In a low window, it lies below the end of its column.
 #[function_component]
 fn Revealed(props: &html::ChildrenProps) -> Html {
@@ -78,6 +77,7 @@ fn Revealed(props: &html::ChildrenProps) -> Html {
     html! { <p ref={paragraph}>{ props.children.clone() }</p> }
 }
 
+/// Everything that the table depends on, so that it is not rendered while the clock runs.
 #[derive(Properties, PartialEq)]
 struct QuorumTableProps {
     handle: Handle,
