@@ -11,6 +11,8 @@ const RIVALS: usize = 64;
 const LEAST_KEPT: usize = 3;
 /// Directly before a word, these belong to it: `-250`, `+$9`, `.5`, `!paid`.
 const SIGNS: [char; 5] = ['-', '+', '$', '.', '!'];
+/// Directly before the differing word, these stay with it.
+const NEGATIONS: [&str; 3] = ["not", "no", "never"];
 
 /// Shortens a value to one line of at most `most` cells. It keeps the first word in which the value differs from the run's other
 /// recent values, and then as many words as fit: `…not paid`.
@@ -60,10 +62,19 @@ impl<'a> Wording<'a> {
         Some(Self { text, rivals, differing: equal.min(own.len() - 1), words: own })
     }
 
-    /// Whole words if they fit, or else the beginning of the differing word, which has its sign.
+    /// The index of the last word with which a short form may begin: the differing one, or its negation.
+    fn first_kept(&self) -> usize {
+        let negates = |index: &usize| {
+            let word = &self.text[self.words[*index].clone()];
+            NEGATIONS.iter().any(|negation| word.eq_ignore_ascii_case(negation))
+        };
+        self.differing.checked_sub(1).filter(negates).unwrap_or(self.differing)
+    }
+
+    /// Whole words if they fit, or else the beginning of the differing word, which has its sign and its negation.
     fn within(&self, most: usize) -> Option<String> {
         self.whole_words(most).or_else(|| {
-            let start = self.words[self.differing].start;
+            let start = self.words[self.first_kept()].start;
             let part = start..start + head(&self.text[start..], most.saturating_sub(cells("……"))).len();
             (self.differing > 0 && self.is_distinct(part.clone())).then(|| self.form(part))
         })
@@ -73,7 +84,7 @@ impl<'a> Wording<'a> {
     /// in the room that is left.
     fn whole_words(&self, most: usize) -> Option<String> {
         let fits = |first: usize, last: usize| cells(&self.form(self.part(first, last))) <= most;
-        let firsts = (0..=self.differing).rev().take_while(|first| fits(*first, self.differing));
+        let firsts = (0..=self.first_kept()).rev().take_while(|first| fits(*first, self.differing));
         for mut first in firsts {
             let last = (self.differing..self.words.len()).take_while(|last| fits(first, *last)).last()?;
             if self.is_distinct(self.part(first, last)) {
@@ -231,6 +242,17 @@ mod tests {
             ("account balance: -250", "account balance: 500", 4, "…-2…"),
             ("account balance=-$.50", "account balance=$.50", 8, "…-$.50"),
             ("served by cassandra-12", "served by cassandra-7", 8, "…12"),
+        ] {
+            assert_eq!(short(value, &[rival], most).as_deref(), Some(form));
+        }
+    }
+
+    #[test]
+    fn a_short_form_keeps_a_negation_that_its_rival_shares() {
+        for (value, rival, most, form) in [
+            ("order 17 is not shipped", "order 17 is not paid", 8, "…not sh…"),
+            ("order 17 is not paid", "order 17 is not shipped", 9, "…not paid"),
+            ("order 17: No refund yet", "order 17: No reply yet", 11, "…No refund…"),
         ] {
             assert_eq!(short(value, &[rival], most).as_deref(), Some(form));
         }
