@@ -5,7 +5,7 @@ use crate::View;
 use crate::facts::updates::{self, Update};
 use crate::narration::text;
 use crate::narration::updates::joined;
-use ringside_core::{Key, NodeId};
+use ringside_core::{Key, NodeId, Note};
 use ringside_sim::{Act, Snapshot, What};
 
 /// Work that takes longer than a request, with the node that it concerns.
@@ -58,9 +58,17 @@ fn finished_since(view: &View<'_>, earlier: &Snapshot) -> Vec<Finished> {
             && view.snapshot.nodes[owner.index()].runs()
             && has_hints(earlier, *owner)
             && !has_hints(view.snapshot, *owner)
+            && !has_dropped_hint(view, earlier.position, *owner)
     };
     let handoffs = view.setup().nodes().filter(is_served).map(Finished::Handoff);
     change(view, earlier).into_iter().chain(handoffs).collect()
+}
+
+/// Whether a hint for a node has expired or been lost after the position `since`.
+fn has_dropped_hint(view: &View<'_>, since: u64, node: NodeId) -> bool {
+    let drops = |note: &Note| matches!(note, Note::HintExpired { owner, .. } | Note::HintLost { owner, .. } if *owner == node);
+    (since + 1..=view.position)
+        .any(|at| view.trace().event(at).is_some_and(|event| event.notes.iter().any(drops)))
 }
 
 /// The last membership change up to the view's position, if it has finished since the `earlier` snapshot.
@@ -79,4 +87,28 @@ fn change(view: &View<'_>, earlier: &Snapshot) -> Option<Finished> {
         |it: Performed| position <= it.ends() && (earlier.position + 1..=view.position).contains(&it.ends());
     let has_switched = earlier.plan.has(node) != view.snapshot.plan.has(node);
     (has_switched || Performed::latest(view.recording, position).is_some_and(ends_since)).then_some(change)
+}
+
+#[cfg(test)]
+mod tests {
+    use crate::{Selection, View};
+    use ringside_sim::{Recording, ScenarioFile};
+
+    #[test]
+    fn a_handoff_has_not_finished_if_its_hint_has_expired() {
+        for (window, said) in [("1h", Some("The handoff to B finished first.")), ("3s", None)] {
+            let file = format!(
+                "ringside = 2\ncluster = {{ nodes = 3, hint_window = '{window}' }}
+                step = [{{ crash = 'B' }}, {{ put = {{ key = 'k', value = 'tea', via = 'A' }} }},
+                    {{ at = '2s', note = true }}, {{ at = '9s', restart = 'B' }}]"
+            );
+            let mut run = Recording::open(ScenarioFile::parse(&file).unwrap(), Vec::new());
+            run.run_story(u64::MAX);
+            let position = run.len();
+            let snapshot = &run.snapshot(position);
+            let selection = &Selection::default();
+            let view = View { recording: &run, snapshot, position, now: run.ended(), selection };
+            assert_eq!(view.skipped_since(run.trace().acts[2], None).as_deref(), said, "{window}");
+        }
+    }
 }
