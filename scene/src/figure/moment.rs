@@ -28,7 +28,7 @@ const MAX_CANDIDATES: usize = 16;
 /// anti-entropy, siblings, a stored hint, a read repair, a get that asked a further replica, a detected failure, an answer.
 /// Acks that are then in flight arrive first, if nothing else happens meanwhile.
 ///
-/// The end of a workload takes the place of that moment, unless a scripted request or a later step is the story's point.
+/// The end of a workload takes the place of that moment, unless an expected violation, a scripted request or a later step is the story's point.
 ///
 /// Runs the recording as far as it is searched, which is at most 20,000 events, or 200,000 to the end of a workload.
 pub fn moment(recording: &mut Recording) -> Spot {
@@ -115,26 +115,19 @@ struct Search<'a> {
     /// The last position that is searched, however far the recording has been run.
     end: u64,
     violation: Option<Spot>,
-    /// The position at which the last request of a workload has ended.
+    /// The position at which the count of a workload is final.
     end_of_load: Option<u64>,
 }
 
 impl<'a> Search<'a> {
     fn new(recording: &'a mut Recording) -> Self {
-        let limit = violation::searched_events(recording);
-        recording.run_story(limit.saturating_sub(recording.len()));
-        let end_of_load = workloads::run_to_end_of_load(recording, limit);
-        // A workload does not use up the events in which the steps after it are searched.
-        let limit =
-            end_of_load.map_or(limit, |end| if recording.is_under_load(end) { end } else { end + limit });
-        recording.run_story(limit.saturating_sub(recording.len()));
+        let end = workloads::run_to_end_of_search(recording);
         let story = Story::of(recording);
-        let end = recording.len().min(limit);
-        let search = Self { recording, story, end, violation: None, end_of_load };
-        if search.has_only_traffic() {
-            return search;
-        }
-        Self { violation: search.find_violation(), ..search }
+        let mut search = Self { recording, story, end, violation: None, end_of_load: None };
+        search.end_of_load = search.final_count();
+        search.violation =
+            if search.has_only_traffic() { search.uncounted_violation() } else { search.find_violation() };
+        search
     }
 
     /// The moment that best shows what the run demonstrates; see [`moment`].
@@ -189,7 +182,8 @@ impl<'a> Search<'a> {
         let expected = |claim: &Claim| wanted.contains(claim);
         if claims.iter().any(expected) {
             claims.retain(expected);
-        } else if let Some(loss) = self.story.silent_loss() {
+        } else if let Some(loss) = self.story.silent_loss().filter(|it| Some(it.position) != self.end_of_load)
+        {
             return Some(self.spot(loss.position));
         } else {
             let of_load = self.violated_by_load(end);

@@ -15,6 +15,17 @@ pub(super) enum Load {
     Ended,
 }
 
+/// How the beat of a violation ranks against the count of a workload.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Prominence {
+    /// The scenario expects the violation, so it interrupts the count.
+    Expected,
+    /// A scripted write is lost. The background work that loses it is shown in place of the count.
+    Named,
+    /// A workload's writes are lost, which the count shows.
+    Counted,
+}
+
 impl Beat {
     /// Whether a workload is running at this beat, and the beat is not about a single request.
     #[must_use]

@@ -1,7 +1,7 @@
 //! The beats that tell of lost writes: a fault that destroys a last copy, and the loss in an author's story that no stale read shows.
 
 use super::path::Phase;
-use super::violation::{Violation, searched_events};
+use super::violation::{Violation, end_of_search, searched_events};
 use super::{Scene, Story, Subject};
 use crate::View;
 use crate::facts::harm::Effect;
@@ -29,7 +29,7 @@ impl SilentLoss {
         if recording.is_of_lesson() || !recording.own_acts().is_empty() {
             return Self::None;
         }
-        let limit = searched_events(recording);
+        let limit = end_of_search(recording);
         if recording.len() < limit && !recording.story_is_over() {
             return Self::NotSearched;
         }
@@ -47,7 +47,8 @@ impl SilentLoss {
             .collect();
         let is_silent =
             |write: &&&Op| !shown.contains(&&write.key) && !filler::is_put(recording, write.request);
-        let violation = if shown.is_empty() && counted.is_empty() && !lost.is_empty() {
+        let is_short = end <= searched_events(recording);
+        let violation = if is_short && shown.is_empty() && counted.is_empty() && !lost.is_empty() {
             Violation::find(recording, &[Claim::NoLostWrites], end)
         } else {
             lost.iter().find(is_silent).and_then(|write| Violation::of_loss(recording, write, end))
@@ -74,11 +75,18 @@ impl SilentLoss {
     }
 }
 
-/// The lost writes of workloads that the panel of their traffic counts: those up to the first action after the load, or to `end`.
+/// The position from `from` to `to` by which a run has the numbers of lost and discarded writes that it has at `to`.
+pub(crate) fn last_loss(recording: &Recording, from: u64, to: u64) -> u64 {
+    let losses = |position| recording.losses(&recording.snapshot(position));
+    let first = losses(from);
+    let last = losses(to.max(from));
+    if first == last { from } else { first_change(from, to, |position| losses(position) == last) }
+}
+
+/// The lost writes of workloads that the panel of their traffic counts at their last answer, or at `end` if that is earlier.
 fn counted_with_traffic(recording: &Recording, end: u64) -> BTreeSet<RequestId> {
     let Some(period) = recording.load_period(end) else { return BTreeSet::new() };
-    let next = recording.trace().acts.iter().find(|action| period.ends.is_some_and(|last| **action > last));
-    let snapshot = recording.snapshot(next.map_or(end, |next| end.min(next - 1)));
+    let snapshot = recording.snapshot(period.ends.map_or(end, |last| last.min(end)));
     inserted(recording.lost_writes(&snapshot).iter().filter(|it| it.is_of_workload()).map(|it| it.request))
 }
 
@@ -89,6 +97,13 @@ impl Story {
             SilentLoss::Found(violation, _) if self.violation.is_none() => Some(violation),
             SilentLoss::Found(..) | SilentLoss::NotSearched | SilentLoss::None => None,
         }
+    }
+
+    /// Whether the write that names that loss is a workload's.
+    pub(super) fn has_loss_of_workload(&self, recording: &Recording) -> bool {
+        self.silent_loss()
+            .and_then(|loss| recording.trace().op(loss.evidence?))
+            .is_some_and(Op::is_of_workload)
     }
 
     /// The writes of that loss, if it is at this position.
@@ -118,11 +133,8 @@ impl Scene<'_> {
                         .harm()
                         .is_some_and(|it| matches!(it.effect, Effect::Discarded { is_lost: true, .. }))
             }
-            Subject::Cluster
-            | Subject::Request(_)
-            | Subject::Workload
-            | Subject::Suspicion(_)
-            | Subject::Recovery(_) => false,
+            Subject::Workload => self.story.has_loss_of_workload(self.view.recording),
+            Subject::Cluster | Subject::Request(_) | Subject::Suspicion(_) | Subject::Recovery(_) => false,
         };
         (!is_told).then_some(loss)
     }

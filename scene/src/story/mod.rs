@@ -16,7 +16,7 @@ pub(crate) mod handoffs;
 mod holdings;
 mod landmark;
 mod load;
-mod loss;
+pub(crate) mod loss;
 pub(crate) mod member;
 mod notches;
 pub(crate) mod opening;
@@ -57,7 +57,7 @@ use crate::facts::movement::{Movement, keys_in};
 use crate::facts::race::Case;
 use crate::facts::recovery::Tiding;
 use crate::facts::replicas::Replicas;
-use load::Load;
+use load::{Load, Prominence};
 use loss::SilentLoss;
 use reader::Reader;
 use ringside_core::{Config, Kind, Message, NodeId, Note, RequestId};
@@ -197,9 +197,16 @@ impl Story {
         }
         let found =
             self.shown_violation().map(|violation| violation.position).filter(|it| Some(*it) != known);
+        let prominence = if self.violation.is_some() {
+            Prominence::Expected
+        } else if self.has_loss_of_workload(recording) {
+            Prominence::Counted
+        } else {
+            Prominence::Named
+        };
         let (reader, certain) = &mut self.resume;
         if let Some(position) = found {
-            *reader = reader.restarted(recording.setup(), position);
+            *reader = reader.restarted(recording.setup(), position, prominence);
             *certain = 1;
         }
         self.beats.truncate(*certain);

@@ -6,7 +6,7 @@ mod membership;
 mod recovery;
 mod workloads;
 
-use super::load::Load;
+use super::load::{Load, Prominence};
 use super::{Beat, Performed, Subject, message_of};
 use crate::facts::delivery::is_lost_by;
 use crate::facts::exchange::Exchange;
@@ -65,6 +65,7 @@ pub(super) struct Reader {
     last_workload_request: Option<Time>,
     /// The position of a violation, which is a beat whatever its event is.
     violation: Option<u64>,
+    prominence: Prominence,
 }
 
 impl Reader {
@@ -90,12 +91,13 @@ impl Reader {
             last_action: 0,
             last_workload_request: None,
             violation: None,
+            prominence: Prominence::Named,
         }
     }
 
     /// A new reader at position 0 that makes the event at position `violation` a beat.
-    pub(super) fn restarted(&self, setup: &Setup, violation: u64) -> Self {
-        Self { violation: Some(violation), ..Self::new(setup, self.scripted) }
+    pub(super) fn restarted(&self, setup: &Setup, violation: u64, prominence: Prominence) -> Self {
+        Self { violation: Some(violation), prominence, ..Self::new(setup, self.scripted) }
     }
 
     /// Whether there is a next event, and simulating further cannot change its beat. Hints and exchanges are narrated only if
@@ -135,6 +137,8 @@ impl Reader {
         } else {
             self.subject_of_other_event(recording, event, change, suspicion)
         };
+        let interrupts = self.violation == Some(self.position) && self.prominence == Prominence::Expected;
+        let subject = subject.filter(|it| !interrupts || *it != Subject::Workload);
         let subject = self.end_of_load(recording).or(subject);
         let subject = subject.or((self.violation == Some(self.position)).then_some(Subject::Cluster))?;
         self.is_change_interrupted = change != Some(subject) && !matches!(subject, Subject::Rebalance(_));

@@ -2,21 +2,44 @@
 
 use super::Scene;
 use super::path::Phase;
+use crate::facts::load::workloads;
 use crate::facts::{answer, filler};
 use crate::narration::first_change;
 use ringside_core::{NodeId, RequestId};
 use ringside_sim::check::{Claim, Verdict};
 use ringside_sim::scenario::Expected;
-use ringside_sim::{Judgement, Op, Recording};
+use ringside_sim::{Act, Judgement, Op, Recording, What};
 
 /// The longest run, in events, that is searched for a violation. The search runs the checkers many times.
 const MAX_EVENTS: u64 = 20_000;
 /// The limit on events × nodes. An event costs more in a large cluster, so fewer are searched.
 const MAX_WORK: u64 = 1_000_000;
+/// How many times as many events are simulated to count a workload as are searched for any other moment.
+const FARTHER: u64 = 10;
 
 /// How many of a run's first events are searched for what its figure shows.
 pub(crate) fn searched_events(recording: &Recording) -> u64 {
     (MAX_WORK / recording.setup().names.len().max(1) as u64).min(MAX_EVENTS)
+}
+
+/// The position up to which workloads are counted. `None` for a lesson, which has its own stops, and if no workload begins within
+/// the [searched events](searched_events).
+pub(crate) fn counted_events(recording: &Recording) -> Option<u64> {
+    let searched = searched_events(recording);
+    recording.load_period(searched).filter(|_| !recording.is_of_lesson()).and(Some(searched * FARTHER))
+}
+
+/// The last position that is searched. Workloads do not use up the events in which the steps after them are searched.
+/// The result is final once the run has been simulated that far.
+pub(crate) fn end_of_search(recording: &Recording) -> u64 {
+    let searched = searched_events(recording);
+    let Some(limit) = counted_events(recording) else { return searched };
+    let acts = recording.trace().acts().take_while(|(position, _)| *position <= limit);
+    let begun = acts.filter(|(_, it)| matches!(it.what, What::Act { act: Act::Workload(_), .. })).count();
+    match recording.load_period(limit).and_then(|period| period.ends) {
+        Some(end) if end <= limit && begun >= workloads(recording).count() => end + searched,
+        _ => limit,
+    }
 }
 
 /// A violated property, and the position that shows it.

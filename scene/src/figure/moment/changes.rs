@@ -65,7 +65,7 @@ impl Search<'_> {
         wait::at(self.recording, &self.recording.snapshot(position))
     }
 
-    fn endless_wait(&self) -> Option<Spot> {
+    pub(super) fn endless_wait(&self) -> Option<Spot> {
         let last = self.wait_at(self.end).filter(|_| self.recording.scenario().lesson.is_none())?;
         let begun = first_change(0, self.end, |position| self.wait_at(position).as_ref() == Some(&last));
         // The copies that can move arrive first.

@@ -1,31 +1,53 @@
 //! The moment that shows a workload: its end, at which the picture counts all its requests.
 
 use super::Search;
-use crate::facts::load::{Gravest, workloads};
+use crate::facts::load::Gravest;
 use crate::story::Subject;
+use crate::story::loss::last_loss;
+use crate::story::violation::{counted_events, end_of_search, expected};
+use crate::views::StageView;
 use ringside_sim::check::{Claim, Verdict};
 use ringside_sim::lesson::Spot;
-use ringside_sim::{Act, Op, OpOutcome, Recording, What};
+use ringside_sim::{Op, OpOutcome, Recording};
 
-/// How many times as many events are simulated to count a workload as are searched for any other moment.
-const FARTHER: u64 = 10;
-
-/// Simulates a story to the end of its last workload, and returns that position. If that is too far, it returns the farthest
-/// position under load. `None` for a lesson, which has its own stops, and if no workload begins within the `searched` events.
-pub(super) fn run_to_end_of_load(recording: &mut Recording, searched: u64) -> Option<u64> {
+/// Simulates a story as far as it is searched, and returns that position.
+pub(super) fn run_to_end_of_search(recording: &mut Recording) -> u64 {
     const SLICE: u64 = 1_000;
-    recording.load_period(searched).filter(|_| !recording.is_of_lesson())?;
-    let limit = searched * FARTHER;
-    let has_more = |run: &Recording| {
-        let begun =
-            run.trace().acts().filter(|(_, it)| matches!(it.what, What::Act { act: Act::Workload(_), .. }));
-        run.is_under_load(run.len()) || begun.count() < workloads(run).count()
-    };
-    while recording.len() < limit && has_more(recording) && !recording.run_story(SLICE) {}
-    Some(recording.load_period(limit)?.ends.unwrap_or(recording.len()).min(limit))
+    loop {
+        let missing = end_of_search(recording).saturating_sub(recording.len());
+        if recording.run_story(missing.min(SLICE)) || missing == 0 {
+            return recording.len().min(end_of_search(recording));
+        }
+    }
 }
 
 impl Search<'_> {
+    /// The position of the last workload's last answer, or the farthest under load if that is too far. While the picture goes on
+    /// counting, the position advances to the last lost write, and to the moment from which a change waits for good.
+    pub(super) fn final_count(&self) -> Option<u64> {
+        let limit = counted_events(self.recording)?.min(self.end);
+        let mut end = self.recording.load_period(limit)?.ends.unwrap_or(limit).min(limit);
+        let stalled = self.endless_wait().map_or(end, |spot| spot.position);
+        for later in [last_loss(self.recording, end, self.end), stalled] {
+            if later > end && self.subject(self.spot(later)) == Subject::Workload {
+                end = later;
+            }
+        }
+        Some(end)
+    }
+
+    /// The expected violation, unless the count's heading has its kind, or else a loss after the count.
+    pub(super) fn uncounted_violation(&self) -> Option<Spot> {
+        let end = self.end_of_load?;
+        let is_counted = match self.gravest(end) {
+            Gravest::LostWrites(_) => expected(self.recording).contains(&Claim::NoLostWrites),
+            Gravest::StaleGets { .. } => expected(self.recording).contains(&Claim::FreshReads),
+            Gravest::Failures { .. } | Gravest::Nothing { .. } => false,
+        };
+        let violation = self.story.violation().filter(|_| !is_counted);
+        violation.map(|position| self.spot(position)).or(self.loss_after(end))
+    }
+
     /// Whether the story has no request but a workload's, and no step after that. Nothing else need be searched then.
     pub(super) fn has_only_traffic(&self) -> bool {
         self.end_of_load.is_some_and(|end| {
@@ -36,23 +58,38 @@ impl Search<'_> {
 
     /// A moment that says more than the count at position `end`, where the load ends.
     pub(super) fn point_beside_load(&self, end: u64) -> Option<Spot> {
-        if self.has_only_traffic() {
+        let recording = self.recording;
+        let gravest = self.gravest(end);
+        let violation = self.violation.filter(|spot| self.subject(*spot) != Subject::Workload);
+        let is_expected = |spot: &Spot| self.story.violation() == Some(spot.position);
+        if let Some(spot) = violation.filter(is_expected).or(self.loss_after(end)) {
+            return Some(spot);
+        }
+        if matches!(gravest, Gravest::LostWrites(_))
+            && recording.lost_writes(&recording.snapshot(end)).iter().any(|write| write.is_of_workload())
+        {
             return None;
         }
-        let recording = self.recording;
-        let subject = |spot: &Spot| self.look(*spot, |scene| scene.beat.subject);
-        let violation = self.violation.filter(|spot| subject(spot) != Subject::Workload);
         let flawed = || self.answer(|op, end| end.outcome != OpOutcome::Ok || recording.is_stale(op));
         if let Some(spot) = violation.or_else(flawed) {
             return Some(spot);
         }
-        if Gravest::of(&recording.traffic(end), recording.losses(&recording.snapshot(end))).is_alarm() {
+        if gravest.is_alarm() {
             return None;
+        }
+        // Beside the count, only the ring says that a change waits.
+        let has_ring = self.best_view(self.spot(end)) == StageView::RING;
+        let stalled = self.endless_wait().map(|spot| {
+            let is_uncounted = spot.position > end || !has_ring && self.subject(spot) != Subject::Workload;
+            if is_uncounted { spot } else { self.spot(end) }
+        });
+        if stalled.is_some() || self.has_only_traffic() {
+            return stalled;
         }
         // Nothing is wrong with the workload, which may only fill the store or be the background of a scripted request.
         let begins = recording.load_period(end)?.begins;
         let scripted = self.answer(|op, _| op.start_at > begins);
-        let is_point = |spot: &Spot| match subject(spot) {
+        let is_point = |spot: &Spot| match self.subject(*spot) {
             Subject::Workload => false,
             Subject::Rebalance(_) | Subject::Exchange(_) => scripted.is_some() || spot.position > end,
             Subject::Request(_) => spot.position > begins,
@@ -71,6 +108,20 @@ impl Search<'_> {
         let violated =
             results.filter(|it| it.verdict == Verdict::Broken && it.ops.iter().any(is_of_workload));
         violated.map(|it| it.claim).collect()
+    }
+
+    /// The loss that no stale read shows, if it is complete only after position `end`.
+    fn loss_after(&self, end: u64) -> Option<Spot> {
+        self.story.silent_loss().filter(|loss| loss.position > end).map(|loss| self.spot(loss.position))
+    }
+
+    fn gravest(&self, position: u64) -> Gravest {
+        let recording = self.recording;
+        Gravest::of(&recording.traffic(position), recording.losses(&recording.snapshot(position)))
+    }
+
+    fn subject(&self, spot: Spot) -> Subject {
+        self.look(spot, |scene| scene.beat.subject)
     }
 
     fn has_scripted_requests(&self) -> bool {

@@ -2,7 +2,7 @@
 
 use super::{LULL, Reader};
 use crate::facts::is_manual;
-use crate::story::load::Load;
+use crate::story::load::{Load, Prominence};
 use crate::story::{Subject, action_at};
 use ringside_core::{Note, Span};
 use ringside_sim::recording::LoadPeriod;
@@ -42,7 +42,7 @@ impl Reader {
 
     /// Whether a beat at the reader's position is background work that no action has asked for.
     pub(super) fn is_background(&self, trace: &Trace, subject: Subject) -> bool {
-        self.violation != Some(self.position)
+        (self.violation != Some(self.position) || self.prominence == Prominence::Counted)
             && match subject {
                 Subject::Suspicion(_) | Subject::Recovery(_) | Subject::Handoff(_) => true,
                 Subject::Exchange(root) => action_at(trace, trace.message(root).sent_at).is_none(),
