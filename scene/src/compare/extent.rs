@@ -4,6 +4,7 @@
 use super::governed::Governed;
 use crate::facts::{spells, timing};
 use crate::narration::text;
+use crate::story::loss::last_loss;
 use crate::story::{Performed, Story};
 use ringside_core::Config;
 use ringside_sim::recording::LoadPeriod;
@@ -157,6 +158,8 @@ impl Extent {
         let is_experiment = Performed::latest(run, last).is_some_and(|experiment| experiment.ends == last);
         let narrated = violation.or(last_caption.filter(|_| !is_experiment));
         let ends = narrated.map_or(answered, |narrated| narrated.max(answered));
+        let has_load = served.is_some_and(|end| end >= begins);
+        let ends = if has_load { last_loss(run, ends, until) } else { ends };
         let config = run.snapshot(last).config;
         let later = run.snapshot(run.len()).config;
         let later_config = Some(later).filter(|later| *later != config);

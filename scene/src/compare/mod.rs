@@ -38,7 +38,7 @@ use ringside_sim::recording::{Twin, TwinError};
 use ringside_sim::{ConfigChange, Cursor, Recording, Snapshot, Versus};
 use std::cell::RefCell;
 use std::rc::Rc;
-use stops::{Stop, action, is_fault_or_recovery, spot, stops};
+use stops::{Stop, action, await_losses, is_fault_or_recovery, spot, stops};
 
 /// The right-hand side of a comparison, and how it corresponds to a run. Methods take that run as `left`.
 #[derive(Debug)]
@@ -55,6 +55,8 @@ pub struct Comparison {
     periods: [Vec<Period>; 2],
     /// The left side's position from which no request of a workload is pending, and only the last stop is ahead.
     counted_from: Option<u64>,
+    /// Whether the comparison ends before its workload does.
+    is_partial: bool,
     /// Caches the most recently shown snapshot of the right-hand side.
     shown: RefCell<(Cursor, Option<Rc<Snapshot>>)>,
 }
@@ -163,6 +165,9 @@ impl Comparison {
             TwinError::TooLong | _ => extent::too_long(most),
         })?;
         let mut stops = stops(left, &twin, &extent);
+        if let Some(last) = stops.last_mut().filter(|_| extent.load(left).is_some() && !extent.is_partial) {
+            await_losses(left, &mut twin, last);
+        }
         // Run the right side to its end, since some violations show only once the cluster is quiet.
         if extent.is_counterexample && !twin.finish() {
             return Err(extent::too_long(most));
@@ -189,6 +194,7 @@ impl Comparison {
             point,
             periods,
             counted_from,
+            is_partial: extent.is_partial,
             shown: RefCell::default(),
         })
     }
@@ -375,6 +381,7 @@ impl Comparison {
                     view,
                     has_authors_titles,
                     is_count,
+                    is_partial: is_count && self.is_partial,
                     compares_durations,
                 })
             })

@@ -47,6 +47,8 @@ pub struct Pair<'a> {
     pub(super) has_authors_titles: bool,
     /// Whether the sides show the final counts of a workload.
     pub(crate) is_count: bool,
+    /// Whether those counts lack the end of the workload. The lead of the caption then says so.
+    pub(crate) is_partial: bool,
     /// Whether the sides differ only in how long their requests take, and the caption gives two durations.
     pub(crate) compares_durations: bool,
 }

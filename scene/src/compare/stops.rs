@@ -1,6 +1,7 @@
 //! Finds the stops of a comparison: the pairs of corresponding moments in its two runs.
 
-use super::extent::Extent;
+use super::extent::{Extent, most_events};
+use crate::story::loss::last_loss;
 use ringside_core::RequestId;
 use ringside_core::order::by_number;
 use ringside_sim::lesson::Spot;
@@ -36,6 +37,19 @@ pub(super) fn is_fault_or_recovery(act: &Act) -> bool {
             act,
             Act::Partition(_) | Act::Heal | Act::Pause(_) | Act::Resume(_) | Act::Join(_) | Act::Leave(_)
         )
+}
+
+/// Moves the right side's `last` stop on to its last lost write, since a handoff or a repair may lose one after the last answer.
+pub(super) fn await_losses(left: &Recording, twin: &mut Twin, last: &mut Stop) {
+    // Unlike `Twin::finish`, a copy can stop at a change that waits for good.
+    let mut ahead = twin.run().clone();
+    ahead.run_story(most_events(left));
+    let end = if left.scenario().until.is_some() { ahead.position_at(left.ended()) } else { ahead.len() };
+    let position = last_loss(&ahead, last.spots[1].position, end);
+    if position > last.spots[1].position {
+        twin.finish();
+        last.spots[1] = spot(twin.run(), position.min(twin.run().len()));
+    }
 }
 
 /// The stops of a comparison: the start, each fault, each request's answer, and the end.

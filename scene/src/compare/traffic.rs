@@ -20,7 +20,7 @@ pub(super) struct Counted {
     losses: [Losses; 2],
     /// The numbers of failed and of stale requests among those of the workloads alone.
     of_workloads: [[usize; 2]; 2],
-    /// Whether each side's last settings guarantee fresh reads.
+    /// Whether each side's settings guarantee fresh reads throughout its workloads.
     guarantees_fresh_reads: [bool; 2],
     is_partial: bool,
 }
@@ -42,12 +42,9 @@ impl Counted {
             let all = traffic[side].counts();
             [all.failed - failed, all.stale - stale]
         });
-        let ends = [0, 1].map(|side| runs[side].snapshot(positions[side]));
-        let losses = [0, 1].map(|side| runs[side].losses(&ends[side]));
-        let guarantees_fresh_reads = [0, 1].map(|side| {
-            let settings = Settings::at(runs[side].setup(), &ends[side], &ends[side].config);
-            settings.guarantee(Claim::FreshReads).is_given()
-        });
+        let losses = [0, 1].map(|side| runs[side].losses(&runs[side].snapshot(positions[side])));
+        let guarantees_fresh_reads =
+            [0, 1].map(|side| guarantees_fresh_reads(runs[side], extent.begins, positions[side]));
         Some(Self { traffic, losses, of_workloads, guarantees_fresh_reads, is_partial: extent.is_partial })
     }
 
@@ -67,6 +64,7 @@ impl Counted {
         };
         let mut later = left.trace().acts().filter(|(position, _)| (end..=extent.ends).contains(position));
         self.of_workloads == [[0; 2]; 2]
+            && self.losses.iter().all(|it| it.lost == 0)
             && later.any(|(_, event)| matches!(&event.what, What::Act { act, .. } if moves_data(act)))
     }
 
@@ -141,6 +139,9 @@ impl Counted {
         let better = usize::from(right < left);
         let worse = measures.into_iter().filter(|(numbers, _)| numbers[better] > numbers[1 - better]);
         let mut costs: Vec<String> = worse.map(|(_, cost)| format!("more {cost}")).collect();
+        if self.losses[better].discarded > self.losses[1 - better].discarded {
+            costs.push("more concurrent writes are discarded".to_owned());
+        }
         let is_slower = |of: fn(&Traffic) -> &Requests| {
             let [own, other] = [better, 1 - better].map(|side| of(&self.traffic[side]).percentile(MEDIAN));
             own.zip(other)
@@ -184,4 +185,16 @@ impl Counted {
         figures.retain(|[left, right]| left != right);
         figures
     }
+}
+
+/// Whether fresh reads are guaranteed by all settings that workloads run under between two positions.
+fn guarantees_fresh_reads(run: &Recording, from: u64, to: u64) -> bool {
+    run.trace().acts().all(|(position, event)| {
+        let brings_settings = matches!(event.what, What::Act { act: Act::Workload(_) | Act::Set(_), .. });
+        if !brings_settings || !(from..=to).contains(&position) || !run.is_under_load(position) {
+            return true;
+        }
+        let then = run.snapshot(position);
+        Settings::at(run.setup(), &then, &then.config).guarantee(Claim::FreshReads).is_given()
+    })
 }

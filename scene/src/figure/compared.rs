@@ -108,6 +108,7 @@ pub fn pair_marks(pair: &Pair<'_>, shown: StageView) -> Vec<Mark> {
 
 /// The marks and the size of a comparison with the texts around it. Without an author's `caption`, it gets its own sentence if that has
 /// the counts of a workload, or two durations that the view does not draw. A small picture has no room for it.
+/// A count that is cut short says so in any case.
 pub(super) fn framed(
     pair: &Pair<'_>,
     shown: StageView,
@@ -121,8 +122,9 @@ pub(super) fn framed(
         pair.compares_durations && [StageView::RING, StageView::DATACENTERS].contains(&shown);
     let needs_sentence = pair.is_count && shows_count || lacks_durations;
     let sentence = (needs_sentence && has_room && caption.is_empty()).then(|| pair.caption(shown).whole());
-    let frame =
-        Frame::new(&pair.scenes()[0], &Styled::default(), sentence.as_deref().unwrap_or(caption), size);
+    let is_untold = pair.is_partial && shows_count && sentence.is_none();
+    let notice = if is_untold { Styled::parse(&pair.caption(shown).lead) } else { Styled::default() };
+    let frame = Frame::new(&pair.scenes()[0], &notice, sentence.as_deref().unwrap_or(caption), size);
     if let Some(extent) = extent {
         let grown = extent.size();
         let size = Size { height: libm::ceil(grown.height + frame.height()), ..grown };

@@ -2,6 +2,7 @@
 
 use super::Request;
 use super::drawing::{Drawn, run_until};
+use crate::Size;
 use crate::compare::Pair;
 use crate::figure::frame::Frame;
 use crate::figure::still::{Framed, Sizing};
@@ -9,7 +10,6 @@ use crate::figure::{Cuts, END, Extent};
 use crate::narration::markdown::Styled;
 use crate::narration::text;
 use crate::views::StageView;
-use crate::{Size, View};
 use ringside_core::Time;
 use ringside_sim::look::Look;
 use ringside_sim::warnings::differences;
@@ -43,7 +43,7 @@ impl Request {
             Ok(omission
                 .into_iter()
                 .chain(self.out_of_memory(view.recording).or_else(|| self.unfinished(view.recording)))
-                .chain(self.uncounted(view))
+                .chain(self.uncounted(drawn))
                 .chain(self.ends_early(view.recording))
                 .chain(english)
                 .chain(differences(view.recording, view.snapshot))
@@ -133,13 +133,15 @@ impl Request {
         ))
     }
 
-    /// The warning for a workload that is too long to count, unless the author has chosen the moment.
-    fn uncounted(&self, view: &View<'_>) -> Option<String> {
+    /// The warning for a workload that is too long to count, unless the figure reaches a moment that the author has chosen.
+    fn uncounted(&self, drawn: Drawn<'_, '_>) -> Option<String> {
+        let view = &drawn.scene().view;
         let recording = view.recording;
         let is_own_moment = self.at.is_some() || self.step.is_some();
         let is_cut = recording.load_period(view.position)?.ends.is_none() && !recording.story_is_over();
         let remedy = if self.versus.is_some() { "shorten it" } else { "shorten it, or use at=end" };
-        (is_cut && !is_own_moment).then(|| {
+        let is_partial = matches!(drawn, Drawn::Pair(pair) if pair.is_partial);
+        (is_partial || is_cut && !is_own_moment).then(|| {
             let counted = text::counted(view.begun().len(), "request");
             format!("the figure has only the first {counted}, since the workload is long; {remedy}")
         })
