@@ -3,6 +3,8 @@
 mod drawing;
 mod warnings;
 mod words;
+#[cfg(test)]
+mod workload_tests;
 
 use super::still::{Sizing, usual_size};
 use super::{default_room, time_named, view_to_tune};

@@ -1,0 +1,157 @@
+//! No figure of a workload looks safer than its run.
+
+use super::Request;
+use ringside_sim::{Recording, ScenarioFile};
+
+fn open(story: &str) -> Recording {
+    Recording::open(ScenarioFile::parse(&format!("ringside = 2\n{story}")).unwrap(), Vec::new())
+}
+
+fn request(options: &[(&str, &str)]) -> Request {
+    let mut request = Request::default();
+    for (name, value) in [("size", "760x440")].iter().chain(options) {
+        request.set(name, value).unwrap();
+    }
+    request
+}
+
+/// The texts that a figure draws, without its text alternative.
+fn drawn(story: &str, options: &[(&str, &str)]) -> String {
+    let svg = request(options).svg(&mut open(story)).unwrap();
+    let texts = svg.split("<text").skip(1).filter_map(|it| it.split_once('>')?.1.split("</text>").next());
+    texts.collect::<Vec<_>>().join(" ")
+}
+
+#[track_caller]
+fn assert_draws(story: &str, options: &[(&str, &str)], wanted: &str) {
+    let texts = drawn(story, options);
+    assert!(texts.contains(wanted), "{wanted}: {texts}\n{story}");
+}
+
+/// Under last-write-wins, the hints of a node with a fast clock overwrite newer writes after the workload's end.
+fn late_handoff(versions: &str) -> String {
+    format!(
+        "cluster = {{ nodes = 3, versions = '{versions}', r = 1, w = 1 }}
+        step = [{{ skew = {{ node = 'A', by = '10s' }} }}, {{ partition = [['A']] }},
+            {{ at = '10ms', workload = {{ rate = 50, for = '2s', keys = 20, reads = '0%' }} }},
+            {{ at = '1980ms', heal = true }}]"
+    )
+}
+
+#[test]
+fn the_count_has_the_writes_that_are_lost_after_the_last_answer() {
+    for wanted in ["✕ 9 writes lost", "100 ok"] {
+        assert_draws(&late_handoff("lww"), &[], wanted);
+    }
+}
+
+#[test]
+fn either_compared_side_has_the_writes_that_are_lost_after_the_last_answer() {
+    assert_draws(&late_handoff("lww"), &[("versus", "versions=dotted")], "✕ 9 writes lost");
+    assert_draws(&late_handoff("dotted"), &[("versus", "versions=lww")], "✕ 9 writes lost");
+}
+
+#[test]
+fn an_expected_violation_is_drawn_unless_the_heading_counts_it() {
+    let story = |claim: &str, level: u8| {
+        format!(
+            "cluster = {{ nodes = 3, quorum = 'strict', r = {level}, w = {level} }}
+            network.delay = 'exponential 20ms'\nexpect = [{{ claim = '{claim}', verdict = 'broken' }}]
+            step = [{{ workload = {{ rate = 200, for = '300ms', keys = 1 }} }}]"
+        )
+    };
+    assert_draws(&story("linearizable", 2), &[], "✕ Violated");
+    assert_draws(&story("fresh-reads", 1), &[], "gets stale");
+}
+
+#[test]
+fn a_failed_request_does_not_hide_lost_writes() {
+    let story = "cluster = { nodes = 3, n = 1, quorum = 'strict' }
+        step = [{ crash = 'k#1' }, { get.key = 'k' }, { restart = 'k#1' },
+            { at = '5s', workload = { rate = 50, for = '2s', keys = 50 } }, { at = '6s', wipe = 'B' }]";
+    assert_draws(story, &[], "✕ 9 writes lost");
+}
+
+#[test]
+fn a_stalled_change_keeps_its_alarm() {
+    let story = "step = [{ crash = 'B' }, { at = '10ms', workload = { rate = 20, for = '2s' } },
+        { at = '1s', join = 'F' }]";
+    assert_draws(story, &[], "waits for B");
+}
+
+#[test]
+#[ignore = "slow: cargo xtask test --only native"]
+fn a_loss_after_a_long_workload_is_drawn() {
+    let story = "cluster = { nodes = 3, anti_entropy = 'off' }
+        step = [{ at = '1ms', workload = { rate = 200, for = '20s', keys = 5 } },
+            { wipe = 'A' }, { wipe = 'B' }, { wipe = 'C' }]";
+    assert_draws(story, &[], "✕ 5 writes lost");
+}
+
+#[test]
+#[ignore = "slow: cargo xtask test --only native"]
+fn a_generated_story_that_ends_with_lost_writes_says_so() {
+    let skewed = "{ skew = { node = 'A', by = '10s' } }, { partition = [['A']] },";
+    let failed = "{ crash = 'k#1' }, { get.key = 'k' }, { restart = 'k#1' },";
+    let faults = [
+        ("versions = 'lww', r = 1, w = 1", skewed, "{ at = '*', heal = true }"),
+        ("n = 1", "", "{ at = '*', crash = 'B' }, { at = '*', remove = 'B' }"),
+        ("n = 1", "", "{ at = '*', wipe = 'B' }, { join = 'D' }"),
+        ("n = 1, quorum = 'strict'", failed, "{ at = '*', wipe = 'B' }"),
+    ];
+    let mut with_loss = 0;
+    for seed in 0..60 {
+        let (settings, before, fault) = faults[seed % 4];
+        let fault = fault.replace('*', ["5300ms", "5700ms", "5975ms", "6010ms", "8s"][seed % 5]);
+        let delay = ["1ms", "exponential 5ms", "exponential 30ms"][seed % 3];
+        let story = format!(
+            "seed = {seed}\ncluster = {{ nodes = 3, {settings} }}\nnetwork.delay = '{delay}'
+            step = [{before} {{ at = '5s', workload = {{ rate = 50, for = '1s', keys = 10 }} }}, {fault}]"
+        );
+        let mut run = open(&story);
+        run.run_story(u64::MAX);
+        let lost = run.losses(&run.snapshot(run.len())).lost;
+        let forms = match lost {
+            0 => continue,
+            1 => ["✕ 1 write lost".to_owned(), " is lost".to_owned()],
+            _ => [format!("✕ {lost} writes lost"), format!("and {} more are lost", lost - 1)],
+        };
+        let texts = drawn(&story, &[]);
+        assert!(forms.iter().any(|form| texts.contains(form)), "{lost} lost: {texts}\n{story}");
+        with_loss += 1;
+    }
+    assert!(with_loss > 30, "{with_loss}");
+}
+
+#[test]
+#[ignore = "slow: cargo xtask test --only native"]
+fn a_comparison_that_is_cut_short_says_so_in_a_small_figure_with_a_caption() {
+    let story = "cluster = { nodes = 3, quorum = 'strict' }
+        step = [{ workload = { rate = 200, for = '60s', keys = 5 } }, { at = '55s', crash = 'A' }]";
+    let options = [("versus", "w=3"), ("size", "760x400"), ("caption", "W is free")];
+    assert_draws(story, &options, "requests could be compared. W is free");
+    let warnings = request(&options).warnings(&mut open(story)).unwrap();
+    assert!(warnings.iter().any(|it| it.contains("has only the first")), "{warnings:?}");
+}
+
+#[test]
+fn discarded_writes_are_a_cost_of_the_better_side() {
+    let story = "cluster = { r = 1, w = 1 }\nnetwork.delay = 'exponential 10ms'
+        step = [{ workload = { rate = 200, for = '2s', keys = 2 } }]";
+    assert_draws(story, &[("versus", "versions=lww")], "lww, but more concurrent writes are discarded.");
+}
+
+#[test]
+fn the_guarantee_of_fresh_reads_goes_by_the_settings_under_load() {
+    let story = "cluster = { nodes = 3, quorum = 'strict' }
+        step = [{ at = '1ms', workload = { rate = 20, for = '2s' } }, { at = '3s', set.w = 3 }, { get.key = 'k' }]";
+    assert_draws(story, &[("versus", "r=1")], "Fresh reads are not guaranteed with R = 1.");
+}
+
+#[test]
+fn a_later_join_does_not_hide_the_lost_writes_of_a_compared_side() {
+    let story = "cluster = { nodes = 3, n = 1 }
+        step = [{ at = '1ms', workload = { rate = 50, for = '2s', keys = 50, reads = '0%' } },
+            { at = '1s', wipe = 'B' }, { at = '3s', join = 'D' }]";
+    assert_draws(story, &[("versus", "n=2")], "writes lost");
+}
