@@ -4,6 +4,8 @@
 //! Comparisons, challenges, a figure's choices and dragged rings all repeat their stories here.
 
 mod retell;
+#[cfg(test)]
+mod tests;
 
 pub(crate) use retell::Recasting;
 pub use retell::Telling;
@@ -14,7 +16,7 @@ use crate::history::snapshot::Snapshot;
 use crate::history::trace::{Event, MessageRecord, Op, What};
 use crate::model::act::{Act, Operation};
 use crate::model::references::MessageId;
-use crate::model::scenario::{Scenario, ScenarioFile};
+use crate::model::scenario::{Scenario, ScenarioFile, When};
 use crate::model::setup::Setup;
 use crate::world::World;
 use ringside_core::{Change, Kind, Note, Time};
@@ -141,6 +143,19 @@ impl Recording {
             pending.extend(self.begun_by(event).filter(|_| has_happened));
         }
         Ok(twin.run)
+    }
+
+    /// Whether a rerun of the action at `position` waits for the requests that had ended before it. During a workload, a step with a
+    /// time of its own does not, and neither does a manual fault.
+    fn awaits_requests(&self, position: u64) -> bool {
+        let Some(Event { what: What::Act { step, act, .. }, .. }) = self.trace.event(position) else {
+            return true;
+        };
+        let follows = match step.and_then(|step| self.scenario().steps.get(step as usize)) {
+            Some(step) => matches!(step.when, When::After { .. }),
+            None => matches!(act, Act::Operation(_)),
+        };
+        follows || !self.is_under_load(position - 1)
     }
 
     /// The request that an action sends.
@@ -302,7 +317,7 @@ impl Twin {
             }
             return Ok(());
         }
-        if matches!(act, Act::Operation(_)) || !original.is_under_load(position - 1) {
+        if original.awaits_requests(position) {
             self.await_ended(pending, position - 1)?;
             self.await_repair(original, position)?;
         }
@@ -454,81 +469,5 @@ impl Twin {
             let at = message.sent + at.since(wanted.sent);
             (id, message.travel.map_or(at, |way| at.min(way.due)).max(self.run.head.now()))
         }))
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use crate::format::builtin::builtins;
-    use crate::history::trace::OpEnd;
-    use crate::model::scenario::ScenarioFile;
-    use ringside_core::Span;
-
-    fn twin_of(file: &str, versus: &str) -> Option<(Recording, Twin)> {
-        let mut run = Recording::open(ScenarioFile::parse(file).unwrap(), Vec::new());
-        run.run(20_000).then_some(())?;
-        let versus = Versus::parse_for(versus, run.file(), &run.setup().config).unwrap();
-        let twin = run.twin(0..=run.len(), &versus, 40_000).unwrap();
-        Some((run, twin))
-    }
-
-    #[test]
-    fn under_the_same_settings_every_request_ends_as_in_the_original() {
-        let ends = |run: &Recording| -> Vec<(Time, Option<OpEnd>)> {
-            run.trace().ops.iter().map(|op| (op.start, op.end.clone())).collect()
-        };
-        let mut compared = 0;
-        for (name, file) in builtins() {
-            let Some((run, twin)) = twin_of(file, "") else { continue };
-            assert_eq!((ends(twin.run()), twin.omitted()), (ends(&run), 0), "{name}");
-            compared += 1;
-        }
-        assert!(compared > 20, "{compared} scenarios were compared");
-    }
-
-    #[test]
-    fn a_step_that_followed_a_request_still_follows_it() {
-        let file = |w| {
-            format!(
-                "ringside = 1\n[cluster]\nw = {w}\n[network]\ndelay = '10ms'\n\
-                 [[step]]\nat = '1ms'\nput = {{ id = 'w', key = 'k', value = 'v' }}\n\
-                 [[step]]\nat = '{}ms'\nget = {{ id = 'r', key = 'k' }}",
-                if w == 1 { 3 } else { 23 }
-            )
-        };
-        for (w, versus, put_ends) in [(1, "w=3", 21), (3, "w=1", 1)] {
-            let (_, twin) = twin_of(&file(w), versus).unwrap();
-            let op = |id| twin.run().trace().op_named(id).unwrap();
-            let end = op("w").end.as_ref().unwrap().at;
-            assert_eq!(end, Time::ZERO + Span::from_millis(put_ends), "{versus}");
-            assert_eq!(op("r").start.since(end), Span::from_millis(2), "{versus}");
-        }
-    }
-
-    #[test]
-    fn a_step_that_followed_a_repair_still_follows_it_if_the_repair_takes_longer() {
-        let file = "ringside = 2
-            cluster = { nodes = 3, gossip = 'off', anti_entropy = 'off', quorum = 'strict' }
-            step = [{ crash = 'C' }, { put = { key = 'k', value = 'v', via = 'A' } }, { restart = 'C' }, { plus = '30s', repair = 'C' },
-              { get = { id = 'r', key = 'k', via = 'C', r = 1 } }]";
-        let (_, twin) = twin_of(file, "hinted_handoff=false").unwrap();
-        let get = twin.run().trace().op_named("r").unwrap();
-        assert_eq!(get.end.as_ref().unwrap().returned.as_ref().unwrap().values().count(), 1);
-    }
-
-    #[test]
-    fn a_set_step_does_not_undo_the_difference() {
-        let file = "ringside = 1\nstep = [{ at = '1ms', set = { r = 3, w = 3 } }]";
-        let (_, twin) = twin_of(file, "r=1").unwrap();
-        let config = twin.run().snapshot(u64::MAX).config;
-        assert_eq!((config.r, config.w), (1, 3));
-    }
-
-    #[test]
-    fn a_twin_that_takes_too_many_events_is_given_up() {
-        let (run, _) = twin_of("ringside = 1\nstep = [{ at = '9s', crash = 'A' }]", "").unwrap();
-        let versus = Versus::parse("r=1", run.setup(), &run.setup().config).unwrap();
-        assert_eq!(run.try_twin(0..=run.len(), &versus, 10).err(), Some(TwinError::TooLong));
     }
 }
