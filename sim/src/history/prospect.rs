@@ -72,6 +72,21 @@ impl Prospect {
         if config.gossip.is_none() || running(cluster).all(|node| node.membership.is_settled(config.n)) {
             return Vec::new();
         }
+        Self::of_groups(cluster)
+    }
+
+    /// As [`Prospect::all`], but also while the nodes know different plans. A node that has not heard of its removal does not count
+    /// its request to join as a change.
+    pub(crate) fn with_unheard(cluster: &Snapshot) -> Vec<Self> {
+        let is_behind = |node: Running<'_>| node.rank() < cluster.plan.rank();
+        if cluster.config.gossip.is_some() && running(cluster).any(is_behind) {
+            Self::of_groups(cluster)
+        } else {
+            Self::all(cluster)
+        }
+    }
+
+    fn of_groups(cluster: &dyn ClusterState) -> Vec<Self> {
         Group::all(cluster).iter().filter_map(Group::prospect).collect()
     }
 

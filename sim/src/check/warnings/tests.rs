@@ -139,6 +139,15 @@ fn a_new_node_that_knows_only_former_members_waits_for_the_actual_claimant() {
 }
 
 #[test]
+fn the_join_of_a_node_that_has_not_heard_of_its_removal_still_waits_later() {
+    let text = "ringside = 2\ncluster.nodes = 4
+        step = [{ crash = 'D' }, { remove = 'D' }, { partition = [['D']] }, { join = 'D' }, { plus = '5s', get.key = 'k' }]";
+    let mut recording = Recording::open(ScenarioFile::parse(text).unwrap(), Vec::new());
+    assert!(recording.run_story(5_000));
+    assert!(at_end(&recording).concat().contains("The join of D waits for A"), "{:?}", at_end(&recording));
+}
+
+#[test]
 fn nothing_is_missed_in_what_is_built_in() {
     for (name, file) in builtins() {
         let mut recording = Recording::open(ScenarioFile::parse(file).unwrap(), Vec::new());

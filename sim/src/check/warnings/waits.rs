@@ -94,7 +94,7 @@ impl<'a> Waits<'a> {
     /// The membership changes that are blocked by a silent node.
     #[must_use]
     pub fn all(self) -> Vec<Wait> {
-        let prospects = Prospect::all(self.snapshot);
+        let prospects = Prospect::with_unheard(self.snapshot);
         let Some(leading) = leading(&prospects) else { return Vec::new() };
         let mut waits = Vec::new();
         if let Some(blocker) = leading.blocker {
