@@ -144,3 +144,13 @@ fn an_action_during_a_scripted_workload_compares_all_of_that() {
     let [strict, sloppy] = counts_of_sides(&session);
     assert!(strict.failed > 100 && sloppy.failed < 10, "{strict:?} {sloppy:?}");
 }
+
+#[test]
+fn a_fault_between_the_last_request_and_its_answer_is_shown() {
+    let text = "ringside = 2\ncluster = { nodes = 3, quorum = 'strict', w = 3 }\nnetwork.delay = '50ms'
+        step = [{ workload = { rate = 100, for = '1s', reads = '0%' } }, { at = '1.01s', crash = 'A' }]";
+    let mut session = Session::open(ScenarioFile::parse(text).unwrap(), Vec::new());
+    session.send(Seek::End);
+    let drawn = texts(&session, StageView::RING);
+    assert!(drawn.contains(&"A down".to_owned()), "{drawn:?}");
+}

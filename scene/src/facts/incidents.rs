@@ -44,8 +44,8 @@ pub(crate) enum Mishap {
     Replacement,
 }
 
-/// The incidents up to the view's position that touch a range of time, in the order in which they began. Settings and delays
-/// from before that range are no change to it, and are left out.
+/// The incidents up to the view's position that touch the `times` at which workloads send, or the wait for their last answer, in the
+/// order in which they began. Settings and delays from before that range are no change to it, and are left out.
 pub(crate) fn within(view: &View<'_>, times: &Range<Time>) -> Vec<Incident> {
     let outages = downtimes(view.trace()).into_iter().filter(|it| it.from.0 <= view.position);
     let outages = outages.map(|it| Incident {
@@ -67,10 +67,13 @@ pub(crate) fn within(view: &View<'_>, times: &Range<Time>) -> Vec<Incident> {
         }
     }
     let mut incidents = log.incidents;
+    // A fault after the last request was sent can still make it fail.
+    let last_answer = view.recording.load_period(view.position).and_then(|period| period.ends);
+    let end = last_answer.map(|position| view.trace().time_of(position).max(times.end));
     incidents.retain(|it| {
         let is_setup = matches!(it.kind, Kind::Setting(..) | Kind::Network) && it.from <= times.start;
         !is_setup
-            && it.from < times.end
+            && end.is_none_or(|end| it.from < end)
             && (it.from >= times.start || it.to.is_none_or(|to| to > times.start))
     });
     by_number(&mut incidents, |it| it.from.as_micros());
