@@ -2,6 +2,7 @@
 
 mod layers;
 mod lists;
+mod released;
 mod settings;
 mod versions;
 
