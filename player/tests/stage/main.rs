@@ -13,6 +13,7 @@ mod guide;
 mod lessons;
 mod manual;
 mod mechanisms;
+mod named;
 mod pictures;
 mod placement;
 mod points;

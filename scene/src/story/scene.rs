@@ -85,7 +85,8 @@ impl Story {
         let shows_latest = is_lesson_stop
             && (matches!(beat.subject, Subject::Request(_))
                 || view.selection.quiz && beat.subject == Subject::Cluster && !cuts_off);
-        if let Some(op) = view.op().filter(|op| shows_latest || view.selection.request == Some(op.request))
+        let latest = view.op().filter(|op| shows_latest || view.selection.request == Some(op.request));
+        if let Some(op) = latest.map(|op| result_of_task(view, op).unwrap_or(op))
             && beat.subject != Subject::Request(op.request)
         {
             beat = Beat::about(Subject::Request(op.request), view.position);
@@ -367,7 +368,22 @@ fn repaired_key<'a>(view: &View<'a>, subject: Subject) -> Option<&'a Key> {
 
 /// The lesson's stop (a pause with a text or a question) at exactly the view's moment, if there is one.
 pub(crate) fn stop_at<'a>(view: &View<'a>) -> Option<&'a Stop> {
-    let lesson = view.recording.scenario().lesson.as_ref()?;
+    view.recording.scenario().lesson.as_ref()?.stops.get(index_of_stop(view)?)
+}
+
+fn index_of_stop(view: &View<'_>) -> Option<usize> {
     let here = Some(Spot { position: view.position, at: view.now });
-    lesson.stops.get(lesson.spots(view.recording).iter().rposition(|spot| *spot == here)?)
+    view.recording.scenario().lesson.as_ref()?.spots(view.recording).iter().rposition(|spot| *spot == here)
+}
+
+/// The request that has decided the reader's attempt at a task, at the stop that tells its result. `None` if that stop's own text or
+/// the selection is about the `latest` request.
+fn result_of_task<'a>(view: &View<'a>, latest: &Op) -> Option<&'a Op> {
+    let lesson = view.recording.scenario().lesson.as_ref()?;
+    let index = index_of_stop(view)?;
+    let checked = lesson.checked_request(index.checked_sub(1)?, view.recording)?;
+    let keeps_latest = view.selection.request.is_some()
+        || view.recording.acts().is_empty()
+        || lesson.stops[index].names_client(&latest.client);
+    (!keeps_latest && checked.key == latest.key && checked.end_by(view.position).is_some()).then_some(checked)
 }

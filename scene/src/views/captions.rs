@@ -302,6 +302,7 @@ impl Scene<'_> {
         };
         let condition = |node| format!("{} {}", view.name(node), text::condition(view, node));
         let down = || view.setup().nodes().filter(|node| view.state(*node) == NodeState::Down);
+        let is_pending = |op: &Op| op.end_by(view.position).is_none() && view.key() == Some(&op.key);
         let (heading, below) = match (self.beat.subject, self.action()) {
             (Subject::Request(_), _) => return None,
             (Subject::Workload, _) => ("Workload".to_owned(), text::counted(view.begun().len(), "request")),
@@ -334,6 +335,8 @@ impl Scene<'_> {
             }
             (_, Some(Act::Partition(_))) => ("Partition".to_owned(), String::new()),
             (_, Some(Act::Heal)) => ("Network healed".to_owned(), String::new()),
+            // The held messages are those of a pending request, which keeps its heading.
+            (_, Some(Act::Hold(_))) if view.steady_op().is_some_and(is_pending) => return None,
             _ if view.has_single_copies() => (
                 text::counted(view.snapshot.plan.members().len(), "node"),
                 "each key has one owner".to_owned(),

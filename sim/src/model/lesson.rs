@@ -136,6 +136,12 @@ impl Stop {
         self.say.split('`').skip(1).step_by(2).any(|code| code == key.as_str())
     }
 
+    /// Whether its `say` names this client, in capitals or not.
+    #[must_use]
+    pub fn names_client(&self, client: &str) -> bool {
+        self.say.split(|letter: char| !letter.is_alphanumeric()).any(|word| word.eq_ignore_ascii_case(client))
+    }
+
     /// Whether one of its texts has this key as a word.
     fn names(&self, key: &Key) -> bool {
         let question = self.question.iter().flat_map(|question| [&question.ask, &question.because]);

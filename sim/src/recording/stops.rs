@@ -4,7 +4,7 @@ use super::Recording;
 use crate::history::trace::Op;
 use crate::model::act::{Act, Operation};
 use crate::model::lesson::{Deed, Lesson, Spot, Stop, operation, same_kind_and_key};
-use crate::model::scenario::When;
+use crate::model::scenario::{Expected, When};
 use ringside_core::{Span, Time};
 
 impl Lesson {
@@ -59,6 +59,15 @@ impl Lesson {
             When::At(at) => Some(*at),
             When::After { op, plus } => Some(self.op(recording, op)?.end.as_ref()?.at + *plus),
         }
+    }
+
+    /// The request whose result decides the task of the stop with this index; `None` if the task checks none, or that has not begun.
+    #[must_use]
+    pub fn checked_request<'r>(&self, number: usize, recording: &'r Recording) -> Option<&'r Op> {
+        let Expected::Operation { id, .. } = self.stops.get(number)?.task.as_ref()?.done.as_ref()? else {
+            return None;
+        };
+        self.op(recording, id)
     }
 
     /// The operation of that name. For an operation of a task, a manual one of the same kind on the same key will do, since a

@@ -422,11 +422,17 @@ pub(crate) fn draw(
     placed.iter().map(|(client, _)| client.name.clone()).collect()
 }
 
-/// Places and draws a secondary client in the space that is still free, or omits it. A client with a failure or a wrong answer may
-/// also cover lines or be inside the ring.
+/// Places and draws a secondary client in the space that is still free, or omits it.
 pub(crate) fn draw_aside(dial: &Dial, client: &Client, canvas: &mut Canvas) {
-    let compromises =
-        if client.is_alarm { &Compromise::ALL[..] } else { &[Compromise::Clean, Compromise::Passing] };
+    draw_with(&[Compromise::Clean, Compromise::Passing], dial, client, canvas);
+}
+
+/// Places and draws a secondary client that the picture cannot do without. It may also cover lines or be inside the ring.
+pub(crate) fn draw_needed(dial: &Dial, client: &Client, canvas: &mut Canvas) {
+    draw_with(&Compromise::ALL, dial, client, canvas);
+}
+
+fn draw_with(compromises: &[Compromise], dial: &Dial, client: &Client, canvas: &mut Canvas) {
     let placer = canvas.placer();
     if let Some(place) = compromises.iter().find_map(|compromise| client.place(dial, placer, *compromise)) {
         place.take(placer);

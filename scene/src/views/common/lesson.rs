@@ -1,8 +1,9 @@
-//! What the ring leaves out at a lesson's stop, so that a learner meets few things at a time.
+//! What the ring leaves out at a lesson's stop, so that a learner meets few things at a time, and what it keeps for the stop's text.
 
 use crate::View;
 use crate::story::Scene;
 use ringside_core::{Key, NodeId};
+use ringside_sim::lesson::Stop;
 
 /// The stop that a ring is drawn for; by default none, and then nothing is left out.
 #[derive(Clone, Debug, Default)]
@@ -28,8 +29,10 @@ impl AtStop {
 
     /// Whether a key is only a pale dot, since it is not selected and the stop's text does not quote it.
     pub(crate) fn passes_over(&self, view: &View<'_>, key: &Key) -> bool {
-        let lesson = view.recording.scenario().lesson.as_ref();
-        let stop = self.stop.zip(lesson).and_then(|(index, lesson)| lesson.stops.get(index));
-        stop.is_some_and(|stop| !stop.quotes(key) && view.key() != Some(key))
+        self.stop(view).is_some_and(|stop| !stop.quotes(key) && view.key() != Some(key))
+    }
+
+    pub(crate) fn stop<'a>(&self, view: &View<'a>) -> Option<&'a Stop> {
+        view.recording.scenario().lesson.as_ref()?.stops.get(self.stop?)
     }
 }

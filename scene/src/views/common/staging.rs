@@ -10,7 +10,7 @@ use crate::facts::transit::Stand;
 use crate::facts::{before, client};
 use crate::story::detail::Hidden;
 use crate::story::path::Phase;
-use crate::story::{Gesture, Scene, Subject};
+use crate::story::{Gesture, Scene, Subject, stop_at};
 use ringside_core::order::by_number;
 use ringside_core::{Key, Kind, Span};
 use ringside_sim::tuning::Tune;
@@ -193,6 +193,14 @@ impl<'a> Staging<'a> {
     /// If the scene's request is a get, the earlier write that its result is compared with. Preloaded data does not count as a write.
     pub(crate) fn counterpart(&self, view: &View<'a>) -> Option<&'a Op> {
         let get = self.request.filter(|op| !op.kind.is_write())?;
+        // A lesson that stops during a get asks how its race with a pending write will end.
+        let is_pending = |op: &&Op| op.end_by(view.position).is_none();
+        if is_pending(&get) && stop_at(view).is_some() {
+            let latest = before(view.trace(), &get.key, get.start_at).find(|op| op.kind.is_write());
+            if let Some(racing) = latest.filter(is_pending) {
+                return Some(racing);
+            }
+        }
         // The answer may decide which write that is. Choosing it for the end of the get keeps the tally the same throughout.
         let at_the_end = View { position: self.last_position(view), ..*view };
         counterpart(&at_the_end, get).filter(|write| !write.is_preloaded())

@@ -167,7 +167,11 @@ pub(in crate::views) fn caption(scene: &Scene<'_>) -> Sentence {
     // Without N, the verdict on R = 1 and W = 1 would read as a rule for any cluster, and a changed N would seem not to matter.
     let names_n = case.result == Outcome::Fresh
         || case.result == Outcome::Stale && view.snapshot.config.n != view.setup().config.n;
-    let n = if names_n { format!("N = {}, ", case.replicas.len()) } else { String::new() };
+    let n = match case.replicas.len() {
+        _ if !names_n => String::new(),
+        n if n < view.snapshot.config.n as usize => format!("only {}, ", text::counted(n, "replica")),
+        n => format!("N = {n}, "),
+    };
     case.and_caveats(view, Sentence::new(format!("With {n}{r} and {w}, {result}."), rest))
 }
 

@@ -128,8 +128,8 @@ impl<'p, 'a> Painter<'p, 'a> {
         }
     }
 
-    /// Finds room for who coordinates, why a node was skipped, and other clients with a failed or wrong answer. Returns the
-    /// clients that are still to be placed.
+    /// Finds room for who coordinates, why a node was skipped, and other clients that have a failed or wrong answer, or that a
+    /// lesson's text names. Returns the clients that are still to be placed.
     fn place_causes_and_failures(
         &self,
         own_clients: &[String],
@@ -144,10 +144,12 @@ impl<'p, 'a> Painter<'p, 'a> {
             beliefs::draw(view, dial, staging, walls, canvas);
         }
         let left_out = staging.other_clients(view).into_iter().filter(|op| !own_clients.contains(&op.client));
-        let (failed, others): (Vec<_>, Vec<_>) = left_out
+        let is_named =
+            |client: &Client| dial.at_stop.stop(view).is_some_and(|stop| stop.names_client(&client.name));
+        let (needed, others): (Vec<_>, Vec<_>) = left_out
             .map(|op| cast::staged_client(view, staging, walls, op, canvas))
-            .partition(|client| client.is_alarm);
-        failed.iter().for_each(|client| cards::draw_aside(dial, client, canvas));
+            .partition(|client| client.is_alarm || is_named(client));
+        needed.iter().for_each(|client| cards::draw_needed(dial, client, canvas));
         others
     }
 

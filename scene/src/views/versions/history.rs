@@ -134,7 +134,9 @@ impl Write<'_> {
             Fate::Discarded(_) if is_held => view.say("loses, still {place}", &[&place]),
             Fate::Discarded(defeat) => view.say("discarded: {reason}", &[&view.word(defeat.words())]),
             Fate::Collected => view.word("collected"),
-            Fate::FalseSibling | Fate::Superseded | Fate::Overwritten | Fate::Gone if is_held => {
+            // A false sibling may have returned to replicas that had dropped it, so it is not "still" there.
+            Fate::FalseSibling if is_held => place,
+            Fate::Superseded | Fate::Overwritten | Fate::Gone if is_held => {
                 view.say("still {place}", &[&place])
             }
             Fate::Gone if self.is_lost => view.word("lost update"),

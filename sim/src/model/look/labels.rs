@@ -125,7 +125,9 @@ const CONTROLS: [(&str, &[&str]); 7] = [
     ("lesson", &[
         "Lesson", "This step", "1 step", "{n} steps", "Step {n} of {count}", "Back", "Next", "Skip", "Start again", "Right.",
         "Not quite. The answer is “{answer}”.", "Your turn:", "Done.", "Do it for me", "Virtual nodes", "Select {name}",
-        "Selected: {nodes}.", "Not quite: select again.", "Press Next to see the result.",
+        "Selected: {nodes}.", "Not quite: select again.", "Press Next to see the result.", "Not quite.",
+        "Not quite: the get returned {found} instead of {wanted}.", "Not quite: the {request} succeeded.",
+        "Not quite: the {request} did not succeed.", "Try again.", "Press Back to try again.",
     ]),
     ("tune", &["Reset", "Position of {name}", "Cases"]),
     ("challenge", &[

@@ -43,8 +43,13 @@ pub(super) fn allot_labels<'a>(
     places::dots(view, dial).for_each(|dot| placer.take_disc(dot));
     let mut allotted = labels::Allotted::values(dial, &holders, letters, placer);
     let coordinator = coordinator_notes(view, dial, staging);
-    for (node, owner) in hints {
-        let mut lines = vec![view.say("hint for {node}", &[view.label(owner)])];
+    let hints =
+        hints.into_iter().map(|(node, owner)| (node, view.say("hint for {node}", &[view.label(owner)])));
+    // In a lesson, a skewed clock is what the text is about.
+    let in_lesson = holders.iter().filter(|_| dial.at_stop.stop(view).is_some());
+    let clocks = in_lesson.filter_map(|node| Some((*node, node::clock(view, *node)?)));
+    for (node, note) in hints.chain(clocks) {
+        let mut lines = vec![note];
         lines.extend(coordinator.iter().filter(|(it, _)| *it == node).flat_map(|(_, lines)| lines.clone()));
         allotted.add_notes(dial, node, &lines, placer);
     }
