@@ -58,6 +58,7 @@ pub use actions::{Action, sites};
 pub use activity::answers::{Answer, Answers};
 pub use activity::challenge::ChallengeState;
 pub use activity::lesson_step::{LessonStep, TaskState};
+pub use activity::slides::Slide;
 pub use activity::topic::Topic;
 pub use activity::workbench::{Sender, Via};
 pub use animation::{Animation, Frame};

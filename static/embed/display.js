@@ -122,15 +122,17 @@ export class Display {
   }
 
   #narrate() {
-    const { lead, rest, spans, setting, skipping, own } = this.#moment.words(viewOf(this.#host));
+    const { lead, rest, spans, setting, skipping, own, request } = this.#moment.words(viewOf(this.#host));
     this.#host.parts.words.lang = own ? this.look.lang || document.documentElement.lang : "en";
     write(this.#host.parts.setting, setting);
     this.#host.parts.setting.classList.toggle("skipping", skipping);
-    if (`${lead} ${rest}` !== this.#shown.caption) {
+    const words = [request, lead, rest].join(" ");
+    if (words !== this.#shown.caption) {
       this.#host.say(lead, rest, spans);
+      if (request) this.#host.parts.words.prepend(make("span", { class: "off-screen", lang: "en" }, `${request} `));
       this.#keepNames(this.#host.parts.words);
     }
-    this.#shown.caption = `${lead} ${rest}`;
+    this.#shown.caption = words;
     // The element writes the author's caption as it is.
     const { caption } = this.#host.parts;
     if (caption.hasChildNodes() && !caption.querySelector(":scope > span")) {

@@ -65,12 +65,12 @@ export class Panels {
     // The element of an earlier release has no part for it.
     if (challenge) this.#challenge?.show(challenge);
     if (!lesson) return;
-    const { place, title, text, told, question, task, next } = lesson;
+    const { place, title, text, told, mistake, question, task, next } = lesson;
     relabel(this.#next, this.#look, next);
     this.#step.classList.toggle("told", told);
     const begins = this.#fill(this.#heading, place, () => [make("span", { class: "place" }, place), make("b", {}, this.#markdown(title))]);
     const prose = () => text.map((part) => paragraph(this.#markdown(part)));
-    const changes = this.#fill(this.#step, [text, question, task], () => [...prose(), ...this.#question(question), ...this.#task(task)]);
+    const changes = this.#fill(this.#step, [mistake, text, question, task], () => [...this.#note(mistake), ...prose(), ...this.#question(question), ...this.#task(task)]);
     // In a low frame, the explanation of an answer would appear out of sight.
     if (changes) this.#step.scrollTop = begins ? 0 : this.#step.scrollHeight;
   }
@@ -176,7 +176,11 @@ export class Panels {
       ...task.actions.map(({ index, label }) => this.#button(this.#named(label), ["action", String(index)], "primary")),
       ...(task.done ? [] : [this.#control("Do it for me", ["solve"])]),
     ];
-    const note = task.note ? [paragraph(make("b", {}, this.#named(task.note)))] : [];
-    return [this.#explained(task.text), ...note, make("div", { class: "row actions" }, ...controls)];
+    return [this.#explained(task.text), ...this.#note(task.note), make("div", { class: "row actions" }, ...controls)];
+  }
+
+  /** @param {string | null | undefined} response The response to an attempt at a task. */
+  #note(response) {
+    return response ? [paragraph(make("b", {}, this.#named(response)))] : [];
   }
 }

@@ -45,6 +45,8 @@ export interface Lesson {
   text: string[];
   /** Whether it replaces the narration. */
   told: boolean;
+  /** The response to a wrong attempt at the previous step's task. */
+  mistake?: string | null;
   question: { ask: string; choices: string[]; chosen: number | null; right: number | null; because: Paragraph | null } | null;
   task: { text: Paragraph; actions: { index: number; label: string }[]; sliders: Slider[]; done: boolean; note: string } | null;
   /** The English label of the button that leads on. */
@@ -207,6 +209,8 @@ export interface Cluster extends Record<Moving | Changing | Reading, Call> {
     setting: string;
     skipping: boolean;
     own: boolean;
+    /** For screen readers, the reader's own request whose outcome the caption tells. */
+    request?: string | null;
   };
   look(): Look;
   /** The keys, values and names of the run, one in each line. */

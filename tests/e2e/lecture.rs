@@ -1,9 +1,18 @@
 //! Lecture mode: ring and narration alone, driven by a presenter's remote control.
 
-use super::visit::Visit;
+use super::visit::{Visit, text};
 use ringside_tests::browser::hand::{Hand, between, middle};
-use ringside_tests::browser::keys;
+use ringside_tests::browser::{Browser, keys};
 use serde_json::json;
+
+/// The texts beside the picture that the audience sees.
+fn slide(page: &Browser) -> String {
+    let parts = "[class^=lecture-], .takeaways, #app .narration:not(.yields) .sentence";
+    text(&page.execute(
+        &format!("return [...document.querySelectorAll('{parts}')].map((it) => it.textContent).join()"),
+        &[],
+    ))
+}
 
 #[test]
 #[ignore = "needs dist/ and Chromium: cargo xtask test"]
@@ -25,15 +34,18 @@ fn a_lecture_shows_ring_and_narration_and_goes_by_page_down_and_up() {
     assert_eq!(page.all("main").count(), 1);
     assert_eq!(page.accessibility_violations(), Vec::<String>::new());
 
+    let introduction =
+        text(&page.execute("return document.querySelector('.lecture-words p').innerText", &[]));
+
     // It plays to the next stop, and jumps there if it is asked again on the way.
     page.press(keys::PAGE_DOWN);
-    page.status().wait_text("Playing.");
+    page.button("Skip").wait();
     page.press(keys::PAGE_DOWN);
     page.status().wait_text("Step 1 of ");
 
     page.emulate_media(&[("prefers-reduced-motion", "reduce")]);
     page.next_frame();
-    let narration = || page.region("Narration").text();
+    let narration = || slide(page);
     let ring = || {
         page.execute(
             "const stage = document.querySelector('.ring'); return [stage.offsetWidth, stage.offsetHeight]",
@@ -49,7 +61,7 @@ fn a_lecture_shows_ring_and_narration_and_goes_by_page_down_and_up() {
         assert_eq!(ring(), size, "the ring keeps its size, however much is told");
     }
     let asked = "Can her put succeed?";
-    assert!(narrated.iter().any(|text| text.contains(asked) && text.contains("Answer")), "{narrated:?}");
+    assert!(narrated.iter().any(|text| text.contains(asked)), "{narrated:?}");
     // The file's narration is shown, and the keys work wherever the focus is.
     page.button("Back").focus();
     for wanted in [1, 0] {
@@ -57,7 +69,7 @@ fn a_lecture_shows_ring_and_narration_and_goes_by_page_down_and_up() {
         page.poll(|| if narration() == narrated[wanted] { Ok(()) } else { Err(narration()) });
     }
     page.press(keys::PAGE_UP);
-    page.status().wait_text("nothing has happened yet");
+    page.status().wait_text(introduction.trim());
     page.press(keys::ESCAPE);
     page.region("Space-time diagram").wait();
     assert_eq!(
@@ -129,10 +141,7 @@ fn a_lecture_says_where_it_ends_and_goes_back_one_step_from_there() {
         let page = &visit.page;
         page.button("More").click();
         page.button("Lecture mode").click();
-        let slide = || {
-            let script = "return [...document.querySelectorAll('.lecture-words, #app .sentence')].map((it) => it.textContent).join()";
-            page.execute(script, &[]).to_string()
-        };
+        let slide = || slide(page);
         let mut slides = vec![slide()];
         while page.button("Next").attribute("aria-disabled").is_none() {
             assert!(slides.len() < 20, "{slides:#?}");
@@ -145,6 +154,33 @@ fn a_lecture_says_where_it_ends_and_goes_back_one_step_from_there() {
         assert_eq!(Some(slide()), slides.pop());
         page.press(keys::PAGE_UP);
         assert_eq!(Some(slide()), slides.pop());
+        page.assert_no_errors();
+    }
+}
+
+#[test]
+#[ignore = "needs dist/ and Chromium: cargo xtask test"]
+fn a_deeper_lesson_has_its_introduction_its_result_and_its_conclusion_in_view() {
+    for (name, wanted) in [
+        (
+            "both-sides-say-ok",
+            ["provided both use the same N replicas", "put of tea timed out", "gives Alice no ok"],
+        ),
+        ("compare-and-set", ["Who receives ok?", "To remember", "needs consensus"]),
+    ] {
+        let visit = Visit::to(&format!("#s={name}&stage=story"));
+        let page = &visit.page;
+        page.button("More").click();
+        page.button("Lecture mode").click();
+        let mut slides = vec![slide(page)];
+        while page.button("Next").attribute("aria-disabled").is_none() {
+            assert!(slides.len() < 20, "{slides:#?}");
+            page.press(keys::PAGE_DOWN);
+            slides.push(slide(page));
+            let fits = "const it = document.querySelector('.narration.yields'); return it?.scrollHeight <= it?.clientHeight";
+            assert_eq!(page.execute(fits, &[]), json!(true), "{slides:#?}");
+        }
+        assert!(wanted.iter().all(|text| slides.concat().contains(text)), "{slides:#?}");
         page.assert_no_errors();
     }
 }

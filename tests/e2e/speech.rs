@@ -53,7 +53,12 @@ fn the_texts_of_a_lesson_and_the_outcome_of_a_put_are_each_announced_once() {
     page.status().wait_text(visit.caption().trim());
     page.execute(RECORD, &[]);
     page.button("Put").click();
-    assert_eq!(heard(page, "The put succeeded."), shown(".narration .sentence").trim());
+    let put = heard(page, "The put succeeded.");
+    assert_eq!(put, format!("Request 1: put cart = honey. {}", shown(".narration .sentence").trim()));
+    for number in 2..5 {
+        page.button("Get").click();
+        assert!(heard(page, &format!("Request {number}: get cart.")).contains("returned honey"));
+    }
     page.slider("R").set_value("1");
     assert!(heard(page, "a get can miss").ends_with("Watch it happen."));
     page.assert_no_errors();

@@ -84,3 +84,21 @@ fn every_task_can_be_done_with_its_own_controls() {
     assert_eq!(undone, []);
     page.assert_no_errors();
 }
+
+#[test]
+#[ignore = "needs dist/ and Chromium: cargo xtask test"]
+fn a_wrong_setting_is_called_wrong_and_the_picture_has_no_buttons_that_leave_the_story() {
+    let visit = Visit::to("#s=near-or-everywhere&stage=story");
+    let page = &visit.page;
+    let panel = page.region("Lesson");
+    (0..2).for_each(|_| page.press(keys::PAGE_DOWN));
+    for (level, response) in [("3", "Not quite: the get returned “milk”"), ("all", "Bob got the oat milk.")]
+    {
+        panel.get("combobox", "W, puts wait for").choose(level);
+        page.button("Next").click();
+        panel.wait_text(response);
+        panel.get("button", "Back").click();
+    }
+    assert!(!page.get("group", "Datacenters, racks and clients").exists());
+    page.assert_no_errors();
+}

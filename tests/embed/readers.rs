@@ -23,6 +23,7 @@ fn a_reader_crashes_a_node_raises_w_and_sees_the_put_fail() {
     host.wait_text(0, "setting", "W 3");
     host.wait_pause(0);
     assert_eq!(host.value("players[0].ops()")[0]["error"], "timed out: 2 of 3 acks");
+    host.wait_text(0, "words", "Request 1: put cart = bread.");
     assert_eq!(page.accessibility_violations(), Vec::<String>::new());
     page.button("Node B, down").press(keys::ENTER);
     page.wait_until("it keeps the focus", "players[0].shadowRoot.activeElement.ariaLabel === 'Node B, up'");

@@ -1,5 +1,6 @@
 //! The controls of a lesson: the next stop, answers and tasks.
 
+use super::turn::{Turn, add_to_story};
 use super::{clock, restarts};
 use crate::activity::answers::Answer;
 use crate::activity::lesson_step::{nodes_to_select, verdict, wanted_nodes};
@@ -90,6 +91,31 @@ pub(super) fn pick_node(run: &Run, activity: &mut Activity, node: NodeId) {
 /// One of a task's actions, as it can be performed in this run.
 pub(crate) fn for_task(run: &Run, act: Act) -> Act {
     Deed { plus: Span::ZERO, act }.act(run.recording())
+}
+
+/// Moves the clock to where a further attempt at the current task belongs. The workbench acts where the clock stands.
+pub(super) fn return_to_task(Deck { run, playback, .. }: &mut Deck, activity: &Activity) {
+    if !activity.is_lesson() || activity.is_workbench() {
+        return;
+    }
+    if let Some(number) = run.missed_task() {
+        playback.go_to_stop(run, number);
+    }
+    // A reader who has done half of the task adds the other half.
+    if let Some(position) = run.end_of_attempt() {
+        playback.go_to(run, position);
+    }
+}
+
+/// Performs one of the current task's actions, and plays to its outcome.
+pub(super) fn act_for_task(
+    deck: &mut Deck,
+    activity: &mut Activity,
+    act: Act,
+    motion: Motion,
+) -> Result<(), Refusal> {
+    return_to_task(deck, activity);
+    add_to_story(deck, activity, &Turn::of_act(&act), motion, |deck, _| deck.act(for_task(&deck.run, act)))
 }
 
 /// Does the task of a stop for the reader. Unlike [`do_task`], it also selects the nodes that a task asks for.

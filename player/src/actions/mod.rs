@@ -20,6 +20,7 @@ pub(crate) mod seek;
 pub(crate) mod sender;
 pub(crate) mod settings;
 pub mod sites;
+mod slides;
 pub(crate) mod turn;
 pub(crate) mod views;
 
@@ -162,11 +163,7 @@ pub(crate) fn carry_out(
         }
         Action::RenameBranch(id, name) => branches::rename(deck, id, &name),
         Action::RemoveBranch(id) => branches::remove(deck, id),
-        Action::ForTask(act) => {
-            add_to_story(deck, activity, &Turn::of_act(&act), motion, |deck, _| {
-                deck.act(lesson::for_task(&deck.run, act))
-            })?;
-        }
+        Action::ForTask(act) => lesson::act_for_task(deck, activity, act, motion)?,
         Action::SolveTask(number) => lesson::solve_task(deck, activity, number, motion),
         Action::Tune(tunable, value) => {
             challenge::tune(deck, activity, tunable, &value).map_err(Refusal::failed)?;

@@ -3,7 +3,7 @@
 use super::checkpoint::Checkpoint;
 use super::settings::{Change, Setting};
 use super::turn::{self, Turn};
-use super::{clock, guide, views};
+use super::{clock, guide, lesson, views};
 use crate::activity::Activity;
 use crate::deck::Deck;
 use crate::playback::Motion;
@@ -73,6 +73,7 @@ pub(super) fn change_setting(
     motion: Motion,
     continued: Option<&Checkpoint>,
 ) -> Result<(), Refusal> {
+    lesson::return_to_task(deck, activity);
     let response = Response::of(deck, activity);
     let mut change = Change::of(deck, setting);
     let shown = deck.stage.tuned_config(&deck.run);

@@ -1,6 +1,6 @@
 //! The intents that move the clock. Undo does not count them, even where the opening, an experiment or a lesson acts on the way.
 
-use super::{challenge, clock, guide, lesson};
+use super::{challenge, clock, guide, lesson, slides};
 use crate::activity::Activity;
 use crate::deck::Deck;
 use crate::playback::units::Unit;
@@ -59,6 +59,10 @@ pub enum Seek {
     Figure(Option<StageView>),
     /// To an embed's first picture, at the moment that its author has chosen.
     FigureAt(Time),
+    /// To the next [`Slide`](crate::Slide) of a lesson. Without a lesson, as [`Seek::NextStop`].
+    NextSlide,
+    /// The reverse of [`Seek::NextSlide`].
+    PreviousSlide,
 }
 
 impl Seek {
@@ -105,6 +109,9 @@ pub(crate) fn seek(deck: &mut Deck, activity: &mut Activity, seek: Seek, motion:
 
 pub(crate) fn move_clock(deck: &mut Deck, activity: &mut Activity, seek: Seek, motion: Motion) {
     let origin = deck.run.origin();
+    if !matches!(seek, Seek::NextSlide | Seek::PreviousSlide | Seek::Pause) {
+        activity.set_interlude(None);
+    }
     match seek {
         Seek::Play => clock::play(deck, activity),
         Seek::Pause => clock::pause(deck, activity),
@@ -140,8 +147,10 @@ pub(crate) fn move_clock(deck: &mut Deck, activity: &mut Activity, seek: Seek, m
         Seek::Stop(number) => deck.playback.go_to_stop(&mut deck.run, number),
         Seek::NextStop if activity.is_topic() => lesson::next_stop_of_topic(deck, activity, motion),
         Seek::NextStop if deck.run.lesson().is_some() => lesson::next_stop(deck, activity, motion),
-        Seek::NextStop => clock::next_words(deck, activity, motion),
-        Seek::PreviousStop => deck.playback.go_to_previous_words(&mut deck.run),
+        Seek::NextSlide if deck.run.lesson().is_some() => slides::next(deck, activity, motion),
+        Seek::NextStop | Seek::NextSlide => clock::next_words(deck, activity, motion),
+        Seek::PreviousSlide if deck.run.lesson().is_some() => slides::previous(deck, activity),
+        Seek::PreviousStop | Seek::PreviousSlide => deck.playback.go_to_previous_words(&mut deck.run),
         Seek::LastStep => {
             deck.run.run_to_end();
             let last_step = deck.run.last_step().unwrap_or(0);

@@ -42,6 +42,10 @@ pub(crate) fn open_workbench(deck: &mut Deck, activity: &mut Activity) {
     let here = (deck.run.generation(), deck.run.spot());
     activity.open_workbench(deck.stage.shows_worst_case().then_some(here));
     deck.stage.leave_worst_case();
+    // The workbench has no menu whose closing would let the request go on.
+    if deck.playback.holds_request() {
+        deck.playback.pause(&deck.run);
+    }
 }
 
 pub(crate) fn close_workbench(deck: &mut Deck, activity: &mut Activity) {

@@ -30,7 +30,7 @@ impl Answers {
     pub fn take(&mut self, answer: Answer) {
         match answer {
             Answer::Choice(stop, choice) => {
-                self.answers.retain(|(known, _)| *known != stop);
+                self.withdraw(stop);
                 self.answers.push((stop, choice));
             }
             Answer::Pick(stop, node, wanted) => {
@@ -49,6 +49,11 @@ impl Answers {
             }
             Answer::Reset => *self = Self::default(),
         }
+    }
+
+    /// Opens the question of a stop again.
+    pub(crate) fn withdraw(&mut self, stop: usize) {
+        self.answers.retain(|(known, _)| *known != stop);
     }
 
     /// Replaces the nodes selected at a stop.

@@ -1,10 +1,11 @@
 //! What a step of a lesson shows, given the reader's answers. The page and embeds only lay it out.
 
 use super::answers::Answers;
+use super::mistake;
 use super::task_button::task_button;
 use crate::deck::Deck;
 use crate::run::Run;
-use crate::run::verdicts::Verdicts;
+use crate::run::verdicts::{Moment, Verdicts};
 use ringside_core::{Key, NodeId};
 use ringside_scene::Selection;
 use ringside_sim::Act;
@@ -23,6 +24,8 @@ pub struct LessonStep<'a> {
     pub heading: Option<&'a str>,
     /// The result of the previous step's task, which may not have been shown yet. That of a selection is shown at once, and not again.
     pub previous_result: Option<&'a str>,
+    /// In its place, the response to an attempt at that task that has not worked. This is plain text, not Markdown.
+    pub previous_mistake: Option<String>,
     /// The stop's text. It is true only of the stop's moment, so it is absent once the clock has moved on or a choice is made.
     pub say: Option<&'a str>,
     /// Whether the clock still stands at the stop.
@@ -89,6 +92,10 @@ impl<'a> Reader<'a, '_> {
             stop,
             heading: (!has_chosen).then_some(stop.name.as_str()),
             previous_result: previous_result.filter(is_shown),
+            previous_mistake: number
+                .checked_sub(1)
+                .filter(|before| is_here && run.has_acted_on_task(*before))
+                .and_then(|before| self.mistake(before, "Press Back to try again.")),
             say: Some(stop.say.as_str()).filter(|say| is_shown(say) && !has_chosen),
             is_here,
             task: stop.task.as_ref().map(|task| self.task_state(number, task)),
@@ -103,6 +110,19 @@ impl<'a> Reader<'a, '_> {
             (Way::Select(wanted), None) => self.answers.has_picked(number, wanted),
             _ => self.verdicts.task_done(&self.deck.run, number) == Some(true),
         })
+    }
+
+    /// Whether the checkers have seen the present moment, and found the task of a stop not done. They answer later than the clock arrives.
+    pub(super) fn is_found_undone(self, number: usize) -> bool {
+        let run = &self.deck.run;
+        self.verdicts.are_about(Moment::at_rest(run)) && self.verdicts.task_done(run, number) == Some(false)
+    }
+
+    /// The response to an attempt that has played out, followed by `advice`; `None` unless the attempt is known to be wrong.
+    fn mistake(self, number: usize, advice: &'static str) -> Option<String> {
+        let run = &self.deck.run;
+        let advice = run.recording().file().look().words.word(advice);
+        self.is_found_undone(number).then(|| format!("{} {advice}", mistake::sentence(run, number)))
     }
 
     /// Whether playback is paused at the lesson's end, or at its last step with no attempt at the task still to play out.
@@ -157,11 +177,20 @@ impl<'a> Reader<'a, '_> {
         let words = &run.recording().file().look().words;
         let picked: Vec<&str> =
             self.answers.picked(number).iter().map(|node| run.recording().setup().name(*node)).collect();
+        // Half an attempt is wrong only once the other half would come too late.
+        let has_attempt =
+            || run.has_tried(number) || run.missed_task().is_some() && run.has_acted_on_task(number);
         match &task.way {
             Way::Select(wanted) if !picked.is_empty() => {
                 let selected = words.say("Selected: {nodes}.", &[&picked.join(", ")]);
                 let again = words.word("Not quite: select again.");
                 Some(if wanted.len() == picked.len() { format!("{selected} {again}") } else { selected })
+            }
+            Way::Deeds(_) if run.at_end() && has_attempt() => self.mistake(number, "Try again."),
+            Way::Vnodes(_)
+                if task.done.is_none() && run.recording().setup().vnodes != run.opened().setup.vnodes =>
+            {
+                self.mistake(number, "Try again.")
             }
             Way::Deeds(_) | Way::Select(_) | Way::Vnodes(_) => (!self.deck.playback.playing()
                 && run.has_tried(number))

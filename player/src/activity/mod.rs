@@ -7,6 +7,8 @@ pub(crate) mod answers;
 pub(crate) mod challenge;
 pub(crate) mod guide;
 pub(crate) mod lesson_step;
+mod mistake;
+pub(crate) mod slides;
 pub(crate) mod task_button;
 pub(crate) mod topic;
 pub(crate) mod workbench;
@@ -21,6 +23,7 @@ use challenge::Challenge;
 use guide::Guide;
 use ringside_sim::challenge::Design;
 use ringside_sim::tuning::Choices;
+use slides::Interlude;
 use workbench::Workbench;
 
 #[derive(Debug)]
@@ -28,6 +31,8 @@ pub(crate) struct Activity {
     mode: Mode,
     /// The workbench has every control, and covers the controls of the mode while it is open.
     workbench: Option<Workbench>,
+    /// The slide that a lecture shows in place of the current stop's.
+    interlude: Option<Interlude>,
 }
 
 #[derive(Debug)]
@@ -65,7 +70,7 @@ impl Mode {
 
 impl Activity {
     pub(crate) const fn new(mode: Mode) -> Self {
-        Self { mode, workbench: None }
+        Self { mode, workbench: None, interlude: None }
     }
 
     /// Switches to another mode. The workbench stays open.

@@ -67,7 +67,7 @@ impl Deck {
     }
 
     /// Performs the actions of a task in order, playing through the delay before each. Then it plays until the last action's request is
-    /// settled or, if that action is not a request, to the next stop.
+    /// settled or, if that action is not a request or the task checks a later one, to the next stop.
     pub(crate) fn perform(&mut self, mut deeds: Vec<Deed>) {
         self.run.take_acted();
         while let Some(next) = deeds.first_mut() {
@@ -79,7 +79,7 @@ impl Deck {
             self.act_or_say(act);
         }
         let outcome = self.run.take_acted().map(|position| Outcome::of(self.run.recording(), position));
-        if let Some(Outcome::Answered(request)) = outcome {
+        if let Some(Outcome::Answered(request)) = outcome.filter(|_| !self.run.checks_later_request()) {
             self.playback.play_to(&mut self.run, Outcome::Settled(request), Motion::Plays);
         } else {
             self.playback.play_to_next_stop(&mut self.run);

@@ -4,8 +4,8 @@
 use super::{AT_ONCE, Run};
 use ringside_core::{Config, Key, Span, Time};
 use ringside_scene::StageView;
-use ringside_sim::Act;
 use ringside_sim::lesson::{Deed, Lesson, Spot, Stop, Way};
+use ringside_sim::{Act, Expected};
 use std::cell::RefCell;
 use std::rc::Rc;
 
@@ -93,10 +93,19 @@ impl Run {
         self.stop().is_some_and(|(_, stop)| stop.deeds().any(|deed| matches!(deed.act, Act::Operation(_))))
     }
 
+    /// Whether the result of the current task is that of one of the scenario's requests, and not of its own.
+    pub(crate) fn checks_later_request(&self) -> bool {
+        let done = self.stop().and_then(|(_, stop)| stop.task.as_ref()?.done.as_ref());
+        let Some(Expected::Operation { id, .. }) = done else { return false };
+        self.opened()
+            .steps
+            .iter()
+            .any(|step| matches!(&step.act, Act::Operation(request) if request.id == *id))
+    }
+
     /// Whether the clock stands at the time of a stop whose task only changes settings, beside the Quorum view. That view
     /// shows the result at once, so the reader stays at the stop.
     pub(crate) fn tunes_quorums(&self) -> bool {
-        let is_setting = |deed: &Deed| matches!(deed.act, Act::Set(_)) && deed.plus == Span::ZERO;
         self.stop().is_some_and(|(number, stop)| {
             self.recording().file().view_at(number) == Some(StageView::QUORUM.name())
                 && stop.deeds().next().is_some()
@@ -111,6 +120,32 @@ impl Run {
         let Some(spot) = self.spots().get(number).copied().flatten() else { return false };
         let since = self.recording().acts().iter().filter(|done| done.after >= spot.position);
         stop.deeds().next().is_some() && stop.undone(since.map(|done| &done.act)).is_none()
+    }
+
+    /// Whether a stop asks for actions, and the reader has performed any before the next stop.
+    pub(crate) fn has_acted_on_task(&self, number: usize) -> bool {
+        let Some((lesson, spot)) = self.lesson().zip(self.spots()[number]) else { return false };
+        let step = spot.position..self.first_spot_from(number + 1).map_or(u64::MAX, |next| next.position);
+        lesson.stops[number].deeds().next().is_some()
+            && self.recording().acts().iter().any(|done| step.contains(&done.after))
+    }
+
+    /// The index of the current stop, if an action now would come too late for its task: a setting once the clock has left the
+    /// stop, and any action once the scenario's further steps are over.
+    pub(crate) fn missed_task(&self) -> Option<usize> {
+        let (number, stop) = self.stop().filter(|(_, stop)| stop.deeds().next().is_some())?;
+        let spot = self.spots()[number]?;
+        let is_over = self.at_end() && self.last_step().is_some_and(|last| last > spot.position);
+        (spot.at < self.time() && (is_over || stop.deeds().all(is_setting))).then_some(number)
+    }
+
+    /// The position after the reader's earlier actions at the stop where the clock stands, if its task has several simultaneous ones.
+    pub(crate) fn end_of_attempt(&self) -> Option<u64> {
+        let (_, stop) = self.stop_here().and(self.stop())?;
+        let has_parts = stop.deeds().count() > 1 && stop.deeds().all(|deed| deed.plus == Span::ZERO);
+        let last = self.recording().acts().iter().rfind(|done| done.at == self.time())?;
+        // In the Quorum view, the sliders show the settings from before that attempt.
+        (has_parts && !self.tunes_quorums()).then_some(last.after + 1)
     }
 
     /// The settings that the reader has chosen for the current task, if the clock has since gone back to its stop. The lesson will go
@@ -147,4 +182,9 @@ impl Run {
     fn has_reached(&self, spot: Spot) -> bool {
         spot.position <= self.position() && spot.at <= self.time()
     }
+}
+
+/// Whether an action of a task changes a setting, without a delay.
+fn is_setting(deed: &Deed) -> bool {
+    matches!(deed.act, Act::Set(_)) && deed.plus == Span::ZERO
 }

@@ -1,6 +1,7 @@
 //! What a host draws: the view on the stage, its scene and its caption. This layer only reads.
 
 mod playground;
+mod speech;
 
 use crate::activity::Activity;
 use crate::activity::lesson_step::complete_selection;

@@ -6,6 +6,7 @@ use crate::actions::seek::{self, Seek};
 use crate::activity::answers::Answers;
 use crate::activity::challenge::ChallengeState;
 use crate::activity::lesson_step::{self, LessonStep, Reader};
+use crate::activity::slides::Slide;
 use crate::activity::task_button::task_button;
 use crate::activity::workbench::Sender;
 use crate::playback::transition;
@@ -143,6 +144,21 @@ impl Session {
     /// The step that the clock has reached; `None` before the first stop, or without a lesson.
     pub fn current_step(&self, answers: &Answers) -> Option<LessonStep<'_>> {
         self.reader(answers).current_step()
+    }
+
+    /// What a lecture shows beside the picture; `None` during playback, between two stops, and without a lesson.
+    pub fn lecture_slide(&self) -> Option<Slide<'_>> {
+        self.reader(self.answers()).slide(&self.activity)
+    }
+
+    /// Whether a lesson has a slide after this one.
+    pub fn has_next_slide(&self) -> bool {
+        self.playing() || self.activity.cue(&self.deck.run).is_some()
+    }
+
+    /// For screen readers, the visitor's own request that the caption is about: `Request 2: put cart = honey.`
+    pub fn spoken_request(&self) -> Option<String> {
+        self.scenes().spoken_request()
     }
 
     /// Whether the task of a stop is done; `None` if it has no task.

@@ -160,10 +160,10 @@ impl Session {
         let stops = self.lesson().map_or(0, |lesson| lesson.stops.len());
         let is_at_stop = self.stop_here().is_some();
         Ok(match intent {
-            Intent::Seek(Seek::Play | Seek::Next | Seek::NextStop | Seek::Forward(_)) => {
+            Intent::Seek(Seek::Play | Seek::Next | Seek::NextStop | Seek::NextSlide | Seek::Forward(_)) => {
                 (step < stops).then_some(Seek::NextStop.into())
             }
-            Intent::Seek(Seek::Back(_) | Seek::PreviousStop) => {
+            Intent::Seek(Seek::Back(_) | Seek::PreviousStop | Seek::PreviousSlide) => {
                 Some(Seek::Stop(step.saturating_sub(1 + usize::from(is_at_stop))).into())
             }
             Intent::Seek(Seek::Start) => {

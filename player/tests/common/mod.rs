@@ -8,7 +8,7 @@ use ringside_player::{
 };
 use ringside_scene::{Experiment, Scene, Selection, Shape, Size, StageView};
 use ringside_sim::recording::Effect;
-use ringside_sim::{Scenario, ScenarioFile, scenario};
+use ringside_sim::{Judged, Scenario, ScenarioFile, check, scenario};
 
 /// The milliseconds of a frame.
 pub(crate) const FRAME: u32 = 100;
@@ -116,6 +116,14 @@ pub(crate) fn resume_lesson(session: &mut Session, stop: usize) {
     let mut bookmark = Bookmark::default();
     bookmark.stop = Some(stop);
     session.send(Intent::Resume(Box::new(bookmark)));
+}
+
+/// Checks the lesson's tasks, as a host does when the clock has paused.
+pub(crate) fn check_tasks(session: &mut Session) {
+    if let Some(question) = session.question() {
+        let tasks = check::lesson::done(session.recording(), question.position);
+        session.answer(question.moment, Ok(Judged { tasks, ..Judged::default() }));
+    }
 }
 
 /// Plays until the clock pauses.

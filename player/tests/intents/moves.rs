@@ -64,6 +64,8 @@ pub(crate) fn any(file: &ScenarioFile) -> impl Strategy<Value = Move> {
             Move::Go(Seek::Stop(1)),
             Move::Go(Seek::Stop(4)),
             Move::Go(Seek::PreviousStop),
+            Move::Go(Seek::NextSlide),
+            Move::Go(Seek::PreviousSlide),
             Move::Answer(1),
             Move::SolveTask,
         ]

@@ -350,3 +350,25 @@ fn the_largest_share_falls_with_each_doubling_of_the_tokens() {
     });
     assert!(shares.is_sorted_by(|more, less| more > less), "{shares:?}");
 }
+
+#[test]
+fn the_workbench_does_not_claim_to_play_a_request_that_a_menu_has_paused() {
+    let mut session = during_put();
+    begin(&mut session, Select(2));
+    session.handle(Intent::Workbench(true)).unwrap();
+    assert!(!session.playing() && session.status().starts_with("Paused"), "{}", session.status());
+}
+
+#[test]
+fn the_worst_case_does_not_contradict_an_n_above_the_number_of_members() {
+    assert_has(&after(&[Remove(2), Slide(N, 5)]), "With only 4 replicas, R = 2");
+}
+
+#[test]
+fn a_request_is_named_for_a_listener_until_the_next_action() {
+    let named = |session: &Session| session.spoken_request().unwrap_or_default();
+    assert_eq!(named(&during_put()), "Request 2: put cart = rice.");
+    assert_eq!(named(&after(&[Crash(1), Get, Get])), "Request 2: get cart.");
+    assert_eq!(named(&after(&[Move::Miss])), "Request 1: put cart = honey.");
+    assert_eq!(named(&after(&[PUT, Crash(1)])), "");
+}

@@ -14,6 +14,7 @@ mod requests;
 mod restarts;
 mod senders;
 mod standstill;
+mod tasks;
 mod verdicts;
 
 use common::workbench;

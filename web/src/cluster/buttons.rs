@@ -19,9 +19,10 @@ const VALUES: [&str; 6] = ["milk", "oat milk", "eggs", "bread", "tea", "butter"]
 const KEY: &str = "cart";
 
 impl Cluster {
-    /// The buttons as an SVG element that overlays a picture of this size; empty in views without buttons.
+    /// The buttons as an SVG element that overlays a picture of this size; empty in views without buttons, and in a lesson.
     pub(crate) fn buttons(&self, room: Size, view: Option<&str>, without_nodes: bool) -> String {
-        if self.shown(view) != Ok(StageView::DATACENTERS) || self.session.comparison().is_some() {
+        let is_fixed = self.session.comparison().is_some() || self.session.lesson().is_some();
+        if self.shown(view) != Ok(StageView::DATACENTERS) || is_fixed {
             return String::new();
         }
         let room = self.laid_out(room);

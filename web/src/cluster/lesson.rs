@@ -51,6 +51,7 @@ impl Cluster {
         let place = words.say("Step {n} of {count}", &[&(number + 1).to_string(), &count.to_string()]);
         Some(json!({
             "place": place, "title": stop.name, "text": text, "told": told, "next": next,
+            "mistake": step.previous_mistake,
             "question": stop.question.as_ref().map(|question| self.question(number, question)),
             "task": step.task.map(|task| self.task(task)),
         }))

@@ -122,7 +122,7 @@ impl Cluster {
         json!({ "lang": file.look().lang, "words": words, "colours": colours, "transparent": inks.is_transparent(), "title": self.title() })
     }
 
-    /// The text beside the picture, led by what just happened: `{ lead, rest, spans, setting, skipping, title, own }`.
+    /// The text beside the picture, led by what just happened: `{ lead, rest, spans, setting, skipping, title, own, request }`.
     /// `own` is true if the caption is just the text that the scenario's author wrote for the step.
     pub(crate) fn words(&self, view: Option<&str>) -> Json {
         let shown = self.shown(view).unwrap_or(StageView::RING);
@@ -148,6 +148,7 @@ impl Cluster {
             "skipping": is_skipping,
             "title": title,
             "own": is_own,
+            "request": self.session.spoken_request(),
         })
     }
 

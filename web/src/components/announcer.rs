@@ -21,6 +21,15 @@ struct Memory {
     pending: Option<Timeout>,
 }
 
+impl Memory {
+    /// Those of the `shown` texts that have yet to be said, as one announcement.
+    fn news(&self, shown: &[String]) -> String {
+        let mut news = shown.to_vec();
+        news.retain(|text| !self.said.contains(text));
+        news.join(" ")
+    }
+}
+
 #[function_component]
 pub(super) fn Announcer() -> Html {
     // The texts change with the page's state.
@@ -32,21 +41,24 @@ pub(super) fn Announcer() -> Html {
         let memory = std::rc::Rc::downgrade(&memory);
         move || {
             let Some((region, memory)) = region.get().zip(memory.upgrade()) else { return };
-            let mut news = texts();
-            let said = std::mem::replace(&mut memory.borrow_mut().said, news.clone());
-            news.retain(|text| !said.contains(text));
+            let shown = texts();
+            let news = memory.borrow().news(&shown);
+            memory.borrow_mut().said = shown;
             if !news.is_empty() {
-                // A browser ignores a text that equals the present one, as after two puts with the same outcome.
-                region.set_text_content(None);
-                region.set_text_content(Some(&news.join(" ")));
+                region.set_text_content(Some(&news));
             }
         }
     };
+    let emptied = region.clone();
     use_effect(move || {
         let shown = texts();
         let mut memory = memory.borrow_mut();
         if shown != memory.shown {
             memory.said.retain(|text| shown.contains(text));
+            // A screen reader ignores a text that replaces an equal one, so the region stays empty during the pause.
+            if let Some(region) = emptied.get().filter(|it| it.text_content() == Some(memory.news(&shown))) {
+                region.set_text_content(None);
+            }
             memory.shown = shown;
             memory.pending.replace(Timeout::new(PAUSE, announce));
         }

@@ -2,10 +2,9 @@
 
 use crate::components::widgets::markdown::authored;
 use crate::handle::Handle;
-use crate::hooks::{Page, use_page, use_window_keys};
+use crate::hooks::{use_page, use_window_keys};
 use crate::state::UiAction;
 use ringside_player::{Intent, Seek, Session};
-use ringside_scene::narrate;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
@@ -71,11 +70,11 @@ fn forward(session: &Session) -> Intent {
     if is_over(session) {
         return Intent::Say("This is the end. Esc leaves lecture mode.".to_owned());
     }
-    if has_texts(session) { Seek::NextStop } else { Seek::Next }.into()
+    if has_texts(session) { Seek::NextSlide } else { Seek::Next }.into()
 }
 
 fn back(session: &Session) -> Intent {
-    if has_texts(session) { Seek::PreviousStop } else { Seek::Back(None) }.into()
+    if has_texts(session) { Seek::PreviousSlide } else { Seek::Back(None) }.into()
 }
 
 /// Whether the author has written texts to go by. Otherwise a lecture takes the steps of the story.
@@ -85,37 +84,9 @@ fn has_texts(session: &Session) -> bool {
 
 fn is_over(session: &Session) -> bool {
     if session.lesson().is_some() {
-        session.is_lesson_over(session.answers())
+        !session.has_next_slide()
     } else {
         !session.playing() && !session.has_next()
-    }
-}
-
-/// The scenario's text for this moment, and its question to the audience. The presenter unfolds the answer.
-pub(crate) fn words(page: &Page) -> Html {
-    let session = page.session();
-    let stop = session.stop_here();
-    let told = match stop {
-        Some(stop) => Some(stop.say.clone()).filter(|say| !say.is_empty()),
-        None => page.with_view(|view| narrate::said(view).map(str::to_owned)),
-    };
-    let asked = stop.and_then(|stop| stop.question.as_ref()).map(|question| {
-        html! {
-            <div class="lecture-question" key={question.ask.clone()}>
-                <p data-spoken="">{ authored(page, &question.ask) }</p>
-                <ol>{ for question.choices.iter().map(|choice| html! { <li>{ authored(page, choice) }</li> }) }</ol>
-                <details>
-                    <summary>{ "Answer" }</summary>
-                    <p><b>{ format!("{}. ", question.answer) }</b>{ authored(page, &question.because) }</p>
-                </details>
-            </div>
-        }
-    });
-    html! {
-        <>
-            if let Some(told) = told { <p class="lecture-words" data-spoken="">{ authored(page, &told) }</p> }
-            { for asked }
-        </>
     }
 }
 

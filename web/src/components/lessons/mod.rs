@@ -5,6 +5,7 @@ pub(super) mod controls;
 pub(super) mod index;
 pub(super) mod marks;
 pub(super) mod recap;
+pub(super) mod slide;
 pub(super) mod step;
 mod store;
 mod ways;

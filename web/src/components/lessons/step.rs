@@ -101,11 +101,16 @@ fn beginning(page: &Page) -> Html {
 fn at_stop(page: &Page, step: &LessonStep<'_>, is_last: bool) -> Html {
     // A task moves the clock within its step, and the takeaways wait for the last step's answer.
     let is_left = !step.is_here && step.task.is_none() && !is_last;
+    let mistake = step.previous_mistake.as_ref().map(|mistake| html! { <b>{ mistake }</b> });
+    let result = step
+        .previous_result
+        .map(|result| html! { <><b>{ "Done. " }</b>{ authored(page, result) }</> })
+        .or(mistake);
     html! {
         <>
             <div class="lesson-told">
                 { heading(page, step) }
-                if let Some(result) = step.previous_result { <p class="lesson-seen" data-spoken="">{ authored(page, result) }</p> }
+                if let Some(result) = result { <p class="lesson-seen" data-spoken="">{ result }</p> }
                 if let Some(say) = step.say { <p data-spoken="">{ authored(page, say) }</p> }
             </div>
             if let Some(question) = &step.stop.question {
@@ -241,12 +246,7 @@ fn ending(page: &Page, takeaways: &[String]) -> Html {
     let ends_course = name == scenarios::ESSENTIALS.last().copied();
     html! {
         <>
-            if !takeaways.is_empty() {
-                <div class="takeaways">
-                    <h3 data-spoken="To remember:">{ "To remember" }</h3>
-                    <ul>{ for takeaways.iter().map(|text| html! { <li data-spoken="">{ authored(page, text) }</li> }) }</ul>
-                </div>
-            }
+            { self::takeaways(page, takeaways) }
             if let Some(next) = name.and_then(scenarios::lesson_after) {
                 <p class="quiet">
                     if ends_course { { "That was the last of the essentials. Four design challenges apply them. " } }
@@ -254,5 +254,16 @@ fn ending(page: &Page, takeaways: &[String]) -> Html {
                 </p>
             }
         </>
+    }
+}
+
+pub(super) fn takeaways(page: &Page, takeaways: &[String]) -> Html {
+    html! {
+        if !takeaways.is_empty() {
+            <div class="takeaways">
+                <h3 data-spoken="To remember:">{ "To remember" }</h3>
+                <ul>{ for takeaways.iter().map(|text| html! { <li data-spoken="">{ authored(page, text) }</li> }) }</ul>
+            </div>
+        }
     }
 }

@@ -3,8 +3,8 @@
 use super::offers::Offers;
 use super::why::{Of, Why};
 use crate::components::dialogs::help;
-use crate::components::header::lecture;
 use crate::components::layout::{Width, use_width};
+use crate::components::lessons::slide::slide;
 use crate::components::widgets::markdown;
 use crate::hooks::use_page;
 use crate::state::Mode;
@@ -78,7 +78,10 @@ pub(crate) fn Narration() -> Html {
     // in the playground the caption leads with whatever the picture does not show.
     let plain = mode == Mode::Playground
         || matches!(mode, Mode::Topic | Mode::Lesson | Mode::Challenge) && !page.handle.busy();
-    let repeats = plain || at_stop && session.status_kind() == StatusKind::Stop;
+    let has_slide = mode == Mode::Lecture && session.lecture_slide().is_some();
+    let repeats = plain
+        || at_stop && session.status_kind() == StatusKind::Stop
+        || mode == Mode::Lecture && session.lesson().is_some() && session.status_kind() != StatusKind::Notice;
     let said = match (session.warns(), repeats) {
         (true, _) => "said warning",
         (false, true) => "said off-screen",
@@ -90,11 +93,12 @@ pub(crate) fn Narration() -> Html {
         || mode == Mode::Topic && kind == StatusKind::Stop;
     let status = if is_told || is_status_in_caption { "" } else { session.status() };
     let alarm = (session.status_kind() == StatusKind::Violation).then_some("alarm");
-    // Show one narrator at a time: at a stop, and before the first event, the lesson panel takes over.
+    // Show one narrator at a time: at a stop, and before the first event, the lesson panel or the slide takes over.
     let is_told =
         step.is_some_and(|step| step.is_here && (step.say.is_some() || step.stop.question.is_some()));
     let leaves_stop = departure.is_some_and(|from| session.spots().contains(&Some(from.spot)));
-    let yields = mode == Mode::Lesson && !playing && (is_told || leaves_stop || session.position() == 0);
+    let yields =
+        has_slide || mode == Mode::Lesson && !playing && (is_told || leaves_stop || session.position() == 0);
     let class = classes!("narration", yields.then_some("yields"), session.invitation().map(|_| "invites"));
     // The playground's introduction comes before any event, so it has no causes for *Why?* to list.
     let is_introduction =
@@ -110,9 +114,10 @@ pub(crate) fn Narration() -> Html {
     // While playing, the sentence changes too fast to be read out: only the status is announced.
     html! {
         <section {class} aria-label="Narration" tabindex="0">
-            if page.ui.lecture { { lecture::words(&page) } }
+            if page.ui.lecture { { slide(&page) } }
             if playing { <p class={classes!("sentence", long)}>{ sentence.clone() }</p> }
             <p class="status" data-spoken={(!yields).then_some("")}>
+                if let Some(request) = session.spoken_request() { <span class="off-screen">{ request + " " }</span> }
                 if !playing { <span class={classes!("sentence", long)}>{ sentence }</span>{ " " } }
                 <span class={classes!(said, alarm)} data-spoken={yields.then_some("")}>{ status }</span>
                 if !playing && !page.session().is_preloaded() {

@@ -158,6 +158,8 @@ fn Canvases(props: &CanvasesProps) -> Html {
     let view = page.view();
     let (size, fit) = view.fit(props.size);
     let Pointer { onclick, onmousemove, onmouseleave } = Pointer::new(&page, view, size, Some(fit));
+    // A lesson's texts would not be true of a run with other faults or requests.
+    let follows_lesson = page.session().lesson().is_some() && page.mode() != Mode::Workbench;
     html! {
         <>
             <canvas ref={base} aria-hidden="true"/>
@@ -166,7 +168,7 @@ fn Canvases(props: &CanvasesProps) -> Html {
             <Handles room={props.size} line={props.line} selected={props.selected.clone()}/>
             <Nodes size={props.size}/>
             <Actions room={props.size} panel={props.panel}/>
-            if view == StageView::DATACENTERS { { datacenters::buttons(&page, size) } }
+            if view == StageView::DATACENTERS && !follows_lesson { { datacenters::buttons(&page, size) } }
         </>
     }
 }
