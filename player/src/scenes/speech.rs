@@ -13,7 +13,8 @@ impl Scenes<'_> {
     /// reader does not repeat a text.
     pub(crate) fn spoken_request(self) -> Option<String> {
         let Deck { run, playback, stage, .. } = self.deck;
-        let acts = run.recording().own_acts();
+        // The opening's get and the repeated steps of a figure are manual actions too.
+        let acts = if run.is_preloaded() { run.visitors_acts() } else { run.recording().own_acts() };
         let done = &acts[..acts.partition_point(|placed| placed.after < run.position())];
         let is_request = |placed: &&Placed| matches!(placed.act, Act::Operation(_));
         let Act::Operation(request) = &done.iter().rfind(is_request)?.act else { return None };

@@ -371,4 +371,5 @@ fn a_request_is_named_for_a_listener_until_the_next_action() {
     assert_eq!(named(&after(&[Crash(1), Get, Get])), "Request 2: get cart.");
     assert_eq!(named(&after(&[Move::Miss])), "Request 1: put cart = honey.");
     assert_eq!(named(&after(&[PUT, Crash(1)])), "");
+    assert_eq!(named(&after(&[Go(Seek::Next); 9])), "", "the opening's get is not the visitor's");
 }
