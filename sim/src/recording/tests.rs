@@ -264,3 +264,16 @@ mod checkpoints;
 mod manual;
 mod one_message;
 mod room;
+
+#[test]
+fn a_node_that_is_removed_before_it_has_heard_of_its_own_join_has_left() {
+    let text = "ringside = 2\ncluster = { nodes = 2, n = 2 }
+        step = [{ put = { key = 'k', value = 'v' } }, { crash = 'B' }, { join = 'F' }, { crash = 'F' }, { remove = 'F' }, { crash = 'B' },
+            { replace = { dead = 'B', new = 'D' } }, { wipe = 'F' }, { crash = 'D' }, { remove = 'D' }]";
+    let mut run = Recording::open(ScenarioFile::parse(text).unwrap(), Vec::new());
+    assert!(run.run_story(5_000));
+    let end = run.snapshot(run.len());
+    let removed = run.setup().node("D").unwrap();
+    assert!(end.is_removed(removed));
+    assert_eq!(end.nodes[removed.index()].state, NodeState::Left);
+}

@@ -143,11 +143,14 @@ impl Host {
     pub(crate) fn state(&self, id: NodeId, plan: &Plan) -> NodeState {
         let status = self.node.as_ref().map_or(&self.disk, Node::disk).members.status(id);
         let has_started = self.disk.members.plan().is_some() || self.node.is_some();
+        // A request to join that was made before the removal no longer counts.
+        let asks_again = || self.disk.members.get(id).and_then(|own| Some(own.wish?.boot)) > plan.removed(id);
         match (status, &self.node) {
             (_, None) if !self.used || self.is_retired => NodeState::Left,
             (_, Some(_)) if self.paused => NodeState::Paused,
             (Status::Left, _) if has_started && !plan.has(id) => NodeState::Left,
             (Status::Up | Status::Leaving | Status::Left, None) if is_evicted(plan, id) => NodeState::Left,
+            (Status::Joining, None) if is_evicted(plan, id) && !asks_again() => NodeState::Left,
             (_, None) => NodeState::Down,
             (Status::Joining, Some(_)) => NodeState::Joining,
             (Status::Leaving, Some(_)) => NodeState::Leaving,
