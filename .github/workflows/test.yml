@@ -68,7 +68,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        release: [c8b4918, c1d44f2, cf92021, 136ced30, 4657587a, 5725c8a2, 1a4e93e2, a533a42d, 505f03a6, fbd719d5, dd8afb31, d2445f47, 493b2384]
+        release: [c8b4918, c1d44f2, cf92021, 136ced30, 4657587a, 5725c8a2, 1a4e93e2, a533a42d, 505f03a6, fbd719d5, dd8afb31, d2445f47, 493b2384, 7e7240b7]
     steps:
       - uses: actions/checkout@v7
         with:
