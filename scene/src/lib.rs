@@ -24,15 +24,16 @@ mod testing;
 mod views;
 
 pub use board::{Board, Fit};
-pub use compat::{exchange, pictures, spacetime};
+pub use compat::{exchange, pictures, spacetime, spells};
 pub use draw::breaks::quantities;
 pub use draw::inks::Inks;
 pub use draw::{board, hit, mark, palette, runs, scale};
 pub use facts::balance::instructive_salt;
+pub use facts::faults::fault_spans;
 pub use facts::latency::Latencies;
 pub use facts::load::load_duration;
+pub use facts::progress as quorum;
 pub use facts::timing::settling_time;
-pub use facts::{progress as quorum, spells};
 pub use layout::Layout;
 pub use mark::{Area, Ink, Mark, Point, Shape, Thing};
 pub use narration::{absence, explain, markdown, narrate, next, sift, survival, text, traffic, why};

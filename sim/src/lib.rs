@@ -62,7 +62,7 @@ pub use format::Versus;
 pub use history::links::LinkState;
 pub use history::snapshot::{NodeSnapshot, NodeState, Nodes, Snapshot};
 pub use history::trace::{Event, Fate, Loss, MessageRecord, Op, OpEnd, Trace, What};
-pub use history::{causality, hints, snapshot, trace, wire};
+pub use history::{causality, faults, hints, snapshot, trace, wire};
 pub use model::act::{Act, Carried, Deed, LinkChange, Matcher, NetworkChange, Operation, OperationKind};
 pub use model::claim::{Claim, Verdict};
 pub use model::references::{Hinted, MessageId, OpOutcome};

@@ -6,6 +6,7 @@
 mod admit;
 mod branch;
 mod ends;
+mod faults;
 mod loads;
 mod manual;
 mod periodic;
@@ -22,6 +23,7 @@ pub use loads::LoadPeriod;
 pub(crate) use twin::Recasting;
 pub use twin::{Telling, Twin, TwinError};
 
+use self::faults::FaultLog;
 use self::room::Room;
 use crate::history::snapshot::Snapshot;
 use crate::history::staleness::Diagnoses;
@@ -95,6 +97,7 @@ pub struct Recording {
     /// How many of `acts` have been done, counted from the first.
     done: usize,
     trace: Trace,
+    faults: FaultLog,
     checkpoints: Vec<Checkpoint>,
     /// The number of events between two checkpoints.
     every: u64,
@@ -157,6 +160,7 @@ impl Recording {
             repeated: Repeated::default(),
             done: 0,
             trace,
+            faults: FaultLog::new(&head),
             checkpoints: vec![Checkpoint { world: Arc::new(head.clone()), size: 0, room: Room::default() }],
             every: CHECKPOINT_EVERY,
             room: Room::default(),
@@ -355,6 +359,7 @@ impl Recording {
         {
             return false;
         }
+        self.faults.observe(&self.head, &self.trace);
         self.room.count(&self.trace, sent);
         if self.head.position().is_multiple_of(CHECKPOINT_EVERY) {
             self.room.count_stored(self.head.stored());

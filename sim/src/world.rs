@@ -12,6 +12,7 @@ mod data;
 mod delivery;
 mod detail;
 mod draft;
+mod faults;
 mod host;
 mod load;
 mod lost_writes;
@@ -49,8 +50,8 @@ use lost_writes::LostWrites;
 use queue::{Due, Queue, Rank};
 use ringside_core::hash::Fingerprint;
 use ringside_core::{
-    Config, Envelope, Founders, Input, Message, Node, NodeId, Outbox, Plan, RequestId, Ring, Span, Start,
-    Time,
+    Config, Envelope, Founders, Input, Members, Message, Node, NodeId, Outbox, Plan, RequestId, Ring, Span,
+    Start, Time,
 };
 use rpds::RedBlackTreeMapSync;
 use std::collections::{BTreeMap, BTreeSet};
@@ -299,10 +300,14 @@ impl World {
 
     /// The newest membership plan that any node follows; the initial plan if no disk has one.
     pub(crate) fn plan(&self) -> &Arc<Plan> {
-        let disks = self.hosts.iter().map(|host| host.node.as_ref().map_or(&host.disk, Node::disk));
-        let plans = disks.filter_map(|disk| disk.members.plan());
-        let founding = self.founders.members().plan();
-        founding.into_iter().chain(plans).max_by_key(|plan| plan.rank()).expect("founders have a plan")
+        self.newest_members().plan().expect("founders have a plan")
+    }
+
+    /// A member map that has the newest [plan](Self::plan).
+    fn newest_members(&self) -> &Members {
+        let disks = self.hosts.iter().map(|host| &host.disk().members);
+        let all = std::iter::once(self.founders.members()).chain(disks);
+        all.max_by_key(|members| members.plan().map(|plan| plan.rank())).expect("there are founders")
     }
 
     /// The ring that all nodes began with.

@@ -2,7 +2,8 @@
 //! experiment, or else the scenario.
 
 use super::governed::Governed;
-use crate::facts::{spells, timing};
+use crate::facts::faults::fault_spans;
+use crate::facts::timing;
 use crate::narration::text;
 use crate::story::loss::last_loss;
 use crate::story::{Performed, Story};
@@ -50,7 +51,7 @@ pub(super) fn too_long(most: u64) -> String {
 /// not count.
 #[must_use]
 pub fn follows_fault(run: &Recording, origin: u64, position: u64) -> bool {
-    let mut faults = spells::of_all(run.trace());
+    let mut faults = fault_spans(run);
     faults.retain(|(from, _)| *from <= position && Performed::race_until(run, *from).is_none());
     if faults.is_empty() {
         return false;

@@ -5,13 +5,16 @@ use super::extent::most_events;
 use super::governed::Governed;
 use crate::facts::answer::{Flaw, Reply};
 use crate::facts::cause;
+use crate::facts::faults::is_of_links;
 use crate::facts::lag::Lag;
 use crate::narration::narrate::Sentence;
 use crate::narration::{text, wording};
 use crate::story::Performed;
+use ringside_core::NodeId;
+use ringside_sim::faults::Fault;
 use ringside_sim::recording::Twin;
 use ringside_sim::vocabulary::SETTINGS;
-use ringside_sim::{Act, ConfigChange, Op, OpOutcome, Recording, Versus, What};
+use ringside_sim::{Act, ConfigChange, Op, OpOutcome, Recording, Versus};
 
 /// Whether a fault is in force at a position, or the last request before it fails or is stale. The run then says more about a
 /// change of settings than the worst case does.
@@ -24,9 +27,11 @@ pub fn has_trouble(run: &Recording, position: u64) -> bool {
 }
 
 fn has_fault(run: &Recording, position: u64) -> bool {
-    let now = run.snapshot(position);
-    now.nodes.iter().any(|node| now.plan.has(node.id) && (!node.runs() || node.slow > 1))
-        || now.needs_healing() && Performed::race_until(run, position).is_none()
+    let is_trouble = |fault: &Fault| {
+        matches!(fault, Fault::Down(_) | Fault::Paused(_) | Fault::Slow(..))
+            || is_of_links(fault) && Performed::race_until(run, position).is_none()
+    };
+    run.faults().of_cluster().iter().any(|period| period.covers(position) && is_trouble(&period.fault))
 }
 
 /// The last request up to a position, if it fails or is stale.
@@ -104,24 +109,23 @@ fn last_request(run: &Recording, position: u64, governed: Governed) -> Option<&O
     begun.iter().rfind(|op| governed.includes(op))
 }
 
-/// The position of the last action up to `position` that began a fault, and that action as a clause.
-#[expect(clippy::wildcard_enum_match_arm, reason = "the other actions begin no fault")]
+/// The position at which the latest fault up to `position` began, and its beginning as a clause.
+#[expect(clippy::wildcard_enum_match_arm, reason = "the other faults are no trouble")]
 fn latest_fault(run: &Recording, position: u64) -> Option<(u64, String)> {
-    let name = |node: &_| text::brief(run.setup().name(*node));
-    let acts = run.trace().acts().take_while(|(at, _)| *at <= position);
-    let faults = acts.filter_map(|(at, event)| {
-        let What::Act { act, .. } = &event.what else { return None };
-        let clause = match act {
-            Act::Crash(node) => format!("{} crashed", name(node)),
-            Act::Pause(node) => format!("{} was paused", name(node)),
-            Act::Slow { node, factor: 2.. } => format!("{} slowed down", name(node)),
-            Act::Partition(_) => "the network split".to_owned(),
-            Act::Link(_) if Performed::race_until(run, at).is_none() => "a link changed".to_owned(),
+    let name = |node: NodeId| text::brief(run.setup().name(node));
+    let mut begun = run.faults().all().iter().rev().filter(|period| period.from.position <= position);
+    begun.find_map(|period| {
+        let at = period.from.position;
+        let clause = match period.fault {
+            Fault::Down(node) => format!("{} crashed", name(node)),
+            Fault::Paused(node) => format!("{} was paused", name(node)),
+            Fault::Slow(node, _) => format!("{} slowed down", name(node)),
+            Fault::Partition(_) => "the network split".to_owned(),
+            Fault::Link(..) if Performed::race_until(run, at).is_none() => "a link changed".to_owned(),
             _ => return None,
         };
         Some((at, clause))
-    });
-    faults.last()
+    })
 }
 
 /// A request, repeated under later settings.

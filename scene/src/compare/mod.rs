@@ -38,7 +38,7 @@ use ringside_sim::recording::{Twin, TwinError};
 use ringside_sim::{ConfigChange, Cursor, Recording, Snapshot, Versus};
 use std::cell::RefCell;
 use std::rc::Rc;
-use stops::{Stop, action, await_losses, is_fault_or_recovery, spot, stops};
+use stops::{Stop, action, await_losses, faults_and_recoveries, spot, stops};
 
 /// The right-hand side of a comparison, and how it corresponds to a run. Methods take that run as `left`.
 #[derive(Debug)]
@@ -291,10 +291,12 @@ impl Comparison {
     pub fn timeline(&self, left: &Recording, progress: Progress) -> Timeline {
         let runs = [left, self.twin.run()];
         let reached = progress.stop as f64 + progress.elapsed / self.span(progress.stop).max(1.0);
+        let faults = faults_and_recoveries(left);
         Timeline::new(self.last(), reached, |at| {
             let stop = &self.stops[at + 1];
             let Some(ops) = stop.ops(runs) else {
-                let label = action(left, stop.spots[0].position).filter(|act| is_fault_or_recovery(act));
+                let position = stop.spots[0].position;
+                let label = action(left, position).filter(|_| faults.contains(&position));
                 return Chapter {
                     label: label.map_or("end".to_owned(), |act| chapters::label(left, act)),
                     alarm: false,

@@ -2,8 +2,9 @@
 
 use super::extent::{Extent, most_events};
 use crate::story::loss::last_loss;
-use ringside_core::RequestId;
-use ringside_core::order::by_number;
+use ringside_core::order::{by_number, sort};
+use ringside_core::{RequestId, Want};
+use ringside_sim::faults::Fault;
 use ringside_sim::lesson::Spot;
 use ringside_sim::recording::Twin;
 use ringside_sim::{Act, Op, Recording, What};
@@ -31,12 +32,29 @@ pub(super) fn action(run: &Recording, position: u64) -> Option<&Act> {
     if let What::Act { act, .. } = &run.trace().event(position)?.what { Some(act) } else { None }
 }
 
-pub(super) fn is_fault_or_recovery(act: &Act) -> bool {
-    act.stops().or(act.starts()).is_some()
-        || matches!(
-            act,
-            Act::Partition(_) | Act::Heal | Act::Pause(_) | Act::Resume(_) | Act::Join(_) | Act::Leave(_)
-        )
+/// The positions of the actions at which a comparison stops to show a fault or its end, sorted. A slow node, a single link and the
+/// network's loss show only in the requests that meet them. A membership change takes effect at another moment on each side.
+#[expect(clippy::wildcard_enum_match_arm, reason = "the other faults get no stop")]
+pub(super) fn faults_and_recoveries(run: &Recording) -> Vec<u64> {
+    let mut positions = Vec::new();
+    for period in run.faults().all() {
+        let from = Some(period.from.position);
+        let to = period.to.map(|to| to.position);
+        let shown = match period.fault {
+            Fault::Down(_)
+            | Fault::Paused(_)
+            | Fault::Wipe(_)
+            | Fault::OldSnapshot(_)
+            | Fault::Partition(_) => [from, to],
+            Fault::Link(..) => [None, to.filter(|to| action(run, *to) == Some(&Act::Heal))],
+            Fault::Change(_, Want::Join | Want::Leave) => [from, None],
+            _ => continue,
+        };
+        positions.extend(shown.into_iter().flatten());
+    }
+    sort(&mut positions);
+    positions.dedup();
+    positions
 }
 
 /// Moves the right side's `last` stop on to its last lost write, since a handoff or a repair may lose one after the last answer.
@@ -57,15 +75,16 @@ pub(super) fn stops(left: &Recording, twin: &Twin, extent: &Extent) -> Vec<Stop>
     let right = twin.run();
     let acts =
         || left.trace().acts().filter(|(position, _)| (extent.begins..=extent.ends).contains(position));
+    let faults = faults_and_recoveries(left);
     let outcome = |(position, event): (u64, &ringside_sim::Event)| {
-        let What::Act { act, request, .. } = &event.what else { return None };
+        let What::Act { request, .. } = &event.what else { return None };
         if let Some(op) = request.and_then(|request| left.trace().op(request)) {
             let ops = [op, right.trace().op_named(&op.id)?];
             let ends = [ops[0].end_by(extent.ends)?.position, ops[1].end.as_ref()?.position];
             return Some((ends, Some(ops.map(|op| op.request))));
         }
-        let is_shown =
-            is_fault_or_recovery(act) && crate::story::Performed::race_until(left, position).is_none();
+        let is_shown = faults.binary_search(&position).is_ok()
+            && crate::story::Performed::race_until(left, position).is_none();
         is_shown.then_some(([position, twin.action(position)?], None))
     };
     let mut outcomes: Vec<([u64; 2], Option<[RequestId; 2]>)> = acts().filter_map(outcome).collect();

@@ -3,9 +3,10 @@
 use super::extent::Extent;
 use super::governed::affects;
 use ringside_core::{Config, Level, Quorum, Versions};
+use ringside_sim::faults::Fault;
 use ringside_sim::guarantee::quorums_overlap;
 use ringside_sim::preset::Store;
-use ringside_sim::{Act, ConfigChange, Op, Recording, Versus, What};
+use ringside_sim::{ConfigChange, Op, Recording, Versus};
 
 /// The most changes that are tried. Each one repeats the whole story.
 const MOST_SUGGESTIONS: usize = 3;
@@ -72,8 +73,9 @@ fn any_settings(run: &Recording, extent: &Extent) -> Vec<Versus> {
     let fails = counts.failed > 0;
     let ends = requests(run, extent).filter(|op| !op.is_of_workload()).filter_map(|op| op.end.as_ref());
     let has_siblings = ends.filter_map(|end| end.returned.as_ref()).any(|found| found.values().count() > 1);
-    let has_fault = run.trace().acts().filter(|(position, _)| story.contains(position)).any(|(_, event)| {
-        matches!(event.what, What::Act { act: Act::Partition(_) | Act::Crash(_) | Act::Pause(_), .. })
+    let has_fault = run.faults().all().iter().any(|period| {
+        story.contains(&period.from.position)
+            && matches!(period.fault, Fault::Partition(_) | Fault::Down(_) | Fault::Paused(_))
     });
     let other = if config.quorum == Quorum::Sloppy { Quorum::Strict } else { Quorum::Sloppy };
     let counting = live(ConfigChange { quorum: Some(other), ..ConfigChange::default() });

@@ -1,7 +1,7 @@
 //! Deprecated: whether a moment follows a fault.
 
 use crate::compare::ran_during;
-use crate::facts::spells;
+use crate::facts::faults::fault_spans;
 use crate::story::Performed;
 use ringside_sim::Recording;
 
@@ -11,7 +11,7 @@ use ringside_sim::Recording;
 #[must_use]
 pub fn is_after_fault(run: &Recording, position: u64) -> bool {
     let last = run.trace().requests().iter().rfind(|op| op.start_at <= position);
-    spells::of_all(run.trace()).into_iter().any(|(from, to)| {
+    fault_spans(run).into_iter().any(|(from, to)| {
         let lasted = to.is_none_or(|to| to > position || last.is_some_and(|op| ran_during(op, from, to)));
         from <= position && lasted && Performed::race_until(run, from).is_none()
     })

@@ -7,3 +7,4 @@ pub(crate) mod layout;
 pub(crate) mod measured;
 pub mod pictures;
 pub mod spacetime;
+pub mod spells;

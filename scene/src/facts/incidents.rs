@@ -1,9 +1,9 @@
 //! The faults, membership changes and changed settings that a workload meets, each with its times.
 
-use super::spells::{Outage, downtimes};
 use crate::View;
 use ringside_core::order::by_number;
-use ringside_core::{NodeId, Time};
+use ringside_core::{NodeId, Time, Want};
+use ringside_sim::faults::Fault;
 use ringside_sim::vocabulary::SETTINGS;
 use ringside_sim::{Act, ConfigChange, Matcher, What};
 use std::ops::Range;
@@ -33,7 +33,8 @@ pub(crate) enum Kind {
 /// What happens to one node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Mishap {
-    Outage(Outage),
+    Down,
+    Paused,
     Slow,
     Clock,
     Wipe,
@@ -47,13 +48,19 @@ pub(crate) enum Mishap {
 /// The incidents up to the view's position that touch the `times` at which workloads send, or the wait for their last answer, in the
 /// order in which they began. Settings and delays from before that range are no change to it, and are left out.
 pub(crate) fn within(view: &View<'_>, times: &Range<Time>) -> Vec<Incident> {
-    let outages = downtimes(view.trace()).into_iter().filter(|it| it.from.0 <= view.position);
-    let outages = outages.map(|it| Incident {
-        kind: Kind::Node(it.node, Mishap::Outage(it.outage)),
-        from: it.from.1,
-        to: it.to.filter(|(position, _)| *position <= view.position).map(|(_, at)| at),
-    });
-    let mut log = Log { incidents: outages.collect(), now: Time::ZERO };
+    let mut log = Log { incidents: Vec::new(), now: Time::ZERO };
+    for period in
+        view.recording.faults().all().iter().filter(|it| (1..=view.position).contains(&it.from.position))
+    {
+        let Some(kind) = kind(&period.fault) else { continue };
+        let from = period.from.at;
+        let to = period.to.filter(|to| to.position <= view.position).map(|to| to.at);
+        let is_instant = kind == Kind::Network || matches!(period.fault, Fault::Change(..));
+        if kind == Kind::Network {
+            log.incidents.extend(to.map(|to| Incident { kind: Kind::Network, from: to, to: Some(to) }));
+        }
+        log.incidents.push(Incident { kind, from, to: if is_instant { Some(from) } else { to } });
+    }
     let mut config = view.setup().config.clone();
     for (_, event) in view.trace().acts().take_while(|(position, _)| *position <= view.position) {
         let What::Act { act, .. } = &event.what else { continue };
@@ -62,8 +69,6 @@ pub(crate) fn within(view: &View<'_>, times: &Range<Time>) -> Vec<Incident> {
             let changed = change.apply(&config);
             log.settings(&ConfigChange::between(&config, &changed));
             config = changed;
-        } else {
-            log.action(act);
         }
     }
     let mut incidents = log.incidents;
@@ -77,6 +82,7 @@ pub(crate) fn within(view: &View<'_>, times: &Range<Time>) -> Vec<Incident> {
             && (it.from >= times.start || it.to.is_none_or(|to| to > times.start))
     });
     by_number(&mut incidents, |it| it.from.as_micros());
+    incidents.dedup_by(|one, other| (&one.kind, one.from, one.to) == (&other.kind, other.from, other.to));
     incidents
 }
 
@@ -86,44 +92,6 @@ struct Log {
 }
 
 impl Log {
-    fn action(&mut self, act: &Act) {
-        match act {
-            Act::Partition(_) => self.begin(Kind::Partition),
-            Act::Link(_) => self.begin(Kind::Link),
-            Act::Heal => self.end(&|kind| matches!(kind, Kind::Partition | Kind::Link)),
-            Act::Slow { node, factor: 2.. } => self.begin(Kind::Node(*node, Mishap::Slow)),
-            Act::Slow { node, .. } => self.end(&|kind| *kind == Kind::Node(*node, Mishap::Slow)),
-            Act::Hold(matcher) => self.begin(Kind::Hold(*matcher)),
-            Act::Release(released) => {
-                self.end(&|kind| matches!(kind, Kind::Hold(held) if released.covers(held)));
-            }
-            Act::Skew { node, .. } | Act::Drift { node, .. } => self.begin(Kind::Node(*node, Mishap::Clock)),
-            Act::Network(_) => self.instant(Kind::Network),
-            Act::Wipe(node) => self.instant(Kind::Node(*node, Mishap::Wipe)),
-            Act::RestartOld(node) => self.instant(Kind::Node(*node, Mishap::OldSnapshot)),
-            Act::Join(node) => self.instant(Kind::Node(*node, Mishap::Join)),
-            Act::Leave(node) => self.instant(Kind::Node(*node, Mishap::Leave)),
-            Act::Remove(node) => self.instant(Kind::Node(*node, Mishap::Removal)),
-            Act::Replace { dead, .. } => self.instant(Kind::Node(*dead, Mishap::Replacement)),
-            Act::Drop { .. }
-            | Act::Duplicate { .. }
-            | Act::Corrupt { .. }
-            | Act::Replay { .. }
-            | Act::ToMessage { .. } => self.instant(Kind::Messages),
-            Act::Crash(_)
-            | Act::Restart(_)
-            | Act::Pause(_)
-            | Act::Resume(_)
-            | Act::Set(_)
-            | Act::Operation(_)
-            | Act::Workload(_)
-            | Act::StopWorkloads
-            | Act::Repair(_)
-            | Act::Abort(_)
-            | Act::Note => {}
-        }
-    }
-
     fn settings(&mut self, change: &ConfigChange) {
         for (index, setting) in SETTINGS.iter().enumerate().filter(|(_, it)| it.value(change).is_some()) {
             self.end(&|kind| matches!(kind, Kind::Setting(other, _) if *other == index));
@@ -142,8 +110,25 @@ impl Log {
             incident.to.get_or_insert(self.now);
         }
     }
+}
 
-    fn instant(&mut self, kind: Kind) {
-        self.incidents.push(Incident { kind, from: self.now, to: Some(self.now) });
-    }
+const fn kind(fault: &Fault) -> Option<Kind> {
+    Some(match *fault {
+        Fault::Down(node) => Kind::Node(node, Mishap::Down),
+        Fault::Paused(node) => Kind::Node(node, Mishap::Paused),
+        Fault::Slow(node, _) => Kind::Node(node, Mishap::Slow),
+        Fault::WrongClock(node) => Kind::Node(node, Mishap::Clock),
+        Fault::Wipe(node) => Kind::Node(node, Mishap::Wipe),
+        Fault::OldSnapshot(node) => Kind::Node(node, Mishap::OldSnapshot),
+        Fault::Change(node, Want::Join) => Kind::Node(node, Mishap::Join),
+        Fault::Change(node, Want::Leave) => Kind::Node(node, Mishap::Leave),
+        Fault::Change(node, Want::Remove) => Kind::Node(node, Mishap::Removal),
+        Fault::Change(_, Want::Replace { dead }) => Kind::Node(dead, Mishap::Replacement),
+        Fault::Partition(_) => Kind::Partition,
+        Fault::Link(..) => Kind::Link,
+        Fault::Loss(_) | Fault::Duplicates(_) | Fault::Delay(_) => Kind::Network,
+        Fault::Hold(matcher) => Kind::Hold(matcher),
+        Fault::Messages => Kind::Messages,
+        _ => return None,
+    })
 }

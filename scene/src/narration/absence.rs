@@ -4,7 +4,6 @@
 //! look at every key, so use them only while playback is paused.
 
 use crate::View;
-use crate::facts::spells;
 use crate::facts::writes::newest;
 use crate::narration::{first_change, narrate, text};
 use ringside_core::version::Rules;
@@ -156,11 +155,10 @@ pub fn last_return(view: &View<'_>, node: NodeId) -> Option<Return> {
 
 /// The position at which the node last came back, and what it lacked then; `None` if it lacked nothing.
 fn came_back(view: &View<'_>, node: NodeId) -> Option<(u64, Vec<(Key, Siblings)>)> {
-    let downtimes = spells::downtimes(view.trace());
     let ends_one = |position| {
-        downtimes
-            .iter()
-            .any(|downtime| downtime.node == node && downtime.to.is_some_and(|(end, _)| end == position))
+        view.recording.faults().all().iter().any(|period| {
+            period.fault.stopped() == Some(node) && period.to.is_some_and(|to| to.position == position)
+        })
     };
     let brings_back = |(position, event): &(u64, &Event)| {
         let What::Act { act, .. } = &event.what else { return false };

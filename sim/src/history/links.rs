@@ -84,6 +84,19 @@ impl Links {
         self.groups.get(&node).copied().unwrap_or(0)
     }
 
+    /// The sides of the partition that have any of these `nodes`: its groups in order, and then the nodes that it does not name.
+    pub(crate) fn sides(&self, nodes: impl Iterator<Item = NodeId>) -> Vec<Vec<NodeId>> {
+        let mut sides = vec![Vec::new(); self.groups.values().max().map_or(1, |last| *last as usize + 1)];
+        nodes.for_each(|node| sides[self.group(node) as usize].push(node));
+        sides.rotate_left(1);
+        sides.retain(|side| !side.is_empty());
+        sides
+    }
+
+    pub(crate) fn link(&self, from: NodeId, to: NodeId) -> LinkState {
+        self.changes.get(&(from, to)).copied().unwrap_or_default()
+    }
+
     /// The changed links, by their ends.
     pub(crate) fn changed(&self) -> impl Iterator<Item = &((NodeId, NodeId), LinkState)> {
         self.changes.iter().filter(|(_, link)| *link != LinkState::default())

@@ -2,6 +2,7 @@
 //! them.
 
 pub mod causality;
+pub mod faults;
 pub mod hints;
 pub(crate) mod links;
 pub(crate) mod prospect;

@@ -88,6 +88,7 @@ impl Recording {
             repeated: super::Repeated::default(),
             done: acts.partition_point(|placed| placed.after < head.position()),
             trace: self.trace.until(head.position())?,
+            faults: self.faults.until(head),
             checkpoints: checkpoints.to_vec(),
             every: self.every,
             room: Room { most: self.room.most, ..checkpoints.last()?.room },

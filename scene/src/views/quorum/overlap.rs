@@ -9,7 +9,6 @@ use crate::draw::canvas::Canvas;
 use crate::facts::answer::Flaw;
 use crate::facts::progress::{Answered as Response, Progress, Slot};
 use crate::facts::race::side_by_side;
-use crate::facts::spells::{self, Outage};
 use crate::narration::{label, text};
 use crate::story::{Experiment, Scene};
 use crate::views::Row;
@@ -21,6 +20,7 @@ use crate::views::common::verdict::{self, Verdict};
 use crate::views::highlight::Highlight;
 use crate::{Selection, Size, View};
 use ringside_core::{Key, NodeId, Rules, Siblings};
+use ringside_sim::faults::Fault;
 use ringside_sim::trace::OpKind;
 use ringside_sim::{NodeState, Op, OpOutcome};
 
@@ -205,9 +205,8 @@ fn notes(then: &View<'_>, node: NodeId, [put, get]: [Option<&Tracked<'_>>; 2]) -
     let owner = slots(get).iter().chain(slots(put)).find(|slot| slot.fallback == Some(node));
     notes.extend(owner.map(|slot| then.say("fallback for {node}", &[then.name(slot.node)])));
     let missed = |put: &Tracked<'_>| {
-        spells::downtimes(then.trace()).iter().any(|downtime| {
-            downtime.node == node && downtime.outage == Outage::Down && downtime.covers(put.op.start_at)
-        })
+        let periods = then.recording.faults().all();
+        periods.iter().any(|period| period.fault == Fault::Down(node) && period.covers(put.op.start_at))
     };
     let is_across = |tracked: &Tracked<'_>| then.snapshot.side(tracked.op.via) != then.snapshot.side(node);
     if then.standing(node) != NodeState::Up {

@@ -1,11 +1,12 @@
 //! Faults as bands on the lanes of the sequence diagram.
 
 use crate::View;
-use crate::facts::spells::{self, Spell};
+use crate::facts::faults::stretches;
 use crate::narration::{label, text};
 use ringside_core::order::by_number;
 use ringside_core::{NodeId, Span};
-use ringside_sim::{Act, What};
+use ringside_sim::lesson::Spot;
+use ringside_sim::{Act, What, faults};
 
 /// A fault, as a band on the lanes of some nodes.
 #[derive(Clone)]
@@ -29,16 +30,16 @@ pub(super) enum Fault {
     Timing,
 }
 
+impl Band {
+    fn new(nodes: Vec<NodeId>, from: Spot, to: Option<Spot>, words: Vec<String>, fault: Fault) -> Self {
+        Self { nodes, from: from.position, to: to.map(|to| to.position), words, fault }
+    }
+}
+
 /// The bands for the crashes, pauses, partitions, slow nodes and clock skews of a run, in the order in which they begin.
 pub(super) fn bands(view: &View<'_>) -> Vec<Band> {
     let mut bands = partitions(view);
-    bands.extend(spells::of_nodes(view.trace()).into_iter().map(|Spell { node, what, from, to }| Band {
-        nodes: vec![node],
-        from: from.0,
-        to: to.map(|to| to.0),
-        words: vec![view.word(what)],
-        fault: Fault::Outage,
-    }));
+    bands.extend(stopped_nodes(view));
     bands.extend(slow_nodes(view));
     bands.extend(corrected_clocks(view));
     by_number(&mut bands, |band| band.from);
@@ -48,16 +49,11 @@ pub(super) fn bands(view: &View<'_>) -> Vec<Band> {
 /// A band for each side of each partition, except the largest side.
 fn partitions(view: &View<'_>) -> Vec<Band> {
     let mut bands: Vec<Band> = Vec::new();
-    for (from, event) in view.trace().acts() {
-        let What::Act { act: act @ (Act::Partition(_) | Act::Heal), .. } = &event.what else { continue };
-        bands.iter_mut().rev().take_while(|band| band.to.is_none()).for_each(|band| band.to = Some(from));
-        let Act::Partition(groups) = act else { continue };
-        let rest = view.setup().nodes().filter(|node| !groups.iter().any(|group| group.contains(node)));
-        let mut sides = groups.clone();
-        sides.push(rest.collect());
+    for period in view.recording.faults().all() {
+        let faults::Fault::Partition(sides) = &period.fault else { continue };
+        let mut sides = sides.clone();
         by_number(&mut sides, |side| side.len() as u64);
         let largest = sides.pop().unwrap_or_default();
-        sides.retain(|side| !side.is_empty());
         for side in &sides {
             let others = sides.iter().filter(|other| *other != side).flatten().chain(&largest);
             let others: Vec<NodeId> = others.copied().collect();
@@ -66,7 +62,7 @@ fn partitions(view: &View<'_>) -> Vec<Band> {
                 view.word("partitioned"),
                 view.word("split"),
             ];
-            bands.push(Band { nodes: side.clone(), from, to: None, words, fault: Fault::Partition });
+            bands.push(Band::new(side.clone(), period.from, period.to, words, Fault::Partition));
         }
     }
     bands
@@ -89,22 +85,24 @@ fn name_of_group(view: &View<'_>, nodes: &[NodeId]) -> String {
     }
 }
 
-/// The bands for the times during which a node is slowed down.
+/// The bands for the times during which a node is down or paused. A node keeps its column when it is removed, so its band goes on.
+fn stopped_nodes(view: &View<'_>) -> Vec<Band> {
+    let band = |period: &faults::FaultPeriod| {
+        let node = period.fault.stopped()?;
+        let word = view.word(if period.fault == faults::Fault::Down(node) { "down" } else { "paused" });
+        Some(Band::new(vec![node], period.from, period.to, vec![word], Fault::Outage))
+    };
+    view.recording.faults().all().iter().filter_map(band).collect()
+}
+
+/// The bands for the times during which a node is slowed down, by whatever factor.
 fn slow_nodes(view: &View<'_>) -> Vec<Band> {
-    let mut bands: Vec<Band> = Vec::new();
-    for (from, event) in view.trace().acts() {
-        let What::Act { act: Act::Slow { node, factor }, .. } = event.what else { continue };
-        let lasting = bands.iter_mut().find(|band| band.nodes == [node] && band.to.is_none());
-        match lasting {
-            Some(band) if factor <= 1 => band.to = Some(from),
-            None if factor > 1 => {
-                let words = vec![view.word("slow")];
-                bands.push(Band { nodes: vec![node], from, to: None, words, fault: Fault::Timing });
-            }
-            Some(_) | None => {}
-        }
-    }
-    bands
+    let slowed =
+        |fault: &faults::Fault| if let faults::Fault::Slow(node, _) = fault { Some(*node) } else { None };
+    stretches(view.recording.faults().all(), slowed)
+        .into_iter()
+        .map(|slow| Band::new(vec![slow.class], slow.from, slow.to, vec![view.word("slow")], Fault::Timing))
+        .collect()
 }
 
 /// The bands for clock skews that a later step changes or corrects. A skew that lasts has no band: it is written

@@ -3,7 +3,7 @@
 use crate::components::lessons::marks::StopMarks;
 use crate::hooks::use_page;
 use ringside_player::{Branch, Seek, Session};
-use ringside_scene::spells;
+use ringside_scene::fault_spans;
 use ringside_sim::What;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
@@ -62,7 +62,7 @@ pub(crate) fn Timeline() -> Html {
     html! {
         <div class="timeline">
             <svg class="landmarks" viewBox="0 0 1000 10" preserveAspectRatio="none" aria-hidden="true">
-                if spells::any(session.recording().trace()) { { faults(&session, &scale) } }
+                { faults(&session, &scale) }
                 <path d={landmarks} vector-effect="non-scaling-stroke"/>
                 { for forks }
                 if session.is_breached() { { violations(&session, &scale) } }
@@ -85,7 +85,7 @@ pub(super) fn moment(session: &Session) -> [String; 2] {
 /// Bands where a fault was in force, up to the clock's position.
 fn faults(session: &Session, place: &dyn Fn(u64) -> u64) -> Html {
     let reached = session.position();
-    let bands = spells::of_all(session.recording().trace()).into_iter().filter(|(from, _)| *from <= reached);
+    let bands = fault_spans(session.recording()).into_iter().filter(|(from, _)| *from <= reached);
 
     let band = |(from, to): (u64, Option<u64>)| {
         let width = place(to.unwrap_or(reached).min(reached)).saturating_sub(place(from)).max(2);

@@ -10,7 +10,6 @@ use crate::draw::mark::{Ink, Point};
 use crate::draw::parts::left;
 use crate::facts::incidents::{self, Kind, Mishap};
 use crate::facts::load::Schedule;
-use crate::facts::spells::Outage;
 use crate::narration::{label, settings, text};
 use ringside_core::{NodeId, Time};
 use ringside_sim::vocabulary::SETTINGS;
@@ -143,8 +142,8 @@ fn words(view: &View<'_>, kind: &Kind) -> String {
         Kind::Hold(_) => "messages held",
         Kind::Messages => "message fault",
         Kind::Node(_, mishap) => match mishap {
-            Mishap::Outage(Outage::Down) => "down",
-            Mishap::Outage(Outage::Paused) => "paused",
+            Mishap::Down => "down",
+            Mishap::Paused => "paused",
             Mishap::Slow => "slow",
             Mishap::Clock => "clock changed",
             Mishap::Wipe => "disk wiped",

@@ -1,4 +1,9 @@
-//! The durations of faults: from the action that begins one to the action that ends it.
+//! Deprecated: the durations of faults, from the action that begins one to the action that ends it.
+//!
+//! A trace alone does not show what an action has changed, so these functions cannot forward to
+//! [`Recording::faults`](ringside_sim::Recording::faults). For them, a restored link stays changed until a heal.
+
+#![expect(deprecated, reason = "this module implements deprecated items")]
 
 use ringside_core::{NodeId, Time};
 use ringside_sim::{Act, Trace, What};
@@ -9,6 +14,7 @@ pub type Moment = (u64, Time);
 pub type Place = Moment;
 
 /// A period in which a node is down or paused.
+#[deprecated(note = "use `ringside_sim::faults::FaultPeriod`")]
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Spell {
     /// The node.
@@ -21,69 +27,38 @@ pub struct Spell {
     pub to: Option<Moment>,
 }
 
-/// Why a node does not run.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Outage {
-    Down,
-    Paused,
-}
-
-/// A period in which a node is down or paused. Unlike the public [`Spell`], it has the cause as an enum.
-#[derive(Clone, Copy, Debug)]
-pub(crate) struct Downtime {
-    pub(crate) node: NodeId,
-    pub(crate) outage: Outage,
-    pub(crate) from: Moment,
-    pub(crate) to: Option<Moment>,
-}
-
-impl Downtime {
-    /// Whether the node is down or paused at this position.
-    pub(crate) fn covers(&self, position: u64) -> bool {
-        self.from.0 <= position && self.to.is_none_or(|(end, _)| end > position)
-    }
-}
+const DOWN: &str = "down";
 
 /// The periods in which nodes were down or paused, in the order in which they ended. Periods that have not ended come last.
+#[deprecated(note = "use `Recording::faults`")]
 #[must_use]
 pub fn of_nodes(trace: &Trace) -> Vec<Spell> {
-    let spell = |Downtime { node, outage, from, to }| {
-        let what = match outage {
-            Outage::Down => "down",
-            Outage::Paused => "paused",
-        };
-        Spell { node, what, from, to }
-    };
-    downtimes(trace).into_iter().map(spell).collect()
-}
-
-/// The periods in which nodes were down or paused, in the order in which they ended. Periods that have not ended come last.
-pub(crate) fn downtimes(trace: &Trace) -> Vec<Downtime> {
-    let mut lasting: Vec<Downtime> = Vec::new();
+    let mut lasting: Vec<Spell> = Vec::new();
     let mut ended = Vec::new();
     for (position, event) in trace.acts() {
         let What::Act { act, .. } = &event.what else { continue };
         let Some((node, becomes)) = outage_after(act) else { continue };
-        let current = lasting.iter().position(|downtime| downtime.node == node);
-        let changes_nothing = match current.map(|index| lasting[index].outage) {
+        let current = lasting.iter().position(|spell| spell.node == node);
+        let changes_nothing = match current.map(|index| lasting[index].what) {
             None => becomes.is_none(),
-            Some(Outage::Down) => matches!(act, Act::Crash(_) | Act::Pause(_) | Act::Resume(_)),
-            Some(Outage::Paused) => matches!(act, Act::Pause(_) | Act::Restart(_)),
+            Some(DOWN) => matches!(act, Act::Crash(_) | Act::Pause(_) | Act::Resume(_)),
+            Some(_) => matches!(act, Act::Pause(_) | Act::Restart(_)),
         };
         if changes_nothing {
             continue;
         }
         let here = (position, event.at);
         if let Some(index) = current {
-            ended.push(Downtime { to: Some(here), ..lasting.swap_remove(index) });
+            ended.push(Spell { to: Some(here), ..lasting.swap_remove(index) });
         }
-        lasting.extend(becomes.map(|outage| Downtime { node, outage, from: here, to: None }));
+        lasting.extend(becomes.map(|what| Spell { node, what, from: here, to: None }));
     }
     ended.extend(lasting);
     ended
 }
 
 /// Whether the run has a crash, a pause, a partition or a changed link.
+#[deprecated(note = "use `fault_spans`")]
 #[must_use]
 pub fn any(trace: &Trace) -> bool {
     let breaks = |act: &Act| matches!(act, Act::Crash(_) | Act::Pause(_) | Act::Partition(_) | Act::Link(_));
@@ -92,6 +67,7 @@ pub fn any(trace: &Trace) -> bool {
 
 /// The ranges of positions with a fault: a node down or paused, a partition, or a changed link. Adjacent ranges are merged; the
 /// last may have no end.
+#[deprecated(note = "use `fault_spans`")]
 #[must_use]
 pub fn of_all(trace: &Trace) -> Vec<(u64, Option<u64>)> {
     let spans = of_nodes(trace).into_iter().map(|spell| (spell.from.0, spell.to.map(|to| to.0)));
@@ -122,11 +98,11 @@ pub fn of_all(trace: &Trace) -> Vec<(u64, Option<u64>)> {
 }
 
 /// The node that an action stops or starts, with the outage that begins; `None` as the outage means that the node runs again.
-const fn outage_after(act: &Act) -> Option<(NodeId, Option<Outage>)> {
+const fn outage_after(act: &Act) -> Option<(NodeId, Option<&'static str>)> {
     if let Act::Crash(node) = act {
-        Some((*node, Some(Outage::Down)))
+        Some((*node, Some(DOWN)))
     } else if let Act::Pause(node) = act {
-        Some((*node, Some(Outage::Paused)))
+        Some((*node, Some("paused")))
     } else if let Act::Resume(node) | Act::Restart(node) | Act::Wipe(node) | Act::RestartOld(node) = act {
         Some((*node, None))
     } else {

@@ -1,0 +1,211 @@
+//! Records the periods of faults while a run is simulated.
+
+use super::Recording;
+use crate::history::faults::{Fault, FaultPeriod, Faults, LinkFault, Roster};
+use crate::history::trace::{Event, MessageRecord, Trace, What};
+use crate::model::act::{Act, Matcher};
+use crate::model::lesson::Spot;
+use crate::world::World;
+use ringside_core::node::membership::Stamp;
+use ringside_core::node::plan::Rank;
+use ringside_core::order::{inserted, sort};
+use ringside_core::{NodeId, Note, Want};
+use std::collections::BTreeMap;
+
+impl Recording {
+    /// The faults and membership changes of everything simulated so far, each with its period.
+    #[must_use]
+    pub const fn faults(&self) -> &Faults {
+        &self.faults.timeline
+    }
+}
+
+/// The faults of a run so far, with what is needed to notice the next change.
+#[derive(Clone, Debug, Default)]
+pub(super) struct FaultLog {
+    timeline: Faults,
+    /// The indices of the periods that have not ended.
+    open: BTreeMap<Slot, usize>,
+    /// The rank of the newest plan at the last refresh.
+    rank: Rank,
+    /// The nodes with a membership change in progress, each with its [own stamp](World::own_stamp) at the last refresh.
+    changing: Vec<(NodeId, Option<Stamp>)>,
+}
+
+/// A part of the cluster that has at most one fault at a time.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+enum Slot {
+    Process(NodeId),
+    Speed(NodeId),
+    Clock(NodeId),
+    Membership(NodeId),
+    Partition,
+    LinkCut(NodeId, NodeId),
+    LinkLoss(NodeId, NodeId),
+    LinkDelay(NodeId, NodeId),
+    Loss,
+    Duplicates,
+    Delay,
+    Hold(Matcher),
+}
+
+impl FaultLog {
+    /// The log of a run in which nothing has happened yet. Its network may already lose messages.
+    pub(super) fn new(world: &World) -> Self {
+        Self::default().until(world)
+    }
+
+    /// The log as it was when the run had reached this world.
+    pub(super) fn until(&self, world: &World) -> Self {
+        let position = world.position();
+        let mut log = Self::default();
+        let rosters = self.timeline.rosters.iter().take_while(|roster| roster.since.position <= position);
+        log.timeline.rosters.extend(rosters.cloned());
+        for period in self.timeline.periods.iter().take_while(|period| period.from.position <= position) {
+            if period.covers(position) {
+                log.begin(period.fault.clone(), period.from);
+            } else {
+                log.timeline.periods.push(period.clone());
+            }
+        }
+        log.refresh(world, None);
+        log
+    }
+
+    /// Records what the last event of `trace` has changed. `world` is the state after that event.
+    pub(super) fn observe(&mut self, world: &World, trace: &Trace) {
+        let Some(event) = trace.events.last() else { return };
+        let What::Act { act, request: None, .. } = &event.what else {
+            if self.may_change_members(world, event) {
+                self.refresh(world, None);
+            }
+            return;
+        };
+        // A step between two datacenters is an action for each of thousands of links.
+        if let Act::Link(change) = act {
+            return self.refresh_link(world, change.from, change.to);
+        }
+        self.refresh(world, requester(act));
+        if let Some(fault) = instant_fault(act, world, trace) {
+            self.begin(fault, now(world));
+        }
+    }
+
+    /// Whether the event has led to a new plan, or a node may have withdrawn its request in it.
+    fn may_change_members(&self, world: &World, event: &Event) -> bool {
+        let is_of_plan = |note: &Note| {
+            matches!(note, Note::ChangeBegun { .. } | Note::ChangeAborted { .. } | Note::Switched { .. })
+        };
+        event.notes.iter().any(is_of_plan) && world.plan().rank() != self.rank
+            || self.changing.iter().any(|(node, stamp)| world.own_stamp(*node) != *stamp)
+    }
+
+    /// Compares all open periods with the world. `requester` is the node for which the last event has requested a membership change.
+    fn refresh(&mut self, world: &World, requester: Option<NodeId>) {
+        let known = self
+            .open
+            .keys()
+            .filter_map(|slot| if let Slot::Membership(node) = slot { Some(*node) } else { None });
+        let changes = world.changes(known.chain(requester).collect());
+        let mut faults = world.faults();
+        faults.extend(changes.iter().map(|(node, want)| Fault::Change(*node, *want)));
+        self.replace(self.open.keys().copied().collect(), faults, world);
+        self.rank = world.plan().rank();
+        self.changing = changes.iter().map(|(node, _)| (*node, world.own_stamp(*node))).collect();
+
+        let mut nodes = world.plan().ring().members().to_vec();
+        nodes.extend(changes.iter().filter(|(_, want)| adds_member(*want)).map(|(node, _)| node));
+        sort(&mut nodes);
+        if self.timeline.rosters.last().is_none_or(|roster| roster.nodes != nodes) {
+            self.timeline.rosters.push(Roster { since: now(world), nodes });
+        }
+    }
+
+    fn refresh_link(&mut self, world: &World, from: NodeId, to: NodeId) {
+        let slots = vec![Slot::LinkCut(from, to), Slot::LinkLoss(from, to), Slot::LinkDelay(from, to)];
+        self.replace(slots, world.faults_of_link(from, to).collect(), world);
+    }
+
+    /// Makes `faults` the only ones in these `slots`. A fault that is already there keeps its period.
+    fn replace(&mut self, slots: Vec<Slot>, faults: Vec<Fault>, world: &World) {
+        let in_force: BTreeMap<Slot, usize> =
+            inserted(faults.iter().enumerate().filter_map(|(index, fault)| Some((Slot::of(fault)?, index))));
+        for slot in slots {
+            let Some(period) = self.open.get(&slot).map(|index| &mut self.timeline.periods[*index]) else {
+                continue;
+            };
+            if in_force.get(&slot).is_none_or(|index| faults[*index] != period.fault) {
+                period.to = Some(now(world));
+                period.is_aborted = matches!(period.fault, Fault::Change(node, want) if world.plan().has(node) != adds_member(want));
+                self.open.remove(&slot);
+            }
+        }
+        for (slot, index) in in_force {
+            if !self.open.contains_key(&slot) {
+                self.begin(faults[index].clone(), now(world));
+            }
+        }
+    }
+
+    fn begin(&mut self, fault: Fault, from: Spot) {
+        let slot = Slot::of(&fault);
+        self.open.extend(slot.map(|slot| (slot, self.timeline.periods.len())));
+        let to = slot.is_none().then_some(from);
+        self.timeline.periods.push(FaultPeriod { fault, from, to, is_aborted: false });
+    }
+}
+
+impl Slot {
+    /// `None` for a fault that takes no time.
+    const fn of(fault: &Fault) -> Option<Self> {
+        Some(match *fault {
+            Fault::Down(node) | Fault::Paused(node) => Self::Process(node),
+            Fault::Slow(node, _) => Self::Speed(node),
+            Fault::WrongClock(node) => Self::Clock(node),
+            Fault::Change(node, _) => Self::Membership(node),
+            Fault::Partition(_) => Self::Partition,
+            Fault::Link(from, to, LinkFault::Cut) => Self::LinkCut(from, to),
+            Fault::Link(from, to, LinkFault::Loss(_)) => Self::LinkLoss(from, to),
+            Fault::Link(from, to, LinkFault::Delay(_)) => Self::LinkDelay(from, to),
+            Fault::Loss(_) => Self::Loss,
+            Fault::Duplicates(_) => Self::Duplicates,
+            Fault::Delay(_) => Self::Delay,
+            Fault::Hold(matcher) => Self::Hold(matcher),
+            Fault::Wipe(_) | Fault::OldSnapshot(_) | Fault::Messages => return None,
+        })
+    }
+}
+
+const fn now(world: &World) -> Spot {
+    Spot { position: world.position(), at: world.now() }
+}
+
+const fn adds_member(want: Want) -> bool {
+    matches!(want, Want::Join | Want::Replace { .. })
+}
+
+/// The node for which an action requests a membership change.
+const fn requester(act: &Act) -> Option<NodeId> {
+    if let Act::Join(node) | Act::Leave(node) | Act::Remove(node) | Act::Replace { new: node, .. } = act {
+        Some(*node)
+    } else {
+        None
+    }
+}
+
+/// The fault without a duration that the last action has caused, if it had any effect.
+#[expect(clippy::wildcard_enum_match_arm, reason = "the faults of the other actions are states of the world")]
+fn instant_fault(act: &Act, world: &World, trace: &Trace) -> Option<Fault> {
+    let was_in_flight =
+        |record: &MessageRecord| record.fate.is_none_or(|fate| fate.position == world.position());
+    match act {
+        Act::Wipe(node) => world.node(*node).map(|_| Fault::Wipe(*node)),
+        Act::RestartOld(node) => world.node(*node).map(|_| Fault::OldSnapshot(*node)),
+        Act::Drop { .. } | Act::Duplicate { .. } | Act::Corrupt { .. } => Some(Fault::Messages),
+        Act::Replay { .. } => trace.events.last()?.sent.first().map(|_| Fault::Messages),
+        Act::ToMessage { message, .. } => {
+            trace.messages.get(message.0 as usize).is_some_and(was_in_flight).then_some(Fault::Messages)
+        }
+        _ => None,
+    }
+}
