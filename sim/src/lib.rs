@@ -69,7 +69,7 @@ pub use model::references::{Hinted, MessageId, OpOutcome};
 pub use model::scenario::{Expectation, Expected, Scenario, ScenarioFile, Step, When};
 pub use model::setup::{Centre, Network, Setup};
 pub use model::vocabulary::ConfigChange;
-pub use model::workload::Workload;
+pub use model::workload::{ClientRouting, Workload};
 pub use model::{act, labels, lesson, look, preset, setup, vocabulary, workload};
 pub use recording::{Cursor, Placed, Recording};
 pub use support::delay::{Delay, Delays, Preset};

@@ -40,12 +40,13 @@ use crate::model::act::Act;
 use crate::model::references::MessageId;
 use crate::model::scenario::{Scenario, ScenarioFile, When};
 use crate::model::setup::Network;
+use crate::model::workload::ClientRouting;
 use crate::support::rng::{Purpose, Rng};
 use client::Clients;
 use data::Filler;
 use draft::Draft;
 use host::Host;
-use load::Load;
+use load::{Load, Targets};
 use lost_writes::LostWrites;
 use queue::{Due, Queue, Rank};
 use ringside_core::hash::Fingerprint;
@@ -96,7 +97,8 @@ pub struct World {
     /// How many of the workloads were started manually.
     manual_loads: u32,
     /// Caches the nodes that a workload may send requests to; `None` if an action or a new membership plan may have changed them.
-    choice: Option<Arc<[NodeId]>>,
+    targets: Option<Arc<Targets>>,
+    client_routing: ClientRouting,
     /// The buffer for a node's output. It is empty between events, and kept to reuse its allocation.
     outbox: Outbox,
     sequence: u64,
@@ -168,7 +170,8 @@ impl World {
             sent: replays.then(RedBlackTreeMapSync::default),
             loads: Vec::new(),
             manual_loads: 0,
-            choice: None,
+            targets: None,
+            client_routing: file.client_routing(),
             outbox: Outbox::new(),
             sequence: 0,
             requests: 0,

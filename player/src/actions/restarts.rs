@@ -6,7 +6,7 @@ use crate::playback::To;
 use crate::run::Run;
 use ringside_core::NodeId;
 use ringside_sim::preset::Store;
-use ringside_sim::{Recording, Scenario, ScenarioFile, Setup, plural};
+use ringside_sim::{ClientRouting, Recording, Scenario, ScenarioFile, Setup, plural};
 
 /// A change that needs a new run.
 #[derive(Clone, Debug)]
@@ -106,7 +106,14 @@ pub(crate) fn set_seed(deck: &mut Deck, seed: u64) {
 pub(crate) fn change_setup(deck: &mut Deck, name: &str, word: &str, change: impl FnOnce(&mut Setup)) {
     let mut scenario = next_scenario(&deck.run);
     change(&mut scenario.setup);
-    restart_from(deck, name, word, deck.run.recording().file().with_scenario(scenario));
+    let before = deck.run.recording().file();
+    // New datacenters get clients that stay in them. Any other change keeps the routing of the file or link that was opened.
+    let routing = match scenario.setup.centres.len() {
+        count if count == before.setup().centres.len() => before.client_routing(),
+        0 => ClientRouting::Any,
+        _ => ClientRouting::Local,
+    };
+    restart_from(deck, name, word, before.with_scenario(scenario).with_client_routing(routing));
 }
 
 /// Applies the [preset](Store::applied_to) of a store that is called `word`.

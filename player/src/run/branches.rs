@@ -226,6 +226,7 @@ impl Run {
                     && new.acts().starts_with(old.acts())
                     && !old.acts().is_empty()
                     && old.file().ring_options() == new.file().ring_options()
+                    && old.file().client_routing() == new.file().client_routing()
                     && grows_into(old.scenario(), new.scenario())
             };
             let Some(at) = self.branches.iter().position(continued) else { return };

@@ -3,8 +3,8 @@
 use crate::common::{Visit, put, workbench};
 use crate::sandbox;
 use ringside_core::NodeId;
-use ringside_player::{Action, Intent, Restart, Seek, Session, Setting};
-use ringside_sim::{Act, NetworkChange, Ratio, Scenario, ScenarioFile, Setup};
+use ringside_player::{Action, Intent, Restart, Seek, Session, Setting, sites};
+use ringside_sim::{Act, ClientRouting, NetworkChange, Ratio, Scenario, ScenarioFile, Setup};
 
 #[test]
 fn other_nodes_start_another_run_and_keep_the_old_one() {
@@ -102,4 +102,23 @@ fn the_members_keep_their_datacenters_and_racks() {
     assert_eq!(setup.names, ["B", "C", "D"]);
     assert_eq!((setup.group("west/top"), setup.group("west").len()), (vec![NodeId(1)], 3));
     assert_eq!(setup.centres.len(), 1);
+}
+
+#[test]
+fn only_new_datacenters_make_clients_stay_in_them() {
+    let restart = |session: &mut Session, restart| {
+        session.send(Action::Restart(restart));
+        session.recording().file().client_routing()
+    };
+    let datacenters = |change| Restart::Setup("Datacenters", "some".into(), change);
+    let mut session = sandbox();
+    assert_eq!(restart(&mut session, datacenters(|setup| sites::centres(setup, 2))), ClientRouting::Local);
+    assert_eq!(restart(&mut session, Restart::Nodes(8)), ClientRouting::Local);
+    assert_eq!(restart(&mut session, datacenters(|setup| sites::centres(setup, 1))), ClientRouting::Any);
+
+    let file =
+        ScenarioFile::parse("ringside = 2\ncluster.centres = { east = ['A', 'B'], west = ['C', 'D'] }")
+            .unwrap();
+    let mut opened = Session::open(file, Vec::new());
+    assert_eq!(restart(&mut opened, datacenters(|setup| sites::racks(setup, 2))), ClientRouting::Any);
 }

@@ -3,8 +3,10 @@
 use super::edition::Edition;
 use super::{schema, topology};
 use crate::model::preset::Store;
+use crate::model::scenario::Extras;
 use crate::model::setup::Setup;
 use crate::model::vocabulary::{self, ConfigChange, names, read_word};
+use crate::model::workload::ClientRouting;
 use crate::support::spelling::ScenarioError;
 use crate::support::spelling::aliases::RING_SIZE;
 use crate::support::spelling::read::{Item, Read, Table};
@@ -12,15 +14,15 @@ use crate::support::spelling::text::{listed, meant, quoted, same_word};
 use crate::support::spelling::write::key;
 use ringside_core::Span;
 use ringside_core::config::{Config, ConfigError};
-use ringside_core::ring::{self, Placement, RingOptions};
+use ringside_core::ring::{self, Placement};
 
-/// Reads `[cluster]` and `[ring]` of a document into a setup, and returns the options of its ring.
+/// Reads `[cluster]` and `[ring]` of a document into a setup, and returns the settings that a setup has no field for.
 pub(super) fn cluster(
     document: &Table<'_>,
     edition: Edition,
     setup: &mut Setup,
     joiners: &[Item<'_>],
-) -> Read<RingOptions> {
+) -> Read<Extras> {
     let keys = names(&schema::cluster());
     let table =
         document.get("cluster").map(|item| item.table(&keys, "a table: write [cluster]")).transpose()?;
@@ -42,7 +44,13 @@ pub(super) fn cluster(
             setup.config.read_repair = store.read_repair(options.read_fanout());
         }
     }
-    Ok(options)
+    let client_routing = table.as_ref().map(client_routing).transpose()?.flatten().unwrap_or_default();
+    Ok(Extras { ring: options, client_routing, ..Extras::default() })
+}
+
+/// Reads `client_routing`, if the table has it.
+pub(super) fn client_routing(table: &Table<'_>) -> Read<Option<ClientRouting>> {
+    table.get("client_routing").map(|item| read_word(&item)).transpose()
 }
 
 fn settings(table: &Table<'_>, preset: Option<Store>, setup: &mut Setup) -> Read<()> {

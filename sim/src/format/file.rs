@@ -6,7 +6,7 @@ use super::nodes::Nodes;
 use super::step::{self, MAX_STEPS, Steps};
 use super::{challenge, cluster, expect, lesson, look, network, ring, schema, typing};
 use crate::model::limits::check_value;
-use crate::model::scenario::{Expectation, Extras, Scenario, ScenarioFile};
+use crate::model::scenario::{Expectation, Scenario, ScenarioFile};
 use crate::model::setup::Setup;
 use crate::model::vocabulary::names;
 use crate::support::spelling::read::{Item, Read, Table, grouped, mistake};
@@ -103,9 +103,9 @@ fn scenario(document: &Table<'_>, edition: Edition) -> Read<(ScenarioFile, Vec<u
     if let Some(item) = document.get("seed") {
         setup.seed = item.number(0..=i64::MAX.unsigned_abs())?;
     }
-    let ring = cluster::cluster(document, edition, &mut setup, &joiners)?;
-    let (data, filler) = (data(document, &setup)?, filler(document, &setup)?);
-    let mut extras = Extras { ring, data, filler, ..Extras::default() };
+    let mut extras = cluster::cluster(document, edition, &mut setup, &joiners)?;
+    extras.data = data(document, &setup)?;
+    extras.filler = filler(document, &setup)?;
     if let Some(item) = document.get("network") {
         (setup.network, setup.between) = network::network(&item, &setup)?;
     }

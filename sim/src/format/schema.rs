@@ -13,6 +13,7 @@ use crate::model::references::OpOutcome;
 use crate::model::setup::Setup;
 use crate::model::tune::Knob;
 use crate::model::vocabulary::{Key, SETTINGS, Shape, word_shape};
+use crate::model::workload::ClientRouting;
 use ringside_core::merkle::Tree;
 use ringside_core::ring::RingOptions;
 use ringside_core::{Coordination, Counters, HintHolder, ReadFanout, Versions};
@@ -178,7 +179,7 @@ pub fn fixed() -> Vec<Key> {
 }
 
 /// The keys that decide which nodes take part in a request.
-fn routing() -> [Key; 3] {
+fn routing() -> [Key; 4] {
     [
         Key::new(
             "read_fanout",
@@ -204,6 +205,14 @@ fn routing() -> [Key; 3] {
         )
         .or("\"fallback\"")
         .see("hint-holder"),
+        Key::new(
+            "client_routing",
+            word_shape::<ClientRouting>(),
+            "\"local\"",
+            "Whether a workload's clients ask any node, or only those of their own datacenter.",
+        )
+        .or("\"any\"")
+        .see("client-routing"),
     ]
 }
 

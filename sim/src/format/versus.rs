@@ -5,6 +5,7 @@ use crate::model::act::Act;
 use crate::model::scenario::ScenarioFile;
 use crate::model::setup::Setup;
 use crate::model::vocabulary::{ConfigChange, SETTINGS, Setting, names};
+use crate::model::workload::ClientRouting;
 use crate::support::spelling::read::{Read, Table, mistake};
 use crate::support::spelling::text::{listed, quoted};
 use ringside_core::Config;
@@ -14,7 +15,7 @@ use toml::de::DeTable;
 
 /// The keys that only `[cluster]` can set and in which the sides of a comparison may differ. Its other such keys must be equal on
 /// both sides, since they decide which nodes the steps refer to.
-const FIXED: [&str; 10] = [
+const FIXED: [&str; 11] = [
     "vnodes",
     "salt",
     "partitioning",
@@ -24,6 +25,7 @@ const FIXED: [&str; 10] = [
     "read_fanout",
     "coordinator",
     "hint_holder",
+    "client_routing",
     "sync",
 ];
 
@@ -49,6 +51,8 @@ pub struct Versus {
     setup: Setup,
     /// The ring options of the other side, if `fixed` changes them.
     ring: Option<RingOptions>,
+    /// The client routing of the other side, if `fixed` changes it.
+    client_routing: Option<ClientRouting>,
 }
 
 impl Versus {
@@ -79,6 +83,7 @@ impl Versus {
             fixed: Vec::new(),
             setup,
             ring: None,
+            client_routing: None,
         }
         .with(change)
     }
@@ -143,8 +148,7 @@ impl Versus {
     /// A copy with the further settings in `text`, which are read on top of those of `self`. `file` is the one that `self` was
     /// read against.
     pub(crate) fn then(&self, text: &str, file: &ScenarioFile) -> Result<Self, String> {
-        let ring = self.ring.as_ref().unwrap_or(file.ring_options()).clone();
-        let changed = file.with_ring_options(ring).cluster(self.setup.clone());
+        let changed = self.with_its_options(file).cluster(self.setup.clone());
         let later = Self::parse_for(text, &changed, &self.config())?;
         Ok(Self {
             base: self.base.clone(),
@@ -153,6 +157,7 @@ impl Versus {
             fixed: [self.fixed.as_slice(), &later.fixed].concat(),
             setup: later.setup,
             ring: later.ring.or_else(|| self.ring.clone()),
+            client_routing: later.client_routing.or(self.client_routing),
         })
     }
 
@@ -170,9 +175,10 @@ impl Versus {
         Some(&self.setup).filter(|_| !self.fixed.is_empty())
     }
 
-    /// The options of the other side's ring, if they differ.
-    pub(crate) const fn ring(&self) -> Option<&RingOptions> {
-        self.ring.as_ref()
+    /// A copy of `file` with those of the other side's settings that a [`Setup`] has no field for.
+    pub(crate) fn with_its_options(&self, file: &ScenarioFile) -> ScenarioFile {
+        let file = file.with_client_routing(self.client_routing.unwrap_or(file.client_routing()));
+        self.ring.clone().map_or_else(|| file.clone(), |ring| file.with_ring_options(ring))
     }
 
     fn read(pairs: &[(&str, String)], file: &ScenarioFile, config: &Config) -> Read<Self> {
@@ -201,6 +207,7 @@ impl Versus {
             ring::of_cluster(&table, &setup, file.ring_options().clone().for_nodes(&|_| !is_hashed))?;
         ring::check_placement(&table, &mut setup, &options)?;
         let ring = Some(options).filter(|options| options != file.ring_options());
+        let client_routing = cluster::client_routing(&table)?.filter(|it| *it != file.client_routing());
         // With datacenters, N cannot change while a cluster runs, so `n` counts among the fixed keys.
         let copies = table.get("n").filter(|item| item.is_table() || !setup.centres.is_empty()).map(|_| "n");
         if copies.is_some() {
@@ -208,11 +215,12 @@ impl Versus {
             cluster::copies(&table, &mut setup)?;
         }
         let written = |key: &'static str| {
-            let item = table.get(key).filter(|_| setup != *base || ring.is_some())?;
+            let item =
+                table.get(key).filter(|_| setup != *base || ring.is_some() || client_routing.is_some())?;
             pairs.iter().find(|(spelt, _)| *spelt == item.spelt()).map(|(_, value)| (key, value.clone()))
         };
         let fixed = copies.into_iter().chain(FIXED).filter_map(written).collect();
-        Ok(Self { fixed, ring, ..Self::of(&change, &setup, config) })
+        Ok(Self { fixed, ring, client_routing, ..Self::of(&change, &setup, config) })
     }
 }
 

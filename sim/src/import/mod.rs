@@ -125,7 +125,9 @@ impl Import {
         })
     }
 
-    /// Converts the import to file format 2, where the preset also has Cassandra's coordinator, hints and reads.
+    /// Converts the import to file format 2, where the preset also has Cassandra's coordinator, hints and reads. Clients
+    /// stay in their datacenters, as Cassandra's drivers do.
+    ///
     /// [`Scenario::parse`] refuses that format, which is why [`Import::read`] writes format 1. The conversion also fits the
     /// tokens to the ownership in the input, with `[ring]` or a salt. Without it, they are only random or evenly spaced, and
     /// availability can be far from the real one.
@@ -137,6 +139,7 @@ impl Import {
             return best.1.upgraded();
         }
         let Some(rest) = self.toml.strip_prefix("ringside = 1\n") else { return Ok(self) };
+        let rest = rest.replacen(CLUSTER, &format!("{CLUSTER}client_routing = \"local\"\n"), 1);
         let toml = format!("ringside = 2\n{rest}");
         let file = parsed(&toml)?;
         Ok(Self { scenario: file.scenario().clone(), file, toml, ..self })

@@ -2,13 +2,14 @@
 //! takes no more space in a scenario than its description.
 
 use crate::model::act::Act;
+use crate::model::setup::Setup;
 use crate::support::ratio::Ratio;
-use ringside_core::{Key, Span};
+use ringside_core::{Key, NodeId, Span};
 
 /// A description of the requests that clients make over a stretch of time.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Workload {
-    /// How many clients take turns, 1 to [`Workload::MAX_CLIENTS`].
+    /// How many clients take turns, 1 to [`Workload::MAX_CLIENTS`]. [`ClientRouting::Local`] may add some.
     pub clients: u32,
     /// Requests per second, of all clients together: 1 to [`Workload::MAX_RATE`].
     pub rate: u32,
@@ -20,6 +21,33 @@ pub struct Workload {
     pub reads: Ratio,
     /// Its duration. It may produce at most [`Workload::MAX_OPERATIONS`] requests.
     pub lasts: Span,
+}
+
+/// Which nodes the clients of a workload ask. Within those, each request goes to a random member that has not crashed.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum ClientRouting {
+    /// The nodes of all datacenters.
+    #[default]
+    Any,
+    /// The nodes of the client's own datacenter, even if all of them are down. Each datacenter has at least one client, and
+    /// an equal share of the requests.
+    Local,
+}
+
+impl ClientRouting {
+    /// The datacenters that a workload's clients are assigned to in turn, as indices into [`Setup::centres`]: those that have one of the
+    /// sorted `members` when it begins. Empty if clients have no datacenter of their own.
+    #[must_use]
+    pub fn homes(self, setup: &Setup, members: &[NodeId]) -> Vec<usize> {
+        let has_member = |index: &usize| {
+            setup.centres[*index].nodes.iter().any(|node| members.binary_search(node).is_ok())
+        };
+        match self {
+            Self::Any => Vec::new(),
+            Self::Local => (0..setup.centres.len()).filter(has_member).collect(),
+        }
+    }
 }
 
 impl Workload {
@@ -38,6 +66,12 @@ impl Workload {
     #[must_use]
     pub fn is_client(name: &str) -> bool {
         parse_numbers(name, "-client").is_some()
+    }
+
+    /// The number of its clients, if they are assigned to these [homes](ClientRouting::homes).
+    #[must_use]
+    pub fn clients_in(&self, homes: &[usize]) -> u32 {
+        self.clients.max(u32::try_from(homes.len()).unwrap_or(Self::MAX_CLIENTS))
     }
 
     /// The number of requests that it produces.

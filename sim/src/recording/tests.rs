@@ -261,6 +261,8 @@ fn checkpoints_of_a_crowded_world_are_few_and_lead_to_the_same_places() {
 
 mod as_steps;
 mod checkpoints;
+mod clients;
+mod faults;
 mod manual;
 mod one_message;
 mod room;

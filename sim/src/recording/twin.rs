@@ -248,7 +248,7 @@ impl Twin {
         let setup = Setup { config: versus.change().apply(&setup.config), ..setup.clone() };
         // `about` says what an import has assumed, which holds for this run too.
         let Scenario { title, about, expectations, .. } = original.scenario().clone();
-        let file = versus.ring().map_or_else(|| file.clone(), |ring| file.with_ring_options(ring.clone()));
+        let file = versus.with_its_options(file);
         let stepless =
             file.with_scenario(Scenario { title, about, setup, expectations, ..Scenario::default() });
         Self::opened(original, stepless.with_look(file.look().clone()), max_events)

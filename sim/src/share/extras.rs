@@ -14,7 +14,9 @@ use crate::model::look::{Callout, Ground, Look, Side, Target, Words, check_lang}
 use crate::model::scenario::{Extras, LessonExtras, ScenarioFile};
 use crate::model::setup::Setup;
 use crate::model::tune::Tune;
+use crate::model::workload::ClientRouting;
 use ringside_core::merkle::Shape;
+use ringside_core::ring::{OptionError, RingOptions};
 use ringside_core::{Coordination, HintHolder, Key, ReadFanout, Value};
 
 enum Setting {
@@ -36,6 +38,7 @@ enum Setting {
     AnyNodeCoordinates,
     CoordinatorHoldsHints,
     LessonTune(String),
+    LocalClients,
 }
 
 /// A part of a [`Look`].
@@ -69,6 +72,7 @@ variants! {
         15 => AnyNodeCoordinates,
         16 => CoordinatorHoldsHints,
         17 => LessonTune(list),
+        18 => LocalClients,
     }
     Tunable {
         0 => N,
@@ -125,7 +129,7 @@ impl Code for Design {
 
 impl Code for Extras {
     fn write(&self, out: &mut Vec<u8>) {
-        let Self { ring, data, filler, lesson, look, challenge } = self;
+        let Self { ring, client_routing, data, filler, lesson, look, challenge } = self;
         let mut add = |setting: Setting| setting.write(out);
         ring.size().into_iter().for_each(|size| add(Setting::Size(size)));
         ring.tokens().for_each(|(node, position)| add(Setting::Token(node.to_owned(), position)));
@@ -153,6 +157,9 @@ impl Code for Extras {
         if !lesson.tune.is_empty() {
             add(Setting::LessonTune(lesson.tune.to_string()));
         }
+        if *client_routing == ClientRouting::Local {
+            add(Setting::LocalClients);
+        }
     }
 
     fn read(from: &mut Reader<'_>) -> Result<Self, Damaged> {
@@ -166,74 +173,62 @@ impl Code for Extras {
 
 impl Extras {
     /// Adds a setting, within the limits of scenario files.
-    fn with(self, setting: Setting) -> Result<Self, String> {
-        let Self { ring, mut data, mut filler, mut lesson, mut look, mut challenge } = self;
-        let ring = match setting {
-            Setting::Size(size) => ring.with_size(size),
-            Setting::Token(node, position) => ring.with_token(&node, position),
-            Setting::Vnodes(node, count) => ring.with_vnodes(&node, count),
+    fn with(mut self, setting: Setting) -> Result<Self, String> {
+        let ring = |changed: Result<RingOptions, OptionError>| changed.map_err(|error| error.to_string());
+        match setting {
+            Setting::Size(size) => self.ring = ring(self.ring.with_size(size))?,
+            Setting::Token(node, position) => self.ring = ring(self.ring.with_token(&node, position))?,
+            Setting::Vnodes(node, count) => self.ring = ring(self.ring.with_vnodes(&node, count))?,
             Setting::Placed(key, position) => {
                 check_key(key.as_str())?;
-                ring.with_key(key, position)
+                self.ring = ring(self.ring.with_key(key, position))?;
             }
             Setting::Merkle(width, depth) => {
-                Ok(ring.with_merkle(Shape::new(width, depth).ok_or("no Merkle tree has this shape")?))
+                self.ring =
+                    self.ring.with_merkle(Shape::new(width, depth).ok_or("no Merkle tree has this shape")?);
             }
             Setting::Data(key, value) => {
                 check_key(key.as_str())?;
                 check_value(value.as_str())?;
-                if data.len() >= ScenarioFile::MAX_DATA || data.iter().any(|(known, _)| *known == key) {
+                if self.data.len() >= ScenarioFile::MAX_DATA
+                    || self.data.iter().any(|(known, _)| *known == key)
+                {
                     return Err("\"data\" has at most 1,024 keys, each once".to_owned());
                 }
-                data.push((key, value));
-                Ok(ring)
+                self.data.push((key, value));
             }
             Setting::Filler(keys) if keys > ScenarioFile::MAX_FILLER => {
                 return Err("\"filler\" is at most 10,000".to_owned());
             }
-            Setting::Filler(keys) => {
-                filler = keys;
-                Ok(ring)
-            }
+            Setting::Filler(keys) => self.filler = keys,
             Setting::Salt(salt) if salt > u32::MAX.into() => return Err("\"salt\" is too large".to_owned()),
-            Setting::Salt(salt) => Ok(ring.with_salt(salt)),
-            Setting::Thousandths if ring.size().is_none_or(|size| size % 1_000 > 0 || size < 2_000) => {
+            Setting::Salt(salt) => self.ring = self.ring.with_salt(salt),
+            Setting::Thousandths if self.ring.size().is_none_or(|size| size % 1_000 > 0 || size < 2_000) => {
                 return Err("a ring with decimals has a whole size".to_owned());
             }
-            Setting::Thousandths => Ok(ring.in_thousandths()),
-            Setting::ReadsOnlyNeeded => Ok(ring.with_read_fanout(ReadFanout::Needed)),
-            Setting::AnyNodeCoordinates => Ok(ring.with_coordinator(Coordination::Any)),
-            Setting::CoordinatorHoldsHints => Ok(ring.with_hint_holder(HintHolder::Coordinator)),
-            Setting::Look(addition) => {
-                look.add(addition)?;
-                Ok(ring)
-            }
-            Setting::Challenge(given) => {
-                challenge = Some(given);
-                Ok(ring)
-            }
+            Setting::Thousandths => self.ring = self.ring.in_thousandths(),
+            Setting::ReadsOnlyNeeded => self.ring = self.ring.with_read_fanout(ReadFanout::Needed),
+            Setting::AnyNodeCoordinates => self.ring = self.ring.with_coordinator(Coordination::Any),
+            Setting::CoordinatorHoldsHints => self.ring = self.ring.with_hint_holder(HintHolder::Coordinator),
+            Setting::LocalClients => self.client_routing = ClientRouting::Local,
+            Setting::Look(addition) => self.look.add(addition)?,
+            Setting::Challenge(given) => self.challenge = Some(given),
             Setting::Takeaway(text) => {
-                if lesson.takeaways.len() >= LessonExtras::MAX_TAKEAWAYS {
+                if self.lesson.takeaways.len() >= LessonExtras::MAX_TAKEAWAYS {
                     return Err("a lesson has at most 5 takeaways".to_owned());
                 }
-                lesson.takeaways.push(bounded(text)?);
-                Ok(ring)
+                self.lesson.takeaways.push(bounded(text)?);
             }
-            Setting::LessonTune(list) => {
-                lesson.tune = Tune::parse(&list)?;
-                Ok(ring)
-            }
+            Setting::LessonTune(list) => self.lesson.tune = Tune::parse(&list)?,
             Setting::View(stop, name) => {
                 let name = VIEWS.into_iter().find(|known| *known == name).ok_or("no view has this name")?;
-                push_for_stop(&mut lesson.views, stop, name)?;
-                Ok(ring)
+                push_for_stop(&mut self.lesson.views, stop, name)?;
             }
             Setting::Versus(stop, settings) => {
-                push_for_stop(&mut lesson.versus, stop, bounded(settings)?)?;
-                Ok(ring)
+                push_for_stop(&mut self.lesson.versus, stop, bounded(settings)?)?;
             }
-        };
-        Ok(Self { ring: ring.map_err(|error| error.to_string())?, data, filler, lesson, look, challenge })
+        }
+        Ok(self)
     }
 }
 

@@ -25,7 +25,7 @@ impl World {
             self.follow(step + 1, Rest::of(&act, request));
         }
         if request.is_none() {
-            self.choice = None;
+            self.targets = None;
         }
         match act {
             Act::Operation(operation) => self.invoke(&Arc::new(operation), &mut draft),

@@ -11,6 +11,8 @@ use std::sync::Arc;
 #[derive(Clone, Debug)]
 pub(crate) struct Load {
     what: Workload,
+    /// The datacenters that its clients are assigned to in turn; empty if they ask any node.
+    homes: Vec<usize>,
     /// The prefix of the workload's request names, such as `load1-`. The run's workloads are numbered from 1.
     requests: String,
     /// The prefix of the workload's client names.
@@ -25,16 +27,25 @@ pub(crate) struct Load {
     rng: Rng,
 }
 
+/// The nodes that the clients of workloads choose from.
+#[derive(Debug)]
+pub(crate) struct Targets {
+    /// For a client without a datacenter of its own.
+    pub(crate) anywhere: Vec<NodeId>,
+    /// For the clients of each datacenter, by its index.
+    pub(crate) by_datacenter: Vec<Vec<NodeId>>,
+}
+
 impl Load {
     /// The maximum number of keys that are cached in `keys`.
     const SHARED: u32 = 1_024;
 
-    pub(crate) fn new(what: Workload, number: u32, begun: Time, seed: u64) -> Self {
+    pub(crate) fn new(what: Workload, homes: Vec<usize>, number: u32, begun: Time, seed: u64) -> Self {
         let zipf = what.zipf.map(|exponent| Zipf::new(what.keys, exponent));
         let (requests, clients) = (format!("load{number}-"), format!("load{number}-client"));
         let rng = Rng::new(seed, Purpose::Workload(number));
         let keys = (1..=u64::from(what.keys.min(Self::SHARED))).map(key).collect();
-        Self { what, requests, clients, keys, begun, next: 0, zipf, rng }
+        Self { what, homes, requests, clients, keys, begun, next: 0, zipf, rng }
     }
 
     /// When the next request is made; `None` if there is none left.
@@ -42,16 +53,29 @@ impl Load {
         (self.next < self.what.operations()).then(|| self.begun + self.what.moment(self.next))
     }
 
-    /// Draws the next request. It goes to a random one of `nodes` nodes: `pick` turns the number drawn into a node.
-    pub(crate) fn draw(&mut self, nodes: u64, pick: impl FnOnce(u64) -> NodeId) -> Operation {
-        let via = pick(self.rng.below(nodes));
+    /// The index of the client that sends the next request. The datacenters take turns, and so do the clients within each. So all
+    /// datacenters get the same load, even if some have one client more.
+    fn next_client(&self) -> u64 {
+        let homes = self.homes.len().max(1) as u64;
+        let home = self.next % homes;
+        let clients_there = (u64::from(self.what.clients_in(&self.homes)) - home).div_ceil(homes);
+        home + self.next / homes % clients_there * homes
+    }
+
+    /// Draws the next request. It goes to a random one of its client's `targets`.
+    pub(crate) fn draw(&mut self, targets: &Targets) -> Operation {
+        let index = |number: u64| usize::try_from(number).expect("there are few nodes and clients");
+        let client = self.next_client();
+        let home = index(client).checked_rem(self.homes.len()).map(|turn| self.homes[turn]);
+        let nodes = home.map_or(&targets.anywhere, |home| &targets.by_datacenter[home]);
+        let via = nodes[index(self.rng.below(nodes.len() as u64))];
         let reads = self.rng.chance(self.what.reads);
         let number = match &self.zipf {
             Some(zipf) => u64::from(zipf.draw(&mut self.rng)),
             None => self.rng.below(u64::from(self.what.keys)) + 1,
         };
         let id = numbered(&self.requests, self.next + 1);
-        let client = numbered(&self.clients, self.next % u64::from(self.what.clients) + 1);
+        let client = numbered(&self.clients, client + 1);
         let kind = if reads {
             OperationKind::Get
         } else {
@@ -75,11 +99,12 @@ mod tests {
 
     #[test]
     fn clients_take_turns_and_values_are_their_own() {
-        let mut load = Load::new(USUAL, 1, Time::ZERO, 7);
+        let mut load = Load::new(USUAL, Vec::new(), 1, Time::ZERO, 7);
+        let targets = Targets { anywhere: (0..5).map(NodeId).collect(), by_datacenter: Vec::new() };
         let mut ops = Vec::new();
         while let Some(at) = load.next_at() {
             assert_eq!(at, Time::ZERO + USUAL.moment(ops.len() as u64));
-            ops.push(load.draw(5, |node| NodeId(u32::try_from(node).unwrap())));
+            ops.push(load.draw(&targets));
         }
         assert_eq!(ops.len(), 6);
         assert!(ops.iter().all(|op| op.via.0 < 5));
@@ -87,8 +112,13 @@ mod tests {
         assert!(ops.iter().all(|op| Workload::is_client(&op.client)));
         let OperationKind::Put { value, .. } = &ops[5].kind else { panic!("all are puts") };
         assert_eq!(value.as_str(), "load1-6");
-        let mut gets =
-            Load::new(Workload { reads: Ratio { numerator: 1, denominator: 1 }, ..USUAL }, 1, Time::ZERO, 7);
-        assert_eq!(gets.draw(1, |_| NodeId(0)).kind, OperationKind::Get);
+        let mut gets = Load::new(
+            Workload { reads: Ratio { numerator: 1, denominator: 1 }, ..USUAL },
+            Vec::new(),
+            1,
+            Time::ZERO,
+            7,
+        );
+        assert_eq!(gets.draw(&targets).kind, OperationKind::Get);
     }
 }

@@ -73,7 +73,7 @@ impl World {
         }
         node.handle(now, input, &mut outbox);
         if node.membership().plan().rank() != rank {
-            self.choice = None;
+            self.targets = None;
         }
         host.minted = node.minted();
         host.plan(&mut self.wakes, id, self.now);

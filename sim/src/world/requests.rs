@@ -5,8 +5,9 @@ use super::{Detail, Draft, Due, Rank, World, client};
 use crate::history::trace::{Trace, What};
 use crate::model::act::Operation;
 use crate::model::references::OpOutcome;
+use crate::model::setup::Centre;
 use crate::model::workload::{self, Workload};
-use crate::world::load::Load;
+use crate::world::load::{Load, Targets};
 use ringside_core::node::outbox::{Answer, Ask, Request};
 use ringside_core::{Input, NodeId, RequestId};
 use std::sync::Arc;
@@ -61,7 +62,8 @@ impl World {
             self.manual_loads += 1;
         }
         self.last_step = self.last_step.max(self.now + what.lasts);
-        self.loads.push(Load::new(what, number, self.now, self.scenario.setup.seed));
+        let homes = self.client_routing.homes(&self.scenario.setup, self.plan().ring().members());
+        self.loads.push(Load::new(what, homes, number, self.now, self.scenario.setup.seed));
         self.plan_next(u32::try_from(self.loads.len() - 1).expect("there are few acts"));
     }
 
@@ -76,11 +78,11 @@ impl World {
         }
     }
 
-    /// The next client of a workload asks a random member that is up, or any member if none is.
+    /// The next client of a workload sends its request.
     pub(super) fn ask_next(&mut self, load: u32, log: Option<&mut Trace>) {
-        let choice = self.choice();
-        let pick = |drawn| choice[usize::try_from(drawn).expect("at most 1,024 nodes")];
-        let operation = Arc::new(self.loads[load as usize].draw(choice.len() as u64, pick));
+        let targets = self.targets.take().unwrap_or_else(|| Arc::new(self.find_targets()));
+        let operation = Arc::new(self.loads[load as usize].draw(&targets));
+        self.targets = Some(targets);
         let what = What::Asked(Operation::clone(&operation), RequestId(self.requests));
         let mut draft = Draft::new(self.now, what, log);
         self.invoke(&operation, &mut draft);
@@ -88,14 +90,32 @@ impl World {
         self.plan_next(load);
     }
 
-    /// The nodes that a workload may ask.
-    fn choice(&mut self) -> Arc<[NodeId]> {
-        let choice = self.choice.take().unwrap_or_else(|| {
-            let members = self.plan().ring().members();
-            let up: Arc<[NodeId]> = members.iter().copied().filter(|id| self.node(*id).is_some()).collect();
-            if up.is_empty() { Arc::from(members) } else { up }
-        });
-        Arc::clone(self.choice.insert(choice))
+    fn find_targets(&self) -> Targets {
+        let members = self.plan().ring().members();
+        let in_datacenter = |datacenter: &Centre| {
+            let nodes = datacenter.nodes.iter().copied();
+            let own: Vec<NodeId> = nodes.clone().filter(|id| members.binary_search(id).is_ok()).collect();
+            // The clients of a datacenter that has lost all its members keep asking the former ones.
+            self.connectable(if own.is_empty() {
+                nodes.filter(|id| self.hosts[id.index()].used).collect()
+            } else {
+                own
+            })
+        };
+        Targets {
+            anywhere: self.connectable(members.to_vec()),
+            by_datacenter: self.scenario.setup.centres.iter().map(in_datacenter).collect(),
+        }
+    }
+
+    /// Those of the `nodes` that have not crashed, or all of them if every one has. A client notices a crash by its closed
+    /// connection, but cannot tell that a node is paused.
+    fn connectable(&self, mut nodes: Vec<NodeId>) -> Vec<NodeId> {
+        let is_alive = |id: &NodeId| self.hosts[id.index()].node.is_some();
+        if nodes.iter().any(is_alive) {
+            nodes.retain(is_alive);
+        }
+        nodes
     }
 
     pub(super) fn give_up(&mut self, request: RequestId, draft: &mut Draft<'_>) {

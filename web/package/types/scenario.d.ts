@@ -72,6 +72,8 @@ export interface Settings extends LiveSettings {
   coordinator?: "replica" | "any";
   /** Which node keeps a hint. Absent means `"fallback"`, except under the preset `"cassandra"` of format 2. */
   hint_holder?: "fallback" | "coordinator";
+  /** Whether a workload's clients ask any node, or only those of their own datacenter. Absent means `"any"`. */
+  client_routing?: "any" | "local";
   /** `"every-write"`, or an interval. */
   sync: string;
 }

@@ -12,7 +12,7 @@ use crate::narration::text;
 use crate::views::StageView;
 use ringside_core::Time;
 use ringside_sim::look::Look;
-use ringside_sim::warnings::differences;
+use ringside_sim::warnings::{differences, routing};
 use ringside_sim::{Recording, ScenarioFile, What};
 
 /// The sizes that a warning suggests for a figure that leaves something out, the smallest first.
@@ -21,7 +21,8 @@ const SUGGESTED_SIZES: [(f64, f64); 6] =
 
 impl Request {
     /// What an author should know before publishing the figure: what it leaves out or cuts, the labels that are not in its language,
-    /// whether the run ends before `at`, and where a run with the rules of Cassandra or Riak differs from that store.
+    /// whether the run ends before `at`, which requests go to other nodes than real clients would ask, and where a run
+    /// with the rules of Cassandra or Riak differs from that store.
     ///
     /// # Errors
     /// Why there is no such figure.
@@ -46,6 +47,7 @@ impl Request {
                 .chain(self.uncounted(drawn))
                 .chain(self.ends_early(view.recording))
                 .chain(english)
+                .chain(routing(view.recording, view.snapshot))
                 .chain(differences(view.recording, view.snapshot))
                 .collect())
         })

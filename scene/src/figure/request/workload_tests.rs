@@ -155,3 +155,15 @@ fn a_later_join_does_not_hide_the_lost_writes_of_a_compared_side() {
             { at = '1s', wipe = 'B' }, { at = '3s', join = 'D' }]";
     assert_draws(story, &[("versus", "n=2")], "writes lost");
 }
+
+#[test]
+fn an_author_is_warned_of_roaming_clients_and_can_compare_them_with_local_ones() {
+    let story =
+        "cluster = { preset = 'cassandra', centres = { east = ['A', 'B', 'C'], west = ['D', 'E', 'F'] } }
+        step = [{ crash = 'west', at = '1s' }, { at = '0s', workload = { rate = 20, for = '2s' } }]";
+    let warnings = request(&[]).warnings(&mut open(story)).unwrap();
+    assert!(warnings.iter().any(|warning| warning.contains("client_routing = \"local\"")), "{warnings:?}");
+    for wanted in ["Client routing = any", "0 failed", "10 of 40 failed"] {
+        assert_draws(story, &[("versus", "client_routing=local")], wanted);
+    }
+}

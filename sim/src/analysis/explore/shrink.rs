@@ -5,6 +5,7 @@ use crate::model::act::{Act, Carried};
 use crate::model::scenario::{Extras, Scenario, ScenarioFile, Step, When};
 use crate::model::setup::Network;
 use crate::model::vocabulary::{ConfigChange, SETTINGS};
+use crate::model::workload::ClientRouting;
 use crate::model::workload::{self, Workload};
 use crate::recording::Recording;
 use crate::support::delay::{Delay, Delays};
@@ -98,8 +99,9 @@ impl Search<'_> {
     }
 
     fn drop_extras(&mut self) {
-        let simpler: [fn(&mut Extras); 3] = [
+        let simpler: [fn(&mut Extras); 4] = [
             |extras| extras.data.clear(),
+            |extras| extras.client_routing = ClientRouting::Any,
             |extras| extras.ring = RingOptions::default(),
             |extras| extras.ring = extras.ring.clone().for_nodes(&|_| false),
         ];

@@ -9,6 +9,7 @@ use crate::history::trace::{Decline, MessageRecord, Op, OpEnd, What};
 use crate::model::act::Act;
 use crate::model::references::OpOutcome;
 use crate::recording::Recording;
+use crate::support::plural;
 use ringside_core::node::forwarded::Forwarded;
 use ringside_core::node::message::Unserved;
 use ringside_core::node::note::Ignored;
@@ -58,7 +59,7 @@ pub(super) fn warnings(recording: &Recording, snapshot: &Snapshot) -> Vec<String
     found.into_iter().flatten().collect()
 }
 
-impl Failed<'_> {
+impl<'r> Failed<'r> {
     /// Names the request at the start of a sentence: `The put w1`.
     fn subject(&self) -> String {
         format!("The {} {}", self.op.kind.name(), self.op.id)
@@ -281,7 +282,7 @@ impl Failed<'_> {
         };
         let sequel = if !self.recording.ring().any_node_coordinates() {
             "With coordinator = \"replica\", a request is not sent again.".to_owned()
-        } else if self.are_too_few(&owners) {
+        } else if self.shortage(&owners).is_some() {
             "Too few members remained.".to_owned()
         } else if epoch_of(&then, decline.to)? < decline.epoch {
             format!("Time ran out before {asker} had learned the new ring.")
@@ -299,29 +300,52 @@ impl Failed<'_> {
     }
 
     fn lacked_members(&self) -> Option<String> {
-        let (need, (_, began)) = (self.need()?, self.op.coordinator?);
+        let (_, began) = self.op.coordinator?;
         let replicas = self.recording.trace().preference(self.op, began)?;
-        (self.are_too_few(replicas) && self.level_above_n().is_none()).then(|| {
-            let (subject, replicas) = (self.subject(), words::nodes(self.recording.setup(), replicas));
-            format!(
-                "{subject} needed {need} replicas, but too few members remained: the key had only {replicas}."
-            )
+        let Shortage { datacenter, need, replicas } =
+            self.shortage(replicas).filter(|_| self.level_above_n().is_none())?;
+        let subject = self.subject();
+        let need = plural::count(need, "replica");
+        let had = match &replicas[..] {
+            [] => "none".to_owned(),
+            some => format!("only {}", words::nodes(self.recording.setup(), some)),
+        };
+        Some(match datacenter {
+            Some(name) => {
+                format!(
+                    "{subject} needed {need} in {name}, but {name} had too few members: the key had {had} there."
+                )
+            }
+            None => {
+                format!("{subject} needed {need}, but the cluster had too few members: the key had {had}.")
+            }
         })
     }
 
-    /// Whether the request's consistency level could not be met even if all of `replicas` responded.
-    fn are_too_few(&self, replicas: &[NodeId]) -> bool {
+    /// Why the request's consistency level could not be met even if all of `replicas` responded; `None` if it could.
+    fn shortage(&self, replicas: &[NodeId]) -> Option<Shortage<'r>> {
         let setup = self.recording.setup();
         let level = self.recording.trace().level(setup, self.op);
-        let within =
-            |centre: Option<&str>| replicas.iter().filter(|node| setup.centre(**node) == centre).count();
+        let within = |datacenter: Option<&'r str>, need: usize| {
+            let counts = |node: &NodeId| datacenter.is_none() || setup.centre(*node) == datacenter;
+            let replicas: Vec<NodeId> = replicas.iter().copied().filter(counts).collect();
+            (replicas.len() < need).then_some(Shortage { datacenter, need, replicas })
+        };
         if level == Level::EachQuorum && !setup.centres.is_empty() {
             let mut centres = setup.centres.iter().filter(|centre| centre.copies > 0);
-            return centres.any(|centre| within(Some(&centre.name)) < level.of(centre.copies) as usize);
+            return centres.find_map(|centre| within(Some(&centre.name), level.of(centre.copies) as usize));
         }
-        let have = if level.is_local() { within(setup.centre(self.op.via)) } else { replicas.len() };
-        self.need().is_some_and(|need| have < need)
+        within(setup.centre(self.op.via).filter(|_| level.is_local()), self.need()?)
     }
+}
+
+/// A key has fewer replicas than a request needs.
+struct Shortage<'r> {
+    /// The datacenter in which the level counts them; `None` if it counts all.
+    datacenter: Option<&'r str>,
+    need: usize,
+    /// The replicas that count.
+    replicas: Vec<NodeId>,
 }
 
 /// The epoch of the ring that a node follows.

@@ -10,6 +10,7 @@ mod levels;
 mod members;
 pub mod refusal;
 mod repairs;
+mod routing;
 mod step_names;
 mod stopped_clock;
 mod unreached;
@@ -18,6 +19,7 @@ pub mod waits;
 
 pub use differences::{compared_store, differences};
 pub use repairs::IncompleteRepair;
+pub use routing::routing;
 pub(crate) use step_names::named_steps;
 pub use unreached::{not_begun, unreached_steps};
 pub use unsuspected::unsuspected;
@@ -31,10 +33,11 @@ use waits::Waits;
 type Kind = fn(&Recording, &Snapshot) -> Vec<String>;
 
 /// Every kind, in the order in which the warnings are reported.
-const KINDS: [Kind; 7] = [
+const KINDS: [Kind; 8] = [
     assumed_factor,
     cut_short,
     members::warnings,
+    routing,
     blocked,
     stopped_clock::warnings,
     unreached::warnings,

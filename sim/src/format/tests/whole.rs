@@ -18,7 +18,8 @@ fn run(keys: &str) -> Recording {
     run
 }
 
-const NEWER: [&str; 18] = [
+const NEWER: [&str; 19] = [
+    "cluster.client_routing = 'local'",
     "cluster.coordinator = 'any'",
     "cluster.hint_holder = 'coordinator'",
     "cluster.read_fanout = 'needed'",

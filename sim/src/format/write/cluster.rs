@@ -4,6 +4,7 @@ use super::extras;
 use crate::model::scenario::ScenarioFile;
 use crate::model::setup::Setup;
 use crate::model::vocabulary::{ConfigChange, SETTINGS, Words};
+use crate::model::workload::ClientRouting;
 use crate::support::names::node_name;
 use crate::support::spelling::write::{Fields, key, list, quoted, span};
 use ringside_core::ring::Placement;
@@ -92,6 +93,9 @@ fn write(file: &ScenarioFile, mut fields: Fields) -> Fields {
     }
     if options.hint_holder() != HintHolder::Fallback {
         fields.add("hint_holder", quoted(options.hint_holder().word().name));
+    }
+    if file.client_routing() != ClientRouting::Any {
+        fields.add("client_routing", quoted(file.client_routing().word().name));
     }
     fields.add_unless(*sync == usual.sync, "sync", || sync.map_or_else(|| quoted("every-write"), span));
     fields

@@ -160,7 +160,16 @@ fn every_setting_is_written_and_read_again() {
     let setup = Setup { vnodes: 3, ..Setup::default() };
     let settings = setup.settings();
     // A preset is written as its settings, and the others only where they are set.
-    let optional = ["preset", "salt", "merkle", "centres", "read_fanout", "coordinator", "hint_holder"];
+    let optional = [
+        "preset",
+        "salt",
+        "merkle",
+        "centres",
+        "read_fanout",
+        "coordinator",
+        "hint_holder",
+        "client_routing",
+    ];
     let keys = schema::cluster().into_iter().map(|key| key.name);
     let missing: Vec<_> = keys.filter(|key| settings.iter().all(|(name, _)| name != key)).collect();
     assert_eq!(missing, optional, "the keys of [cluster] that a default setup does not write");

@@ -6,6 +6,7 @@ use crate::model::lesson::Lesson;
 use crate::model::look::{Look, Words};
 use crate::model::setup::Setup;
 use crate::model::tune::Tune;
+use crate::model::workload::ClientRouting;
 use ringside_core::ring::{Placement, RingOptions};
 use ringside_core::{Coordination, HintHolder, Key, ReadFanout, Ring, Span, Value};
 use std::sync::Arc;
@@ -40,6 +41,7 @@ pub struct ScenarioFile {
 pub(crate) struct Extras {
     /// `[ring]`, and the keys of `[cluster]` that a [`Setup`] has no field for, such as `salt` and `coordinator`.
     pub(crate) ring: RingOptions,
+    pub(crate) client_routing: ClientRouting,
     /// The preloaded keys with their values, in file order, each key once.
     pub(crate) data: Vec<(Key, Value)>,
     /// The number of further preloaded keys.
@@ -111,6 +113,12 @@ impl ScenarioFile {
     #[must_use]
     pub fn ring_options(&self) -> &RingOptions {
         &self.extras.ring
+    }
+
+    /// Which nodes the clients of its workloads ask.
+    #[must_use]
+    pub fn client_routing(&self) -> ClientRouting {
+        self.extras.client_routing
     }
 
     /// The keys that are on all their replicas before the first step, with their values, in file order.
@@ -220,6 +228,15 @@ impl ScenarioFile {
         Self::new(self.scenario().clone(), Extras { ring, ..Extras::clone(&self.extras) })
     }
 
+    /// A copy in which the clients of workloads ask other nodes.
+    #[must_use]
+    pub fn with_client_routing(&self, client_routing: ClientRouting) -> Self {
+        Self {
+            scenario: Arc::clone(&self.scenario),
+            extras: Arc::new(Extras { client_routing, ..Extras::clone(&self.extras) }),
+        }
+    }
+
     /// A copy in which every node has this many hashed tokens. Placed keys stay where they are.
     #[must_use]
     pub fn with_vnodes(&self, vnodes: u32) -> Self {
@@ -251,16 +268,20 @@ impl ScenarioFile {
         self.with_data(self.data().iter().filter_map(changed).collect())
     }
 
-    /// A file with only this setup, on the same kind of ring: no texts, steps or data.
+    /// A file with only this setup, on the same kind of ring and with the same routing: no texts, steps or data.
     #[must_use]
     pub fn cluster(&self, setup: Setup) -> Self {
-        let extras = Extras { ring: self.ring_options().clone(), ..Extras::default() };
+        let extras = Extras {
+            ring: self.ring_options().clone(),
+            client_routing: self.client_routing(),
+            ..Extras::default()
+        };
         Self::new(Scenario { setup, ..Scenario::default() }, extras)
     }
 
     /// The scenario, if it represents the whole file; otherwise the first setting that it lacks.
     pub(crate) fn into_scenario(self) -> Result<Scenario, &'static str> {
-        let Extras { ring, data, filler, lesson, look, challenge } = &*self.extras;
+        let Extras { ring, client_routing, data, filler, lesson, look, challenge } = &*self.extras;
         let newer = [
             (ring.size().is_some(), "[ring]"),
             (ring.vnodes().next().is_some(), "\"vnodes\" per node"),
@@ -269,6 +290,7 @@ impl ScenarioFile {
             (ring.read_fanout() != ReadFanout::All, "\"read_fanout\""),
             (ring.coordinator() != Coordination::Replica, "coordinator = \"any\", the default of format 2"),
             (ring.hint_holder() != HintHolder::Fallback, "\"hint_holder\""),
+            (*client_routing != ClientRouting::Any, "\"client_routing\""),
             (!data.is_empty(), "\"data\""),
             (*filler > 0, "\"filler\""),
             (!lesson.takeaways.is_empty(), "\"takeaways\""),

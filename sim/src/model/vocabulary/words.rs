@@ -1,6 +1,7 @@
 //! Settings whose value is one of a few keywords.
 
 use super::Shape;
+use crate::model::workload::ClientRouting;
 use ringside_core::{
     Coordination, Counters, HintHolder, PendingAcks, Quorum, ReadFanout, ReadRepair, Span, StreamFrom,
     Versions,
@@ -73,6 +74,13 @@ impl Words for HintHolder {
     const WORDS: &'static [Word<Self>] = &[
         word("fallback", Self::Fallback, "a fallback keeps a hint"),
         word("coordinator", Self::Coordinator, "the coordinator keeps a hint"),
+    ];
+}
+
+impl Words for ClientRouting {
+    const WORDS: &'static [Word<Self>] = &[
+        word("any", Self::Any, "a workload's clients ask any datacenter"),
+        word("local", Self::Local, "a workload's clients stay in their datacenters"),
     ];
 }
 

@@ -2,6 +2,7 @@
 //! and the routing of requests.
 
 use crate::model::scenario::{Extras, Scenario};
+use crate::model::workload::ClientRouting;
 use crate::support::rng::Rng;
 use ringside_core::merkle::Shape;
 use ringside_core::ring::RingOptions;
@@ -59,5 +60,6 @@ pub(super) fn extras(seed: u64, scenario: &Scenario) -> Extras {
     if below(3) == 0 {
         ring = ring.with_hint_holder(HintHolder::Coordinator);
     }
-    Extras { ring, data, filler, ..Extras::default() }
+    let client_routing = if below(2) == 0 { ClientRouting::Local } else { ClientRouting::Any };
+    Extras { ring, client_routing, data, filler, ..Extras::default() }
 }

@@ -189,6 +189,14 @@ fn a_forwarded_write_that_another_clock_would_order_otherwise() {
 }
 
 #[test]
+fn a_write_that_gets_its_timestamp_after_a_pause() {
+    let old = "put = { key = 'k', value = 'old', via = 'A' }";
+    let new = "put = { key = 'k', value = 'new', via = 'B' }";
+    let file = file("nodes = 3", &[(1, "pause = 'A'"), (2, old), (4, new), (5, "resume = 'A'")]);
+    warns_unless(&file, "The put op1 wins over the later put op2, because it waited", ("'5s'", "'3s'"));
+}
+
+#[test]
 fn equal_timestamps_that_cassandra_resolves_by_content() {
     let apple = "put = { key = 'k', value = 'apple', via = 'B', client = 'b' }";
     for loser in ["put = { key = 'k', value = 'pear', via = 'A' }", "delete = { key = 'k', via = 'A' }"] {

@@ -2,17 +2,18 @@
 //! Cassandra the node that the client contacted stamps the write, and the content breaks ties.
 
 use crate::check::Clocks;
-use crate::history::trace::{Op, OpKind, Trace};
+use crate::history::trace::{Op, OpKind, Trace, What};
 use crate::recording::Recording;
 use ringside_core::{Dot, Key, Kind, Time, Versions};
 use std::collections::BTreeMap;
 
-/// Two warnings, each about the first write that wins here but would lose in Cassandra: one because another node's clock would
-/// stamp the write, and one because a tie would be broken differently.
-pub(super) fn warnings(recording: &Recording, position: u64) -> [Option<String>; 2] {
+/// Three warnings, each about the first write that wins here but would lose in Cassandra: because another node's clock would stamp
+/// the write, because a tie would be broken differently, and because a client would stamp it before it waits at a paused node.
+pub(super) fn warnings(recording: &Recording, position: u64) -> [Option<String>; 3] {
     let (mut by_clock, mut by_tie) = (None, None);
+    let mut by_pause = None;
     if recording.setup().config.versions != Versions::LastWriteWins {
-        return [None, None];
+        return [None, None, None];
     }
     let trace = recording.trace();
     let clocks = Clocks::of(trace);
@@ -23,6 +24,8 @@ pub(super) fn warnings(recording: &Recording, position: u64) -> [Option<String>;
         let [ours, theirs] = winners.entry(&write.op.key).or_insert([write; 2]);
         if write.rank() > ours.rank() {
             *ours = write;
+        } else if ours.has_waited(trace) && ours.op.start < write.op.start && ours.op.kind != write.op.kind {
+            by_pause.get_or_insert([ours.op, write.op]);
         }
         if write.cassandra_rank() > theirs.cassandra_rank() {
             *theirs = write;
@@ -45,7 +48,13 @@ pub(super) fn warnings(recording: &Recording, position: u64) -> [Option<String>;
              delete wins a tie, then the larger value, so the {theirs} wins."
         )
     });
-    [by_clock, by_tie]
+    let by_pause = by_pause.map(named).map(|[ours, theirs]| {
+        format!(
+            "The {ours} wins over the later {theirs}, because it waited at a paused node and got its timestamp only then. In \
+             Cassandra, clients can set the timestamps as they send their requests, and then the {theirs} wins."
+        )
+    });
+    [by_clock, by_tie, by_pause]
 }
 
 /// A put or delete that a coordinator has stamped.
@@ -67,6 +76,12 @@ impl<'r> Write<'r> {
         let forward = sent.find(|sent| sent.envelope.message.kind() == Kind::Forward);
         let asked = forward.map_or(stamp, |forward| clocks.shows(trace, op.via, forward.sent_at));
         Some(Self { op, dot, stamp, asked })
+    }
+
+    /// Whether it was stamped only when the node that the client had asked resumed.
+    fn has_waited(&self, trace: &Trace) -> bool {
+        let stamped = self.op.dot.and_then(|(_, position)| trace.event(position));
+        stamped.is_some_and(|event| matches!(event.what, What::Took(..)))
     }
 
     const fn rank(&self) -> (Time, Dot) {

@@ -45,8 +45,22 @@ fn too_few_members_for_a_while() {
         { at = '41s', join = 'B' }";
     assert_only(
         &warned("r = 3", steps),
-        "The get r1 needed 3 replicas, but too few members remained: the key had only C and D.",
+        "The get r1 needed 3 replicas, but the cluster had too few members: the key had only C and D.",
     );
+}
+
+#[test]
+fn too_few_members_are_counted_in_the_datacenter_that_lacks_them() {
+    let cluster = "centres = { east = ['A', 'B'], west = ['C', 'D'] }, n = 4";
+    for (level, via) in [("local-quorum", "C"), ("each-quorum", "A")] {
+        let steps = format!(
+            "{{ join = 'C' }}, {{ get = {{ key = 'k', via = '{via}', r = '{level}' }} }}, {{ join = 'D' }}"
+        );
+        assert_only(
+            &warned(cluster, &steps),
+            "The get op1 needed 2 replicas in west, but west had too few members: the key had only C there.",
+        );
+    }
 }
 
 #[test]
