@@ -56,6 +56,7 @@ mod repairs;
 mod ring;
 mod rules;
 mod settings;
+mod sites;
 mod spellings;
 mod statement;
 mod states;
@@ -365,7 +366,8 @@ fn verdict(sentence: &str, subject: &Subject<'_>) -> Option<(&'static str, bool)
         .chain(waits::DURATIONS)
         .chain(all_rules())
         .chain(balance::RULES.into_iter().flatten())
-        .chain(topics::RULES);
+        .chain(topics::RULES)
+        .chain(sites::RULES);
     rules
         .find_map(|(pattern, rule)| Some((*pattern, rule(subject, &parts(pattern, sentence)?) == Some(true))))
 }

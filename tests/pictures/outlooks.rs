@@ -31,11 +31,6 @@ pub(crate) const RULES: &[Rule] = &[
         )
     }),
     ("The roots of {} and {} differ.", |s, said| Some(comparisons(s, said)?.contains(&false))),
-    ("{} cannot reach the others.", |s, said| {
-        let (now, side) = (&s.reading.now, nodes(s, said[0])?);
-        let mut others = now.plan.members().iter().filter(|node| !side.contains(node));
-        Some(others.all(|other| side.iter().all(|node| now.side(*node) != now.side(*other))))
-    }),
     ("{} to {}: {}✕ stale.", |s, said| {
         Some(
             answered(s, said[1], OpOutcome::Ok)

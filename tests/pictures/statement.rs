@@ -42,7 +42,7 @@ pub(crate) fn parts<'s>(pattern: &str, sentence: &'s str) -> Option<Vec<&'s str>
 }
 
 /// The items of `a, “b, c” and d`.
-fn items(list: &str) -> Vec<String> {
+pub(crate) fn items(list: &str) -> Vec<String> {
     let quoted = list.split(['“', '”']).enumerate();
     let marked: String = quoted
         .map(

@@ -45,7 +45,7 @@ fn a_workload_plays_in_real_time_on_one_key_through_faults_and_settings() {
         (Action::Act(Act::Partition(vec![vec![D]])), "partition"),
         (Action::Act(Act::Heal), "partition"),
         (Action::Act(Act::Restart(C)), "C down"),
-        (Action::Set(Setting::Quorum(Quorum::N, 4)), "N = 4"),
+        (Action::Set(Setting::Quorum(Quorum::N, 4)), "N is rising to 4"),
         (Action::Join("F".to_owned(), None), "F join"),
     ] {
         let before = session.time();

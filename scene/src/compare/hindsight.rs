@@ -4,9 +4,9 @@ use super::difference::{at_the_end, differs, remark};
 use super::extent::most_events;
 use super::governed::Governed;
 use crate::facts::answer::{Flaw, Reply};
-use crate::facts::cause;
 use crate::facts::faults::is_of_links;
 use crate::facts::lag::Lag;
+use crate::facts::{cause, sites};
 use crate::narration::narrate::Sentence;
 use crate::narration::{text, wording};
 use crate::story::Performed;
@@ -112,10 +112,13 @@ fn last_request(run: &Recording, position: u64, governed: Governed) -> Option<&O
 /// The position at which the latest fault up to `position` began, and its beginning as a clause.
 #[expect(clippy::wildcard_enum_match_arm, reason = "the other faults are no trouble")]
 fn latest_fault(run: &Recording, position: u64) -> Option<(u64, String)> {
-    let name = |node: NodeId| text::brief(run.setup().name(node));
     let mut begun = run.faults().all().iter().rev().filter(|period| period.from.position <= position);
     begun.find_map(|period| {
         let at = period.from.position;
+        let name = |node: NodeId| match &sites::of_action(run, at)[..] {
+            [] => text::brief(run.setup().name(node)),
+            sites => text::sites(sites),
+        };
         let clause = match period.fault {
             Fault::Down(node) => format!("{} crashed", name(node)),
             Fault::Paused(node) => format!("{} was paused", name(node)),

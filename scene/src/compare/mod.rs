@@ -38,7 +38,7 @@ use ringside_sim::recording::{Twin, TwinError};
 use ringside_sim::{ConfigChange, Cursor, Recording, Snapshot, Versus};
 use std::cell::RefCell;
 use std::rc::Rc;
-use stops::{Stop, action, await_losses, faults_and_recoveries, spot, stops};
+use stops::{Stop, action, await_losses, fault_label, faults_and_recoveries, spot, stops};
 
 /// The right-hand side of a comparison, and how it corresponds to a run. Methods take that run as `left`.
 #[derive(Debug)]
@@ -295,12 +295,8 @@ impl Comparison {
         Timeline::new(self.last(), reached, |at| {
             let stop = &self.stops[at + 1];
             let Some(ops) = stop.ops(runs) else {
-                let position = stop.spots[0].position;
-                let label = action(left, position).filter(|_| faults.contains(&position));
-                return Chapter {
-                    label: label.map_or("end".to_owned(), |act| chapters::label(left, act)),
-                    alarm: false,
-                };
+                let label = fault_label(left, &faults, stop.spots[0].position);
+                return Chapter { label: label.unwrap_or_else(|| "end".to_owned()), alarm: false };
             };
             let flaw = [0, 1].into_iter().find_map(|side| Flaw::of(runs[side], ops[side]));
             chapters::request_chapter(left.trace(), ops[0], flaw.filter(|_| at < progress.stop))
@@ -328,7 +324,11 @@ impl Comparison {
             }
             (Some(ops), _) => difference::of_request(runs, ops, &self.point.names),
             (None, Some(act)) if progress.stop > 0 => {
-                Sentence::new(format!("On both sides: {}.", chapters::label(left, act)), "")
+                let label = fault_label(left, &faults_and_recoveries(left), stop.spots[0].position);
+                Sentence::new(
+                    format!("On both sides: {}.", label.unwrap_or_else(|| chapters::label(left, act))),
+                    "",
+                )
             }
             _ => Sentence::new(
                 "The same steps under other settings.",

@@ -1,6 +1,7 @@
 //! Finds the stops of a comparison: the pairs of corresponding moments in its two runs.
 
 use super::extent::{Extent, most_events};
+use crate::story::chapters;
 use crate::story::loss::last_loss;
 use ringside_core::order::{by_number, sort};
 use ringside_core::{RequestId, Want};
@@ -8,6 +9,8 @@ use ringside_sim::faults::Fault;
 use ringside_sim::lesson::Spot;
 use ringside_sim::recording::Twin;
 use ringside_sim::{Act, Op, Recording, What};
+use std::mem::discriminant;
+use std::ops::RangeInclusive;
 
 /// A pair of corresponding moments, one in each of the compared runs.
 #[derive(Clone, Copy, Debug)]
@@ -32,10 +35,13 @@ pub(super) fn action(run: &Recording, position: u64) -> Option<&Act> {
     if let What::Act { act, .. } = &run.trace().event(position)?.what { Some(act) } else { None }
 }
 
-/// The positions of the actions at which a comparison stops to show a fault or its end, sorted. A slow node, a single link and the
-/// network's loss show only in the requests that meet them. A membership change takes effect at another moment on each side.
+/// The positions of the actions at which a comparison stops to show a fault or its end. Consecutive actions of one kind at one
+/// instant, such as the crashes of a rack, share a stop.
+///
+/// A slow node, a single link and the network's loss show only in the requests that meet them. A membership change takes effect at
+/// another moment on each side.
 #[expect(clippy::wildcard_enum_match_arm, reason = "the other faults get no stop")]
-pub(super) fn faults_and_recoveries(run: &Recording) -> Vec<u64> {
+pub(super) fn faults_and_recoveries(run: &Recording) -> Vec<RangeInclusive<u64>> {
     let mut positions = Vec::new();
     for period in run.faults().all() {
         let from = Some(period.from.position);
@@ -53,8 +59,18 @@ pub(super) fn faults_and_recoveries(run: &Recording) -> Vec<u64> {
         positions.extend(shown.into_iter().flatten());
     }
     sort(&mut positions);
-    positions.dedup();
-    positions
+    let trace = run.trace();
+    let kind = |position| action(run, position).map(discriminant);
+    let are_simultaneous = |one: &u64, next: &u64| {
+        trace.time_of(*one) == trace.time_of(*next)
+            && (*one..*next).all(|between| kind(between) == kind(*next))
+    };
+    positions.chunk_by(are_simultaneous).map(|chunk| chunk[0]..=chunk[chunk.len() - 1]).collect()
+}
+
+/// The label of the stop at `position`, if it shows one of these `faults`: `crash west`.
+pub(super) fn fault_label(run: &Recording, faults: &[RangeInclusive<u64>], position: u64) -> Option<String> {
+    Some(chapters::labels(run, faults.iter().find(|fault| *fault.end() == position)?.clone()))
 }
 
 /// Moves the right side's `last` stop on to its last lost write, since a handoff or a repair may lose one after the last answer.
@@ -83,7 +99,7 @@ pub(super) fn stops(left: &Recording, twin: &Twin, extent: &Extent) -> Vec<Stop>
             let ends = [ops[0].end_by(extent.ends)?.position, ops[1].end.as_ref()?.position];
             return Some((ends, Some(ops.map(|op| op.request))));
         }
-        let is_shown = faults.binary_search(&position).is_ok()
+        let is_shown = faults.iter().any(|fault| *fault.end() == position)
             && crate::story::Performed::race_until(left, position).is_none();
         is_shown.then_some(([position, twin.action(position)?], None))
     };

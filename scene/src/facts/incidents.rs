@@ -1,44 +1,50 @@
 //! The faults, membership changes and changed settings that a workload meets, each with its times.
 
+use super::faults::stretches;
 use crate::View;
 use ringside_core::order::by_number;
 use ringside_core::{NodeId, Time, Want};
-use ringside_sim::faults::Fault;
+use ringside_sim::faults::{Fault, FaultPeriod, LinkFault};
+use ringside_sim::lesson::Spot;
 use ringside_sim::vocabulary::SETTINGS;
-use ringside_sim::{Act, ConfigChange, Matcher, What};
+use ringside_sim::{Act, ConfigChange, What};
 use std::ops::Range;
 
 /// Something that holds for a while, or happens at one instant.
 #[derive(Clone, Debug)]
 pub(crate) struct Incident {
     pub(crate) kind: Kind,
-    pub(crate) from: Time,
+    pub(crate) from: Spot,
     /// `None` while it lasts.
-    pub(crate) to: Option<Time>,
+    pub(crate) to: Option<Spot>,
 }
 
+/// What an incident is about. Nodes or links that have the same fault at the same times share one incident.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Kind {
-    Node(NodeId, Mishap),
-    Partition,
-    Link,
-    Network,
-    Hold(Matcher),
-    /// Single messages are dropped, duplicated, corrupted or replayed.
-    Messages,
+    Nodes(Vec<NodeId>, NodeFault),
+    Links(Vec<(NodeId, NodeId)>, LinkFault),
+    /// A fault that concerns no single node or link, or a raise of N.
+    Cluster(Fault),
     /// The setting with this index in [`SETTINGS`] has the value that the change gives it.
     Setting(usize, Box<ConfigChange>),
 }
 
 /// What happens to one node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Mishap {
+pub(crate) enum NodeFault {
     Down,
     Paused,
     Slow,
-    Clock,
+    WrongClock,
     Wipe,
     OldSnapshot,
+    Change(MemberChange),
+    Aborted(MemberChange),
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum MemberChange {
     Join,
     Leave,
     Removal,
@@ -46,89 +52,136 @@ pub(crate) enum Mishap {
 }
 
 /// The incidents up to the view's position that touch the `times` at which workloads send, or the wait for their last answer, in the
-/// order in which they began. Settings and delays from before that range are no change to it, and are left out.
+/// order in which they began. Settings from before that range are no change to it, and are left out.
 pub(crate) fn within(view: &View<'_>, times: &Range<Time>) -> Vec<Incident> {
-    let mut log = Log { incidents: Vec::new(), now: Time::ZERO };
-    for period in
-        view.recording.faults().all().iter().filter(|it| (1..=view.position).contains(&it.from.position))
-    {
-        let Some(kind) = kind(&period.fault) else { continue };
-        let from = period.from.at;
-        let to = period.to.filter(|to| to.position <= view.position).map(|to| to.at);
-        let is_instant = kind == Kind::Network || matches!(period.fault, Fault::Change(..));
-        if kind == Kind::Network {
-            log.incidents.extend(to.map(|to| Incident { kind: Kind::Network, from: to, to: Some(to) }));
-        }
-        log.incidents.push(Incident { kind, from, to: if is_instant { Some(from) } else { to } });
-    }
-    let mut config = view.setup().config.clone();
-    for (_, event) in view.trace().acts().take_while(|(position, _)| *position <= view.position) {
-        let What::Act { act, .. } = &event.what else { continue };
-        log.now = event.at;
-        if let Act::Set(change) = act {
-            let changed = change.apply(&config);
-            log.settings(&ConfigChange::between(&config, &changed));
-            config = changed;
-        }
-    }
-    let mut incidents = log.incidents;
+    let mut incidents = faults(view);
+    incidents.extend(settings(view).into_iter().filter(|it| it.from.at > times.start));
     // A fault after the last request was sent can still make it fail.
     let last_answer = view.recording.load_period(view.position).and_then(|period| period.ends);
     let end = last_answer.map(|position| view.trace().time_of(position).max(times.end));
     incidents.retain(|it| {
-        let is_setup = matches!(it.kind, Kind::Setting(..) | Kind::Network) && it.from <= times.start;
-        !is_setup
-            && end.is_none_or(|end| it.from < end)
-            && (it.from >= times.start || it.to.is_none_or(|to| to > times.start))
+        end.is_none_or(|end| it.from.at < end)
+            && (it.from.at >= times.start || it.to.is_none_or(|to| to.at > times.start))
     });
-    by_number(&mut incidents, |it| it.from.as_micros());
-    incidents.dedup_by(|one, other| (&one.kind, one.from, one.to) == (&other.kind, other.from, other.to));
+    by_number(&mut incidents, |it| it.from.at.as_micros());
     incidents
 }
 
-struct Log {
-    incidents: Vec<Incident>,
-    now: Time,
+fn faults(view: &View<'_>) -> Vec<Incident> {
+    let mut incidents: Vec<Incident> = Vec::new();
+    let periods = view.recording.faults().of_cluster();
+    for period in periods.into_iter().take_while(|period| period.from.position <= view.position) {
+        // Once a higher N is in force, the incident of that setting takes the place of the raise.
+        if matches!(period.fault, Fault::RaisingN(_)) && !period.covers(view.position) {
+            continue;
+        }
+        let incident = Incident::of(period, view.position);
+        let mut simultaneous =
+            incidents.iter_mut().rev().take_while(|known| known.from.at == incident.from.at);
+        if !simultaneous.any(|known| known.absorb(&incident)) {
+            incidents.push(incident);
+        }
+    }
+    incidents
 }
 
-impl Log {
-    fn settings(&mut self, change: &ConfigChange) {
-        for (index, setting) in SETTINGS.iter().enumerate().filter(|(_, it)| it.value(change).is_some()) {
-            self.end(&|kind| matches!(kind, Kind::Setting(other, _) if *other == index));
-            self.begin(Kind::Setting(index, Box::new(setting.only(change))));
-        }
-    }
-
-    fn begin(&mut self, kind: Kind) {
-        if !self.incidents.iter().any(|it| it.to.is_none() && it.kind == kind) {
-            self.incidents.push(Incident { kind, from: self.now, to: None });
-        }
-    }
-
-    fn end(&mut self, ends: &dyn Fn(&Kind) -> bool) {
-        for incident in self.incidents.iter_mut().filter(|it| ends(&it.kind)) {
-            incident.to.get_or_insert(self.now);
-        }
-    }
+/// A value that an action has given to the setting with this index in [`SETTINGS`].
+struct NewValue {
+    index: usize,
+    change: ConfigChange,
+    /// `None` while it waits for new replicas.
+    takes_effect: Option<Spot>,
 }
 
-const fn kind(fault: &Fault) -> Option<Kind> {
-    Some(match *fault {
-        Fault::Down(node) => Kind::Node(node, Mishap::Down),
-        Fault::Paused(node) => Kind::Node(node, Mishap::Paused),
-        Fault::Slow(node, _) => Kind::Node(node, Mishap::Slow),
-        Fault::WrongClock(node) => Kind::Node(node, Mishap::Clock),
-        Fault::Wipe(node) => Kind::Node(node, Mishap::Wipe),
-        Fault::OldSnapshot(node) => Kind::Node(node, Mishap::OldSnapshot),
-        Fault::Change(node, Want::Join) => Kind::Node(node, Mishap::Join),
-        Fault::Change(node, Want::Leave) => Kind::Node(node, Mishap::Leave),
-        Fault::Change(node, Want::Remove) => Kind::Node(node, Mishap::Removal),
-        Fault::Change(_, Want::Replace { dead }) => Kind::Node(dead, Mishap::Replacement),
-        Fault::Partition(_) => Kind::Partition,
-        Fault::Link(..) => Kind::Link,
-        Fault::Loss(_) | Fault::Duplicates(_) | Fault::Delay(_) => Kind::Network,
-        Fault::Hold(matcher) => Kind::Hold(matcher),
-        Fault::Messages => Kind::Messages,
-        _ => return None,
-    })
+fn settings(view: &View<'_>) -> Vec<Incident> {
+    let mut incidents: Vec<Incident> = Vec::new();
+    for NewValue { index, change, takes_effect } in new_values(view) {
+        let Some(from) = takes_effect.filter(|from| from.position <= view.position) else { continue };
+        let is_same_setting =
+            |it: &&mut Incident| matches!(it.kind, Kind::Setting(other, _) if other == index);
+        if let Some(earlier) = incidents.iter_mut().rfind(is_same_setting) {
+            earlier.to = Some(from);
+        }
+        incidents.push(Incident { kind: Kind::Setting(index, Box::new(change)), from, to: None });
+    }
+    incidents
+}
+
+/// The values that were set up to the view's position, without those that were replaced before they took effect. A higher N waits for
+/// its new replicas, and so does an R or a W that is set with it.
+fn new_values(view: &View<'_>) -> Vec<NewValue> {
+    let raises =
+        stretches(view.recording.faults().all(), |fault| matches!(fault, Fault::RaisingN(_)).then_some(()));
+    let mut values: Vec<NewValue> = Vec::new();
+    let mut config = view.setup().config.clone();
+    for (position, event) in view.trace().acts().take_while(|(position, _)| *position <= view.position) {
+        let What::Act { act: Act::Set(change), .. } = &event.what else { continue };
+        let changed = change.apply(&config);
+        let all = ConfigChange::between(&config, &changed);
+        config = changed;
+        let is_ahead = |end: Option<Spot>| end.is_none_or(|end| position < end.position);
+        let raise = raises
+            .iter()
+            .find(|raise| all.n.is_some() && raise.from.position <= position && is_ahead(raise.to));
+        for (index, setting) in SETTINGS.iter().enumerate().filter(|(_, it)| it.value(&all).is_some()) {
+            values.retain(|it| {
+                it.index != index || it.takes_effect.is_some_and(|from| from.position < position)
+            });
+            let change = setting.only(&all);
+            let waits_for = raise.filter(|_| change.n.or(change.r).or(change.w).is_some());
+            let takes_effect = waits_for.map_or(Some(Spot { position, at: event.at }), |raise| raise.to);
+            values.push(NewValue { index, change, takes_effect });
+        }
+    }
+    values
+}
+
+impl Incident {
+    /// The time at which it ended; `None` while it lasts.
+    pub(crate) fn end(&self) -> Option<Time> {
+        self.to.map(|to| to.at)
+    }
+
+    /// The nodes that the cluster has had during the incident, sorted. A site is not down as a whole if a node joins it meanwhile.
+    pub(crate) fn cluster(&self, view: &View<'_>) -> Vec<NodeId> {
+        let last = self.to.map_or(view.position, |to| to.position.saturating_sub(1));
+        view.recording.faults().nodes_during(self.from.position..=last.max(self.from.position))
+    }
+
+    /// A period as it is known at a position.
+    #[expect(clippy::wildcard_enum_match_arm, reason = "the other faults concern no single node or link")]
+    fn of(period: FaultPeriod, position: u64) -> Self {
+        let to = period.to.filter(|to| to.position <= position);
+        let of_node = |node, fault| Kind::Nodes(vec![node], fault);
+        let stage = if period.is_aborted && to.is_some() { NodeFault::Aborted } else { NodeFault::Change };
+        let kind = match period.fault {
+            Fault::Down(node) => of_node(node, NodeFault::Down),
+            Fault::Paused(node) => of_node(node, NodeFault::Paused),
+            Fault::Slow(node, _) => of_node(node, NodeFault::Slow),
+            Fault::WrongClock(node) => of_node(node, NodeFault::WrongClock),
+            Fault::Wipe(node) => of_node(node, NodeFault::Wipe),
+            Fault::OldSnapshot(node) => of_node(node, NodeFault::OldSnapshot),
+            Fault::Change(node, Want::Join) => of_node(node, stage(MemberChange::Join)),
+            Fault::Change(node, Want::Leave) => of_node(node, stage(MemberChange::Leave)),
+            Fault::Change(node, Want::Remove) => of_node(node, stage(MemberChange::Removal)),
+            Fault::Change(_, Want::Replace { dead }) => of_node(dead, stage(MemberChange::Replacement)),
+            Fault::Link(from, to, fault) => Kind::Links(vec![(from, to)], fault),
+            other => Kind::Cluster(other),
+        };
+        Self { kind, from: period.from, to }
+    }
+
+    /// Takes over the nodes or links of an incident that begins at the same time, if it has the same fault and end. Returns whether
+    /// it does.
+    fn absorb(&mut self, other: &Self) -> bool {
+        if self.end() != other.end() {
+            return false;
+        }
+        match (&mut self.kind, &other.kind) {
+            (Kind::Nodes(nodes, own), Kind::Nodes(more, fault)) if own == fault => nodes.extend(more),
+            (Kind::Links(links, own), Kind::Links(more, fault)) if own == fault => links.extend(more),
+            _ => return false,
+        }
+        true
+    }
 }

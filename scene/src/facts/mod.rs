@@ -34,6 +34,7 @@ pub(crate) mod relay;
 pub(crate) mod replicas;
 pub(crate) mod sharing;
 pub(crate) mod siblings;
+pub(crate) mod sites;
 pub(crate) mod small;
 pub(crate) mod stale;
 pub(crate) mod swap;

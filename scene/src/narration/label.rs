@@ -4,17 +4,20 @@
 use crate::View;
 use crate::facts::answer::Flaw;
 use crate::facts::client::Client;
+use crate::facts::sites::Grouped;
 use crate::narration::text;
 use ringside_core::{Actor, Level, NodeId};
-use ringside_sim::Op;
 use ringside_sim::look::Words;
 use ringside_sim::vocabulary::{LEVELS, level_name};
+use ringside_sim::{Delay, Op};
 
 /// The singular and the plural label of a counted noun.
 pub(crate) type Noun = [&'static str; 2];
 pub(crate) const NODES: Noun = ["1 node", "{n} nodes"];
 pub(crate) const KEYS: Noun = ["1 key", "{n} keys"];
 pub(crate) const HINTS: Noun = ["1 hint", "{n} hints"];
+/// The most nodes or sites that a label names.
+const MOST_NAMED: usize = 3;
 
 impl<'a> View<'a> {
     /// The texts with which the scenario's author has replaced default labels.
@@ -65,13 +68,35 @@ pub(crate) fn nodes(view: &View<'_>, nodes: &[NodeId]) -> String {
 
 /// A few nodes by the labels on their discs, or else their number. Shortened names are joined as in `c2/c3`.
 pub(crate) fn few(view: &View<'_>, some: &[NodeId]) -> String {
-    const MOST: usize = 3;
-    if some.len() > MOST {
+    if some.len() > MOST_NAMED {
         view.count(some.len(), NODES)
     } else if some.iter().all(|node| view.label(*node) == view.name(*node)) {
         nodes(view, some)
     } else {
         joined(some.iter().map(|node| view.label(*node).to_owned()), "/")
+    }
+}
+
+/// As [`few`], with the name of each whole site in place of its nodes.
+pub(crate) fn grouped(view: &View<'_>, some: &Grouped) -> String {
+    if some.sites.is_empty() {
+        few(view, &some.others)
+    } else if some.names() > MOST_NAMED {
+        view.count(some.len(), NODES)
+    } else {
+        let sites = some.sites.iter().map(|site| site.name.as_str());
+        list(view, sites.chain(some.others.iter().map(|node| view.label(*node))))
+    }
+}
+
+/// How long messages take, in a word or two: `about 5 ms`.
+pub(crate) fn delay(view: &View<'_>, delay: &Delay) -> String {
+    match delay {
+        Delay::Fixed(span) => span.to_string(),
+        Delay::Uniform { low, high } => view.say("{low} to {high}", &[&low.to_string(), &high.to_string()]),
+        Delay::Exponential { mean } => view.say("about {mean}", &[&mean.to_string()]),
+        Delay::Pareto { min, .. } => view.say("{least} or more", &[&min.to_string()]),
+        Delay::Preset(preset) => preset.name().to_owned(),
     }
 }
 

@@ -12,6 +12,7 @@ mod requests;
 mod settings;
 mod tombstones;
 
+pub(crate) use actions::links_of_sites;
 pub use lists::{nodes, requests, under_way};
 pub use members::waits;
 pub(crate) use ringside_sim::plural::count;

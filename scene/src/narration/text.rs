@@ -4,12 +4,13 @@ use super::{prose, shorten};
 use crate::View;
 use crate::facts::client::Client;
 use crate::facts::levels::Levels;
+use crate::facts::sites::{Grouped, Site};
 use ringside_core::node::membership::{Fact, Known};
 use ringside_core::{Content, Dot, Exchange, Kind, Level, NodeId, Pulse, Siblings, Span, Time};
 use ringside_sim::check::words;
 use ringside_sim::trace::OpKind;
 use ringside_sim::vocabulary::level_name;
-use ringside_sim::{Claim, Delay, Op, Preset, Recording, Trace, plural};
+use ringside_sim::{Claim, Delay, Op, Preset, Ratio, Recording, Trace, plural};
 
 /// Formats a span as in the settings: `10 s`. This wraps the function of `ringside_sim`, because cargo-semver-checks would report
 /// a re-export as a removal.
@@ -112,6 +113,29 @@ pub fn values(view: &View<'_>, siblings: &Siblings) -> String {
 #[must_use]
 pub fn nodes(view: &View<'_>, nodes: &[NodeId]) -> String {
     list(nodes.iter().map(|node| view.name(*node).to_owned()).collect())
+}
+
+/// Names of sites, as in `east and west/r1`.
+pub(crate) fn sites(sites: &[Site]) -> String {
+    list(sites.iter().map(|site| site.name.clone()).collect())
+}
+
+/// As [`nodes`], with the name of each whole site in place of its nodes: `east and D`.
+pub(crate) fn sites_and_nodes(view: &View<'_>, some: &Grouped) -> String {
+    let sites = some.sites.iter().map(|site| site.name.as_str());
+    list(sites.chain(some.others.iter().map(|node| view.name(*node))).map(str::to_owned).collect())
+}
+
+/// A share as `10 %` or `0.05 %`. One that a few decimals cannot give exactly stays a fraction: `1/3`.
+pub(crate) fn percentage(Ratio { numerator, denominator }: Ratio) -> String {
+    const PER_PERCENT: u64 = 10_000;
+    let scaled = u64::from(numerator) * 100 * PER_PERCENT;
+    if !scaled.is_multiple_of(denominator.into()) {
+        return format!("{numerator}/{denominator}");
+    }
+    let share = scaled / u64::from(denominator.max(1));
+    let digits = format!("{}.{:04}", share / PER_PERCENT, share % PER_PERCENT);
+    format!("{} %", digits.trim_end_matches('0').trim_end_matches('.'))
 }
 
 /// The state of a node as the words that follow its name in a sentence: `is up`, `has left`.
@@ -352,6 +376,8 @@ pub fn clipped(text: &str, most: usize) -> String {
 /// The longest key or value in a caption or a label, in characters. Longer ones are shortened.
 pub(crate) const LONGEST: usize = 40;
 
+/// The most nodes or sites that a caption has space to name.
+const MOST_NAMED: usize = 4;
 /// The most characters of an invalid input that an error message repeats.
 pub(crate) const LONGEST_IN_ERROR: usize = 40;
 
@@ -401,9 +427,12 @@ pub(crate) fn own_level(op: &Op) -> Option<String> {
 
 /// Lists nodes by name, as in `A, B and C`, or gives only their number if there are many: `7 nodes`.
 pub(crate) fn few(view: &View<'_>, some: &[NodeId]) -> String {
-    /// The most nodes that a caption has space to name.
-    const MOST: usize = 4;
-    if some.len() > MOST { counted(some.len(), "node") } else { nodes(view, some) }
+    if some.len() > MOST_NAMED { counted(some.len(), "node") } else { nodes(view, some) }
+}
+
+/// As [`few`], with the name of each whole site in place of its nodes.
+pub(crate) fn few_sites_and_nodes(view: &View<'_>, some: &Grouped) -> String {
+    if some.names() > MOST_NAMED { counted(some.len(), "node") } else { sites_and_nodes(view, some) }
 }
 
 /// Formats a number with commas between groups of three digits: `2,000`.

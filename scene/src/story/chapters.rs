@@ -5,6 +5,7 @@ use super::waypoints::Waypoint;
 use super::{Beat, Performed, Story, Subject, action_at, answers};
 use crate::facts::answer::Flaw;
 use crate::facts::delivery;
+use crate::facts::sites::{self, Site};
 use crate::narration::text;
 use ringside_sim::lesson::Spot;
 use ringside_sim::vocabulary::{SETTINGS, Setting};
@@ -200,7 +201,7 @@ impl Story {
                     op.end_by(position).and_then(|_| Flaw::of(recording, op)),
                 )
             }
-            (_, Some(_)) => plain(&labels(recording, &self.beats[beats.clone()])),
+            (_, Some(_)) => plain(&labels(recording, self.beats[beats.clone()].iter().map(Beat::position))),
             (Subject::Workload, _) => plain("workload"),
             (Subject::Handoff(_), _) => plain("handoff"),
             (Subject::Exchange(_), _) => plain("anti-entropy"),
@@ -226,15 +227,29 @@ pub(crate) fn request_chapter(trace: &Trace, op: &Op, flaw: Option<Flaw>) -> Cha
     Chapter { label, alarm: flaw.is_some_and(Flaw::is_alarm) }
 }
 
-/// The label of a chapter of actions, such as `crash B, crash C`. A chapter has several actions if they happen at one instant.
-fn labels(recording: &Recording, beats: &[Beat]) -> String {
+/// The label of the actions at these positions, such as `crash B, crash C` or `crash west`. A chapter has several actions if they happen
+/// at one instant.
+pub(crate) fn labels(recording: &Recording, positions: impl Iterator<Item = u64>) -> String {
     /// The most actions that a label names. With more, it names the first and counts the rest.
     const NAMED: usize = 3;
-    let acts = beats.iter().filter_map(|beat| action(recording, beat)).enumerate();
-    let named = acts.filter(|(at, act)| *at == 0 || !matches!(act, Act::ToMessage { .. } | Act::Note));
-    let acts: Vec<&Act> = named.map(|(_, act)| act).collect();
-    let sets = acts.iter().filter(|act| matches!(act, Act::Set(_))).count();
-    let short_label = |act: &&Act| {
+    let acts = positions.filter_map(|position| Some((position, action_at(recording.trace(), position)?)));
+    let named = acts
+        .enumerate()
+        .filter(|(at, (_, act))| *at == 0 || !matches!(act, Act::ToMessage { .. } | Act::Note));
+    let acts: Vec<(u64, &Act)> = named.map(|(_, act)| act).collect();
+    let sets = acts.iter().filter(|(_, act)| matches!(act, Act::Set(_))).count();
+    let mut sites: Vec<Site> = Vec::new();
+    let mut kind_of_sites = "";
+    let short_label = |&(position, act): &(u64, &Act)| {
+        // A site has an action for each of its nodes, and is looked up only once for them.
+        let is_known = |site: &Site| act.nodes().iter().any(|node| site.nodes.binary_search(node).is_ok());
+        if kind_of_sites != act.name() || !sites.iter().any(is_known) {
+            sites = sites::of_action(recording, position);
+            kind_of_sites = act.name();
+        }
+        if !sites.is_empty() {
+            return format!("{} {}", act.name(), text::sites(&sites));
+        }
         let label = label(recording, act);
         let is_crowded = sets > 1 || acts.len() > 1 && label.len() > SEVERAL_SETTINGS.len();
         if matches!(act, Act::Set(_)) && is_crowded { SEVERAL_SETTINGS.to_owned() } else { label }

@@ -2,12 +2,13 @@
 //!
 //! A *beat* is an event at which the caption changes. A `say` text is a caption that the scenario's author wrote for a step.
 
+mod faults;
+
 use super::common::{places, verdict, worst_case};
 use super::{gossip, merkle, rebalancing};
 use crate::View;
 use crate::facts::client::standing_failures;
 use crate::facts::loss::Loss;
-use crate::facts::wiped::Wipe;
 use crate::facts::{is_uneventful, wait};
 use crate::narration::markdown::Styled;
 use crate::narration::narrate::{self, Sentence};
@@ -15,13 +16,11 @@ use crate::narration::{label, text, traffic};
 use crate::story::path::{self, Phase};
 use crate::story::violation::Violation;
 use crate::story::{Gesture, Scene, Subject, conclusions, handoffs, opening, requests, stop_at};
-use ringside_core::{Key, NodeId, Note};
+use ringside_core::Key;
 use ringside_sim::challenge::Tunable;
 use ringside_sim::tuning::Knob;
-use ringside_sim::{Act, MessageId, NodeSnapshot, NodeState, Op, What};
+use ringside_sim::{Act, MessageId, Op, What};
 
-/// The most crashed nodes whose names fit into a headline.
-const MOST_NAMED_DOWN: usize = 3;
 /// The most keys whose replicas fit into a caption.
 const MOST_NAMED_KEYS: usize = 3;
 
@@ -248,7 +247,7 @@ impl Scene<'_> {
             }
             Subject::Cluster => self
                 .action()
-                .and_then(|act| fault_caption(&then, act))
+                .and_then(|act| faults::caption(&then, act))
                 .or_else(|| rebalancing::of_raised_n(self)),
         };
         let caption = caption.unwrap_or_else(|| narrate::sentence(&then));
@@ -301,7 +300,6 @@ impl Scene<'_> {
             format!("{} {between} {}{outcome}", view.name(envelope.from), view.name(envelope.to))
         };
         let condition = |node| format!("{} {}", view.name(node), text::condition(view, node));
-        let down = || view.setup().nodes().filter(|node| view.state(*node) == NodeState::Down);
         let is_pending = |op: &Op| op.end_by(view.position).is_none() && view.key() == Some(&op.key);
         let (heading, below) = match (self.beat.subject, self.action()) {
             (Subject::Request(_), _) => return None,
@@ -311,9 +309,8 @@ impl Scene<'_> {
             (Subject::Suspicion(_), _) => return gossip::headline(self),
             (Subject::Recovery(_), _) => ("Gossip".to_owned(), "a new heartbeat ends a suspicion".to_owned()),
             (Subject::Rebalance(_), _) => return Some(rebalancing::headline(self)),
-            (_, Some(Act::Crash(_))) if (2..=MOST_NAMED_DOWN).contains(&down().count()) => {
-                let names = down().map(|node| view.name(node).to_string()).collect();
-                (format!("{} are down", text::list(names)), String::new())
+            (_, Some(act)) if let Some(heading) = faults::heading(view, self.beat.position, act) => {
+                (heading, String::new())
             }
             (
                 _,
@@ -344,50 +341,6 @@ impl Scene<'_> {
             _ => (text::counted(view.snapshot.plan.members().len(), "node"), text::setting(view)),
         };
         Some([heading, below])
-    }
-}
-
-/// Captions for the most common faults and for joins, shorter than their lines in the event log.
-fn fault_caption(view: &View<'_>, act: &Act) -> Option<Sentence> {
-    if let Act::Crash(node) = act {
-        return Some(Sentence::new(
-            text::of_node(format!("{} crashes.", view.name(*node))),
-            beliefs_at_crash(view, *node),
-        ));
-    }
-    if let Act::Wipe(node) = act {
-        let before = Wipe::latest(view)?.before;
-        let lost = [(before.store.len(), "key"), (before.hints.len(), "hint")]
-            .into_iter()
-            .filter(|(count, _)| *count > 0);
-        let lost: Vec<String> = lost.map(|(count, noun)| text::counted(count, noun)).collect();
-        let lead = format!("{} restarts with an empty disk.", view.name(*node));
-        return (!lost.is_empty()).then(|| Sentence::new(lead, format!("It lost {}.", text::list(lost))));
-    }
-    if *act == Act::Heal {
-        return Some(Sentence::new("The network heals.", ""));
-    }
-    if let Act::Join(node) = act
-        && !view.trace().event(view.position)?.notes.iter().any(|note| matches!(note, Note::Refused { .. }))
-    {
-        return view.snapshot.config.gossip.map(|_| {
-            Sentence::new(format!("{} asks to join.", view.name(*node)), "Gossip spreads the request.")
-        });
-    }
-    let Act::Partition(groups) = act else { return None };
-    let [side] = &groups[..] else { return None };
-    Some(Sentence::new("The network splits.", format!("{} cannot reach the others.", text::few(view, side))))
-}
-
-/// What the other running members believe about a node that has just crashed. They may still suspect it from an earlier outage.
-fn beliefs_at_crash(view: &View<'_>, crashed: NodeId) -> String {
-    let others = view.snapshot.nodes.iter().filter(|node| node.id != crashed && view.is_up(node.id));
-    let suspects = |node: &&NodeSnapshot| node.mind.as_ref().is_some_and(|mind| !mind.detector.up(crashed));
-    match (others.clone().filter(suspects).count(), others.count()) {
-        (_, 0) => String::new(),
-        (0, _) => "The others do not know yet.".to_owned(),
-        (some, all) if some == all => "The others already suspect it.".to_owned(),
-        (some, all) => format!("It is already suspected by {some} of the {all} others."),
     }
 }
 

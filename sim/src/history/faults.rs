@@ -7,8 +7,9 @@ use crate::model::act::Matcher;
 use crate::model::lesson::Spot;
 use crate::support::delay::Delay;
 use crate::support::ratio::Ratio;
-use ringside_core::order::by_number;
+use ringside_core::order::{by_number, sort};
 use ringside_core::{NodeId, Want};
+use std::ops::RangeInclusive;
 
 /// A fault, or a membership change that is in progress.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -40,8 +41,11 @@ pub enum Fault {
     Hold(Matcher),
     /// An action drops, duplicates, corrupts, replays, holds or delivers single messages. This takes no time.
     Messages,
-    /// A membership change of the node has been requested, and has neither taken effect nor been aborted.
+    /// A membership change of the node has been requested, and has neither taken effect nor been aborted. It takes no time if the
+    /// node that receives the command can complete it alone.
     Change(NodeId, Want),
+    /// N has been raised to this value. Requests use the earlier N until the new replicas have their copies.
+    RaisingN(u32),
 }
 
 /// How a link differs from the rest of the network, in one direction.
@@ -107,6 +111,17 @@ impl Faults {
         self.rosters_from(position).first().map_or(&[], |roster| &roster.nodes)
     }
 
+    /// The nodes that are members or are joining at any of these positions, sorted.
+    #[must_use]
+    pub fn nodes_during(&self, positions: RangeInclusive<u64>) -> Vec<NodeId> {
+        let rosters = self.rosters_from(*positions.start()).iter();
+        let within = rosters.take_while(|roster| roster.since.position <= *positions.end());
+        let mut nodes: Vec<NodeId> = within.flat_map(|roster| &roster.nodes).copied().collect();
+        sort(&mut nodes);
+        nodes.dedup();
+        nodes
+    }
+
     /// The roster in force at a position, and all later ones.
     fn rosters_from(&self, position: u64) -> &[Roster] {
         let begun = self.rosters.partition_point(|roster| roster.since.position <= position);
@@ -159,7 +174,12 @@ impl Fault {
             Self::Partition(sides) => sides.iter().filter(|side| side.iter().any(has)).count() > 1,
             Self::Link(from, to, _) => has(from) && has(to),
             Self::Hold(matcher) => matcher.from.iter().chain(&matcher.to).all(has),
-            Self::Loss(_) | Self::Duplicates(_) | Self::Delay(_) | Self::Messages | Self::Change(..) => true,
+            Self::Loss(_)
+            | Self::Duplicates(_)
+            | Self::Delay(_)
+            | Self::Messages
+            | Self::Change(..)
+            | Self::RaisingN(_) => true,
         }
     }
 }

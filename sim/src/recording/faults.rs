@@ -32,7 +32,7 @@ pub(super) struct FaultLog {
     changing: Vec<(NodeId, Option<Stamp>)>,
 }
 
-/// A part of the cluster that has at most one fault at a time.
+/// A part of the cluster that has at most one fault at a time. The slots of links sort last.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 enum Slot {
     Process(NodeId),
@@ -40,13 +40,14 @@ enum Slot {
     Clock(NodeId),
     Membership(NodeId),
     Partition,
-    LinkCut(NodeId, NodeId),
-    LinkLoss(NodeId, NodeId),
-    LinkDelay(NodeId, NodeId),
     Loss,
     Duplicates,
     Delay,
     Hold(Matcher),
+    Replicas,
+    LinkCut(NodeId, NodeId),
+    LinkLoss(NodeId, NodeId),
+    LinkDelay(NodeId, NodeId),
 }
 
 impl FaultLog {
@@ -85,9 +86,18 @@ impl FaultLog {
         if let Act::Link(change) = act {
             return self.refresh_link(world, change.from, change.to);
         }
-        self.refresh(world, requester(act));
-        if let Some(fault) = instant_fault(act, world, trace) {
-            self.begin(fault, now(world));
+        if matches!(act, Act::Heal | Act::Network(_)) {
+            let open: Vec<Slot> = self.open.range(Slot::FIRST_LINK..).map(|(slot, _)| *slot).collect();
+            self.replace(&open, &world.faults_of_links(), world);
+        }
+        let request = request(act);
+        let completed = request
+            .filter(|(node, _)| !self.open.contains_key(&Slot::Membership(*node)) && completes(event, *node));
+        self.refresh(world, request.map(|(node, _)| node));
+        let change = completed.map(|(node, want)| Fault::Change(node, want));
+        if let Some(fault) = change.or_else(|| instant_fault(act, world, trace)) {
+            let at = now(world);
+            self.timeline.periods.push(FaultPeriod { fault, from: at, to: Some(at), is_aborted: false });
         }
     }
 
@@ -100,16 +110,16 @@ impl FaultLog {
             || self.changing.iter().any(|(node, stamp)| world.own_stamp(*node) != *stamp)
     }
 
-    /// Compares all open periods with the world. `requester` is the node for which the last event has requested a membership change.
+    /// Compares the open periods with the world, except those of links, which only a few actions can change. `requester` is the node for
+    /// which the last event has requested a membership change.
     fn refresh(&mut self, world: &World, requester: Option<NodeId>) {
-        let known = self
-            .open
-            .keys()
-            .filter_map(|slot| if let Slot::Membership(node) = slot { Some(*node) } else { None });
+        let open: Vec<Slot> = self.open.range(..Slot::FIRST_LINK).map(|(slot, _)| *slot).collect();
+        let known =
+            open.iter().filter_map(|slot| if let Slot::Membership(node) = slot { Some(*node) } else { None });
         let changes = world.changes(known.chain(requester).collect());
         let mut faults = world.faults();
         faults.extend(changes.iter().map(|(node, want)| Fault::Change(*node, *want)));
-        self.replace(self.open.keys().copied().collect(), faults, world);
+        self.replace(&open, &faults, world);
         self.rank = world.plan().rank();
         self.changing = changes.iter().map(|(node, _)| (*node, world.own_stamp(*node))).collect();
 
@@ -122,22 +132,23 @@ impl FaultLog {
     }
 
     fn refresh_link(&mut self, world: &World, from: NodeId, to: NodeId) {
-        let slots = vec![Slot::LinkCut(from, to), Slot::LinkLoss(from, to), Slot::LinkDelay(from, to)];
-        self.replace(slots, world.faults_of_link(from, to).collect(), world);
+        let slots = [Slot::LinkCut(from, to), Slot::LinkLoss(from, to), Slot::LinkDelay(from, to)];
+        let faults: Vec<Fault> = world.faults_of_link(from, to).collect();
+        self.replace(&slots, &faults, world);
     }
 
     /// Makes `faults` the only ones in these `slots`. A fault that is already there keeps its period.
-    fn replace(&mut self, slots: Vec<Slot>, faults: Vec<Fault>, world: &World) {
+    fn replace(&mut self, slots: &[Slot], faults: &[Fault], world: &World) {
         let in_force: BTreeMap<Slot, usize> =
             inserted(faults.iter().enumerate().filter_map(|(index, fault)| Some((Slot::of(fault)?, index))));
         for slot in slots {
-            let Some(period) = self.open.get(&slot).map(|index| &mut self.timeline.periods[*index]) else {
+            let Some(period) = self.open.get(slot).map(|index| &mut self.timeline.periods[*index]) else {
                 continue;
             };
-            if in_force.get(&slot).is_none_or(|index| faults[*index] != period.fault) {
+            if in_force.get(slot).is_none_or(|index| faults[*index] != period.fault) {
                 period.to = Some(now(world));
                 period.is_aborted = matches!(period.fault, Fault::Change(node, want) if world.plan().has(node) != adds_member(want));
-                self.open.remove(&slot);
+                self.open.remove(slot);
             }
         }
         for (slot, index) in in_force {
@@ -148,14 +159,14 @@ impl FaultLog {
     }
 
     fn begin(&mut self, fault: Fault, from: Spot) {
-        let slot = Slot::of(&fault);
-        self.open.extend(slot.map(|slot| (slot, self.timeline.periods.len())));
-        let to = slot.is_none().then_some(from);
-        self.timeline.periods.push(FaultPeriod { fault, from, to, is_aborted: false });
+        self.open.extend(Slot::of(&fault).map(|slot| (slot, self.timeline.periods.len())));
+        self.timeline.periods.push(FaultPeriod { fault, from, to: None, is_aborted: false });
     }
 }
 
 impl Slot {
+    const FIRST_LINK: Self = Self::LinkCut(NodeId(0), NodeId(0));
+
     /// `None` for a fault that takes no time.
     const fn of(fault: &Fault) -> Option<Self> {
         Some(match *fault {
@@ -163,6 +174,7 @@ impl Slot {
             Fault::Slow(node, _) => Self::Speed(node),
             Fault::WrongClock(node) => Self::Clock(node),
             Fault::Change(node, _) => Self::Membership(node),
+            Fault::RaisingN(_) => Self::Replicas,
             Fault::Partition(_) => Self::Partition,
             Fault::Link(from, to, LinkFault::Cut) => Self::LinkCut(from, to),
             Fault::Link(from, to, LinkFault::Loss(_)) => Self::LinkLoss(from, to),
@@ -184,13 +196,21 @@ const fn adds_member(want: Want) -> bool {
     matches!(want, Want::Join | Want::Replace { .. })
 }
 
-/// The node for which an action requests a membership change.
-const fn requester(act: &Act) -> Option<NodeId> {
-    if let Act::Join(node) | Act::Leave(node) | Act::Remove(node) | Act::Replace { new: node, .. } = act {
-        Some(*node)
-    } else {
-        None
+/// The membership change that an action requests, with its node.
+#[expect(clippy::wildcard_enum_match_arm, reason = "the other actions request no change")]
+const fn request(act: &Act) -> Option<(NodeId, Want)> {
+    match *act {
+        Act::Join(node) => Some((node, Want::Join)),
+        Act::Leave(node) => Some((node, Want::Leave)),
+        Act::Remove(node) => Some((node, Want::Remove)),
+        Act::Replace { dead, new } => Some((new, Want::Replace { dead })),
+        _ => None,
     }
+}
+
+/// Whether a membership change of the node takes effect in this event.
+fn completes(event: &Event, node: NodeId) -> bool {
+    event.notes.iter().any(|note| matches!(note, Note::Switched { change, .. } if change.concerns(node)))
 }
 
 /// The fault without a duration that the last action has caused, if it had any effect.

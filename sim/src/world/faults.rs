@@ -8,7 +8,7 @@ use ringside_core::order::sort;
 use ringside_core::{Change, NodeId, Want};
 
 impl World {
-    /// The faults of machines and of the network, without membership changes.
+    /// The faults of machines and of the network, without those of single links and the membership changes of nodes.
     pub(crate) fn faults(&self) -> Vec<Fault> {
         let mut faults = Vec::new();
         for (node, host) in self.scenario.setup.nodes().zip(&self.hosts) {
@@ -21,9 +21,6 @@ impl World {
         }
         let sides = self.links.sides(self.scenario.setup.nodes());
         faults.extend((sides.len() > 1).then_some(Fault::Partition(sides)));
-        for ((from, to), _) in self.links.changed() {
-            faults.extend(self.faults_of_link(*from, *to));
-        }
         let network = &self.network;
         let has_other_delay = network.delay != self.scenario.setup.network.delay;
         faults.extend((network.loss.numerator > 0).then_some(Fault::Loss(network.loss)));
@@ -31,7 +28,14 @@ impl World {
         // An action gives all kinds of message the same delay.
         faults.extend(has_other_delay.then_some(Fault::Delay(network.delay.write)));
         faults.extend(self.links.in_force().iter().copied().map(Fault::Hold));
+        // Without gossip no membership plan spreads, so a new N applies at once.
+        let is_raising = self.config.gossip.is_some() && self.config.n > self.plan().replicas();
+        faults.extend(is_raising.then_some(Fault::RaisingN(self.config.n)));
         faults
+    }
+
+    pub(crate) fn faults_of_links(&self) -> Vec<Fault> {
+        self.links.changed().flat_map(|((from, to), _)| self.faults_of_link(*from, *to)).collect()
     }
 
     /// The faults of one link. A link that was given its usual delay again, or no loss, counts as restored.

@@ -2,10 +2,12 @@
 
 use super::{Sentence, settings};
 use crate::View;
+use crate::facts::sites::{self, Grouped};
 use crate::narration::text;
 use ringside_core::{NodeId, Note, Span};
+use ringside_sim::faults::Fault;
 use ringside_sim::{
-    Act, Deed, LinkChange, Matcher, MessageId, MessageRecord, NetworkChange, Ratio, What, Workload, plural,
+    Act, Deed, LinkChange, Matcher, MessageId, MessageRecord, NetworkChange, Ratio, Workload, plural,
 };
 
 /// The remark that follows the news of a skewed or drifting wall clock.
@@ -67,7 +69,7 @@ pub(super) fn action(view: &View<'_>, act: &Act) -> Sentence {
         Act::Replay { .. } => replay(view),
         Act::Pause(node) => pause(view, *node),
         Act::Resume(node) => resume(view, *node),
-        Act::Workload(load) => workload(load),
+        Act::Workload(load) => workload(view, load),
         Act::StopWorkloads => stop_workloads(),
         Act::Network(change) => network(change),
         Act::Slow { node, factor } => slow(view, *node, *factor),
@@ -86,14 +88,8 @@ pub(super) fn action(view: &View<'_>, act: &Act) -> Sentence {
 
 /// Whether the node was crashed before the action at the view's position.
 fn is_down(view: &View<'_>, node: NodeId) -> bool {
-    let before = view.trace().acts().take_while(|(position, _)| *position < view.position);
-    let state = before.filter_map(|(_, event)| {
-        let What::Act { act, .. } = &event.what else { return None };
-        let crashed = matches!(act, Act::Crash(of) if *of == node);
-        let started = matches!(act, Act::Restart(of) | Act::Wipe(of) | Act::RestartOld(of) if *of == node);
-        (crashed || started).then_some(crashed)
-    });
-    state.last().unwrap_or(false)
+    let mut periods = view.recording.faults().all().iter();
+    periods.any(|period| period.fault == Fault::Down(node) && period.covers(view.position.saturating_sub(1)))
 }
 
 /// Whether the action at the view's position has released any held message.
@@ -273,10 +269,12 @@ fn next(view: &View<'_>, matcher: &Matcher, count: u32, fate: &str, rest: &str) 
     Sentence::new(format!("The next{number} {which} will {fate}."), rest)
 }
 
-fn workload(load: &Workload) -> Sentence {
+fn workload(view: &View<'_>, load: &Workload) -> Sentence {
+    let homes =
+        view.recording.file().client_routing().homes(view.setup(), view.snapshot.plan.ring().members());
     let rate = super::count(load.rate, "request");
     let keys = super::count(load.keys, "key");
-    let clients = match load.clients {
+    let clients = match load.clients_in(&homes) {
         1 => "A client begins".to_owned(),
         many => format!("{many} clients begin"),
     };
@@ -288,7 +286,8 @@ fn workload(load: &Workload) -> Sentence {
         (gets, of) => format!("On average, {gets} of {of} requests are gets."),
     };
     let spread = if load.zipf.is_some() { ", some far more often than others" } else { "" };
-    let rest = format!("They ask live nodes for {keys}{spread}. {gets}");
+    let nodes = if homes.len() > 1 { "live nodes of their own datacenters" } else { "live nodes" };
+    let rest = format!("They ask {nodes} for {keys}{spread}. {gets}");
     Sentence { lead, rest }
 }
 
@@ -300,11 +299,13 @@ fn note(view: &View<'_>) -> Sentence {
 }
 
 fn partition(view: &View<'_>, groups: &[Vec<NodeId>]) -> Sentence {
-    let mut sides: Vec<String> = groups.iter().map(|group| text::nodes(view, group)).collect();
+    let side =
+        |nodes: &Vec<NodeId>| text::sites_and_nodes(view, &Grouped::of(view.recording, view.position, nodes));
+    let mut sides: Vec<String> = groups.iter().map(side).collect();
     let others: Vec<NodeId> =
         view.setup().nodes().filter(|node| !groups.iter().any(|group| group.contains(node))).collect();
     if !others.is_empty() {
-        sides.push(text::nodes(view, &others));
+        sides.push(side(&others));
     }
     let sides = sides.join(" | ");
     Sentence::new(
@@ -315,16 +316,6 @@ fn partition(view: &View<'_>, groups: &[Vec<NodeId>]) -> Sentence {
 
 fn link(view: &View<'_>, change: &LinkChange) -> Sentence {
     let way = format!("from {} to {}", view.name(change.from), view.name(change.to));
-    let lead = match (change.cut, &change.delay, change.loss) {
-        (Some(true), ..) => format!("The link {way} is cut."),
-        (Some(false), ..) => format!("The link {way} works again."),
-        (None, Some(delay), None) => format!("Messages {way} now take {}.", text::takes(delay)),
-        (None, _, Some(Ratio::ZERO)) => format!("No message {way} will be lost at random."),
-        (None, _, Some(loss)) => {
-            format!("On average, {} of {} messages {way} will be lost.", loss.numerator, loss.denominator)
-        }
-        (None, None, None) => format!("The link {way} is unchanged."),
-    };
     let state =
         |from, to| view.snapshot.changed_links().find(|(ends, _)| *ends == (from, to)).map(|(_, link)| link);
     let rest = if state(change.from, change.to) == state(change.to, change.from) {
@@ -332,7 +323,32 @@ fn link(view: &View<'_>, change: &LinkChange) -> Sentence {
     } else {
         "The other direction is unchanged."
     };
-    Sentence { lead, rest: rest.to_owned() }
+    Sentence::new(link_news(change, &way, ["The link", "is", "works"]), rest)
+}
+
+/// The sentence for a change of all links from or to a whole site; `None` if the change at the view's position is no part of one.
+pub(crate) fn links_of_sites(view: &View<'_>, change: &LinkChange) -> Option<Sentence> {
+    let bundle = sites::bundle_of_change(view.recording, view.position, change)?;
+    let ends = [&bundle.from, &bundle.to].map(|nodes| Grouped::of(view.recording, view.position, nodes));
+    let has_site = ends.iter().flat_map(|end| &end.sites).any(|site| site.nodes.len() > 1);
+    let [from, to] = ends.map(|end| text::few_sites_and_nodes(view, &end));
+    let back = if bundle.is_both_ways { " and back" } else { "" };
+    let way = format!("from {from} to {to}{back}");
+    has_site.then(|| Sentence::new(link_news(change, &way, ["The links", "are", "work"]), ""))
+}
+
+/// What a change does to the links on a `way`, such as `from A to B`. The words are in the singular or in the plural.
+fn link_news(change: &LinkChange, way: &str, [the_link, is, works]: [&str; 3]) -> String {
+    match (change.cut, &change.delay, change.loss) {
+        (Some(true), ..) => format!("{the_link} {way} {is} cut."),
+        (Some(false), ..) => format!("{the_link} {way} {works} again."),
+        (None, Some(delay), None) => format!("Messages {way} now take {}.", text::takes(delay)),
+        (None, _, Some(Ratio::ZERO)) => format!("No message {way} will be lost at random."),
+        (None, _, Some(loss)) => {
+            format!("On average, {} of {} messages {way} will be lost.", loss.numerator, loss.denominator)
+        }
+        (None, None, None) => format!("{the_link} {way} {is} unchanged."),
+    }
 }
 
 /// Describes the messages that `matcher` selects, in the singular or plural according to `count`: `write from A to C`, `writes`.

@@ -1,6 +1,7 @@
 //! Labels for the current network delay between each pair of datacenters.
 
 use crate::View;
+use crate::narration::label;
 use ringside_core::NodeId;
 use ringside_sim::Delay;
 use std::collections::BTreeMap;
@@ -73,19 +74,7 @@ impl<'a> PairDelays<'a> {
         if delays.len() > MAX_LISTED {
             return self.view.word("various delays");
         }
-        let labels = delays.iter().map(|delay| self.label(delay));
+        let labels = delays.iter().map(|delay| label::delay(&self.view, delay));
         labels.reduce(|one, other| self.view.say("{one} or {other}", &[&one, &other])).unwrap_or_default()
-    }
-
-    fn label(&self, delay: &Delay) -> String {
-        match delay {
-            Delay::Fixed(span) => span.to_string(),
-            Delay::Uniform { low, high } => {
-                self.view.say("{low} to {high}", &[&low.to_string(), &high.to_string()])
-            }
-            Delay::Exponential { mean } => self.view.say("about {mean}", &[&mean.to_string()]),
-            Delay::Pareto { min, .. } => self.view.say("{least} or more", &[&min.to_string()]),
-            Delay::Preset(preset) => preset.name().to_owned(),
-        }
     }
 }

@@ -2,6 +2,7 @@
 
 use crate::View;
 use crate::facts::faults::stretches;
+use crate::facts::sites::Grouped;
 use crate::narration::{label, text};
 use ringside_core::order::by_number;
 use ringside_core::{NodeId, Span};
@@ -58,7 +59,7 @@ fn partitions(view: &View<'_>) -> Vec<Band> {
             let others = sides.iter().filter(|other| *other != side).flatten().chain(&largest);
             let others: Vec<NodeId> = others.copied().collect();
             let words = vec![
-                view.say("partitioned from {nodes}", &[&name_of_group(view, &others)]),
+                view.say("partitioned from {nodes}", &[&name_of_group(view, period.from.position, &others)]),
                 view.word("partitioned"),
                 view.word("split"),
             ];
@@ -68,21 +69,16 @@ fn partitions(view: &View<'_>) -> Vec<Band> {
     bands
 }
 
-/// Names a group of nodes: by their datacenter if they are exactly its nodes, or else by their names or their number.
-fn name_of_group(view: &View<'_>, nodes: &[NodeId]) -> String {
+/// Names a group of nodes at a position: by its whole sites and its other nodes, or else by their number.
+fn name_of_group(view: &View<'_>, position: u64, nodes: &[NodeId]) -> String {
     /// A longer list of names would rarely fit on a band.
     const MOST_NAMED: usize = 4;
-    let setup = view.setup();
-    let datacenter = nodes.first().and_then(|node| setup.centre(*node)).filter(|datacenter| {
-        setup.nodes().all(|node| nodes.contains(&node) == (setup.centre(node) == Some(*datacenter)))
-    });
-    if let Some(datacenter) = datacenter {
-        datacenter.to_owned()
-    } else if nodes.len() > MOST_NAMED {
-        view.count(nodes.len(), label::NODES)
-    } else {
-        label::nodes(view, nodes)
+    let grouped = Grouped::of(view.recording, position, nodes);
+    if grouped.names() > MOST_NAMED {
+        return view.count(nodes.len(), label::NODES);
     }
+    let sites = grouped.sites.iter().map(|site| site.name.as_str());
+    label::list(view, sites.chain(grouped.others.iter().map(|node| view.name(*node))))
 }
 
 /// The bands for the times during which a node is down or paused. A node keeps its column when it is removed, so its band goes on.

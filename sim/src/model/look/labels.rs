@@ -96,6 +96,8 @@ const LABELS: &[&str] = &[
     "1 concurrent write discarded", "{n} concurrent writes discarded",
     "1 failed put may have taken effect", "{n} failed puts may have taken effect", "if answered", "median",
     "No answer yet", "link changed", "network changed", "messages held", "message fault", "clock changed",
+    "{from} to {to} cut", "{from} to {to}: {share} lost", "{from} to {to}: delay {delay}", "{link}, both ways",
+    "{share} of messages lost", "{share} of messages duplicated", "delay {delay}", "{change} aborted",
     // The headings of the two sides of a comparison. Each shows that side's settings, unless an author replaces it.
     "{left}", "{right}",
     // Callouts that have no room.

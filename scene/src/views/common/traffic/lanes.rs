@@ -1,5 +1,7 @@
 //! The *lanes* beneath a workload's bars: a row for each fault or changed setting, with a stripe for each time that it held.
 
+mod titles;
+
 use super::bars::Axes;
 use super::{LINE, SMALL};
 use crate::View;
@@ -8,11 +10,11 @@ use crate::draw::geometry::Rect;
 use crate::draw::label::Label;
 use crate::draw::mark::{Ink, Point};
 use crate::draw::parts::left;
-use crate::facts::incidents::{self, Kind, Mishap};
+use crate::facts::incidents;
 use crate::facts::load::Schedule;
-use crate::narration::{label, settings, text};
-use ringside_core::{NodeId, Time};
-use ringside_sim::vocabulary::SETTINGS;
+use crate::narration::text;
+use ringside_core::Time;
+use titles::Title;
 
 /// The height of a stripe, and the width of one that marks an instant.
 const STRIPE: f64 = 5.0;
@@ -23,9 +25,7 @@ const APART: f64 = 5.0;
 pub(super) struct Lanes(Vec<Lane>);
 
 struct Lane {
-    /// The nodes that it is about. Nodes with the same fault at the same times share a lane.
-    nodes: Vec<NodeId>,
-    words: String,
+    title: Title,
     /// The start and the end of each stripe. One that still lasts has no end.
     times: Vec<(Time, Option<Time>)>,
 }
@@ -35,17 +35,24 @@ impl Lanes {
         let schedule = Schedule::of(view.trace(), view.position);
         let mut single: Vec<Lane> = Vec::new();
         for incident in schedule.iter().flat_map(|it| incidents::within(view, &it.times())) {
-            let nodes = if let Kind::Node(node, _) = incident.kind { vec![node] } else { Vec::new() };
-            let words = words(view, &incident.kind);
-            match single.iter_mut().find(|lane| lane.nodes == nodes && lane.words == words) {
-                Some(lane) => lane.times.push((incident.from, incident.to)),
-                None => single.push(Lane { nodes, words, times: vec![(incident.from, incident.to)] }),
+            for title in Title::all(view, &incident).into_iter().filter(|title| !title.words.is_empty()) {
+                match single.iter_mut().find(|lane| lane.title == title) {
+                    Some(lane) => lane.add(incident.from.at, incident.end()),
+                    None => single.push(Lane { title, times: vec![(incident.from.at, incident.end())] }),
+                }
             }
         }
+        // Nodes and sites with the same fault at the same times share a lane.
         let mut lanes: Vec<Lane> = Vec::new();
-        for lane in single.into_iter().filter(|lane| !lane.words.is_empty()) {
-            match lanes.iter_mut().find(|known| known.words == lane.words && known.times == lane.times) {
-                Some(known) => known.nodes.extend(lane.nodes),
+        for lane in single {
+            match lanes
+                .iter_mut()
+                .find(|known| known.title.words == lane.title.words && known.times == lane.times)
+            {
+                Some(known) => {
+                    known.title.subject.sites.extend(lane.title.subject.sites);
+                    known.title.subject.others.extend(lane.title.subject.others);
+                }
                 None => lanes.push(lane),
             }
         }
@@ -62,8 +69,7 @@ impl Lanes {
             let rest = self.0.split_off(rows.saturating_sub(1));
             let words = view.say_number("and {n} more", rest.len());
             self.0.push(Lane {
-                nodes: Vec::new(),
-                words,
+                title: Title::plain(words),
                 times: rest.into_iter().flat_map(|it| it.times).collect(),
             });
         }
@@ -80,15 +86,22 @@ impl Lanes {
             Some(to) => format!("from {} to {}", time(from), time(to)),
         };
         let sentence = |lane: &Lane| {
-            format!("{}: {}.", lane.label(view), text::list(lane.times.iter().map(when).collect()))
+            format!("{}: {}.", lane.title.text(view), text::list(lane.times.iter().map(when).collect()))
         };
         self.0.iter().map(sentence).collect()
     }
 }
 
 impl Lane {
-    fn label(&self, view: &View<'_>) -> String {
-        label::joined([label::few(view, &self.nodes), self.words.clone()], " ")
+    /// Adds a stripe that begins no earlier than the others. It extends the last one if the two touch or overlap, as when a slow node
+    /// gets slower still.
+    fn add(&mut self, from: Time, to: Option<Time>) {
+        match self.times.last_mut() {
+            Some((_, end)) if end.is_none_or(|end| from <= end) => {
+                *end = end.zip(to).map(|(end, to)| end.max(to));
+            }
+            Some(_) | None => self.times.push((from, to)),
+        }
     }
 
     fn draw(&self, view: &View<'_>, axes: &Axes, y: f64, canvas: &mut Canvas) {
@@ -97,7 +110,7 @@ impl Lane {
             [start, axes.x(to.unwrap_or(view.snapshot.at)).max(start + STRIPE)]
         };
         let stripes: Vec<[f64; 2]> = self.times.iter().map(stripe).collect();
-        let label = Label::new(self.label(view), left(SMALL.size), Ink::Text);
+        let label = Label::new(self.title.text(view), left(SMALL.size), Ink::Text);
         let mut text = label.within(axes.right - axes.left);
         let mut rows = [y - STRIPE / 2.0, y + STRIPE / 2.0];
         let at = match place_beside(&stripes, text.width(), axes) {
@@ -109,7 +122,12 @@ impl Lane {
                 Point::new(stripes[0][0].min(axes.right - text.width()), y - THIN_STRIPE / 2.0)
             }
         };
-        let ink = if let [node] = self.nodes[..] { Ink::Node(node) } else { Ink::Muted };
+        let subject = &self.title.subject;
+        let ink = if let ([], [node]) = (&subject.sites[..], &subject.others[..]) {
+            Ink::Node(*node)
+        } else {
+            Ink::Muted
+        };
         for [from, to] in stripes {
             canvas
                 .draw(Rect::between(Point::new(from, rows[0]), Point::new(to, rows[1])).polygon().fill(ink));
@@ -129,29 +147,4 @@ fn place_beside(stripes: &[[f64; 2]], width: f64, axes: &Axes) -> Option<f64> {
     let after = stripes.iter().rev().map(|[_, to]| to + APART);
     let before = stripes.iter().map(|[from, _]| from - APART - width);
     after.chain(before).find(is_free)
-}
-
-fn words(view: &View<'_>, kind: &Kind) -> String {
-    view.word(match kind {
-        Kind::Setting(index, change) => {
-            return settings::line(view, &SETTINGS[*index], change).unwrap_or_default();
-        }
-        Kind::Partition => "partition",
-        Kind::Link => "link changed",
-        Kind::Network => "network changed",
-        Kind::Hold(_) => "messages held",
-        Kind::Messages => "message fault",
-        Kind::Node(_, mishap) => match mishap {
-            Mishap::Down => "down",
-            Mishap::Paused => "paused",
-            Mishap::Slow => "slow",
-            Mishap::Clock => "clock changed",
-            Mishap::Wipe => "disk wiped",
-            Mishap::OldSnapshot => "old snapshot restored",
-            Mishap::Join => "join",
-            Mishap::Leave => "leave",
-            Mishap::Removal => "removal",
-            Mishap::Replacement => "replacement",
-        },
-    })
 }
