@@ -109,7 +109,7 @@ pub mod guarantee {
 
 /// The count of a run's requests up to a moment, which pictures and reports share.
 pub mod traffic {
-    pub use crate::check::traffic::{Counts, Losses, Requests, Traffic};
+    pub use crate::check::traffic::{Counts, Losses, Requests, SplitBrain, Traffic};
     pub use crate::support::sorted::percentile;
 }
 

@@ -28,6 +28,7 @@ mod reason;
 mod register;
 mod remembered;
 mod repeated;
+mod retries;
 mod ring_agreement;
 mod settings;
 mod staleness;

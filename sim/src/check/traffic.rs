@@ -3,14 +3,18 @@
 //! Each request is classified once, when it has ended. A count goes on from an earlier one, so a frame of playback reads only the
 //! requests that have begun or ended since the last frame.
 
+mod cuts;
 mod ledger;
 mod losses;
+mod resurrection;
+mod split;
 #[cfg(test)]
 mod tests;
 
 pub use losses::Losses;
+pub use split::SplitBrain;
 
-use crate::history::trace::{Op, Trace};
+use crate::history::trace::Op;
 use crate::model::references::OpOutcome;
 use crate::recording::Recording;
 use crate::support::sorted::{Sorted, percentile};
@@ -28,6 +32,8 @@ pub struct Traffic {
     puts: Requests,
     gets: Requests,
     unknown_puts: usize,
+    sibling_gets: usize,
+    late_retries: usize,
     /// For each fresh get that followed an acknowledged write of its key, the time from the last such ack to its start.
     fresh_gaps: Sorted,
     stale_gaps: Sorted,
@@ -76,7 +82,7 @@ impl Recording {
                 known.unwrap_or_else(|| Arc::new(Traffic { since, position: since, ..Traffic::default() }));
             if traffic.position < position {
                 Ledger::of(self, position, |ledger| {
-                    Arc::make_mut(&mut traffic).advance(self.trace(), ledger, position);
+                    Arc::make_mut(&mut traffic).advance(self, ledger, position);
                 });
             }
             recent.keep(Arc::clone(&traffic));
@@ -129,6 +135,18 @@ impl Traffic {
         self.unknown_puts
     }
 
+    /// How many gets have returned more than one value.
+    #[must_use]
+    pub const fn sibling_gets(&self) -> usize {
+        self.sibling_gets
+    }
+
+    /// How many gets have succeeded only after a [late retry](Recording::has_late_retry).
+    #[must_use]
+    pub const fn late_retries(&self) -> usize {
+        self.late_retries
+    }
+
     /// How long after the last acknowledged write of its key each fresh get began, in µs, ascending. Gets without such a write
     /// are left out.
     #[must_use]
@@ -142,7 +160,8 @@ impl Traffic {
         self.stale_gaps.values()
     }
 
-    fn advance(&mut self, trace: &Trace, ledger: &Ledger, position: u64) {
+    fn advance(&mut self, recording: &Recording, ledger: &Ledger, position: u64) {
+        let trace = recording.trace();
         let begun = |position| trace.ops.partition_point(|op| op.start_at <= position);
         for op in &trace.ops[begun(self.position)..begun(position)] {
             self.of_kind(op).begun.add(op.start.as_micros());
@@ -150,6 +169,7 @@ impl Traffic {
         for ended in ledger.between(self.position, position) {
             if let Some(op) = trace.op(ended.request).filter(|op| op.start_at > self.since) {
                 self.count(op, ended);
+                self.late_retries += usize::from(recording.has_late_retry(op));
             }
         }
         self.puts.merge();
@@ -162,6 +182,8 @@ impl Traffic {
     fn count(&mut self, op: &Op, ended: &Ended) {
         let Some(end) = &op.end else { return };
         self.unknown_puts += usize::from(op.kind.is_write() && end.outcome == OpOutcome::Unknown);
+        let found = end.returned.as_ref().filter(|_| !op.kind.is_write() && end.outcome == OpOutcome::Ok);
+        self.sibling_gets += usize::from(found.is_some_and(|found| found.values().count() > 1));
         if let Some(gap) = ended.gap {
             let gaps = if ended.is_stale { &mut self.stale_gaps } else { &mut self.fresh_gaps };
             gaps.add(gap.as_micros());

@@ -1,10 +1,10 @@
 //! Where a get differs from Cassandra's: in the replicas that it asks, in when it asks a further one, and in when it repairs.
 
 use super::requests::Request;
-use crate::history::trace::{MessageRecord, Op, What};
-use crate::model::references::OpOutcome;
+use crate::check::retries::Retries;
+use crate::history::trace::{MessageRecord, Op};
 use ringside_core::version::Rules;
-use ringside_core::{Kind, Level, Message, NodeId, ReadRepair};
+use ringside_core::{Kind, Level, Message, ReadRepair};
 
 /// Warns if a get read a replica that its level did not need, and then repaired that replica or repaired others with its data.
 pub(super) fn needless_read(request: &Request<'_>) -> Option<String> {
@@ -67,26 +67,13 @@ pub(super) fn late_repair(request: &Request<'_>) -> Option<String> {
     ))
 }
 
-/// The reads that a get sent because another replica was silent.
-fn retries<'r>(request: &'r Request<'_>) -> impl Iterator<Item = &'r MessageRecord> {
-    let is_on_a_timer = |sent: &&MessageRecord| {
-        request.event(sent.sent_at).is_some_and(|event| matches!(event.what, What::Woke(..)))
-    };
-    let is_original = |sent: &&MessageRecord| sent.copy_of.is_none() && !request.op.kind.is_write();
-    request.messages(Kind::Read).filter(is_original).filter(is_on_a_timer)
-}
-
-/// A replica whose reply counted for a get, and which was asked in the get's second or a later retry after a silent replica.
-fn second_retry(request: &Request<'_>) -> Option<NodeId> {
-    if request.end.outcome != OpOutcome::Ok || request.level == Level::EachQuorum {
-        return None;
-    }
-    retries(request).skip(1).map(|sent| sent.envelope.to).find(|node| request.end.replies.contains(node))
+const fn retries<'r>(request: &Request<'r>) -> Retries<'r> {
+    Retries { trace: request.recording.trace(), op: request.op, position: request.position }
 }
 
 pub(super) fn several_retries(request: &Request<'_>) -> Option<String> {
-    let counted = request.name(second_retry(request)?);
-    let first = request.name(retries(request).next()?.envelope.to);
+    let counted = request.name(retries(request).second(request.level)?);
+    let first = request.name(retries(request).asked().next()?);
     Some(format!(
         "{} asked {first} in place of a silent replica, and also {counted}, whose reply counted. Cassandra asks one further \
          replica, and one more only during a read repair, so there the get can time out.",
@@ -95,24 +82,21 @@ pub(super) fn several_retries(request: &Request<'_>) -> Option<String> {
 }
 
 pub(super) fn late_retry(request: &Request<'_>) -> Option<String> {
-    // Where a second retry decided the get, Cassandra's earlier retry would not have helped.
-    let retry = retries(request)
-        .next()
-        .filter(|_| request.level != Level::EachQuorum && second_retry(request).is_none())?;
+    let asked = retries(request).late(request.level)?;
     Some(format!(
         "{} asked {} only after half the timeout. By default, Cassandra asks a further replica once a read is slower than 99 % \
          of reads, which is usually much sooner.",
         request.subject(),
-        request.name(retry.envelope.to)
+        request.name(asked)
     ))
 }
 
 pub(super) fn retry_at_each_quorum(request: &Request<'_>) -> Option<String> {
-    let retry = retries(request).next().filter(|_| request.level == Level::EachQuorum)?;
+    let asked = retries(request).asked().next().filter(|_| request.level == Level::EachQuorum)?;
     Some(format!(
         "{} asked {} in place of a silent replica. Cassandra asks no further replica at EACH_QUORUM, so there the get waits \
          for the silent one, or times out.",
         request.subject(),
-        request.name(retry.envelope.to)
+        request.name(asked)
     ))
 }
