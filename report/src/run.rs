@@ -15,7 +15,7 @@ use ringside_sim::check::words;
 use ringside_sim::refusal::{Refusal, explained};
 use ringside_sim::trace::OpKind;
 use ringside_sim::warnings::warnings;
-use ringside_sim::{Hinted, Judgement, Op, Recording, ScenarioFile, Setup, Snapshot, Verdict};
+use ringside_sim::{Hinted, Judgement, Op, OpOutcome, Recording, ScenarioFile, Setup, Snapshot, Verdict};
 use serde::Serialize;
 use serde_json::Value as Json;
 use std::collections::{BTreeMap, BTreeSet};
@@ -75,6 +75,8 @@ pub struct Operation {
     /// This and the outcome are null where the run ended first.
     end_ms: Json,
     outcome: Option<&'static str>,
+    /// Whether a get violates `fresh-reads`; null unless it is a get that has succeeded.
+    stale: Option<bool>,
     /// What a put wrote; null for a get or a delete.
     value: Option<String>,
     /// What a get returned.
@@ -220,7 +222,7 @@ impl Refused {
 #[must_use]
 pub fn ops(recording: &Recording, position: u64) -> Vec<Operation> {
     let begun = recording.trace().requests().iter().take_while(|op| op.start_at <= position);
-    begun.map(|op| Operation::of(recording.setup(), op, position)).collect()
+    begun.map(|op| Operation::of(recording, op, position)).collect()
 }
 
 /// Every property, checked after `position` events.
@@ -333,8 +335,10 @@ impl Stopped {
 }
 
 impl Operation {
-    fn of(setup: &Setup, op: &Op, position: u64) -> Self {
+    fn of(recording: &Recording, op: &Op, position: u64) -> Self {
+        let setup = recording.setup();
         let end = op.end_by(position);
+        let has_read = !op.kind.is_write() && end.is_some_and(|end| end.outcome == OpOutcome::Ok);
         let coordinator = op.coordinator.filter(|(_, since)| *since <= position);
         let returned = end.and_then(|end| end.returned.as_ref()).filter(|_| !op.kind.is_write());
         Self {
@@ -347,6 +351,7 @@ impl Operation {
             start_ms: ms(op.start.as_micros()),
             end_ms: end.map_or(Json::Null, |end| ms(end.at.as_micros())),
             outcome: end.map(|end| end.outcome.name()),
+            stale: has_read.then(|| recording.is_stale(op)),
             value: if let OpKind::Put(value) = &op.kind { Some(value.as_str().to_owned()) } else { None },
             values: returned.map(words::values).unwrap_or_default(),
             replies: end.map(|end| names(setup, &end.replies)).unwrap_or_default(),

@@ -110,7 +110,7 @@ fn the_report_says_what_happened_and_what_is_stored() {
     let first = json!({
         "id": "w1", "client": "alice", "kind": "put", "key": "cart", "via": "A", "coordinator": "A",
         "start_ms": 1, "end_ms": 3, "outcome": "ok", "value": "milk", "values": [], "replies": ["A", "B"],
-        "hinted": [], "error": null
+        "stale": null, "hinted": [], "error": null
     });
     assert_eq!(ops[0], first);
     assert_eq!((&ops[1]["values"], &ops[1]["end_ms"]), (&json!(["milk"]), &json!(12)));

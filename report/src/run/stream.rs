@@ -43,8 +43,7 @@ struct Operations<'a>(&'a Recording);
 impl Serialize for Operations<'_> {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         let Self(run) = self;
-        serializer
-            .collect_seq(run.trace().requests().iter().map(|op| Operation::of(run.setup(), op, run.len())))
+        serializer.collect_seq(run.trace().requests().iter().map(|op| Operation::of(run, op, run.len())))
     }
 }
 

@@ -63,6 +63,8 @@ export interface Operation {
   end_ms: number | null;
   /** Null while the request is pending. */
   outcome: Outcome | null;
+  /** Whether a get violates `fresh-reads`; null unless it is a get that has succeeded. The player always gives it. */
+  stale?: boolean | null;
   /** What a put wrote. */
   value: string | null;
   /** What a get returned: several values are siblings, none means not found. */
