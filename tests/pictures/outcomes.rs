@@ -3,7 +3,7 @@
 use ringside_core::{Kind, NodeId};
 use ringside_scene::figure::Request;
 use ringside_sim::warnings::warnings;
-use ringside_sim::{Claim, Op, Recording, ScenarioFile};
+use ringside_sim::{Claim, Op, Recording, ScenarioFile, Verdict};
 
 use super::dice::Dice;
 use super::kept;
@@ -32,6 +32,23 @@ pub(super) const RULES: &[Rule] = &[
     ("{}’s delete was acknowledged, and is lost.", |s, _| Some(is_lost(s, "the delete"))),
     ("The preloaded {} is lost.", |s, said| Some(is_lost(s, said[0]))),
     ("✕ Lost write{}", |s, _| Some(s.reading.reported_lost().is_some())),
+    ("In the end, deleted data comes back only with {}.", |s, _| {
+        let [left, right] =
+            [s.reading, s.other?].map(to_the_end).map(|run| has_resurrection(&run, run.len()));
+        Some(left != right)
+    }),
+    ("Deleted data comes back only with {}.", |s, _| {
+        let [left, right] = [s.reading, s.other?].map(|side| has_resurrection(side.run, side.now.position));
+        Some(left != right)
+    }),
+    ("In the end, the acknowledged {} lost only with {}.", |s, said| {
+        let runs = [s.reading, s.other?].map(to_the_end);
+        let [left, right] = runs.each_ref().map(|run| Reading::at(run, run.len()));
+        Some(is_lost_on_one_side([&left, &right], said[0]))
+    }),
+    ("The acknowledged {} lost only with {}.", |s, said| {
+        Some(is_lost_on_one_side([s.reading, s.other?], said[0]))
+    }),
     ("The acknowledged {} is lost{}", |s, said| Some(is_lost(s, said[0]))),
     ("The acknowledged {} and {} more are lost{}", |s, said| are_lost(s, said)),
     ("✕ The acknowledged {} is lost", |s, said| Some(is_lost(s, said[0]))),
@@ -65,6 +82,24 @@ fn is_lost(s: &Subject<'_>, shown: &str) -> bool {
     };
     let writes = s.writes(if shown == "delete" { "the delete" } else { shown });
     writes.iter().any(|write| s.reading.is_lost(write) || was_lost(write))
+}
+
+fn to_the_end(reading: &Reading<'_>) -> Recording {
+    let mut run = reading.run.clone();
+    run.run_story(20_000);
+    run
+}
+
+pub(super) fn has_resurrection(run: &Recording, position: u64) -> bool {
+    run.judge(position).iter().any(|it| (it.claim, it.verdict) == (Claim::NoResurrection, Verdict::Broken))
+}
+
+/// Whether only one side has lost the write with which `said` begins, as in `eggs is` or `eggs and 2 more are`.
+fn is_lost_on_one_side(sides: [&Reading<'_>; 2], said: &str) -> bool {
+    let shown = said.strip_suffix(" is").or_else(|| Some(said.rsplit_once(" and ")?.0)).unwrap_or(said);
+    let [left, right] =
+        sides.map(|reading| is_lost(&Subject { reading, op: None, key: None, other: None }, shown));
+    left != right
 }
 
 fn are_lost(s: &Subject<'_>, said: &[&str]) -> Option<bool> {

@@ -1,14 +1,17 @@
 //! The count of a workload. The picture's own text is compared with the report of `run --json` and with the checkers.
 
+mod comparisons;
+mod harm;
 mod lanes;
 pub(super) mod rules;
+mod split;
 
 use std::ops::Range;
 
 use ringside_core::Span;
 use ringside_report::Report;
 use ringside_scene::compare::{Comparison, Pair, Progress};
-use ringside_scene::text::{grouped, rounded};
+use ringside_scene::text::{grouped, rounded_up};
 use ringside_scene::{Mark, Selection, Size, StageView, Story, View, figure};
 use ringside_sim::lesson::Spot;
 use ringside_sim::{Recording, ScenarioFile};
@@ -83,6 +86,9 @@ fn compared<T>(left: &mut Recording, versus: &str, look: impl FnOnce(&Pair<'_>) 
 /// What the report and the checker of fresh reads say of a whole run.
 struct Reported {
     all: usize,
+    gets: usize,
+    /// The requests among which the failures are counted: `200`, or `90 puts`.
+    among: String,
     failed: usize,
     unknown: usize,
     stale: usize,
@@ -96,11 +102,20 @@ impl Reported {
         let ops = json["ops"].as_array().expect("it has operations");
         let latency = |kind: &str, rank: &str| {
             let ms = json["metrics"]["latency_ms"][kind][rank].as_f64()?;
-            Some(rounded(Span::from_micros((ms * 1_000.0).round() as u64)))
+            Some(rounded_up(Span::from_micros((ms * 1_000.0).round() as u64)))
         };
         let row = |kind: &str| Some([kind.to_owned(), latency(kind, "p50")?, latency(kind, "p99")?]);
+        let of_kind = |kind: &'static str| ops.iter().filter(move |op| op["kind"] == kind);
+        let is_spared = |kind| of_kind(kind).count() > 0 && of_kind(kind).all(|op| op["outcome"] == "ok");
+        let among = match ["put", "get"].map(is_spared) {
+            [false, true] => format!("{} puts", of_kind("put").count()),
+            [true, false] => format!("{} gets", of_kind("get").count()),
+            _ => ops.len().to_string(),
+        };
         Self {
+            among,
             all: ops.len(),
+            gets: of_kind("get").count(),
             failed: ops.iter().filter(|op| op["outcome"] != "ok").count(),
             unknown: ops.iter().filter(|op| op["outcome"] == "unknown").count(),
             stale: run.trace().requests().iter().filter(|op| run.missed_write(op).is_some()).count(),
@@ -154,16 +169,22 @@ fn check_figure(run: &mut Recording, reported: &Reported, file: &str) {
                 view.recording.lost_writes(view.snapshot).len(),
                 "{file}"
             );
-            let [start, end] = match (lost, reported.failed, reported.stale) {
-                (0, 0, 0) => [format!("{} of", reported.all), " ok".to_owned()],
-                (0, 0, stale) => [format!("✕ {stale} of"), " gets stale".to_owned()],
-                (0, failed, _) => [format!("✕ {failed} of {}", reported.all), " failed".to_owned()],
-                _ => [format!("✕ {lost} write"), " lost".to_owned()],
-            };
-            assert!(
-                texts.iter().any(|text| text.starts_with(&start) && text.ends_with(&end)),
-                "{start}: {texts:?}"
-            );
+            let split = split::Split::at(view.recording, view.position).keys.len();
+            let harms = [
+                (lost, format!("{lost} write")),
+                (reported.failed, format!("{} of {} failed", reported.failed, reported.among)),
+                (reported.stale, format!("{} of {} gets stale", reported.stale, reported.gets)),
+                (split, format!("split brain on {split} key")),
+            ];
+            let mut wanted: Vec<String> =
+                harms.into_iter().filter(|(count, _)| *count > 0).map(|(_, words)| words).collect();
+            match wanted.first_mut() {
+                Some(first) => first.insert_str(0, "✕ "),
+                None => wanted.push(format!("{0} of {0} ok", reported.all)),
+            }
+            for words in wanted {
+                assert!(texts.iter().any(|text| text.contains(&words)), "{words}: {texts:?}\n{file}");
+            }
         });
     });
 }
@@ -174,13 +195,8 @@ fn check_pair(pair: &Pair<'_>, sides: [&Reported; 2], file: &str) {
     for (side, reported) in sides.into_iter().enumerate() {
         let own = texts(&marks).filter(|(_, at)| usize::from(at.x > Pair::SIZE.width / 2.0) == side);
         reported.assert_all_in(&own.map(|(text, _)| text).collect::<Vec<_>>(), file);
-        let Reported { failed, all, stale, .. } = reported;
-        assert!(
-            *failed == sides[1 - side].failed || caption.contains(&format!(" {failed} of {all} failed")),
-            "{caption}"
-        );
-        assert!(*stale == sides[1 - side].stale || caption.contains(&format!(" {stale} stale")), "{caption}");
     }
+    comparisons::assert_agrees(&caption, sides);
     for (width, height) in
         [(960.0, 440.0), (640.0, 350.0), (760.0, 240.0), (360.0, 595.0), (390.0, 490.0), (330.0, 210.0)]
     {
@@ -313,17 +329,14 @@ fn a_healthy_workload_of_any_length_does_not_hide_the_steps_after_it() {
 }
 
 #[test]
-fn compared_counts_name_the_better_side_with_its_cost_and_no_settings_that_came_later() {
-    let lead = |versus| compared(&mut run(OUTAGE), versus, |pair| pair.caption(StageView::RING).lead);
-    assert_eq!(lead("quorum=sloppy"), "Fewer requests fail with a sloppy quorum, but more gets are stale.");
-    assert_eq!(lead("w=3"), "Fewer requests fail with W = 2.");
+fn compared_counts_name_no_settings_that_came_later() {
     let texts = drawn("versus=r=3", &after_workload(50, "{ set = { w = 1 } }"), "960x440");
     assert!(texts.contains("100 ok") && !texts.contains("W 1"), "{texts}");
 }
 
 #[test]
 fn a_side_without_stale_gets_does_not_look_as_safe_as_one_that_guarantees_fresh_reads() {
-    const WARNING: &str = "Fresh reads are not guaranteed with";
+    const WARNING: &str = "resh reads are not guaranteed with";
     let calm = "ringside = 2\ncluster.quorum = 'strict'\nstep = [{ workload = { rate = 20, for = '2s' } }]";
     let caption =
         |file, versus| compared(&mut run(file), versus, |pair| pair.caption(StageView::RING).whole());

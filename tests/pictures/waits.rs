@@ -21,6 +21,10 @@ pub(super) const DURATIONS: &[Rule] = &[
             first.contains(&silent) && !replies(s.op?).contains(&silent) && !first.contains(&fallback);
         Some(took(s, said[0])? && coordinates(s, said[1])? && has_waited && last_sender(s)? == fallback)
     }),
+    ("It took {}: {} waited half the timeout to retry, which Cassandra does sooner.", |s, said| {
+        let has_waited = s.op?.end.as_ref()?.at.since(s.op?.start).times(2) >= s.reading.now.config.timeout;
+        Some(took(s, said[0])? && coordinates(s, said[1])? && has_waited)
+    }),
     ("It took {}: {} waited for {}.", |s, said| {
         Some(took(s, said[0])? && coordinates(s, said[1])? && last_sender(s)? == s.node(said[2])?)
     }),
@@ -90,7 +94,9 @@ fn story(seed: u64) -> String {
 #[test]
 fn a_wait_is_put_down_to_its_true_cause() {
     let mut used = BTreeSet::new();
-    for file in (0..300).map(story) {
+    let silent_replica = "ringside = 2\ncluster = { preset = 'cassandra', nodes = 3, timeout = '100ms' }
+        step = [{ crash = 'cart#2' }, { get = { key = 'cart', via = 'cart#1' } }]";
+    for file in (0..300).map(story).chain([silent_replica.to_owned()]) {
         let mut run = Recording::open(ScenarioFile::parse(&file).expect(&file), Vec::new());
         run.run_story(4_000);
         let op = &run.trace().requests()[0];

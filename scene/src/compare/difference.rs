@@ -1,15 +1,14 @@
-//! The sentence that states how the two sides of a comparison differ. It describes only these two runs, and does not
+//! The sentences that state how the two sides of a comparison differ. They describe only these two runs, and do not
 //! generalise. A phone stacks the sides and may show only one, so each sentence must be true beside either.
 
-use super::hindsight::untried_fault;
+use super::Stop;
 use super::sides::Side;
-use super::traffic::Counted;
-use super::{Extent, Stop};
 use crate::facts::answer::{self, Flaw, Reply};
 use crate::facts::balance::percent;
 use crate::facts::cause::{self, Reach};
 use crate::facts::timing::{self, TooSoon};
 use crate::narration::narrate::Sentence;
+use crate::narration::traffic::LATE_RETRY;
 use crate::narration::{text, wording};
 use crate::story::violation;
 use crate::{Selection, View};
@@ -19,113 +18,10 @@ use ringside_sim::check::{Claim, Verdict};
 use ringside_sim::guarantee::quorums_overlap;
 use ringside_sim::{Op, Recording, Versus, What};
 
-type Runs<'a> = [&'a Recording; 2];
-
-/// The conclusion of a comparison: how its sides differ, or that they do not.
-#[derive(Debug)]
-pub(super) struct Point {
-    /// The index of the stop, a pair of corresponding moments in the two runs, that shows the difference.
-    pub(super) stop: usize,
-    pub(super) sentence: Sentence,
-    pub(super) shows: Difference,
-    /// The sentence of the last stop, if that shows the counts of a workload.
-    pub(super) counts: Option<Sentence>,
-    /// The name of each side, made of the settings that differ.
-    pub(super) names: [Side; 2],
-}
-
-/// The most important way in which the sides differ.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) enum Difference {
-    None,
-    /// A request takes another time, or a workload has its own latencies on each side.
-    Speed,
-    /// An answer or a property differs.
-    Outcome,
-}
-
-impl Point {
-    pub(super) fn of(
-        runs: Runs<'_>,
-        stops: &[Stop],
-        extent: &Extent,
-        versus: &Versus,
-        omitted: usize,
-    ) -> Self {
-        let names = Side::both(runs[0], extent, versus);
-        let last = stops.len() - 1;
-        let requests = || stops.iter().enumerate().filter_map(|(at, stop)| Some((at, stop.ops(runs)?)));
-        let flaws = |ops: [&Op; 2]| [0, 1].map(|side| Flaw::of(runs[side], ops[side]));
-        let answer = requests().find(|(_, ops)| matches!(flaws(*ops), [left, right] if left != right));
-        let answer = answer.or_else(|| requests().find(|(_, ops)| differs(runs, *ops)));
-        let checked = [0, 1].map(|side| {
-            if extent.is_counterexample { runs[side].len() } else { stops[last].spots[side].position }
-        });
-        let alarm = || requests().find(|(_, ops)| flaws(*ops)[0].is_some());
-        let untried = extent.is_manual.then(|| untried_fault(runs[0], extent.ends)).flatten();
-        let counted = Counted::of(runs, stops[last].spots.map(|spot| spot.position), extent);
-        let has_other_point = answer.is_some() || extent.is_counterexample;
-        let (stop, mut sentence, differs) = if let Some(counted) = &counted
-            && (counted.workloads_differ() || counted.is_partial() || !has_other_point)
-        {
-            let property = if counted.differs() { None } else { property(runs, checked, &names) };
-            let differs = counted.differs() || property.is_some();
-            let further = property.or_else(|| shares(runs, checked, &names)).unwrap_or_default();
-            (last, counted.sentence(&names).and(&further.whole()), differs)
-        } else if extent.is_counterexample {
-            let (sentence, differs) = remedy(runs, checked, &names);
-            (alarm().filter(|(at, _)| at + 1 >= last).map_or(last, |(at, _)| at), sentence, differs)
-        } else if let Some((at, ops)) = answer
-            && let Some(sentence) = too_soon(runs, ops, &stops[0], &names)
-        {
-            (at, sentence, true)
-        } else if let Some((at, ops)) = answer {
-            let sentence = Sentence::new(topic(runs, ops, flaws(ops)), contrast(runs, ops, &names));
-            (at, sentence.and(&head_start(runs, ops, flaws(ops), &names).unwrap_or_default()), true)
-        } else if let Some(sentence) = property(runs, checked, &names) {
-            (last, sentence, true)
-        } else if let Some(untried) = &untried {
-            (last, Sentence::new(untried, "No answer differs so far."), false)
-        } else if let Some((at, ops)) = alarm() {
-            (at, Sentence::new("No difference for clients.", on_both_sides(runs[0], ops[0])), false)
-        } else if let Some(sentence) = shares(runs, checked, &names) {
-            (last, sentence, false)
-        } else {
-            let slowest = requests()
-                .max_by_key(|(_, ops)| latency(ops[0]).as_micros().abs_diff(latency(ops[1]).as_micros()));
-            (slowest.map_or(last, |(at, _)| at), same(slowest.map(|(_, ops)| ops), &names), false)
-        };
-        if let Some(untried) = untried.filter(|_| differs || counted.is_some()) {
-            sentence = sentence.and(&untried);
-        }
-        if requests().any(|(_, ops)| keeps_its_level(ops[1], versus)) {
-            sentence = sentence.and("Requests with a level of their own keep it.");
-        }
-        if omitted > 0 {
-            sentence = sentence.and(&format!(
-                "The side with {} omits {} on messages that it does not send.",
-                names[1],
-                text::counted(omitted, "action")
-            ));
-        }
-        let counts = counted
-            .filter(|counted| !counted.is_filler(runs[0], extent))
-            .map(|counted| if stop == last { sentence.clone() } else { counted.sentence(&names) });
-        let shows = if differs {
-            Difference::Outcome
-        } else if counts.is_some()
-            || stops[stop].ops(runs).is_some_and(|ops| alarm().is_none() && speeds(ops, &names).is_some())
-        {
-            Difference::Speed
-        } else {
-            Difference::None
-        };
-        Self { stop, sentence, shows, counts, names }
-    }
-}
+pub(super) type Runs<'a> = [&'a Recording; 2];
 
 /// Compares the largest shares of two rings at these positions; `None` if their nodes have the same number of tokens.
-fn shares(runs: Runs<'_>, positions: [u64; 2], names: &[Side; 2]) -> Option<Sentence> {
+pub(super) fn shares(runs: Runs<'_>, positions: [u64; 2], names: &[Side; 2]) -> Option<Sentence> {
     if runs[0].setup().vnodes == runs[1].setup().vnodes {
         return None;
     }
@@ -142,7 +38,7 @@ fn shares(runs: Runs<'_>, positions: [u64; 2], names: &[Side; 2]) -> Option<Sent
 }
 
 /// Whether a request sets its own consistency level, although the comparison changes the default R or W that would apply to it.
-fn keeps_its_level(op: &Op, versus: &Versus) -> bool {
+pub(super) fn keeps_its_level(op: &Op, versus: &Versus) -> bool {
     let key = if op.kind.is_write() { "w" } else { "r" };
     op.level.is_some() && versus.values().iter().any(|(changed, _)| *changed == key)
 }
@@ -152,7 +48,7 @@ pub(super) fn of_request(runs: Runs<'_>, ops: [&Op; 2], names: &[Side; 2]) -> Se
     if differs(runs, ops) {
         Sentence::new(kind_of_difference(ops), contrast(runs, ops, names))
     } else {
-        Sentence::new(on_both_sides(runs[0], ops[0]), speeds(ops, names).unwrap_or_default())
+        Sentence::new(on_both_sides(runs[0], ops[0]), speeds(runs, ops, names).unwrap_or_default())
     }
 }
 
@@ -176,7 +72,7 @@ fn kind_of_difference(ops: [&Op; 2]) -> &'static str {
 }
 
 /// The lead of the caption for a request whose answers differ: the cause of the difference, as far as the runs show one.
-fn topic(runs: Runs<'_>, ops: [&Op; 2], flaws: [Option<Flaw>; 2]) -> &'static str {
+pub(super) fn topic(runs: Runs<'_>, ops: [&Op; 2], flaws: [Option<Flaw>; 2]) -> &'static str {
     let is_failure = flaws.map(|flaw| flaw.is_some_and(Flaw::is_failure));
     match flaws {
         [Some(Flaw::Stale), None] | [None, Some(Flaw::Stale)]
@@ -245,7 +141,12 @@ fn lack_of_replicas(runs: Runs<'_>, ops: [&Op; 2], failed: usize) -> Option<Reac
 
 /// A caveat for a get that may be stale only because it began earlier. The second run keeps each step's delay after the previous
 /// request, so a faster write makes the get begin sooner. The scenario file run with the same settings would keep the get's time.
-fn head_start(runs: Runs<'_>, gets: [&Op; 2], flaws: [Option<Flaw>; 2], names: &[Side; 2]) -> Option<String> {
+pub(super) fn head_start(
+    runs: Runs<'_>,
+    gets: [&Op; 2],
+    flaws: [Option<Flaw>; 2],
+    names: &[Side; 2],
+) -> Option<String> {
     let What::Act { step, .. } = runs[0].trace().event(gets[0].start_at)?.what else { return None };
     if runs[0].scenario().steps.get(step? as usize)?.when.awaited().is_some() {
         return None;
@@ -270,7 +171,7 @@ fn head_start(runs: Runs<'_>, gets: [&Op; 2], flaws: [Option<Flaw>; 2], names: &
 
 /// The sentence for a get that fails in one run only because it began sooner; see [`TooSoon`]. `first` is the stop at which both
 /// runs begin.
-fn too_soon(runs: Runs<'_>, gets: [&Op; 2], first: &Stop, names: &[Side; 2]) -> Option<Sentence> {
+pub(super) fn too_soon(runs: Runs<'_>, gets: [&Op; 2], first: &Stop, names: &[Side; 2]) -> Option<Sentence> {
     let TooSoon { side, earlier, silent } = TooSoon::of(runs, gets, first.spots.map(|spot| spot.at))?;
     at_the_end(runs[side], gets[side], |view| {
         let rest = format!(
@@ -305,27 +206,34 @@ fn outcome(run: &Recording, op: &Op) -> String {
     }
 }
 
-fn on_both_sides(run: &Recording, op: &Op) -> String {
+pub(super) fn on_both_sides(run: &Recording, op: &Op) -> String {
     format!("On both sides, the {} {}.", op.kind.name(), outcome(run, op))
 }
 
-fn contrast(runs: Runs<'_>, ops: [&Op; 2], [left, right]: &[Side; 2]) -> String {
+pub(super) fn contrast(runs: Runs<'_>, ops: [&Op; 2], [left, right]: &[Side; 2]) -> String {
     let [first, second] = [0, 1].map(|side| outcome(runs[side], ops[side]));
     format!("With {left}, the {} {first}; with {right}, it {second}.", ops[0].kind.name())
 }
 
-fn latency(op: &Op) -> Span {
+pub(super) fn latency(op: &Op) -> Span {
     timing::duration(op).unwrap_or(Span::ZERO)
 }
 
-fn speeds(ops: [&Op; 2], [left, right]: &[Side; 2]) -> Option<String> {
+pub(super) fn speeds(runs: Runs<'_>, ops: [&Op; 2], names: &[Side; 2]) -> Option<String> {
     let [one, other] = ops.map(|op| text::rounded(latency(op)));
-    (one != other)
-        .then(|| format!("The {} takes {one} with {left}, and {other} with {right}.", ops[0].kind.name()))
+    let late = match [0, 1].map(|side| runs[side].has_late_retry(ops[side])) {
+        [false, false] => String::new(),
+        [true, true] => format!("; on both sides it {LATE_RETRY}"),
+        [_, is_right] => format!("; with {} it {LATE_RETRY}", names[usize::from(is_right)]),
+    };
+    let [left, right] = names;
+    (one != other).then(|| {
+        format!("The {} takes {one} with {left}, and {other} with {right}{late}.", ops[0].kind.name())
+    })
 }
 
-fn same(slowest: Option<[&Op; 2]>, names: &[Side; 2]) -> Sentence {
-    match slowest.and_then(|ops| speeds(ops, names)) {
+pub(super) fn same(runs: Runs<'_>, slowest: Option<[&Op; 2]>, names: &[Side; 2]) -> Sentence {
+    match slowest.and_then(|ops| speeds(runs, ops, names)) {
         Some(speeds) => Sentence::new("The same answers to these steps, at another speed.", speeds),
         None => Sentence::new(
             "No difference for clients in these steps.",
@@ -341,7 +249,7 @@ fn violated(run: &Recording, position: u64) -> Vec<Claim> {
 
 /// The caption for a comparison whose scenario expects a violated property, and whether the right side's settings remove that
 /// violation.
-fn remedy(runs: Runs<'_>, checked: [u64; 2], [left, right]: &[Side; 2]) -> (Sentence, bool) {
+pub(super) fn remedy(runs: Runs<'_>, checked: [u64; 2], [left, right]: &[Side; 2]) -> (Sentence, bool) {
     let mut expected = violation::expected(runs[0]);
     let [before, after] = [0, 1].map(|side| violated(runs[side], checked[side]));
     expected.retain(|claim| before.contains(claim));
@@ -362,17 +270,18 @@ fn remedy(runs: Runs<'_>, checked: [u64; 2], [left, right]: &[Side; 2]) -> (Sent
     (Sentence::new("Only one side has the violation.", rest).and(cost), true)
 }
 
-fn property(runs: Runs<'_>, checked: [u64; 2], names: &[Side; 2]) -> Option<Sentence> {
+/// The first `wanted` property that only one side violates, with that side.
+pub(super) fn one_sided_property(
+    runs: Runs<'_>,
+    checked: [u64; 2],
+    wanted: fn(Claim) -> bool,
+) -> Option<(Claim, usize)> {
     let violated = [0, 1].map(|side| violated(runs[side], checked[side]));
     // Convergence and ring agreement are checked only at the end of a run, and the right side may not have ended.
-    let comparable = |claim: &&Claim| !matches!(claim, Claim::Convergence | Claim::RingAgreement);
-    [(0, 1), (1, 0)].into_iter().find_map(|(side, other)| {
-        let claim =
-            violated[side].iter().filter(comparable).find(|claim| !violated[other].contains(claim))?;
-        let lead = format!("Only one side violates “{}”.", text::property(*claim));
-        Some(Sentence::new(
-            lead,
-            format!("It is violated with {}, but not with {}.", names[side], names[other]),
-        ))
+    let comparable =
+        |claim: &Claim| wanted(*claim) && !matches!(claim, Claim::Convergence | Claim::RingAgreement);
+    (0..2).find_map(|side| {
+        let mut own = violated[side].iter().copied().filter(comparable);
+        Some((own.find(|claim| !violated[1 - side].contains(claim))?, side))
     })
 }

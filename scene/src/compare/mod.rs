@@ -5,9 +5,12 @@
 
 mod difference;
 mod extent;
+mod gaps;
 mod governed;
 mod hindsight;
 mod picture;
+mod point;
+mod remarks;
 mod sides;
 mod so_far;
 mod stops;
@@ -30,8 +33,8 @@ use crate::narration::narrate::Sentence;
 use crate::story::{Chapter, Scene, Story, Subject, Timeline, chapters, requests};
 use crate::views::StageView;
 use crate::{Selection, View};
-use difference::Difference;
 use extent::Extent;
+use point::{Difference, Point};
 use ringside_core::{Config, Span};
 use ringside_sim::lesson::Spot;
 use ringside_sim::recording::{Twin, TwinError};
@@ -50,7 +53,7 @@ pub struct Comparison {
     /// The first stop is before the story's first action, and the last is at the story's end.
     stops: Vec<Stop>,
     /// The conclusion: the stop that shows the difference, and the sentence that states it.
-    point: difference::Point,
+    point: Point,
     /// The groups of requests that each side draws to scale. Empty unless the sides differ only in how long requests take.
     periods: [Vec<Period>; 2],
     /// The left side's position from which no request of a workload is pending, and only the last stop is ahead.
@@ -165,7 +168,7 @@ impl Comparison {
             TwinError::TooLong | _ => extent::too_long(most),
         })?;
         let mut stops = stops(left, &twin, &extent);
-        if let Some(last) = stops.last_mut().filter(|_| extent.load(left).is_some() && !extent.is_partial) {
+        if let Some(last) = stops.last_mut().filter(|_| !extent.is_partial) {
             await_losses(left, &mut twin, last);
         }
         // Run the right side to its end, since some violations show only once the cluster is quiet.
@@ -176,7 +179,7 @@ impl Comparison {
         if let Some((last, violation)) = stops.last_mut().zip(story.violation()) {
             last.spots[1] = spot(twin.run(), violation.max(last.spots[1].position));
         }
-        let point = difference::Point::of([left, twin.run()], &stops, &extent, &versus, twin.omitted());
+        let point = Point::of([left, twin.run()], &stops, &extent, &versus, twin.omitted());
         let periods =
             periods([left, twin.run()], &stops).filter(|_| point.counts.is_none()).unwrap_or_default();
         let before_last = stops[stops.len() - 2].spots[0].position;
@@ -349,9 +352,8 @@ impl Comparison {
         let stop = self.stops.get(progress.stop + usize::from(progress.elapsed > 0.0));
         let requests = stop.and_then(|stop| stop.requests);
         let is_count = self.point.counts.is_some() && progress.stop >= self.last();
-        let compares_durations = self.is_about_time()
-            && self.point.shows == Difference::Speed
-            && (progress == Progress::at(self.point.stop) || progress.stop >= self.last());
+        let is_at_point = progress == Progress::at(self.point.stop) || progress.stop >= self.last();
+        let compares_durations = self.is_about_time() && self.point.shows == Difference::Speed && is_at_point;
         let shows_traffic = is_count || requests.is_none() && left.recording.is_under_load(left.position);
         let selections =
             [0, 1].map(|side| Selection { request: requests.map(|both| both[side]), ..Selection::default() });
@@ -385,6 +387,7 @@ impl Comparison {
                     is_count,
                     is_partial: is_count && self.is_partial,
                     compares_durations,
+                    tells_loss: self.point.tells_loss && is_at_point,
                 })
             })
         })

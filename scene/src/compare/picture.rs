@@ -51,6 +51,8 @@ pub struct Pair<'a> {
     pub(crate) is_partial: bool,
     /// Whether the sides differ only in how long their requests take, and the caption gives two durations.
     pub(crate) compares_durations: bool,
+    /// Whether the caption names a write that only one side loses, which the pictures of this moment need not show.
+    pub(crate) tells_loss: bool,
 }
 
 /// The panels of a comparison that has grown. They take its whole width, since a phone has none to spare.
@@ -165,6 +167,11 @@ impl<'a> Pair<'a> {
             }
         }
         canvas.into_layer().marks
+    }
+
+    /// The settings of one side, as part of a sentence.
+    pub(crate) fn side_name(&self, side: usize) -> String {
+        self.names[side].to_string()
     }
 
     /// The two scenes, each of which knows its side.

@@ -73,13 +73,14 @@ pub(super) fn fault_label(run: &Recording, faults: &[RangeInclusive<u64>], posit
     Some(chapters::labels(run, faults.iter().find(|fault| *fault.end() == position)?.clone()))
 }
 
-/// Moves the right side's `last` stop on to its last lost write, since a handoff or a repair may lose one after the last answer.
+/// Moves the right side's `last` stop on to its last lost write, or to deleted data that comes back. A handoff or a repair may do
+/// either after the last answer.
 pub(super) fn await_losses(left: &Recording, twin: &mut Twin, last: &mut Stop) {
     // Unlike `Twin::finish`, a copy can stop at a change that waits for good.
     let mut ahead = twin.run().clone();
     ahead.run_story(most_events(left));
     let end = if left.scenario().until.is_some() { ahead.position_at(left.ended()) } else { ahead.len() };
-    let position = last_loss(&ahead, last.spots[1].position, end);
+    let position = last_loss(&ahead, last.spots[1].position, end).max(ahead.resurrection(end).unwrap_or(0));
     if position > last.spots[1].position {
         twin.finish();
         last.spots[1] = spot(twin.run(), position.min(twin.run().len()));

@@ -1,56 +1,56 @@
 //! The sentence that compares the counts of two runs with a workload, whose requests are too many to compare one by one.
 
 use super::Extent;
+use super::gaps::{Gap, LatencyGap, Measure, Promises, exceeds_chance};
 use super::sides::Side;
+use crate::facts::toll::{MEDIAN, Toll};
 use crate::narration::narrate::Sentence;
 use crate::narration::text::{self, counted, grouped};
-use crate::narration::traffic::{MEDIAN, TAIL};
-use ringside_core::Span;
+use ringside_core::Config;
 use ringside_sim::guarantee::Settings;
-use ringside_sim::traffic::{Losses, Requests, Traffic};
+use ringside_sim::traffic::Traffic;
 use ringside_sim::{Act, Claim, Op, OpOutcome, Recording, What};
-use std::sync::Arc;
-
-/// The factor by which two latencies differ markedly.
-const MARKED: f64 = 2.0;
 
 /// The counts of both sides.
 pub(super) struct Counted {
-    traffic: [Arc<Traffic>; 2],
-    losses: [Losses; 2],
+    tolls: [Toll; 2],
+    gaps: Vec<Gap>,
     /// The numbers of failed and of stale requests among those of the workloads alone.
     of_workloads: [[usize; 2]; 2],
-    /// Whether each side's settings guarantee fresh reads throughout its workloads.
-    guarantees_fresh_reads: [bool; 2],
+    promises: [Promises; 2],
     is_partial: bool,
 }
-
-/// One number of each side, in words.
-type Figures = [String; 2];
 
 impl Counted {
     /// The counts at these positions; `None` unless the compared story has a workload.
     pub(super) fn of(runs: [&Recording; 2], positions: [u64; 2], extent: &Extent) -> Option<Self> {
         extent.load(runs[0])?;
-        let traffic = [0, 1].map(|side| runs[side].traffic(positions[side]));
+        let tolls = [0, 1].map(|side| Toll::of(runs[side], &runs[side].snapshot(positions[side])));
         let of_workloads = [0, 1].map(|side| {
             let run = runs[side];
             let scripted = || run.trace().requests().iter().filter(|op| !op.is_of_workload());
             let outcome = |op: &Op| op.end_by(positions[side]).map(|end| end.outcome);
             let failed = scripted().filter_map(outcome).filter(|it| *it != OpOutcome::Ok).count();
             let stale = scripted().filter(|op| outcome(op).is_some() && run.is_stale(op)).count();
-            let all = traffic[side].counts();
+            let all = tolls[side].traffic.counts();
             [all.failed - failed, all.stale - stale]
         });
-        let losses = [0, 1].map(|side| runs[side].losses(&runs[side].snapshot(positions[side])));
-        let guarantees_fresh_reads =
-            [0, 1].map(|side| guarantees_fresh_reads(runs[side], extent.begins, positions[side]));
-        Some(Self { traffic, losses, of_workloads, guarantees_fresh_reads, is_partial: extent.is_partial })
+        let promises = [0, 1].map(|side| promises(runs[side], extent.begins, positions[side]));
+        let gaps = Gap::all(&tolls, promises);
+        Some(Self { tolls, gaps, of_workloads, promises, is_partial: extent.is_partial })
     }
 
-    /// Whether the workloads themselves have other numbers of failed or stale requests.
-    pub(super) fn workloads_differ(&self) -> bool {
-        self.of_workloads[0] != self.of_workloads[1]
+    /// Whether the counts have something to say that no scripted request shows: lost or returning data, or a difference.
+    pub(super) fn has_own_point(&self) -> bool {
+        let [left, right] = self.of_workloads;
+        let differ = |counts: [usize; 2]| (counts[0] == 0) != (counts[1] == 0) || exceeds_chance(counts);
+        self.gaps.iter().any(|gap| match gap.measure {
+            Measure::LostWrites | Measure::Resurrection => true,
+            Measure::OverwrittenKeys | Measure::DiscardedWrites | Measure::SplitKeys => differ(gap.counts),
+            Measure::Failures => differ([left[0], right[0]]),
+            Measure::StaleGets => differ([left[1], right[1]]),
+            Measure::SiblingGets => false,
+        })
     }
 
     /// Whether the workload only fills the store for a later repair or membership change, which is then the story's point.
@@ -64,13 +64,20 @@ impl Counted {
         };
         let mut later = left.trace().acts().filter(|(position, _)| (end..=extent.ends).contains(position));
         self.of_workloads == [[0; 2]; 2]
-            && self.losses.iter().all(|it| it.lost == 0)
+            && self.gaps.iter().all(|gap| {
+                matches!(gap.measure, Measure::Failures | Measure::StaleGets | Measure::SiblingGets)
+            })
             && later.any(|(_, event)| matches!(&event.what, What::Act { act, .. } if moves_data(act)))
     }
 
-    /// Whether the sides differ in more than latency.
+    /// Whether the sides differ in more than latency, and by more than chance.
     pub(super) fn differs(&self) -> bool {
-        !self.outcomes().is_empty()
+        self.decided().next().is_some()
+    }
+
+    /// Whether no get is stale, and no count names a better side.
+    pub(super) fn is_calm(&self) -> bool {
+        !self.differs() && self.gaps.iter().all(|gap| gap.measure != Measure::StaleGets)
     }
 
     /// Whether the comparison ends before the workload does.
@@ -78,123 +85,147 @@ impl Counted {
         self.is_partial
     }
 
-    pub(super) fn sentence(&self, names: &[Side; 2]) -> Sentence {
-        let latencies = [self.latencies("put", Traffic::puts), self.latencies("get", Traffic::gets)];
-        let pending = [0, 1].map(|side| format!("{} pending", grouped(self.traffic[side].counts().pending)));
-        let pending = Vec::from_iter(Some(pending).filter(|[left, right]| left != right));
-        let figures = [self.outcomes(), pending, latencies.concat()].concat();
-        let of_side = |side: usize| {
-            let own: Vec<&str> = figures.iter().map(|both| both[side].as_str()).collect();
-            format!("With {}: {}.", names[side], own.join(", "))
+    /// Two sentences at most: what the better side gains and pays, and whatever else differs. `remarks` are further clauses.
+    pub(super) fn sentence(&self, names: &[Side; 2], remarks: &[String]) -> Sentence {
+        let better = self.decided().find_map(|gap| gap.better);
+        let has_come_back = self.tolls.iter().all(|it| it.has_resurrection);
+        let mut others =
+            Vec::from_iter(has_come_back.then(|| "deleted data comes back in both runs".to_owned()));
+        others.extend(self.undecided(names, better));
+        let mut clauses = match better {
+            Some(side) => [
+                vec![self.trade(side, names)],
+                Vec::from_iter(self.latencies(side, "with that choice")),
+                others,
+            ]
+            .concat(),
+            None => {
+                if others.is_empty() {
+                    others.push("no request fails or is stale on either side".to_owned());
+                }
+                [others, Vec::from_iter(self.latencies(1, &format!("with {}", names[1])))].concat()
+            }
         };
-        let counts = self.traffic[0].counts();
-        let lead = if self.is_partial {
-            format!("Only the first {} could be compared.", counted(counts.all(), "request"))
-        } else {
-            self.lead(names, !figures.is_empty())
+        clauses.extend_from_slice(remarks);
+        clauses.extend(
+            self.fresh_by_luck().map(|side| format!("fresh reads are not guaranteed with {}", names[side])),
+        );
+        if self.is_partial {
+            let all = counted(self.tolls[0].traffic.counts().all(), "request");
+            clauses.insert(0, format!("only the first {all} could be compared"));
+        }
+        let sentence = |clauses: &[String]| {
+            if clauses.is_empty() { String::new() } else { text::capital(&clauses.join("; ")) + "." }
         };
-        let mut sentence = Sentence::new(lead, "");
-        if !self.differs() {
-            let [failed, stale] = [counts.failed, counts.stale].map(grouped);
-            sentence = sentence.and(&format!("On both sides: {failed} failed, {stale} stale."));
-        }
-        if let [Losses { lost: left @ 1.., .. }, right] = self.losses
-            && left == right.lost
-        {
-            sentence = sentence.and(&format!("Each side has lost {}.", counted(left, "write")));
-        }
-        if !figures.is_empty() {
-            sentence = sentence.and(&of_side(0)).and(&of_side(1));
-        }
-        match self.fresh_by_luck() {
-            Some(side) => sentence.and(&format!("Fresh reads are not guaranteed with {}.", names[side])),
-            None => sentence,
-        }
+        Sentence::new(sentence(&clauses[..1]), sentence(&clauses[1..]))
+    }
+
+    /// The differences that can name a better side, the gravest first.
+    fn decided(&self) -> impl Iterator<Item = &Gap> {
+        self.gaps.iter().filter(|gap| gap.better.is_some() && gap.measure != Measure::SiblingGets)
     }
 
     /// The side that alone lacks the guarantee of fresh reads, if none of its gets is stale. Its counts would look as safe as the other's.
     fn fresh_by_luck(&self) -> Option<usize> {
-        let given = self.guarantees_fresh_reads;
-        (0..2).find(|side| !given[*side] && given[1 - side] && self.traffic[*side].counts().stale == 0)
+        let given = self.promises.map(|it| it.has_fresh_reads);
+        (0..2).find(|side| !given[*side] && given[1 - side] && self.tolls[*side].traffic.counts().stale == 0)
     }
 
-    /// Names the side that does better in the gravest number that differs, and what that side pays for it.
-    fn lead(&self, names: &[Side; 2], has_figures: bool) -> String {
-        let counts = [0, 1].map(|side| self.traffic[side].counts());
-        let measures = [
-            (self.losses.map(|it| it.lost), "writes are lost"),
-            (counts.map(|it| it.failed), "requests fail"),
-            (counts.map(|it| it.stale), "gets are stale"),
-        ];
-        let Some(([left, right], gain)) = measures.into_iter().find(|([left, right], _)| left != right)
-        else {
-            let is_about_speed = has_figures && !self.differs();
-            let lead = if is_about_speed {
-                "Equally many requests succeed, at another speed."
-            } else {
-                "Equally many requests fail or are stale."
+    /// What one side gains, and what it pays.
+    fn trade(&self, side: usize, names: &[Side; 2]) -> String {
+        let told = |gap: &Gap| {
+            let is_gain = gap.better == Some(side);
+            let what = match gap.measure {
+                Measure::Resurrection if is_gain => {
+                    return "no deleted data comes back (unlike in the other run)".to_owned();
+                }
+                Measure::Resurrection => return "deleted data comes back".to_owned(),
+                Measure::LostWrites => "writes are lost",
+                Measure::OverwrittenKeys => "keys lose a value at the heal",
+                Measure::DiscardedWrites => "concurrent writes are discarded",
+                Measure::SplitKeys => "keys have a split brain",
+                Measure::Failures => "requests fail",
+                Measure::StaleGets => "gets are stale",
+                Measure::SiblingGets => "gets return siblings",
             };
-            return lead.to_owned();
+            let [own, other] = [side, 1 - side].map(|side| grouped(gap.counts[side]));
+            format!("{} {what} ({own} against {other})", if is_gain { "fewer" } else { "more" })
         };
-        let better = usize::from(right < left);
-        let worse = measures.into_iter().filter(|(numbers, _)| numbers[better] > numbers[1 - better]);
-        let mut costs: Vec<String> = worse.map(|(_, cost)| format!("more {cost}")).collect();
-        if self.losses[better].discarded > self.losses[1 - better].discarded {
-            costs.push("more concurrent writes are discarded".to_owned());
-        }
-        let is_slower = |of: fn(&Traffic) -> &Requests| {
-            let [own, other] = [better, 1 - better].map(|side| of(&self.traffic[side]).percentile(MEDIAN));
-            own.zip(other)
-                .is_some_and(|(own, other)| own.as_micros() as f64 > other.as_micros() as f64 * MARKED)
-        };
-        match [is_slower(Traffic::puts), is_slower(Traffic::gets)] {
-            [true, true] => costs.push("answers are slower".to_owned()),
-            [true, false] => costs.push("puts are slower".to_owned()),
-            [false, true] => costs.push("gets are slower".to_owned()),
-            [false, false] => {}
-        }
+        let gains = text::list(self.decided().filter(|gap| gap.better == Some(side)).map(told).collect());
+        let costs: Vec<String> =
+            self.gaps.iter().filter(|gap| gap.better == Some(1 - side)).map(told).collect();
         let but = if costs.is_empty() { String::new() } else { format!(", but {}", text::list(costs)) };
-        format!("Fewer {gain} with {}{but}.", names[better])
+        format!("with {}, {gains}{but}", names[side])
     }
 
-    /// The numbers of bad outcomes that differ.
-    fn outcomes(&self) -> Vec<Figures> {
-        let counts = [0, 1].map(|side| self.traffic[side].counts());
-        let failed = counts.map(|it| format!("{} of {} failed", grouped(it.failed), grouped(it.ended())));
-        let all = [
-            Some(self.losses.map(|it| format!("{} lost", counted(it.lost, "write")))),
-            (counts[0].failed != counts[1].failed).then_some(failed),
-            Some(counts.map(|it| format!("{} stale", grouped(it.stale)))),
-            Some(self.losses.map(|it| format!("{} discarded", counted(it.discarded, "concurrent write")))),
-        ];
-        all.into_iter().flatten().filter(|[left, right]| left != right).collect()
+    /// The counts that are within chance of each other. Beside a `better` side, identical ones are left to the panels, unless they
+    /// are lost writes.
+    fn undecided(&self, names: &[Side; 2], better: Option<usize>) -> Option<String> {
+        let side = better.unwrap_or(0);
+        let named = |gap: &Gap| {
+            let noun = match gap.measure {
+                Measure::LostWrites => "lost write",
+                Measure::SplitKeys => "split-brain key",
+                Measure::Failures => "failed request",
+                Measure::StaleGets => "stale get",
+                Measure::Resurrection
+                | Measure::OverwrittenKeys
+                | Measure::DiscardedWrites
+                | Measure::SiblingGets => return None,
+            };
+            let [own, other] = [side, 1 - side].map(|side| gap.counts[side]);
+            let is_told = better.is_none() || gap.measure == Measure::LostWrites || own != other;
+            (gap.better.is_none() && is_told)
+                .then(|| format!("{} (against {})", counted(own, noun), grouped(other)))
+        };
+        let told: Vec<String> = self.gaps.iter().filter_map(named).collect();
+        let subject =
+            if better.is_some() { "that choice".to_owned() } else { format!("the run with {}", names[side]) };
+        (!told.is_empty())
+            .then(|| format!("{subject} has {}, but one run cannot tell them apart", text::list(told)))
     }
 
-    /// The medians if they differ. The 99th percentiles follow if only they differ, or if they tell another story.
-    fn latencies(&self, kind: &str, of: fn(&Traffic) -> &Requests) -> Vec<Figures> {
-        let both =
-            |rank| Some([of(&self.traffic[0]).percentile(rank)?, of(&self.traffic[1]).percentile(rank)?]);
-        let Some((medians, tails)) = both(MEDIAN).zip(both(TAIL)) else { return Vec::new() };
-        let ratio =
-            |[left, right]: [Span; 2]| left.as_micros().max(1) as f64 / right.as_micros().max(1) as f64;
-        let expected = ratio(medians).min(1.0) / MARKED..=ratio(medians).max(1.0) * MARKED;
-        let mut figures = vec![medians.map(|it| format!("median {kind} {}", text::rounded(it)))];
-        if figures[0][0] == figures[0][1] || !expected.contains(&ratio(tails)) {
-            figures.push(tails.map(|it| format!("99 % of {kind}s within {}", text::rounded(it))));
+    /// The latencies that differ, as one side has them. `place` names that side.
+    fn latencies(&self, side: usize, place: &str) -> Option<String> {
+        let [puts, gets] = [Traffic::puts, Traffic::gets]
+            .map(|requests| LatencyGap::of(self.tolls.each_ref().map(|it| requests(&it.traffic))));
+        let mut told = Vec::new();
+        for (kind, gap) in [("put", puts), ("get", gets)] {
+            let Some(LatencyGap { rank, spans }) = gap else { continue };
+            let [own, other] = [side, 1 - side].map(|side| text::rounded_up(spans[side]));
+            let what = if rank == MEDIAN {
+                format!("the median {kind} takes")
+            } else {
+                format!("99 % of {kind}s take at most")
+            };
+            let place = if told.is_empty() { format!(" {place}") } else { String::new() };
+            told.push(format!("{what} {own}{place} (against {other})"));
         }
-        figures.retain(|[left, right]| left != right);
-        figures
+        (!told.is_empty()).then(|| format!("of the requests that succeeded, {}", text::list(told)))
     }
 }
 
-/// Whether fresh reads are guaranteed by all settings that workloads run under between two positions.
-fn guarantees_fresh_reads(run: &Recording, from: u64, to: u64) -> bool {
-    run.trace().acts().all(|(position, event)| {
+/// What all settings promise that workloads run under between two positions.
+fn promises(run: &Recording, from: u64, to: u64) -> Promises {
+    let mut promises = Promises {
+        has_fresh_reads: true,
+        has_overlapping_writes: true,
+        versions: run.setup().config.versions,
+    };
+    for (position, event) in run.trace().acts() {
         let brings_settings = matches!(event.what, What::Act { act: Act::Workload(_) | Act::Set(_), .. });
         if !brings_settings || !(from..=to).contains(&position) || !run.is_under_load(position) {
-            return true;
+            continue;
         }
         let then = run.snapshot(position);
-        Settings::at(run.setup(), &then, &then.config).guarantee(Claim::FreshReads).is_given()
-    })
+        let is_fresh = |config: &Config| {
+            Settings::at(run.setup(), &then, config).guarantee(Claim::FreshReads).is_given()
+        };
+        let config = &then.config;
+        promises.has_fresh_reads &= is_fresh(config);
+        // Two writes overlap if a get at their level would be sure to overlap one.
+        promises.has_overlapping_writes &=
+            is_fresh(&Config { r: config.w, read_level: config.write_level, ..config.clone() });
+    }
+    promises
 }

@@ -8,7 +8,7 @@ use super::{SEARCHED, before, succeeded};
 use crate::View;
 use ringside_core::{Config, Counters, Key, Kind, Message, NodeId, Note, RequestId, Siblings, Versions};
 use ringside_sim::trace::OpKind;
-use ringside_sim::{Cursor, MessageRecord, Op, Snapshot, Trace};
+use ringside_sim::{Cursor, MessageRecord, Op, Snapshot, Trace, What};
 
 /// The most merges that are examined for one repair, handoff or transfer. Examining a merge takes two snapshots.
 const EXAMINED: usize = 16;
@@ -233,7 +233,8 @@ impl<'a> Merge<'a> {
     /// The deletes that supersede a put, and had been acknowledged before the merge.
     fn deletes_of<'s>(&'s self, view: &'s View<'a>, put: &'s Op) -> impl Iterator<Item = &'s Op> {
         let order = view.recording.write_order();
-        before(view.trace(), self.key, self.position).filter(move |op| {
+        let scripted = scripted_deletes(view.trace(), self.position).filter(|op| op.key == *self.key);
+        before(view.trace(), self.key, self.position).chain(scripted).filter(move |op| {
             op.kind == OpKind::Delete
                 && put.kind != OpKind::Delete
                 && succeeded(op, self.position)
@@ -245,12 +246,23 @@ impl<'a> Merge<'a> {
 /// The keys of the latest puts and deletes. Data that was only preloaded has no second write to conflict with.
 fn recently_written<'a>(view: &View<'a>) -> Vec<&'a Key> {
     let mut keys = Vec::new();
-    for write in view.begun().iter().rev().take(SEARCHED).filter(|op| op.kind.is_write()) {
+    let latest = view.begun().iter().rev().take(SEARCHED).filter(|op| op.kind.is_write());
+    for write in latest.chain(scripted_deletes(view.trace(), view.position + 1)) {
         if !keys.contains(&&write.key) {
             keys.push(&write.key);
         }
     }
     keys
+}
+
+/// The deletes among the latest actions before a position, however many requests a workload has sent since.
+fn scripted_deletes(trace: &Trace, position: u64) -> impl Iterator<Item = &Op> {
+    let actions = trace.acts[..trace.acts.partition_point(|at| *at < position)].iter().rev().take(SEARCHED);
+    let request = |at: &u64| {
+        let What::Act { request, .. } = trace.event(*at)?.what else { return None };
+        trace.op(request?)
+    };
+    actions.filter_map(request).filter(|op| op.kind == OpKind::Delete)
 }
 
 /// Whether these settings let a write's version vector cover another write that its client never saw.

@@ -17,6 +17,8 @@ pub(crate) struct Lag {
     pub(crate) awaited: Option<Awaited>,
     /// Whether a member was slow when the request ended.
     pub(crate) has_slow_node: bool,
+    /// See [`Recording::has_late_retry`](ringside_sim::Recording::has_late_retry).
+    pub(crate) has_late_retry: bool,
 }
 
 #[derive(Clone, Debug)]
@@ -43,6 +45,7 @@ impl Lag {
             coordinator: op.coordinator?.0,
             awaited: awaited(&View { position: end.position, ..*view }, op, &slow),
             has_slow_node: !slow.is_empty(),
+            has_late_retry: view.recording.has_late_retry(op),
         })
     }
 

@@ -1,8 +1,7 @@
-//! The workloads of a run: when they send their requests, and what their count says first.
+//! The workloads of a run, and when they send their requests.
 
 use super::actions;
 use ringside_core::{Key, Span, Time};
-use ringside_sim::traffic::{Losses, Traffic};
 use ringside_sim::{Act, Recording, Trace, What, Workload};
 use std::ops::Range;
 
@@ -13,15 +12,6 @@ struct Sending {
     rate: u32,
     /// The times at which the workload sends. The end is the planned one, until the workload is stopped.
     times: Range<Time>,
-}
-
-/// The gravest thing that a count has. Each `of` counts only requests that have ended.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Gravest {
-    LostWrites(usize),
-    Failures { failed: usize, of: usize },
-    StaleGets { stale: usize, of: usize },
-    Nothing { ok: usize, of: usize },
 }
 
 impl Schedule {
@@ -63,23 +53,20 @@ impl Schedule {
     }
 }
 
-impl Gravest {
-    pub(crate) fn of(traffic: &Traffic, losses: Losses) -> Self {
-        let counts = traffic.counts();
-        if losses.lost > 0 {
-            Self::LostWrites(losses.lost)
-        } else if counts.failed > 0 {
-            Self::Failures { failed: counts.failed, of: counts.ended() }
-        } else if counts.stale > 0 {
-            Self::StaleGets { stale: counts.stale, of: traffic.gets().counts().ended() }
-        } else {
-            Self::Nothing { ok: counts.ok, of: counts.ended() }
-        }
-    }
-
-    pub(crate) const fn is_alarm(self) -> bool {
-        !matches!(self, Self::Nothing { .. })
-    }
+/// Whether a workload has yet to send requests at a position, so that a count there is not the whole story's.
+pub(crate) fn has_more_to_send(recording: &Recording, position: u64, now: Time) -> bool {
+    let trace = recording.trace();
+    let Some(schedule) = Schedule::of(trace, position) else { return false };
+    let is_begun = |index: usize| {
+        let mut acts = trace.acts().take_while(|(at, _)| *at <= position);
+        acts.any(
+            |(_, event)| matches!(event.what, What::Act { step: Some(step), .. } if step as usize == index),
+        )
+    };
+    let is_over = recording.story_is_over() && !recording.is_cut_short() && position == recording.len();
+    let mut steps = recording.scenario().steps.iter().enumerate();
+    recording.is_under_load(position) && now < schedule.times().end
+        || !is_over && steps.any(|(index, step)| matches!(step.act, Act::Workload(_)) && !is_begun(index))
 }
 
 /// The workloads of a story, whether or not they have begun.

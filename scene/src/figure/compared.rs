@@ -107,8 +107,8 @@ pub fn pair_marks(pair: &Pair<'_>, shown: StageView) -> Vec<Mark> {
 }
 
 /// The marks and the size of a comparison with the texts around it. Without an author's `caption`, it gets its own sentence if that has
-/// the counts of a workload, or two durations that the view does not draw. A small picture has no room for it.
-/// A count that is cut short says so in any case.
+/// the counts of a workload, a write that only one side loses, or two durations that the view does not draw or explain. A small picture has no
+/// room for it, and gets only the lead about such a write. A count that is cut short says so in any case.
 pub(super) fn framed(
     pair: &Pair<'_>,
     shown: StageView,
@@ -118,11 +118,16 @@ pub(super) fn framed(
 ) -> (Vec<Mark>, Size) {
     let shows_count = shown.counts_traffic() || shown == StageView::CHARTS;
     let has_room = extent.is_some() || size.height >= Pair::SIZE.height && !is_narrow(size);
-    let lacks_durations =
-        pair.compares_durations && [StageView::RING, StageView::DATACENTERS].contains(&shown);
-    let needs_sentence = pair.is_count && shows_count || lacks_durations;
+    let has_late_retry = pair
+        .scenes()
+        .iter()
+        .any(|Scene { view, .. }| view.op().is_some_and(|op| view.recording.has_late_retry(op)));
+    let lacks_durations = pair.compares_durations
+        && ([StageView::RING, StageView::DATACENTERS].contains(&shown) || has_late_retry);
+    let needs_sentence = pair.is_count && shows_count || lacks_durations || pair.tells_loss;
     let sentence = (needs_sentence && has_room && caption.is_empty()).then(|| pair.caption(shown).whole());
-    let is_untold = pair.is_partial && shows_count && sentence.is_none();
+    let is_untold =
+        (pair.is_partial && shows_count || pair.tells_loss && caption.is_empty()) && sentence.is_none();
     let notice = if is_untold { Styled::parse(&pair.caption(shown).lead) } else { Styled::default() };
     let frame = Frame::new(&pair.scenes()[0], &notice, sentence.as_deref().unwrap_or(caption), size);
     if let Some(extent) = extent {

@@ -23,9 +23,9 @@ use std::cell::LazyCell;
 const MAX_CANDIDATES: usize = 16;
 
 /// The moment that a run's figure shows, best seen in [`Scene::best_view`]. It is the first of these that the run has: a
-/// lesson's measurement, a violated property, a change that never ends, any other membership change,
-/// a false suspicion, a failed request, a repair by
-/// anti-entropy, siblings, a stored hint, a read repair, a get that asked a further replica, a detected failure, an answer.
+/// lesson's measurement, a violated property, a membership change (first one that never ends) unless a request fails,
+/// a false suspicion, a failed request, a repair by anti-entropy,
+/// siblings, a stored hint, a read repair, a get that asked a further replica, a detected failure, an answer.
 /// Acks that are then in flight arrive first, if nothing else happens meanwhile.
 ///
 /// The end of a workload takes the place of that moment, unless an expected violation, a scripted request or a later step is the story's point.
@@ -143,9 +143,9 @@ impl<'a> Search<'a> {
         let kinds: [fn(&Self) -> Option<Spot>; 15] = [
             |it| it.stops().find(|spot| it.best_view(*spot) == StageView::CHARTS),
             |it| it.violation,
-            Self::rebalancing,
+            Self::change_or_failure,
             Self::false_suspicion,
-            |it| it.answer(|_, end| end.outcome != OpOutcome::Ok),
+            Self::failure,
             |it| it.exchange(1),
             Self::incomplete_repair,
             Self::siblings,
@@ -199,7 +199,7 @@ impl<'a> Search<'a> {
                 claims.retain(|claim| *claim != Claim::Linearizable);
             }
         }
-        let violation = Violation::find(self.recording, &claims, end)?;
+        let violation = Violation::find(self.recording, &claims, end)?.with_all_losses(self.recording, end);
         // A transfer has no beat for each batch, so the harm that one does is drawn at the change's end.
         let subject = self.story.at(violation.position).subject;
         let outcome = self.outcome(subject).filter(|spot| {
@@ -208,6 +208,11 @@ impl<'a> Search<'a> {
                 && self.look(*spot, |scene| scene.harm().is_some())
         });
         Some(outcome.unwrap_or(self.spot(violation.position)))
+    }
+
+    /// The answer to the first scripted request that fails or times out.
+    fn failure(&self) -> Option<Spot> {
+        self.answer(|_, end| end.outcome != OpOutcome::Ok)
     }
 
     /// The outcome of the first exchange that repairs at least `keys` keys.

@@ -309,6 +309,22 @@ pub fn rounded(span: Span) -> String {
     Some(to_multiple(span, step)).filter(|rounded| *rounded > Span::ZERO).unwrap_or(span).to_string()
 }
 
+/// Formats an upper bound, such as a percentile of latencies. It is never rounded down: 1.048 s becomes `1.05 s`.
+#[must_use]
+pub fn rounded_up(span: Span) -> String {
+    let steps = [
+        (DAY, HOUR),
+        (HOUR, MINUTE),
+        (MINUTE, SECOND),
+        (10 * SECOND, SECOND / 10),
+        (SECOND, SECOND / 100),
+        (100, 100),
+    ];
+    let micros = span.as_micros();
+    let step = steps.into_iter().find(|(unit, _)| micros >= *unit).map_or(1, |(_, step)| step);
+    Span::from_micros(micros.div_ceil(step).saturating_mul(step)).to_string()
+}
+
 /// Formats a span as coarsely as an error of 5 % allows: 3 h 1 min becomes `3 h`, but `3 h 30 min` stays as it is.
 pub(crate) fn roughly(span: Span) -> String {
     /// The result may be off by one part in this many.

@@ -3,34 +3,38 @@
 use super::narrate::Sentence;
 use super::text::{self, counted, grouped};
 use crate::View;
-use ringside_sim::traffic::{Counts, Losses, Requests, Traffic};
+use crate::facts::toll::{MEDIAN, TAIL, Toll};
+use ringside_sim::traffic::{Counts, Losses, Requests, SplitBrain};
 use ringside_sim::{Recording, Snapshot};
 
-/// The percentiles that a count gives, in thousandths.
-pub(crate) const MEDIAN: u32 = 500;
-pub(crate) const TAIL: u32 = 990;
+/// Why a get of the `cassandra` preset is slower than in that store; see [`Recording::has_late_retry`].
+pub(crate) const LATE_RETRY: &str = "waited half the timeout to retry, which Cassandra does sooner";
 
-/// Everything that is counted up to a snapshot of a run: the outcomes, the lost writes and the latencies.
+/// Everything that is counted up to a snapshot of a run: the outcomes, each kind of harm and the latencies.
 #[must_use]
 pub fn sentences(recording: &Recording, snapshot: &Snapshot) -> Vec<String> {
-    let traffic = recording.traffic(snapshot.position);
-    let latencies = [latency("puts", traffic.puts()), latency("gets", traffic.gets())];
-    let mut sentences = outcomes(&traffic, recording.losses(snapshot));
-    sentences.extend(latencies.into_iter().flatten());
-    sentences
+    let toll = Toll::of(recording, snapshot);
+    let uncounted = (toll.losses.lost > 0 || toll.split.overwritten > 0)
+        .then(|| "A write that a later one has superseded does not count as lost.".to_owned());
+    outcomes(&toll).into_iter().chain(uncounted).chain(latencies(&toll)).collect()
+}
+
+pub(crate) fn of_toll(toll: &Toll) -> Vec<String> {
+    [outcomes(toll), latencies(toll)].concat()
 }
 
 /// The caption of a workload at rest.
-pub(crate) fn caption(view: &View<'_>) -> Sentence {
+pub(crate) fn caption(view: &View<'_>, toll: &Toll) -> Sentence {
     let is_running = view.recording.is_under_load(view.position);
-    let outcomes = outcomes(&view.recording.traffic(view.position), view.recording.losses(view.snapshot));
-    Sentence::new(if is_running { RUNNING } else { "The workload has ended." }, outcomes.join(" "))
+    Sentence::new(if is_running { RUNNING } else { "The workload has ended." }, outcomes(toll).join(" "))
 }
 
 /// The lead of the caption until the workload's last request has ended.
 pub(crate) const RUNNING: &str = "A workload is running.";
 
-fn outcomes(traffic: &Traffic, Losses { lost, discarded, .. }: Losses) -> Vec<String> {
+fn outcomes(toll: &Toll) -> Vec<String> {
+    let traffic = &toll.traffic;
+    let Losses { lost, discarded, .. } = toll.losses;
     let counts @ Counts { ok, stale, failed, pending, .. } = traffic.counts();
     let mut kinds = vec![(ok, "ok"), (stale, "stale"), (failed, "failed")];
     kinds.extend((pending > 0).then_some((pending, "pending")));
@@ -38,7 +42,9 @@ fn outcomes(traffic: &Traffic, Losses { lost, discarded, .. }: Losses) -> Vec<St
     let unknown = traffic.unknown_puts();
     [
         (lost > 0).then(|| format!("The cluster lost {}.", counted(lost, "acknowledged write"))),
+        toll.has_resurrection.then(|| "Deleted data came back.".to_owned()),
         Some(format!("{}: {}.", counted(counts.all(), "request"), text::list(kinds))),
+        split_brain(toll.split),
         (unknown > 0).then(|| format!("{} may have taken effect.", counted(unknown, "failed put"))),
         (discarded > 0)
             .then(|| format!("Last-write-wins discarded {}.", counted(discarded, "concurrent write"))),
@@ -48,7 +54,22 @@ fn outcomes(traffic: &Traffic, Losses { lost, discarded, .. }: Losses) -> Vec<St
     .collect()
 }
 
+fn split_brain(SplitBrain { keys, healed, siblings, overwritten, .. }: SplitBrain) -> Option<String> {
+    let result = match (healed, overwritten) {
+        (0, _) => String::new(),
+        (_, 0) => format!("; after the heal, {} became siblings", grouped(siblings)),
+        _ => format!("; after the heal, {} kept only one side’s value", grouped(overwritten)),
+    };
+    (keys > 0).then(|| format!("Both sides of a split wrote {}{result}.", counted(keys, "key")))
+}
+
+fn latencies(Toll { traffic, .. }: &Toll) -> Vec<String> {
+    let late = traffic.late_retries();
+    let late = (late > 0).then(|| format!("{} {LATE_RETRY}.", counted(late, "get")));
+    [latency("puts", traffic.puts()), latency("gets", traffic.gets()), late].into_iter().flatten().collect()
+}
+
 fn latency(kind: &str, requests: &Requests) -> Option<String> {
-    let [median, tail] = [MEDIAN, TAIL].map(|rank| requests.percentile(rank).map(text::rounded));
+    let [median, tail] = [MEDIAN, TAIL].map(|rank| requests.percentile(rank).map(text::rounded_up));
     Some(format!("Of the {kind} that succeeded, half took at most {}, and 99 % at most {}.", median?, tail?))
 }

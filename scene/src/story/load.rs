@@ -1,6 +1,10 @@
 //! A story under load. From the start of a workload until the first action after its end, the picture counts its requests.
 
-use super::{Beat, Scene, Subject};
+use super::violation::end_of_search;
+use super::{Beat, Scene, Story, Subject};
+use crate::View;
+use crate::facts::toll::Toll;
+use ringside_sim::Recording;
 
 /// Where a beat stands in relation to the latest workload. A lesson's own workloads do not count, since its stops decide what
 /// is shown.
@@ -46,6 +50,19 @@ impl Beat {
     }
 }
 
+impl Story {
+    /// Searches a story with a workload once it is simulated, so that the frames of its playback know the result.
+    pub(super) fn seek_resurrection(&mut self, recording: &Recording) {
+        if !self.has_sought_resurrection
+            && recording.load_period(recording.len()).is_some()
+            && (recording.story_is_over() || recording.len() >= end_of_search(recording))
+        {
+            self.has_sought_resurrection = true;
+            let _kept_by_the_run = recording.resurrection(recording.len());
+        }
+    }
+}
+
 impl Scene<'_> {
     /// Whether the panel counts the run's requests. A single request keeps its own panel, also during a fault.
     pub(crate) fn shows_traffic(&self) -> bool {
@@ -57,6 +74,12 @@ impl Scene<'_> {
         let is_violation = self.story.shown_violation().is_some_and(|it| it.position == self.beat.position);
         !has_other_subject
             && (self.beat.is_workload() || self.beat.is_under_load() && !is_violation && !awaits_answer())
+    }
+
+    /// What the requests of this scene's run, or of the opposite one, have come to.
+    pub(crate) fn toll(&self, view: &View<'_>) -> Toll {
+        let count = if self.is_in_motion { Toll::of_frame } else { Toll::of };
+        count(view.recording, view.snapshot)
     }
 
     /// The same moment, with the count of the run's requests as its subject.

@@ -82,6 +82,8 @@ pub struct Story {
     /// The writes that are lost at that violation.
     expected_loss: Memo<Option<Loss>, ()>,
     loss: SilentLoss,
+    /// Whether a story with a workload has been searched for deleted data that came back. The run keeps the result.
+    has_sought_resurrection: bool,
     /// The writes that are lost after a fault, if it has lost any, keyed by its position.
     loss_by_fault: Memo<Option<Loss>, u64>,
     /// The writes that are lost at a position.
@@ -163,6 +165,7 @@ impl Story {
             violation: None,
             expected_loss: Memo(RefCell::new(None)),
             loss: SilentLoss::NotSearched,
+            has_sought_resurrection: false,
             loss_by_fault: Memo(RefCell::new(None)),
             lost: Memo(RefCell::new(None)),
             lacks: Memo(RefCell::new(None)),
@@ -195,6 +198,7 @@ impl Story {
         if self.violation.is_none() && matches!(self.loss, SilentLoss::NotSearched) {
             self.loss = SilentLoss::of(recording);
         }
+        self.seek_resurrection(recording);
         let found =
             self.shown_violation().map(|violation| violation.position).filter(|it| Some(*it) != known);
         let prominence = if self.violation.is_some() {

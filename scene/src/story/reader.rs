@@ -59,7 +59,7 @@ pub(super) struct Reader {
     change: Option<(Subject, u32)>,
     /// The latest membership change that has ended.
     ended_change: Option<Subject>,
-    /// The position of the last action, other than a note.
+    /// The position of the last action, other than a note or one that completes a workload's count.
     last_action: u64,
     /// When a workload last sent a request.
     last_workload_request: Option<Time>,
@@ -120,7 +120,8 @@ impl Reader {
         let mut say = None;
         let subject = if let What::Act { step, act, request } = &event.what {
             say = step.filter(|step| self.has_caption(recording, *step));
-            if *act != Act::Note {
+            let completes_count = self.completes_count(recording);
+            if *act != Act::Note && !completes_count {
                 self.last_action = self.position;
             }
             let is_step = !is_manual(recording, self.position);
@@ -133,6 +134,7 @@ impl Reader {
             let is_scaffolding = matches!(act, Act::Link(_) | Act::Heal | Act::Set(_) | Act::Drop { .. })
                 && Performed::restores_at(recording, self.position).is_some();
             let subject = if is_scaffolding { None } else { self.action(trace, event, act, *request) };
+            let subject = completes_count.then_some(Subject::Workload).or(subject);
             change.or(subject).or_else(|| self.end_of_removal(recording)).or(say.map(|_| self.last.subject))
         } else {
             self.subject_of_other_event(recording, event, change, suspicion)

@@ -38,6 +38,8 @@ pub(crate) struct Stamp {
     is_introduction: bool,
     has_worst_case: bool,
     has_durations: bool,
+    /// Whether a workload's count is in motion. In any other picture, motion changes only the moving layer and the caption.
+    is_counting: bool,
     stop: Option<usize>,
     periods: Vec<Period>,
     /// The position and the settings of the other side of a comparison.
@@ -78,8 +80,7 @@ impl Stamp {
             story: _,
             // This only adds messages in flight, which are on the moving layer.
             has_every_message: _,
-            // This changes only the moving layer and the caption.
-            is_in_motion: _,
+            is_in_motion,
         } = *scene;
         Self {
             view,
@@ -96,6 +97,7 @@ impl Stamp {
             is_introduction,
             has_worst_case,
             has_durations,
+            is_counting: is_in_motion && recording.load_period(position).is_some(),
             stop,
             periods: periods.to_vec(),
             opposite: opposite.map(|other| (other.position, other.snapshot.config.clone())),

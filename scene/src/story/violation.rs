@@ -75,7 +75,31 @@ impl Violation {
     pub(crate) fn of_counterexample(recording: &Recording) -> Option<Self> {
         let is_searched =
             recording.finished() && recording.len() <= MAX_EVENTS && recording.scenario().lesson.is_none();
-        is_searched.then(|| Self::find(recording, &expected(recording), recording.len()))?
+        let first = is_searched.then(|| Self::find(recording, &expected(recording), recording.len()))??;
+        Some(first.with_all_losses(recording, recording.len()))
+    }
+
+    /// Moves a violation of `no-lost-writes` on to the last loss, so that its figure has the count of the report at position `end`.
+    /// A lesson keeps its moment, and so does a get that shows the loss to a client: its picture has the cause, and no count.
+    pub(crate) fn with_all_losses(self, recording: &Recording, end: u64) -> Self {
+        let is_answer =
+            |op: &Op| !op.kind.is_write() && op.end.as_ref().is_some_and(|it| it.position == self.position);
+        let is_read = || recording.trace().requests().iter().any(is_answer);
+        if self.judgement.claim != Claim::NoLostWrites || recording.is_of_lesson() || is_read() {
+            return self;
+        }
+        let count = |position| recording.reported_losses(&recording.snapshot(position)).len();
+        let all = count(end);
+        if count(self.position) >= all {
+            return self;
+        }
+        let position = first_change(self.position, end, |position| count(position) >= all);
+        let judgement = recording.judge(position).into_iter().find(|it| it.claim == Claim::NoLostWrites);
+        judgement.map_or(self, |it| Self {
+            position,
+            evidence: evidence(recording, &it, position),
+            judgement: it,
+        })
     }
 
     /// The loss of one write, which is lost at position `end`. Other writes may have been lost before it.

@@ -409,7 +409,7 @@ impl StageView {
         let callouts =
             callouts::wanted(scene).into_iter().map(|(_, callout)| callouts::describe(&scene.view, callout));
         let own = if self.has_only_traffic(scene) {
-            common::traffic::describe(&scene.view)
+            common::traffic::describe(scene)
         } else {
             (self.0.describe)(scene)
         };

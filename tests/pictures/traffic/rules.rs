@@ -1,9 +1,11 @@
 //! The sentences that count requests, and what makes each true.
 
 use ringside_core::Versions;
-use ringside_scene::text::rounded;
+use ringside_scene::text::rounded_up;
 use ringside_sim::{Op, OpEnd, OpOutcome};
 
+use super::split::Split;
+use crate::pictures::outcomes::has_resurrection;
 use crate::pictures::statement::{Rule, Subject};
 
 pub(crate) const RULES: &[Rule] = &[
@@ -23,17 +25,55 @@ pub(crate) const RULES: &[Rule] = &[
     ("Last-write-wins discarded {} concurrent write{}.", |s, said| {
         Some((1..=losses(s)[1]).contains(&said[0].parse().ok()?))
     }),
+    ("Deleted data came back.", |s, _| Some(has_resurrection(s.reading.run, s.reading.now.position))),
+    ("Both sides of a split wrote {} key{}; after the heal, {} became siblings.", |s, said| {
+        let Split { keys, siblings, .. } = split(s);
+        Some([said[0], said[2]].map(str::parse) == [Ok(keys.len()), Ok(siblings.len())])
+    }),
+    ("Both sides of a split wrote {} key{}; after the heal, {} kept only one side’s value.", |s, said| {
+        let Split { keys, healed, .. } = split(s);
+        Some(
+            s.reading.last_write_wins()
+                && [said[0], said[2]].map(str::parse) == [Ok(keys.len()), Ok(healed.len())],
+        )
+    }),
+    ("Both sides of a split wrote {} key{}.", |s, said| {
+        let Split { keys, healed, .. } = split(s);
+        Some(said[0].parse() == Ok(keys.len()) && healed.is_empty())
+    }),
+    ("{} get{} waited half the timeout to retry, which Cassandra does sooner.", |s, said| {
+        let half = s.reading.now.config.timeout.as_micros() / 2;
+        let is_slow = |(op, end): &(&Op, &OpEnd)| {
+            !op.kind.is_write() && end.outcome == OpOutcome::Ok && end.at.since(op.start).as_micros() >= half
+        };
+        Some((1..=ended(s).filter(is_slow).count()).contains(&said[0].parse().ok()?))
+    }),
+    ("More requests are to come.", |s, _| {
+        let mut whole = s.reading.run.clone();
+        whole.run_story(u64::MAX);
+        Some(
+            whole
+                .trace()
+                .requests()
+                .iter()
+                .any(|op| op.is_of_workload() && op.start_at > s.reading.now.position),
+        )
+    }),
     ("Of the {} that succeeded, half took at most {}, and 99 % at most {}.", |s, said| {
         let of_kind = ended(s)
             .filter(|(op, end)| end.outcome == OpOutcome::Ok && op.kind.is_write() == (said[0] == "puts"));
         let took: Vec<_> = of_kind.map(|(op, end)| end.at.since(op.start)).collect();
         let least = |percent: usize| {
             let covers = |limit| took.iter().filter(|it| **it <= limit).count() * 100 >= took.len() * percent;
-            took.iter().copied().filter(|limit| covers(*limit)).min().map(rounded)
+            took.iter().copied().filter(|limit| covers(*limit)).min().map(rounded_up)
         };
         Some([least(50)?, least(99)?] == said[1..])
     }),
 ];
+
+fn split<'a>(subject: &Subject<'a>) -> Split<'a> {
+    Split::at(subject.reading.run, subject.reading.now.position)
+}
 
 fn ended<'a>(subject: &Subject<'a>) -> impl Iterator<Item = (&'a Op, &'a OpEnd)> {
     let position = subject.reading.now.position;

@@ -20,6 +20,12 @@ struct Attempt {
 }
 
 impl Search<'_> {
+    /// The moment of a membership change, unless that would hide a failed request. A lesson is about its change in any case.
+    pub(super) fn change_or_failure(&self) -> Option<Spot> {
+        let change = self.rebalancing()?;
+        Some(self.failure().filter(|_| !self.recording.is_of_lesson()).unwrap_or(change))
+    }
+
     /// The moment from which a change waits for good, or else the end of the first change. If that never takes effect, the first
     /// that does takes its place.
     pub(super) fn rebalancing(&self) -> Option<Spot> {

@@ -1,10 +1,10 @@
 //! The moment that shows a workload: its end, at which the picture counts all its requests.
 
 use super::Search;
-use crate::facts::load::Gravest;
-use crate::story::Subject;
+use crate::facts::toll::{Damage, Toll};
 use crate::story::loss::last_loss;
 use crate::story::violation::{counted_events, end_of_search, expected};
+use crate::story::{Beat, Subject};
 use crate::views::StageView;
 use ringside_sim::check::{Claim, Verdict};
 use ringside_sim::lesson::Spot;
@@ -23,12 +23,16 @@ pub(super) fn run_to_end_of_search(recording: &mut Recording) -> u64 {
 
 impl Search<'_> {
     /// The position of the last workload's last answer, or the farthest under load if that is too far. While the picture goes on
-    /// counting, the position advances to the last lost write, and to the moment from which a change waits for good.
+    /// counting, the position advances to the heal of a split brain, to the last lost write,
+    /// to deleted data that comes back, and to the moment from which a change
+    /// waits for good.
     pub(super) fn final_count(&self) -> Option<u64> {
         let limit = counted_events(self.recording)?.min(self.end);
         let mut end = self.recording.load_period(limit)?.ends.unwrap_or(limit).min(limit);
         let stalled = self.endless_wait().map_or(end, |spot| spot.position);
-        for later in [last_loss(self.recording, end, self.end), stalled] {
+        let resurrection = self.recording.resurrection(self.end).unwrap_or(end);
+        let healed = self.beats().filter(|beat| beat.is_workload()).last().map_or(end, Beat::position);
+        for later in [healed, last_loss(self.recording, end, self.end), resurrection, stalled] {
             if later > end && self.subject(self.spot(later)) == Subject::Workload {
                 end = later;
             }
@@ -39,11 +43,13 @@ impl Search<'_> {
     /// The expected violation, unless the count's heading has its kind, or else a loss after the count.
     pub(super) fn uncounted_violation(&self) -> Option<Spot> {
         let end = self.end_of_load?;
-        let is_counted = match self.gravest(end) {
-            Gravest::LostWrites(_) => expected(self.recording).contains(&Claim::NoLostWrites),
-            Gravest::StaleGets { .. } => expected(self.recording).contains(&Claim::FreshReads),
-            Gravest::Failures { .. } | Gravest::Nothing { .. } => false,
-        };
+        let expected = expected(self.recording);
+        let is_counted = self.damage(end).into_iter().any(|damage| match damage {
+            Damage::LostWrites(_) => expected.contains(&Claim::NoLostWrites),
+            Damage::Resurrection => expected.contains(&Claim::NoResurrection),
+            Damage::StaleGets { .. } => expected.contains(&Claim::FreshReads),
+            Damage::Failures { .. } | Damage::SplitKeys(_) => false,
+        });
         let violation = self.story.violation().filter(|_| !is_counted);
         violation.map(|position| self.spot(position)).or(self.loss_after(end))
     }
@@ -59,22 +65,26 @@ impl Search<'_> {
     /// A moment that says more than the count at position `end`, where the load ends.
     pub(super) fn point_beside_load(&self, end: u64) -> Option<Spot> {
         let recording = self.recording;
-        let gravest = self.gravest(end);
+        let damage = self.damage(end);
         let violation = self.violation.filter(|spot| self.subject(*spot) != Subject::Workload);
         let is_expected = |spot: &Spot| self.story.violation() == Some(spot.position);
         if let Some(spot) = violation.filter(is_expected).or(self.loss_after(end)) {
             return Some(spot);
         }
-        if matches!(gravest, Gravest::LostWrites(_))
+        if matches!(damage.first(), Some(Damage::LostWrites(_)))
             && recording.lost_writes(&recording.snapshot(end)).iter().any(|write| write.is_of_workload())
         {
             return None;
+        }
+        let is_unshown = |position: &u64| violation.is_none_or(|spot| spot.position < *position);
+        if let Some(position) = recording.resurrection(self.end).filter(is_unshown) {
+            return (position > end).then(|| self.resurrection_at(position));
         }
         let flawed = || self.answer(|op, end| end.outcome != OpOutcome::Ok || recording.is_stale(op));
         if let Some(spot) = violation.or_else(flawed) {
             return Some(spot);
         }
-        if gravest.is_alarm() {
+        if !damage.is_empty() {
             return None;
         }
         // Beside the count, only the ring says that a change waits.
@@ -115,9 +125,15 @@ impl Search<'_> {
         self.story.silent_loss().filter(|loss| loss.position > end).map(|loss| self.spot(loss.position))
     }
 
-    fn gravest(&self, position: u64) -> Gravest {
-        let recording = self.recording;
-        Gravest::of(&recording.traffic(position), recording.losses(&recording.snapshot(position)))
+    /// The moment that shows deleted data that has come back at a position: the end of the repair or change that brought it.
+    fn resurrection_at(&self, position: u64) -> Spot {
+        let tells_it =
+            |spot: &Spot| spot.position > position && self.look(*spot, |scene| scene.harm().is_some());
+        self.outcome(self.story.at(position).subject).filter(tells_it).unwrap_or(self.spot(position))
+    }
+
+    fn damage(&self, position: u64) -> Vec<Damage> {
+        Toll::of(self.recording, &self.recording.snapshot(position)).damage()
     }
 
     fn subject(&self, spot: Spot) -> Subject {

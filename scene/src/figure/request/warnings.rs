@@ -9,6 +9,7 @@ use crate::figure::still::{Framed, Sizing};
 use crate::figure::{Cuts, END, Extent};
 use crate::narration::markdown::Styled;
 use crate::narration::text;
+use crate::story::Scene;
 use crate::views::StageView;
 use ringside_core::Time;
 use ringside_sim::look::Look;
@@ -47,8 +48,7 @@ impl Request {
                 .chain(self.uncounted(drawn))
                 .chain(self.ends_early(view.recording))
                 .chain(english)
-                .chain(routing(view.recording, view.snapshot))
-                .chain(differences(view.recording, view.snapshot))
+                .chain(drawn.caveats())
                 .collect())
         })
     }
@@ -167,6 +167,18 @@ impl Request {
 }
 
 impl Drawn<'_, '_> {
+    /// Where the run departs from real clients and stores. A warning that only one side of a comparison has names that side.
+    fn caveats(self) -> Vec<String> {
+        let of_scene = |Scene { view, .. }: &Scene<'_>| {
+            [routing(view.recording, view.snapshot), differences(view.recording, view.snapshot)].concat()
+        };
+        let Self::Pair(pair) = self else { return of_scene(self.scene()) };
+        let [left, right] = pair.scenes().each_ref().map(of_scene);
+        let of_side = |side, warning: &String| format!("with {}: {warning}", pair.side_name(side));
+        let of_left = left.iter().map(|it| if right.contains(it) { it.clone() } else { of_side(0, it) });
+        of_left.chain(right.iter().filter(|it| !left.contains(it)).map(|it| of_side(1, it))).collect()
+    }
+
     /// What a figure of this size leaves out and cuts, as phrases.
     fn lacks(self, shown: StageView, sizing: Sizing, caption: &str) -> Vec<String> {
         let mut cuts = Cuts::default();

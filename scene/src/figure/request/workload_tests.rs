@@ -135,17 +135,17 @@ fn a_comparison_that_is_cut_short_says_so_in_a_small_figure_with_a_caption() {
 }
 
 #[test]
-fn discarded_writes_are_a_cost_of_the_better_side() {
+fn discarded_writes_outweigh_stale_gets_where_the_versions_differ() {
     let story = "cluster = { r = 1, w = 1 }\nnetwork.delay = 'exponential 10ms'
         step = [{ workload = { rate = 200, for = '2s', keys = 2 } }]";
-    assert_draws(story, &[("versus", "versions=lww")], "lww, but more concurrent writes are discarded.");
+    assert_draws(story, &[("versus", "versions=lww")], "dotted, fewer concurrent writes are discarded");
 }
 
 #[test]
 fn the_guarantee_of_fresh_reads_goes_by_the_settings_under_load() {
     let story = "cluster = { nodes = 3, quorum = 'strict' }
         step = [{ at = '1ms', workload = { rate = 20, for = '2s' } }, { at = '3s', set.w = 3 }, { get.key = 'k' }]";
-    assert_draws(story, &[("versus", "r=1")], "Fresh reads are not guaranteed with R = 1.");
+    assert_draws(story, &[("versus", "r=1")], "fresh reads are not guaranteed with R = 1.");
 }
 
 #[test]

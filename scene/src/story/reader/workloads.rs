@@ -19,6 +19,12 @@ impl Reader {
             .then_some(Subject::Workload)
     }
 
+    /// Whether this event heals a split brain right after a workload. Only the count says what has become of those keys.
+    pub(super) fn completes_count(&self, recording: &Recording) -> bool {
+        let healed = |position| recording.split_brain(position).healed;
+        self.last.load == Load::Ended && healed(self.position - 1) < healed(self.position)
+    }
+
     /// The last membership change as the subject again, if a previous owner drops its copies. Without a workload, the change
     /// is still the subject then.
     pub(super) fn cleanup_under_load(&self, trace: &Trace, event: &Event) -> Option<Subject> {

@@ -38,7 +38,7 @@ pub(super) const ROW: Row = Row {
     empty,
     offer: |scene| empty(scene).map(|_| Experiment::Put),
     still,
-    describe: |scene| traffic::describe(&scene.view),
+    describe: traffic::describe,
     ..Row::BLANK
 };
 

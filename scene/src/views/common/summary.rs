@@ -67,7 +67,7 @@ pub(in crate::views) fn describe(scene: &Scene<'_>) -> Vec<String> {
     let view = &scene.view;
     let mut lines = Vec::new();
     if scene.shows_traffic() {
-        lines.extend(traffic::describe(view));
+        lines.extend(traffic::describe(scene));
     } else if let Some([heading, _]) = scene.headline() {
         lines.push(format!("{heading}."));
         lines.extend(scene.harm().map(|harm| format!("{}.", harm.line(view))));

@@ -93,6 +93,11 @@ const LABELS: &[&str] = &[
     // The count of a workload.
     "1 write lost", "{n} writes lost", "{n} of {all} failed", "{n} of {all} gets stale", "{n} of {all} ok",
     "{n} ok", "{n} stale", "{n} failed", "{n} pending", "1 request a second", "{n} requests a second",
+    "{n} of {all} puts failed", "{n} of {all} gets failed", "split brain on {keys}", "{n} overdue", "{count} so far",
+    "the first {n} requests", "the first {n} requests, at {rate} a second",
+    "{keys} written on both sides", "{keys} written on both sides of the split", "{split}: {n} became siblings", "{split}: {n} kept only one side’s value",
+    "1 get waited half the timeout to retry; Cassandra retries sooner",
+    "{n} gets waited half the timeout to retry; Cassandra retries sooner",
     "1 concurrent write discarded", "{n} concurrent writes discarded",
     "1 failed put may have taken effect", "{n} failed puts may have taken effect", "if answered", "median",
     "No answer yet", "link changed", "network changed", "messages held", "message fault", "clock changed",

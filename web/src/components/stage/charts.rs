@@ -102,7 +102,7 @@ fn requests(measured: &Traffic, predicted: &Predicted) -> Html {
     if puts + gets == 0 {
         return Html::default();
     }
-    let told = |span: Option<Span>| span.map_or_else(|| "–".to_owned(), text::rounded);
+    let told = |span: Option<Span>| span.map_or_else(|| "–".to_owned(), text::rounded_up);
     let row = |thousandths: u32| {
         html! {
             <tr key={thousandths}>

@@ -1,0 +1,174 @@
+//! The heading of a workload's panel: each kind of harm that has occurred, or else the requests that were ok.
+
+use super::Count;
+use crate::draw::canvas::Canvas;
+use crate::draw::label::Label;
+use crate::draw::mark::{Ink, Point};
+use crate::draw::parts::{SMALLEST_HEADING, left};
+use crate::facts::toll::{Among, Damage};
+use crate::narration::label::{self, KEYS};
+use crate::narration::text::grouped;
+
+/// The height of a heading of one line.
+pub(super) const HEIGHT: f64 = 24.0;
+/// The font sizes of a heading of one line: the usual and the smallest.
+const ONE_LINE: [f64; 2] = [17.0, 12.75];
+/// The font size and the pitch of several lines.
+const WRAPPED: f64 = 14.0;
+const PITCH: f64 = 18.0;
+
+pub(super) struct Heading {
+    lines: Vec<Label>,
+    width: f64,
+}
+
+/// The room that a heading may take beyond its first line.
+#[derive(Clone, Copy)]
+pub(super) enum Spare {
+    /// Enough for its full wording.
+    Ample,
+    /// At most this height.
+    Tight(f64),
+}
+
+/// How much a heading says of each kind of harm.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Wording {
+    Full,
+    /// Without the totals.
+    Short,
+    /// Only the harm that the legend beneath does not have.
+    Unlisted,
+}
+
+impl Heading {
+    /// The fullest heading that fits.
+    pub(super) fn of(count: &Count<'_, '_>, width: f64, spare: Spare) -> Self {
+        let ink = if count.toll.damage().is_empty() { Ink::Text } else { Ink::Alarm };
+        let line = |words: String, size: f64| Label::new(words, left(size).bold(), ink);
+        let in_one_line = |wording| {
+            let label = line(count.items(wording).join(", "), ONE_LINE[0]).down_to(ONE_LINE[1]);
+            label.whole_within(width).map(|_| vec![label])
+        };
+        let wrapped = |wording| -> Vec<Label> {
+            let lines = packed(count.items(wording), width).into_iter();
+            lines.map(|words| line(words, WRAPPED).down_to(SMALLEST_HEADING.size)).collect()
+        };
+        let lines = in_one_line(Wording::Full).unwrap_or_else(|| match spare {
+            Spare::Ample => wrapped(Wording::Full),
+            Spare::Tight(height) => {
+                let fits = |lines: &Vec<Label>| height_of(lines.len()) - HEIGHT <= height + 0.01;
+                let last = || line(count.items(Wording::Unlisted).join(", "), ONE_LINE[0]);
+                in_one_line(Wording::Short)
+                    .or_else(|| Some(wrapped(Wording::Short)).filter(fits))
+                    .unwrap_or_else(|| vec![last().down_to(SMALLEST_HEADING.size)])
+            }
+        });
+        Self { lines, width }
+    }
+
+    pub(super) fn height(&self) -> f64 {
+        height_of(self.lines.len())
+    }
+
+    pub(super) fn draw(&self, corner: Point, canvas: &mut Canvas) {
+        for (row, line) in (0..).zip(&self.lines) {
+            canvas.label(line, corner.moved(0.0, ONE_LINE[0] * 0.65 + PITCH * f64::from(row)), self.width);
+        }
+    }
+}
+
+fn height_of(lines: usize) -> f64 {
+    HEIGHT + PITCH * lines.saturating_sub(1) as f64
+}
+
+/// Puts items into lines, and breaks none of them.
+fn packed(items: Vec<String>, width: f64) -> Vec<String> {
+    let lettering = left(WRAPPED).bold();
+    let mut lines: Vec<String> = Vec::new();
+    for item in items {
+        match lines.last_mut() {
+            Some(line) if lettering.width(&format!("{line}, {item},")) <= width => {
+                *line = format!("{line}, {item}");
+            }
+            Some(line) => {
+                line.push(',');
+                lines.push(item);
+            }
+            None => lines.push(item),
+        }
+    }
+    lines
+}
+
+impl Count<'_, '_> {
+    /// The parts of the heading, without those that the author has hidden.
+    fn items(&self, wording: Wording) -> Vec<String> {
+        let mut damage = self.toll.damage();
+        let is_alarm = !damage.is_empty();
+        let is_unlisted = |it: &Damage| !matches!(it, Damage::Failures { .. } | Damage::StaleGets { .. });
+        if wording == Wording::Unlisted && damage.iter().any(is_unlisted) {
+            damage.retain(is_unlisted);
+        }
+        let mut items: Vec<String> = if is_alarm {
+            damage.into_iter().map(|it| self.words(it, wording)).collect()
+        } else {
+            self.healthy()
+        };
+        items.retain(|item| !item.is_empty());
+        if let Some(last) = items.last_mut().filter(|_| self.is_cut && self.toll.traffic.counts().ended() > 0)
+        {
+            let marked = self.view.say("{count} so far", &[last]);
+            // An author who hides this label wants the count without it.
+            if !marked.is_empty() {
+                *last = marked;
+            }
+        }
+        if is_alarm {
+            let first = items.drain(..items.len().min(1)).collect::<String>();
+            items.insert(0, label::joined(["✕".to_owned(), first], " "));
+        }
+        items
+    }
+
+    fn healthy(&self) -> Vec<String> {
+        let view = self.view;
+        let counts = self.toll.traffic.counts();
+        let overdue = view.say_number("{n} overdue", self.toll.overdue);
+        match (counts.ended(), self.toll.overdue) {
+            (0, _) => vec![view.word("No answer yet")],
+            (all, 0) => vec![view.say("{n} of {all} ok", &[&grouped(counts.ok), &grouped(all)])],
+            _ => vec![view.say_number("{n} ok", counts.ok), overdue],
+        }
+    }
+
+    fn words(&self, damage: Damage, wording: Wording) -> String {
+        let view = self.view;
+        let share = |[full, short]: [&'static str; 2], part, all| {
+            if wording != Wording::Full && view.has_word_like(short, full) {
+                view.say_number(short, part)
+            } else {
+                view.say(full, &[&grouped(part), &grouped(all)])
+            }
+        };
+        match damage {
+            Damage::LostWrites(lost) => view.count(lost, ["1 write lost", "{n} writes lost"]),
+            Damage::Resurrection => view.word("Deleted data came back"),
+            Damage::Failures { failed, of, among } => {
+                const OF_ALL: &str = "{n} of {all} failed";
+                let full = match among {
+                    Among::Requests => OF_ALL,
+                    Among::Puts => "{n} of {all} puts failed",
+                    Among::Gets => "{n} of {all} gets failed",
+                };
+                if view.has_word_like(full, OF_ALL) {
+                    share([full, "{n} failed"], failed, of)
+                } else {
+                    share([OF_ALL, "{n} failed"], failed, self.toll.traffic.counts().ended())
+                }
+            }
+            Damage::StaleGets { stale, of } => share(["{n} of {all} gets stale", "{n} stale"], stale, of),
+            Damage::SplitKeys(keys) => view.say("split brain on {keys}", &[&view.count(keys, KEYS)]),
+        }
+    }
+}
