@@ -16,7 +16,7 @@ use crate::narration::text;
 use crate::story::{Presentation, Scene};
 use crate::views::common::traffic;
 use crate::views::{LEGIBLE_SCALE, StageView, needs, slide_scale};
-use ringside_sim::{Act, What};
+use ringside_sim::{Act, Recording, Snapshot, What};
 
 /// The space around and between the panels, in pixels.
 const GAP: f64 = 8.0;
@@ -169,9 +169,13 @@ impl<'a> Pair<'a> {
         canvas.into_layer().marks
     }
 
-    /// The settings of one side, as part of a sentence.
-    pub(crate) fn side_name(&self, side: usize) -> String {
-        self.names[side].to_string()
+    /// The warnings that `find` gives for either side. One that only one side has names that side.
+    #[must_use]
+    pub fn warnings(&self, find: fn(&Recording, &Snapshot) -> Vec<String>) -> Vec<String> {
+        let [left, right] = self.scenes.map(|Scene { view, .. }| find(view.recording, view.snapshot));
+        let of_side = |side: usize, warning: &String| format!("With {}: {warning}", self.names[side]);
+        let of_left = left.iter().map(|it| if right.contains(it) { it.clone() } else { of_side(0, it) });
+        of_left.chain(right.iter().filter(|it| !left.contains(it)).map(|it| of_side(1, it))).collect()
     }
 
     /// The two scenes, each of which knows its side.

@@ -12,6 +12,7 @@ use super::{Extent, Stop};
 use crate::facts::answer::Flaw;
 use crate::narration::narrate::Sentence;
 use crate::narration::{label, text};
+use ringside_sim::guarantee::Settings;
 use ringside_sim::{Claim, Op, Recording, Versus};
 
 /// The conclusion of a comparison: how its sides differ, or that they do not.
@@ -142,12 +143,20 @@ impl<'a> Evidence<'a> {
         // The counts speak for these properties. Where gets are stale, it is luck which of the others they violate.
         let is_uncounted = |claim| !matches!(claim, Claim::FreshReads | Claim::NoLostWrites);
         let property = counted.is_calm().then(|| one_sided_property(runs, checked, is_uncounted)).flatten();
+        let is_explained = property.is_some_and(|(claim, side)| {
+            let is_guaranteed = |side: usize| {
+                let then = runs[side].snapshot(checked[side]);
+                Settings::at(runs[side].setup(), &then, &then.config).guarantee(claim).is_given()
+            };
+            is_guaranteed(1 - side) && !is_guaranteed(side)
+        });
         let violation = property.map(|(claim, side)| {
-            format!("only the side with {} violates “{}”", names[side], text::property(claim))
+            let luck = if is_explained { "" } else { ", which may be chance" };
+            format!("only the run with {} violates “{}”{luck}", names[side], text::property(claim))
         });
         let further = violation.or_else(|| Some(as_clause(&shares(runs, checked, names)?.lead)));
         let remarks: Vec<String> = further.into_iter().chain(caveats.map(|it| as_clause(it))).collect();
-        let differs = counted.differs() || property.is_some();
+        let differs = counted.differs() || is_explained;
         Finding { stop: self.stops.len() - 1, sentence: counted.sentence(names, &remarks), differs }
     }
 

@@ -23,10 +23,9 @@ use std::cell::LazyCell;
 const MAX_CANDIDATES: usize = 16;
 
 /// The moment that a run's figure shows, best seen in [`Scene::best_view`]. It is the first of these that the run has: a
-/// lesson's measurement, a violated property, a membership change (first one that never ends) unless a request fails,
-/// a false suspicion, a failed request, a repair by anti-entropy,
-/// siblings, a stored hint, a read repair, a get that asked a further replica, a detected failure, an answer.
-/// Acks that are then in flight arrive first, if nothing else happens meanwhile.
+/// lesson's measurement, a violated property, a membership change (first one that never ends) unless a request fails, a false
+/// suspicion, a failed request, a repair by anti-entropy, siblings, a stored hint, a read repair, a get that asked a further replica,
+/// a detected failure, an answer. Acks that are then in flight arrive first, if nothing else happens meanwhile.
 ///
 /// The end of a workload takes the place of that moment, unless an expected violation, a scripted request or a later step is the story's point.
 ///

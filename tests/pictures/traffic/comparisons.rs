@@ -74,6 +74,11 @@ fn name_no_winner(seeds: Range<u64>) -> usize {
         // The limit is two standard deviations, so a rare run exceeds it.
         assert_eq!(caption.contains("fewer"), !is_within_chance(failed), "{caption}\n{file}");
         assert!(!caption.contains("median"), "{caption}\n{file}");
+        assert_eq!(
+            caption.contains("violates"),
+            caption.contains("which may be chance"),
+            "{caption}\n{file}"
+        );
         undecided += usize::from(failed[0] != failed[1] && caption.contains(UNDECIDED));
     }
     undecided
@@ -210,7 +215,7 @@ fn a_figure_warns_of_what_affects_either_side() {
         request.set("versus", versus).expect("it is a setting");
         let warnings = request.warnings(&mut run(file)).expect("there is a figure");
         assert!(
-            matches!(&warnings[..], [only] if only.starts_with("with R = quorum: The get")),
+            matches!(&warnings[..], [only] if only.starts_with("With R = quorum: The get")),
             "{warnings:?}"
         );
     }

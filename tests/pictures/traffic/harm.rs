@@ -29,7 +29,7 @@ fn a_split_brain_stands_beside_failures_and_stale_gets() {
     shows("", SPLIT, &["gets failed", "gets stale", "split brain on 5 keys", "became siblings", "!so far"]);
     shows("at=4s", SPLIT, &["5 keys written on both sides of the split", "so far"]);
     shows("", &format!("cluster.versions = 'lww'\n{SPLIT}"), &["5 kept only one side’s value"]);
-    let later = format!("cluster.versions = 'lww'\n{}", SPLIT.replace("at = '5s', ", ""));
+    let later = format!("cluster.versions = 'lww'\n{}", SPLIT.replace("'5s'", "'8s'"));
     shows("", &later, &["5 kept only one side’s value"]);
     let small = drawn("", &format!("ringside = 2\n{SPLIT}"), "320x220");
     assert!(["failed", "stale", "split brain"].iter().all(|harm| small.contains(harm)), "{small}");
@@ -60,6 +60,7 @@ fn requests_that_wait_for_their_timeout_are_not_called_ok() {
     let file = "cluster = { preset = 'cassandra', nodes = 3, w = 'all' }
         step = [{ workload = { rate = 100, for = '4s', keys = 50 } }, { at = '1s', link = { from = 'A', to = 'C', cut = true } }]";
     shows("at=900ms", file, &["90 of 90 ok", "!overdue"]);
+    shows("at=4500ms", file, &["failed so far", "!the first"]);
     shows("at=1900ms", file, &[" overdue so far", "! of "]);
 }
 

@@ -23,9 +23,8 @@ pub(super) fn run_to_end_of_search(recording: &mut Recording) -> u64 {
 
 impl Search<'_> {
     /// The position of the last workload's last answer, or the farthest under load if that is too far. While the picture goes on
-    /// counting, the position advances to the heal of a split brain, to the last lost write,
-    /// to deleted data that comes back, and to the moment from which a change
-    /// waits for good.
+    /// counting, the position advances to the heal of a split brain, to the last lost write, to deleted data that comes back, and
+    /// to the moment from which a change waits for good.
     pub(super) fn final_count(&self) -> Option<u64> {
         let limit = counted_events(self.recording)?.min(self.end);
         let mut end = self.recording.load_period(limit)?.ends.unwrap_or(limit).min(limit);

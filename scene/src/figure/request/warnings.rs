@@ -9,12 +9,11 @@ use crate::figure::still::{Framed, Sizing};
 use crate::figure::{Cuts, END, Extent};
 use crate::narration::markdown::Styled;
 use crate::narration::text;
-use crate::story::Scene;
 use crate::views::StageView;
 use ringside_core::Time;
 use ringside_sim::look::Look;
 use ringside_sim::warnings::{differences, routing};
-use ringside_sim::{Recording, ScenarioFile, What};
+use ringside_sim::{Recording, ScenarioFile, Snapshot, What};
 
 /// The sizes that a warning suggests for a figure that leaves something out, the smallest first.
 const SUGGESTED_SIZES: [(f64, f64); 6] =
@@ -167,16 +166,13 @@ impl Request {
 }
 
 impl Drawn<'_, '_> {
-    /// Where the run departs from real clients and stores. A warning that only one side of a comparison has names that side.
+    /// Where the run departs from real clients and stores.
     fn caveats(self) -> Vec<String> {
-        let of_scene = |Scene { view, .. }: &Scene<'_>| {
-            [routing(view.recording, view.snapshot), differences(view.recording, view.snapshot)].concat()
-        };
-        let Self::Pair(pair) = self else { return of_scene(self.scene()) };
-        let [left, right] = pair.scenes().each_ref().map(of_scene);
-        let of_side = |side, warning: &String| format!("with {}: {warning}", pair.side_name(side));
-        let of_left = left.iter().map(|it| if right.contains(it) { it.clone() } else { of_side(0, it) });
-        of_left.chain(right.iter().filter(|it| !left.contains(it)).map(|it| of_side(1, it))).collect()
+        let of_run = |run: &Recording, now: &Snapshot| [routing(run, now), differences(run, now)].concat();
+        match self {
+            Self::One(scene) => of_run(scene.view.recording, scene.view.snapshot),
+            Self::Pair(pair) => pair.warnings(of_run),
+        }
     }
 
     /// What a figure of this size leaves out and cuts, as phrases.

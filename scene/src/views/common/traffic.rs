@@ -47,6 +47,8 @@ struct Count<'v, 'a> {
     toll: Toll,
     /// Whether the story's workloads have more requests than are counted.
     is_cut: bool,
+    /// Whether it is cut, or has pending requests of a workload.
+    is_open: bool,
 }
 
 /// The heights of the parts that are never dropped. Both sides of a comparison get the same.
@@ -156,9 +158,10 @@ impl Form {
 
 impl<'v, 'a> Count<'v, 'a> {
     fn of(scene: &Scene<'_>, view: &'v View<'a>) -> Self {
-        let is_cut = !view.recording.is_of_lesson()
-            && has_more_to_send(view.recording, view.position, view.snapshot.at);
-        Self { view, toll: scene.toll(view), is_cut }
+        let run = view.recording;
+        let is_cut = !run.is_of_lesson() && has_more_to_send(run, view.position, view.snapshot.at);
+        let is_open = is_cut || !run.is_of_lesson() && run.is_under_load(view.position);
+        Self { view, toll: scene.toll(view), is_cut, is_open }
     }
 
     /// The scene's count, followed by that of the opposite side.

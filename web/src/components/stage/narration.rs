@@ -8,7 +8,7 @@ use crate::components::lessons::slide::slide;
 use crate::components::widgets::markdown;
 use crate::hooks::use_page;
 use crate::state::Mode;
-use ringside_player::{Action, StatusKind};
+use ringside_player::{Action, Session, StatusKind};
 use ringside_scene::{Opening, StageView, absence};
 use ringside_sim::warnings::{differences, obstacles};
 use yew::prelude::*;
@@ -120,9 +120,7 @@ pub(crate) fn Narration() -> Html {
                 if let Some(request) = session.spoken_request() { <span class="off-screen">{ request + " " }</span> }
                 if !playing { <span class={classes!("sentence", long)}>{ sentence }</span>{ " " } }
                 <span class={classes!(said, alarm)} data-spoken={yields.then_some("")}>{ status }</span>
-                if !playing && !page.session().is_preloaded() {
-                    { for obstacles(session.recording(), &session.snapshot()).into_iter().map(warning) }
-                }
+                if !playing && !page.session().is_preloaded() { { warnings(&session) } }
             </p>
             if !playing && !yields && is_about_run {
                 <div class="asides" key={page.scenario().unwrap_or_default()}>
@@ -145,6 +143,10 @@ pub(crate) fn Narration() -> Html {
     }
 }
 
-fn warning(told: String) -> Html {
-    html! { <>{ " " }<span class="said warning">{ told }</span></> }
+/// The obstacles of the run, or of both compared runs. Those follow the comparison's sentence, which they would push out of view.
+fn warnings(session: &Session) -> Html {
+    let compared = session.pair(|pair| pair.warnings(obstacles));
+    let class = if compared.is_some() { "said warning last" } else { "said warning" };
+    let all = compared.unwrap_or_else(|| obstacles(session.recording(), &session.snapshot()));
+    all.into_iter().map(|told| html! { <>{ " " }<span {class}>{ told }</span></> }).collect()
 }

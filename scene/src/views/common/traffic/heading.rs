@@ -116,7 +116,8 @@ impl Count<'_, '_> {
             self.healthy()
         };
         items.retain(|item| !item.is_empty());
-        if let Some(last) = items.last_mut().filter(|_| self.is_cut && self.toll.traffic.counts().ended() > 0)
+        if let Some(last) =
+            items.last_mut().filter(|_| self.is_open && self.toll.traffic.counts().ended() > 0)
         {
             let marked = self.view.say("{count} so far", &[last]);
             // An author who hides this label wants the count without it.
