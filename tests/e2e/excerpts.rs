@@ -20,8 +20,9 @@ fn the_element_the_block_and_the_editor_have_the_visitors_story_alone() {
     let text = super::editor::settled(page);
     assert_eq!(format!("```ringside\n{}\n```", text.trim_end()), block);
 
-    let document =
-        format!("<!doctype html>{element}<pre><code class=\"language-ringside\">{text}</code></pre>");
+    let document = format!(
+        "<!doctype html><link rel=icon href=data:,>{element}<pre><code class=\"language-ringside\">{text}</code></pre>"
+    );
     let site = Site::start(&dist(), &[("own.html", &document)]);
     page.open_raw(&site.url("own.html"));
     let shown = "[...document.querySelectorAll('ringside-player')]

@@ -3,7 +3,7 @@
 use super::visit::{Visit, native, seen};
 use ringside_scene::charts::percentile;
 use ringside_scene::overlap::Overlap;
-use ringside_scene::text::rounded;
+use ringside_scene::text::rounded_up;
 use ringside_sim::share::link::Link;
 use ringside_sim::{Recording, Scenario};
 use ringside_tests::browser::{Browser, PHONE, Site, dist};
@@ -93,7 +93,7 @@ fn charts_say_what_the_run_measured_and_what_is_predicted() {
     assert!(puts.len() > 10 && gets.len() > 10, "{traffic:?}");
     panel.wait_text(&format!("puts {}, gets {}", puts.len(), gets.len()));
     for (sorted, thousandths) in [(puts, 500), (gets, 990)] {
-        panel.wait_text(&rounded(percentile(sorted, thousandths).expect("there are some")));
+        panel.wait_text(&rounded_up(percentile(sorted, thousandths).expect("there are some")));
     }
     for title in ["Requests", "Put latency", "Get latency"] {
         panel.get("image", title).wait();
