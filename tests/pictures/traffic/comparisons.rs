@@ -220,3 +220,13 @@ fn a_figure_warns_of_what_affects_either_side() {
         );
     }
 }
+
+#[test]
+fn a_warning_that_holds_for_both_sides_names_neither() {
+    let file = "ringside = 2\ncluster.nodes = 3\nring = { tokens.B = 10, keys.cart = 10 }
+        step = [{ crash = 'B' }, { replace = { dead = 'B', new = 'D' } }, { get = { key = 'cart' } }]";
+    let mut request = Request::default();
+    request.set("versus", "r=1").expect("it is a setting");
+    let warnings = request.warnings(&mut run(file)).expect("there is a figure");
+    assert!(matches!(&warnings[..], [only] if only.starts_with("The get op1 went to B")), "{warnings:?}");
+}

@@ -42,10 +42,13 @@ fn roaming_client(recording: &Recording, position: u64) -> Option<String> {
 /// A file does not keep whether a step had a `via`, so this also reports one that names the default node.
 fn former_member(recording: &Recording, position: u64) -> Option<String> {
     let ring = recording.ring();
+    // A rerun under other settings has no steps of its own, and repeats those of the file as actions.
+    let is_rerun = recording.has_scripted_requests() && recording.scenario().steps.is_empty();
     recording.trace().acts().take_while(|(at, _)| *at <= position).find_map(|(at, event)| {
-        let What::Act { step: Some(_), act: Act::Operation(request), .. } = &event.what else { return None };
+        let What::Act { step, act: Act::Operation(request), .. } = &event.what else { return None };
+        let is_scripted = step.is_some() || is_rerun;
         let is_default = || ring.walk(ring.position(&request.key)).next().is_some_and(|it| it.node == request.via);
-        (!recording.faults().nodes_at(at).contains(&request.via) && is_default()).then(|| {
+        (is_scripted && !recording.faults().nodes_at(at).contains(&request.via) && is_default()).then(|| {
             format!(
                 "The {} {} went to {}, which was no longer a member. That node is the default of \"via\": the key's first replica \
                  on the initial ring. Name a current member instead.",
