@@ -354,7 +354,7 @@ impl Comparison {
         let is_count = self.point.counts.is_some() && progress.stop >= self.last();
         let is_at_point = progress == Progress::at(self.point.stop) || progress.stop >= self.last();
         let compares_durations = self.is_about_time() && self.point.shows == Difference::Speed && is_at_point;
-        let shows_traffic = is_count || requests.is_none() && left.recording.is_under_load(left.position);
+        let is_about_traffic = is_count || requests.is_none() && left.recording.is_under_load(left.position);
         let selections =
             [0, 1].map(|side| Selection { request: requests.map(|both| both[side]), ..Selection::default() });
         let [_, Spot { position, at }] = self.spots(left.recording, progress);
@@ -372,7 +372,7 @@ impl Comparison {
                 let scenes = [(left, right, 0), (right, left, 1)].map(|(scene, other, side)| Scene {
                     periods: &self.periods[side],
                     opposite: Some(&other.view),
-                    ..if shows_traffic { scene.about_traffic() } else { *scene }
+                    ..if is_about_traffic { scene.about_traffic() } else { *scene }
                 });
                 let has_authors_titles = !compares_at_a_stop(left.view.recording);
                 let is_about_shares = is_uneventful(left.view.recording)

@@ -14,8 +14,7 @@ use crate::draw::parts::{self, left, right, transform};
 use crate::narration::narrate::Sentence;
 use crate::narration::text;
 use crate::story::{Presentation, Scene};
-use crate::views::common::traffic;
-use crate::views::{LEGIBLE_SCALE, StageView, needs, slide_scale};
+use crate::views::{StageView, needs, slide_scale, traffic};
 use ringside_sim::{Act, Recording, Snapshot, What};
 
 /// The space around and between the panels, in pixels.
@@ -30,9 +29,8 @@ const LINE: f64 = 17.0;
 const INSET: f64 = 12.0;
 /// The largest fraction of the height that the key of names may take.
 const MOST_FOR_KEY: f64 = 0.16;
-/// The share of its width from which a narrow picture is tall enough to stack its sides. Counts need width more than height.
+/// The share of its width from which a narrow picture is tall enough to stack its sides.
 const STACKED: f64 = 0.75;
-const COUNTS_STACKED: f64 = 0.5;
 const SMALL: Lettering = Lettering::plain(12.5);
 
 /// Both sides of a comparison at one moment.
@@ -194,7 +192,7 @@ impl<'a> Pair<'a> {
         let key = needs::key_of_names(&self.scenes[0].view, room.width);
         // The pictures of a figure that may grow have the names themselves.
         if key.1 <= room.height * MOST_FOR_KEY
-            && !self.scenes[0].shows_traffic()
+            && !self.scenes[0].is_about_traffic()
             && !self.scenes[0].presentation.is_whole()
         {
             key
@@ -204,7 +202,8 @@ impl<'a> Pair<'a> {
     }
 
     fn panels(&self, room: Size) -> [Rect; 2] {
-        panels(room, self.key(room).1, if self.scenes[0].shows_traffic() { COUNTS_STACKED } else { STACKED })
+        let stacked = if self.scenes[0].is_about_traffic() { traffic::room::SIDES_STACKED } else { STACKED };
+        panels(room, self.key(room).1, stacked)
     }
 
     fn draw_heading(&self, side: usize, panel: Rect, canvas: &mut Canvas) {
@@ -224,7 +223,7 @@ impl<'a> Pair<'a> {
                 later.any(|(_, event)| matches!(event.what, What::Act { act: Act::Set(_), .. }))
             })
         };
-        let applies = applies && !(self.scenes[side].shows_traffic() && has_changed());
+        let applies = applies && !(self.scenes[side].is_about_traffic() && has_changed());
         if applies && bold.width(&title) + SMALL.width(&setting) + INSET < width {
             canvas.comment(Mark::text(start.moved(width, 0.0), setting, right(SMALL.size), Ink::Muted));
         }
@@ -321,15 +320,8 @@ impl<'a> Pair<'a> {
     }
 }
 
-/// The scale of one side. The count of a workload drops its parts rather than shrink.
 fn scale_of(view: StageView, scene: &Scene<'_>, room: Size) -> Option<f64> {
-    const LEAST: Size = Size::new(200.0, traffic::LEAST_HEIGHT);
-    if view.has_only_traffic(scene) || view == StageView::CHARTS {
-        let legible =
-            if view == StageView::CHARTS { view.scale_in_panel(room)?.max(LEGIBLE_SCALE) } else { 1.0 };
-        return Some(legible.min(room.width / LEAST.width).min(room.height / LEAST.height));
-    }
-    view.scale_in_panel(room)
+    traffic::room::scale_of_side(view, scene, room).or_else(|| view.scale_in_panel(room))
 }
 
 fn frame(panel: Rect) -> Mark {

@@ -1,6 +1,6 @@
 //! The height of a comparison. Both sides share one [`Extent`], so that their pictures have the same layout.
 
-use super::extent::{Extent, MOST_MOMENTS, Moments, Space, TRAFFIC, has_traffic};
+use super::extent::{Extent, MOST_MOMENTS, Moments, Space};
 use super::frame::Frame;
 use crate::compare::{Comparison, Frames, Pair, Progress};
 use crate::draw::mark::Mark;
@@ -8,7 +8,7 @@ use crate::draw::parts::is_narrow;
 use crate::narration::markdown::Styled;
 use crate::story::presentation::Height;
 use crate::story::{Presentation, Scene, Story};
-use crate::views::StageView;
+use crate::views::{StageView, traffic};
 use crate::{Selection, Size, View};
 use ringside_sim::Recording;
 use ringside_sim::lesson::Spot;
@@ -34,7 +34,7 @@ impl PairExtent {
         usual: Size,
         width: f64,
     ) -> Option<Self> {
-        if has_traffic(left, presentation, asked) {
+        if traffic::is_in_figure(left, presentation, asked) {
             return Some(Self::of_traffic(width));
         }
         let story = Extent::suits(left).then(|| Story::of(left))?;
@@ -56,7 +56,7 @@ impl PairExtent {
     /// The extent for one moment in one view; `None` as for [`PairExtent::of_story`].
     pub(super) fn of_moment(pair: &Pair<'_>, shown: StageView, usual: Size) -> Option<Self> {
         let left = &pair.scenes()[0];
-        if pair.is_count && has_traffic(left.view.recording, left.presentation, Some(shown)) {
+        if pair.is_count && traffic::is_in_figure(left.view.recording, left.presentation, Some(shown)) {
             return Some(Self::of_traffic(usual.width));
         }
         let moments = |look: &mut dyn FnMut(&Scene<'_>, StageView)| {
@@ -66,13 +66,9 @@ impl PairExtent {
             .then(|| Self::of(&moments, Height::OfMoment, usual, usual.width))
     }
 
-    /// The extent at which each side has the whole count of a workload. Narrow sides stand above each other.
     fn of_traffic(width: f64) -> Self {
-        /// The share of its usual height that a side keeps on a phone.
-        const STACKED: f64 = 0.85;
-        let square = Size::new(width, width);
-        let height = if is_narrow(square) { TRAFFIC * 2.0 * STACKED } else { TRAFFIC };
-        Self { usual: Size::new(width, libm::round(height)), of_side: Extent::GIVEN, frames: None }
+        let usual = Size::new(width, traffic::room::pair_height(width));
+        Self { usual, of_side: Extent::GIVEN, frames: None }
     }
 
     fn of(moments: Moments<'_>, height: Height, usual: Size, width: f64) -> Self {
@@ -116,7 +112,7 @@ pub(super) fn framed(
     extent: Option<&PairExtent>,
     caption: &str,
 ) -> (Vec<Mark>, Size) {
-    let shows_count = shown.counts_traffic() || shown == StageView::CHARTS;
+    let shows_count = shown.draws_traffic();
     let has_room = extent.is_some() || size.height >= Pair::SIZE.height && !is_narrow(size);
     let has_late_retry = pair
         .scenes()

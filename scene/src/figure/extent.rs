@@ -11,12 +11,11 @@ use crate::draw::mark::{Mark, Point};
 use crate::draw::needs::Part;
 use crate::draw::needs::{Needs, Parts};
 use crate::draw::parts::{enlarge, transform};
-use crate::facts::load::has_workload;
 use crate::facts::small::is_small;
 use crate::story::presentation::Height;
 use crate::story::{Presentation, Scene, Story};
 use crate::views::StageView;
-use crate::views::common::panel::place::LEAST_WIDTH_BESIDE_TRAFFIC;
+use crate::views::traffic::{self, Placement};
 use crate::{Selection, Size, View};
 use ringside_sim::{Recording, Snapshot};
 
@@ -24,9 +23,6 @@ use ringside_sim::{Recording, Snapshot};
 pub(crate) const MOST_HEIGHT: f64 = 2_400.0;
 /// A picture of this height is scaled only for its width.
 const TALL_ENOUGH: f64 = 330.0;
-/// The height of a picture with the count of a workload beside the ring, and with that count below the ring.
-pub(super) const TRAFFIC: f64 = 350.0;
-const STACKED_TRAFFIC: f64 = 540.0;
 /// How often a view may ask for more. A taller picture has another layout, which may have other needs.
 const MOST_ROUNDS: usize = 8;
 /// The most moments of one run that are laid out.
@@ -124,15 +120,15 @@ impl Extent {
         asked: Option<StageView>,
         least: Size,
     ) -> Option<Self> {
-        let is_stacked = least.width < LEAST_WIDTH_BESIDE_TRAFFIC && asked != Some(StageView::CHARTS);
-        let needed = if is_stacked { STACKED_TRAFFIC } else { TRAFFIC };
-        has_traffic(recording, presentation, asked)
-            .then(|| Self { grown: Some(Size { height: least.height.max(needed), ..least }), ..Self::GIVEN })
+        traffic::is_in_figure(recording, presentation, asked).then(|| {
+            let height = least.height.max(traffic::room::figure_height(least.width, asked));
+            Self { grown: Some(Size { height, ..least }), ..Self::GIVEN }
+        })
     }
 
     /// The extent for one moment in one view; `None` if the story is not small, and the moment does not count a workload.
     pub(crate) fn of_moment(scene: &Scene<'_>, shown: StageView, space: Space<'_>) -> Option<Self> {
-        if scene.shows_traffic() && shown.counts_traffic() {
+        if Placement::of(shown, scene).is_drawn() {
             return Self::of_traffic(scene.view.recording, scene.presentation, Some(shown), space.least);
         }
         let moments = |look: &mut dyn FnMut(&Scene<'_>, StageView)| look(scene, shown);
@@ -288,18 +284,6 @@ impl<'r> Sampled<'r> {
             self.story.show(&view, false, |scene| look(&scene.presented(self.presentation)));
         }
     }
-}
-
-/// Whether a figure in the view `asked`, or else in the best one, counts a workload.
-pub(super) fn has_traffic(
-    recording: &Recording,
-    presentation: Presentation,
-    asked: Option<StageView>,
-) -> bool {
-    has_workload(recording)
-        && !recording.is_of_lesson()
-        && !presentation.bare
-        && asked.is_none_or(|view| view.counts_traffic() || view == StageView::CHARTS)
 }
 
 /// The scene in a figure that chooses its height, with these parts below its picture.

@@ -125,7 +125,7 @@ impl<'a> Search<'a> {
         let mut search = Self { recording, story, end, violation: None, end_of_load: None };
         search.end_of_load = search.final_count();
         search.violation =
-            if search.has_only_traffic() { search.uncounted_violation() } else { search.find_violation() };
+            if search.is_only_workload() { search.uncounted_violation() } else { search.find_violation() };
         search
     }
 

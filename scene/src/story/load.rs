@@ -64,8 +64,9 @@ impl Story {
 }
 
 impl Scene<'_> {
-    /// Whether the panel counts the run's requests. A single request keeps its own panel, also during a fault.
-    pub(crate) fn shows_traffic(&self) -> bool {
+    /// Whether the moment is about all requests of the run, and not about one of them. Every view goes by this decision. A single
+    /// request stays the subject, also during a fault.
+    pub(crate) fn is_about_traffic(&self) -> bool {
         let view = &self.view;
         let has_other_subject =
             self.gesture.is_some() || self.has_worst_case || self.phase.is_some() || view.selection.quiz;

@@ -153,7 +153,7 @@ impl Scene<'_> {
         let act = self.action()?;
         let loses_data = matches!(act, Act::Wipe(_) | Act::RestartOld(_))
             || matches!(act, Act::Crash(_)) && recording.setup().sync.is_some();
-        if !loses_data || recording.is_of_lesson() || self.shows_traffic() || self.has_worst_case {
+        if !loses_data || recording.is_of_lesson() || self.is_about_traffic() || self.has_worst_case {
             return None;
         }
         let position = self.beat.position;

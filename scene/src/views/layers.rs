@@ -4,10 +4,9 @@
 
 use super::StageView;
 use super::callouts::{self, Placed};
-use super::common::traffic;
+use super::traffic::{self, Placement};
 use crate::Size;
 use crate::draw::canvas::{Canvas, Layer};
-use crate::draw::geometry::Rect;
 use crate::draw::mark::Mark;
 use crate::draw::needs::Part;
 use crate::narration::text;
@@ -30,7 +29,7 @@ impl StageView {
     /// The lowest layer, which changes only with the ring and the state of its nodes.
     #[must_use]
     pub fn base(self, scene: &Scene<'_>, size: Size) -> Vec<Mark> {
-        if self.has_only_traffic(scene) {
+        if Placement::of(self, scene) == Placement::Alone {
             return Vec::new();
         }
         let mut canvas = scene.presentation.canvas(self.inner(scene, size));
@@ -47,7 +46,9 @@ impl StageView {
     /// The top layer, which has the callouts and changes in every frame.
     #[must_use]
     pub fn moving(self, scene: &Scene<'_>, size: Size) -> Layer {
-        if self.0.moving.is_none() && callouts::wanted(scene).is_empty() || self.has_only_traffic(scene) {
+        if self.0.moving.is_none() && callouts::wanted(scene).is_empty()
+            || Placement::of(self, scene) == Placement::Alone
+        {
             return Layer::default();
         }
         let cached = scene.story.stills.find(&self.stamp(scene, size));
@@ -68,10 +69,8 @@ impl StageView {
     }
 
     fn draw_still(self, scene: &Scene<'_>, size: Size) -> Canvas {
-        if self.has_only_traffic(scene) {
-            let mut canvas = scene.presentation.canvas(size);
-            traffic::draw(scene, Rect::new(size.centre(), size).padded(-traffic::INSET, 0.0), &mut canvas);
-            return canvas;
+        if Placement::of(self, scene) == Placement::Alone {
+            return traffic::draw_alone(scene, size);
         }
         let mut canvas = scene.presentation.canvas(self.inner(scene, size));
         let mut presentation = scene.presentation;

@@ -25,6 +25,7 @@ pub(crate) mod sequence;
 mod split;
 #[cfg(test)]
 mod tests;
+pub(crate) mod traffic;
 pub(crate) mod versions;
 
 use crate::Size;
@@ -40,6 +41,7 @@ use common::grips::Grips;
 use highlight::Highlight;
 use ringside_core::NodeId;
 use ringside_sim::Setup;
+use traffic::Placement;
 
 /// The smallest legible scale: it shrinks the smallest font from 10 to 9 pixels.
 pub(crate) const LEGIBLE_SCALE: f64 = 0.9;
@@ -112,8 +114,8 @@ struct Row {
     omitted_requests: fn(&Scene<'_>, Size) -> usize,
     /// The panel, which takes the place of the table below the picture; `None` if the view has none.
     panel: Option<panels::Panelled>,
-    /// Whether the view has a panel with the count of a workload.
-    counts_traffic: bool,
+    /// Whether and where the view draws the traffic of a workload.
+    traffic: traffic::Host,
     /// What can go into a table of this width below the picture, besides the names of the nodes.
     below: fn(&Scene<'_>, f64) -> Vec<below::Entry>,
     /// The height that is worth trying for a picture of this size before these parts go below it.
@@ -158,7 +160,7 @@ impl Row {
         omitted: |_, _| Vec::new(),
         omitted_requests: |_, _| 0,
         panel: None,
-        counts_traffic: false,
+        traffic: traffic::Host::No,
         below: |_, _| Vec::new(),
         roomy: |_, _, _| 0.0,
     };
@@ -285,8 +287,9 @@ impl StageView {
         (self.0.has_tab)(setup)
     }
 
-    pub(crate) const fn counts_traffic(self) -> bool {
-        self.0.counts_traffic
+    /// Whether the view draws the traffic of a workload, in its panel or otherwise.
+    pub(crate) const fn draws_traffic(self) -> bool {
+        !matches!(self.0.traffic, traffic::Host::No)
     }
 
     pub(crate) const fn boards(self) -> Option<&'static Boards> {
@@ -408,8 +411,8 @@ impl StageView {
     pub fn describe(self, scene: &Scene<'_>) -> Vec<String> {
         let callouts =
             callouts::wanted(scene).into_iter().map(|(_, callout)| callouts::describe(&scene.view, callout));
-        let own = if self.has_only_traffic(scene) {
-            common::traffic::describe(scene)
+        let own = if Placement::of(self, scene) == Placement::Alone {
+            traffic::describe(scene)
         } else {
             (self.0.describe)(scene)
         };

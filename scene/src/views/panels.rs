@@ -3,16 +3,14 @@
 use super::StageView;
 use super::common::panel::Panel;
 use super::common::panel::place::{Allotment, BELOW_RULE, Contents, MARGIN, Place, USUAL_HEIGHT};
-use super::common::traffic;
+use super::traffic::{self, Placement};
 use crate::Size;
 use crate::draw::canvas::Canvas;
 use crate::draw::geometry::Rect;
 use crate::draw::mark::{Ink, Mark};
 use crate::draw::needs::{Needs, Part, Parts};
 use crate::draw::parts::enlarge;
-use crate::facts::load::has_workload;
 use crate::story::Scene;
-use crate::story::detail::Detail;
 
 /// The definition of a view's panel.
 #[derive(Debug)]
@@ -33,7 +31,8 @@ impl StageView {
     /// Whether the panel needs more height than for three replicas at some time during the scene's request.
     #[must_use]
     pub fn has_tall_panel(self, scene: &Scene<'_>) -> bool {
-        self.shows_traffic(scene) || self.0.panel.as_ref().is_some_and(|panel| (panel.is_tall)(scene))
+        Placement::of(self, scene).is_drawn()
+            || self.0.panel.as_ref().is_some_and(|panel| (panel.is_tall)(scene))
     }
 
     /// The view's panel by itself, for a host that shows it [apart](crate::Presentation::with_panel_apart) from the picture.
@@ -45,7 +44,7 @@ impl StageView {
         let size = size.before_scaling(scale);
         let room = Rect::new(size.centre(), size).padded(-4.0, -1.0);
         let mut canvas = scene.presentation.canvas(size);
-        if self.shows_traffic(scene) {
+        if Placement::of(self, scene).is_drawn() {
             traffic::draw(scene, room, &mut canvas);
         } else if let Some(panel) = self.panel_of(scene, room.size.width, Place::Beside) {
             panel.draw(&scene.view, room, Place::Beside, &mut canvas);
@@ -56,33 +55,8 @@ impl StageView {
     }
 
     fn contents(self, scene: &Scene<'_>) -> Contents {
-        let presentation = scene.presentation;
-        let recording = scene.view.recording;
-        // A static figure has only one moment, and each stop of a lesson is a picture of its own.
-        let has_traffic = if presentation.is_static || recording.is_of_lesson() {
-            scene.shows_traffic()
-        } else {
-            has_workload(recording)
-        };
-        if has_traffic && self.0.counts_traffic && !presentation.bare {
-            return if presentation.hidden.has(Detail::Tally) {
-                Contents::Verdict
-            } else {
-                Contents::Traffic
-            };
-        }
-        self.0.panel.as_ref().map_or(Contents::Nothing, |panel| (panel.contents)(scene))
-    }
-
-    /// Whether the view's panel counts the run's requests. A view that has no other panel does so throughout.
-    fn shows_traffic(self, scene: &Scene<'_>) -> bool {
-        (scene.shows_traffic() || self.0.panel.is_none() && !scene.view.selection.quiz)
-            && self.has_panel(scene)
-    }
-
-    /// Whether the count of a workload takes all of a picture. In a comparison it is what differs, and needs the room.
-    pub(crate) fn has_only_traffic(self, scene: &Scene<'_>) -> bool {
-        scene.side.is_some() && scene.shows_traffic() && self.contents(scene) == Contents::Traffic
+        let own = || self.0.panel.as_ref().map_or(Contents::Nothing, |panel| (panel.contents)(scene));
+        Placement::of(self, scene).contents(scene).unwrap_or_else(own)
     }
 
     fn panel_of(self, scene: &Scene<'_>, width: f64, place: Place) -> Option<Panel> {
@@ -103,7 +77,7 @@ impl StageView {
     }
 
     pub(super) fn draw_panel(self, scene: &Scene<'_>, allotted: Allotment, canvas: &mut Canvas) {
-        if self.shows_traffic(scene) {
+        if Placement::of(self, scene).is_drawn() {
             canvas.draw(allotted.rule.mark().line_of(Ink::Hair, 1.0));
             return traffic::draw(scene, allotted.panel, canvas);
         }

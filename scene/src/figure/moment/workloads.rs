@@ -54,7 +54,7 @@ impl Search<'_> {
     }
 
     /// Whether the story has no request but a workload's, and no step after that. Nothing else need be searched then.
-    pub(super) fn has_only_traffic(&self) -> bool {
+    pub(super) fn is_only_workload(&self) -> bool {
         self.end_of_load.is_some_and(|end| {
             let mut actions = self.recording.trace().acts.iter();
             !actions.any(|action| (end + 1..=self.end).contains(action)) && !self.has_scripted_requests()
@@ -92,7 +92,7 @@ impl Search<'_> {
             let is_uncounted = spot.position > end || !has_ring && self.subject(spot) != Subject::Workload;
             if is_uncounted { spot } else { self.spot(end) }
         });
-        if stalled.is_some() || self.has_only_traffic() {
+        if stalled.is_some() || self.is_only_workload() {
             return stalled;
         }
         // Nothing is wrong with the workload, which may only fill the store or be the background of a scripted request.

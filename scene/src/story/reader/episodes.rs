@@ -25,7 +25,10 @@ impl Reader {
         if arrived.is_some_and(continues) || breaks_off_same_repair(trace, event, subject) {
             return Some(subject).filter(|_| !only_asks_for_keys(trace, event));
         }
-        if self.position <= self.busy_until || self.episodes >= MAX_EPISODES || self.is_under_load(event) {
+        if self.position <= self.busy_until
+            || self.episodes >= MAX_EPISODES
+            || self.follows_workload_request(event)
+        {
             return None;
         }
         let delivered = |id| Some((id, trace.message(id).fate.filter(|fate| fate.lost.is_none())?.position));

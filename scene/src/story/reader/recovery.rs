@@ -27,7 +27,7 @@ impl Reader {
         let What::Delivered(id) = event.what else { return None };
         Tiding::of(trace, id)?;
         let is_free = !self.is_occupied(trace, event)
-            && !self.is_under_load(event)
+            && !self.follows_workload_request(event)
             && !self.awaits_timeout(recording, event)
             && !self.is_in_experiment(recording);
         (is_free && Tiding::between(trace, begun, self.position).any(|tiding| tiding.id == id))

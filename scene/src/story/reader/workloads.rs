@@ -69,7 +69,8 @@ impl Reader {
             && event.at.since(trace.time_of(self.last_action)) < ACTION_STAYS
     }
 
-    pub(super) fn is_under_load(&self, event: &Event) -> bool {
+    /// Whether a workload has sent a request less than a lull before this event.
+    pub(super) fn follows_workload_request(&self, event: &Event) -> bool {
         self.last_workload_request.is_some_and(|at| event.at.since(at) < LULL)
     }
 

@@ -9,7 +9,7 @@ use crate::draw::canvas::Canvas;
 use crate::draw::geometry::Rect;
 use crate::draw::mark::Mark;
 use crate::story::Scene;
-use crate::views::common::traffic;
+use crate::views::traffic;
 use crate::{Size, View};
 use ringside_core::{Config, Span};
 use ringside_sim::predict::{Coordinator, Latency, Model, Prediction, Waits};

@@ -10,7 +10,7 @@ pub mod quorum_table;
 pub mod staleness;
 
 use super::common::row;
-use super::common::traffic::{self, INSET};
+use super::traffic::{self, INSET};
 use super::{Experiment, Row};
 use crate::Size;
 use crate::draw::canvas::Canvas;
@@ -39,6 +39,7 @@ pub(super) const ROW: Row = Row {
     offer: |scene| empty(scene).map(|_| Experiment::Put),
     still,
     describe: traffic::describe,
+    traffic: traffic::Host::InPicture,
     ..Row::BLANK
 };
 

@@ -26,7 +26,6 @@ pub(crate) mod summary;
 pub(crate) mod suspicion;
 pub(crate) mod symbols;
 pub(crate) mod tally;
-pub(crate) mod traffic;
 pub mod values;
 pub(crate) mod vector;
 pub mod verdict;

@@ -96,7 +96,7 @@ impl<'a> Staging<'a> {
             }
             Subject::Cluster | Subject::Suspicion(_) | Subject::Recovery(_) | Subject::Rebalance(_) => {}
         }
-        if scene.shows_traffic() {
+        if scene.is_about_traffic() {
             let is_count =
                 !scene.presentation.bare && (!view.recording.is_of_lesson() || scene.beat.is_live());
             let has_values = !is_count || workloads(view.recording).all(|load| load.keys == 1);

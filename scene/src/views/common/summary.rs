@@ -1,6 +1,6 @@
 //! What a picture of nodes and clients shows, as text: its caption, its text alternative, and the entries of its table.
 
-use super::{beliefs, clients, part, places, traffic, values, verdict};
+use super::{beliefs, clients, part, places, values, verdict};
 use crate::View;
 use crate::facts::answer::Flaw;
 use crate::facts::client;
@@ -10,6 +10,7 @@ use crate::story::Scene;
 use crate::views::below::{Entry, entries};
 use crate::views::common::staging::Staging;
 use crate::views::common::tally::Table;
+use crate::views::traffic;
 use ringside_sim::Op;
 
 /// Whether a picture has to say for whom a node keeps a hint.
@@ -66,7 +67,7 @@ pub(in crate::views) fn describe(scene: &Scene<'_>) -> Vec<String> {
     let scene = &scene.back_at_request().unwrap_or(*scene);
     let view = &scene.view;
     let mut lines = Vec::new();
-    if scene.shows_traffic() {
+    if scene.is_about_traffic() {
         lines.extend(traffic::describe(scene));
     } else if let Some([heading, _]) = scene.headline() {
         lines.push(format!("{heading}."));

@@ -50,7 +50,7 @@ pub(super) const ROW: Row = Row {
     omitted_requests: omitted_clients,
     caption: crate::views::common::summary::caption,
     describe,
-    counts_traffic: true,
+    traffic: crate::views::traffic::Host::InPanel,
     below,
     roomy: |scene, size, _| sites::roomy_height(&scene.view, &Floor::new(&scene.view, size)),
     ..Row::BLANK
@@ -93,7 +93,7 @@ fn ownership(scene: &Scene<'_>) -> Rc<Vec<(NodeId, Share)>> {
             scene.phase.is_some() || !scene.presentation.tune.is_empty() && !scene.view.begun().is_empty()
         }
     };
-    if setup.names.len() > sites::MOST_NODES || is_about_requests || scene.shows_traffic() {
+    if setup.names.len() > sites::MOST_NODES || is_about_requests || scene.is_about_traffic() {
         return Rc::default();
     }
     let ring = [snapshot.plan.log().len() as u64, snapshot.replicas().into()];

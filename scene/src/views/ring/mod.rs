@@ -79,7 +79,7 @@ pub(super) const ROW: Row = Row {
     caption,
     describe,
     panel: Some(Panelled { contents: panel::contents, of: panel::of, is_tall: panel::is_tall }),
-    counts_traffic: true,
+    traffic: crate::views::traffic::Host::InPanel,
     below: entries,
     // A taller picture has room for the clients and the keys above and below the ring.
     roomy: |_, size, below| match below.has(Part::Requests) || below.has(Part::Keys) {

@@ -87,7 +87,7 @@ fn is_calm<'a>(scene: &Scene<'a>, staging: &Staging<'a>) -> bool {
         && staging.messages(&scene.view).next().is_none()
         && staging.tidings.is_empty()
         && !scene.beat.is_workload()
-        && !scene.shows_traffic()
+        && !scene.is_about_traffic()
         && !scene.has_worst_case
         && Work::of(scene).is_none()
 }

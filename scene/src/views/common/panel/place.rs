@@ -6,7 +6,7 @@ use crate::draw::board::Board;
 use crate::draw::geometry::{Rect, Segment};
 use crate::draw::mark::Point;
 use crate::views::common::dial::has_long_labels;
-use crate::views::common::traffic;
+use crate::views::traffic;
 use crate::{Size, View};
 
 /// The space between the panel's rule and its content, and at the picture's edges.
@@ -27,18 +27,9 @@ const LEAST_RING: Size = Size::new(340.0, 238.0);
 /// The ring's room on the `tall` board. A ring of this height grows no further until the panel below it has its usual height.
 pub(crate) const TALL_RING: Size = Size::new(Board::TALL.size.width, Board::TALL.size.height - USUAL_HEIGHT);
 /// The height at the top that a player's labels need.
-const TOP: f64 = 24.0;
+pub(crate) const TOP: f64 = 24.0;
 /// How far above the ring's centre a panel beside it begins, so that a usual table is level with the messages.
 const ABOVE_CENTRE: f64 = 125.0;
-/// The share of the width that the count of a workload takes beside the ring, within [`TRAFFIC_WIDTHS`].
-const TRAFFIC_SHARE: f64 = 0.43;
-const TRAFFIC_WIDTHS: [f64; 2] = [240.0, 420.0];
-/// In a narrower picture, that count stands below the ring.
-pub(crate) const LEAST_WIDTH_BESIDE_TRAFFIC: f64 = 540.0;
-/// The greatest share of the height that it then takes.
-const TRAFFIC_SHARE_BELOW: f64 = 0.55;
-const TALLEST_TRAFFIC_BELOW: f64 = 270.0;
-const LEAST_RING_ABOVE_TRAFFIC: f64 = 190.0;
 
 /// The most that a story has for its panel.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -77,7 +68,7 @@ impl Allotment {
             (width * if has_long_labels(view) { WIDE_SHARE } else { SHARE }).clamp(WIDTHS[0], WIDTHS[1]);
         match contents {
             Contents::Nothing => None,
-            Contents::Traffic => Some(Self::for_traffic(size)),
+            Contents::Traffic => Some(traffic::room::allotment(size)),
             Contents::Table if width - column >= LEAST_RING.width => {
                 Some(Self::beside(size, column, (height / 2.0 - ABOVE_CENTRE).min(height * 0.22).max(TOP)))
             }
@@ -93,19 +84,7 @@ impl Allotment {
         }
     }
 
-    /// The count of a workload says more than the ring, so the ring gives way further than for a table.
-    fn for_traffic(size: Size) -> Self {
-        let Size { width, height } = size;
-        let column = (width * TRAFFIC_SHARE).clamp(TRAFFIC_WIDTHS[0], TRAFFIC_WIDTHS[1]);
-        if width >= LEAST_WIDTH_BESIDE_TRAFFIC {
-            let beside = Self::beside(size, column, ((height - traffic::FULL_HEIGHT) / 2.0).max(TOP));
-            return Self { panel: beside.panel.padded(-2.0, 0.0), ..beside };
-        }
-        let panel = (height - LEAST_RING_ABOVE_TRAFFIC).min(height * TRAFFIC_SHARE_BELOW);
-        Self::below(size, panel.clamp(traffic::LEAST_HEIGHT + BELOW_RULE, TALLEST_TRAFFIC_BELOW))
-    }
-
-    fn beside(size: Size, width: f64, top: f64) -> Self {
+    pub(crate) fn beside(size: Size, width: f64, top: f64) -> Self {
         let left = size.width - width;
         Self {
             place: Place::Beside,

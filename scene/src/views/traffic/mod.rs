@@ -5,8 +5,12 @@
 mod bars;
 mod heading;
 mod lanes;
+mod placement;
+pub(crate) mod room;
 
-use super::row::Row;
+pub(crate) use placement::{Host, Placement, is_in_figure};
+
+use super::common::row::Row;
 use crate::draw::canvas::Canvas;
 use crate::draw::geometry::Rect;
 use crate::draw::label::Label;
@@ -24,9 +28,9 @@ use lanes::Lanes;
 use ringside_sim::traffic::{Counts, SplitBrain};
 
 /// The height at which a usual panel has everything at its full size.
-pub(crate) const FULL_HEIGHT: f64 = 320.0;
+const FULL_HEIGHT: f64 = 320.0;
 /// The height of the heading and the counts.
-pub(crate) const LEAST_HEIGHT: f64 = heading::HEIGHT + COUNTS;
+const LEAST_HEIGHT: f64 = heading::HEIGHT + COUNTS;
 /// The space at the sides of a panel that fills its picture.
 pub(crate) const INSET: f64 = 6.0;
 const COUNTS: f64 = 20.0;
@@ -97,6 +101,13 @@ pub(crate) fn draw(scene: &Scene<'_>, room: Rect, canvas: &mut Canvas) {
         count.draw_latencies(top.moved(0.0, COUNTS + summary.remarks + GAP), width, canvas);
     }
     canvas.placer().take(room);
+}
+
+/// Draws the panel as all of a picture.
+pub(crate) fn draw_alone(scene: &Scene<'_>, size: Size) -> Canvas {
+    let mut canvas = scene.presentation.canvas(size);
+    draw(scene, Rect::new(size.centre(), size).padded(-INSET, 0.0), &mut canvas);
+    canvas
 }
 
 /// The height of the heading, the counts and the remarks. In a room of this height, [`draw`] draws only those.
