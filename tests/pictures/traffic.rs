@@ -1,14 +1,17 @@
 //! The count of a workload. The picture's own text is compared with the report of `run --json` and with the checkers.
 
+mod charts;
 mod comparisons;
 mod harm;
 mod lanes;
+mod rows;
 pub(super) mod rules;
+mod samples;
 mod split;
 
 use std::ops::Range;
 
-use ringside_core::Span;
+use ringside_core::{Span, Time};
 use ringside_report::Report;
 use ringside_scene::compare::{Comparison, Pair, Progress};
 use ringside_scene::text::{grouped, rounded_up};
@@ -92,8 +95,8 @@ struct Reported {
     failed: usize,
     unknown: usize,
     stale: usize,
-    /// The kind of request, its median and its 99th percentile.
-    latencies: Vec<[String; 3]>,
+    /// The kind of request, its median, its 99th percentile and its maximum.
+    latencies: Vec<[String; 4]>,
 }
 
 impl Reported {
@@ -104,7 +107,10 @@ impl Reported {
             let ms = json["metrics"]["latency_ms"][kind][rank].as_f64()?;
             Some(rounded_up(Span::from_micros((ms * 1_000.0).round() as u64)))
         };
-        let row = |kind: &str| Some([kind.to_owned(), latency(kind, "p50")?, latency(kind, "p99")?]);
+        let row = |(kind, title): (&str, &str)| {
+            let all = samples::latencies(run, kind == "put", &(Time::ZERO..run.ended()), run.len());
+            Some([title.to_owned(), latency(kind, "p50")?, latency(kind, "p99")?, rounded_up(*all.last()?)])
+        };
         let of_kind = |kind: &'static str| ops.iter().filter(move |op| op["kind"] == kind);
         let is_spared = |kind| of_kind(kind).count() > 0 && of_kind(kind).all(|op| op["outcome"] == "ok");
         let among = match ["put", "get"].map(is_spared) {
@@ -119,7 +125,7 @@ impl Reported {
             failed: ops.iter().filter(|op| op["outcome"] != "ok").count(),
             unknown: ops.iter().filter(|op| op["outcome"] == "unknown").count(),
             stale: run.trace().requests().iter().filter(|op| run.missed_write(op).is_some()).count(),
-            latencies: ["put", "get"].into_iter().filter_map(row).collect(),
+            latencies: [("put", "Puts"), ("get", "Gets")].into_iter().filter_map(row).collect(),
         }
     }
 
@@ -137,8 +143,11 @@ impl Reported {
     fn assert_all_in(&self, texts: &[&str], file: &str) {
         self.assert_counts_in(texts, file);
         assert_eq!(number_before(texts, " failed put"), self.unknown, "{texts:?}\n{file}");
-        for row in &self.latencies {
-            assert!(texts.windows(3).any(|three| three == row), "{row:?}: {texts:?}\n{file}");
+        let all = texts.join(", ");
+        for [title, median, p99, max] in &self.latencies {
+            let tails = [format!("99 % within {p99}"), format!("99 %: {p99}"), format!("slowest {max}")];
+            let has = |tail: &String| all.contains(&format!("{title}, median {median}, {tail}"));
+            assert!(tails.iter().any(has), "{title}, {median}, {tails:?}: {all}\n{file}");
         }
     }
 }

@@ -27,10 +27,12 @@ pub use picture::Pair;
 pub use so_far::StepsSoFar;
 
 use crate::facts::answer::Flaw;
+use crate::facts::load::has_workload;
+use crate::facts::rows::Rows;
 use crate::facts::timing::{self, Period};
 use crate::facts::{actions, is_uneventful};
 use crate::narration::narrate::Sentence;
-use crate::story::{Chapter, Scene, Story, Subject, Timeline, chapters, requests};
+use crate::story::{Chapter, Scene, Story, Subject, Timeline, chapters, requests, rows};
 use crate::views::StageView;
 use crate::{Selection, View};
 use extent::Extent;
@@ -39,7 +41,7 @@ use ringside_core::{Config, Span};
 use ringside_sim::lesson::Spot;
 use ringside_sim::recording::{Twin, TwinError};
 use ringside_sim::{ConfigChange, Cursor, Recording, Snapshot, Versus};
-use std::cell::RefCell;
+use std::cell::{OnceCell, RefCell};
 use std::rc::Rc;
 use stops::{Stop, action, await_losses, fault_label, faults_and_recoveries, spot, stops};
 
@@ -60,6 +62,8 @@ pub struct Comparison {
     counted_from: Option<u64>,
     /// Whether the comparison ends before its workload does.
     is_partial: bool,
+    /// The rows of a workload's timeline, which both sides share.
+    rows: OnceCell<Rows>,
     /// Caches the most recently shown snapshot of the right-hand side.
     shown: RefCell<(Cursor, Option<Rc<Snapshot>>)>,
 }
@@ -198,6 +202,7 @@ impl Comparison {
             periods,
             counted_from,
             is_partial: extent.is_partial,
+            rows: OnceCell::new(),
             shown: RefCell::default(),
         })
     }
@@ -372,6 +377,7 @@ impl Comparison {
                 let scenes = [(left, right, 0), (right, left, 1)].map(|(scene, other, side)| Scene {
                     periods: &self.periods[side],
                     opposite: Some(&other.view),
+                    rows: Some(self.rows(left.view.recording)),
                     ..if is_about_traffic { scene.about_traffic() } else { *scene }
                 });
                 let has_authors_titles = !compares_at_a_stop(left.view.recording);
@@ -397,6 +403,24 @@ impl Comparison {
     #[must_use]
     pub fn config(&self) -> Config {
         self.versus.config()
+    }
+
+    /// The rows that either side needs by the last stop.
+    pub(crate) fn rows(&self, left: &Recording) -> Rows {
+        *self.rows.get_or_init(|| {
+            if !has_workload(left) || rows::is_lesson(left) {
+                return Rows::Table;
+            }
+            let runs = [left, self.twin.run()];
+            let spots = self.stops[self.last()].spots;
+            let snapshots = [0, 1].map(|side| runs[side].snapshot(spots[side].position));
+            let selection = &Selection::default();
+            let [left, right] = [0, 1].map(|side| {
+                let Spot { position, at: now } = spots[side];
+                View { recording: runs[side], snapshot: &snapshots[side], position, now, selection }
+            });
+            Rows::chosen(&left, Some(&right))
+        })
     }
 
     fn snapshot(&self, position: u64) -> Rc<Snapshot> {

@@ -5,7 +5,7 @@ use super::difference::{
     same, shares, speeds, too_soon, topic,
 };
 use super::hindsight::untried_fault;
-use super::remarks::{as_clause, one_sided_loss, one_sided_resurrection};
+use super::remarks::{as_clause, one_sided_loss, one_sided_resurrection, one_sided_slow_requests};
 use super::sides::Side;
 use super::traffic::Counted;
 use super::{Extent, Stop};
@@ -155,7 +155,10 @@ impl<'a> Evidence<'a> {
             format!("only the run with {} violates “{}”{luck}", names[side], text::property(claim))
         });
         let further = violation.or_else(|| Some(as_clause(&shares(runs, checked, names)?.lead)));
-        let remarks: Vec<String> = further.into_iter().chain(caveats.map(|it| as_clause(it))).collect();
+        let ends = self.stops[self.stops.len() - 1].spots.map(|spot| spot.position);
+        let slow = one_sided_slow_requests(runs, ends, names);
+        let remarks: Vec<String> =
+            slow.into_iter().chain(further).chain(caveats.map(|it| as_clause(it))).collect();
         let differs = counted.differs() || is_explained;
         Finding { stop: self.stops.len() - 1, sentence: counted.sentence(names, &remarks), differs }
     }

@@ -1,7 +1,11 @@
 //! What a comparison's sentence adds to its main point, whether that is about counts or about one request.
 
+use super::gaps::exceeds_chance;
 use super::sides::Side;
 use crate::facts::loss::Loss;
+use crate::facts::slow_requests::SlowRequests;
+use crate::narration::text::grouped;
+use crate::narration::traffic;
 use crate::{Selection, View};
 use ringside_sim::{Op, Recording};
 
@@ -43,6 +47,31 @@ pub(super) fn one_sided_resurrection(
 ) -> Option<String> {
     let [left, right] = [0, 1].map(|side| runs[side].resurrection(positions[side]).is_some());
     (left != right).then(|| format!("deleted data comes back only with {}", names[usize::from(right)]))
+}
+
+/// Names the side on which alone the slow requests are those of a slow node, as a clause. On the other side, many more are slow.
+pub(super) fn one_sided_slow_requests(
+    runs: [&Recording; 2],
+    positions: [u64; 2],
+    names: &[Side; 2],
+) -> Option<String> {
+    let (side, slow) = match [0, 1].map(|side| SlowRequests::of(runs[side], positions[side])) {
+        [Some(slow), None] => (0, slow),
+        [None, Some(slow)] => (1, slow),
+        _ => return None,
+    };
+    let other = slow.count_in(runs[1 - side], positions[1 - side]);
+    (other > slow.all && exceeds_chance([slow.all, other])).then(|| {
+        format!(
+            "with {}, {} ({} took over {}, against {} with {})",
+            names[side],
+            traffic::slow_requests(runs[side].setup(), &slow),
+            grouped(slow.all),
+            slow.limit,
+            grouped(other),
+            names[1 - side]
+        )
+    })
 }
 
 /// A sentence as a part of another one. It must not begin with a name.

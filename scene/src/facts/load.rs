@@ -2,7 +2,7 @@
 
 use super::actions;
 use ringside_core::{Key, Span, Time};
-use ringside_sim::{Act, Recording, Trace, What, Workload};
+use ringside_sim::{Act, Ratio, Recording, Trace, What, Workload};
 use std::ops::Range;
 
 /// The workloads that have begun by a position.
@@ -10,6 +10,7 @@ pub(crate) struct Schedule(Vec<Sending>);
 
 struct Sending {
     rate: u32,
+    reads: Ratio,
     /// The times at which the workload sends. The end is the planned one, until the workload is stopped.
     times: Range<Time>,
 }
@@ -20,7 +21,11 @@ impl Schedule {
         let mut all: Vec<Sending> = Vec::new();
         for (here, event) in trace.acts().take_while(|(at, _)| *at <= position) {
             if let What::Act { act: Act::Workload(load), .. } = &event.what {
-                all.push(Sending { rate: load.rate, times: event.at..event.at + load.lasts });
+                all.push(Sending {
+                    rate: load.rate,
+                    reads: load.reads,
+                    times: event.at..event.at + load.lasts,
+                });
             } else if let What::Act { act: Act::StopWorkloads, .. } = event.what {
                 // A request may have been sent at the very time of the stop.
                 let last = trace.ops[..trace.ops.partition_point(|op| op.start_at <= here)].last();
@@ -50,6 +55,21 @@ impl Schedule {
         let rates =
             self.0.iter().flat_map(|it| [it.times.start, it.times.end]).map(rate_at).filter(|rate| *rate > 0);
         [rates.clone().min(), rates.max()].map(|rate| rate.unwrap_or(self.0[0].rate.max(1).into()))
+    }
+
+    /// The most puts and the most gets that the workloads plan to send within a span, on average.
+    pub(crate) fn most_within(&self, span: Span) -> [u64; 2] {
+        let planned = |at: Time, share: fn(Ratio) -> u32| -> u64 {
+            let of = |it: &Sending| {
+                let lasts = span.min(it.times.end.since(it.times.start));
+                let parts = u128::from(it.rate) * u128::from(lasts.as_micros()) * u128::from(share(it.reads));
+                parts.div_ceil(u128::from(it.reads.denominator.max(1)) * 1_000_000) as u64
+            };
+            self.0.iter().filter(|it| it.times.contains(&at)).map(of).sum()
+        };
+        let shares: [fn(Ratio) -> u32; 2] =
+            [|reads| reads.denominator.saturating_sub(reads.numerator), |reads| reads.numerator];
+        shares.map(|share| self.0.iter().map(|it| planned(it.times.start, share)).fold(0, u64::max))
     }
 }
 

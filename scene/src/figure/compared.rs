@@ -5,6 +5,7 @@ use super::frame::Frame;
 use crate::compare::{Comparison, Frames, Pair, Progress};
 use crate::draw::mark::Mark;
 use crate::draw::parts::is_narrow;
+use crate::facts::rows::Rows;
 use crate::narration::markdown::Styled;
 use crate::story::presentation::Height;
 use crate::story::{Presentation, Scene, Story};
@@ -35,7 +36,7 @@ impl PairExtent {
         width: f64,
     ) -> Option<Self> {
         if traffic::is_in_figure(left, presentation, asked) {
-            return Some(Self::of_traffic(width));
+            return Some(Self::of_traffic(comparison.rows(left), width, asked));
         }
         let story = Extent::suits(left).then(|| Story::of(left))?;
         let moments = |look: &mut dyn FnMut(&Scene<'_>, StageView)| {
@@ -57,7 +58,7 @@ impl PairExtent {
     pub(super) fn of_moment(pair: &Pair<'_>, shown: StageView, usual: Size) -> Option<Self> {
         let left = &pair.scenes()[0];
         if pair.is_count && traffic::is_in_figure(left.view.recording, left.presentation, Some(shown)) {
-            return Some(Self::of_traffic(usual.width));
+            return Some(Self::of_traffic(left.rows(), usual.width, Some(shown)));
         }
         let moments = |look: &mut dyn FnMut(&Scene<'_>, StageView)| {
             pair.sides().iter().for_each(|scene| look(scene, shown));
@@ -66,8 +67,8 @@ impl PairExtent {
             .then(|| Self::of(&moments, Height::OfMoment, usual, usual.width))
     }
 
-    fn of_traffic(width: f64) -> Self {
-        let usual = Size::new(width, traffic::room::pair_height(width));
+    fn of_traffic(rows: Rows, width: f64, asked: Option<StageView>) -> Self {
+        let usual = Size::new(width, traffic::room::pair_height(rows, width, asked));
         Self { usual, of_side: Extent::GIVEN, frames: None }
     }
 

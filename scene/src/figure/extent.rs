@@ -11,11 +11,12 @@ use crate::draw::mark::{Mark, Point};
 use crate::draw::needs::Part;
 use crate::draw::needs::{Needs, Parts};
 use crate::draw::parts::{enlarge, transform};
+use crate::facts::rows::Rows;
 use crate::facts::small::is_small;
 use crate::story::presentation::Height;
-use crate::story::{Presentation, Scene, Story};
+use crate::story::{Presentation, Scene, Story, rows};
 use crate::views::StageView;
-use crate::views::traffic::{self, Placement};
+use crate::views::traffic;
 use crate::{Selection, Size, View};
 use ringside_sim::{Recording, Snapshot};
 
@@ -35,6 +36,8 @@ pub struct Extent {
     /// The figure's size if it has to grow; `None` if the story fits the size that its host would give it.
     grown: Option<Size>,
     shares: Vec<Share>,
+    /// The rows of a workload's timeline that the size has room for.
+    rows: Option<Rows>,
 }
 
 /// The space that a host offers a figure.
@@ -84,7 +87,8 @@ impl std::fmt::Debug for Space<'_> {
 
 impl Extent {
     /// The extent of a picture that takes the size that it is given.
-    pub(super) const GIVEN: Self = Self { height: Height::Given, grown: None, shares: Vec::new() };
+    pub(super) const GIVEN: Self =
+        Self { height: Height::Given, grown: None, shares: Vec::new(), rows: None };
 
     /// Whether a run's story is small, so that its figure can show it whole.
     #[must_use]
@@ -120,16 +124,20 @@ impl Extent {
         asked: Option<StageView>,
         least: Size,
     ) -> Option<Self> {
-        traffic::is_in_figure(recording, presentation, asked).then(|| {
-            let height = least.height.max(traffic::room::figure_height(least.width, asked));
-            Self { grown: Some(Size { height, ..least }), ..Self::GIVEN }
-        })
+        traffic::is_in_figure(recording, presentation, asked)
+            .then(|| Self::of_rows(rows::of_story(recording, presentation), asked, least))
+    }
+
+    fn of_rows(rows: Rows, asked: Option<StageView>, least: Size) -> Self {
+        let height = least.height.max(traffic::room::figure_height(rows, least.width, asked));
+        Self { grown: Some(Size { height, ..least }), rows: Some(rows), ..Self::GIVEN }
     }
 
     /// The extent for one moment in one view; `None` if the story is not small, and the moment does not count a workload.
     pub(crate) fn of_moment(scene: &Scene<'_>, shown: StageView, space: Space<'_>) -> Option<Self> {
-        if Placement::of(shown, scene).is_drawn() {
-            return Self::of_traffic(scene.view.recording, scene.presentation, Some(shown), space.least);
+        if traffic::is_drawn(shown, scene) {
+            return traffic::is_in_figure(scene.view.recording, scene.presentation, Some(shown))
+                .then(|| Self::of_rows(scene.rows(), Some(shown), space.least));
         }
         let moments = |look: &mut dyn FnMut(&Scene<'_>, StageView)| look(scene, shown);
         is_small(scene.view.recording).then(|| Self::of(&moments, Height::OfMoment, space))
@@ -148,7 +156,7 @@ impl Extent {
             }
         });
         if fits {
-            return Self { height, grown: None, shares: Vec::new() };
+            return Self { height, ..Self::GIVEN };
         }
         let shares: Vec<Share> =
             views.into_iter().map(|view| Share::of(moments, view, height, space.least)).collect();
@@ -157,6 +165,7 @@ impl Extent {
             height,
             grown: Some(Size { height: libm::ceil(tallest).min(MOST_HEIGHT), ..space.least }),
             shares,
+            rows: None,
         }
     }
 
@@ -169,6 +178,9 @@ impl Extent {
     /// The scene as the figure draws it in a view. Nothing in its picture is cut.
     #[must_use]
     pub fn presented<'a>(&self, scene: &Scene<'a>, shown: StageView) -> Scene<'a> {
+        // A manual action can bring what the rows were not chosen for.
+        let rows = self.rows.filter(|_| scene.view.recording.own_acts().is_empty());
+        let scene = &Scene { rows: scene.rows.or(rows), ..*scene };
         whole(scene, self.height, self.share(shown).map_or(Parts::NONE, |share| share.below))
     }
 

@@ -3,9 +3,12 @@
 use super::narrate::Sentence;
 use super::text::{self, counted, grouped};
 use crate::View;
+use crate::facts::rows::{Row, Survey, Trend};
+use crate::facts::series::{RequestKind, Series};
+use crate::facts::slow_requests::SlowRequests;
 use crate::facts::toll::{MEDIAN, TAIL, Toll};
 use ringside_sim::traffic::{Counts, Losses, Requests, SplitBrain};
-use ringside_sim::{Recording, Snapshot};
+use ringside_sim::{Recording, Setup, Snapshot};
 
 /// Why a get of the `cassandra` preset is slower than in that store; see [`Recording::has_late_retry`].
 pub(crate) const LATE_RETRY: &str = "waited half the timeout to retry, which Cassandra does sooner";
@@ -24,9 +27,58 @@ pub(crate) fn of_toll(toll: &Toll) -> Vec<String> {
 }
 
 /// The caption of a workload at rest.
-pub(crate) fn caption(view: &View<'_>, toll: &Toll) -> Sentence {
+pub(crate) fn caption(view: &View<'_>, toll: &Toll, slow: Option<&SlowRequests>) -> Sentence {
     let is_running = view.recording.is_under_load(view.position);
-    Sentence::new(if is_running { RUNNING } else { "The workload has ended." }, outcomes(toll).join(" "))
+    let mut sentences = outcomes(toll);
+    sentences.extend(slow.map(|slow| {
+        let [part, all] = [slow.of_slow_nodes, slow.all].map(grouped);
+        let share = if part == all { format!("all {all}") } else { format!("{part} of the {all}") };
+        format!(
+            "{}: {share} that took over {}.",
+            text::capital(&slow_requests(view.setup(), slow)),
+            slow.limit
+        )
+    }));
+    Sentence::new(if is_running { RUNNING } else { "The workload has ended." }, sentences.join(" "))
+}
+
+/// Says whose the slow requests are, as a clause.
+pub(crate) fn slow_requests(setup: &Setup, slow: &SlowRequests) -> String {
+    const MOST_NAMED: usize = 3;
+    let kind = slow.kind.map_or("requests", RequestKind::noun);
+    let nodes = if slow.nodes.len() > MOST_NAMED {
+        counted(slow.nodes.len(), "node")
+    } else {
+        text::list(slow.nodes.iter().map(|node| setup.name(*node).to_owned()).collect())
+    };
+    let role = if slow.has_forwarded { "coordinated or forwarded" } else { "coordinated" };
+    format!("the slow {kind} are those that {nodes} {role} while slow")
+}
+
+/// What the rows of a timeline show besides the counts: the highest bars of a latency that varies, and the stale copies.
+pub(crate) fn of_rows(series: &Series, survey: &Survey) -> Vec<String> {
+    let sentence = |(row, trend): (Row, Trend)| match row {
+        Row::Latency(kind) if trend == Trend::Varying => {
+            let medians = || series.bars(kind).map(|(_, bar)| bar.median);
+            let [low, high] = [medians().min()?, medians().max()?].map(text::rounded_up);
+            let tail = text::rounded_up(series.highest_bar(kind));
+            let step = series.grid.step;
+            let kind = kind.noun();
+            Some(format!(
+                "In bars of {step}, the median of the {kind} ranges from {low} to {high}, and the highest bar reaches {tail}."
+            ))
+        }
+        Row::StaleCopies if trend != Trend::Zero => {
+            let [stale, hints] = series.peaks().map(grouped);
+            let last = grouped(series.copies.last()?.1.stale);
+            let step = series.grid.step;
+            Some(format!(
+                "Sampled every {step}, stale copies peak at {stale} and end at {last}; hints held peak at {hints}."
+            ))
+        }
+        Row::Latency(_) | Row::StaleCopies => None,
+    };
+    Row::ALL.into_iter().zip(survey.trends).filter_map(sentence).collect()
 }
 
 /// The lead of the caption until the workload's last request has ended.

@@ -3,8 +3,10 @@
 use super::violation::end_of_search;
 use super::{Beat, Scene, Story, Subject};
 use crate::View;
+use crate::facts::slow_requests::SlowRequests;
 use crate::facts::toll::Toll;
 use ringside_sim::Recording;
+use std::rc::Rc;
 
 /// Where a beat stands in relation to the latest workload. A lesson's own workloads do not count, since its stops decide what
 /// is shown.
@@ -81,6 +83,13 @@ impl Scene<'_> {
     pub(crate) fn toll(&self, view: &View<'_>) -> Toll {
         let count = if self.is_in_motion { Toll::of_frame } else { Toll::of };
         count(view.recording, view.snapshot)
+    }
+
+    /// The slow requests so far, if they are those of a slow node.
+    pub(crate) fn slow_requests(&self) -> Rc<Option<SlowRequests>> {
+        let View { recording, position, .. } = self.view;
+        let ended = recording.traffic(position).counts().ended();
+        self.story.slow_requests.get(ended, || SlowRequests::of(recording, position))
     }
 
     /// The same moment, with the count of the run's requests as its subject.

@@ -27,6 +27,7 @@ pub(crate) mod presentation;
 mod reader;
 pub(crate) mod requests;
 mod requirements;
+pub(crate) mod rows;
 mod scene;
 mod skipped;
 pub(crate) mod stills;
@@ -57,6 +58,8 @@ use crate::facts::movement::{Movement, keys_in};
 use crate::facts::race::Case;
 use crate::facts::recovery::Tiding;
 use crate::facts::replicas::Replicas;
+use crate::facts::rows::Rows;
+use crate::facts::slow_requests::SlowRequests;
 use load::{Load, Prominence};
 use loss::SilentLoss;
 use reader::Reader;
@@ -109,6 +112,10 @@ pub struct Story {
     point: Memo<Vec<RequestId>, (Option<u64>, bool)>,
     /// The worst-case race of a put and a get, keyed by the settings and the replicas.
     pub(crate) race: Memo<Case, (Config, Vec<NodeId>)>,
+    /// The rows of the workload's timeline.
+    rows: Memo<Rows, ()>,
+    /// The slow requests, keyed by the number of requests that have ended.
+    slow_requests: Memo<Option<SlowRequests>, usize>,
     pub(crate) stills: Stills,
 }
 
@@ -179,6 +186,8 @@ impl Story {
             harm: Memo(RefCell::new(None)),
             point: Memo(RefCell::new(None)),
             race: Memo(RefCell::new(None)),
+            rows: Memo(RefCell::new(None)),
+            slow_requests: Memo(RefCell::new(None)),
             stills: Stills::default(),
         };
         story.extend(recording);

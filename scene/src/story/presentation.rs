@@ -36,6 +36,8 @@ pub struct Presentation {
     pub(crate) ring_panel: u16,
     /// Whether the host shows the ring's panel outside the picture.
     pub(crate) is_panel_apart: bool,
+    /// Whether the viewer can act on the run at any moment. See [`Presentation::live`].
+    pub(crate) is_live: bool,
     /// The settings that the figure's reader may change. See [`Presentation::tuned`].
     pub(crate) tune: Tune,
     /// Whether the author's callouts are hidden. Their space stays reserved, so that the picture does not shift.
@@ -113,6 +115,13 @@ impl Presentation {
     #[must_use]
     pub const fn with_panel_apart(self, is_panel_apart: bool) -> Self {
         Self { is_panel_apart, ..self }
+    }
+
+    /// Tells the views that the viewer can act on the run at any moment. A workload's timeline then keeps all its rows, and the run
+    /// is not simulated ahead to choose among them.
+    #[must_use]
+    pub const fn live(self) -> Self {
+        Self { is_live: true, ..self }
     }
 
     /// Marks a figure whose reader may change the settings in `tune`, so that its layout stays the same under every choice. If

@@ -10,6 +10,7 @@ use crate::facts::exchange::Exchange;
 use crate::facts::filler;
 use crate::facts::harm::Harm;
 use crate::facts::lag::Lag;
+use crate::facts::rows::Rows;
 use crate::facts::siblings::SiblingCause;
 use crate::facts::timing::Period;
 use crate::facts::writes::newest;
@@ -36,6 +37,8 @@ pub struct Scene<'a> {
     pub(crate) periods: &'a [Period],
     /// The other side of a comparison, with which the charts and the bars share their axes.
     pub(crate) opposite: Option<&'a View<'a>>,
+    /// The rows of a workload's timeline, if a figure or a comparison has chosen them. See [`Scene::rows`].
+    pub(crate) rows: Option<Rows>,
     pub(crate) gesture: Option<Gesture>,
     /// Further keys to draw on the ring. See [`Scene::with_keys`].
     pub(crate) keys: &'a [Key],
@@ -159,6 +162,7 @@ impl<'a> Scene<'a> {
             side: None,
             periods: &[],
             opposite: None,
+            rows: None,
             gesture: None,
             keys: &[],
             has_every_message: false,

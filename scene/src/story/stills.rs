@@ -5,6 +5,7 @@ use super::path::Phase;
 use super::{Beat, Gesture, Presentation, Scene};
 use crate::draw::canvas::Canvas;
 use crate::draw::mark::{Mark, Point};
+use crate::facts::rows::Rows;
 use crate::facts::timing::Period;
 use crate::{Selection, Size, View};
 use ringside_core::{Config, Key, RequestId};
@@ -44,6 +45,7 @@ pub(crate) struct Stamp {
     periods: Vec<Period>,
     /// The position and the settings of the other side of a comparison.
     opposite: Option<(u64, Config)>,
+    rows: Option<Rows>,
     presentation: Presentation,
     selection: Selection,
     /// The settings. They can differ at one position, because a slider previews a change before it is part of the run.
@@ -76,6 +78,7 @@ impl Stamp {
             stop,
             periods,
             opposite,
+            rows,
             // The cache belongs to this story.
             story: _,
             // This only adds messages in flight, which are on the moving layer.
@@ -101,6 +104,7 @@ impl Stamp {
             stop,
             periods: periods.to_vec(),
             opposite: opposite.map(|other| (other.position, other.snapshot.config.clone())),
+            rows,
             presentation,
             selection: selection.clone(),
             config: snapshot.config.clone(),

@@ -26,7 +26,10 @@ pub(crate) fn searched_events(recording: &Recording) -> u64 {
 /// the [searched events](searched_events).
 pub(crate) fn counted_events(recording: &Recording) -> Option<u64> {
     let searched = searched_events(recording);
-    recording.load_period(searched).filter(|_| !recording.is_of_lesson()).and(Some(searched * FARTHER))
+    recording
+        .load_period(searched)
+        .filter(|_| !recording.is_of_lesson())
+        .and(Some(most_counted_events(recording)))
 }
 
 /// The last position that is searched. Workloads do not use up the events in which the steps after them are searched.
@@ -34,12 +37,19 @@ pub(crate) fn counted_events(recording: &Recording) -> Option<u64> {
 pub(crate) fn end_of_search(recording: &Recording) -> u64 {
     let searched = searched_events(recording);
     let Some(limit) = counted_events(recording) else { return searched };
+    end_of_workloads(recording, limit).map_or(limit, |end| end + searched)
+}
+
+/// The limit of [`counted_events`], whether or not a workload has begun.
+pub(super) fn most_counted_events(recording: &Recording) -> u64 {
+    searched_events(recording) * FARTHER
+}
+
+/// The position of the last answer to all workloads of a story; `None` if the run has not got that far by `limit`.
+pub(super) fn end_of_workloads(recording: &Recording, limit: u64) -> Option<u64> {
     let acts = recording.trace().acts().take_while(|(position, _)| *position <= limit);
     let begun = acts.filter(|(_, it)| matches!(it.what, What::Act { act: Act::Workload(_), .. })).count();
-    match recording.load_period(limit).and_then(|period| period.ends) {
-        Some(end) if end <= limit && begun >= workloads(recording).count() => end + searched,
-        _ => limit,
-    }
+    recording.load_period(limit)?.ends.filter(|end| *end <= limit && begun >= workloads(recording).count())
 }
 
 /// A violated property, and the position that shows it.

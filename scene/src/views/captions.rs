@@ -241,7 +241,10 @@ impl Scene<'_> {
             Subject::Workload if self.view.selection.quiz => {
                 Some(Sentence::new("A workload has sent requests.", ""))
             }
-            Subject::Workload => Some(traffic::caption(&self.view, &self.toll(&self.view))),
+            Subject::Workload => {
+                let slow = self.slow_requests();
+                Some(traffic::caption(&self.view, &self.toll(&self.view), slow.as_ref().as_ref()))
+            }
             Subject::Cluster if self.is_about_placement() || is_uneventful(self.view.recording) => {
                 placement_caption(&self.view).or_else(|| rebalancing::of_raised_n(self))
             }

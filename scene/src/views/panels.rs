@@ -10,6 +10,7 @@ use crate::draw::geometry::Rect;
 use crate::draw::mark::{Ink, Mark};
 use crate::draw::needs::{Needs, Part, Parts};
 use crate::draw::parts::enlarge;
+use crate::facts::rows::Rows;
 use crate::story::Scene;
 
 /// The definition of a view's panel.
@@ -40,11 +41,14 @@ impl StageView {
     pub fn panel(self, scene: &Scene<'_>, size: Size) -> Vec<Mark> {
         /// A column of at least this size is the panel's alone, and shows it as large as the ring beside it.
         const COLUMN: Size = Size::new(250.0, 260.0);
-        let scale = (size.width / COLUMN.width).min(size.height / COLUMN.height).max(1.0);
+        let has_traffic = Placement::of(self, scene).is_drawn();
+        let has_rows = has_traffic && scene.rows() != Rows::Table;
+        let height = if has_rows { traffic::room::beside(scene.rows()) } else { COLUMN.height };
+        let scale = (size.width / COLUMN.width).min(size.height / height).max(1.0);
         let size = size.before_scaling(scale);
         let room = Rect::new(size.centre(), size).padded(-4.0, -1.0);
         let mut canvas = scene.presentation.canvas(size);
-        if Placement::of(self, scene).is_drawn() {
+        if has_traffic {
             traffic::draw(scene, room, &mut canvas);
         } else if let Some(panel) = self.panel_of(scene, room.size.width, Place::Beside) {
             panel.draw(&scene.view, room, Place::Beside, &mut canvas);

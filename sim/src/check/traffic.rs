@@ -3,14 +3,17 @@
 //! Each request is classified once, when it has ended. A count goes on from an earlier one, so a frame of playback reads only the
 //! requests that have begun or ended since the last frame.
 
+mod buckets;
 mod cuts;
 mod ledger;
 mod losses;
 mod resurrection;
 mod split;
+mod stale_copies;
 #[cfg(test)]
 mod tests;
 
+pub use buckets::{Latencies, LatencyBuckets};
 pub use losses::Losses;
 pub use split::SplitBrain;
 

@@ -2,6 +2,7 @@
 //! them.
 
 pub mod causality;
+pub(crate) mod copy_samples;
 pub mod faults;
 pub mod hints;
 pub(crate) mod links;

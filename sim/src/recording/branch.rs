@@ -2,6 +2,7 @@
 
 use super::room::Room;
 use super::{Placed, Recording};
+use crate::history::copy_samples::CopySamples;
 use crate::history::staleness::Diagnoses;
 use crate::model::act::Act;
 use crate::support::derived::Derived;
@@ -64,6 +65,8 @@ impl Recording {
             .collect();
         recording.scripted = self.acts[..self.scripted].partition_point(|placed| placed.after < same);
         recording.repeated = self.repeated;
+        let samples = self.derived.with(|samples: &mut CopySamples| samples.until(same));
+        recording.derived.with(|inherited: &mut CopySamples| *inherited = samples);
         recording.run_on(position.saturating_sub(recording.len()));
         recording
     }

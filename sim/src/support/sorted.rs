@@ -43,6 +43,10 @@ impl Sorted {
 /// The percentile of a sorted list of µs, by nearest rank; `None` if the list is empty.
 #[must_use]
 pub fn percentile(sorted: &[u64], thousandths: u32) -> Option<Span> {
-    let rank = (sorted.len() * thousandths as usize).div_ceil(1_000).max(1);
-    sorted.get(rank - 1).map(|micros| Span::from_micros(*micros))
+    sorted.get(rank(sorted.len(), thousandths) - 1).map(|micros| Span::from_micros(*micros))
+}
+
+/// The nearest rank of a percentile among `count` values, from 1.
+pub(crate) fn rank(count: usize, thousandths: u32) -> usize {
+    (count * thousandths as usize).div_ceil(1_000).max(1)
 }

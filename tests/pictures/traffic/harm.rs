@@ -175,7 +175,7 @@ fn the_report_says_which_gets_are_stale() {
 fn a_percentile_is_never_rounded_down() {
     let file = "cluster = { nodes = 3, timeout = '5s' }\nnetwork.delay = '524ms'
         step = [{ workload = { rate = 10, for = '1s', reads = '100%' } }]";
-    shows("", file, &["1.05 s 1.05 s"]);
+    shows("", file, &["median 1.05 s, slowest 1.05 s"]);
     let run = run(&format!("ringside = 2\n{file}"));
     let told = ringside_scene::traffic::sentences(&run, &run.snapshot(run.len())).join(" ");
     assert!(told.contains("half took at most 1.05 s"), "{told}");

@@ -1,12 +1,15 @@
 //! The sentences that count requests, and what makes each true.
 
-use ringside_core::Versions;
-use ringside_scene::text::rounded_up;
-use ringside_sim::{Op, OpEnd, OpOutcome};
+use ringside_core::{Span, Time, Versions};
+use ringside_scene::text::{grouped, rounded_up};
+use ringside_sim::scenario::span;
+use ringside_sim::{Act, Event, Op, OpEnd, OpOutcome, What};
 
+use super::samples::{copies, latencies, percentile};
 use super::split::Split;
 use crate::pictures::outcomes::has_resurrection;
-use crate::pictures::statement::{Rule, Subject};
+use crate::pictures::reading::Reading;
+use crate::pictures::statement::{Rule, Subject, items};
 
 pub(crate) const RULES: &[Rule] = &[
     ("{} request{}: {} ok, {} stale and {} failed.", |s, said| {
@@ -48,6 +51,54 @@ pub(crate) const RULES: &[Rule] = &[
         };
         Some((1..=ended(s).filter(is_slow).count()).contains(&said[0].parse().ok()?))
     }),
+    ("The slow {} are those that {} {} while slow: {} that took over {}.", |s, said| {
+        let limit = span(said[4]).ok()?;
+        let is_of_kind = |op: &Op| said[0] == "requests" || op.kind.is_write() == (said[0] == "puts");
+        let slow = ended(s).filter(|(op, end)| {
+            is_of_kind(op) && end.outcome == OpOutcome::Ok && end.at.since(op.start) > limit
+        });
+        let handlers: Vec<_> = slow.map(|(op, _)| [Some(op.via), op.coordinator.map(|it| it.0)]).collect();
+        let named: Vec<_> = items(said[1]).iter().map(|name| s.node(name)).collect();
+        let of_named = handlers.iter().filter(|nodes| nodes.iter().any(|node| named.contains(node))).count();
+        let all = handlers.len();
+        Some(
+            [format!("all {of_named}"), format!("{of_named} of the {all}")].contains(&said[3].to_owned())
+                && 10 * of_named >= 9 * all,
+        )
+    }),
+    (
+        "In bars of {}, the median of the {} ranges from {} to {}, and the highest bar reaches {}.",
+        |s, said| {
+            let Reading { run, now, .. } = s.reading;
+            let step = span(said[0]).ok()?;
+            let bars =
+                edges(s, step).map(|at| latencies(run, said[1] == "puts", &(at..at + step), now.position));
+            let bars: Vec<_> = bars.filter(|bar| !bar.is_empty()).collect();
+            let all = |percent| bars.iter().map(move |bar| percentile(bar, percent));
+            let tails = [all(99).max()?, all(100).max()?].map(rounded_up);
+            Some(
+                [all(50).min()?, all(50).max()?].map(rounded_up) == said[2..4]
+                    && tails.contains(&said[4].to_owned()),
+            )
+        },
+    ),
+    ("Sampled every {}, stale copies peak at {} and end at {}; hints held peak at {}.", |s, said| {
+        let Reading { run, now, .. } = s.reading;
+        let step = span(said[0]).ok()?;
+        let end = run
+            .load_period(now.position)?
+            .ends
+            .filter(|end| *end <= now.position)
+            .map(|end| run.trace().time_of(end));
+        let last_start = run.trace().requests().iter().rfind(|op| op.is_of_workload())?.start;
+        let times = edges(s, step).map(|at| at + step).take_while(|at| {
+            if end.is_some() { *at <= last_start + step } else { *at < now.at && *at <= last_start + step }
+        });
+        let times = edges(s, step).take(1).chain(times).map(|at| end.map_or(at, |end| at.min(end)));
+        let samples: Vec<_> = times.map(|at| copies(run, at)).collect();
+        let peak = |which: usize| samples.iter().map(|it| it[which]).max();
+        Some([peak(0)?, samples.last()?[0], peak(1)?].map(grouped) == said[1..])
+    }),
     ("More requests are to come.", |s, _| {
         let mut whole = s.reading.run.clone();
         whole.run_story(u64::MAX);
@@ -70,6 +121,15 @@ pub(crate) const RULES: &[Rule] = &[
         Some([least(50)?, least(99)?] == said[1..])
     }),
 ];
+
+/// The beginnings of the bars of a timeline, up to the subject's moment.
+fn edges(subject: &Subject<'_>, step: Span) -> impl Iterator<Item = Time> {
+    let Reading { run, now, .. } = subject.reading;
+    let is_workload = |event: &Event| matches!(event.what, What::Act { act: Act::Workload(_), .. });
+    let start = run.trace().acts().find(|(_, event)| is_workload(event)).map(|(_, event)| event.at);
+    let end = now.at;
+    std::iter::successors(start, move |at| Some(*at + step)).take_while(move |at| *at <= end)
+}
 
 fn split<'a>(subject: &Subject<'a>) -> Split<'a> {
     Split::at(subject.reading.run, subject.reading.now.position)

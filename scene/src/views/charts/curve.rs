@@ -1,15 +1,17 @@
 //! A latency chart: the share of the requests that were answered within each time. A failed request was never answered, so the
 //! curve ends at the share that succeeded.
 
-use super::latency::{Predicted, measured, percentile, predicted_percentile};
+use super::coverage::Coverage;
+use super::latency::{Predicted, percentile, predicted_percentile};
 use crate::draw::label::Label;
 use crate::draw::mark::{Ink, Lettering, Mark, Point, Stroke};
 use crate::draw::parts::{left, right};
 use crate::draw::scale::Scale;
+use crate::facts::series::RequestKind;
 use crate::narration::{label, text};
 use crate::{Size, View};
 use ringside_core::{Span, Time};
-use ringside_sim::traffic::{Requests, Traffic};
+use ringside_sim::traffic::Traffic;
 use std::sync::Arc;
 
 const SMALL: Lettering = Lettering::plain(11.5);
@@ -17,16 +19,6 @@ const SMALL: Lettering = Lettering::plain(11.5);
 const LINE: f64 = 14.0;
 /// The margins for the percentages, and for half of the last time.
 const MARGINS: [f64; 2] = [42.0, 20.0];
-
-/// The requests that one chart is about.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
-pub enum RequestKind {
-    /// Puts and deletes.
-    Puts,
-    /// Gets.
-    Gets,
-}
 
 /// The latency chart of a run's puts or gets, under the settings in force.
 #[derive(Debug)]
@@ -42,36 +34,30 @@ pub struct Chart {
     has_remark: bool,
 }
 
-impl RequestKind {
-    pub(super) const ALL: [Self; 2] = [Self::Puts, Self::Gets];
-
-    const fn of(self, traffic: &Traffic) -> &Requests {
-        match self {
-            Self::Puts => traffic.puts(),
-            Self::Gets => traffic.gets(),
-        }
-    }
-}
-
 impl Chart {
     /// The chart at a view's position; `None` if no request of this kind has ended. The sides of a comparison have the same axes,
-    /// or the slower one would look as fast as its `opposite`.
+    /// or the slower one would look as fast as its `opposite`. They also cover the same requests.
     #[must_use]
     pub fn of(view: &View<'_>, opposite: Option<&View<'_>>, kind: RequestKind) -> Option<Self> {
-        let traffic = Some(measured(view)).filter(|traffic| kind.of(traffic).counts().ended() > 0)?;
+        let covered = |view, opposite| Coverage::of(view, opposite).traffic(view);
+        let traffic =
+            Some(covered(view, opposite)).filter(|traffic| kind.of(traffic).counts().ended() > 0)?;
+        let opposite = opposite.map(|other| (other, covered(other, Some(view))));
         let length = |traffic: &Traffic| axis(kind.of(traffic).latencies(), &[]);
         // Pending requests come and go during a workload, and the plot must not change its height with them.
-        let has_remark =
-            |view: &View<'_>| view.recording.is_under_load(view.position) || !left_out(view, kind).is_empty();
+        let has_remark = |view: &View<'_>, traffic: &Traffic| {
+            view.recording.is_under_load(view.position) || !left_out(view, traffic, kind).is_empty()
+        };
         Some(Self {
             kind,
             title: view.word(match kind {
                 RequestKind::Puts => "Puts answered within",
                 RequestKind::Gets => "Gets answered within",
             }),
-            left_out: left_out(view, kind),
-            shared_axis: opposite.map(|other| length(&traffic).max(length(&measured(other)))),
-            has_remark: has_remark(view) || opposite.is_some_and(has_remark),
+            left_out: left_out(view, &traffic, kind),
+            shared_axis: opposite.as_ref().map(|(_, other)| length(&traffic).max(length(other))),
+            has_remark: has_remark(view, &traffic)
+                || opposite.is_some_and(|(other, traffic)| has_remark(other, &traffic)),
             traffic,
         })
     }
@@ -95,8 +81,8 @@ impl Chart {
     }
 }
 
-fn left_out(view: &View<'_>, kind: RequestKind) -> Vec<String> {
-    let counts = kind.of(&measured(view)).counts();
+fn left_out(view: &View<'_>, covered: &Traffic, kind: RequestKind) -> Vec<String> {
+    let counts = kind.of(covered).counts();
     let earlier = kind.of(&view.recording.traffic(view.position)).counts().all() - counts.all();
     let parts = [("{n} failed", counts.failed), ("{n} earlier", earlier), ("{n} pending", counts.pending)];
     let all: usize = parts.iter().map(|(_, number)| number).sum();

@@ -1,20 +1,22 @@
 //! Latency and staleness: measured over the run so far, beside the predictions of the WARS model, which samples the delays of a
 //! write, its ack, a read and its response.
 
-pub use super::curve::{Chart, RequestKind, latencies};
+pub use super::curve::{Chart, latencies};
 #[expect(deprecated, reason = "released programs use it")]
 pub use crate::compat::measured::Measured;
+pub use crate::facts::series::RequestKind;
 
+use super::coverage::Coverage;
 use crate::draw::canvas::Canvas;
 use crate::draw::geometry::Rect;
 use crate::draw::mark::Mark;
 use crate::story::Scene;
-use crate::views::traffic;
+use crate::views::traffic::{self, Beside};
 use crate::{Size, View};
-use ringside_core::{Config, Span};
+use ringside_core::Span;
 use ringside_sim::predict::{Coordinator, Latency, Model, Prediction, Waits};
 use ringside_sim::traffic::Traffic;
-use ringside_sim::{Act, Delays, Recording, Scenario, Setup, What};
+use ringside_sim::{Delays, Recording, Scenario, Setup};
 use std::cell::RefCell;
 use std::sync::Arc;
 
@@ -54,14 +56,32 @@ pub struct Fresh {
 /// prediction assumes the current settings.
 #[must_use]
 pub fn measured(view: &View<'_>) -> Arc<Traffic> {
-    view.recording.traffic_between(last_change_of_settings(view), view.position)
+    Coverage::of(view, None).traffic(view)
 }
 
-/// The panel of a workload by itself: its heading, its bars and its counts.
+/// The panel of a workload by itself: its heading, its timeline and its counts.
 #[must_use]
 pub fn counts(scene: &Scene<'_>, size: Size) -> Vec<Mark> {
-    Canvas::layer_of(size, |canvas| traffic::draw(scene, Rect::new(size.centre(), size).grown(-1.0), canvas))
-        .marks
+    panel(scene, size, Beside::default())
+}
+
+/// As [`counts`], for a host that shows the curves and a table of the [measured] percentiles beside it. The timeline does not repeat
+/// those numbers, and marks the part of the run that they cover.
+#[must_use]
+pub fn counts_beside_table(scene: &Scene<'_>, size: Size) -> Vec<Mark> {
+    let curves_since = Coverage::of(&scene.view, None).since(&scene.view);
+    panel(scene, size, Beside { curves_since, has_percentiles: true })
+}
+
+/// The settings under which the requests were [measured], and since when if those are not all: `N 3 · R 2 · W 2, since 14 s`.
+#[must_use]
+pub fn conditions(view: &View<'_>) -> String {
+    Coverage::of(view, None).conditions(view)
+}
+
+fn panel(scene: &Scene<'_>, size: Size, beside: Beside) -> Vec<Mark> {
+    let room = Rect::new(size.centre(), size).grown(-1.0);
+    Canvas::layer_of(size, |canvas| traffic::draw_beside(scene, room, beside, canvas)).marks
 }
 
 impl Fresh {
@@ -92,24 +112,6 @@ impl Fresh {
             Self { gets, fresh: within[0].len(), predicted }
         })
     }
-}
-
-/// The position of the last action so far that changed N, R, W, a consistency level or the network's delays; 0 if none has.
-fn last_change_of_settings(view: &View<'_>) -> u64 {
-    let quorums = |config: &Config| (config.n, config.reads(), config.writes());
-    let mut config = view.setup().config.clone();
-    let mut last = 0;
-    for (position, event) in view.trace().acts().take_while(|(position, _)| *position <= view.position) {
-        let What::Act { act, .. } = &event.what else { continue };
-        let before = quorums(&config);
-        if let Act::Set(change) = act {
-            config = change.apply(&config);
-        }
-        if quorums(&config) != before || matches!(act, Act::Network(to) if to.delay.is_some()) {
-            last = position;
-        }
-    }
-    last
 }
 
 /// The input for the prediction model: a scenario without steps, with the network as it is at the view's position.
@@ -225,7 +227,7 @@ mod tests {
     use crate::testing::{Run, extent, get, put, stale_read, walk};
     use crate::views::StageView;
     use ringside_core::{Level, NodeId, Time};
-    use ringside_sim::{ConfigChange, Delay, Delays, NetworkChange};
+    use ringside_sim::{Act, ConfigChange, Delay, Delays, NetworkChange};
 
     #[test]
     #[expect(deprecated, reason = "the released type forwards to the count")]

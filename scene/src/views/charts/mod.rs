@@ -4,29 +4,36 @@
 //! With little height the charts stand side by side, then the legend goes, and last the charts. The staleness curves and the table
 //! of all R and W are not part of the view, but belong to the same predictions.
 
+mod coverage;
 mod curve;
 pub mod latency;
 pub mod quorum_table;
 pub mod staleness;
 
 use super::common::row;
-use super::traffic::{self, INSET};
+use super::traffic::room::WIDE_CHARTS;
+use super::traffic::{self, Beside, INSET};
 use super::{Experiment, Row};
 use crate::Size;
 use crate::draw::canvas::Canvas;
 use crate::draw::geometry::Rect;
+use crate::draw::label::Label;
 use crate::draw::mark::{Ink, Lettering, Point};
+use crate::draw::parts::left;
+use crate::facts::series::RequestKind;
 use crate::story::Scene;
 use crate::views::highlight::Highlight;
-use curve::{Chart, RequestKind};
+use coverage::Coverage;
+use curve::Chart;
 
 /// The least size of one chart, and the height from which the charts stand above each other.
 const LEAST_CHART: Size = Size::new(150.0, 64.0);
 const ROOMY_CHART: f64 = 90.0;
-/// The least width of a picture that has the bars beside the charts, and the share that the bars then take.
-const WIDE: f64 = 600.0;
+/// The share of a wide picture that the timeline takes.
 const SHARE_OF_BARS: f64 = 0.44;
 const GAP: f64 = 6.0;
+/// The height of the line that names N, R and W.
+const CONDITIONS: f64 = 16.0;
 
 pub(super) const ROW: Row = Row {
     name: "charts",
@@ -61,18 +68,29 @@ fn still(scene: &Scene<'_>, canvas: &mut Canvas) {
     if canvas.is_bare() && !charts.is_empty() {
         return draw_charts(scene, &charts, whole, canvas);
     }
-    let (counts, rest) = if size.width >= WIDE && view.recording.load_period(view.position).is_some() {
+    let (counts, rest) = if size.width >= WIDE_CHARTS && view.recording.load_period(view.position).is_some() {
         let width = whole.size.width * SHARE_OF_BARS;
         (Size { width, ..whole.size }, whole.corner().moved(width + GAP * 3.0, 0.0))
     } else {
         let height = traffic::summary_height(scene, whole.size.width);
         (Size { height, ..whole.size }, whole.corner().moved(0.0, height))
     };
-    if charts.is_empty() || whole.bottom() - rest.y < LEAST_CHART.height {
+    // A lesson's texts give its settings.
+    let is_lesson = view.recording.is_of_lesson();
+    let least = LEAST_CHART.height + if is_lesson { 0.0 } else { CONDITIONS };
+    if charts.is_empty() || whole.bottom() - rest.y < least {
         return traffic::draw(scene, whole, canvas);
     }
-    traffic::draw(scene, Rect::from_corner(whole.corner(), counts), canvas);
-    draw_charts(scene, &charts, Rect::between(rest, Point::new(whole.right(), whole.bottom())), canvas);
+    let coverage = Coverage::of(view, scene.opposite);
+    let beside = Beside { curves_since: coverage.since(view).filter(|_| !is_lesson), has_percentiles: false };
+    traffic::draw_beside(scene, Rect::from_corner(whole.corner(), counts), beside, canvas);
+    let mut corner = rest;
+    if !is_lesson {
+        let conditions = Label::new(coverage.conditions(view), left(12.0), Ink::Text).down_to(10.0);
+        canvas.label(&conditions, corner.moved(0.0, CONDITIONS / 2.0), whole.right() - corner.x);
+        corner.y += CONDITIONS;
+    }
+    draw_charts(scene, &charts, Rect::between(corner, Point::new(whole.right(), whole.bottom())), canvas);
 }
 
 fn draw_charts(scene: &Scene<'_>, charts: &[Chart], room: Rect, canvas: &mut Canvas) {

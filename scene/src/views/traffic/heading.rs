@@ -1,6 +1,6 @@
 //! The heading of a workload's panel: each kind of harm that has occurred, or else the requests that were ok.
 
-use super::Count;
+use super::count::Count;
 use crate::draw::canvas::Canvas;
 use crate::draw::label::Label;
 use crate::draw::mark::{Ink, Point};

@@ -59,6 +59,11 @@ impl Lanes {
         Self(lanes)
     }
 
+    /// One lane that is about no incident, from a time on.
+    pub(super) fn since(words: String, from: Time) -> Self {
+        Self(vec![Lane { title: Title::plain(words), times: vec![(from, None)] }])
+    }
+
     pub(super) const fn len(&self) -> usize {
         self.0.len()
     }

@@ -55,8 +55,15 @@ impl Placement {
     /// What the panel keeps room for; `None` if traffic does not decide that.
     pub(crate) fn contents(self, scene: &Scene<'_>) -> Option<Contents> {
         let has_only_heading = scene.presentation.hidden.has(Detail::Tally);
-        (self != Self::Absent).then_some(if has_only_heading { Contents::Verdict } else { Contents::Traffic })
+        (self != Self::Absent)
+            .then(|| if has_only_heading { Contents::Verdict } else { Contents::Traffic(scene.rows()) })
     }
+}
+
+/// Whether a view draws the traffic of a workload at this moment, in its panel or in its picture.
+pub(crate) fn is_drawn(view: StageView, scene: &Scene<'_>) -> bool {
+    let has_begun = || scene.view.recording.load_period(scene.view.position).is_some();
+    Placement::of(view, scene).is_drawn() || view.0.traffic == Host::InPicture && has_begun()
 }
 
 /// Whether a figure in the view `asked`, or else in the best one, needs room for traffic.

@@ -1,8 +1,10 @@
 //! The room that traffic gets: beside or below a ring, in a figure that may grow, and on one side of a comparison.
 
-use super::{FULL_HEIGHT, LEAST_HEIGHT, Placement};
+use super::form::full_height;
+use super::{LEAST_HEIGHT, Placement};
 use crate::Size;
 use crate::draw::parts::is_narrow;
+use crate::facts::rows::Rows;
 use crate::story::Scene;
 use crate::views::common::panel::place::{Allotment, BELOW_RULE, TOP};
 use crate::views::{LEGIBLE_SCALE, StageView};
@@ -12,39 +14,59 @@ const SHARE: f64 = 0.43;
 const WIDTHS: [f64; 2] = [240.0, 420.0];
 /// In a narrower picture, the panel stands below the ring.
 const LEAST_WIDTH_BESIDE: f64 = 540.0;
-/// The greatest share of the height that it then takes.
+/// The share of a given height that it then takes, as long as the ring keeps its least height. The usual height is enough for a ring.
 const SHARE_BELOW: f64 = 0.55;
-const TALLEST_BELOW: f64 = 270.0;
 const LEAST_RING_ABOVE: f64 = 190.0;
-/// The height of a figure with the panel beside the ring, and with the panel below it.
-const FIGURE: f64 = 350.0;
-const STACKED_FIGURE: f64 = 540.0;
+const USUAL_RING_ABOVE: f64 = 270.0;
+/// The least height that the panel is given beside the ring, and below it, if there is room.
+const USUAL_BESIDE: f64 = 320.0;
+const USUAL_BELOW: f64 = 270.0;
+/// The height that a figure needs above and below a panel beside the ring.
+const MARGINS: f64 = 30.0;
+/// From this width on, the Charts view has the timeline beside its curves. A narrower one has only the counts.
+pub(crate) const WIDE_CHARTS: f64 = 600.0;
 /// The share of its width from which a narrow comparison is tall enough to stack its sides. Bars need width more than height.
 pub(crate) const SIDES_STACKED: f64 = 0.5;
 
 /// Divides a picture. Traffic says more than the ring, so the ring gives way further than for a table.
-pub(crate) fn allotment(size: Size) -> Allotment {
+pub(crate) fn allotment(rows: Rows, size: Size) -> Allotment {
     let Size { width, height } = size;
     if width >= LEAST_WIDTH_BESIDE {
         let column = (width * SHARE).clamp(WIDTHS[0], WIDTHS[1]);
-        let beside = Allotment::beside(size, column, ((height - FULL_HEIGHT) / 2.0).max(TOP));
+        let beside = Allotment::beside(size, column, ((height - beside(rows)) / 2.0).max(TOP));
         return Allotment { panel: beside.panel.padded(-2.0, 0.0), ..beside };
     }
-    let panel = (height - LEAST_RING_ABOVE).min(height * SHARE_BELOW);
-    Allotment::below(size, panel.clamp(LEAST_HEIGHT + BELOW_RULE, TALLEST_BELOW))
+    let panel = (height - LEAST_RING_ABOVE).min((height * SHARE_BELOW).max(height - USUAL_RING_ABOVE));
+    Allotment::below(size, panel.clamp(LEAST_HEIGHT + BELOW_RULE, below(rows)))
 }
 
 /// The height at which a figure of this width has the whole panel, in the view `asked` or else the best one.
-pub(crate) fn figure_height(width: f64, asked: Option<StageView>) -> f64 {
-    let is_stacked = width < LEAST_WIDTH_BESIDE && asked != Some(StageView::CHARTS);
-    if is_stacked { STACKED_FIGURE } else { FIGURE }
+pub(crate) fn figure_height(rows: Rows, width: f64, asked: Option<StageView>) -> f64 {
+    if asked == Some(StageView::CHARTS) && width < WIDE_CHARTS {
+        USUAL_BESIDE + MARGINS
+    } else if width < LEAST_WIDTH_BESIDE {
+        USUAL_RING_ABOVE + below(rows)
+    } else {
+        beside(rows) + MARGINS
+    }
 }
 
 /// The height at which each side of a comparison of this width has the whole panel. Narrow sides stand above each other.
-pub(crate) fn pair_height(width: f64) -> f64 {
-    /// The share of its usual height that a side keeps on a phone.
-    const STACKED: f64 = 0.85;
-    if is_narrow(Size::new(width, width)) { libm::round(FIGURE * 2.0 * STACKED) } else { FIGURE }
+pub(crate) fn pair_height(rows: Rows, width: f64, asked: Option<StageView>) -> f64 {
+    /// The height of a side's frame and heading.
+    const FRAME: f64 = 44.0;
+    let has_rows = asked != Some(StageView::CHARTS) || width / 2.0 >= WIDE_CHARTS;
+    let side = FRAME + if has_rows { full_height(rows) } else { USUAL_BELOW };
+    if is_narrow(Size::new(width, width)) { 2.0 * side } else { side.max(USUAL_BESIDE + MARGINS) }
+}
+
+/// The height that the panel can use beside a ring.
+pub(crate) fn beside(rows: Rows) -> f64 {
+    full_height(rows).max(USUAL_BESIDE)
+}
+
+fn below(rows: Rows) -> f64 {
+    (full_height(rows) + BELOW_RULE).max(USUAL_BELOW)
 }
 
 /// The scale of a compared side that is mostly traffic, which drops its parts rather than shrink. `None` for any other side.

@@ -132,7 +132,7 @@ impl Gone {
 }
 
 /// Whether an event may change copies without naming their keys: a fault, or a step of a membership change.
-fn may_change_any_key(trace: &Trace, event: &Event) -> bool {
+pub(super) fn may_change_any_key(trace: &Trace, event: &Event) -> bool {
     let changes_members = |note: &Note| {
         matches!(
             note,
@@ -151,7 +151,7 @@ fn may_change_any_key(trace: &Trace, event: &Event) -> bool {
 }
 
 #[expect(clippy::wildcard_enum_match_arm, reason = "the other notes report no change to a copy of one key")]
-const fn changed_key(note: &Note) -> Option<&Key> {
+pub(super) const fn changed_key(note: &Note) -> Option<&Key> {
     match note {
         Note::Minted { key, .. }
         | Note::Stored { key, .. }

@@ -1,6 +1,8 @@
 use super::*;
 use crate::analysis::explore::draw;
+use crate::model::act::Act;
 use crate::model::scenario::ScenarioFile;
+use ringside_core::NodeId;
 
 fn run(text: &str) -> Recording {
     let mut run = Recording::open(ScenarioFile::parse(&format!("ringside = 2\n{text}")).unwrap(), Vec::new());
@@ -99,4 +101,62 @@ fn a_write_that_loses_to_an_earlier_one_is_lost() {
            { put = { key = 'cart', value = 'eggs', via = 'B' } },
          ]");
     assert_eq!(run.losses(&run.snapshot(run.len())), Losses { lost: 1, discarded: 0 });
+}
+
+const BACKLOG: &str = "step = [
+    { workload = { rate = 50, for = '6s', keys = 40 } }, { at = '1s', crash = 'B' }, { at = '4s', restart = 'B' }]";
+
+fn seconds(range: Range<u64>) -> Vec<Time> {
+    range.map(|second| Time::ZERO + Span::from_secs(second)).collect()
+}
+
+#[test]
+fn a_sample_of_stale_copies_does_not_depend_on_those_before_it() {
+    let run = run(BACKLOG);
+    let ascending = run.clone().copy_samples(&seconds(0..7));
+    assert!(ascending[3].stale > 5 && ascending[3].hints >= ascending[3].stale, "{ascending:?}");
+    let backwards = run.clone();
+    for (time, sample) in seconds(0..7).into_iter().zip(ascending).rev() {
+        assert_eq!(run.clone().copy_samples(&[time]), [sample], "alone at {time}");
+        assert_eq!(backwards.copy_samples(&[time]), [sample], "backwards at {time}");
+    }
+}
+
+#[test]
+fn a_branch_keeps_only_the_samples_from_before_its_action() {
+    let run = run(BACKLOG);
+    let before = run.copy_samples(&seconds(0..7));
+    let at = Time::from_micros(2_500_000);
+    let mut branch = run.branch(run.position_at(at), at, Act::Crash(NodeId(2))).unwrap();
+    branch.run_story(20_000);
+    let after = branch.copy_samples(&seconds(0..7));
+    assert_eq!(after, branch.clone().copy_samples(&seconds(0..7)));
+    assert!(after[..3] == before[..3] && after[6] != before[6], "{before:?}\n{after:?}");
+}
+
+#[test]
+fn a_collected_tombstone_leaves_no_stale_copy_but_a_missed_one_does() {
+    let story = |fault| {
+        run(&format!(
+            "until = '20s'\ndata.cart = 'milk'
+            cluster = {{ nodes = 3, quorum = 'strict', hinted_handoff = false, tombstones = '2s' }}
+            step = [{fault} {{ get = {{ key = 'cart', via = 'A' }} }}, {{ delete = {{ key = 'cart', via = 'A' }} }}]"
+        ))
+    };
+    for (fault, stale) in [("", 0), ("{ crash = 'C' },", 1)] {
+        let run = story(fault);
+        assert!(run.snapshot(run.len()).nodes[0].store.is_empty(), "the tombstone is collected");
+        assert_eq!(run.copy_samples(&seconds(19..20))[0].stale, stale, "{fault}");
+    }
+}
+
+#[test]
+fn a_percentile_of_several_buckets_is_that_of_their_requests() {
+    let run = run(&format!("network.delay = 'exponential 5ms'\n{BACKLOG}"));
+    let buckets = run.latency_buckets(Time::ZERO, Span::from_millis(700), run.len());
+    let traffic = run.traffic(run.len());
+    for rank in [0, 10, 500, 990, 1_000] {
+        assert_eq!(buckets.gets(0..9).percentile(rank), traffic.gets().percentile(rank), "{rank}");
+    }
+    assert_eq!(buckets.gets(9..20).percentile(500), None);
 }

@@ -89,7 +89,7 @@ const LABELS: &[&str] = &[
     "{from} to {to}: {delay}, back: {back}", "various delays", "{low} to {high}", "about {mean}", "{least} or more",
     "{one} or {other}",
     // The Charts view.
-    "Puts answered within", "Gets answered within", "leaves out {requests}", "{n} earlier",
+    "Puts answered within", "Gets answered within", "leaves out {requests}", "{n} earlier", "curves", "since {time}",
     // The count of a workload.
     "1 write lost", "{n} writes lost", "{n} of {all} failed", "{n} of {all} gets stale", "{n} of {all} ok",
     "{n} ok", "{n} stale", "{n} failed", "{n} pending", "1 request a second", "{n} requests a second",
@@ -103,6 +103,9 @@ const LABELS: &[&str] = &[
     "No answer yet", "link changed", "network changed", "messages held", "message fault", "clock changed",
     "{from} to {to} cut", "{from} to {to}: {share} lost", "{from} to {to}: delay {delay}", "{link}, both ways",
     "{share} of messages lost", "{share} of messages duplicated", "delay {delay}", "{change} aborted",
+    // The rows of a workload's timeline.
+    "Requests", "{n} a second", "Puts", "Gets", "99 % within {time}", "slowest {time}", "latency at the coordinator",
+    "at the coordinator", "last {time}", "Stale copies", "{n} now", "peak {n}", "{n} at the end", "hints held", "{n} hints held",
     // The headings of the two sides of a comparison. Each shows that side's settings, unless an author replaces it.
     "{left}", "{right}",
     // Callouts that have no room.

@@ -14,9 +14,11 @@ use yew::platform::spawn_local;
 use yew::prelude::*;
 
 /// The least and the greatest height of the first row of charts.
-const BARS: [f64; 2] = [230.0, 320.0];
+const BARS: [f64; 2] = [230.0, 400.0];
 /// The height of the stage that they leave to its padding and their legend.
 const MARGINS: f64 = 44.0;
+/// The height of the line above the curves that names N, R and W.
+const CONDITIONS: f64 = 20.0;
 
 #[derive(Properties, PartialEq)]
 pub(super) struct ChartsProps {
@@ -48,9 +50,10 @@ pub(super) fn ChartsTab(&ChartsProps { height }: &ChartsProps) -> Html {
         Some(why) => (&Predicted::default(), format!("No prediction: {why}.")),
         None => (&*predicted, assumptions(&config)),
     };
+    let conditions = page.with_view(charts::conditions);
     let has_bars = session.recording().load_period(session.position()).is_some();
     let bars = Size { width, height: (height - MARGINS).clamp(BARS[0], BARS[1]) };
-    let size = Size { width, height: (bars.height / 2.0).floor() };
+    let size = Size { width, height: ((bars.height - CONDITIONS) / 2.0).floor() };
     let curve = |(kind, title): (RequestKind, &'static str)| {
         let marks = page.with_view(|view| Chart::of(view, None, kind))?.marks(predicted, size);
         Some(html! { <Drawing key={title} {marks} {size} {title}/> })
@@ -59,13 +62,14 @@ pub(super) fn ChartsTab(&ChartsProps { height }: &ChartsProps) -> Html {
     html! {
         <div class="charts">
             if has_bars {
-                <div><Drawing marks={page.with_scene(|scene| charts::counts(scene, bars))} size={bars} title="Requests"/></div>
+                <div><Drawing marks={page.with_scene(|scene| charts::counts_beside_table(scene, bars))} size={bars} title="Requests"/></div>
             }
             <div ref={place}>
+                <p class="conditions">{ &conditions }</p>
                 { for curves.into_iter().filter_map(curve) }
                 <p class="quiet">{ legend(&measured, predicted) }</p>
             </div>
-            <div>{ requests(&measured, predicted) }</div>
+            <div>{ requests(&measured, predicted, &conditions) }</div>
             <div>
                 { freshness(&measured, predicted) }
                 <p class="quiet">{ note }</p>
@@ -97,34 +101,39 @@ fn assumptions(config: &Config) -> String {
     )
 }
 
-fn requests(measured: &Traffic, predicted: &Predicted) -> Html {
+/// The table of percentiles. It has only the columns that have a number.
+fn requests(measured: &Traffic, predicted: &Predicted, conditions: &str) -> Html {
     let [puts, gets] = [measured.puts(), measured.gets()].map(|requests| requests.latencies().len());
     if puts + gets == 0 {
         return Html::default();
     }
-    let told = |span: Option<Span>| span.map_or_else(|| "–".to_owned(), text::rounded_up);
-    let row = |thousandths: u32| {
+    let kinds = [("put", measured.puts(), &predicted.puts), ("get", measured.gets(), &predicted.gets)];
+    let mut columns: Vec<(&str, [Option<Span>; PERCENTILES.len()])> = Vec::new();
+    for (kind, requests, predicted) in kinds.into_iter().filter(|(_, it, _)| !it.latencies().is_empty()) {
+        columns.push((kind, PERCENTILES.map(|rank| requests.percentile(rank))));
+        columns.push(("predicted", PERCENTILES.map(|rank| predicted_percentile(predicted, rank))));
+    }
+    columns.retain(|(_, cells)| cells.iter().any(Option::is_some));
+    let cell =
+        |span: Option<Span>| html! { <td>{ span.map_or_else(|| "–".to_owned(), text::rounded_up) }</td> };
+    let row = |(index, thousandths): (usize, u32)| {
         html! {
             <tr key={thousandths}>
                 <th scope="row">{ format!("{} %", f64::from(thousandths) / 10.0) }</th>
-                <td>{ told(measured.puts().percentile(thousandths)) }</td>
-                <td>{ told(predicted_percentile(&predicted.puts, thousandths)) }</td>
-                <td>{ told(measured.gets().percentile(thousandths)) }</td>
-                <td>{ told(predicted_percentile(&predicted.gets, thousandths)) }</td>
+                { for columns.iter().map(|(_, cells)| cell(cells[index])) }
             </tr>
         }
     };
     html! {
         <table>
             <caption>
-                { format!("Response times of successful requests: puts {puts}, gets {gets}") }
+                { format!("Response times of successful requests ({conditions}): puts {puts}, gets {gets}") }
             </caption>
             <thead><tr>
                 <th scope="col">{ "fastest" }</th>
-                <th scope="col">{ "put" }</th><th scope="col">{ "predicted" }</th>
-                <th scope="col">{ "get" }</th><th scope="col">{ "predicted" }</th>
+                { for columns.iter().map(|(title, _)| html! { <th scope="col">{ *title }</th> }) }
             </tr></thead>
-            <tbody>{ for PERCENTILES.into_iter().map(row) }</tbody>
+            <tbody>{ for PERCENTILES.into_iter().enumerate().map(row) }</tbody>
         </table>
     }
 }
@@ -142,7 +151,8 @@ fn freshness(measured: &Traffic, predicted: &Predicted) -> Html {
             <caption>{ "Fresh gets, by the last acknowledged put of their key" }</caption>
             <thead><tr>
                 <th scope="col">{ "time since that put" }</th><th scope="col">{ "gets" }</th>
-                <th scope="col">{ "fresh" }</th><th scope="col">{ "predicted" }</th>
+                <th scope="col">{ "fresh" }</th>
+                if known.is_some() { <th scope="col">{ "predicted" }</th> }
             </tr></thead>
             <tbody>
                 { for rows.map(|(fresh, to)| html! {
@@ -152,7 +162,7 @@ fn freshness(measured: &Traffic, predicted: &Predicted) -> Html {
                         </th>
                         <td>{ fresh.gets }</td>
                         <td>{ percent(fresh.fresh as f64 / fresh.gets as f64) }</td>
-                        <td>{ fresh.predicted.map_or_else(|| "–".to_owned(), percent) }</td>
+                        if let Some(part) = fresh.predicted { <td>{ percent(part) }</td> }
                     </tr>
                 }) }
             </tbody>

@@ -59,7 +59,8 @@ fn Stage() -> Html {
     let has_panel = |view: StageView| has_column && page.with_staged_scene(|scene| view.has_panel(scene));
     let ring_has_panel = has_panel(StageView::RING) || beside && has_request_path_in(&page, StageView::RING);
     let panel_share = if ring_has_panel { panel.width / whole.width } else { 0.0 };
-    page.stage.present(Presentation::default().with_ring_panel(panel_share).with_panel_apart(has_column));
+    page.stage
+        .present(Presentation::default().live().with_ring_panel(panel_share).with_panel_apart(has_column));
     let is_worst_case = view == StageView::QUORUM || page.shows_what_if();
     let (playing, skipping) = (page.session().playing(), page.session().skipping());
     let (empty, lines) =

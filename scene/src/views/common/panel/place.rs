@@ -5,6 +5,7 @@ use super::line;
 use crate::draw::board::Board;
 use crate::draw::geometry::{Rect, Segment};
 use crate::draw::mark::Point;
+use crate::facts::rows::Rows;
 use crate::views::common::dial::has_long_labels;
 use crate::views::traffic;
 use crate::{Size, View};
@@ -37,8 +38,8 @@ pub(crate) enum Contents {
     Nothing,
     Verdict,
     Table,
-    /// The bars and counts of a workload.
-    Traffic,
+    /// The timeline of a workload.
+    Traffic(Rows),
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -68,7 +69,7 @@ impl Allotment {
             (width * if has_long_labels(view) { WIDE_SHARE } else { SHARE }).clamp(WIDTHS[0], WIDTHS[1]);
         match contents {
             Contents::Nothing => None,
-            Contents::Traffic => Some(traffic::room::allotment(size)),
+            Contents::Traffic(rows) => Some(traffic::room::allotment(rows, size)),
             Contents::Table if width - column >= LEAST_RING.width => {
                 Some(Self::beside(size, column, (height / 2.0 - ABOVE_CENTRE).min(height * 0.22).max(TOP)))
             }

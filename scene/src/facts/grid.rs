@@ -1,0 +1,77 @@
+//! The *grid* of a workload's timeline: the equal stretches of time, called *bars*, that all its rows share.
+
+use super::load::Schedule;
+use crate::View;
+use ringside_core::{Span, Time};
+
+const MOST_BARS: u64 = 30;
+const SECOND: u64 = 1_000_000;
+/// The axis of a longer workload begins with this length, and doubles when it is full. Its first bars would be slivers otherwise.
+const FIRST_AXIS: u64 = 30 * SECOND;
+/// From this length on, a bar has whole seconds.
+const BY_SECONDS: u64 = 8 * SECOND;
+
+#[derive(Clone, Copy)]
+pub(crate) struct Grid {
+    /// The beginning of the first workload.
+    pub(crate) start: Time,
+    /// The length of one bar.
+    pub(crate) step: Span,
+    pub(crate) bars: u64,
+    /// The number of requests in a bar at the highest rate.
+    pub(crate) full: usize,
+    /// The numbers of puts and of gets that are planned for a bar, at most.
+    pub(crate) planned: [u64; 2],
+}
+
+impl Grid {
+    /// The grid at a view's moment. The `opposite` side of a comparison gets the same bars. `None` if no workload has begun.
+    pub(crate) fn of(view: &View<'_>, opposite: Option<&View<'_>>) -> Option<Self> {
+        let schedule = |view: &View<'_>| Schedule::of(view.trace(), view.position);
+        let own = schedule(view)?;
+        let other = opposite.and_then(schedule);
+        let both = || [&own].into_iter().chain(&other);
+        let length =
+            both().map(Schedule::times).map(|times| times.end.since(times.start).as_micros()).max()?;
+        let elapsed =
+            |view: &View<'_>| Some(view.snapshot.at.since(schedule(view)?.times().start).as_micros());
+        let elapsed = elapsed(view).max(opposite.and_then(elapsed))?;
+        let length = length.min(FIRST_AXIS * elapsed.div_ceil(FIRST_AXIS).next_power_of_two());
+        let rate = both().map(|it| it.rates()[1]).max()?;
+        // A bar that is shorter than the time between two requests would be empty, as if the clients had paused.
+        let shortest = if length >= BY_SECONDS { SECOND } else { SECOND.div_ceil(rate) };
+        let step = round_time(length.div_ceil(MOST_BARS).max(shortest));
+        let sending = both().map(Schedule::sending_time).max()?.as_micros();
+        Some(Self {
+            start: own.times().start,
+            step: Span::from_micros(step),
+            bars: length.div_ceil(step).max(1),
+            full: rate.saturating_mul(step.min(sending)).div_ceil(SECOND) as usize,
+            planned: own.most_within(Span::from_micros(step)),
+        })
+    }
+
+    /// The time at which a bar begins, and the one before it ends.
+    pub(crate) fn edge(&self, bar: u64) -> Time {
+        self.start + self.length_of(bar)
+    }
+
+    pub(crate) const fn length_of(&self, bars: u64) -> Span {
+        Span::from_micros(self.step.as_micros() * bars)
+    }
+
+    /// The number of bars that have ended before a time.
+    pub(crate) fn ended_before(&self, time: Time) -> u64 {
+        let elapsed = time.max(self.start).since(self.start).as_micros();
+        (elapsed.saturating_sub(1) / self.step.as_micros()).min(self.bars)
+    }
+}
+
+/// The shortest round time of at least this many µs: 1, 2 or 5 of a decimal unit, or a part of a minute, an hour or a day.
+pub(crate) fn round_time(least: u64) -> u64 {
+    const SECONDS: [u64; 12] = [10, 20, 30, 60, 120, 300, 600, 1_800, 3_600, 7_200, 21_600, 43_200];
+    const DAY: u64 = 86_400 * SECOND;
+    let decimal = (0..=SECOND.ilog10()).flat_map(|power| [1, 2, 5].map(|factor| factor * 10_u64.pow(power)));
+    let mut round = decimal.chain(SECONDS.map(|seconds| seconds * SECOND));
+    round.find(|time| *time >= least).unwrap_or_else(|| least.next_multiple_of(DAY))
+}

@@ -1,0 +1,109 @@
+//! Whether the slow requests of a workload are those that a slow node coordinated. A quorum does not wait for a slow replica, but no
+//! request gets around its coordinator.
+
+use super::grid::round_time;
+use super::series::RequestKind;
+use super::toll::{MEDIAN, TAIL};
+use ringside_core::order::sort;
+use ringside_core::{NodeId, Span};
+use ringside_sim::faults::{Fault, FaultPeriod};
+use ringside_sim::traffic::percentile;
+use ringside_sim::{Op, OpOutcome, Recording};
+
+/// The least number of requests of a slow node, and of other requests, from which a conclusion is drawn.
+const LEAST: [usize; 2] = [5, 20];
+
+/// The requests that succeeded, and took much longer than those that no slow node handled.
+#[derive(Clone, Debug)]
+pub(crate) struct SlowRequests {
+    /// `None` if they are of both kinds.
+    pub(crate) kind: Option<RequestKind>,
+    /// They took longer than this: a round time of at least twice the others' 99th percentile.
+    pub(crate) limit: Span,
+    pub(crate) all: usize,
+    /// How many of them a slow node coordinated or forwarded. That is at least nine in ten.
+    pub(crate) of_slow_nodes: usize,
+    /// Those nodes, sorted.
+    pub(crate) nodes: Vec<NodeId>,
+    /// Whether a slow node only forwarded some of them.
+    pub(crate) has_forwarded: bool,
+}
+
+/// A request that succeeded, and that a slow node coordinated or forwarded.
+struct Handled {
+    micros: u64,
+    node: NodeId,
+    is_forwarded: bool,
+}
+
+impl SlowRequests {
+    /// The finding for all requests up to a position, or else for one kind. This reads all requests if a node has been slow.
+    pub(crate) fn of(recording: &Recording, position: u64) -> Option<Self> {
+        let faults = recording.faults().all().iter();
+        let periods: Vec<&FaultPeriod> = faults.filter(|it| matches!(it.fault, Fault::Slow(..))).collect();
+        if periods.first()?.from.position > position {
+            return None;
+        }
+        let of_kind = |kind| Self::of_kind(recording, position, &periods, kind);
+        match RequestKind::ALL.map(|kind| of_kind(Some(kind))) {
+            [Some(puts), Some(_)] => of_kind(None).or(Some(puts)),
+            [puts, gets] => puts.or(gets),
+        }
+    }
+
+    /// How many requests of the same kind took longer than the limit in another run.
+    pub(crate) fn count_in(&self, recording: &Recording, position: u64) -> usize {
+        let traffic = recording.traffic(position);
+        let kinds = RequestKind::ALL.into_iter().filter(|kind| self.kind.is_none_or(|it| it == *kind));
+        let slower = |all: &[u64]| all.len() - all.partition_point(|it| *it <= self.limit.as_micros());
+        kinds.map(|kind| slower(kind.of(&traffic).latencies())).sum()
+    }
+
+    fn of_kind(
+        recording: &Recording,
+        position: u64,
+        periods: &[&FaultPeriod],
+        kind: Option<RequestKind>,
+    ) -> Option<Self> {
+        let is_of_kind = |op: &&Op| kind.is_none_or(|kind| op.kind.is_write() == (kind == RequestKind::Puts));
+        let mut handled = Vec::new();
+        let mut others = Vec::new();
+        for op in recording.trace().requests().iter().filter(is_of_kind) {
+            let Some(end) = op.end_by(position).filter(|end| end.outcome == OpOutcome::Ok) else { continue };
+            let micros = end.at.since(op.start).as_micros();
+            let was_slow = |node: &NodeId| {
+                periods.iter().any(|it| {
+                    matches!(it.fault, Fault::Slow(slow, _) if slow == *node)
+                        && it.from.position < end.position
+                        && it.to.is_none_or(|to| op.start_at < to.position)
+                })
+            };
+            let coordinator = op.coordinator.map(|(node, _)| node);
+            match coordinator.into_iter().chain([op.via]).find(was_slow) {
+                Some(node) => handled.push(Handled { micros, node, is_forwarded: coordinator != Some(node) }),
+                None => others.push(micros),
+            }
+        }
+        sort(&mut others);
+        let least_limit = 2 * percentile(&others, TAIL)?.as_micros();
+        let limit = round_time(least_limit);
+        let mut own: Vec<u64> = handled.iter().map(|it| it.micros).collect();
+        sort(&mut own);
+        // If the others wait for the slow node too, its own requests are not much slower than theirs.
+        let is_much_slower = percentile(&own, MEDIAN)?.as_micros() > least_limit;
+        handled.retain(|it| it.micros > limit);
+        let all = handled.len() + others.iter().filter(|micros| **micros > limit).count();
+        let mut nodes: Vec<NodeId> = handled.iter().map(|it| it.node).collect();
+        sort(&mut nodes);
+        nodes.dedup();
+        let is_enough = handled.len() >= LEAST[0] && others.len() >= LEAST[1];
+        (is_much_slower && is_enough && 10 * handled.len() >= 9 * all).then(|| Self {
+            kind,
+            limit: Span::from_micros(limit),
+            all,
+            of_slow_nodes: handled.len(),
+            nodes,
+            has_forwarded: handled.iter().any(|it| it.is_forwarded),
+        })
+    }
+}

@@ -1,0 +1,120 @@
+//! Samples the stale copies and the hints of a run. A sample checks only the keys that were stale in the sample before it, or may
+//! have changed since.
+
+use super::ledger::Ledger;
+use super::losses::{changed_key, may_change_any_key};
+use crate::check::history::History;
+use crate::check::no_lost_writes::is_abandoned;
+use crate::history::copy_samples::{CopySample, CopySamples};
+use crate::history::snapshot::Snapshot;
+use crate::history::trace::{Op, OpKind, Trace};
+use crate::recording::{Cursor, Recording};
+use ringside_core::{Key, RequestId, Siblings, Span, Time};
+use std::collections::{BTreeMap, BTreeSet};
+
+impl Recording {
+    /// The stale copies and the hints after all events up to each of these times, which should ascend. A sample replays the run
+    /// from a checkpoint, so the run and its branches keep it.
+    #[must_use]
+    pub fn copy_samples(&self, times: &[Time]) -> Vec<CopySample> {
+        let mut cursor = Cursor::default();
+        self.derived().with(|CopySamples(samples): &mut CopySamples| {
+            let sample = |time: &Time| {
+                let position = self.position_at(*time);
+                let take = || self.sample_copies(&self.snapshot_from(&mut cursor, position), *time);
+                *samples.entry((position, *time)).or_insert_with(take)
+            };
+            times.iter().map(sample).collect()
+        })
+    }
+
+    fn sample_copies(&self, snapshot: &Snapshot, now: Time) -> CopySample {
+        // The last moment that lies over a timeout ago.
+        let due = now.as_micros().checked_sub((snapshot.config.timeout + Span::from_micros(1)).as_micros());
+        let due = due.map_or(0, |micros| self.position_at(Time::from_micros(micros)));
+        let stale = self.derived().with(|watch: &mut Option<Watch>| {
+            watch.take_if(|it| it.position > snapshot.position || it.due > due);
+            let watch = watch.get_or_insert_with(|| Watch::new(self.trace()));
+            Ledger::of(self, snapshot.position, |ledger| {
+                let history = ledger.history(self, snapshot.position);
+                watch.enter_due_writes(&history, ledger, due);
+                watch.count(&history, snapshot)
+            })
+        });
+        let holders = snapshot.nodes.iter().filter(|node| !is_abandoned(snapshot, node));
+        CopySample { stale, hints: holders.map(|node| node.hints.len()).sum() }
+    }
+}
+
+/// What one sample hands on to the next.
+struct Watch {
+    position: u64,
+    /// The writes that were acknowledged up to this position are *due*: every replica should have them.
+    due: u64,
+    /// By key, the due writes that no other due write supersedes.
+    newest: BTreeMap<Key, Vec<RequestId>>,
+    /// The keys that the next sample must check, even if no event changes their copies.
+    suspects: BTreeSet<Key>,
+}
+
+impl Watch {
+    fn new(trace: &Trace) -> Self {
+        let mut watch = Self { position: 0, due: 0, newest: BTreeMap::new(), suspects: BTreeSet::new() };
+        for write in trace.ops.iter().take_while(|op| op.is_preloaded()) {
+            watch.newest.entry(write.key.clone()).or_default().push(write.request);
+            watch.suspects.insert(write.key.clone());
+        }
+        watch
+    }
+
+    fn enter_due_writes(&mut self, history: &History<'_>, ledger: &Ledger, due: u64) {
+        let op = |request: &RequestId| history.trace.op(*request);
+        let ended = ledger.between(self.due, due).iter().filter_map(|it| op(&it.request));
+        for write in ended.filter(|op| op.kind.is_write() && history.successful_end(op).is_some()) {
+            let newest = self.newest.entry(write.key.clone()).or_default();
+            if !newest.iter().filter_map(op).any(|other| history.supersedes(other, write)) {
+                newest.retain(|other| !op(other).is_some_and(|other| history.supersedes(write, other)));
+                newest.push(write.request);
+            }
+            self.suspects.insert(write.key.clone());
+        }
+        self.due = due;
+    }
+
+    fn count(&mut self, history: &History<'_>, snapshot: &Snapshot) -> usize {
+        let trace = history.trace;
+        let suspects = std::mem::take(&mut self.suspects);
+        let mut keys: BTreeSet<&Key> = BTreeSet::new();
+        let events = (self.position + 1..=snapshot.position).filter_map(|at| trace.event(at));
+        if events.clone().any(|event| may_change_any_key(trace, event)) {
+            keys.extend(self.newest.keys());
+        } else {
+            keys.extend(events.flat_map(|event| &event.notes).filter_map(changed_key).chain(&suspects));
+        }
+        let mut stale = 0;
+        for (key, newest) in keys.into_iter().filter_map(|key| self.newest.get_key_value(key)) {
+            let owners = snapshot.owners(key);
+            let replicas = owners.iter().filter_map(|node| snapshot.nodes.get(node.index()));
+            let lacking = replicas.filter(|node| lacks_any(history, node.store.get(key), newest)).count();
+            if lacking > 0 {
+                self.suspects.insert(key.clone());
+            }
+            stale += lacking;
+        }
+        self.position = snapshot.position;
+        stale
+    }
+}
+
+/// Whether a copy lacks one of these writes, and has no write that replaces it. Once the tombstone of a delete has been collected, it
+/// is enough that the copy has none of the deleted values.
+fn lacks_any(history: &History<'_>, copy: Option<&Siblings>, writes: &[RequestId]) -> bool {
+    let versions = copy.map_or(&[][..], Siblings::versions);
+    let held = || versions.iter().filter_map(|version| history.writer(version));
+    let has_applied =
+        |delete: &&Op| !held().any(|it| it.kind != OpKind::Delete && history.supersedes(delete, it));
+    writes.iter().filter_map(|write| history.trace.op(*write)).any(|write| {
+        let covers = |other: &Op| other.request == write.request || history.replaces(other, write);
+        !held().any(covers) && !history.collected_deletes(&write.key).filter(has_applied).any(covers)
+    })
+}
