@@ -111,6 +111,27 @@ fn charts_say_what_the_run_measured_and_what_is_predicted() {
 
 #[test]
 #[ignore = "needs dist/ and Chromium: cargo xtask test"]
+fn charts_give_each_percentile_once_and_have_no_empty_column() {
+    let scenario =
+        under_load("nodes = 6\nrf = 4\ndatacenters = { east = ['A', 'B', 'C'], west = ['D', 'E', 'F'] }");
+    let mut recording = Recording::new(scenario.clone());
+    recording.run_to_end();
+    let visit = visit(&scenario);
+    visit.wait_moment("all of it is known", |now| now.of == recording.len());
+    visit.to_end();
+    visit.page.tab("Charts").click();
+    let panel = visit.page.get("tabpanel", "Charts");
+    panel.wait_text("No prediction");
+    let text = panel.text();
+    assert!(text.contains("N 4 · R") && text.contains("99.9 %"), "{text}");
+    assert!(!text.contains("predicted") && !text.contains('–'), "{text}");
+    let mut after_median = text.split("median").skip(1);
+    assert!(after_median.all(|rest| !rest.trim_start().starts_with(char::is_numeric)), "{text}");
+    visit.page.assert_no_errors();
+}
+
+#[test]
+#[ignore = "needs dist/ and Chromium: cargo xtask test"]
 fn an_embedded_workload_has_room_for_its_whole_count_on_a_phone() {
     let story = include_str!("../../docs/figures/outage.toml");
     let fences = ["", "versus=quorum=sloppy", "view=charts versus=quorum=sloppy"]
@@ -124,7 +145,7 @@ fn an_embedded_workload_has_room_for_its_whole_count_on_a_phone() {
     page.open_raw(&site.url("article.html"));
     page.wait_until("it has its players", "document.querySelectorAll('ringside-player').length === 3");
     for (number, (sides, wanted)) in
-        [(1, "median"), (2, "median"), (2, "Puts answered within")].into_iter().enumerate()
+        [(1, "Stale copies"), (2, "Stale copies"), (2, "Puts answered within")].into_iter().enumerate()
     {
         let player = format!("document.querySelectorAll('ringside-player')[{number}]");
         page.execute(&format!("{player}.scrollIntoView()"), &[]);

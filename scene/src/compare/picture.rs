@@ -132,7 +132,7 @@ impl<'a> Pair<'a> {
             let mut canvas = self.scenes[0].presentation.canvas(room);
             canvas.draw_all(self.both(view, room, |view, scene, size| view.still(scene, size).marks));
             for (side, panel) in self.panels(room).into_iter().enumerate() {
-                self.draw_heading(side, panel, &mut canvas);
+                self.draw_heading(view, side, panel, &mut canvas);
                 draw_substitute(view, &self.scenes[side], panel, &mut canvas);
             }
             let (mut key, height) = self.key(room);
@@ -152,7 +152,7 @@ impl<'a> Pair<'a> {
         let mut canvas = self.scenes[0].presentation.canvas(frames.size);
         for (side, (scene, panel)) in self.sides().iter().zip(frames.panels).enumerate() {
             canvas.draw(frame(panel));
-            self.draw_heading(side, panel, &mut canvas);
+            self.draw_heading(view, side, panel, &mut canvas);
             if let Some(mut marks) = picture(scene) {
                 transform(
                     &mut marks,
@@ -206,7 +206,7 @@ impl<'a> Pair<'a> {
         panels(room, self.key(room).1, stacked)
     }
 
-    fn draw_heading(&self, side: usize, panel: Rect, canvas: &mut Canvas) {
+    fn draw_heading(&self, shown: StageView, side: usize, panel: Rect, canvas: &mut Canvas) {
         let view = &self.scenes[side].view;
         let start = panel.corner().moved(INSET, HEADING / 2.0 + 2.0);
         let width = panel.size.width - INSET * 2.0;
@@ -224,7 +224,9 @@ impl<'a> Pair<'a> {
             })
         };
         let applies = applies && !(self.scenes[side].is_about_traffic() && has_changed());
-        if applies && bold.width(&title) + SMALL.width(&setting) + INSET < width {
+        // The Charts view names the settings above its curves.
+        let is_named = shown == StageView::CHARTS && !view.recording.is_of_lesson();
+        if applies && !is_named && bold.width(&title) + SMALL.width(&setting) + INSET < width {
             canvas.comment(Mark::text(start.moved(width, 0.0), setting, right(SMALL.size), Ink::Muted));
         }
         canvas.label(&Label::new(title, bold, Ink::Text).down_to(11.0), start, width);

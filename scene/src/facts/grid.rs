@@ -20,7 +20,7 @@ pub(crate) struct Grid {
     pub(crate) bars: u64,
     /// The number of requests in a bar at the highest rate.
     pub(crate) full: usize,
-    /// The numbers of puts and of gets that are planned for a bar, at most.
+    /// The numbers of puts and of gets that are planned for a bar at their lowest rate; 0 if there are none.
     pub(crate) planned: [u64; 2],
 }
 
@@ -47,7 +47,7 @@ impl Grid {
             step: Span::from_micros(step),
             bars: length.div_ceil(step).max(1),
             full: rate.saturating_mul(step.min(sending)).div_ceil(SECOND) as usize,
-            planned: own.most_within(Span::from_micros(step)),
+            planned: own.fewest_within(Span::from_micros(step)),
         })
     }
 
@@ -60,10 +60,16 @@ impl Grid {
         Span::from_micros(self.step.as_micros() * bars)
     }
 
-    /// The number of bars that have ended before a time.
-    pub(crate) fn ended_before(&self, time: Time) -> u64 {
-        let elapsed = time.max(self.start).since(self.start).as_micros();
-        (elapsed.saturating_sub(1) / self.step.as_micros()).min(self.bars)
+    /// The number of bars that have ended by a time.
+    pub(crate) fn ended_by(&self, time: Time) -> u64 {
+        (time.max(self.start).since(self.start).as_micros() / self.step.as_micros()).min(self.bars)
+    }
+
+    /// The times at which a shorter axis was full, before it doubled.
+    pub(crate) fn doublings(&self) -> impl Iterator<Item = Time> {
+        let lengths = std::iter::successors(Some(FIRST_AXIS), |length| length.checked_mul(2));
+        let lengths = lengths.map(Span::from_micros).take_while(|length| *length < self.length_of(self.bars));
+        lengths.map(|length| self.start + length)
     }
 }
 

@@ -57,8 +57,8 @@ impl Schedule {
         [rates.clone().min(), rates.max()].map(|rate| rate.unwrap_or(self.0[0].rate.max(1).into()))
     }
 
-    /// The most puts and the most gets that the workloads plan to send within a span, on average.
-    pub(crate) fn most_within(&self, span: Span) -> [u64; 2] {
+    /// The fewest puts and the fewest gets that the workloads plan to send within a span, while they send any; 0 if they never do.
+    pub(crate) fn fewest_within(&self, span: Span) -> [u64; 2] {
         let planned = |at: Time, share: fn(Ratio) -> u32| -> u64 {
             let of = |it: &Sending| {
                 let lasts = span.min(it.times.end.since(it.times.start));
@@ -69,7 +69,9 @@ impl Schedule {
         };
         let shares: [fn(Ratio) -> u32; 2] =
             [|reads| reads.denominator.saturating_sub(reads.numerator), |reads| reads.numerator];
-        shares.map(|share| self.0.iter().map(|it| planned(it.times.start, share)).fold(0, u64::max))
+        let changes = || self.0.iter().flat_map(|it| [it.times.start, it.times.end]);
+        shares
+            .map(|share| changes().map(|at| planned(at, share)).filter(|count| *count > 0).min().unwrap_or(0))
     }
 }
 

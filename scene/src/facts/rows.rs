@@ -57,8 +57,10 @@ impl Row {
 impl Rows {
     /// The rows of a story whose workloads have ended at this view, and at the `opposite` one of a comparison.
     pub(crate) fn chosen(view: &View<'_>, opposite: Option<&View<'_>>) -> Self {
-        let survey = |view, opposite| Some(Survey::of(view, &Series::of(view, opposite)?));
-        let surveys = [survey(view, opposite), opposite.and_then(|other| survey(other, Some(view)))];
+        let surveys = [
+            Survey::of_whole(view, opposite),
+            opposite.and_then(|other| Survey::of_whole(other, Some(view))),
+        ];
         surveys.into_iter().flatten().reduce(Survey::and).map_or(Self::All, Self::Chosen)
     }
 }
@@ -81,6 +83,17 @@ impl Survey {
         }
     }
 
+    /// As [`Survey::of`], with the shorter bars that a long workload had at first. They can show what the later ones miss.
+    fn of_whole(view: &View<'_>, opposite: Option<&View<'_>>) -> Option<Self> {
+        let series = Series::of(view, opposite)?;
+        let earlier = series.grid.doublings().filter_map(|now| {
+            let position = view.recording.position_at(now).min(view.position);
+            let then = View { position, now, snapshot: &view.recording.snapshot(position), ..*view };
+            Some(Self::of(&then, &Series::of(&then, None)?))
+        });
+        Some(earlier.fold(Self::of(view, &series), Self::and))
+    }
+
     /// The survey that covers both.
     pub(crate) fn and(self, other: Self) -> Self {
         Self {
@@ -96,7 +109,7 @@ fn phases(view: &View<'_>, grid: &Grid) -> Vec<Range<u64>> {
     let schedule = Schedule::of(view.trace(), view.position);
     let incidents = schedule.into_iter().flat_map(|it| incidents::within(view, &it.times()));
     let moments = incidents.flat_map(|it| [Some(it.from.at), it.end()]).flatten();
-    let bars = moments.map(|at| grid.ended_before(at)).flat_map(|bar| [bar, (bar + 1).min(grid.bars)]);
+    let bars = moments.map(|at| grid.ended_by(at)).flat_map(|bar| [bar, (bar + 1).min(grid.bars)]);
     let mut edges: Vec<u64> = bars.chain([0, grid.bars]).collect();
     sort(&mut edges);
     edges.dedup();

@@ -10,7 +10,7 @@ use std::sync::Arc;
 
 /// Among fewer requests, the 99th percentile is the slowest one.
 const LEAST_FOR_TAIL: usize = 100;
-/// While a workload runs, the numbers beside a row cover this much time, or else one bar.
+/// While a workload runs, the numbers beside a row cover up to this much time, or else two bars. The last bar may have just begun.
 const RECENT: Span = Span::from_secs(3);
 
 /// The requests that one chart, or one row of a timeline, is about.
@@ -44,7 +44,7 @@ pub(crate) struct Series {
     pub(crate) grid: Grid,
     buckets: Arc<LatencyBuckets>,
     traffic: Arc<Traffic>,
-    /// The last bars that have ended; `None` once the workload has.
+    /// The current bar and those just before it; `None` once the workload has ended.
     recent: Option<Range<u64>>,
     /// The samples at the beginning, and at the end of each bar that has ended. The last bar ends with the workload's last answer.
     pub(crate) copies: Vec<(Time, CopySample)>,
@@ -74,26 +74,30 @@ impl Series {
         let run = view.recording;
         let grid = Grid::of(view, opposite)?;
         let last_answer = run.load_period(view.position)?.ends.filter(|end| *end <= view.position);
-        let ended = grid.ended_before(view.snapshot.at);
-        let mut times: Vec<Time> = match last_answer.map(|position| view.trace().time_of(position)) {
+        let ended = grid.ended_by(view.snapshot.at);
+        let end = last_answer.map(|position| view.trace().time_of(position));
+        let mut edges: Vec<Time> = match end {
             Some(end) => (0..=grid.bars).map(|bar| grid.edge(bar).min(end)).collect(),
-            None if view.snapshot.at > grid.start => (0..=ended).map(|bar| grid.edge(bar)).collect(),
-            None => Vec::new(),
+            None => (0..=ended).map(|bar| grid.edge(bar)).collect(),
         };
-        times.dedup();
-        let recent_bars = (RECENT.as_micros() / grid.step.as_micros()).max(1);
+        edges.dedup();
+        // An action at the very edge belongs to the next bar. Its effect would seem to precede it otherwise.
+        let just_before = |edge: &Time| Time::from_micros(edge.as_micros().saturating_sub(1));
+        let times: Vec<Time> = edges.iter().map(just_before).collect();
+        let recent_bars = (RECENT.as_micros() / grid.step.as_micros()).max(2);
+        let begun = (ended + 1).min(grid.bars);
         Some(Self {
             grid,
             buckets: run.latency_buckets(grid.start, grid.step, view.position),
             traffic: run.traffic(view.position),
-            recent: last_answer.is_none().then(|| ended.saturating_sub(recent_bars)..ended.max(1)),
-            copies: times.iter().copied().zip(run.copy_samples(&times)).collect(),
+            recent: last_answer.is_none().then(|| begun.saturating_sub(recent_bars)..begun),
+            copies: edges.into_iter().zip(run.copy_samples(&times)).collect(),
         })
     }
 
-    /// Whether the run has requests of this kind, or plans some.
+    /// Whether the run has requests of this kind, or may yet send some.
     pub(crate) fn has(&self, kind: RequestKind) -> bool {
-        self.planned(kind) > 0 || kind.of(&self.traffic).counts().all() > 0
+        self.recent.is_some() && self.planned(kind) > 0 || kind.of(&self.traffic).counts().all() > 0
     }
 
     /// What the bars show above their medians. That follows the plan, so that it is the same for all of them.

@@ -8,17 +8,17 @@ use ringside_core::order::sort;
 use ringside_core::{NodeId, Span};
 use ringside_sim::faults::{Fault, FaultPeriod};
 use ringside_sim::traffic::percentile;
-use ringside_sim::{Op, OpOutcome, Recording};
+use ringside_sim::{Op, OpEnd, OpOutcome, Recording};
 
 /// The least number of requests of a slow node, and of other requests, from which a conclusion is drawn.
 const LEAST: [usize; 2] = [5, 20];
 
-/// The requests that succeeded, and took much longer than those that no slow node handled.
+/// The requests that took much longer than those that no slow node handled, whether or not they succeeded.
 #[derive(Clone, Debug)]
 pub(crate) struct SlowRequests {
     /// `None` if they are of both kinds.
     pub(crate) kind: Option<RequestKind>,
-    /// They took longer than this: a round time of at least twice the others' 99th percentile.
+    /// They took longer than this: a round time of at least twice the 99th percentile of the others that succeeded.
     pub(crate) limit: Span,
     pub(crate) all: usize,
     /// How many of them a slow node coordinated or forwarded. That is at least nine in ten.
@@ -29,7 +29,7 @@ pub(crate) struct SlowRequests {
     pub(crate) has_forwarded: bool,
 }
 
-/// A request that succeeded, and that a slow node coordinated or forwarded.
+/// A request that a slow node coordinated or forwarded.
 struct Handled {
     micros: u64,
     node: NodeId,
@@ -53,10 +53,7 @@ impl SlowRequests {
 
     /// How many requests of the same kind took longer than the limit in another run.
     pub(crate) fn count_in(&self, recording: &Recording, position: u64) -> usize {
-        let traffic = recording.traffic(position);
-        let kinds = RequestKind::ALL.into_iter().filter(|kind| self.kind.is_none_or(|it| it == *kind));
-        let slower = |all: &[u64]| all.len() - all.partition_point(|it| *it <= self.limit.as_micros());
-        kinds.map(|kind| slower(kind.of(&traffic).latencies())).sum()
+        ended(recording, position, self.kind).filter(|(op, end)| end.at.since(op.start) > self.limit).count()
     }
 
     fn of_kind(
@@ -65,11 +62,10 @@ impl SlowRequests {
         periods: &[&FaultPeriod],
         kind: Option<RequestKind>,
     ) -> Option<Self> {
-        let is_of_kind = |op: &&Op| kind.is_none_or(|kind| op.kind.is_write() == (kind == RequestKind::Puts));
         let mut handled = Vec::new();
         let mut others = Vec::new();
-        for op in recording.trace().requests().iter().filter(is_of_kind) {
-            let Some(end) = op.end_by(position).filter(|end| end.outcome == OpOutcome::Ok) else { continue };
+        let mut failed = Vec::new();
+        for (op, end) in ended(recording, position, kind) {
             let micros = end.at.since(op.start).as_micros();
             let was_slow = |node: &NodeId| {
                 periods.iter().any(|it| {
@@ -81,7 +77,8 @@ impl SlowRequests {
             let coordinator = op.coordinator.map(|(node, _)| node);
             match coordinator.into_iter().chain([op.via]).find(was_slow) {
                 Some(node) => handled.push(Handled { micros, node, is_forwarded: coordinator != Some(node) }),
-                None => others.push(micros),
+                None if end.outcome == OpOutcome::Ok => others.push(micros),
+                None => failed.push(micros),
             }
         }
         sort(&mut others);
@@ -92,7 +89,7 @@ impl SlowRequests {
         // If the others wait for the slow node too, its own requests are not much slower than theirs.
         let is_much_slower = percentile(&own, MEDIAN)?.as_micros() > least_limit;
         handled.retain(|it| it.micros > limit);
-        let all = handled.len() + others.iter().filter(|micros| **micros > limit).count();
+        let all = handled.len() + others.iter().chain(&failed).filter(|micros| **micros > limit).count();
         let mut nodes: Vec<NodeId> = handled.iter().map(|it| it.node).collect();
         sort(&mut nodes);
         nodes.dedup();
@@ -106,4 +103,20 @@ impl SlowRequests {
             has_forwarded: handled.iter().any(|it| it.is_forwarded),
         })
     }
+}
+
+/// The requests of a kind, or else of both, that have ended by a position.
+fn ended(
+    recording: &Recording,
+    position: u64,
+    kind: Option<RequestKind>,
+) -> impl Iterator<Item = (&Op, &OpEnd)> {
+    let is_of_kind =
+        move |op: &&Op| kind.is_none_or(|kind| op.kind.is_write() == (kind == RequestKind::Puts));
+    recording
+        .trace()
+        .requests()
+        .iter()
+        .filter(is_of_kind)
+        .filter_map(move |op| Some((op, op.end_by(position)?)))
 }

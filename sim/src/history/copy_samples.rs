@@ -8,7 +8,7 @@ use std::collections::BTreeMap;
 #[non_exhaustive]
 pub struct CopySample {
     /// The number of replicas of all keys, down or not, that lack one of the newest writes that were acknowledged over a timeout
-    /// ago. Preloaded data counts as such a write.
+    /// ago, by the shortest timeout so far. Preloaded data counts as such a write.
     pub stale: usize,
     /// The number of hints on all nodes, except those of a former member that is down.
     pub hints: usize,

@@ -5,14 +5,18 @@ use crate::pictures::outcomes::drawn;
 
 #[test]
 fn the_curves_name_their_settings_and_the_axis_marks_their_part() {
-    let whole = drawn("view=charts", &story(0, ""), "760");
-    assert!(
-        whole.contains("N 3 · R 2 · W 2") && !whole.contains("since") && !whole.contains("curves"),
-        "{whole}"
-    );
-    assert_eq!(whole.matches("median").count(), 2, "once for the puts and once for the gets: {whole}");
-    let part = drawn("view=charts", &story(0, "{ at = '7s', set = { w = 3 } }"), "760");
-    assert!(part.contains("N 3 · R 2 · W 3, since 7 s") && part.contains("curves"), "{part}");
+    for width in ["360", "760"] {
+        let whole = drawn("view=charts", &story(0, ""), width);
+        assert!(
+            whole.contains("N 3 · R 2 · W 2") && !whole.contains("since") && !whole.contains("curves"),
+            "{whole}"
+        );
+        assert_eq!(whole.matches("median").count(), 2, "once for the puts and once for the gets: {whole}");
+        let part = drawn("view=charts", &story(0, "{ at = '7s', set = { w = 3 } }"), width);
+        assert!(part.contains("N 3 · R 2 · W 3, since 7 s") && part.contains("curves"), "{part}");
+    }
+    let compared = drawn("view=charts versus=r=3", &story(0, ""), "960");
+    assert_eq!(compared.matches("N 3 · R").count(), 2, "once for each side: {compared}");
 }
 
 #[test]

@@ -157,3 +157,34 @@ fn the_labels_of_the_table_that_the_rows_replace_still_apply() {
         assert!(["Puts", "within", "slowest", "coordinator"].iter().all(|it| !texts.contains(it)), "{texts}");
     }
 }
+
+#[test]
+fn timeouts_that_the_slow_node_did_not_coordinate_are_slow_requests_too() {
+    let steps = format!("{SLOW}, {{ at = '9s', pause = 'C' }}, {{ at = '9s', pause = 'D' }}");
+    let mut run = run(&story(2, &steps));
+    let spot = figure::moment(&mut run);
+    let told = at(&run, spot, |story, view| story.show(view, false, |scene| scene.caption().whole()));
+    assert!(told.contains("The workload has ended") && !told.contains("slow"), "{told}");
+}
+
+#[test]
+fn a_short_outage_has_its_row_although_the_last_bars_of_a_long_workload_miss_it() {
+    let file = "ringside = 2\nstep = [{ workload = { rate = 4, for = '300s', keys = 50 } },
+        { at = '11s', crash = 'C' }, { at = '15s', restart = 'C' }]";
+    let texts = drawn("at=14500ms", file, "760");
+    assert!(texts.contains("Stale copies") && texts.contains(" at 14 s"), "{texts}");
+}
+
+#[test]
+fn a_wipe_at_the_edge_of_a_bar_does_not_count_for_the_bar_before_it() {
+    let file = story(0, "{ at = '4s', wipe = 'B' }").replace("{ workload", "{ at = '0s', workload");
+    assert!(drawn("at=4500ms", &file, "760").contains("Stale copies 0 at 4 s"));
+    assert!(!drawn("at=5500ms", &file, "760").contains("Stale copies 0 at"));
+}
+
+#[test]
+fn the_tail_is_called_the_slowest_if_any_workload_has_small_bars() {
+    let file = story(0, &format!("{{ at = '1ms', workload = {{ rate = 400, for = '1s' }} }}, {SLOW}"));
+    let texts = drawn("", &file, "760");
+    assert!(texts.contains("slowest") && !texts.contains("99 %"), "{texts}");
+}

@@ -54,9 +54,7 @@ pub(crate) const RULES: &[Rule] = &[
     ("The slow {} are those that {} {} while slow: {} that took over {}.", |s, said| {
         let limit = span(said[4]).ok()?;
         let is_of_kind = |op: &Op| said[0] == "requests" || op.kind.is_write() == (said[0] == "puts");
-        let slow = ended(s).filter(|(op, end)| {
-            is_of_kind(op) && end.outcome == OpOutcome::Ok && end.at.since(op.start) > limit
-        });
+        let slow = ended(s).filter(|(op, end)| is_of_kind(op) && end.at.since(op.start) > limit);
         let handlers: Vec<_> = slow.map(|(op, _)| [Some(op.via), op.coordinator.map(|it| it.0)]).collect();
         let named: Vec<_> = items(said[1]).iter().map(|name| s.node(name)).collect();
         let of_named = handlers.iter().filter(|nodes| nodes.iter().any(|node| named.contains(node))).count();
@@ -91,9 +89,8 @@ pub(crate) const RULES: &[Rule] = &[
             .filter(|end| *end <= now.position)
             .map(|end| run.trace().time_of(end));
         let last_start = run.trace().requests().iter().rfind(|op| op.is_of_workload())?.start;
-        let times = edges(s, step).map(|at| at + step).take_while(|at| {
-            if end.is_some() { *at <= last_start + step } else { *at < now.at && *at <= last_start + step }
-        });
+        let has_ended = |at: &Time| *at <= last_start + step && (end.is_some() || *at <= now.at);
+        let times = edges(s, step).map(|at| at + step).take_while(has_ended);
         let times = edges(s, step).take(1).chain(times).map(|at| end.map_or(at, |end| at.min(end)));
         let samples: Vec<_> = times.map(|at| copies(run, at)).collect();
         let peak = |which: usize| samples.iter().map(|it| it[which]).max();

@@ -5,23 +5,28 @@ use std::ops::Range;
 
 use ringside_core::{Span, Time, Versions};
 use ringside_scene::text::rounded_up;
-use ringside_scene::{Ink, Mark, Point, Presentation, Shape, Size};
+use ringside_scene::{Ink, Mark, Point, Presentation, Shape, Size, StageView};
 use ringside_sim::lesson::Spot;
 use ringside_sim::{Op, OpOutcome, Recording};
 
+use super::rules::RULES;
 use super::{at, run, words};
 use crate::pictures::dice::Dice;
 use crate::pictures::drawn::texts;
 use crate::pictures::layout::faults;
+use crate::pictures::reading::Reading;
+use crate::pictures::statement::{Subject, parts};
 
 const BARS: u64 = 8;
 
-/// The stale copies and the hints at a time. Under last-write-wins, this holds only if all clocks are right.
-pub(super) fn copies(run: &Recording, time: Time) -> [usize; 2] {
+/// The stale copies and the hints just before a time. Under last-write-wins, this holds only if all clocks are right.
+pub(super) fn copies(run: &Recording, before: Time) -> [usize; 2] {
+    let time = Time::from_micros(before.as_micros().saturating_sub(1));
     let now = run.snapshot(run.position_at(time));
+    let timeout = now.config.timeout.min(run.setup().config.timeout);
     let is_due = |op: &&Op| {
         let end = op.end.as_ref().filter(|end| end.outcome == OpOutcome::Ok);
-        op.kind.is_write() && (op.is_preloaded() || end.is_some_and(|end| end.at + now.config.timeout < time))
+        op.kind.is_write() && (op.is_preloaded() || end.is_some_and(|end| end.at + timeout < time))
     };
     let mut stale = BTreeSet::new();
     for write in run.trace().ops.iter().filter(is_due) {
@@ -176,7 +181,7 @@ fn check_latencies(run: &Recording, spot: Spot, marks: &[Mark], is_sparse: bool,
             assert!(shows(0) && shows(1), "{title}, bar {bar}: {heights:?} for {wanted:?}\n{file}");
         }
         let is_running = run.is_under_load(spot.position);
-        let took = within(if is_running { second(2)..second(5) } else { second(0)..second(BARS) });
+        let took = within(if is_running { second(3)..second(6) } else { second(0)..second(BARS) });
         assert_eq!(all.contains("last 3 s"), is_running, "{all}\n{file}");
         if !took.is_empty() {
             let (name, percent) =
@@ -206,17 +211,31 @@ fn check_copies(run: &Recording, spot: Spot, marks: &[Mark], file: &str) -> [usi
     let peaks = [0, 1].map(|which| counts.iter().map(|it| it[which]).fold(0, usize::max));
     let [stale, hints] = counts[counts.len() - 1];
     let wanted = if is_running {
-        format!("{stale} now, {hints} hint")
+        format!("{stale} at 5 s, {hints} hint")
     } else {
-        format!("peak {}, {stale} at the end", peaks[0])
+        format!("peak {}, {stale} at ", peaks[0])
     };
     let all = words(marks).join(", ");
     assert!(all.contains(&format!("Stale copies, {wanted}")), "{wanted}: {all}\n{file}");
     peaks
 }
 
+/// Checks the sentences of the text alternative that are about the rows, and returns their number.
+fn check_sentences(run: &Recording, spot: Spot, file: &str) -> usize {
+    let told =
+        at(run, spot, |story, view| story.show(view, false, |scene| StageView::CHARTS.describe(scene)));
+    let subject = Subject { reading: &Reading::at(run, spot.position), op: None, key: None, other: None };
+    let of_rows = told.iter().filter(|it| it.starts_with("In bars") || it.starts_with("Sampled"));
+    for sentence in of_rows.clone() {
+        let verdict = RULES.iter().find_map(|(pattern, rule)| rule(&subject, &parts(pattern, sentence)?));
+        assert_eq!(verdict, Some(true), "{sentence}\n{file}");
+    }
+    of_rows.count()
+}
+
 fn check_stories(seeds: Range<u64>) {
     let mut most = [0; 2];
+    let mut sentences = 0;
     for (file, is_sparse) in seeds.map(story) {
         let run = run(&file);
         let end = run.load_period(run.len()).and_then(|it| it.ends).expect("the workload ends");
@@ -231,6 +250,7 @@ fn check_stories(seeds: Range<u64>) {
             };
             let marks = draw(Size { width: 420.0, height: 640.0 });
             check_latencies(&run, spot, &marks, is_sparse, &file);
+            sentences += check_sentences(&run, spot, &file);
             let peaks = check_copies(&run, spot, &marks, &file);
             most = [0, 1].map(|which| most[which].max(peaks[which]));
             for (width, height) in [(226.0, 430.0), (300.0, 300.0), (340.0, 200.0), (226.0, 120.0)] {
@@ -239,7 +259,7 @@ fn check_stories(seeds: Range<u64>) {
             }
         }
     }
-    assert!(most[0] > 10 && most[1] > 10, "{most:?}");
+    assert!(most[0] > 10 && most[1] > 10 && sentences > 4, "{most:?}, {sentences} sentences");
 }
 
 #[test]

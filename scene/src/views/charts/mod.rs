@@ -1,6 +1,6 @@
 //! The Charts view: the count of a run's requests, and the latency of its puts and gets, measured and predicted.
 //!
-//! A wide picture has the panel of a workload beside the two latency charts. Any other has the heading and the counts above them.
+//! A wide picture has the panel of a workload beside the two latency charts. Any other has it above them, or only its counts.
 //! With little height the charts stand side by side, then the legend goes, and last the charts. The staleness curves and the table
 //! of all R and W are not part of the view, but belong to the same predictions.
 
@@ -72,7 +72,7 @@ fn still(scene: &Scene<'_>, canvas: &mut Canvas) {
         let width = whole.size.width * SHARE_OF_BARS;
         (Size { width, ..whole.size }, whole.corner().moved(width + GAP * 3.0, 0.0))
     } else {
-        let height = traffic::summary_height(scene, whole.size.width);
+        let height = traffic::room::above_curves(scene, whole.size);
         (Size { height, ..whole.size }, whole.corner().moved(0.0, height))
     };
     // A lesson's texts give its settings.

@@ -137,14 +137,18 @@ impl Form {
             .any(|(row, shape)| *row != Row::StaleCopies && shape != Shape::Absent)
     }
 
-    /// Gives each row that `is_chosen` accepts the shape that it wants, but no more than `most`, if that fits.
+    /// Gives each row that `is_chosen` accepts the shape that it wants, but no more than `most`, if that fits. Puts and gets grow
+    /// together, since one of them alone would seem to be the only one that matters.
     fn grow(&mut self, wanted: &Wanted, is_chosen: fn(&WantedRow) -> bool, most: Shape, spare: &mut Spare) {
-        for (index, row) in wanted.rows.iter().enumerate().filter(|(_, row)| is_chosen(row)) {
-            let shape = row.shape.min(most);
+        for group in [0..2, 2..3] {
             let mut grown = *self;
-            grown.shapes[index] = shape;
-            let says_more = shape > self.shapes[index] && (row.has_numbers || shape == Shape::Plot);
-            if says_more && spare.take(grown.height_of_rows(PLOT[0]) - self.height_of_rows(PLOT[0])) {
+            for (shape, row) in grown.shapes[group.clone()].iter_mut().zip(&wanted.rows[group]) {
+                let larger = row.shape.min(most);
+                if is_chosen(row) && (row.has_numbers || larger == Shape::Plot) {
+                    *shape = larger.max(*shape);
+                }
+            }
+            if spare.take(grown.height_of_rows(PLOT[0]) - self.height_of_rows(PLOT[0])) {
                 *self = grown;
             }
         }

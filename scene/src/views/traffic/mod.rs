@@ -95,11 +95,14 @@ pub(crate) fn draw_beside(scene: &Scene<'_>, room: Rect, beside: Beside, canvas:
     if let Some((grid, bars)) = grid.zip(form.bars) {
         panel.draw_timeline(grid, bars, curves_since, canvas);
     }
-    if !form.has_plots() {
+    if form.has_plots() {
+        panel.draw_numbers(canvas);
+        count.draw_remarks(panel.take(summary.remarks), width, room.bottom(), canvas);
+    } else {
         panel.draw_counts(canvas);
+        count.draw_remarks(panel.take(summary.remarks), width, room.bottom(), canvas);
+        panel.draw_numbers(canvas);
     }
-    count.draw_remarks(panel.take(summary.remarks), width, room.bottom(), canvas);
-    panel.draw_numbers(canvas);
     canvas.placer().take(room);
 }
 
@@ -111,7 +114,7 @@ pub(crate) fn draw_alone(scene: &Scene<'_>, size: Size) -> Canvas {
 }
 
 /// The height of the heading, the counts and the remarks. In a room of this height, [`draw`] draws only those.
-pub(crate) fn summary_height(scene: &Scene<'_>, width: f64) -> f64 {
+fn summary_height(scene: &Scene<'_>, width: f64) -> f64 {
     Summary::of(&Count::of_sides(scene), width, None).height()
 }
 
@@ -168,7 +171,7 @@ impl Panel<'_, '_> {
         let corner = self.take(0.0);
         let width = self.room.size.width;
         if let Some(plots) = &self.plots {
-            plots.draw_lines(&self.form, corner, width, canvas);
+            self.top += plots.draw_lines(&self.form, corner, width, canvas);
         } else if self.form.has_table {
             self.count.draw_latencies(corner.moved(0.0, GAP), width, canvas);
         }

@@ -1,7 +1,7 @@
 //! The room that traffic gets: beside or below a ring, in a figure that may grow, and on one side of a comparison.
 
 use super::form::full_height;
-use super::{LEAST_HEIGHT, Placement};
+use super::{INSET, LEAST_HEIGHT, Placement, summary_height};
 use crate::Size;
 use crate::draw::parts::is_narrow;
 use crate::facts::rows::Rows;
@@ -23,8 +23,10 @@ const USUAL_BESIDE: f64 = 320.0;
 const USUAL_BELOW: f64 = 270.0;
 /// The height that a figure needs above and below a panel beside the ring.
 const MARGINS: f64 = 30.0;
-/// From this width on, the Charts view has the timeline beside its curves. A narrower one has only the counts.
+/// From this width on, the Charts view has the timeline beside its curves. A narrower one has it above them, and keeps
+/// this height for them.
 pub(crate) const WIDE_CHARTS: f64 = 600.0;
+const CURVES_BELOW: f64 = 240.0;
 /// The share of its width from which a narrow comparison is tall enough to stack its sides. Bars need width more than height.
 pub(crate) const SIDES_STACKED: f64 = 0.5;
 
@@ -43,7 +45,7 @@ pub(crate) fn allotment(rows: Rows, size: Size) -> Allotment {
 /// The height at which a figure of this width has the whole panel, in the view `asked` or else the best one.
 pub(crate) fn figure_height(rows: Rows, width: f64, asked: Option<StageView>) -> f64 {
     if asked == Some(StageView::CHARTS) && width < WIDE_CHARTS {
-        USUAL_BESIDE + MARGINS
+        full_height(rows) + CURVES_BELOW + 2.0 * INSET
     } else if width < LEAST_WIDTH_BESIDE {
         USUAL_RING_ABOVE + below(rows)
     } else {
@@ -55,9 +57,18 @@ pub(crate) fn figure_height(rows: Rows, width: f64, asked: Option<StageView>) ->
 pub(crate) fn pair_height(rows: Rows, width: f64, asked: Option<StageView>) -> f64 {
     /// The height of a side's frame and heading.
     const FRAME: f64 = 44.0;
-    let has_rows = asked != Some(StageView::CHARTS) || width / 2.0 >= WIDE_CHARTS;
-    let side = FRAME + if has_rows { full_height(rows) } else { USUAL_BELOW };
+    let has_curves_below = asked == Some(StageView::CHARTS) && width / 2.0 < WIDE_CHARTS + FRAME;
+    let side = FRAME + full_height(rows) + if has_curves_below { CURVES_BELOW } else { 0.0 };
     if is_narrow(Size::new(width, width)) { 2.0 * side } else { side.max(USUAL_BESIDE + MARGINS) }
+}
+
+/// The height of the panel above the curves of a narrow Charts view of this size. It has at least the counts, and no more than those
+/// in a lesson or without a workload.
+pub(crate) fn above_curves(scene: &Scene<'_>, size: Size) -> f64 {
+    let counts = summary_height(scene, size.width);
+    let has_begun = scene.view.recording.load_period(scene.view.position).is_some();
+    let rows = has_begun.then(|| scene.rows()).filter(|rows| *rows != Rows::Table);
+    rows.map_or(counts, |rows| full_height(rows).min(size.height - CURVES_BELOW).max(counts))
 }
 
 /// The height that the panel can use beside a ring.

@@ -14,7 +14,7 @@ use crate::narration::{label, text};
 use crate::story::Scene;
 use crate::views::common::row::Row as Words;
 use crate::{Size, View};
-use ringside_core::Span;
+use ringside_core::{Span, Time};
 use ringside_sim::traffic::CopySample;
 
 /// The width at the left of the plots that has their scales.
@@ -55,7 +55,7 @@ impl<'p, 'a> Plots<'p, 'a> {
         let opposite =
             scene.opposite.and_then(|other| Some(Survey::of(other, &Series::of(other, Some(view))?)));
         let so_far = opposite.into_iter().fold(Survey::of(view, &series), Survey::and);
-        // The first bars of a long workload are shorter than its last, and may reach higher than those.
+        // A bar that has just begun may reach higher than it will in the end.
         let survey = match rows {
             Rows::Chosen(whole) => Survey { trends: whole.trends, ..whole.and(so_far) },
             Rows::Table | Rows::All => so_far,
@@ -78,7 +78,8 @@ impl<'p, 'a> Plots<'p, 'a> {
 
     /// Draws the rows that have a plot, from `corner` down, and returns their height.
     pub(super) fn draw_plots(&self, form: &Form, axes: &Axes, corner: Point, canvas: &mut Canvas) -> f64 {
-        let plotted = || of_shape(form, Shape::Plot);
+        let plotted =
+            || Row::ALL.into_iter().zip(form.shapes).filter(|it| it.1 == Shape::Plot).map(|it| it.0);
         let highest_bar = |row| match row {
             Row::Latency(kind) => self.survey.highest_bars[kind as usize].as_micros(),
             Row::StaleCopies => 0,
@@ -103,16 +104,21 @@ impl<'p, 'a> Plots<'p, 'a> {
         top.y - corner.y - GAP
     }
 
-    /// Draws the rows that are only numbers, and the line that says what the latencies measure.
-    pub(super) fn draw_lines(&self, form: &Form, mut corner: Point, width: f64, canvas: &mut Canvas) {
-        for row in of_shape(form, Shape::Line) {
-            self.draw_title(row, Shape::Line, corner, width, canvas);
-            corner.y += TITLE_LINE;
+    /// Draws the rows that are only numbers, with the line that says what the latencies measure after theirs. Returns their height.
+    pub(super) fn draw_lines(&self, form: &Form, corner: Point, width: f64, canvas: &mut Canvas) -> f64 {
+        let mut top = corner;
+        for (row, shape) in Row::ALL.into_iter().zip(form.shapes) {
+            if row == Row::StaleCopies && form.has_latency() {
+                let note = Label::of_forms(self.notes(), left(SMALLEST + 1.0), Ink::Muted).down_to(SMALLEST);
+                canvas.label(&note, top.moved(0.0, LINE / 2.0), width);
+                top.y += LINE;
+            }
+            if shape == Shape::Line {
+                self.draw_title(row, shape, top, width, canvas);
+                top.y += TITLE_LINE;
+            }
         }
-        if form.has_latency() {
-            let note = Label::of_forms(self.notes(), left(SMALLEST + 1.0), Ink::Muted).down_to(SMALLEST);
-            canvas.label(&note, corner.moved(0.0, LINE / 2.0), width);
-        }
+        top.y - corner.y
     }
 
     /// The wordings of what the latencies measure, the fullest first.
@@ -183,19 +189,19 @@ impl<'p, 'a> Plots<'p, 'a> {
     /// The wordings of the numbers of the stale copies and the hints, the fullest first.
     fn copy_entries(&self, shape: Shape) -> Vec<Vec<Entry>> {
         let view = self.view;
-        let last = self.series.copies.last().map(|(_, sample)| *sample).unwrap_or_default();
-        let [stale, hints] = self.series.peaks();
-        let held = (shape == Shape::Plot).then(|| view.word("hints held")).unwrap_or_default();
+        let (at, last) = self.series.copies.last().copied().unwrap_or_default();
+        // A sample can be a whole bar old, so it comes with its time.
+        let latest =
+            view.say("{n} at {time}", &[&text::grouped(last.stale), &text::rounded(at.since(Time::ZERO))]);
         let wordings = if self.series.window().is_some() {
-            let now = view.say_number("{n} now", last.stale);
-            let hints = view.count(last.hints, ["1 hint", "{n} hints held"]);
-            vec![[now.clone(), hints], [now, view.count(last.hints, ["1 hint", "{n} hints"])]]
+            ["{n} hints held", "{n} hints"]
+                .map(|many| [latest.clone(), view.count(last.hints, ["1 hint", many])])
         } else {
-            let peak = view.say_number("peak {n}", stale);
-            let end = view.say_number("{n} at the end", last.stale);
-            let both = label::joined([peak, end.clone()], ", ");
-            let held = if hints > 0 { held } else { String::new() };
-            vec![[both, held.clone()], [end, held]]
+            let [stale, hints] = self.series.peaks();
+            let held =
+                if shape == Shape::Plot && hints > 0 { view.word("hints held") } else { String::new() };
+            let both = label::joined([view.say_number("peak {n}", stale), latest.clone()], ", ");
+            [[both, held.clone()], [latest, held]]
         };
         wordings.into_iter().map(|[stale, hints]| vec![(Sign::Pale, stale), (Sign::Dashed, hints)]).collect()
     }
@@ -258,10 +264,6 @@ impl Sign {
             Self::Dashed => rect.midline().mark().stroke(HINTS),
         }
     }
-}
-
-fn of_shape(form: &Form, wanted: Shape) -> impl Iterator<Item = Row> {
-    Row::ALL.into_iter().zip(form.shapes).filter(move |(_, shape)| *shape == wanted).map(|(row, _)| row)
 }
 
 fn legend(entries: &[Entry], size: f64) -> Words {

@@ -7,7 +7,8 @@ use crate::check::history::History;
 use crate::check::no_lost_writes::is_abandoned;
 use crate::history::copy_samples::{CopySample, CopySamples};
 use crate::history::snapshot::Snapshot;
-use crate::history::trace::{Op, OpKind, Trace};
+use crate::history::trace::{Op, OpKind, Trace, What};
+use crate::model::act::Act;
 use crate::recording::{Cursor, Recording};
 use ringside_core::{Key, RequestId, Siblings, Span, Time};
 use std::collections::{BTreeMap, BTreeSet};
@@ -30,7 +31,7 @@ impl Recording {
 
     fn sample_copies(&self, snapshot: &Snapshot, now: Time) -> CopySample {
         // The last moment that lies over a timeout ago.
-        let due = now.as_micros().checked_sub((snapshot.config.timeout + Span::from_micros(1)).as_micros());
+        let due = now.as_micros().checked_sub(self.shortest_timeout(snapshot.position).as_micros() + 1);
         let due = due.map_or(0, |micros| self.position_at(Time::from_micros(micros)));
         let stale = self.derived().with(|watch: &mut Option<Watch>| {
             watch.take_if(|it| it.position > snapshot.position || it.due > due);
@@ -43,6 +44,15 @@ impl Recording {
         });
         let holders = snapshot.nodes.iter().filter(|node| !is_abandoned(snapshot, node));
         CopySample { stale, hints: holders.map(|node| node.hints.len()).sum() }
+    }
+
+    /// The shortest timeout up to a position. By the one in force, a raise would look like a recovery.
+    fn shortest_timeout(&self, position: u64) -> Span {
+        let acts = self.trace().acts().take_while(|(at, _)| *at <= position);
+        let timeouts = acts.filter_map(|(_, event)| {
+            if let What::Act { act: Act::Set(change), .. } = &event.what { change.timeout } else { None }
+        });
+        timeouts.fold(self.setup().config.timeout, Span::min)
     }
 }
 

@@ -14,7 +14,7 @@ use yew::platform::spawn_local;
 use yew::prelude::*;
 
 /// The least and the greatest height of the first row of charts.
-const BARS: [f64; 2] = [230.0, 400.0];
+const BARS: [f64; 2] = [230.0, 360.0];
 /// The height of the stage that they leave to its padding and their legend.
 const MARGINS: f64 = 44.0;
 /// The height of the line above the curves that names N, R and W.
