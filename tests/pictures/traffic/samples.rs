@@ -213,7 +213,7 @@ fn check_copies(run: &Recording, spot: Spot, marks: &[Mark], file: &str) -> [usi
     let wanted = if is_running {
         format!("{stale} at 5 s, {hints} hint")
     } else {
-        format!("peak {}, {stale} at ", peaks[0])
+        format!("peak {}; {stale} at ", peaks[0])
     };
     let all = words(marks).join(", ");
     assert!(all.contains(&format!("Stale copies, {wanted}")), "{wanted}: {all}\n{file}");

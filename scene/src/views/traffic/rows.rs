@@ -200,7 +200,7 @@ impl<'p, 'a> Plots<'p, 'a> {
             let [stale, hints] = self.series.peaks();
             let held =
                 if shape == Shape::Plot && hints > 0 { view.word("hints held") } else { String::new() };
-            let both = label::joined([view.say_number("peak {n}", stale), latest.clone()], ", ");
+            let both = label::joined([view.say_number("peak {n}", stale), latest.clone()], "; ");
             [[both, held.clone()], [latest, held]]
         };
         wordings.into_iter().map(|[stale, hints]| vec![(Sign::Pale, stale), (Sign::Dashed, hints)]).collect()
