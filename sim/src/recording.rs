@@ -70,6 +70,13 @@ pub struct Cursor {
     last: SnapshotCache,
 }
 
+impl Cursor {
+    /// A cursor whose snapshots have no Merkle trees, and are quicker to take.
+    pub(crate) const fn without_trees() -> Self {
+        Self { at: None, last: SnapshotCache::without_trees() }
+    }
+}
+
 /// A saved world from which a replay can start.
 #[derive(Clone, Debug)]
 struct Checkpoint {

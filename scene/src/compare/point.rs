@@ -5,13 +5,16 @@ use super::difference::{
     same, shares, speeds, too_soon, topic,
 };
 use super::hindsight::untried_fault;
-use super::remarks::{as_clause, one_sided_loss, one_sided_resurrection, one_sided_slow_requests};
+use super::remarks::{
+    as_clause, one_sided_loss, one_sided_resurrection, one_sided_slow_requests, stale_copies_left,
+};
 use super::sides::Side;
 use super::traffic::Counted;
 use super::{Extent, Stop};
 use crate::facts::answer::Flaw;
 use crate::narration::narrate::Sentence;
 use crate::narration::{label, text};
+use crate::story::rows::is_lesson;
 use ringside_sim::guarantee::Settings;
 use ringside_sim::{Claim, Op, Recording, Versus};
 
@@ -156,9 +159,13 @@ impl<'a> Evidence<'a> {
         });
         let further = violation.or_else(|| Some(as_clause(&shares(runs, checked, names)?.lead)));
         let ends = self.stops[self.stops.len() - 1].spots.map(|spot| spot.position);
-        let slow = one_sided_slow_requests(runs, ends, names);
-        let remarks: Vec<String> =
-            slow.into_iter().chain(further).chain(caveats.map(|it| as_clause(it))).collect();
+        let of_rows =
+            [stale_copies_left, one_sided_slow_requests].into_iter().filter(|_| !is_lesson(runs[0]));
+        let remarks: Vec<String> = of_rows
+            .filter_map(|remark| remark(runs, ends, names))
+            .chain(further)
+            .chain(caveats.map(|it| as_clause(it)))
+            .collect();
         let differs = counted.differs() || is_explained;
         Finding { stop: self.stops.len() - 1, sentence: counted.sentence(names, &remarks), differs }
     }

@@ -3,6 +3,7 @@
 use super::gaps::exceeds_chance;
 use super::sides::Side;
 use crate::facts::loss::Loss;
+use crate::facts::series::last_sample;
 use crate::facts::slow_requests::SlowRequests;
 use crate::narration::text::grouped;
 use crate::narration::traffic;
@@ -49,29 +50,45 @@ pub(super) fn one_sided_resurrection(
     (left != right).then(|| format!("deleted data comes back only with {}", names[usize::from(right)]))
 }
 
-/// Names the side on which alone the slow requests are those of a slow node, as a clause. On the other side, many more are slow.
+/// Names the side whose slow requests are those of a slow node, as a clause, if many more are as slow on the other side.
 pub(super) fn one_sided_slow_requests(
     runs: [&Recording; 2],
     positions: [u64; 2],
     names: &[Side; 2],
 ) -> Option<String> {
-    let (side, slow) = match [0, 1].map(|side| SlowRequests::of(runs[side], positions[side])) {
-        [Some(slow), None] => (0, slow),
-        [None, Some(slow)] => (1, slow),
-        _ => return None,
-    };
-    let other = slow.count_in(runs[1 - side], positions[1 - side]);
-    (other > slow.all && exceeds_chance([slow.all, other])).then(|| {
-        format!(
-            "with {}, {} ({} took over {}, against {} with {})",
-            names[side],
-            traffic::slow_requests(runs[side].setup(), &slow),
-            grouped(slow.all),
-            slow.limit,
-            grouped(other),
-            names[1 - side]
-        )
+    (0..2).find_map(|side| {
+        let slow = SlowRequests::of(runs[side], positions[side])?;
+        let other = slow.count_in(runs[1 - side], positions[1 - side]);
+        (other > slow.all && exceeds_chance([slow.all, other])).then(|| {
+            let whose = traffic::slow_requests(runs[side].setup(), &slow);
+            let [own, other] = [slow.all, other].map(grouped);
+            let [name, other_name] = [&names[side], &names[1 - side]];
+            format!(
+                "with {name}, {whose} ({own} took over {}, against {other} with {other_name})",
+                slow.limit
+            )
+        })
     })
+}
+
+/// Names the side that is left with more stale copies, as a clause, unless chance can explain that. No get need have met them.
+pub(super) fn stale_copies_left(
+    runs: [&Recording; 2],
+    positions: [u64; 2],
+    names: &[Side; 2],
+) -> Option<String> {
+    let snapshots = [0, 1].map(|side| runs[side].snapshot(positions[side]));
+    let selection = &Selection::default();
+    let views = [0, 1].map(|side| {
+        let snapshot = &snapshots[side];
+        View { recording: runs[side], snapshot, position: snapshot.position, now: snapshot.at, selection }
+    });
+    let [left, right] = [0, 1].map(|side| last_sample(&views[side], Some(&views[1 - side])));
+    let counts = [left?.stale, right?.stale];
+    let side = usize::from(counts[1] > counts[0]);
+    let [own, other] = [side, 1 - side].map(|side| grouped(counts[side]));
+    exceeds_chance(counts)
+        .then(|| format!("{own} stale copies are left with {} (against {other})", names[side]))
 }
 
 /// A sentence as a part of another one. It must not begin with a name.

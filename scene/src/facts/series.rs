@@ -73,24 +73,16 @@ impl Series {
     pub(crate) fn of(view: &View<'_>, opposite: Option<&View<'_>>) -> Option<Self> {
         let run = view.recording;
         let grid = Grid::of(view, opposite)?;
-        let last_answer = run.load_period(view.position)?.ends.filter(|end| *end <= view.position);
         let ended = grid.ended_by(view.snapshot.at);
-        let end = last_answer.map(|position| view.trace().time_of(position));
-        let mut edges: Vec<Time> = match end {
-            Some(end) => (0..=grid.bars).map(|bar| grid.edge(bar).min(end)).collect(),
-            None => (0..=ended).map(|bar| grid.edge(bar)).collect(),
-        };
-        edges.dedup();
-        // An action at the very edge belongs to the next bar. Its effect would seem to precede it otherwise.
-        let just_before = |edge: &Time| Time::from_micros(edge.as_micros().saturating_sub(1));
-        let times: Vec<Time> = edges.iter().map(just_before).collect();
+        let edges = sampled_edges(view, &grid);
+        let times: Vec<Time> = edges.iter().copied().map(just_before).collect();
         let recent_bars = (RECENT.as_micros() / grid.step.as_micros()).max(2);
         let begun = (ended + 1).min(grid.bars);
         Some(Self {
             grid,
             buckets: run.latency_buckets(grid.start, grid.step, view.position),
             traffic: run.traffic(view.position),
-            recent: last_answer.is_none().then(|| begun.saturating_sub(recent_bars)..begun),
+            recent: run.is_under_load(view.position).then(|| begun.saturating_sub(recent_bars)..begun),
             copies: edges.into_iter().zip(run.copy_samples(&times)).collect(),
         })
     }
@@ -136,6 +128,12 @@ impl Series {
         self.bars(kind).map(|(_, it)| it.tail).fold(Span::ZERO, Span::max)
     }
 
+    /// The time of the first sample after the last stale copy; `None` unless there have been some, and the last sample has none.
+    pub(crate) fn recovery(&self) -> Option<Time> {
+        let last_stale = self.copies.iter().rposition(|(_, sample)| sample.stale > 0)?;
+        self.copies.get(last_stale + 1).map(|(at, _)| *at)
+    }
+
     /// The most stale copies and the most hints of any sample.
     pub(crate) fn peaks(&self) -> [usize; 2] {
         let peak =
@@ -159,4 +157,27 @@ impl Latency {
         let tail = percentile(if tail_is == Tail::Slowest { 1_000 } else { TAIL })?;
         Some(Self { requests, median: percentile(MEDIAN)?, tail, tail_is })
     }
+}
+
+/// The last of the samples that a [`Series`] would have, without taking the others.
+pub(crate) fn last_sample(view: &View<'_>, opposite: Option<&View<'_>>) -> Option<CopySample> {
+    let edge = sampled_edges(view, &Grid::of(view, opposite)?).pop()?;
+    view.recording.copy_samples(&[just_before(edge)]).pop()
+}
+
+/// The times of [`Series::copies`].
+fn sampled_edges(view: &View<'_>, grid: &Grid) -> Vec<Time> {
+    let period = view.recording.load_period(view.position);
+    let last_answer = period.and_then(|it| it.ends).filter(|end| *end <= view.position);
+    let mut edges: Vec<Time> = match last_answer.map(|position| view.trace().time_of(position)) {
+        Some(end) => (0..=grid.bars).map(|bar| grid.edge(bar).min(end)).collect(),
+        None => (0..=grid.ended_by(view.snapshot.at)).map(|bar| grid.edge(bar)).collect(),
+    };
+    edges.dedup();
+    edges
+}
+
+/// An action at the very edge of a bar belongs to the next one. Its effect would seem to precede it otherwise.
+const fn just_before(edge: Time) -> Time {
+    Time::from_micros(edge.as_micros().saturating_sub(1))
 }

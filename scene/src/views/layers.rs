@@ -29,7 +29,7 @@ impl StageView {
     /// The lowest layer, which changes only with the ring and the state of its nodes.
     #[must_use]
     pub fn base(self, scene: &Scene<'_>, size: Size) -> Vec<Mark> {
-        if Placement::of(self, scene) == Placement::Alone {
+        if Placement::within(self, scene, size) == Placement::Alone {
             return Vec::new();
         }
         let mut canvas = scene.presentation.canvas(self.inner(scene, size));
@@ -47,7 +47,7 @@ impl StageView {
     #[must_use]
     pub fn moving(self, scene: &Scene<'_>, size: Size) -> Layer {
         if self.0.moving.is_none() && callouts::wanted(scene).is_empty()
-            || Placement::of(self, scene) == Placement::Alone
+            || Placement::within(self, scene, size) == Placement::Alone
         {
             return Layer::default();
         }
@@ -69,7 +69,7 @@ impl StageView {
     }
 
     fn draw_still(self, scene: &Scene<'_>, size: Size) -> Canvas {
-        if Placement::of(self, scene) == Placement::Alone {
+        if Placement::within(self, scene, size) == Placement::Alone {
             return traffic::draw_alone(scene, size);
         }
         let mut canvas = scene.presentation.canvas(self.inner(scene, size));

@@ -350,10 +350,16 @@ impl StageView {
     /// The centre and radius of each node. Empty if the view does not show the whole cluster.
     #[must_use]
     pub fn discs(self, scene: &Scene<'_>, size: Size) -> Vec<Disc> {
+        if Placement::within(self, scene, size) == Placement::Alone {
+            return Vec::new();
+        }
         (self.0.discs)(scene, self.inner(scene, size))
     }
 
     pub(crate) fn grips(self, scene: &Scene<'_>, size: Size) -> Option<Grips> {
+        if Placement::within(self, scene, size) == Placement::Alone {
+            return None;
+        }
         (self.0.grips)(scene, self.inner(scene, size))
     }
 

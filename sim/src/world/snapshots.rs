@@ -9,7 +9,17 @@ use std::sync::Arc;
 
 /// The last snapshot of each node, with the host that it was taken of.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct SnapshotCache(Vec<(Arc<Host>, Arc<NodeSnapshot>)>);
+pub(crate) struct SnapshotCache {
+    last: Vec<(Arc<Host>, Arc<NodeSnapshot>)>,
+    lacks_trees: bool,
+}
+
+impl SnapshotCache {
+    /// For snapshots without Merkle trees. A node updates those only when they are asked for, which takes long with many keys.
+    pub(crate) const fn without_trees() -> Self {
+        Self { last: Vec::new(), lacks_trees: true }
+    }
+}
 
 impl World {
     /// A snapshot of the current state.
@@ -19,7 +29,8 @@ impl World {
     }
 
     /// As [`World::snapshot`], but reuses the last snapshots of nodes that have not changed since.
-    pub(crate) fn snapshot_after(&self, SnapshotCache(last): &mut SnapshotCache) -> Snapshot {
+    pub(crate) fn snapshot_after(&self, cache: &mut SnapshotCache) -> Snapshot {
+        let SnapshotCache { last, lacks_trees } = cache;
         let setup = &self.scenario.setup;
         // With a sync interval, what a crash would leave depends on the time: then no snapshot is reused.
         last.truncate(if setup.sync.is_none() { self.hosts.len() } else { 0 });
@@ -30,7 +41,9 @@ impl World {
             if last.get(at).is_some_and(|(of, node)| Arc::ptr_eq(of, host) && unchanged(node)) {
                 continue;
             }
-            let node = Arc::new(NodeSnapshot { slow, ..host.snapshot(id, state, setup, self.now) });
+            let running = host.node.as_ref().filter(|_| !*lacks_trees);
+            let trees = running.and_then(|node| node.hash_trees().trees()).cloned();
+            let node = Arc::new(NodeSnapshot { slow, trees, ..host.snapshot(id, state, setup, self.now) });
             let pictured = (Arc::clone(host), node);
             match last.get_mut(at) {
                 Some(place) => *place = pictured,

@@ -1,11 +1,12 @@
 //! Which rows a timeline has, how much room they get, and what its caption says of slow requests.
 
+use ringside_core::Time;
 use ringside_scene::compare::Pair;
 use ringside_scene::figure::{self, Request};
 use ringside_scene::{Mark, Presentation, Size, StageView};
 use ringside_sim::{Recording, ScenarioFile};
 
-use super::samples::Plot;
+use super::samples::{Plot, copies};
 use super::{at, compared, run, words};
 use crate::pictures::outcomes::drawn;
 
@@ -187,4 +188,29 @@ fn the_tail_is_called_the_slowest_if_any_workload_has_small_bars() {
     let file = story(0, &format!("{{ at = '1ms', workload = {{ rate = 400, for = '1s' }} }}, {SLOW}"));
     let texts = drawn("", &file, "760");
     assert!(texts.contains("slowest") && !texts.contains("99 %"), "{texts}");
+}
+
+#[test]
+fn a_picture_that_is_too_low_for_a_ring_has_only_the_timeline() {
+    let file = story(0, OUTAGE);
+    let low = drawn("", &file, "300x180");
+    assert!(low.contains("B down") && !low.contains("key"), "{low}");
+    assert!(drawn("", &file, "300x260").contains("key"));
+}
+
+#[test]
+fn a_comparison_names_the_stale_copies_that_only_one_side_is_left_with() {
+    let file = story(0, OUTAGE).replace("nodes = 6", "nodes = 6, quorum = 'strict', anti_entropy = 'off'");
+    let file = file.replace("'12s', keys = 200", "'20s', keys = 2000");
+    let told = |versus| compared(&mut run(&file), versus, |pair| pair.caption(StageView::RING).whole());
+    let left = copies(
+        &run(&file.replace("nodes = 6", "nodes = 6, hinted_handoff = false")),
+        Time::from_micros(20_000_000),
+    )[0];
+    let without = told("hinted_handoff=false");
+    assert!(
+        without.contains(&format!("{left} stale copies are left with")) && without.contains("(against 0)"),
+        "{left}: {without}"
+    );
+    assert!(!told("w=1").contains("copies"), "{}", told("w=1"));
 }

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 use std::ops::Range;
 
 use ringside_core::{Span, Time, Versions};
-use ringside_scene::text::rounded_up;
+use ringside_scene::text::{rounded, rounded_up};
 use ringside_scene::{Ink, Mark, Point, Presentation, Shape, Size, StageView};
 use ringside_sim::lesson::Spot;
 use ringside_sim::{Op, OpOutcome, Recording};
@@ -210,8 +210,17 @@ fn check_copies(run: &Recording, spot: Spot, marks: &[Mark], file: &str) -> [usi
     }
     let peaks = [0, 1].map(|which| counts.iter().map(|it| it[which]).fold(0, usize::max));
     let [stale, hints] = counts[counts.len() - 1];
-    let wanted = if is_running {
+    let last_stale = counts.iter().rposition(|it| it[0] > 0).filter(|_| stale == 0);
+    let wanted = if let Some(last) = last_stale.filter(|_| !is_running) {
+        format!(
+            "peak {}; 0 since {}",
+            peaks[0],
+            rounded(second(last as u64 + 1).min(spot.at).since(Time::ZERO))
+        )
+    } else if is_running {
         format!("{stale} at 5 s, {hints} hint")
+    } else if peaks[0] == 0 {
+        "peak 0".to_owned()
     } else {
         format!("peak {}; {stale} at ", peaks[0])
     };

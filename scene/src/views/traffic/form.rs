@@ -112,9 +112,14 @@ impl Form {
             first_lanes + (first_lanes..lanes.min(LANES[1])).filter(|_| has_bars && spare.take(LINE)).count();
         let has_title = has_bars && spare.take(TITLE_LINE);
         form.grow(wanted, |row| !row.varies, Shape::Line, &mut spare);
-        form.grow(wanted, |row| !row.varies, most, &mut spare);
-
         let reserved = (SPARE_LINES * LINE - lanes as f64 * LINE - further).max(0.0);
+        // Flat rows get their plots only all together. One of them would lose its plot again as soon as another row varies.
+        let fullest = Self { shapes: wanted.rows.map(|row| row.shape), ..form };
+        let more = fullest.height_of_rows(PLOT[0]) - form.height_of_rows(PLOT[0]);
+        if has_bars && more + reserved <= spare.0 {
+            form.grow(wanted, |row| !row.varies, Shape::Plot, &mut spare);
+        }
+
         let plots = form.shapes.iter().filter(|shape| **shape == Shape::Plot).count() as f64;
         // Bars and plots grow in the proportion in which they reach their usual heights together.
         let free = (spare.0 - reserved).max(0.0);

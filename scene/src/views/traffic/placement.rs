@@ -1,7 +1,10 @@
 //! Where a view puts the traffic of a workload. The story decides whether a moment is about traffic: see
 //! [`Scene::is_about_traffic`].
 
+use super::room;
+use crate::Size;
 use crate::facts::load::has_workload;
+use crate::facts::rows::Rows;
 use crate::story::detail::Detail;
 use crate::story::{Presentation, Scene};
 use crate::views::StageView;
@@ -46,6 +49,20 @@ impl Placement {
         }
         // A view that has no other panel shows the traffic throughout.
         if view.0.panel.is_none() && !scene.view.selection.quiz { Self::Panel } else { Self::Reserved }
+    }
+
+    /// As [`Placement::of`], in a picture of this size. A ring that would spill over the counts gives way to the timeline, unless it
+    /// has the controls of a figure.
+    pub(crate) fn within(view: StageView, scene: &Scene<'_>, size: Size) -> Self {
+        let placement = Self::of(view, scene);
+        let presentation = scene.presentation;
+        let is_crowded = placement == Self::Panel
+            && room::is_too_low_for_ring(size)
+            && scene.is_about_traffic()
+            && presentation.tune.is_empty()
+            && !presentation.is_panel_apart
+            && matches!(placement.contents(scene), Some(Contents::Traffic(rows)) if rows != Rows::Table);
+        if is_crowded { Self::Alone } else { placement }
     }
 
     pub(crate) const fn is_drawn(self) -> bool {

@@ -42,6 +42,12 @@ pub(crate) fn allotment(rows: Rows, size: Size) -> Allotment {
     Allotment::below(size, panel.clamp(LEAST_HEIGHT + BELOW_RULE, below(rows)))
 }
 
+/// Whether a picture lacks the height for the smallest ring above the counts.
+pub(super) fn is_too_low_for_ring(size: Size) -> bool {
+    const SMALLEST_RING: f64 = 160.0;
+    size.width < LEAST_WIDTH_BESIDE && size.height < SMALLEST_RING + BELOW_RULE + LEAST_HEIGHT
+}
+
 /// The height at which a figure of this width has the whole panel, in the view `asked` or else the best one.
 pub(crate) fn figure_height(rows: Rows, width: f64, asked: Option<StageView>) -> f64 {
     if asked == Some(StageView::CHARTS) && width < WIDE_CHARTS {

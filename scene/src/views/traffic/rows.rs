@@ -109,7 +109,8 @@ impl<'p, 'a> Plots<'p, 'a> {
         let mut top = corner;
         for (row, shape) in Row::ALL.into_iter().zip(form.shapes) {
             if row == Row::StaleCopies && form.has_latency() {
-                let note = Label::of_forms(self.notes(), left(SMALLEST + 1.0), Ink::Muted).down_to(SMALLEST);
+                let note = Label::of_forms(self.notes(form.has_plots()), left(SMALLEST + 1.0), Ink::Muted)
+                    .down_to(SMALLEST);
                 canvas.label(&note, top.moved(0.0, LINE / 2.0), width);
                 top.y += LINE;
             }
@@ -122,11 +123,17 @@ impl<'p, 'a> Plots<'p, 'a> {
     }
 
     /// The wordings of what the latencies measure, the fullest first.
-    fn notes(&self) -> Vec<String> {
+    fn notes(&self, has_plot: bool) -> Vec<String> {
         const ANSWERED: &str = "if answered";
         let view = self.view;
-        let window = self.series.window().filter(|_| self.has_percentiles);
-        let window = window.map(|span| view.say("last {time}", &[&span.to_string()])).unwrap_or_default();
+        let window = match self.series.window() {
+            Some(span) if self.has_percentiles => view.say("last {time}", &[&span.to_string()]),
+            // Beside a plot, the numbers could be taken for those of its highest bars.
+            None if self.has_percentiles && has_plot && view.has_word_like("overall", ANSWERED) => {
+                view.word("overall")
+            }
+            Some(_) | None => String::new(),
+        };
         let place =
             |label| if view.has_word_like(label, ANSWERED) { view.word(label) } else { String::new() };
         let places = [place("latency at the coordinator"), place("at the coordinator"), String::new()];
@@ -190,18 +197,21 @@ impl<'p, 'a> Plots<'p, 'a> {
     fn copy_entries(&self, shape: Shape) -> Vec<Vec<Entry>> {
         let view = self.view;
         let (at, last) = self.series.copies.last().copied().unwrap_or_default();
+        let time = |at: Time| text::rounded(at.since(Time::ZERO));
         // A sample can be a whole bar old, so it comes with its time.
-        let latest =
-            view.say("{n} at {time}", &[&text::grouped(last.stale), &text::rounded(at.since(Time::ZERO))]);
+        let latest = view.say("{n} at {time}", &[&text::grouped(last.stale), &time(at)]);
         let wordings = if self.series.window().is_some() {
-            ["{n} hints held", "{n} hints"]
-                .map(|many| [latest.clone(), view.count(last.hints, ["1 hint", many])])
+            let hints = |many| view.count(last.hints, ["1 hint", many]);
+            vec![[latest.clone(), hints("{n} hints held")], [latest, hints("{n} hints")]]
         } else {
             let [stale, hints] = self.series.peaks();
-            let held =
-                if shape == Shape::Plot && hints > 0 { view.word("hints held") } else { String::new() };
-            let both = label::joined([view.say_number("peak {n}", stale), latest.clone()], "; ");
-            [[both, held.clone()], [latest, held]]
+            let line =
+                |label| if shape == Shape::Plot && hints > 0 { view.word(label) } else { String::new() };
+            let latest =
+                self.series.recovery().map_or(latest, |since| view.say("0 since {time}", &[&time(since)]));
+            let peak = view.say_number("peak {n}", stale);
+            let both = if stale == 0 { peak } else { label::joined([peak, latest.clone()], "; ") };
+            vec![[both.clone(), line("hints held")], [both, line("hints")], [latest, line("hints")]]
         };
         wordings.into_iter().map(|[stale, hints]| vec![(Sign::Pale, stale), (Sign::Dashed, hints)]).collect()
     }

@@ -18,7 +18,7 @@ impl Recording {
     /// from a checkpoint, so the run and its branches keep it.
     #[must_use]
     pub fn copy_samples(&self, times: &[Time]) -> Vec<CopySample> {
-        let mut cursor = Cursor::default();
+        let mut cursor = Cursor::without_trees();
         self.derived().with(|CopySamples(samples): &mut CopySamples| {
             let sample = |time: &Time| {
                 let position = self.position_at(*time);

@@ -105,7 +105,8 @@ const LABELS: &[&str] = &[
     "{share} of messages lost", "{share} of messages duplicated", "delay {delay}", "{change} aborted",
     // The rows of a workload's timeline.
     "Requests", "{n} a second", "Puts", "Gets", "99 % within {time}", "slowest {time}", "latency at the coordinator",
-    "at the coordinator", "last {time}", "Stale copies", "{n} at {time}", "peak {n}", "hints held", "{n} hints held",
+    "at the coordinator", "last {time}", "Stale copies", "{n} at {time}", "peak {n}", "hints held", "hints",
+    "{n} hints held", "0 since {time}", "overall",
     // The headings of the two sides of a comparison. Each shows that side's settings, unless an author replaces it.
     "{left}", "{right}",
     // Callouts that have no room.
