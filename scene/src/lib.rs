@@ -31,7 +31,7 @@ pub use draw::{board, hit, mark, palette, runs, scale};
 pub use facts::balance::instructive_salt;
 pub use facts::faults::fault_spans;
 pub use facts::latency::Latencies;
-pub use facts::load::load_duration;
+pub use facts::load::{load_duration, scripted_playing_time};
 pub use facts::progress as quorum;
 pub use facts::timing::settling_time;
 pub use layout::Layout;
@@ -236,7 +236,7 @@ impl<'a> View<'a> {
     }
 
     /// The key that the views show: the selected one, else the one that a lesson mentions, else the key of the request shown,
-    /// else the only key that the scenario file places on the ring or preloads.
+    /// else the only key that the scenario file places on the ring or preloads. A workload over several keys has none.
     #[must_use]
     pub fn key(&self) -> Option<&'a Key>
     where
@@ -244,6 +244,7 @@ impl<'a> View<'a> {
     {
         match &self.selection.key {
             Some(key) => Some(key),
+            None if self.stand_in_key().is_some() => None,
             None => self.lesson_key().or_else(|| self.key_of_request()).or_else(|| self.only_key()),
         }
     }
@@ -251,6 +252,12 @@ impl<'a> View<'a> {
     /// The request shown, unless it is merely the latest of a workload, which is another in every frame.
     pub(crate) fn steady_op(&self) -> Option<&'a Op> {
         self.op().filter(|op| !op.is_of_workload() || self.selection.request == Some(op.request))
+    }
+
+    /// The key that stands for a workload over several keys, in the views that are always about a single one.
+    pub(crate) fn stand_in_key(&self) -> Option<&'a Key> {
+        let latest = self.op().filter(|_| self.steady_op().is_none())?;
+        facts::load::has_many_keys(self.recording, latest.start_at).then(|| self.key_of_request())?
     }
 
     /// The key of the request shown. A workload keeps to one key.

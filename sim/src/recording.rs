@@ -4,6 +4,7 @@
 //! branch, and leaves the original unchanged.
 
 mod admit;
+mod background;
 mod branch;
 mod ends;
 mod faults;

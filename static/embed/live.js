@@ -135,6 +135,7 @@ class Run {
   dress() {
     const { element } = this.#host;
     for (const name of ["bare", "heading"]) this.#cluster.present(name, flag(element, name));
+    this.#cluster.reduceMotion(prefersStill());
     this.#cluster.setLoop(flag(element, "loop") && !prefersStill());
     this.#display.show();
   }

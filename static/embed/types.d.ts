@@ -194,6 +194,7 @@ export interface Cluster extends Record<Moving | Changing | Reading, Call> {
   keepSize(width: number, height: number, view?: string): void;
   longestCaption(view?: string): [lead: string, rest: string];
   lacks(width: number, height: number, view?: string): string[];
+  reduceMotion(reduces: boolean): void;
   setLoop(loops: boolean): void;
   frame(ms: number): void;
   watch(view?: string): void;

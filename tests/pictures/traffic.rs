@@ -2,6 +2,8 @@
 
 mod charts;
 mod comparisons;
+mod demand;
+mod flow;
 mod harm;
 mod lanes;
 mod rows;

@@ -16,7 +16,7 @@ const DOCS: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../docs");
 const ROOMS: [Size; 2] = [Size { width: 700.0, height: 400.0 }, Size { width: 360.0, height: 370.0 }];
 
 /// Each figure by the name of its picture, with the texts that it must show, and those that it must not.
-const FIGURES: [(&str, &[&str], &[&str]); 20] = [
+const FIGURES: [(&str, &[&str], &[&str]); 23] = [
     (
         "join",
         &["k1 at 5", "k2 at 38", "k3 at 90", "C → E", "10", "30", "45", "55", "80", "1 of 3 keys moved"],
@@ -49,6 +49,9 @@ const FIGURES: [(&str, &[&str], &[&str]); 20] = [
     ("racks", &["r1", "r2", "r3", "tea", "nothing"], &[]),
     ("latency", &["8 ms", "80 ms", "slow"], &[]),
     ("outage", &["C down", "D down", "0 stale"], &["0 failed"]),
+    ("hints", &["B down", "0 stale", "0 failed", "Stale copies"], &[]),
+    ("slow-node", &["B slow", "R = 3", "0 failed", "Gets"], &[]),
+    ("hot-key", &["key1: 61 %", "0 failed"], &[]),
 ];
 
 /// Each fence, with the name of the picture that follows it.
@@ -131,6 +134,15 @@ fn the_examples_of_incidents_leave_nothing_out_and_do_not_differ_from_cassandra(
 }
 
 #[test]
+fn switching_the_hints_of_the_outage_off_leaves_its_copies_stale() {
+    let (_, fence) = fences().into_iter().find(|(name, _)| name == "hints").expect("it is an example");
+    let file = fence.split_once('\n').expect("it has options").1;
+    let without = file.replace("cluster = { ", "cluster = { hinted_handoff = false, ");
+    let [with, without] = [file, &without].map(|file| rendered(file, ROOMS[0]));
+    assert!(with.contains("; 0 since") && !without.contains("; 0 since"), "{:?}", svg_texts(&without));
+}
+
+#[test]
 fn the_pictures_of_the_page_are_those_of_its_fences() {
     for (name, fence) in fences() {
         assert_is_stored(&format!("figures/example-{name}.svg"), &rendered(&fence, ROOMS[0]));
@@ -161,7 +173,7 @@ fn the_views_that_have_pictures_of_their_own_show_their_fences() {
 fn each_player_of_the_article_has_its_own_picture_and_that_of_a_topic_has_one_control() {
     let article = fs::read_to_string(format!("{DOCS}/how-it-works.md")).unwrap();
     let players: Vec<&str> = article.split("<ringside-player").skip(1).collect();
-    assert_eq!(players.len(), 11);
+    assert_eq!(players.len(), 12);
     for player in players {
         let (tag, inside) = player.split_once('>').unwrap();
         let value = |name| tag.split_once(&format!(" {name}=\"")).expect(name).1.split_once('"').unwrap().0;

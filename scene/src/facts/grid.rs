@@ -3,6 +3,7 @@
 use super::load::Schedule;
 use crate::View;
 use ringside_core::{Span, Time};
+use std::ops::Range;
 
 const MOST_BARS: u64 = 30;
 const SECOND: u64 = 1_000_000;
@@ -10,6 +11,8 @@ const SECOND: u64 = 1_000_000;
 const FIRST_AXIS: u64 = 30 * SECOND;
 /// From this length on, a bar has whole seconds.
 const BY_SECONDS: u64 = 8 * SECOND;
+/// While a workload runs, a picture's numbers cover up to this much time, or else two bars. The last bar may have just begun.
+const RECENT: Span = Span::from_secs(3);
 
 #[derive(Clone, Copy)]
 pub(crate) struct Grid {
@@ -63,6 +66,13 @@ impl Grid {
     /// The number of bars that have ended by a time.
     pub(crate) fn ended_by(&self, time: Time) -> u64 {
         (time.max(self.start).since(self.start).as_micros() / self.step.as_micros()).min(self.bars)
+    }
+
+    /// The current bar and those just before it; `None` once the workload has ended.
+    pub(crate) fn recent(&self, view: &View<'_>) -> Option<Range<u64>> {
+        let bars = (RECENT.as_micros() / self.step.as_micros()).max(2);
+        let begun = (self.ended_by(view.snapshot.at) + 1).min(self.bars);
+        view.recording.is_under_load(view.position).then(|| begun.saturating_sub(bars)..begun)
     }
 
     /// The times at which a shorter axis was full, before it doubled.

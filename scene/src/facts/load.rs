@@ -1,7 +1,8 @@
 //! The workloads of a run, and when they send their requests.
 
-use super::actions;
+use super::{actions, is_manual};
 use ringside_core::{Key, Span, Time};
+use ringside_sim::recording::LoadPeriod;
 use ringside_sim::{Act, Ratio, Recording, Trace, What, Workload};
 use std::ops::Range;
 
@@ -49,12 +50,19 @@ impl Schedule {
 
     /// The lowest and the highest number of requests a second, while any workload sends.
     pub(crate) fn rates(&self) -> [u64; 2] {
-        let rate_at = |at: Time| -> u64 {
-            self.0.iter().filter(|it| it.times.contains(&at)).map(|it| u64::from(it.rate)).sum()
-        };
-        let rates =
-            self.0.iter().flat_map(|it| [it.times.start, it.times.end]).map(rate_at).filter(|rate| *rate > 0);
+        let changes = self.0.iter().flat_map(|it| [it.times.start, it.times.end]);
+        let rates = changes.map(|at| self.rate_at(at)).filter(|rate| *rate > 0);
         [rates.clone().min(), rates.max()].map(|rate| rate.unwrap_or(self.0[0].rate.max(1).into()))
+    }
+
+    /// The number of requests a second at a time, or when the last one before it was sent.
+    pub(crate) fn latest_rate(&self, at: Time) -> u64 {
+        let last = self.times().end.as_micros().saturating_sub(1);
+        self.rate_at(at.min(Time::from_micros(last)))
+    }
+
+    fn rate_at(&self, at: Time) -> u64 {
+        self.0.iter().filter(|it| it.times.contains(&at)).map(|it| u64::from(it.rate)).sum()
     }
 
     /// The fewest puts and the fewest gets that the workloads plan to send within a span, while they send any; 0 if they never do.
@@ -96,6 +104,25 @@ pub(crate) fn workloads(recording: &Recording) -> impl Iterator<Item = &Workload
     actions(recording).filter_map(|act| if let Act::Workload(load) = act { Some(load) } else { None })
 }
 
+/// The workloads that have begun by a position.
+pub(crate) fn begun_workloads(trace: &Trace, position: u64) -> impl Iterator<Item = &Workload> {
+    trace.acts().take_while(move |(at, _)| *at <= position).filter_map(|(_, event)| {
+        if let What::Act { act: Act::Workload(load), .. } = &event.what { Some(load) } else { None }
+    })
+}
+
+/// The latest period of load that has begun by a position, unless it is a lesson's own, whose stops decide what is shown.
+pub(crate) fn counted_period(recording: &Recording, position: u64) -> Option<LoadPeriod> {
+    let period = recording.load_period(position)?;
+    (!recording.is_of_lesson() || is_manual(recording, period.begins)).then_some(period)
+}
+
+/// Whether the requests of such a period go to several keys, so that no single key can stand for them.
+pub(crate) fn has_many_keys(recording: &Recording, position: u64) -> bool {
+    counted_period(recording, position).is_some()
+        && begun_workloads(recording.trace(), position).any(|load| load.keys > 1)
+}
+
 pub(crate) fn has_workload(recording: &Recording) -> bool {
     workloads(recording).next().is_some()
 }
@@ -108,8 +135,14 @@ pub fn load_duration(recording: &Recording, position: u64) -> Option<Span> {
     Some(Schedule::of(trace, position)?.times().end.since(trace.time_of(period.begins)))
 }
 
-/// The key that pictures keep to during a workload, which is that of its first request. The latest request's would change in every
-/// frame.
+/// The real time in which playback shows a scripted workload of this [duration](load_duration).
+#[must_use]
+pub fn scripted_playing_time(duration: Span) -> Span {
+    duration.clamp(Span::from_secs(3), Span::from_secs(10))
+}
+
+/// The key that a view of a single key keeps to during a workload, which is that of its first request. The latest request's would
+/// change in every frame.
 pub(crate) fn watched_key(recording: &Recording, position: u64) -> Option<&Key> {
     let begins = recording.load_period(position)?.begins;
     let ops = &recording.trace().ops;

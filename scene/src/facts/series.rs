@@ -10,8 +10,6 @@ use std::sync::Arc;
 
 /// Among fewer requests, the 99th percentile is the slowest one.
 const LEAST_FOR_TAIL: usize = 100;
-/// While a workload runs, the numbers beside a row cover up to this much time, or else two bars. The last bar may have just begun.
-const RECENT: Span = Span::from_secs(3);
 
 /// The requests that one chart, or one row of a timeline, is about.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -44,7 +42,7 @@ pub(crate) struct Series {
     pub(crate) grid: Grid,
     buckets: Arc<LatencyBuckets>,
     traffic: Arc<Traffic>,
-    /// The current bar and those just before it; `None` once the workload has ended.
+    /// See [`Grid::recent`].
     recent: Option<Range<u64>>,
     /// The samples at the beginning, and at the end of each bar that has ended. The last bar ends with the workload's last answer.
     pub(crate) copies: Vec<(Time, CopySample)>,
@@ -73,16 +71,13 @@ impl Series {
     pub(crate) fn of(view: &View<'_>, opposite: Option<&View<'_>>) -> Option<Self> {
         let run = view.recording;
         let grid = Grid::of(view, opposite)?;
-        let ended = grid.ended_by(view.snapshot.at);
         let edges = sampled_edges(view, &grid);
         let times: Vec<Time> = edges.iter().copied().map(just_before).collect();
-        let recent_bars = (RECENT.as_micros() / grid.step.as_micros()).max(2);
-        let begun = (ended + 1).min(grid.bars);
         Some(Self {
             grid,
             buckets: run.latency_buckets(grid.start, grid.step, view.position),
             traffic: run.traffic(view.position),
-            recent: run.is_under_load(view.position).then(|| begun.saturating_sub(recent_bars)..begun),
+            recent: grid.recent(view),
             copies: edges.into_iter().zip(run.copy_samples(&times)).collect(),
         })
     }

@@ -16,6 +16,8 @@ pub(crate) type Noun = [&'static str; 2];
 pub(crate) const NODES: Noun = ["1 node", "{n} nodes"];
 pub(crate) const KEYS: Noun = ["1 key", "{n} keys"];
 pub(crate) const HINTS: Noun = ["1 hint", "{n} hints"];
+/// What a picture with uneven loads says, in full and in short.
+pub(crate) const LOAD_SLOWS_NONE: [&str; 2] = ["load slows no node in this model", "load slows no node here"];
 /// The most nodes or sites that a label names.
 const MOST_NAMED: usize = 3;
 

@@ -3,6 +3,7 @@
 use super::narrate::Sentence;
 use super::text::{self, counted, grouped};
 use crate::View;
+use crate::facts::demand::{Demand, Keys, Load, extremes, is_uneven};
 use crate::facts::rows::{Row, Survey, Trend};
 use crate::facts::series::{RequestKind, Series};
 use crate::facts::slow_requests::SlowRequests;
@@ -124,4 +125,43 @@ fn latencies(Toll { traffic, .. }: &Toll) -> Vec<String> {
 fn latency(kind: &str, requests: &Requests) -> Option<String> {
     let [median, tail] = [MEDIAN, TAIL].map(|rank| requests.percentile(rank).map(text::rounded_up));
     Some(format!("Of the {kind} that succeeded, half took at most {}, and 99 % at most {}.", median?, tail?))
+}
+
+/// A part of some requests in whole per cent. Only none is 0 %.
+pub(crate) fn share(part: usize, all: usize) -> String {
+    let percent = (part * 200 + all) / (all * 2).max(1);
+    match percent {
+        0 if part > 0 => format!("0.{} %", (part * 1_000).div_ceil(all)),
+        _ => format!("{percent} %"),
+    }
+}
+
+/// The nodes' loads, and what they do not mean.
+pub(crate) fn of_loads(view: &View<'_>, demand: &Demand) -> Vec<String> {
+    /// In a larger cluster, only the busiest and the idlest node are named.
+    const MOST_NAMED: usize = 12;
+    let loads = demand.loads(view);
+    let of_all = |part| share(part, demand.requests);
+    let named = |load: &Load| format!("{} {}", view.name(load.node), of_all(load.served));
+    let served = match extremes(view, &loads).filter(|_| loads.len() > MOST_NAMED) {
+        Some([busiest, idlest]) => format!("from {} to {}", named(&idlest), named(&busiest)),
+        None => loads.iter().map(named).collect::<Vec<_>>().join(", "),
+    };
+    let covered = demand
+        .window
+        .map_or_else(|| "all requests".to_owned(), |it| format!("the requests of the last {it}"));
+    let served = (!loads.is_empty()).then(|| format!("Served, of {covered}: {served}."));
+    let caveat = is_uneven(view, &loads).then(|| "Load slows no node in this model.".to_owned());
+    served.into_iter().chain(caveat).collect()
+}
+
+/// The hot key, and the keys that fail.
+pub(crate) fn of_keys(demand: &Demand, keys: &Keys) -> Vec<String> {
+    let hot = keys.hot().map(|hot| {
+        let name = text::brief(hot.key.as_str());
+        format!("The hot key {name} has {} of those requests.", share(hot.requests, demand.requests))
+    });
+    let failing = (keys.failing > 0)
+        .then(|| format!("For {}, most requests in some bar have failed.", counted(keys.failing, "key")));
+    hot.into_iter().chain(failing).collect()
 }

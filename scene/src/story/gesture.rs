@@ -82,6 +82,7 @@ impl Scene<'_> {
     #[must_use]
     pub const fn has_own_key(&self) -> bool {
         self.phase.is_some()
+            || self.beat.is_under_load()
             || !matches!(
                 self.beat.subject,
                 Subject::Cluster | Subject::Suspicion(_) | Subject::Recovery(_) | Subject::Rebalance(_)

@@ -3,6 +3,8 @@
 use super::violation::end_of_search;
 use super::{Beat, Scene, Story, Subject};
 use crate::View;
+use crate::facts::demand::{Demand, Keys};
+use crate::facts::load::counted_period;
 use crate::facts::slow_requests::SlowRequests;
 use crate::facts::toll::Toll;
 use ringside_sim::Recording;
@@ -90,6 +92,22 @@ impl Scene<'_> {
         let View { recording, position, .. } = self.view;
         let ended = recording.traffic(position).counts().ended();
         self.story.slow_requests.get(ended, || SlowRequests::of(recording, position))
+    }
+
+    /// Where the requests go, if the moment is about traffic. A lesson's own workload has the picture that its texts describe.
+    pub(crate) fn demand(&self) -> Option<Demand> {
+        counted_period(self.view.recording, self.view.position).filter(|_| self.is_about_traffic())?;
+        Demand::of(&self.view)
+    }
+
+    pub(crate) fn requested_keys(&self, demand: &Demand) -> Rc<Keys> {
+        self.story.requested_keys.get(demand.revision(&self.view), || demand.keys(&self.view))
+    }
+
+    /// The scene for a view of all nodes. A picture of traffic marks no key that only stands in for the others.
+    pub(crate) fn without_stand_in_key(&self) -> Self {
+        let selection = self.without_stand_in.filter(|_| self.is_about_traffic());
+        selection.map_or(*self, |selection| Self { view: View { selection, ..self.view }, ..*self })
     }
 
     /// The same moment, with the count of the run's requests as its subject.

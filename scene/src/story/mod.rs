@@ -50,6 +50,7 @@ pub use waypoints::Waypoint;
 
 use crate::facts::answer::Flaw;
 use crate::facts::balance::Curve;
+use crate::facts::demand::{Keys, Revision};
 use crate::facts::exchange::exchange_of;
 use crate::facts::harm::Harm;
 use crate::facts::lack::Lack;
@@ -116,6 +117,7 @@ pub struct Story {
     rows: Memo<Rows, ()>,
     /// The slow requests, keyed by the number of requests that have ended.
     slow_requests: Memo<Option<SlowRequests>, usize>,
+    requested_keys: Memo<Keys, Revision>,
     pub(crate) stills: Stills,
 }
 
@@ -188,6 +190,7 @@ impl Story {
             race: Memo(RefCell::new(None)),
             rows: Memo(RefCell::new(None)),
             slow_requests: Memo(RefCell::new(None)),
+            requested_keys: Memo(RefCell::new(None)),
             stills: Stills::default(),
         };
         story.extend(recording);

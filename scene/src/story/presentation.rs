@@ -38,6 +38,8 @@ pub struct Presentation {
     pub(crate) is_panel_apart: bool,
     /// Whether the viewer can act on the run at any moment. See [`Presentation::live`].
     pub(crate) is_live: bool,
+    /// Whether the viewer wants nothing to move. See [`Presentation::with_reduced_motion`].
+    pub(crate) has_reduced_motion: bool,
     /// The settings that the figure's reader may change. See [`Presentation::tuned`].
     pub(crate) tune: Tune,
     /// Whether the author's callouts are hidden. Their space stays reserved, so that the picture does not shift.
@@ -122,6 +124,12 @@ impl Presentation {
     #[must_use]
     pub const fn live(self) -> Self {
         Self { is_live: true, ..self }
+    }
+
+    /// Tells the views whether the viewer prefers reduced motion. The messages of a workload then do not flow over the ring.
+    #[must_use]
+    pub const fn with_reduced_motion(self, has_reduced_motion: bool) -> Self {
+        Self { has_reduced_motion, ..self }
     }
 
     /// Marks a figure whose reader may change the settings in `tune`, so that its layout stays the same under every choice. If

@@ -23,6 +23,8 @@ use ringside_sim::{Act, Event, Op};
 #[derive(Clone, Copy, Debug)]
 pub struct Scene<'a> {
     pub(crate) view: View<'a>,
+    /// The selection without its key, if that only [stands in](View::stand_in_key) for the keys of a workload.
+    pub(crate) without_stand_in: Option<&'a Selection>,
     pub(crate) story: &'a Story,
     pub(crate) beat: Beat,
     /// Whether the caption describes the last event, even if that event is not a beat.
@@ -63,7 +65,10 @@ impl Story {
     /// event instead of the last beat. A selected request takes precedence over both.
     pub fn show<T>(&self, view: &View<'_>, exact: bool, look: impl FnOnce(&Scene<'_>) -> T) -> T {
         let (beat, exact, selection) = self.focus(view, exact);
-        look(&Scene { exact, ..Scene::new(View { selection: &selection, ..*view }, self, beat) })
+        let with_stand_in = with_stand_in_key(view, &selection);
+        let shown = View { selection: with_stand_in.as_ref().unwrap_or(&selection), ..*view };
+        let without_stand_in = with_stand_in.is_some().then_some(&selection);
+        look(&Scene { exact, without_stand_in, ..Scene::new(shown, self, beat) })
     }
 
     /// What a scene at the view's moment is about: its beat, whether the caption describes just the last event, and the selected
@@ -154,6 +159,7 @@ impl<'a> Scene<'a> {
     fn new(view: View<'a>, story: &'a Story, beat: Beat) -> Self {
         Self {
             view,
+            without_stand_in: None,
             story,
             beat,
             exact: false,
@@ -328,6 +334,12 @@ impl<'a> Scene<'a> {
     pub(crate) fn action(&self) -> Option<&'a Act> {
         action_at(self.view.trace(), self.beat.position)
     }
+}
+
+/// A selection that lacks a key, with the one that stands in for the keys of a workload.
+fn with_stand_in_key(view: &View<'_>, selection: &Selection) -> Option<Selection> {
+    let key = view.stand_in_key().filter(|_| selection.key.is_none())?;
+    Some(Selection { key: Some(key.clone()), ..selection.clone() })
 }
 
 /// The subject of an event that is not a beat. If the `current` subject is a suspicion or a membership change, unrelated events

@@ -48,6 +48,7 @@ pub(crate) struct Stamp {
     rows: Option<Rows>,
     presentation: Presentation,
     selection: Selection,
+    has_stand_in_key: bool,
     /// The settings. They can differ at one position, because a slider previews a change before it is part of the run.
     config: Config,
     /// The indices of the author's callouts that are to be shown at this moment.
@@ -64,6 +65,7 @@ impl Stamp {
         let Scene {
             // Between two events, only the moving layer depends on the time.
             view: View { recording, snapshot, position, selection, now: _ },
+            without_stand_in,
             beat,
             exact,
             phase,
@@ -107,6 +109,7 @@ impl Stamp {
             rows,
             presentation,
             selection: selection.clone(),
+            has_stand_in_key: without_stand_in.is_some(),
             config: snapshot.config.clone(),
             callouts,
         }

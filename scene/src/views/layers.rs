@@ -4,7 +4,7 @@
 
 use super::StageView;
 use super::callouts::{self, Placed};
-use super::traffic::{self, Placement};
+use super::traffic::{self, Host, Placement};
 use crate::Size;
 use crate::draw::canvas::{Canvas, Layer};
 use crate::draw::mark::Mark;
@@ -33,7 +33,7 @@ impl StageView {
             return Vec::new();
         }
         let mut canvas = scene.presentation.canvas(self.inner(scene, size));
-        (self.0.base)(scene, &mut canvas);
+        (self.0.base)(&self.own_scene(scene), &mut canvas);
         canvas.into_layer().marks
     }
 
@@ -55,7 +55,7 @@ impl StageView {
         let still = cached.unwrap_or_else(|| self.draw_and_cache(scene, size));
         let mut canvas = Canvas::above(still.canvas);
         if let Some(draw) = self.0.moving {
-            draw(scene, &mut canvas);
+            draw(&self.own_scene(scene), &mut canvas);
         }
         let mut layer = canvas.into_layer();
         layer.marks.extend_from_slice(&still.callouts);
@@ -68,6 +68,11 @@ impl StageView {
         [self.base(scene, size), self.still(scene, size).marks, self.moving(scene, size).marks].concat()
     }
 
+    /// The scene as this view draws it. One with traffic in its panel shows all keys of a workload, and not a single one.
+    pub(super) fn own_scene<'a>(self, scene: &Scene<'a>) -> Scene<'a> {
+        if self.0.traffic == Host::InPanel { scene.without_stand_in_key() } else { *scene }
+    }
+
     fn draw_still(self, scene: &Scene<'_>, size: Size) -> Canvas {
         if Placement::within(self, scene, size) == Placement::Alone {
             return traffic::draw_alone(scene, size);
@@ -77,7 +82,7 @@ impl StageView {
         if self.has_names_in_panel(scene, size) {
             presentation.below = presentation.below.with(Part::Names);
         }
-        (self.0.still)(&scene.presented(presentation), &mut canvas);
+        (self.0.still)(&self.own_scene(scene).presented(presentation), &mut canvas);
         if let Some(allotted) = self.allotment(scene, size) {
             self.draw_panel(scene, allotted, &mut canvas);
         }

@@ -353,14 +353,14 @@ impl StageView {
         if Placement::within(self, scene, size) == Placement::Alone {
             return Vec::new();
         }
-        (self.0.discs)(scene, self.inner(scene, size))
+        (self.0.discs)(&self.own_scene(scene), self.inner(scene, size))
     }
 
     pub(crate) fn grips(self, scene: &Scene<'_>, size: Size) -> Option<Grips> {
         if Placement::within(self, scene, size) == Placement::Alone {
             return None;
         }
-        (self.0.grips)(scene, self.inner(scene, size))
+        (self.0.grips)(&self.own_scene(scene), self.inner(scene, size))
     }
 
     /// Draws the view into the available space `room`, and returns the marks and the size of the picture.
@@ -420,7 +420,7 @@ impl StageView {
         let own = if Placement::of(self, scene) == Placement::Alone {
             traffic::describe(scene)
         } else {
-            (self.0.describe)(scene)
+            (self.0.describe)(&self.own_scene(scene))
         };
         own.into_iter().chain(callouts).collect()
     }

@@ -79,7 +79,7 @@ impl StageView {
     }
 
     fn entries(self, scene: &Scene<'_>, width: f64, is_drawn: impl Fn(NodeId) -> bool) -> Vec<Entry> {
-        let mut entries = (self.0.below)(scene, width - below::MARGIN * 2.0);
+        let mut entries = (self.0.below)(&self.own_scene(scene), width - below::MARGIN * 2.0);
         entries.extend(entries::names(&scene.view, is_drawn));
         entries
     }

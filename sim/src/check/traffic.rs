@@ -12,10 +12,12 @@ mod split;
 mod stale_copies;
 #[cfg(test)]
 mod tests;
+mod usage;
 
 pub use buckets::{Latencies, LatencyBuckets};
 pub use losses::Losses;
 pub use split::SplitBrain;
+pub use usage::{Outcomes, Usage};
 
 use crate::history::trace::Op;
 use crate::model::references::OpOutcome;

@@ -68,6 +68,11 @@ impl Workload {
         parse_numbers(name, "-client").is_some()
     }
 
+    /// Its keys, the one that it is most likely to request first.
+    pub fn keys_by_chance(&self) -> impl Iterator<Item = Key> + use<> {
+        (1..=u64::from(self.keys)).map(key)
+    }
+
     /// The number of its clients, if they are assigned to these [homes](ClientRouting::homes).
     #[must_use]
     pub fn clients_in(&self, homes: &[usize]) -> u32 {

@@ -61,7 +61,7 @@ fn requests_that_wait_for_their_timeout_are_not_called_ok() {
         step = [{ workload = { rate = 100, for = '4s', keys = 50 } }, { at = '1s', link = { from = 'A', to = 'C', cut = true } }]";
     shows("at=900ms", file, &["90 of 90 ok", "!overdue"]);
     shows("at=4500ms", file, &["failed so far", "!the first"]);
-    shows("at=1900ms", file, &[" overdue so far", "! of "]);
+    shows("at=1900ms", file, &[" overdue so far", "!ok so far"]);
 }
 
 #[test]

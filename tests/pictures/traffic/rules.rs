@@ -1,10 +1,13 @@
 //! The sentences that count requests, and what makes each true.
 
+use std::collections::BTreeSet;
+
 use ringside_core::{Span, Time, Versions};
 use ringside_scene::text::{grouped, rounded_up};
 use ringside_sim::scenario::span;
 use ringside_sim::{Act, Event, Op, OpEnd, OpOutcome, What};
 
+use super::demand::Covered;
 use super::samples::{copies, latencies, percentile};
 use super::split::Split;
 use crate::pictures::outcomes::has_resurrection;
@@ -96,6 +99,39 @@ pub(crate) const RULES: &[Rule] = &[
         let peak = |which: usize| samples.iter().map(|it| it[which]).max();
         Some([peak(0)?, samples.last()?[0], peak(1)?].map(grouped) == said[1..])
     }),
+    ("Served, of {}: {}.", |s, said| {
+        let covered = covered(s);
+        let loads = said[1].trim_start_matches("from ").replace(" to ", ", ");
+        let is_right = |load: &str| {
+            load.split_once(' ')
+                .is_some_and(|(name, share)| s.node(name).is_some_and(|it| covered.load(it) == share))
+        };
+        Some(loads.split(", ").all(is_right))
+    }),
+    // The simulator has no queues: a node handles each input at once.
+    ("Load slows no node in this model.", |s, _| {
+        Some(s.reading.run.load_period(s.reading.now.position).is_some())
+    }),
+    ("The hot key {} has {} of those requests.", |s, said| {
+        let covered = covered(s);
+        let count = |key: &str| covered.requests().filter(|op| op.key.as_str() == key).count();
+        let most = count(said[0]);
+        let keys: BTreeSet<&str> = covered.requests().map(|op| op.key.as_str()).collect();
+        Some(
+            covered.share(|op| op.key.as_str() == said[0]) == said[1]
+                && keys.into_iter().all(|key| count(key) <= most),
+        )
+    }),
+    ("For {} key{}, most requests in some bar have failed.", |s, said| {
+        Some(grouped(covered(s).failing().len()) == said[0])
+    }),
+    ("Failed{}, of the requests sent to each datacenter: {}.", |s, said| {
+        let covered = covered(s);
+        let centres = s.reading.run.setup().centres.iter();
+        let counts: Vec<_> =
+            centres.map(|it| format!("{} {}", it.name, covered.sent_to(&it.nodes).join(" of "))).collect();
+        Some(counts.join(", ") == said[1])
+    }),
     ("More requests are to come.", |s, _| {
         let mut whole = s.reading.run.clone();
         whole.run_story(u64::MAX);
@@ -126,6 +162,10 @@ fn edges(subject: &Subject<'_>, step: Span) -> impl Iterator<Item = Time> {
     let start = run.trace().acts().find(|(_, event)| is_workload(event)).map(|(_, event)| event.at);
     let end = now.at;
     std::iter::successors(start, move |at| Some(*at + step)).take_while(move |at| *at <= end)
+}
+
+fn covered<'a>(subject: &Subject<'a>) -> Covered<'a> {
+    Covered::at(subject.reading.run, subject.reading.now.position)
 }
 
 fn split<'a>(subject: &Subject<'a>) -> Split<'a> {

@@ -197,7 +197,7 @@ impl Stage {
 
     /// How the views on the stage are laid out.
     pub(crate) fn presentation(&self) -> Presentation {
-        self.presentation.get()
+        self.presentation.get().with_reduced_motion(self.still.get())
     }
 
     /// One frame: moves the session on, then paints what has changed.

@@ -2,6 +2,7 @@
 
 use super::{LULL, Reader};
 use crate::facts::is_manual;
+use crate::facts::load::counted_period;
 use crate::story::load::{Load, Prominence};
 use crate::story::{Subject, action_at};
 use ringside_core::{Note, Span};
@@ -75,7 +76,6 @@ impl Reader {
     }
 
     fn period(&self, recording: &Recording) -> Option<LoadPeriod> {
-        let period = recording.load_period(self.position)?;
-        (!recording.is_of_lesson() || is_manual(recording, period.begins)).then_some(period)
+        counted_period(recording, self.position)
     }
 }

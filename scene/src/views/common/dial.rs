@@ -19,6 +19,7 @@ use crate::views::common::layout::{CROWD, LETTERED, Layout, clockwise, direction
 use ringside_core::Value;
 
 use crate::views::common::panel::place::TALL_RING;
+use crate::views::traffic;
 use crate::{Size, View};
 use ringside_core::order::by_number;
 use ringside_core::ring::Placement;
@@ -31,6 +32,8 @@ use std::ops::Deref;
 const MOST_SEATED: usize = 12;
 /// The radius to which a disc may grow for its name, as a share of the ring's radius.
 const LARGEST_DISC: f64 = 0.19;
+/// By this much the ring of a workload is smaller, if its keys are outside the band.
+const ROOM_FOR_KEYS: f64 = 18.0;
 /// The most tokens that are drawn for a node that is not a member.
 const MOST_NON_MEMBER_TOKENS: usize = 8;
 
@@ -110,12 +113,41 @@ impl Dial {
 
     /// The layout of the Ring view: nodes at their tokens if possible, and otherwise spaced evenly inside the ownership band.
     pub(crate) fn of(scene: &Scene<'_>, size: Size) -> Self {
+        let legend = traffic::room::ring_legend(scene, size);
+        let size = Size { height: size.height - legend, ..size };
         let Circle { centre, radius } = Self::circle(&scene.view, size);
         let seated = Self::around(&scene.view, size, centre, radius);
-        let dial =
-            if seated.has_nodes_at_tokens() { seated } else { Self::within_band(&scene.view, size, radius) };
+        let dial = match seated.has_nodes_at_tokens() {
+            true => seated,
+            false if legend > 0.0 => {
+                Self::within_band(&scene.view, size, radius - ROOM_FOR_KEYS).within_keys()
+            }
+            false => Self::within_band(&scene.view, size, radius),
+        };
+        let dial = if legend > 0.0 { dial.above_legend() } else { dial };
         Self { at_stop: AtStop::of(scene), has_whole_walk: scene.looks_up_key(), ..dial }
             .presented(scene.presentation)
+    }
+
+    /// Shrinks a ring that a low picture has no room for, once it has keys outside its band.
+    fn within_keys(mut self) -> Self {
+        let excess = (self.band_outer + ROOM_FOR_KEYS - self.size.height / 2.0).clamp(0.0, self.orbit / 2.0);
+        let layout = &mut self.layout;
+        let orbit = layout.orbit - excess;
+        // Discs keep their names for as long as they do not touch.
+        layout.disc = layout.disc.min(orbit * TAU / f64::from(layout.nodes) * 0.4);
+        layout.orbit = orbit;
+        layout.band_inner -= excess;
+        layout.band_outer -= excess;
+        self
+    }
+
+    /// Leaves to a legend the height that the ring and its labels do not need.
+    fn above_legend(mut self) -> Self {
+        /// The height of a node's load and two notes.
+        const LABELS: f64 = 52.0;
+        self.layout.size.height = self.size.height.min(self.centre.y + self.band_outer + self.disc + LABELS);
+        self
     }
 
     /// The same geometry with the options of a figure.
@@ -240,7 +272,7 @@ impl Dial {
         self
     }
 
-    /// The rectangle of the whole picture.
+    /// The rectangle of the whole picture, above any legend.
     pub(crate) const fn picture(&self) -> Rect {
         Rect::new(self.layout.size.centre(), self.layout.size)
     }

@@ -46,6 +46,8 @@ pub(crate) struct NodeLabel {
     pub(crate) role: Vec<Row>,
     /// The room that was [allotted](Allotted) to the most important notes.
     pub(crate) allotted: Option<Rect>,
+    /// Whether the value may only stand outside the band, also for a node that is inside it.
+    pub(crate) keeps_outside: bool,
 }
 
 /// The room that is kept for the nodes' labels while other parts are placed.
@@ -125,6 +127,7 @@ impl NodeLabel {
             notes: Vec::new(),
             role: Vec::new(),
             allotted: None,
+            keeps_outside: false,
         }
     }
 
@@ -163,7 +166,7 @@ impl NodeLabel {
     /// narrowest may cover a line.
     fn value_place(&self, dial: &Dial, placer: &Placer, size: Size, form_index: usize) -> Option<Rect> {
         let places = self.value_places(dial, placer, size);
-        if form_index > 0 {
+        if form_index > 0 || self.keeps_outside {
             return placer.first_free(places);
         }
         // A node without its value would seem to hold none, so the narrowest form may also stand further off.
@@ -191,6 +194,13 @@ impl NodeLabel {
             if dial.has_nodes_at_tokens() { &[0.0, 8.0, 15.0] } else { &[0.0, 8.0] },
         );
         places.extend(self.beyond_band(dial, placer, size, &[0.0]));
+        if self.keeps_outside {
+            // At the top or bottom of a low picture, the only room is beside the band.
+            let gaps = [8.0, 15.0, 26.0, 36.0];
+            let further = if dial.has_nodes_at_tokens() { Self::places } else { Self::beyond_band };
+            places.extend(further(self, dial, placer, size, &gaps));
+            places.retain(|rect| rect.distance(dial.centre) > dial.band_outer);
+        }
         places.retain(|rect| self.belongs_to_node(dial, *rect, -4.0));
         places
     }
@@ -304,6 +314,15 @@ pub(crate) fn draw(dial: &Dial, labels: &[NodeLabel], canvas: &mut Canvas) {
             canvas,
         );
     }
+}
+
+/// Whether each of these labels that has a value would find room for it.
+pub(crate) fn all_fit(dial: &Dial, labels: &[NodeLabel], placer: &Placer) -> bool {
+    let mut placer = placer.clone();
+    placer.release();
+    let placed = arrange_values(dial, labels, &mut placer);
+    let is_empty = |label: &NodeLabel| label.values.iter().all(|form| form.rows.is_empty());
+    labels.iter().zip(placed).all(|(label, placed)| placed.is_some() || is_empty(label))
 }
 
 fn is_cut(placed: Placed<'_>) -> bool {

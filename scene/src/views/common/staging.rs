@@ -4,7 +4,7 @@ use crate::View;
 use crate::facts::answer::counterpart;
 use crate::facts::delivery::{carried, carries_value, delivered_at};
 use crate::facts::exchange::{Exchange, exchange_of};
-use crate::facts::load::workloads;
+use crate::facts::load::{counted_period, has_many_keys};
 use crate::facts::recovery::Tiding;
 use crate::facts::transit::Stand;
 use crate::facts::{before, client};
@@ -40,8 +40,8 @@ pub(crate) struct Staging<'a> {
     /// Whether the nodes show their values of the key. Beside the count of a workload over several keys they do not: a value is
     /// replaced many times a second, and a copy that is marked stale would seem to contradict the count.
     pub(crate) has_values: bool,
-    /// Whether the panel counts a workload.
-    is_count: bool,
+    /// Whether the scene is about the traffic of a workload, other than a lesson's own.
+    pub(crate) is_count: bool,
     /// The settings that the reader of a figure may change. The clients keep their positions under all of them.
     pub(crate) tune: Tune,
     /// The keys to show in addition to the selected key.
@@ -97,9 +97,8 @@ impl<'a> Staging<'a> {
             Subject::Cluster | Subject::Suspicion(_) | Subject::Recovery(_) | Subject::Rebalance(_) => {}
         }
         if scene.is_about_traffic() {
-            let is_count =
-                !scene.presentation.bare && (!view.recording.is_of_lesson() || scene.beat.is_live());
-            let has_values = !is_count || workloads(view.recording).all(|load| load.keys == 1);
+            let is_count = counted_period(view.recording, view.position).is_some();
+            let has_values = !has_many_keys(view.recording, view.position);
             return Self {
                 request: None,
                 follows_key: false,

@@ -12,7 +12,9 @@ use super::{Boards, Row, callouts};
 use crate::Size;
 use crate::draw::board::Board;
 use crate::draw::needs::Part;
+use crate::facts::demand::{Demand, Load};
 use crate::narration::text;
+use crate::narration::traffic::{of_loads, share};
 use crate::story::{Scene, Subject};
 use crate::views::common::staging::Staging;
 use ringside_core::NodeId;
@@ -31,7 +33,11 @@ pub(super) const ROW: Row = Row {
     still: |scene, canvas| {
         let floor = Floor::new(&scene.view, canvas.size());
         let staging = Staging::of(scene);
-        sites::draw_still(&scene.view, &floor, &staging, &ownership(scene), canvas);
+        let demand = scene.demand();
+        sites::draw_still(&scene.view, &floor, &staging, &shares(scene, demand.as_ref()), canvas);
+        if let Some(demand) = &demand {
+            sites::draw_outcomes(&scene.view, &floor, demand, canvas);
+        }
         if sites::omitted_clients(&floor) > 0 {
             canvas.need_below(Part::Requests);
         }
@@ -78,6 +84,23 @@ fn below(scene: &Scene<'_>, width: f64) -> Vec<Entry> {
     entries
 }
 
+/// The wordings of each node's share: of the requests under a workload, and else of the key space.
+fn shares(scene: &Scene<'_>, demand: Option<&Demand>) -> Vec<(NodeId, [String; 2])> {
+    let view = &scene.view;
+    let worded = |label, node, share: String| (node, [view.say(label, &[&share]), share]);
+    match demand {
+        Some(demand) => {
+            let served =
+                |load: Load| worded("serves {share}", load.node, share(load.served, demand.requests));
+            demand.loads(view).into_iter().map(served).collect()
+        }
+        None => ownership(scene)
+            .iter()
+            .map(|(node, owned)| worded("owns {share}", *node, owned.marked()))
+            .collect(),
+    }
+}
+
 /// Each node's share of the key space, cached per ring. Empty if the cluster is too large to draw every node, and while the picture
 /// shows a request. A figure with controls keeps showing its requests once the first one has begun.
 fn ownership(scene: &Scene<'_>) -> Rc<Vec<(NodeId, Share)>> {
@@ -105,6 +128,10 @@ fn ownership(scene: &Scene<'_>) -> Rc<Vec<(NodeId, Share)>> {
 
 fn describe(scene: &Scene<'_>) -> Vec<String> {
     let mut lines = crate::views::common::summary::describe(scene);
+    if let Some(demand) = scene.demand() {
+        lines.extend(of_loads(&scene.view, &demand));
+        lines.extend(sites::describe_outcomes(&scene.view, &demand));
+    }
     let shares: Vec<String> = ownership(scene)
         .iter()
         .map(|(node, share)| format!("{} {}", scene.view.name(*node), share.marked()))

@@ -8,6 +8,7 @@ mod floor;
 mod handles;
 mod lines;
 mod nodes;
+mod outcomes;
 mod roster;
 mod routes;
 mod slots;
@@ -18,13 +19,13 @@ pub(super) use flight::draw as draw_moving;
 pub(super) use floor::MOST_NODES;
 pub use floor::{Floor, Frame, Rack, Site};
 pub use handles::{Does, Handle, handles, of_node};
+pub(super) use outcomes::{describe as describe_outcomes, draw as draw_outcomes};
 
 use crate::draw::canvas::{Canvas, Layer};
 use crate::draw::mark::{Mark, Point};
 use crate::views::common::staging::Staging;
 use crate::{Size, View};
 use ringside_core::NodeId;
-use ringside_sim::availability::Share;
 
 /// The marks of the whole picture: the [`still`] layer, and the [`moving`] layer over it.
 #[must_use]
@@ -47,12 +48,12 @@ pub fn moving(view: &View<'_>, floor: &Floor<'_>) -> Layer {
     Canvas::layer_over(floor.size, still, |canvas| draw_moving(view, floor, &staging, canvas))
 }
 
-/// Draws the [`still`] layer. Each node listed in `ownership` gets a note with its share of the key space.
+/// Draws the [`still`] layer. Each node listed in `shares` gets a note with the first of those wordings that fits.
 pub(super) fn draw_still<'a>(
     view: &View<'a>,
     floor: &Floor<'a>,
     staging: &Staging<'a>,
-    ownership: &[(NodeId, Share)],
+    shares: &[(NodeId, [String; 2])],
     canvas: &mut Canvas,
 ) {
     let followed = lines::followed(view, floor, staging);
@@ -62,7 +63,7 @@ pub(super) fn draw_still<'a>(
     }
     lines::draw(view, floor, &followed, canvas);
     clients::draw(view, floor, staging, &followed, canvas);
-    nodes::draw(view, floor, &followed, ownership, canvas);
+    nodes::draw(view, floor, &followed, shares, canvas);
 }
 
 /// Reserves the space of what is later drawn over the still layer, so that callouts avoid it: the player's buttons

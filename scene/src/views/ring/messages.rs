@@ -38,7 +38,8 @@ pub(super) fn draw<'a>(view: &View<'a>, dial: &Dial, staging: &Staging<'a>, canv
         return;
     }
     let is_crowded = all.len() > MOST;
-    if is_crowded {
+    // A workload's flow stands for its many messages.
+    if is_crowded && !staging.is_count {
         bundle(view, dial, &all, canvas);
     }
     let lines = Lines::of(view, staging);

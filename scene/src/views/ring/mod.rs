@@ -9,6 +9,7 @@
 //!   In place of the tally, it may have a diagram of the cluster's own [`work`], or of the [`worst_case`] for N, R and W.
 //!   Under a workload, it counts the requests.
 //! - The [`belt`] inside the band, with the unnamed keys and the ranges that such work concerns.
+//! - Under a workload, its [`traffic`]: the nodes' loads, the keys, and a sample of the messages.
 //! - A *bubble* beside a node that has left a replica out of the request, with the belief that made it do so.
 //! - The clients, outside the ring. Each has a *card* with its request and the answer.
 //! - A line for each link that the request uses, the messages in flight, and the *walls* between the sides of a partition.
@@ -43,6 +44,7 @@ mod still;
 pub mod stretch;
 #[cfg(test)]
 mod tests;
+mod traffic;
 mod work;
 
 use super::below::Entry;
@@ -55,11 +57,13 @@ use crate::draw::needs::Part;
 use crate::draw::parts::is_narrow;
 use crate::facts::wait;
 use crate::story::Scene;
+use crate::story::detail::Detail;
 use crate::views::common::dial::Dial;
 use crate::views::common::partition::Partition;
 use crate::views::common::staging::Staging;
 use crate::views::common::summary::{self, HintOwners, caption, holdings_and_requests};
 use crate::views::common::{beliefs, grips, places, worst_case};
+use traffic::Traffic;
 use work::Work;
 
 pub(super) const ROW: Row = Row {
@@ -100,12 +104,19 @@ fn draw_base(scene: &Scene<'_>, canvas: &mut Canvas) {
 
 /// Draws what changes only from one event to the next, and marks where a drag began.
 fn draw_still(scene: &Scene<'_>, canvas: &mut Canvas) {
-    let dial = Dial::of(scene, canvas.size());
+    let mut dial = Dial::of(scene, canvas.size());
+    let traffic = Traffic::of(scene, &dial);
+    // The tokens' numbers would stand among the keys, and only explain the position of a key that is named.
+    if traffic.is_some() && scene.view.key().is_none() && places::placed(&scene.view).next().is_none() {
+        dial.hidden = dial.hidden.with(Detail::Positions);
+    }
     let work = Work::of(scene);
     let staging = staging(scene, work.as_ref());
     let has_heading = !dial.bare && panel::is_heading_in_middle(scene, &staging);
     let heading = has_heading.then(|| panel::heading(&scene.view, &staging)).flatten();
-    still::Painter::new(&scene.view, &dial, &staging, work.as_ref()).draw(heading.as_ref(), canvas);
+    still::Painter::new(&scene.view, &dial, &staging, work.as_ref())
+        .with_traffic(traffic.as_ref())
+        .draw(heading.as_ref(), canvas);
     if let Some(gesture) = scene.gesture {
         grips::draw_trace(&scene.view, &dial, gesture, canvas);
     }
@@ -113,12 +124,14 @@ fn draw_still(scene: &Scene<'_>, canvas: &mut Canvas) {
 
 /// Draws the messages in flight.
 fn draw_moving(scene: &Scene<'_>, canvas: &mut Canvas) {
-    messages::draw(
-        &scene.view,
-        &Dial::of(scene, canvas.size()),
-        &staging(scene, Work::of(scene).as_ref()),
-        canvas,
-    );
+    let dial = Dial::of(scene, canvas.size());
+    let mut staging = staging(scene, Work::of(scene).as_ref());
+    if staging.is_count {
+        // The flow takes the place of the messages that are truly in flight, which would only flicker.
+        staging.has_specks = false;
+        traffic::flow::draw(scene, &dial, &staging, canvas);
+    }
+    messages::draw(&scene.view, &dial, &staging, canvas);
 }
 
 fn staging<'a>(scene: &Scene<'a>, work: Option<&Work>) -> Staging<'a> {
@@ -138,6 +151,7 @@ fn describe(scene: &Scene<'_>) -> Vec<String> {
     }
     let view = &scene.view;
     let staging = Staging::of(scene);
+    lines.extend(traffic::describe(scene));
     lines.extend(wait::of(view).map(|wait| wait.sentence()));
     lines.extend(panel::siblings(view, &staging).and_then(|siblings| siblings.describe(view)));
     let delivered = staging.tidings.iter().filter(|tiding| tiding.arrival <= view.position);

@@ -11,6 +11,7 @@ use super::belt::Belt;
 use super::lines::Lines;
 use super::panel;
 use super::routes::{Lane, Routes};
+use super::traffic::{KeyDots, LoadLabels, Traffic};
 use super::work::Work;
 use crate::View;
 use crate::draw::canvas::Canvas;
@@ -24,7 +25,7 @@ use crate::views::common::partition::Partition;
 use crate::views::common::reach::FaultyLink;
 use crate::views::common::staging::Staging;
 use crate::views::common::values::Values;
-use crate::views::common::{alarms, beliefs, cards, node, places, reach, walk};
+use crate::views::common::{alarms, beliefs, cards, labels, node, places, reach, walk};
 use ringside_core::{Key, NodeId};
 use ringside_sim::Op;
 
@@ -34,6 +35,7 @@ pub(super) struct Painter<'p, 'a> {
     dial: &'p Dial,
     staging: &'p Staging<'a>,
     work: Option<&'p Work>,
+    traffic: Option<&'p Traffic>,
     belt: Belt,
     partition: Partition,
     walls: Vec<Segment>,
@@ -48,6 +50,8 @@ struct Fixtures<'a> {
     discs: Vec<(NodeId, f64)>,
     /// The keys that have a dot besides the scene's own.
     further_keys: Vec<&'a Key>,
+    /// The keys of a workload.
+    requested_keys: KeyDots,
     /// The places of the clients in a figure with controls.
     clients: Option<Vec<(&'a Op, FixedPlace)>>,
 }
@@ -65,6 +69,7 @@ impl<'p, 'a> Painter<'p, 'a> {
             dial,
             staging,
             work,
+            traffic: None,
             belt: work.map_or_else(|| Belt::of_filler(view), |work| work.belt(view)),
             walls: partition.walls(dial.picture()),
             partition,
@@ -74,13 +79,22 @@ impl<'p, 'a> Painter<'p, 'a> {
         }
     }
 
+    /// The same painter for a scene about traffic. The workload's keys take the place of the filler keys.
+    pub(super) fn with_traffic(self, traffic: Option<&'p Traffic>) -> Self {
+        let belt = if traffic.is_some() && self.work.is_none() { Belt::default() } else { self.belt };
+        Self { traffic, belt, ..self }
+    }
+
     /// Draws the layer, with any `heading` in the ring's middle.
     pub(super) fn draw(&self, heading: Option<&Heading>, canvas: &mut Canvas) {
         let fixtures = self.place_fixtures(canvas);
         let mut allotted = nodes::allot_labels(self.view, self.dial, self.staging, canvas.placer());
         let own_clients = self.place_subject(heading, &fixtures, canvas);
         let other_clients = self.place_causes_and_failures(&own_clients, &mut allotted, canvas);
-        self.label_nodes(&fixtures, &allotted, canvas);
+        let loads = self.label_nodes(&fixtures, &allotted, canvas);
+        if let Some(traffic) = self.traffic {
+            traffic.draw_legend(self.view, self.dial, &fixtures.requested_keys, loads, canvas);
+        }
         self.place_minor_labels(&fixtures, &other_clients, canvas);
         self.underlay(&fixtures, canvas);
     }
@@ -89,6 +103,9 @@ impl<'p, 'a> Painter<'p, 'a> {
     fn place_fixtures(&self, canvas: &mut Canvas) -> Fixtures<'a> {
         let Self { view, dial, staging, partition, lines, routes, .. } = self;
         dial.reserve(canvas.placer());
+        if self.traffic.is_some() {
+            Traffic::reserve_legend(dial, canvas);
+        }
         node::badges(view, dial).iter().for_each(|mark| canvas.placer().take_mark(mark));
         mark_ranges(view, dial, staging, &self.belt, canvas);
         let clients = (!staging.tune.is_empty())
@@ -102,7 +119,11 @@ impl<'p, 'a> Painter<'p, 'a> {
         }
         let discs = nodes::draw_discs(view, dial, canvas);
         places::further_tokens(view, dial, canvas);
-        Fixtures { discs, further_keys: places::further_dots(view, dial, staging.keys, canvas), clients }
+        let further_keys = places::further_dots(view, dial, staging.keys, canvas);
+        // The cluster's own work has the keys that it concerns on the belt.
+        let traffic = self.traffic.filter(|_| self.work.is_none());
+        let requested_keys = traffic.map(|it| it.draw_keys(view, dial, canvas)).unwrap_or_default();
+        Fixtures { discs, further_keys, requested_keys, clients }
     }
 
     /// Places what the scene is about: its heading, a change that waits, its key with the walk, and its clients.
@@ -153,11 +174,14 @@ impl<'p, 'a> Painter<'p, 'a> {
         others
     }
 
-    /// Draws the nodes' values and notes, in their allotted room and whatever else is free.
-    fn label_nodes(&self, fixtures: &Fixtures<'a>, allotted: &Allotted, canvas: &mut Canvas) {
+    /// Draws the nodes' values, loads and notes, in their allotted room and whatever else is free.
+    fn label_nodes(&self, fixtures: &Fixtures<'a>, allotted: &Allotted, canvas: &mut Canvas) -> LoadLabels {
         let roles = nodes::roles(self.view, self.staging, self.work);
         let values = Values::of_key(self.view).filter(|_| self.staging.has_values);
-        nodes::draw_labels(self.view, self.dial, values.as_ref(), &roles, &fixtures.discs, allotted, canvas);
+        let mut all = nodes::labels(self.view, self.dial, values.as_ref(), &roles, &fixtures.discs, allotted);
+        let loads = self.traffic.map(|traffic| traffic.add_loads(self.view, self.dial, &mut all, canvas));
+        labels::draw(self.dial, &all, canvas);
+        loads.unwrap_or(LoadLabels::Absent)
     }
 
     /// Places the labels that the picture can do without, the most useful first.

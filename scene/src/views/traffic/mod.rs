@@ -38,7 +38,7 @@ const LEAST_HEIGHT: f64 = heading::HEIGHT + COUNTS;
 /// The space at the sides of a panel that fills its picture.
 pub(crate) const INSET: f64 = 6.0;
 const COUNTS: f64 = 20.0;
-const LINE: f64 = 15.0;
+pub(crate) const LINE: f64 = 15.0;
 const GAP: f64 = 4.0;
 /// The height of a row's title, with the space below it.
 const TITLE_LINE: f64 = LINE + GAP / 2.0;

@@ -1,11 +1,12 @@
 //! The room that traffic gets: beside or below a ring, in a figure that may grow, and on one side of a comparison.
 
 use super::form::full_height;
-use super::{INSET, LEAST_HEIGHT, Placement, summary_height};
+use super::{INSET, LEAST_HEIGHT, LINE, Placement, summary_height};
 use crate::Size;
 use crate::draw::parts::is_narrow;
 use crate::facts::rows::Rows;
 use crate::story::Scene;
+use crate::story::rows::is_lesson;
 use crate::views::common::panel::place::{Allotment, BELOW_RULE, TOP};
 use crate::views::{LEGIBLE_SCALE, StageView};
 
@@ -40,6 +41,17 @@ pub(crate) fn allotment(rows: Rows, size: Size) -> Allotment {
     }
     let panel = (height - LEAST_RING_ABOVE).min((height * SHARE_BELOW).max(height - USUAL_RING_ABOVE));
     Allotment::below(size, panel.clamp(LEAST_HEIGHT + BELOW_RULE, below(rows)))
+}
+
+/// The height at the bottom of a ring's picture that is kept for the legend of its traffic. It is kept throughout a story, so that
+/// the ring stays in place.
+pub(crate) fn ring_legend(scene: &Scene<'_>, size: Size) -> f64 {
+    /// From this width on, two lines have all of the legend.
+    const WIDE: f64 = 560.0;
+    if Placement::of(StageView::RING, scene) == Placement::Absent || is_lesson(scene.view.recording) {
+        return 0.0;
+    }
+    LINE * if size.width < WIDE && size.height > USUAL_RING_ABOVE - LINE { 3.0 } else { 2.0 }
 }
 
 /// Whether a picture lacks the height for the smallest ring above the counts.

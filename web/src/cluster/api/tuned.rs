@@ -111,6 +111,12 @@ impl Class {
         moved.transpose().map_err(thrown)
     }
 
+    /// Sets whether the reader prefers reduced motion.
+    #[wasm_bindgen(js_name = reduceMotion)]
+    pub fn reduce_motion(&mut self, reduces: bool) {
+        self.0.presentation = self.0.presentation.with_reduced_motion(reduces);
+    }
+
     /// Sets whether playback loops: at the end it waits briefly, then starts over.
     #[wasm_bindgen(js_name = setLoop)]
     pub fn set_loop(&mut self, loops: bool) {

@@ -18,7 +18,6 @@ use crate::views::common::staging::Staging;
 use crate::views::common::values::Values;
 use ringside_core::NodeId;
 use ringside_sim::NodeState;
-use ringside_sim::availability::Share;
 use std::collections::BTreeMap;
 
 /// The radius of the badge that shows a replica's rank in its datacenter.
@@ -70,7 +69,7 @@ pub(super) fn draw<'a>(
     view: &View<'a>,
     floor: &Floor<'a>,
     followed: &[Staging<'a>],
-    ownership: &[(NodeId, Share)],
+    shares: &[(NodeId, [String; 2])],
     canvas: &mut Canvas,
 ) {
     let mut holders = KeyHolders::of(view);
@@ -90,7 +89,7 @@ pub(super) fn draw<'a>(
         roles.extend(part::roles(view, staging));
     }
     let notes = |node: NodeId| {
-        let share = ownership.iter().find(|(owner, _)| *owner == node).map(|(_, share)| *share);
+        let share = shares.iter().find(|(of, _)| *of == node).map(|(_, share)| share);
         notes(view, floor, &holders, node, roles.get(&node).cloned().unwrap_or_default(), share)
     };
     let notes: Vec<Vec<Vec<String>>> = spaces.iter().map(|space| notes(space.node)).collect();
@@ -146,7 +145,7 @@ fn notes<'a>(
     holders: &KeyHolders,
     node: NodeId,
     role: Role,
-    share: Option<Share>,
+    share: Option<&[String; 2]>,
 ) -> Vec<Vec<String>> {
     let values = holders.values.as_ref();
     let mut notes = Vec::new();
@@ -162,7 +161,7 @@ fn notes<'a>(
     if view.snapshot.nodes.get(node.index()).is_some_and(|it| it.state == NodeState::Up && it.slow > 1) {
         notes.push(vec![view.word("slow")]);
     }
-    notes.extend(share.map(|share| vec![view.say("owns {share}", &[&share.marked()]), share.marked()]));
+    notes.extend(share.map(|wordings| wordings.to_vec()));
     notes.retain(|wordings| wordings.iter().all(|words| !words.is_empty()));
     notes
 }

@@ -96,21 +96,20 @@ pub(super) fn roles<'a>(
     roles
 }
 
-pub(super) fn draw_labels(
+pub(super) fn labels(
     view: &View<'_>,
     dial: &Dial,
     values: Option<&Values>,
     roles: &BTreeMap<NodeId, part::Role>,
     named: &[(NodeId, f64)],
     allotted: &labels::Allotted,
-    canvas: &mut Canvas,
-) {
+) -> Vec<labels::NodeLabel> {
     let label = |(node, radius): &(NodeId, f64)| {
         let role = roles.get(node).filter(|_| !dial.bare).cloned().unwrap_or_default();
         let label = node::whole_label(view, dial, *node, *radius, values, role);
         labels::NodeLabel { allotted: allotted.notes_of(*node), ..label }
     };
-    labels::draw(dial, &named.iter().map(label).collect::<Vec<_>>(), canvas);
+    named.iter().map(label).collect()
 }
 
 /// Draws the discs. Returns the nodes that got a disc rather than a dot, with their radii.
@@ -136,7 +135,7 @@ pub(super) fn draw_discs(view: &View<'_>, dial: &Dial, canvas: &mut Canvas) -> V
 }
 
 /// The nodes involved in the selected request: the node that the client contacted, the coordinator, the replicas and their fallbacks.
-/// Under a workload, they are the replicas of its key.
+/// Under a workload, they are the replicas of the key that is marked, if any.
 fn parties(view: &View<'_>) -> Vec<NodeId> {
     let Some(op) = view.steady_op() else {
         let key = view.op().and(view.key());

@@ -1,0 +1,160 @@
+//! Where a workload's requests go: the load of each node, the requests of each key, and where they fail.
+//!
+//! While the workload runs, all this covers the [recent bars](Grid::recent). At its end, it covers all requests.
+
+use super::grid::Grid;
+use super::load::begun_workloads;
+use crate::View;
+use ringside_core::{Key, NodeId, Span};
+use ringside_sim::traffic::{Outcomes, Usage};
+use std::cmp::Reverse;
+use std::collections::BTreeMap;
+use std::ops::Range;
+use std::sync::Arc;
+
+/// No ring has room for more keys.
+const MOST_KEYS: usize = 120;
+/// A hot key has at least one in this many requests, and this many times as many as the average other key.
+const HOT_ONE_IN: usize = 10;
+const HOT_FACTOR: f64 = 2.0;
+/// Loads are uneven if the highest is this many times the lowest.
+const UNEVEN_FACTOR: f64 = 1.5;
+
+pub(crate) struct Demand {
+    usage: Arc<Usage>,
+    step: Span,
+    bars: Range<u64>,
+    /// The time that is covered while the workload runs; `None` at its end.
+    pub(crate) window: Option<Span>,
+    pub(crate) requests: usize,
+}
+
+/// The requests that a node has served.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Load {
+    pub(crate) node: NodeId,
+    pub(crate) served: usize,
+}
+
+/// The keys that a picture may draw.
+#[derive(Debug)]
+pub(crate) struct Keys {
+    /// The most requested first. While the workload runs, its plan decides that, since equally likely keys would keep changing places.
+    pub(crate) ranked: Vec<KeyDemand>,
+    /// Whether the first of those is a hot key.
+    is_first_hot: bool,
+    /// The number of keys that the workloads choose from, or that have had requests if those are more.
+    pub(crate) all: usize,
+    /// The number of keys that [fail](KeyDemand::is_failing), and the most requested of them.
+    pub(crate) failing: usize,
+    pub(crate) first_failing: Option<KeyDemand>,
+}
+
+#[derive(Clone, Debug)]
+pub(crate) struct KeyDemand {
+    pub(crate) key: Key,
+    pub(crate) requests: usize,
+    /// Whether most of its requests in some bar have failed.
+    pub(crate) is_failing: bool,
+}
+
+/// What the [`Keys`] of one run depend on: the length of a bar, the first bar, and the requests that have begun and ended.
+pub(crate) type Revision = (Span, Option<u64>, usize, usize);
+
+impl Demand {
+    /// `None` if no workload has begun.
+    pub(crate) fn of(view: &View<'_>) -> Option<Self> {
+        let grid = Grid::of(view, None)?;
+        let recent = grid.recent(view);
+        let usage = view.recording.usage(grid.start, grid.step, view.position);
+        // A request may end, and a scripted one may begin, after the last bar.
+        let bars = recent.as_ref().map_or(0, |bars| bars.start)..u64::MAX;
+        let window = recent.map(|bars| grid.length_of(bars.end - bars.start));
+        Some(Self { requests: usage.requests(bars.clone()), usage, step: grid.step, bars, window })
+    }
+
+    /// The load of each node that is up, or has served a request.
+    pub(crate) fn loads(&self, view: &View<'_>) -> Vec<Load> {
+        let load = |node| Load { node, served: self.usage.served(node, self.bars.clone()) };
+        let loads = view.setup().nodes().filter(|_| self.requests > 0).map(load);
+        loads.filter(|load| load.served > 0 || view.is_up(load.node)).collect()
+    }
+
+    /// The requests that were sent to any of these nodes, and have ended.
+    pub(crate) fn sent_to(&self, nodes: &[NodeId]) -> Outcomes {
+        self.usage.sent_to(nodes, self.bars.clone())
+    }
+
+    pub(crate) fn revision(&self, view: &View<'_>) -> Revision {
+        let counts = view.recording.traffic(view.position).counts();
+        (self.step, self.window.map(|_| self.bars.start), counts.all(), counts.ended())
+    }
+
+    /// This reads all keys that are covered, so a caller keeps it for as long as the [revision](Self::revision) is the same.
+    pub(crate) fn keys(&self, view: &View<'_>) -> Keys {
+        let requested = self.usage.keys(self.bars.clone());
+        let failing = self.usage.failing_keys(self.bars.start);
+        let requests = |key: &Key| requested.get(key).copied().unwrap_or(0);
+        let demand = |key: &Key| KeyDemand {
+            key: key.clone(),
+            requests: requests(key),
+            is_failing: failing.contains(key),
+        };
+        let widest = begun_workloads(view.trace(), view.position).max_by_key(|workload| workload.keys);
+        let mut ranked: Vec<KeyDemand> = if self.window.is_some() {
+            let planned = widest.into_iter().flat_map(|workload| workload.keys_by_chance());
+            planned.take(MOST_KEYS).map(|key| demand(&key)).collect()
+        } else {
+            let mut all: Vec<(&Key, usize)> = requested.iter().map(|(key, count)| (*key, *count)).collect();
+            all.sort_by_key(|(key, count)| rank(key, *count));
+            all.into_iter().take(MOST_KEYS).map(|(key, _)| demand(key)).collect()
+        };
+        let hot = hot_key(&requested, self.requests);
+        if let Some(hot) = hot {
+            ranked.retain(|it| it.key != *hot);
+            ranked.insert(0, demand(hot));
+        }
+        Keys {
+            ranked,
+            is_first_hot: hot.is_some(),
+            all: widest.map_or(0, |workload| workload.keys as usize).max(requested.len()),
+            failing: failing.len(),
+            first_failing: failing.iter().min_by_key(|key| rank(key, requests(key))).map(|key| demand(key)),
+        }
+    }
+}
+
+impl Keys {
+    pub(crate) fn hot(&self) -> Option<&KeyDemand> {
+        self.ranked.first().filter(|_| self.is_first_hot)
+    }
+}
+
+/// The busiest and the idlest of the nodes that are up.
+pub(crate) fn extremes(view: &View<'_>, loads: &[Load]) -> Option<[Load; 2]> {
+    let up = || loads.iter().copied().filter(|load| view.is_up(load.node));
+    Some([up().min_by_key(|load| Reverse(load.served))?, up().min_by_key(|load| load.served)?])
+}
+
+/// Whether the loads of the nodes that are up differ widely.
+pub(crate) fn is_uneven(view: &View<'_>, loads: &[Load]) -> bool {
+    extremes(view, loads)
+        .is_some_and(|[busiest, idlest]| exceeds(busiest.served as f64, idlest.served as f64, UNEVEN_FACTOR))
+}
+
+/// Sorts the most requested key first, and `key2` before `key10`.
+fn rank(key: &Key, requests: usize) -> (Reverse<usize>, usize, &Key) {
+    (Reverse(requests), key.as_str().len(), key)
+}
+
+fn hot_key<'k>(requested: &BTreeMap<&'k Key, usize>, requests: usize) -> Option<&'k Key> {
+    let (key, count) = requested.iter().min_by_key(|(key, count)| rank(key, **count))?;
+    let others = Some(requested.len() - 1).filter(|others| *others > 0)?;
+    let average = (requests - count) as f64 / others as f64;
+    (count * HOT_ONE_IN >= requests && exceeds(*count as f64, average, HOT_FACTOR)).then_some(*key)
+}
+
+/// Whether one count is this factor higher than another, and by more than three standard deviations of chance.
+fn exceeds(high: f64, low: f64, factor: f64) -> bool {
+    high >= low * factor && high - low > 3.0 * libm::sqrt(high + low)
+}
