@@ -76,10 +76,16 @@ impl Survey {
             Row::StaleCopies if series.copies.windows(2).any(|two| two[0].1 != two[1].1) => Trend::Varying,
             Row::Latency(_) | Row::StaleCopies => Trend::Flat,
         };
+        Self { trends: Row::ALL.map(trend), ..Self::of_peaks(series) }
+    }
+
+    /// Only the peaks, which are much quicker to find than the trends.
+    pub(crate) fn of_peaks(series: &Series) -> Self {
+        let [stale, hints] = series.peaks();
         Self {
-            trends: Row::ALL.map(trend),
             highest_bars: RequestKind::ALL.map(|kind| series.highest_bar(kind)),
             most_copies: stale.max(hints),
+            ..Self::default()
         }
     }
 

@@ -31,7 +31,8 @@ pub(super) struct Plots<'p, 'a> {
     rows: Rows,
     /// The survey of the whole story if that is known, and of both sides of a comparison.
     survey: Survey,
-    has_percentiles: bool,
+    /// Whether the rows have the latencies as numbers too, since no table beside them does.
+    writes_latencies: bool,
 }
 
 /// The sign of a legend's entry.
@@ -52,22 +53,21 @@ impl<'p, 'a> Plots<'p, 'a> {
         view.recording.load_period(view.position)?;
         let rows = Some(scene.rows()).filter(|rows| *rows != Rows::Table)?;
         let series = Series::of(view, scene.opposite)?;
-        let opposite =
-            scene.opposite.and_then(|other| Some(Survey::of(other, &Series::of(other, Some(view))?)));
-        let so_far = opposite.into_iter().fold(Survey::of(view, &series), Survey::and);
-        // A bar that has just begun may reach higher than it will in the end.
-        let survey = match rows {
-            Rows::Chosen(whole) => Survey { trends: whole.trends, ..whole.and(so_far) },
-            Rows::Table | Rows::All => so_far,
+        // A bar that has just begun may reach higher than it will in the end, so a chosen survey still needs the peaks so far.
+        let survey = |view: &View<'_>, series: &Series| match rows {
+            Rows::Chosen(whole) => whole.and(Survey::of_peaks(series)),
+            Rows::Table | Rows::All => Survey::of(view, series),
         };
-        Some(Self { view, series, rows, survey, has_percentiles: !beside.has_percentiles })
+        let opposite = scene.opposite.and_then(|other| Some(survey(other, &Series::of(other, Some(view))?)));
+        let survey = opposite.into_iter().fold(survey(view, &series), Survey::and);
+        Some(Self { view, series, rows, survey, writes_latencies: !beside.has_percentiles })
     }
 
     pub(super) fn wanted(&self) -> [WantedRow; 3] {
         [0, 1, 2].map(|index| {
             let row = Row::ALL[index];
             let trend = self.survey.trends[index];
-            let has_numbers = trend != Trend::Zero && (self.has_percentiles || row == Row::StaleCopies);
+            let has_numbers = trend != Trend::Zero && (self.writes_latencies || row == Row::StaleCopies);
             WantedRow {
                 shape: Shape::of(self.rows, row, trend),
                 varies: trend == Trend::Varying,
@@ -127,9 +127,9 @@ impl<'p, 'a> Plots<'p, 'a> {
         const ANSWERED: &str = "if answered";
         let view = self.view;
         let window = match self.series.window() {
-            Some(span) if self.has_percentiles => view.say("last {time}", &[&span.to_string()]),
+            Some(span) if self.writes_latencies => view.say("last {time}", &[&span.to_string()]),
             // Beside a plot, the numbers could be taken for those of its highest bars.
-            None if self.has_percentiles && has_plot && view.has_word_like("overall", ANSWERED) => {
+            None if self.writes_latencies && has_plot && view.has_word_like("overall", ANSWERED) => {
                 view.word("overall")
             }
             Some(_) | None => String::new(),
@@ -174,7 +174,7 @@ impl<'p, 'a> Plots<'p, 'a> {
         const SLOWEST: &str = "slowest {time}";
         let view = self.view;
         let wanted = if shape == Shape::Plot { self.series.tail(kind) } else { Tail::Percentile99 };
-        let latency = self.series.latency(kind, wanted).filter(|_| self.has_percentiles);
+        let latency = self.series.latency(kind, wanted).filter(|_| self.writes_latencies);
         if latency.is_none() && shape == Shape::Line {
             return vec![vec![(Sign::Dark, view.say_number("{n} ok", 0))]];
         }
