@@ -51,7 +51,7 @@ const FIGURES: [(&str, &[&str], &[&str]); 23] = [
     ("outage", &["C down", "D down", "0 stale"], &["0 failed"]),
     ("hints", &["B down", "0 stale", "0 failed", "Stale copies"], &[]),
     ("slow-node", &["B slow", "R = 3", "0 failed", "Gets"], &[]),
-    ("hot-key", &["key1: 61 %", "0 failed"], &[]),
+    ("hot-key", &["key1: 61 %", "on B, C and D", "0 failed"], &[]),
 ];
 
 /// Each fence, with the name of the picture that follows it.

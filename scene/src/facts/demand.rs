@@ -6,6 +6,8 @@ use super::grid::Grid;
 use super::load::begun_workloads;
 use crate::View;
 use ringside_core::{Key, NodeId, Span};
+use ringside_sim::Workload;
+use ringside_sim::look::Target;
 use ringside_sim::traffic::{Outcomes, Usage};
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
@@ -24,6 +26,8 @@ pub(crate) struct Demand {
     usage: Arc<Usage>,
     step: Span,
     bars: Range<u64>,
+    /// The number of bars that can get no further requests.
+    ended: u64,
     /// The time that is covered while the workload runs; `None` at its end.
     pub(crate) window: Option<Span>,
     pub(crate) requests: usize,
@@ -39,7 +43,8 @@ pub(crate) struct Load {
 /// The keys that a picture may draw.
 #[derive(Debug)]
 pub(crate) struct Keys {
-    /// The most requested first. While the workload runs, its plan decides that, since equally likely keys would keep changing places.
+    /// The named keys, and then the most requested. The workload's plan decides which those are: by their counts, equally likely keys
+    /// would keep changing places.
     pub(crate) ranked: Vec<KeyDemand>,
     /// Whether the first of those is a hot key.
     is_first_hot: bool,
@@ -56,10 +61,12 @@ pub(crate) struct KeyDemand {
     pub(crate) requests: usize,
     /// Whether most of its requests in some bar have failed.
     pub(crate) is_failing: bool,
+    /// Whether it is the hot key, or a callout points at it.
+    pub(crate) is_named: bool,
 }
 
-/// What the [`Keys`] of one run depend on: the length of a bar, the first bar, and the requests that have begun and ended.
-pub(crate) type Revision = (Span, Option<u64>, usize, usize);
+/// What the [`Keys`] of one run depend on: the length of a bar, the bars that have ended, and the requests that have begun and ended.
+pub(crate) type Revision = (Span, u64, usize, usize);
 
 impl Demand {
     /// `None` if no workload has begun.
@@ -69,8 +76,9 @@ impl Demand {
         let usage = view.recording.usage(grid.start, grid.step, view.position);
         // A request may end, and a scripted one may begin, after the last bar.
         let bars = recent.as_ref().map_or(0, |bars| bars.start)..u64::MAX;
+        let ended = if recent.is_some() { grid.ended_by(view.snapshot.at) } else { u64::MAX };
         let window = recent.map(|bars| grid.length_of(bars.end - bars.start));
-        Some(Self { requests: usage.requests(bars.clone()), usage, step: grid.step, bars, window })
+        Some(Self { requests: usage.requests(bars.clone()), usage, step: grid.step, bars, ended, window })
     }
 
     /// The load of each node that is up, or has served a request.
@@ -87,37 +95,40 @@ impl Demand {
 
     pub(crate) fn revision(&self, view: &View<'_>) -> Revision {
         let counts = view.recording.traffic(view.position).counts();
-        (self.step, self.window.map(|_| self.bars.start), counts.all(), counts.ended())
+        (self.step, self.ended, counts.all(), counts.ended())
     }
 
     /// This reads all keys that are covered, so a caller keeps it for as long as the [revision](Self::revision) is the same.
     pub(crate) fn keys(&self, view: &View<'_>) -> Keys {
         let requested = self.usage.keys(self.bars.clone());
-        let failing = self.usage.failing_keys(self.bars.start);
+        let failing = self.usage.failing_keys(self.bars.start..self.ended);
         let requests = |key: &Key| requested.get(key).copied().unwrap_or(0);
         let demand = |key: &Key| KeyDemand {
             key: key.clone(),
             requests: requests(key),
             is_failing: failing.contains(key),
+            is_named: false,
         };
         let widest = begun_workloads(view.trace(), view.position).max_by_key(|workload| workload.keys);
-        let mut ranked: Vec<KeyDemand> = if self.window.is_some() {
-            let planned = widest.into_iter().flat_map(|workload| workload.keys_by_chance());
-            planned.take(MOST_KEYS).map(|key| demand(&key)).collect()
-        } else {
-            let mut all: Vec<(&Key, usize)> = requested.iter().map(|(key, count)| (*key, *count)).collect();
-            all.sort_by_key(|(key, count)| rank(key, *count));
-            all.into_iter().take(MOST_KEYS).map(|(key, _)| demand(key)).collect()
-        };
-        let hot = hot_key(&requested, self.requests);
-        if let Some(hot) = hot {
-            ranked.retain(|it| it.key != *hot);
-            ranked.insert(0, demand(hot));
+        let planned = widest.map_or(0, |workload| workload.keys as usize);
+        let all = planned.max(requested.len());
+        let hot = hot_key(&requested, self.requests, all).filter(|_| planned > 1);
+        let callouts = view.recording.file().look().callouts.iter();
+        let pointed_at =
+            callouts.filter_map(|it| if let Target::Key(key) = &it.target { Some(key) } else { None });
+        let mut ranked: Vec<KeyDemand> = Vec::new();
+        let likeliest: Vec<Key> =
+            widest.into_iter().flat_map(Workload::keys_by_chance).take(MOST_KEYS).collect();
+        let named: Vec<&Key> = hot.into_iter().chain(pointed_at).collect();
+        for key in named.iter().copied().chain(&likeliest) {
+            if ranked.iter().all(|it| it.key != *key) {
+                ranked.push(KeyDemand { is_named: named.contains(&key), ..demand(key) });
+            }
         }
         Keys {
             ranked,
             is_first_hot: hot.is_some(),
-            all: widest.map_or(0, |workload| workload.keys as usize).max(requested.len()),
+            all,
             failing: failing.len(),
             first_failing: failing.iter().min_by_key(|key| rank(key, requests(key))).map(|key| demand(key)),
         }
@@ -147,9 +158,10 @@ fn rank(key: &Key, requests: usize) -> (Reverse<usize>, usize, &Key) {
     (Reverse(requests), key.as_str().len(), key)
 }
 
-fn hot_key<'k>(requested: &BTreeMap<&'k Key, usize>, requests: usize) -> Option<&'k Key> {
+/// The hot key, if the requests are spread over `keys` keys.
+fn hot_key<'k>(requested: &BTreeMap<&'k Key, usize>, requests: usize, keys: usize) -> Option<&'k Key> {
     let (key, count) = requested.iter().min_by_key(|(key, count)| rank(key, **count))?;
-    let others = Some(requested.len() - 1).filter(|others| *others > 0)?;
+    let others = Some(keys - 1).filter(|others| *others > 0)?;
     let average = (requests - count) as f64 / others as f64;
     (count * HOT_ONE_IN >= requests && exceeds(*count as f64, average, HOT_FACTOR)).then_some(*key)
 }

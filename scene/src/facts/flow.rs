@@ -9,16 +9,17 @@ use super::probe::is_probe;
 use super::transit::part;
 use crate::View;
 use ringside_core::{Kind, Span, Time};
-use ringside_sim::trace::Loss;
+use ringside_sim::trace::{Loss, Travel};
 use ringside_sim::{MessageId, MessageRecord, Op};
+use std::ops::Range;
 
 /// The playback time of the quickest hop.
 const HOP: Span = Span::from_millis(500);
 /// A slow message takes up to this many further hops, and half of those if its true delay is [`SLOW`].
 const SLOWNESS: f64 = 1.5;
 const SLOW: Span = Span::from_millis(40);
-/// For this many hops after it was sent, a message may still be seen: after a forward, and as a slow one.
-const LOOKBACK: u64 = 4;
+/// A message is looked for up to this many hops after it was sent, which covers a slow one after a slow forward.
+const LOOKBACK: u64 = 5;
 /// Background work is sampled by *slots* of time, of which a hop has this many.
 const SLOTS: u64 = 3;
 /// How many messages of each kind depart in a slot. Hints and transfers come in bursts, from several nodes at once.
@@ -45,8 +46,8 @@ pub(crate) enum Cargo {
 }
 
 pub(crate) struct Flow {
-    /// One request in this many is sampled.
-    pub(crate) one_in: u32,
+    /// From each of these times on, one request in that many is sampled.
+    samples: Vec<(Time, usize)>,
     /// The simulated time of the quickest hop.
     hop: Span,
     /// The time at which the period of load began.
@@ -60,7 +61,16 @@ pub(crate) struct Traveller<'a> {
     pub(crate) cargo: Cargo,
     /// The share of its time that has passed, from 0 to 1.
     pub(crate) progress: f64,
-    pub(crate) lost: Option<Loss>,
+    pub(crate) end: End,
+}
+
+/// How a message's way ends.
+#[derive(Clone, Copy)]
+pub(crate) enum End {
+    Arrives,
+    /// Its receiver is paused.
+    Waits,
+    Lost(Loss),
 }
 
 impl Flow {
@@ -71,14 +81,20 @@ impl Flow {
         let begins = run.load_period(view.position)?.begins;
         let playing = if is_manual(run, begins) { duration } else { scripted_playing_time(duration) };
         let hop = HOP.as_micros() as f64 * duration.as_micros() as f64 / playing.as_micros().max(1) as f64;
-        let rate = Schedule::of(view.trace(), view.position)?.latest_rate(view.snapshot.at);
+        let rates = Schedule::of(view.trace(), view.position)?.rates_until(view.snapshot.at);
         // A coordinator is usually a replica itself, and some requests are forwarded to it.
         let messages = f64::from(view.snapshot.replicas()) - 0.5;
+        let one_in = |rate: u64| round_count(rate as f64 * hop / 1e6 * messages / most) as usize;
         Some(Self {
-            one_in: round_count(rate as f64 * hop / 1e6 * messages / most),
+            samples: rates.into_iter().map(|(since, rate)| (since, one_in(rate))).collect(),
             hop: Span::from_micros((hop as u64).max(SLOTS)),
             since: view.trace().time_of(begins),
         })
+    }
+
+    /// Of the latest requests, one in this many is sampled.
+    pub(crate) fn one_in(&self) -> usize {
+        self.samples.last().map_or(1, |(_, one_in)| *one_in)
     }
 
     /// The messages that travel at the view's moment. Those of background work come last.
@@ -87,13 +103,15 @@ impl Flow {
         let mut all = Vec::new();
         for op in self.sampled_requests(view) {
             let cargo = if op.kind.is_write() { Cargo::Write } else { Cargo::Read };
+            // A coordinator's messages wait for the forwarded request to arrive.
+            let mut wait = Span::ZERO;
             for (id, message) in op.sent.iter().map(|id| (*id, trace.message(*id))) {
-                let is_outward =
-                    matches!(message.envelope.message.kind(), Kind::Write | Kind::Read | Kind::Forward);
-                // A coordinator's messages wait for the forwarded request to arrive.
-                let wait = if message.envelope.from == op.via { Span::ZERO } else { self.hop };
-                if is_outward && !is_probe(trace, message) {
+                let kind = message.envelope.message.kind();
+                if matches!(kind, Kind::Write | Kind::Read) && !is_probe(trace, message) {
                     all.extend(self.traveller(view, id, cargo, wait));
+                } else if kind == Kind::Forward && message.copy_of.is_none() {
+                    all.extend(self.traveller(view, id, cargo, Span::ZERO));
+                    wait = message.way(view.position).map_or(wait, |travel| self.duration(travel));
                 }
             }
         }
@@ -137,19 +155,18 @@ impl Flow {
         Time::from_micros(now.as_micros().saturating_sub(self.hop.as_micros() * LOOKBACK)).max(self.since)
     }
 
-    /// One of every [`one_in`](Self::one_in) successive requests, among those that may still send.
-    fn sampled_requests<'a>(&self, view: &View<'a>) -> impl Iterator<Item = &'a Op> + use<'a> {
+    /// The sample of the requests whose messages may still travel. Each is sampled by the rate at its own beginning.
+    fn sampled_requests<'a>(&self, view: &View<'a>) -> Vec<&'a Op> {
         let begun = view.begun();
         // A coordinator turns to fallbacks within the timeout.
+        let timeout = view.snapshot.config.timeout;
         let earliest =
-            self.earliest(view.now).as_micros().saturating_sub(view.snapshot.config.timeout.as_micros());
-        let first = begun.partition_point(|op| op.start.as_micros() < earliest);
-        let size = self.one_in as usize;
-        (first / size..begun.len().div_ceil(size)).filter_map(move |block| {
-            // Clients and datacenters take turns, so the same place in every block would always be theirs.
-            let scattered = (block as u32).wrapping_mul(0x9E37_79B9) >> 8;
-            begun.get(block * size + scattered as usize % size).filter(|op| op.is_of_workload())
-        })
+            Time::from_micros(self.earliest(view.now).as_micros().saturating_sub(timeout.as_micros()));
+        let index = |time: Time| begun.partition_point(|op| op.start < time.max(earliest));
+        let ends = self.samples.iter().skip(1).map(|(since, _)| index(*since)).chain([begun.len()]);
+        let stretches = self.samples.iter().zip(ends);
+        let sampled = stretches.flat_map(|((since, one_in), end)| one_in_each(index(*since)..end, *one_in));
+        sampled.map(|index| &begun[index]).filter(|op| op.is_of_workload()).collect()
     }
 
     fn sampled_background(&self, view: &View<'_>, kind: Kind, most: usize) -> Vec<MessageId> {
@@ -171,18 +188,40 @@ impl Flow {
     ) -> Option<Traveller<'a>> {
         let message = view.trace().message(id);
         let travel = message.way(view.position).filter(|_| message.copy_of.is_none())?;
+        let departs = travel.from + wait;
+        let arrives = departs + self.duration(travel);
+        let [from, to] = [message.envelope.from, message.envelope.to];
+        if !(departs..arrives).contains(&view.now) || !view.runs(from) {
+            return None;
+        }
+        let fate = message.fate.filter(|fate| fate.position <= view.position);
+        let is_open = view.runs(to) && view.snapshot.side(from) == view.snapshot.side(to);
+        let end = match fate.map(|fate| fate.lost) {
+            Some(Some(loss)) => End::Lost(loss),
+            _ if is_open => End::Arrives,
+            None if !view.runs(to) => End::Waits,
+            // The flow lags behind the run. A message that was delivered before a fault would seem to get through that fault.
+            None | Some(None) => return None,
+        };
+        Some(Traveller { id, message, cargo, progress: part(departs, arrives, view.now), end })
+    }
+
+    /// The simulated time for which a transit is shown. It is never shorter than the true one.
+    fn duration(&self, travel: Travel) -> Span {
         let delay = travel.due.since(travel.from).as_micros() as f64;
         let hops = 1.0 + SLOWNESS * delay / (delay + SLOW.as_micros() as f64);
-        let departs = travel.from + wait;
-        let arrives = departs + Span::from_micros((self.hop.as_micros() as f64 * hops).max(delay) as u64);
-        let lost = message.fate.filter(|fate| fate.position <= view.position).and_then(|fate| fate.lost);
-        // The flow lags behind the run. A message that was delivered before a fault would seem to get through that fault.
-        let [from, to] = [message.envelope.from, message.envelope.to];
-        let is_open = view.runs(to) && view.snapshot.side(from) == view.snapshot.side(to);
-        let is_seen =
-            (departs..arrives).contains(&view.now) && view.runs(from) && (is_open || lost.is_some());
-        is_seen.then(|| Traveller { id, message, cargo, progress: part(departs, arrives, view.now), lost })
+        Span::from_micros((self.hop.as_micros() as f64 * hops).max(delay) as u64)
     }
+}
+
+/// One number of each block of this size, as far as it lies within a range.
+fn one_in_each(range: Range<usize>, size: usize) -> impl Iterator<Item = usize> {
+    // Clients and datacenters take turns, so the same place in every block would always be theirs.
+    let scattered = |block: usize| ((block as u32).wrapping_mul(0x9E37_79B9) >> 8) as usize;
+    let blocks = range.start / size..range.end.div_ceil(size);
+    blocks
+        .map(move |block| block * size + scattered(block) % size)
+        .filter(move |number| range.contains(number))
 }
 
 /// The least round number from `least` on: 1, 2, 3 or 5 times a power of ten.

@@ -1,6 +1,7 @@
 //! The workloads of a run, and when they send their requests.
 
 use super::{actions, is_manual};
+use ringside_core::order::by_number;
 use ringside_core::{Key, Span, Time};
 use ringside_sim::recording::LoadPeriod;
 use ringside_sim::{Act, Ratio, Recording, Trace, What, Workload};
@@ -55,10 +56,13 @@ impl Schedule {
         [rates.clone().min(), rates.max()].map(|rate| rate.unwrap_or(self.0[0].rate.max(1).into()))
     }
 
-    /// The number of requests a second at a time, or when the last one before it was sent.
-    pub(crate) fn latest_rate(&self, at: Time) -> u64 {
-        let last = self.times().end.as_micros().saturating_sub(1);
-        self.rate_at(at.min(Time::from_micros(last)))
+    /// Each number of requests a second that has applied by a time, with the time from which it did. Pauses are left out.
+    pub(crate) fn rates_until(&self, until: Time) -> Vec<(Time, u64)> {
+        let changes = self.0.iter().flat_map(|it| [it.times.start, it.times.end]).filter(|at| *at <= until);
+        let mut rates: Vec<_> =
+            changes.map(|at| (at, self.rate_at(at))).filter(|(_, rate)| *rate > 0).collect();
+        by_number(&mut rates, |(at, _)| at.as_micros());
+        rates
     }
 
     fn rate_at(&self, at: Time) -> u64 {

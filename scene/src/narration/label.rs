@@ -16,8 +16,8 @@ pub(crate) type Noun = [&'static str; 2];
 pub(crate) const NODES: Noun = ["1 node", "{n} nodes"];
 pub(crate) const KEYS: Noun = ["1 key", "{n} keys"];
 pub(crate) const HINTS: Noun = ["1 hint", "{n} hints"];
-/// What a picture with uneven loads says, in full and in short.
-pub(crate) const LOAD_SLOWS_NONE: [&str; 2] = ["load slows no node in this model", "load slows no node here"];
+/// What a picture with uneven loads says.
+pub(crate) const LOAD_SLOWS_NONE: &str = "load slows no node in this model";
 /// The most nodes or sites that a label names.
 const MOST_NAMED: usize = 3;
 
@@ -141,4 +141,9 @@ pub(crate) fn marked(view: &View<'_>, flaw: Flaw) -> String {
         word if word.is_empty() => word,
         word => format!("({word})"),
     }
+}
+
+/// The label for a node's share of the requests. One that is down serves none now.
+pub(crate) fn serves(view: &View<'_>, node: NodeId) -> &'static str {
+    if view.is_up(node) { "serves {share}" } else { "served {share}" }
 }

@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::f64::consts::TAU;
 use std::ops::Range;
 
-use ringside_core::{Key, Message, NodeId, Span, Time};
+use ringside_core::{Key, Message, NodeId, Note, Span, Time};
 use ringside_scene::text::grouped;
 use ringside_scene::{Ink, Mark, Point, Shape, Size, StageView};
 use ringside_sim::lesson::Spot;
@@ -80,7 +80,9 @@ impl<'a> Covered<'a> {
             return false;
         };
         let is_replica = self.run.trace().preference(op, since).is_some_and(|list| list.contains(&node));
-        let is_fallback = op.hinted.iter().any(|(hint, at)| hint.holder == node && *at == since);
+        let stands_in = |note: &Note| matches!(note, Note::StandsIn { fallback, .. } if *fallback == node);
+        let is_fallback =
+            self.run.trace().event(since).is_some_and(|event| event.notes.iter().any(stands_in));
         let is_refused = op.end.as_ref().is_some_and(|end| end.refused().is_some());
         !is_refused
             && if op.kind.is_write() {
@@ -98,8 +100,11 @@ impl<'a> Covered<'a> {
             let bar = op.start.as_micros() / 1_000_000;
             bars.entry((&op.key, bar)).or_default().push(failure.map(|end| end.at));
         }
-        bars.retain(|_, all| {
-            all.iter().flatten().count() * 2 > all.len() && all.iter().flatten().any(|at| *at >= self.since)
+        let now = self.run.trace().time_of(self.position).as_micros() / 1_000_000;
+        bars.retain(|(_, bar), all| {
+            let failed = all.iter().flatten().count();
+            let is_decided = *bar < now || failed >= 3 || !self.run.is_under_load(self.position);
+            is_decided && failed * 2 > all.len() && all.iter().flatten().any(|at| *at >= self.since)
         });
         bars.into_keys().map(|(key, _)| key).collect()
     }
@@ -186,7 +191,12 @@ fn check_ring(run: &Recording, spot: Spot, covered: &Covered<'_>, file: &str) ->
     let mut loads = BTreeMap::new();
     for (text, at) in texts(&marks) {
         let nearest = discs.iter().min_by(|one, other| one.1.distance(at).total_cmp(&other.1.distance(at)));
-        loads.extend(text.strip_prefix("serves ").map(|share| (nearest.expect("it has nodes").0, share)));
+        loads.extend(
+            ["serves ", "served "]
+                .into_iter()
+                .find_map(|word| text.strip_prefix(word))
+                .map(|share| (nearest.expect("it has nodes").0, share)),
+        );
     }
     for (node, ..) in &discs {
         assert_eq!(
@@ -308,6 +318,34 @@ fn a_hot_key_is_named_at_any_size_and_no_other_key_is() {
             assert_eq!(named, ["key1:"], "{texts}");
             assert!(texts.contains("load slows no node"), "{texts}");
             assert_eq!(texts.contains("busiest") && texts.contains("idlest"), nodes > 6, "{texts}");
+        }
+    }
+}
+
+#[test]
+fn a_key_with_all_requests_is_hot() {
+    let texts = figure("", "step = [{ workload = { rate = 50, for = '1s', keys = 20, zipf = 10 } }]", "760");
+    assert!(texts.contains("key1: 100 %"), "{texts}");
+}
+
+#[test]
+fn a_coordinator_does_not_serve_by_keeping_a_hint() {
+    let file = format!(
+        "{TOKENS}\ncluster.preset = 'cassandra'
+        step = [{{ crash = 'B' }}, {{ at = '30s', workload = {{ rate = 20, for = '2s', keys = 1, reads = '0%' }} }}]"
+    );
+    let texts = figure("view=ring", &file, "760");
+    assert_eq!([" 100 %", " 0 %"].map(|share| texts.matches(share).count()), [2, 2], "{texts}");
+}
+
+#[test]
+fn a_callout_finds_any_key_of_a_workload() {
+    for key in ["key3", "key16", "key700"] {
+        let file = format!(
+            "step = [{{ workload = {{ rate = 50, for = '2s', keys = 900 }} }}]\ncallout = [{{ key = '{key}', text = 'Look here' }}]"
+        );
+        for options in ["at=1s", ""] {
+            assert!(figure(options, &file, "760").contains("Look here"), "{key} {options}");
         }
     }
 }

@@ -81,6 +81,27 @@ fn the_ring_is_busy_but_legible_at_any_rate_and_says_how() {
 }
 
 #[test]
+fn the_end_of_a_burst_does_not_flood_the_ring() {
+    let run = run(&story(10, "8s", "{ at = '2s', workload = { rate = 2000, for = '1s' } }"));
+    for millis in [2_050, 2_950, 3_050, 3_300] {
+        let dots = Frame::at(&run, millis).dots().len();
+        assert!((1..=110).contains(&dots), "{dots} dots at {millis} ms");
+    }
+}
+
+#[test]
+fn messages_wait_before_a_paused_node() {
+    let run = run(&story(200, "8s", "{ at = '2s', pause = 'C' }"));
+    let frames = (2_100..3_000).step_by(50).map(|millis| Frame::at(&run, millis));
+    let nearest = |frame: Frame| {
+        let distances = frame.dots().into_iter().map(|(_, dot)| frame.nodes[2].distance(dot) - frame.disc);
+        distances.fold(f64::INFINITY, f64::min)
+    };
+    let nearest = frames.map(nearest).fold(f64::INFINITY, f64::min);
+    assert!((14.0..50.0).contains(&nearest), "{nearest}");
+}
+
+#[test]
 fn a_dot_moves_a_little_from_frame_to_frame() {
     let run = run(&story(200, "8s", ""));
     for millis in (2_000..2_400).step_by(16) {

@@ -13,8 +13,8 @@ use crate::Size;
 use crate::draw::board::Board;
 use crate::draw::needs::Part;
 use crate::facts::demand::{Demand, Load};
-use crate::narration::text;
 use crate::narration::traffic::{of_loads, share};
+use crate::narration::{label, text};
 use crate::story::{Scene, Subject};
 use crate::views::common::staging::Staging;
 use ringside_core::NodeId;
@@ -90,8 +90,9 @@ fn shares(scene: &Scene<'_>, demand: Option<&Demand>) -> Vec<(NodeId, [String; 2
     let worded = |label, node, share: String| (node, [view.say(label, &[&share]), share]);
     match demand {
         Some(demand) => {
-            let served =
-                |load: Load| worded("serves {share}", load.node, share(load.served, demand.requests));
+            let served = |load: Load| {
+                worded(label::serves(view, load.node), load.node, share(load.served, demand.requests))
+            };
             demand.loads(view).into_iter().map(served).collect()
         }
         None => ownership(scene)

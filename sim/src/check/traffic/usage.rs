@@ -79,7 +79,7 @@ impl Usage {
     }
 
     /// How many of those requests a node has served, as a replica or a fallback: it has stored the write or read its copy. To
-    /// answer a probe, or to decline, is not to serve.
+    /// answer a probe, to decline, or to keep a hint as a mere coordinator is not to serve.
     #[must_use]
     pub fn served(&self, node: NodeId, buckets: Range<u64>) -> usize {
         self.within(buckets).filter_map(|bucket| bucket.served.get(&node)).sum()
@@ -95,15 +95,20 @@ impl Usage {
         all
     }
 
-    /// The keys of which most requests in some bucket have failed. The last of those failures must be in the bucket `since` or
-    /// later; its request may have begun a timeout before that.
+    /// The keys of which most requests in some bucket have failed. The last of those failures must not precede `buckets`, although
+    /// its request may. A bucket after them is still filling, so its first few failures decide nothing.
     #[must_use]
-    pub fn failing_keys(&self, since: u64) -> BTreeSet<&Key> {
-        let buckets = self.buckets.values().filter(|bucket| bucket.last_failure >= since);
-        let keys = buckets.flat_map(|bucket| &bucket.keys);
-        keys.filter(|(_, it)| it.failed * 2 > it.begun && it.last_failure >= since)
-            .map(|(key, _)| key)
-            .collect()
+    pub fn failing_keys(&self, buckets: Range<u64>) -> BTreeSet<&Key> {
+        const FEW: usize = 2;
+        let mut failing = BTreeSet::new();
+        for (number, bucket) in self.buckets.iter().filter(|(_, bucket)| bucket.last_failure >= buckets.start)
+        {
+            let undecided = if *number < buckets.end { 0 } else { FEW };
+            let fails =
+                |it: &OfKey| it.failed > (it.begun / 2).max(undecided) && it.last_failure >= buckets.start;
+            failing.extend(bucket.keys.iter().filter(|(_, it)| fails(it)).map(|(key, _)| key));
+        }
+        failing
     }
 
     /// The requests that clients have sent to any of these nodes, and that have ended in these buckets.
@@ -208,6 +213,6 @@ fn is_own_service(event: &Event, op: &Op, node: NodeId) -> bool {
         if let Note::Counted { request, from, .. } | Note::NotCounted { request, from, .. } = note {
             return *request == op.request && *from == node;
         }
-        matches!(note, Note::Stored { request, .. } | Note::HintStored { request: Some(request), .. } if *request == op.request)
+        matches!(note, Note::Stored { request, .. } if *request == op.request)
     })
 }

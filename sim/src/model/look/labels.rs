@@ -108,9 +108,9 @@ const LABELS: &[&str] = &[
     "at the coordinator", "last {time}", "Stale copies", "{n} at {time}", "peak {n}", "hints held", "hints",
     "{n} hints held", "0 since {time}", "overall",
     // The ring and the datacenters under a workload.
-    "serves {share}", "% of requests served", "busiest: {node} serves {share}", "idlest: {node}, {share}",
-    "load slows no node in this model", "load slows no node here", "{key}: {share}", "key", "some of {n} keys",
-    "most of its requests failed in a bar", "failing key", "message lost",
+    "serves {share}", "served {share}", "% of requests served", "busiest: {node} serves {share}", "idlest: {node}, {share}",
+    "load slows no node in this model", "{key}: {share}", "key", "some of {n} keys",
+    "key that mostly failed for a time", "failing key", "message lost",
     "slower than life", "1 in {n} requests, slower than life", "shares of the last {time}",
     "{n} of {all} sent here failed", "no requests",
     // The headings of the two sides of a comparison. Each shows that side's settings, unless an author replaces it.

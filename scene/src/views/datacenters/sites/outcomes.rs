@@ -65,11 +65,11 @@ pub(in crate::views::datacenters) fn draw(
 
 /// Says in a corner of the picture, or else of a datacenter, that uneven loads cost nothing.
 fn draw_caveat(view: &View<'_>, floor: &Floor<'_>, canvas: &mut Canvas) {
-    let forms = label::LOAD_SLOWS_NONE.map(|form| view.word(form));
+    let words = view.word(label::LOAD_SLOWS_NONE);
     let frames = floor.sites.iter().map(|site| site.frame.rect());
     let rooms: Vec<Rect> =
         [Rect::new(floor.size.centre(), floor.size)].into_iter().chain(frames.rev()).collect();
-    canvas.place(&Label::of_forms(forms, Lettering::plain(floor.small - 1.0), Ink::Muted), |placer, size| {
+    canvas.place(&Label::new(words, Lettering::plain(floor.small - 1.0), Ink::Muted), |placer, size| {
         let corners = |room: &Rect| {
             let inside = room.padded(-8.0, -5.0);
             [inside.top(), inside.bottom()]

@@ -4,14 +4,16 @@ use crate::View;
 use crate::draw::canvas::Canvas;
 use crate::draw::geometry::{Rect, Segment};
 use crate::draw::mark::{Ink, Mark, Point, cross};
-use crate::facts::flow::{Cargo, Flow, Traveller};
+use crate::facts::flow::{Cargo, End, Flow, Traveller};
 use crate::story::Scene;
+use crate::story::detail::Detail;
 use crate::views::common::course::Course;
 use crate::views::common::dial::Dial;
 use crate::views::common::partition::Partition;
 use crate::views::common::staging::Staging;
 use crate::views::common::symbols::form;
 use ringside_core::{Kind, NodeId};
+use ringside_sim::MessageRecord;
 use ringside_sim::trace::Loss;
 
 /// A ring has a dot for this much of its squared radius, and a number of them within these limits.
@@ -48,7 +50,7 @@ pub(in crate::views::ring) fn draw<'a>(
     let own: Vec<_> = staging.messages(view).map(|(id, _)| id).collect();
     let texts = canvas.texts();
     for traveller in flow.travellers(view) {
-        if own.contains(&traveller.id) || staging.hidden.hides(view.trace(), traveller.message) {
+        if own.contains(&traveller.id) || is_hidden(view, dial, traveller.message) {
             continue;
         }
         let (at, marks) = travelling(view, dial, &partition, &traveller);
@@ -57,6 +59,12 @@ pub(in crate::views::ring) fn draw<'a>(
             canvas.underlay(marks);
         }
     }
+}
+
+/// Whether the author has hidden such messages.
+pub(super) fn is_hidden(view: &View<'_>, dial: &Dial, message: &MessageRecord) -> bool {
+    dial.hidden.hides(view.trace(), message)
+        || dial.hidden.has(Detail::Background) && message.envelope.message.kind() == Kind::Gossip
 }
 
 /// The place of a message, and its marks.
@@ -68,9 +76,11 @@ fn travelling(
 ) -> (Point, Vec<Mark>) {
     let envelope = &traveller.message.envelope;
     let whole = course(dial, envelope.from, envelope.to);
-    let (way, progress) = match traveller.lost {
-        None => (whole, traveller.progress),
-        Some(loss) => (until_loss(view, partition, whole, loss), traveller.progress / UNTIL_LOSS),
+    let short = traveller.progress / UNTIL_LOSS;
+    let (way, progress) = match traveller.end {
+        End::Arrives => (whole, traveller.progress),
+        End::Waits => (whole.until(SHORT_OF_NODE), short.min(1.0)),
+        End::Lost(loss) => (until_loss(view, partition, whole, loss), short),
     };
     if progress > 1.0 {
         let left = (1.0 - traveller.progress) / (1.0 - UNTIL_LOSS);

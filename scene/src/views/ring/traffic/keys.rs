@@ -3,14 +3,16 @@
 //! The keys are on the side of the band that the nodes' labels do not need: inside if the nodes are at their tokens, and else outside.
 
 use super::Traffic;
-use crate::View;
 use crate::draw::canvas::{Canvas, Pinned};
 use crate::draw::geometry::Circle;
-use crate::draw::label::Label;
 use crate::draw::mark::{Ink, Lettering, Mark, Point, cross};
 use crate::facts::demand::KeyDemand;
-use crate::narration::{text, traffic::share};
+use crate::narration::{label, text, traffic::share};
 use crate::views::common::dial::Dial;
+use crate::views::common::places;
+use crate::views::common::row::Row;
+use crate::{Size, View};
+use ringside_core::Key;
 use std::f64::consts::PI;
 
 /// The radius of a key that has all requests, as a share of the ring's radius, and at most.
@@ -23,8 +25,8 @@ pub(super) const CROSS: f64 = 3.6;
 const PLACE: f64 = 6.0;
 /// The distance that a key keeps from the band and from a node.
 const GAP: f64 = 2.0;
-/// Up to this many keys may take a second row.
-const FEW: usize = 30;
+/// The most further rows that a few keys may take.
+const MOST_ROWS: usize = 3;
 /// The opacity of a key that has had no request in the time that is covered.
 const IDLE: f64 = 0.35;
 
@@ -43,8 +45,11 @@ impl KeyDots {
         let mut dots = Self::default();
         let discs: Vec<Circle> =
             dial.tokens().map(|token| Circle::new(token.at, token.radius + GAP)).collect();
+        // Many keys keep to one row, and leave the ring's middle to the messages.
+        let in_a_row = (PI * dial.band_inner / PLACE) as usize;
+        let spare_rows = (in_a_row / keys.all.max(1)).min(MOST_ROWS);
         let mut add = |dots: &mut Self, key: &KeyDemand, is_needed: bool| {
-            let rows = if is_needed { usize::MAX } else { usize::from(keys.all <= FEW) };
+            let rows = if is_needed { usize::MAX } else { spare_rows };
             let radius = radius(dial, key.requests, traffic.demand.requests);
             let place = dots.place(dial, dial.angle(view.position_of(&key.key)), radius, &discs, rows)?;
             canvas.draw_all(marks(key, Circle::new(place.centre, radius)));
@@ -54,10 +59,11 @@ impl KeyDots {
             Some(place)
         };
         let mut hot = None;
-        // The marked key has a dot on the band already.
-        for key in keys.ranked.iter().filter(|key| key.is_failing || view.key() != Some(&key.key)) {
+        let is_on_band =
+            |key: &Key| view.key() == Some(key) || places::placed(view).any(|placed| placed == key);
+        for key in keys.ranked.iter().filter(|key| key.is_failing || !is_on_band(&key.key)) {
             let is_hot = keys.hot().is_some_and(|hot| hot.key == key.key);
-            let place = add(&mut dots, key, is_hot);
+            let place = add(&mut dots, key, key.is_named);
             hot = hot.or(place.filter(|_| is_hot));
         }
         // A ring without a ✕ would say that no key fails.
@@ -75,7 +81,7 @@ impl KeyDots {
         self.places.len()
     }
 
-    /// Names the hot key, beside its dot or else across the band.
+    /// Names the hot key and its replicas, beside its dot or else across the band.
     fn name_hot_key(
         &mut self,
         view: &View<'_>,
@@ -85,13 +91,20 @@ impl KeyDots {
         canvas: &mut Canvas,
     ) {
         let Some((hot, name)) = traffic.keys.hot().zip(hot_name(view, traffic)) else { return };
-        let label = Label::new(name, Lettering::plain(dial.small - 0.5).bold(), Ink::Text);
+        let name = Row::text(name, Lettering::plain(dial.small - 0.5).bold(), Ink::Text);
+        // On a ring with many tokens, the nearest node need not be a replica.
+        let replicas = view.say("on {nodes}", &[&label::few(view, &view.snapshot.owners(&hot.key))]);
+        let replicas = Row::text(replicas, Lettering::plain(dial.small - 1.0), Ink::Muted);
         let away = dial.angle(view.position_of(&hot.key)) + if dial.has_nodes_at_tokens() { PI } else { 0.0 };
-        let found = canvas.place(&label, |placer, size| {
-            let around = |gap: f64| placer.around(place.grown(gap), away, size);
-            placer.first_free([2.0, 8.0, 16.0, 28.0].into_iter().flat_map(around))
-        });
-        self.has_name = found.is_some();
+        let placer = canvas.placer();
+        let placed = |row: Row| {
+            let around = |gap: f64| placer.around(place.grown(gap), away, Size::new(row.width, row.height));
+            Some((placer.first_free([2.0, 8.0, 16.0, 28.0].into_iter().flat_map(around))?, row))
+        };
+        if let Some((rect, row)) = [name.clone().above(replicas), name].into_iter().find_map(placed) {
+            canvas.draw_all(row.at(rect.centre));
+            self.has_name = true;
+        }
     }
 
     /// The free place nearest to the band in a direction. A key passes a node's disc, and then goes at most `rows` further.

@@ -1,5 +1,5 @@
 //! The legend below a ring with traffic. Its *sections* are the flow, the keys with the loads, and the background work. Each begins a
-//! line if there are enough. Otherwise they run on, then take their short forms, and then the last entries are left out.
+//! line if there are enough. Otherwise they run on, and then the least important entries are left out.
 
 use super::{KeyDots, LoadLabels, Traffic, flow, keys};
 use crate::draw::canvas::Canvas;
@@ -7,17 +7,17 @@ use crate::draw::geometry::Rect;
 use crate::draw::mark::{Ink, Lettering, Mark, Point};
 use crate::facts::demand::{Load, extremes, is_uneven};
 use crate::facts::flow::{Cargo, Flow};
-use crate::narration::{label, text, traffic::share};
+use crate::narration::{label, traffic::share};
 use crate::views::common::dial::Dial;
 use crate::views::common::row::Row;
 use crate::views::traffic::{INSET, LINE};
 use crate::{Size, View};
-use ringside_core::NodeId;
+use ringside_core::{NodeId, Span};
 use ringside_sim::MessageRecord;
 use std::f64::consts::FRAC_PI_2;
 
 const LETTERING: Lettering = Lettering::plain(11.0);
-/// The least factor by which a line shrinks before it takes a shorter form.
+/// The least factor by which a line shrinks to keep an entry.
 const LEAST_SCALE: f64 = 0.92;
 /// The radius of a dot, the side of the square that any sign takes, and the space between two entries.
 const DOT: f64 = 3.2;
@@ -32,10 +32,14 @@ pub(super) struct Legend<'l, 'a> {
     pub(super) loads: LoadLabels,
 }
 
-#[derive(Clone, Copy, PartialEq, Eq)]
-enum Wording {
-    Full,
-    Short,
+/// How much a picture needs an entry.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum Need {
+    Detail,
+    /// It explains a sign.
+    Sign,
+    /// The picture would mislead without it.
+    Truth,
 }
 
 /// A sign with its meaning, or a remark.
@@ -43,8 +47,7 @@ enum Wording {
 struct Entry {
     row: Row,
     has_sign: bool,
-    /// Whether the picture would mislead without it. Such an entry is dropped last.
-    is_needed: bool,
+    need: Need,
 }
 
 impl Legend<'_, '_> {
@@ -58,31 +61,31 @@ impl Legend<'_, '_> {
     }
 
     fn lines(&self, most: usize, width: f64) -> Vec<Row> {
-        let full = self.sections(Wording::Full);
-        let apart = full.iter().flat_map(|section| pack(section, width)).collect();
-        if let Some(lines) =
-            [apart, pack(&full.concat(), width)].into_iter().find(|lines| lines.len() <= most)
-        {
-            return lines;
+        let sections = self.sections();
+        let apart: Vec<Row> = sections.iter().flat_map(|section| pack(section, width)).collect();
+        if apart.len() <= most {
+            return apart;
         }
-        let mut entries = self.sections(Wording::Short).concat();
-        while pack(&entries, width).len() > most {
-            entries.remove(entries.iter().rposition(|entry| !entry.is_needed).unwrap_or(entries.len() - 1));
+        let mut entries = sections.concat();
+        while pack(&entries, width).len() > most
+            && let Some(least) = (0..entries.len()).rev().min_by_key(|index| entries[*index].need)
+        {
+            entries.remove(least);
         }
         pack(&entries, width)
     }
 
-    fn sections(&self, wording: Wording) -> [Vec<Entry>; 3] {
+    fn sections(&self) -> [Vec<Entry>; 3] {
         let flow = self.traffic.flow.as_ref().map(|flow| self.of_flow(flow)).unwrap_or_default();
-        let mut all = [flow, [self.of_keys(wording), self.of_loads(wording)].concat(), self.of_background()];
+        let mut all = [flow, [self.of_keys(), self.of_loads()].concat(), self.of_background()];
         all.iter_mut().for_each(|section| section.retain(|entry| entry.row.width > 0.0));
         all
     }
 
     fn of_flow(&self, flow: &Flow) -> Vec<Entry> {
-        let sample = match flow.one_in {
+        let sample = match flow.one_in() {
             1 => self.view.word("slower than life"),
-            many => self.view.say_number("1 in {n} requests, slower than life", many as usize),
+            many => self.view.say_number("1 in {n} requests, slower than life", many),
         };
         vec![self.cargo(Cargo::Write), self.cargo(Cargo::Read), Entry::remark(sample).needed()]
     }
@@ -93,7 +96,7 @@ impl Legend<'_, '_> {
         let lost = flow
             .has_losses(self.view)
             .then(|| Entry::sign(flow::lost(Point::default(), DOT, 1.0), self.view.word("message lost")));
-        let is_shown = |message: &MessageRecord| !self.dial.hidden.hides(self.view.trace(), message);
+        let is_shown = |message: &MessageRecord| !flow::is_hidden(self.view, self.dial, message);
         let kinds = flow.background(self.view, is_shown).into_iter().map(|cargo| self.cargo(cargo));
         lost.into_iter().chain(kinds).collect()
     }
@@ -111,20 +114,19 @@ impl Legend<'_, '_> {
         Entry::sign(flow::sign(cargo, Point::default(), FRAC_PI_2, DOT, ink), self.view.word(word))
     }
 
-    fn of_keys(&self, wording: Wording) -> Vec<Entry> {
+    fn of_keys(&self) -> Vec<Entry> {
         let view = self.view;
         let all = self.traffic.keys.all;
         let drawn = self.keys.len();
         let dot = vec![Mark::circle(Point::default(), keys::LEAST + 0.5).fill(Ink::Muted)];
-        let words = if drawn < all && wording == Wording::Full {
-            view.say("some of {n} keys", &[&text::grouped(all)])
+        // While the workload runs, the flow needs the room.
+        let is_running = self.traffic.demand.window.is_some();
+        let words = if drawn < all && !is_running {
+            view.say_number("some of {n} keys", all)
         } else {
             view.word("key")
         };
-        let failing = match wording {
-            Wording::Full => view.word("most of its requests failed in a bar"),
-            Wording::Short => view.word("failing key"),
-        };
+        let failing = view.word(if is_running { "failing key" } else { "key that mostly failed for a time" });
         let failing = Entry::sign(keys::failing(Point::default(), keys::CROSS), failing).needed();
         let dots = (drawn > 0 && all > 1).then(|| Entry::sign(dot, words));
         let hot = keys::hot_name(view, self.traffic)
@@ -133,7 +135,7 @@ impl Legend<'_, '_> {
         dots.into_iter().chain(self.keys.has_cross.then_some(failing)).chain(hot).collect()
     }
 
-    fn of_loads(&self, wording: Wording) -> Vec<Entry> {
+    fn of_loads(&self) -> Vec<Entry> {
         let Self { view, traffic: Traffic { demand, loads, .. }, .. } = self;
         let named = |label, load: Load| {
             let words = view.say(label, &[view.label(load.node), &share(load.served, demand.requests)]);
@@ -149,28 +151,30 @@ impl Legend<'_, '_> {
             }
             (LoadLabels::Worded, _) | (_, None) => Vec::new(),
         };
-        let covered = if wording == Wording::Full { "shares of the last {time}" } else { "last {time}" };
-        entries.extend(demand.window.map(|it| Entry::remark(view.say(covered, &[&it.to_string()]))));
-        let remark = label::LOAD_SLOWS_NONE[wording as usize];
-        entries.extend(is_uneven(view, loads).then(|| Entry::remark(view.word(remark)).needed()));
+        let covered =
+            |window: Span| Entry::remark(view.say("shares of the last {time}", &[&window.to_string()]));
+        entries.extend(demand.window.map(covered));
+        entries.extend(
+            is_uneven(view, loads).then(|| Entry::remark(view.word(label::LOAD_SLOWS_NONE)).needed()),
+        );
         entries
     }
 }
 
 impl Entry {
     fn remark(words: String) -> Self {
-        Self { row: Row::text(words, LETTERING, Ink::Muted), has_sign: false, is_needed: false }
+        Self { row: Row::text(words, LETTERING, Ink::Muted), has_sign: false, need: Need::Detail }
     }
 
     /// An entry that is empty if the author has hidden its words.
     fn sign(marks: Vec<Mark>, words: String) -> Self {
         let Self { row: words, .. } = Self::remark(words);
         let sign = (words.width > 0.0).then(|| Row::of_marks(marks, Size::new(SIGN, SIGN)));
-        Self { row: Row::joined(sign.into_iter().chain([words]), 3.0), has_sign: true, is_needed: false }
+        Self { row: Row::joined(sign.into_iter().chain([words]), 3.0), has_sign: true, need: Need::Sign }
     }
 
     fn needed(self) -> Self {
-        Self { is_needed: true, ..self }
+        Self { need: Need::Truth, ..self }
     }
 }
 

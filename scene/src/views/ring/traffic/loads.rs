@@ -4,7 +4,8 @@ use super::Traffic;
 use crate::draw::mark::{Ink, Lettering, Point};
 use crate::draw::parts::bar;
 use crate::draw::placer::Placer;
-use crate::narration::traffic::share;
+use crate::facts::demand::Load;
+use crate::narration::{label, traffic::share};
 use crate::views::common::dial::Dial;
 use crate::views::common::labels::{self, Form, NodeLabel};
 use crate::views::common::layout::Layout;
@@ -65,7 +66,7 @@ pub(super) fn add(
     for (form, gauge, side) in CHOICES {
         for (label, plain) in labels.iter_mut().zip(&plain) {
             let Some(load) = traffic.loads.iter().find(|load| load.node == label.node) else { continue };
-            let row = row(view, dial, form, gauge, [load.served, traffic.demand.requests]);
+            let row = row(view, dial, form, gauge, *load, traffic.demand.requests);
             let with_load = |values: &Form| Form::of(values.rows.iter().chain([&row]).cloned().collect());
             label.values = plain.iter().map(with_load).collect();
             label.keeps_outside = side != Side::Any;
@@ -82,23 +83,23 @@ pub(super) fn add(
 }
 
 /// A load's row. It has the same width for any share, so that no label moves during playback.
-fn row(view: &View<'_>, dial: &Dial, form: LoadLabels, gauge: Gauge, [served, requests]: [usize; 2]) -> Row {
+fn row(view: &View<'_>, dial: &Dial, form: LoadLabels, gauge: Gauge, load: Load, requests: usize) -> Row {
     let lettering = Lettering::plain(dial.small - 1.0);
     let words = |share: &str| match form {
-        LoadLabels::Worded => view.say("serves {share}", &[share]),
+        LoadLabels::Worded => view.say(label::serves(view, load.node), &[share]),
         LoadLabels::Numbers | LoadLabels::Absent => share.to_owned(),
     };
     let width = lettering.width(&words("100 %"));
     if width == 0.0 {
         return Row::default();
     }
-    let text = Row { width, ..Row::text(words(&share(served, requests)), lettering, Ink::Text) };
+    let text = Row { width, ..Row::text(words(&share(load.served, requests)), lettering, Ink::Text) };
     if gauge == Gauge::Without {
         return text;
     }
     let length = width.min(LONGEST_GAUGE);
     let start = Point::new(-length / 2.0, 0.0);
-    let filled = length * served as f64 / requests as f64;
+    let filled = length * load.served as f64 / requests as f64;
     let marks = vec![bar(start, length, GAUGE).fill(Ink::Hair), bar(start, filled, GAUGE).fill(Ink::Muted)];
     text.above(Row::of_marks(marks, Size::new(width, GAUGE_ROW)))
 }
