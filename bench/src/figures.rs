@@ -45,7 +45,7 @@ pub(crate) fn controls(table: &mut Table) {
     table.add("control of a figure to its picture, p95, slowest figure", slowest("tuning.md"), Some(50.0));
 }
 
-/// Uses the example of an outage, which repeats a workload for each move.
+/// Uses the examples of outages, which repeat a workload for each move.
 pub(crate) fn outage(table: &mut Table) {
     table.add("slider of the example of an outage to its picture, p95", slowest("examples.md"), Some(200.0));
 }

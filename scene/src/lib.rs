@@ -244,20 +244,29 @@ impl<'a> View<'a> {
     {
         match &self.selection.key {
             Some(key) => Some(key),
-            None if self.stand_in_key().is_some() => None,
+            None if self.is_amid_many_keys() => None,
             None => self.lesson_key().or_else(|| self.key_of_request()).or_else(|| self.only_key()),
         }
     }
 
     /// The request shown, unless it is merely the latest of a workload, which is another in every frame.
     pub(crate) fn steady_op(&self) -> Option<&'a Op> {
-        self.op().filter(|op| !op.is_of_workload() || self.selection.request == Some(op.request))
+        self.op().filter(|op| self.is_steady(op))
     }
 
     /// The key that stands for a workload over several keys, in the views that are always about a single one.
     pub(crate) fn stand_in_key(&self) -> Option<&'a Key> {
-        let latest = self.op().filter(|_| self.steady_op().is_none())?;
-        facts::load::has_many_keys(self.recording, latest.start_at).then(|| self.key_of_request())?
+        self.is_amid_many_keys().then(|| self.key_of_request())?
+    }
+
+    /// Whether the request shown is merely the latest of a workload over several keys.
+    fn is_amid_many_keys(&self) -> bool {
+        let latest = self.op().filter(|op| !self.is_steady(op));
+        latest.is_some_and(|op| facts::load::has_many_keys(self.recording, op.start_at))
+    }
+
+    fn is_steady(&self, op: &Op) -> bool {
+        !op.is_of_workload() || self.selection.request == Some(op.request)
     }
 
     /// The key of the request shown. A workload keeps to one key.

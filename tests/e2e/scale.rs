@@ -159,6 +159,30 @@ fn an_embedded_workload_has_room_for_its_whole_count_on_a_phone() {
 
 #[test]
 #[ignore = "needs dist/ and Chromium: cargo xtask test"]
+fn a_players_messages_flow_unless_motion_is_reduced() {
+    let story = include_str!("../../docs/figures/outage.toml");
+    let article = format!(
+        "<!doctype html><link rel='icon' href='data:,'><script type='module' src='ringside.js'></script>
+         <pre class='ringside'>#:player at=2s\n{story}</pre>"
+    );
+    let site = Site::start(&dist(), &[("article.html", &article)]);
+    let page = Browser::start();
+    let has = |words: &str| {
+        format!(
+            "document.querySelector('ringside-player')?.shadowRoot?.querySelector('.live')?.textContent.includes('{words}')"
+        )
+    };
+    for (motion, flows) in [("no-preference", true), ("reduce", false)] {
+        page.emulate_media(&[("prefers-reduced-motion", motion)]);
+        page.open_raw(&site.url("article.html"));
+        page.wait_until("it has the loads", &has("serves"));
+        assert_eq!(page.execute(&format!("return {}", has("slower than life")), &[]), flows);
+    }
+    page.assert_no_errors();
+}
+
+#[test]
+#[ignore = "needs dist/ and Chromium: cargo xtask test"]
 fn a_get_shows_whom_it_shares_with_the_last_put() {
     let visit = Visit::to("#s=stale-read");
     let recording = native("stale-read");

@@ -116,15 +116,14 @@ impl Demand {
         let callouts = view.recording.file().look().callouts.iter();
         let pointed_at =
             callouts.filter_map(|it| if let Target::Key(key) = &it.target { Some(key) } else { None });
-        let mut ranked: Vec<KeyDemand> = Vec::new();
-        let likeliest: Vec<Key> =
-            widest.into_iter().flat_map(Workload::keys_by_chance).take(MOST_KEYS).collect();
-        let named: Vec<&Key> = hot.into_iter().chain(pointed_at).collect();
-        for key in named.iter().copied().chain(&likeliest) {
-            if ranked.iter().all(|it| it.key != *key) {
-                ranked.push(KeyDemand { is_named: named.contains(&key), ..demand(key) });
-            }
+        let mut named: Vec<&Key> = Vec::new();
+        for key in hot.into_iter().chain(pointed_at) {
+            named.extend((!named.contains(&key)).then_some(key));
         }
+        let likeliest = widest.into_iter().flat_map(Workload::keys_by_chance).take(MOST_KEYS);
+        let others = likeliest.filter(|key| !named.contains(&key)).map(|key| demand(&key));
+        let ranked =
+            named.iter().map(|key| KeyDemand { is_named: true, ..demand(key) }).chain(others).collect();
         Keys {
             ranked,
             is_first_hot: hot.is_some(),

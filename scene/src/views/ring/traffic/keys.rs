@@ -59,9 +59,8 @@ impl KeyDots {
             Some(place)
         };
         let mut hot = None;
-        let is_on_band =
-            |key: &Key| view.key() == Some(key) || places::placed(view).any(|placed| placed == key);
-        for key in keys.ranked.iter().filter(|key| key.is_failing || !is_on_band(&key.key)) {
+        let on_band: Vec<&Key> = view.key().into_iter().chain(places::placed(view)).collect();
+        for key in keys.ranked.iter().filter(|key| key.is_failing || !on_band.contains(&&key.key)) {
             let is_hot = keys.hot().is_some_and(|hot| hot.key == key.key);
             let place = add(&mut dots, key, key.is_named);
             hot = hot.or(place.filter(|_| is_hot));
