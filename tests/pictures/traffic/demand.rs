@@ -6,7 +6,7 @@ use std::ops::Range;
 
 use ringside_core::{Key, Message, NodeId, Note, Span, Time};
 use ringside_scene::text::grouped;
-use ringside_scene::{Ink, Mark, Point, Shape, Size, StageView};
+use ringside_scene::{Ink, Mark, Point, Presentation, Shape, Size, StageView};
 use ringside_sim::lesson::Spot;
 use ringside_sim::{Op, OpOutcome, Recording};
 
@@ -319,6 +319,30 @@ fn a_hot_key_is_named_at_any_size_and_no_other_key_is() {
             assert!(texts.contains("load slows no node"), "{texts}");
             assert_eq!(texts.contains("busiest") && texts.contains("idlest"), nodes > 6, "{texts}");
         }
+    }
+}
+
+#[test]
+fn the_keys_outside_a_hashed_ring_stay_in_the_picture() {
+    for (nodes, bare) in (3..15).zip(["true", "false"].into_iter().cycle()) {
+        let run = run(&format!(
+            "ringside = 2\ncluster.nodes = {nodes}\nstep = [{{ workload = {{ rate = 100, for = '1s', keys = 20, zipf = 3 }} }}]"
+        ));
+        let mut presentation = Presentation::default();
+        presentation.set("bare", bare).expect("it is an option");
+        let position = run.load_period(run.len()).and_then(|it| it.ends).expect("the workload ends");
+        at(&run, Spot { position, at: run.trace().time_of(position) }, |story, view| {
+            story.show(view, false, |scene| {
+                for (width, height) in [(200.0, 200.0), (360.0, 420.0), (608.0, 280.0)] {
+                    for mark in StageView::RING.marks(&scene.presented(presentation), Size { width, height })
+                    {
+                        let Shape::Circle { centre: Point { x, y }, radius } = mark.shape else { continue };
+                        let margin = x.min(width - x).min(y).min(height - y);
+                        assert!(margin >= radius - 0.01, "{mark:?} in {width} x {height}, bare: {bare}");
+                    }
+                }
+            });
+        });
     }
 }
 

@@ -119,7 +119,7 @@ impl Dial {
         let seated = Self::around(&scene.view, size, centre, radius);
         let dial = match seated.has_nodes_at_tokens() {
             true => seated,
-            false if legend > 0.0 => {
+            false if legend > 0.0 || traffic::room::is_bare_ring_of_workload(scene) => {
                 Self::within_band(&scene.view, size, radius - ROOM_FOR_KEYS).within_keys()
             }
             false => Self::within_band(&scene.view, size, radius),

@@ -4,6 +4,7 @@ use super::form::full_height;
 use super::{INSET, LEAST_HEIGHT, LINE, Placement, summary_height};
 use crate::Size;
 use crate::draw::parts::is_narrow;
+use crate::facts::load::has_workload;
 use crate::facts::rows::Rows;
 use crate::story::Scene;
 use crate::story::rows::is_lesson;
@@ -52,6 +53,12 @@ pub(crate) fn ring_legend(scene: &Scene<'_>, size: Size) -> f64 {
         return 0.0;
     }
     LINE * if size.width < WIDE && size.height > USUAL_RING_ABOVE - LINE { 3.0 } else { 2.0 }
+}
+
+/// Whether a ring without a panel or a legend still has to keep room for the keys of a workload.
+pub(crate) fn is_bare_ring_of_workload(scene: &Scene<'_>) -> bool {
+    let recording = scene.view.recording;
+    scene.presentation.bare && has_workload(recording) && !is_lesson(recording)
 }
 
 /// Whether a picture lacks the height for the smallest ring above the counts.

@@ -121,7 +121,8 @@ impl KeyDots {
         };
         let depths = (0..(dial.band_inner / 2.0) as u32).step_by(STEP).map(at);
         let mut beside_nodes = depths.filter(|place| is_clear_of(discs, place));
-        let first = beside_nodes.next()?;
+        // At the edge of the picture, a large dot moves onto the band.
+        let first = Circle::new(beside_nodes.next()?.bounds().kept_within(dial.picture()).centre, radius);
         let is_inside = |place: &Circle| dial.picture().grown(-place.radius).contains(place.centre);
         let further = beside_nodes.take(rows.saturating_mul(2 * PLACE as usize / STEP)).filter(is_inside);
         [first].into_iter().chain(further).find(|place| is_clear_of(&self.places, place))
