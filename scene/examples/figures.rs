@@ -158,7 +158,7 @@ fn prediction() -> String {
 /// A step of the opening, as HTML.
 struct Step {
     figure: String,
-    /// The figure on two boards only, since a visit downloads those of all steps. static/first.css chooses between them.
+    /// The figure on two boards only, since a visit downloads those of all steps. static/styles/first.css chooses between them.
     small_figures: [String; 2],
     panel: String,
     sentence: String,

@@ -1,4 +1,4 @@
-// The elements of the editor. static/editor.css lays them out.
+// The elements of the editor. static/styles/editor.css lays them out.
 
 import { CHOICES } from "../embed/attributes.js";
 import { make } from "../embed/markup.js";

@@ -1,5 +1,5 @@
 // The look of a player. It is a script so that the player takes its place in the document before anything is fetched.
-// The colours are those of style.css.
+// The colours are those of static/styles/colours.css.
 
 import { controlsOf, flag, isTuned, option } from "./attributes.js";
 

@@ -4,6 +4,7 @@ mod layers;
 mod lists;
 mod released;
 mod settings;
+mod styles;
 mod versions;
 
 use std::fs;

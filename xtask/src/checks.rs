@@ -48,7 +48,7 @@ const STEPS: [Step; 9] = [
     Step { name: "native", what: "the native tests, also the slow ones", quick: true, run: native },
     Step { name: "docs", what: "rustdoc", quick: true, run: docs },
     Step { name: "page", what: "the page, built beside the steps above", quick: false, run: built_page },
-    Step { name: "scripts", what: "types and lints of the JavaScript", quick: false, run: scripts },
+    Step { name: "scripts", what: "types and lints of JavaScript and CSS", quick: false, run: scripts },
     Step { name: "wasm", what: "the wasm tests", quick: false, run: wasm },
     Step { name: "browser", what: "the page and the player in browsers", quick: false, run: browser },
 ];

@@ -1,7 +1,7 @@
 //! Which parts the page has in each mode, and their order in the document.
 //!
-//! A narrow window shows the parts in that order (static/narrow.css), so the focus follows what is seen. A wide one places them in a
-//! grid (static/layout.css).
+//! A narrow window shows the parts in that order, so the focus follows what is seen. A wide one places them in a grid. Both are
+//! in static/styles/page.css.
 
 use super::announcer::Announcer;
 use super::dialogs::{self, drop_target::DropTarget};

@@ -7,7 +7,7 @@ use crate::state::Mode;
 use web_sys::{Element, ScrollIntoViewOptions, ScrollLogicalPosition};
 use yew::prelude::*;
 
-/// A phone on its side, as in static/sideways.css.
+/// A phone on its side, as in static/styles/page.css.
 const SIDEWAYS: &str = "(min-width: 41em) and (max-width: 56.24em) and (max-height: 31.99em)";
 
 const SLIDERS: &str = ".playground .quorum";

@@ -10,7 +10,12 @@ use crate::failure::Failure;
 pub(super) const FILE: &str = "how-it-works.html";
 const TEMPLATE: &str = "docs/book/article.html";
 /// The article's style sheets. They are written into it, since a request for them would hold up its text.
-pub(super) const SHEETS: [&str; 3] = ["static/style.css", "static/layout.css", "docs/book/article.css"];
+pub(super) const SHEETS: [&str; 4] = [
+    "static/styles/colours.css",
+    "static/styles/elements.css",
+    "static/styles/header.css",
+    "docs/book/article.css",
+];
 
 /// Replaces mdBook's page of the article in the built `manual`.
 ///

@@ -39,7 +39,7 @@ fn check(template: &str) -> Result<(), Failure> {
         if is_trunk_asset || (line.contains("rel=\"stylesheet\"") && sheet(line).is_none()) {
             return Err(Failure::failed(format!(
                 "index.html:{number}: the build does not read this tag; link a style sheet on a line of its own, as \
-                 {SHEET}static/NAME.css\">; other files in static/ need no tag"
+                 {SHEET}static/styles/NAME.css\">; other files in static/ need no tag"
             )));
         }
     }

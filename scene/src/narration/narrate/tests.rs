@@ -371,7 +371,7 @@ fn a_tombstone_collection_is_narrated_from_beginning_to_end() {
 #[test]
 #[ignore = "slow: cargo xtask test --only native"]
 fn every_sentence_is_short_enough_for_the_room_that_the_page_has() {
-    /// The characters that fit in the caption area of static/transport.css.
+    /// The characters that fit in the caption area of static/styles/stage/caption.css.
     const ROOM: usize = 250;
     for (name, run) in builtin() {
         for position in 0..=run.end() {

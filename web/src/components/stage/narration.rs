@@ -13,9 +13,9 @@ use ringside_scene::{Opening, StageView, absence};
 use ringside_sim::warnings::{differences, obstacles};
 use yew::prelude::*;
 
-/// Sentences of more bytes than this are set smaller, so that they are seen whole (static/stage.css).
+/// Sentences of more bytes than this are set smaller, so that they are seen whole (static/styles/stage/caption.css).
 const LONG: usize = 130;
-/// Sentences of more bytes than this are set smaller still on a phone (static/narrow.css).
+/// Sentences of more bytes than this are set smaller still on a phone.
 const VERY_LONG: usize = 150;
 
 #[function_component]
