@@ -125,34 +125,11 @@ fn generate(
         .arg(program))?;
     let [glue, wasm] = [".js", "_bg.wasm"].map(|end| folder.join(format!("{name}{end}")));
     if profile == Profile::Release {
-        let mut module = fs::read(&wasm).map_err(|error| Failure::at(&wasm, &error))?;
-        number_names(&mut module);
-        fs::write(&wasm, module).map_err(|error| Failure::at(&wasm, &error))?;
         run(tools.wasm_opt().arg(&wasm).args(WASM_OPT).arg("--output").arg(&wasm))?;
         let text = fs::read_to_string(&glue).map_err(|error| Failure::at(&glue, &error))?;
         fs::write(&glue, stripped(&text)).map_err(|error| Failure::at(&glue, &error))?;
     }
     Ok([glue, wasm])
-}
-
-/// Replaces the hash at the end of each function's debug name with a serial number. wasm-opt sorts the functions by name, and the
-/// instances of a generic function compress better in the compiler's order than in that of their hashes.
-fn number_names(module: &mut [u8]) {
-    /// The heading of the section with the names, which follows the code and the data.
-    const SECTION: &[u8] = b"\x04name";
-    const BEFORE_HASH: &[u8] = b"::h";
-    const DIGITS: usize = 16;
-    let Some(section) = module.windows(SECTION.len()).rposition(|bytes| bytes == SECTION) else { return };
-    let mut serial: u64 = 0;
-    for at in section..module.len() {
-        if module[..at].ends_with(BEFORE_HASH)
-            && let Some(hash) =
-                module.get_mut(at..at + DIGITS).filter(|it| it.iter().all(u8::is_ascii_hexdigit))
-        {
-            hash.copy_from_slice(format!("{serial:0DIGITS$x}").as_bytes());
-            serial += 1;
-        }
-    }
 }
 
 /// The glue without indentation, and without the doc comments that wasm-bindgen copies into it. They are a quarter of its download.
@@ -197,19 +174,7 @@ fn flags(tools: &Toolbox) -> OsString {
 
 #[cfg(test)]
 mod tests {
-    use super::{number_names, stripped};
-
-    #[test]
-    fn only_the_hashes_in_the_section_of_names_are_numbered() {
-        let module = |[first, second]: [u64; 2]| {
-            format!(
-                "data::hffffffffffffffff\x04name a::h{first:016x} b::hash_of_a_long_key a::h{second:016x}"
-            )
-        };
-        let mut bytes = module([0xbeef, 0xabc]).into_bytes();
-        number_names(&mut bytes);
-        assert_eq!(bytes, module([0, 1]).into_bytes());
-    }
+    use super::stripped;
 
     #[test]
     fn the_glue_loses_its_docs_and_keeps_its_code() {
