@@ -1,6 +1,7 @@
 //! The views of the gallery: where each is, and how to get there.
 
 use ringside_sim::Scenario;
+use ringside_sim::scenario::PLAYGROUND;
 use ringside_sim::share::link::Link;
 use ringside_tests::own_cluster;
 
@@ -227,7 +228,9 @@ fn scenarios() -> Vec<View> {
     names.sort();
     let view = |name: String| {
         let fragment = format!("#s={name}");
-        View { name: name.leak(), fragment, acts: vec![Act::End] }
+        // The playground opens without the workbench's controls.
+        let is_playground = [PLAYGROUND, "playground"].contains(&name.as_str());
+        View { name: name.leak(), fragment, acts: if is_playground { Vec::new() } else { vec![Act::End] } }
     };
     names.into_iter().map(view).collect()
 }
