@@ -39,8 +39,8 @@ pub use mark::{Area, Ink, Mark, Point, Shape, Thing};
 pub use narration::{absence, explain, markdown, narrate, next, sift, survival, text, traffic, why};
 pub use palette::{Hues, Palette, Rgb, Theme};
 pub use story::{
-    Answer, Beat, Chapter, Experiment, Gesture, Held, Holdings, Landmark, Opening, Path, Performed,
-    Presentation, Requirement, Scene, Story, Timeline, Waypoint,
+    Answer, Beat, Chapter, Experiment, Gesture, Held, Holdings, Landmark, Opening, Outlook, Path, Performed,
+    Presentation, Report, Requirement, Scene, Story, Timeline, Waypoint,
 };
 pub use views::StageView;
 pub use views::charts::{latency as charts, quorum_table, staleness};

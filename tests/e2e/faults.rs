@@ -187,9 +187,10 @@ fn the_network_loses_messages_and_a_workload_starts_and_stops() {
     let page = &visit.page;
     page.combobox("Loss").choose("10 %");
     page.status().wait_text("1 of 10 messages is lost on average");
-    let form = page.get("form", "Workload");
+    let form = page.get("group", "Workload");
     form.get("textbox", "Keys").fill("none");
-    form.get("button", "Start").click();
+    page.button("Run traffic").click();
+    page.status().wait_text("Check “Keys” under Workload: write a whole number.");
     page.poll(|| match form.get("textbox", "Keys").description() {
         said if said.contains("whole number") => Ok(()),
         said => Err(said),
@@ -197,15 +198,14 @@ fn the_network_loses_messages_and_a_workload_starts_and_stops() {
     form.get("textbox", "Keys").fill("2");
     form.get("textbox", "Seconds").fill("1");
     assert_eq!(page.accessibility_violations(), Vec::<String>::new());
-    form.get("button", "Start").click();
+    page.button("Run traffic").click();
     page.button("Pause").wait();
-    // While it plays, the log moves on.
     visit.scrub(2);
     page.region("Event log").wait_text("3 clients");
     let loss = Act::Network(NetworkChange { loss: Some(Ratio::new(1, 10)), ..NetworkChange::default() });
     let load = Workload {
         clients: 3,
-        rate: 200,
+        rate: 150,
         keys: 2,
         zipf: None,
         reads: Ratio::new(1, 2),
@@ -214,22 +214,18 @@ fn the_network_loses_messages_and_a_workload_starts_and_stops() {
     let mut headless = native("sandbox").branch(0, Time::ZERO, loss).expect("it can be done");
     headless = headless.branch(1, Time::ZERO, Act::Workload(load)).expect("it can be done");
     headless.run_to_end();
-    assert_eq!(headless.trace().ops.len(), 200);
+    assert_eq!(headless.trace().ops.len(), 150);
     same_as(&visit, &headless);
 
     // Stopped where the clock stands, and undone.
     visit.scrub(30);
     visit.wait_moment("the timeline", |now| now.event == 30);
-    form.get("button", "Stop").click();
-    page.status().wait_text("The workloads stop.");
-    let stopped = visit.moment();
-    form.wait_text("No workload is running.");
-    form.get("button", "Stop").click();
-    page.status().wait_text("No workload is running.");
-    assert_eq!(visit.moment(), stopped);
+    page.button("Stop").click();
+    page.button("Run traffic").wait();
     page.button("Undo").click();
-    page.status().wait_text("Undone");
-    form.wait_text("A workload is running.");
+    page.status().wait_text("Undone: Stop");
+    page.button("Stop").wait();
+    assert_eq!(visit.moment().event, 30);
     page.assert_no_errors();
 }
 

@@ -33,7 +33,7 @@ fn a_put_leaves_a_hint_for_a_crashed_replica_and_its_restart_delivers_it() {
 
 #[test]
 #[ignore = "needs dist/ and Chromium: cargo xtask test"]
-fn on_a_phone_the_end_of_a_fault_takes_the_place_of_miss_a_write() {
+fn on_a_phone_the_end_of_a_fault_is_in_view_and_brings_miss_a_write_back() {
     let visit = Visit::to("");
     let page = &visit.page;
     page.resize_to(PHONE);

@@ -155,9 +155,8 @@ fn what_takes_long_is_said_to_be_busy_before_it_is_done() {
     visit.unfold();
     visit.slow_down();
     let page = &visit.page;
-    let form = page.get("form", "Workload");
-    form.get("textbox", "Requests/s").fill("80");
-    form.get("button", "Start").click();
+    page.textbox("Requests/s").fill("80");
+    page.button("Run traffic").click();
     visit.wait_moment("the run is long", |now| now.of > 3_000);
     page.execute(
         "window.said = [];

@@ -52,6 +52,7 @@ mod steps;
 mod structure;
 mod tasks;
 mod topics;
+mod traffic;
 pub(crate) mod translation;
 mod views;
 mod visit;

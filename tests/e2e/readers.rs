@@ -97,9 +97,5 @@ fn every_form_works_in_a_frame_that_may_not_submit_one() {
     };
     submit("join");
     wait_for("join");
-    let events = "Number(document.querySelector('[aria-label=Timeline]').max)";
-    let before = page.execute(&format!("return {events}"), &[]);
-    submit("workload");
-    page.wait_until("the workload runs", &format!("{events} > {before} + 200"));
     page.assert_no_errors();
 }

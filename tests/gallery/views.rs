@@ -72,6 +72,11 @@ fn stage() -> Vec<View> {
             ],
         ),
         named("stage-node", "#s=five-nodes", vec![Act::Press("Node B, up")]),
+        named(
+            "stage-traffic",
+            "#s=five-nodes",
+            vec![Act::Press("Run traffic"), Act::Wait("Requests succeed")],
+        ),
         named("topic", "#topic=read-path&stop=3", vec![]),
         named("topic-to-try", "#topic=hash-ring&stop=9", vec![]),
         named("stage-sequence", "#s=five-nodes&view=spacetime", vec![]),
@@ -162,7 +167,7 @@ fn panels() -> Vec<View> {
         sandbox("panel-joining", vec![Act::Press("Join"), Act::Press("Step forward")]),
         sandbox(
             "panel-loss",
-            vec![Act::Unfold(".side details"), Act::Choose("Loss", "10 %"), Act::Press("Start")],
+            vec![Act::Unfold(".side details"), Act::Choose("Loss", "10 %"), Act::Press("Run traffic")],
         ),
         named(
             "panel-next",

@@ -1,6 +1,6 @@
 //! The controls of the clock whose effect depends on what is shown: a comparison, the guide's tour, or the run itself.
 
-use super::guide;
+use super::{guide, traffic};
 use crate::activity::Activity;
 use crate::activity::guide::{running_experiment, tokens_at};
 use crate::deck::Deck;
@@ -23,6 +23,9 @@ pub(crate) fn play(deck: &mut Deck, activity: &mut Activity) {
         return;
     }
     deck.playback.enter_request(&mut deck.run);
+    if activity.has_traffic(deck) {
+        return traffic::play(deck);
+    }
     // The clock runs through all stops of an experiment, and halts at its end.
     let end = running_experiment(deck).map(|running| running.ends());
     if let Some(end) = end.filter(|end| *end > deck.run.position() && !deck.run.is_scripted()) {

@@ -29,7 +29,9 @@ pub(super) fn slow_down(
         deck.act_all(acts, &label)?;
         if has_others {
             let here = deck.run.position();
-            activity.set_prelude(deck, here..=here, "Only one node is slow at a time.");
+            // Traffic plays on at once, so the sentence stays until the next action.
+            let until = if activity.has_traffic(deck) { u64::MAX } else { here };
+            activity.set_prelude(deck, here..=until, "Only one node is slow at a time.");
         }
         Ok(())
     })

@@ -21,6 +21,7 @@ pub(crate) mod sender;
 pub(crate) mod settings;
 pub mod sites;
 mod slides;
+pub(crate) mod traffic;
 pub(crate) mod turn;
 pub(crate) mod views;
 
@@ -36,7 +37,7 @@ use rings::RingChange;
 use ringside_core::NodeId;
 use ringside_scene::{Experiment, StageView};
 use ringside_sim::challenge::Tunable;
-use ringside_sim::{Act, Deed, MessageId};
+use ringside_sim::{Act, Deed, MessageId, Workload};
 use settings::Setting;
 use turn::{Turn, add_to_story};
 
@@ -96,6 +97,9 @@ pub enum Action {
     Remove(NodeId),
     /// Lets a node that has left join again. It is refused likewise.
     Rejoin(NodeId),
+    /// Starts a workload, such as [`Session::TRAFFIC`](crate::Session::TRAFFIC), and plays it in real time. Until it ends, or
+    /// [`Act::StopWorkloads`] ends it, an action happens at the moment on screen.
+    RunTraffic(Workload),
 }
 
 /// Carries out an action. If the last action was a move of the same control, `continued` is the state from before that move.
@@ -106,7 +110,26 @@ pub(crate) fn carry_out(
     motion: Motion,
     continued: Option<&Checkpoint>,
 ) -> Result<(), Refusal> {
+    let stops_traffic = traffic::needs_quiet(&action) && activity.has_traffic(deck);
+    if stops_traffic {
+        traffic::stop(deck, activity)?;
+    }
+    route(deck, activity, action, motion, continued)?;
+    if stops_traffic {
+        traffic::tell_of_stop(deck, activity);
+    }
+    Ok(())
+}
+
+fn route(
+    deck: &mut Deck,
+    activity: &mut Activity,
+    action: Action,
+    motion: Motion,
+    continued: Option<&Checkpoint>,
+) -> Result<(), Refusal> {
     match action {
+        Action::RunTraffic(workload) => traffic::start(deck, activity, workload)?,
         Action::Ask(request) => {
             let turn = Turn::of_request(&request, &deck.playback);
             add_to_story(deck, activity, &turn, motion, |deck, activity| {

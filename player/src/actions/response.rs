@@ -44,6 +44,7 @@ impl Response {
         } else if stage.shows_guarantees()
             || stage.view() == Some(StageView::QUORUM)
             || !activity.plays_out(run)
+            || activity.has_traffic(deck)
             || keeps_run()
         {
             Self::Stay
@@ -132,7 +133,9 @@ pub(super) fn adopt_right_side(deck: &mut Deck, activity: &mut Activity) -> Resu
     let change = ConfigChange::between(&now, &shown);
     if change.apply(&now) != now {
         deck.act(Act::Set(change))?;
-        deck.play_out(activity.extent(&deck.run), Motion::Jumps);
+        if !activity.has_traffic(deck) {
+            deck.play_out(activity.extent(&deck.run), Motion::Jumps);
+        }
     }
     Ok(())
 }

@@ -119,7 +119,15 @@ pub(crate) fn change_setup(deck: &mut Deck, name: &str, word: &str, change: impl
 /// Applies the [preset](Store::applied_to) of a store that is called `word`.
 pub(crate) fn use_preset(deck: &mut Deck, store: Store, word: &str) {
     let file = deck.run.recording().file().with_scenario(next_scenario(&deck.run));
-    restart_from(deck, "Preset", word, store.applied_to(&file));
+    let preset = store.applied_to(&file);
+    // Placed tokens would stay in force in place of the preset's own number.
+    let vnodes = preset.setup().vnodes;
+    restart_from(
+        deck,
+        "Preset",
+        word,
+        if vnodes == file.setup().vnodes { preset } else { preset.with_vnodes(vnodes) },
+    );
 }
 
 fn restart_from(deck: &mut Deck, name: &str, word: &str, file: ScenarioFile) {

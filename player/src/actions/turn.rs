@@ -1,9 +1,11 @@
 //! When an action happens in the playground: after the end of the action before it, unless the visitor has paused midway for it.
 //!
+//! Under [traffic](super::traffic), no action waits.
+//!
 //! `Effect` in `ringside-sim` says when a request has finished, as it does for the untimed steps of a file.
 
 use super::requests::Request;
-use super::{guide, response};
+use super::{guide, response, traffic};
 use crate::activity::Activity;
 use crate::deck::Deck;
 use crate::playback::outcome::recovers;
@@ -98,8 +100,15 @@ pub(super) fn act_and_play(
     motion: Motion,
     act: impl FnOnce(&mut Deck, &mut Activity) -> Result<(), Refusal>,
 ) -> Result<(), Refusal> {
+    // The workbench stays paused, since its visitor may be stepping through events.
+    let plays_on =
+        activity.has_traffic(deck) && (activity.is_playground(&deck.run) || deck.playback.playing());
     deck.run.take_acted();
     act(deck, activity)?;
+    if plays_on {
+        traffic::play_after_action(deck, motion);
+        return Ok(());
+    }
     let extent = activity.extent(&deck.run);
     if activity.plays_out(&deck.run) {
         deck.play_out(extent, motion);
@@ -122,6 +131,9 @@ pub(crate) fn finish_last_action(deck: &mut Deck, activity: &mut Activity) {
 
 /// Ends what the stage is busy with, and moves the clock to where an action happens. Outside the playground, that is where it stands.
 pub(super) fn wait_for(deck: &mut Deck, activity: &mut Activity, turn: &Turn) {
+    if activity.has_traffic(deck) {
+        return deck.end_comparison();
+    }
     if *turn != Turn::Setting && activity.is_playground(&deck.run) {
         let begun = deck.playback.waypoint(&deck.run).begun();
         deck.change_run(|run| run.drop_unseen_opening(begun));

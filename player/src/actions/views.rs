@@ -113,6 +113,10 @@ pub(super) fn following_key<T>(
 
 /// Shows what the release of a gesture would do, or the run again.
 pub(crate) fn drag(deck: &mut Deck, activity: &mut Activity, drag: Option<Drag>) {
+    // Traffic goes on while a line is drawn across the ring, so that the partition meets the requests on screen.
+    if activity.has_traffic(deck) && !matches!(drag, Some(Drag::Move(..))) && !deck.stage.is_sketching() {
+        return;
+    }
     clock::pause_at_outcome(deck, activity);
     match drag {
         Some(drag) => {

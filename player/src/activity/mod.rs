@@ -83,6 +83,13 @@ impl Activity {
         matches!(self.mode, Mode::Free(_)) && !self.is_workbench() && !run.is_scripted()
     }
 
+    /// Whether the next action would happen under a visitor's [traffic](crate::actions::traffic). The workload of a lesson's task
+    /// is played as the lesson says.
+    pub(crate) fn has_traffic(&self, deck: &Deck) -> bool {
+        matches!(self.mode, Mode::Free(_))
+            && deck.run.traffic_at(deck.stage.own_spot(&deck.run).position).is_some()
+    }
+
     /// Whether the stage keeps its tab instead of following the story. The ring's panel then shows what the cluster does. The
     /// Datacenters view has no panel, and a counterexample may need the Versions view to show its violation.
     pub(crate) fn keeps_tab(&self, run: &Run) -> bool {

@@ -22,7 +22,10 @@ impl Deck {
         // When the comparison ends, the clock should return to an outcome, not to the middle of the story.
         let left = |stop| comparison.spots(self.run.recording(), Progress::at(stop))[0];
         let has_seen_point = self.run.position() >= left(comparison.point()).position;
-        let return_spot = if has_seen_point { self.run.spot() } else { left(comparison.last()) };
+        // Traffic goes on from where the visitor has left it.
+        let has_traffic = self.run.traffic_at(self.run.position()).is_some();
+        let return_spot =
+            if has_seen_point || has_traffic { self.run.spot() } else { left(comparison.last()) };
         self.open_comparison(Compared::new(comparison, return_spot));
         Ok(())
     }

@@ -19,8 +19,8 @@ use crate::status::{Status, StatusKind};
 use bookmark::Bookmark;
 use replaced::AtStake;
 use ringside_scene::{Experiment, Movable, StageView};
-use ringside_sim::Recording;
 use ringside_sim::challenge::Tunable;
+use ringside_sim::{Act, Recording};
 use skipped::{Seen, Skipped};
 use std::mem::{Discriminant, discriminant};
 
@@ -157,7 +157,8 @@ impl History {
         motion: Motion,
     ) -> Result<(), Refusal> {
         deck.stage.release_slider();
-        let moved = MovedControl::by(&action);
+        // Under traffic, requests have run under each value of a control, so no move replaces another.
+        let moved = MovedControl::by(&action).filter(|_| !activity.has_traffic(deck));
         let continues = moved.is_some() && moved == self.moving(deck) && !deck.run.branch().is_named();
         let other =
             if let Action::RenameBranch(id, _) | Action::RemoveBranch(id) = action { Some(id) } else { None };
@@ -232,6 +233,9 @@ impl History {
 
 /// Moves the clock past the action that is playing, so that Undo will not return to the middle of it.
 fn skip_to_end_of_last_action(deck: &mut Deck, activity: &Activity) {
+    if activity.has_traffic(deck) {
+        return;
+    }
     let is_watching =
         deck.playback.playing() && activity.is_playground(&deck.run) && deck.stage.comparison().is_none();
     deck.skip_to_outcome();
@@ -303,6 +307,7 @@ fn label_of_result(run: &Run, activity: &Activity, before: u32) -> String {
 fn fixed_label(recording: &Recording, action: &Action) -> Option<String> {
     Some(match action {
         Action::Ask(request) => request.label(),
+        Action::Act(Act::StopWorkloads) => "Stop".to_owned(),
         Action::Act(act) => label(recording, act),
         Action::Experiment(experiment, ..) => experiment.label().to_owned(),
         Action::Set(Setting::Quorum(which, to)) => format!("{} = {to}", which.name()),
@@ -312,6 +317,7 @@ fn fixed_label(recording: &Recording, action: &Action) -> Option<String> {
         Action::SlowDown(node) => format!("slow down {}", recording.setup().names.get(node.index())?),
         Action::Remove(node) => format!("remove {}", recording.setup().names.get(node.index())?),
         Action::Rejoin(node) => format!("join {}", recording.setup().names.get(node.index())?),
+        Action::RunTraffic(_) => "Run traffic".to_owned(),
         Action::Compare(_) => "Compare".to_owned(),
         Action::EndComparison => "the end of the comparison".to_owned(),
         Action::StartOver => "Start over".to_owned(),

@@ -32,6 +32,7 @@ impl AtStake {
             | Action::Remove(_)
             | Action::Rejoin(_)
             | Action::Join(..)
+            | Action::RunTraffic(_)
             | Action::Experiment(..) => Self::FutureAndSettings,
             _ => Self::Nothing,
         }

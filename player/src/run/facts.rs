@@ -38,6 +38,13 @@ impl Run {
         self.is_preloaded().then(|| self.last_step()).flatten().unwrap_or(0)
     }
 
+    /// The position at which the visitor's traffic began, if it runs at a position or still has pending requests there.
+    pub(crate) fn traffic_at(&self, position: u64) -> Option<u64> {
+        let period = self.recording().load_period(position).filter(|period| period.covers(position))?;
+        let is_manual = self.recording().own_acts().iter().any(|placed| placed.after + 1 == period.begins);
+        (is_manual && !self.is_scripted()).then_some(period.begins)
+    }
+
     /// The clock's place as a link encodes it: the time or, if only some events of that time have happened, the event count.
     pub(crate) fn place(&self) -> Place {
         let is_whole_moment = self.recording().position_at(self.time()) == self.position();

@@ -51,15 +51,29 @@ impl Run {
         if self.recording().trace().acts.first().is_some_and(|first| *first <= begun) {
             return;
         }
-        let file = self.recording().file().edited(|scenario| {
-            scenario.steps.clear();
-            scenario.expectations.clear();
-        });
-        let mut recording = Recording::open(file, Vec::new());
+        let mut recording = Recording::open(self.file_without_opening(), Vec::new());
         recording.run_on(put - 1);
         let position = recording.position_at(at);
         self.restart("without the opening".to_owned(), recording);
         self.move_to(position, at.as_micros() as f64);
+    }
+
+    /// Drops the opening's put if it is still to come, and keeps the manual actions so far. In the workbench, the clock may stand
+    /// long before that put, which would then fall among the requests of a workload.
+    pub(crate) fn drop_opening_ahead(&mut self) {
+        if self.opening_put().is_none() || self.last_step().is_some_and(|put| put <= self.position()) {
+            return;
+        }
+        let spot = self.spot();
+        self.restart("without the opening".to_owned(), self.with_file(self.file_without_opening()));
+        self.move_to_spot(spot);
+    }
+
+    fn file_without_opening(&self) -> ScenarioFile {
+        self.recording().file().edited(|scenario| {
+            scenario.steps.clear();
+            scenario.expectations.clear();
+        })
     }
 
     /// The run's file, with the opening again if it has dropped that.

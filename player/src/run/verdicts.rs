@@ -4,7 +4,7 @@
 use super::Run;
 use crate::status::{Status, StatusKind};
 use ringside_scene::text;
-use ringside_sim::{Breach, Judged, Judgement, share};
+use ringside_sim::{Breach, Claim, Judged, Judgement, share};
 
 /// Identifies a state of the current run. Equal moments have equal verdicts.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -127,8 +127,16 @@ impl Verdicts {
 
     /// A sentence about a property that is violated after position `before` and up to `after`.
     pub(crate) fn violation_between(&self, run: &Run, before: u64, after: u64) -> Option<Status> {
-        let mut breaches = self.about(run)?.breaches.iter();
-        let Breach { claim, .. } = breaches.find(|breach| (before + 1..=after).contains(&breach.position))?;
+        let judged = self.about(run)?;
+        let mut breaches =
+            judged.breaches.iter().filter(|breach| (before + 1..=after).contains(&breach.position));
+        // Healthy traffic soon violates some property that its settings never guaranteed. That is news only if the counts show it too.
+        let is_news = |breach: &&Breach| {
+            run.traffic_at(breach.position - 1).is_none()
+                || matches!(breach.claim, Claim::FreshReads | Claim::NoLostWrites | Claim::NoResurrection)
+                || judged.judgements.iter().any(|it| it.claim == breach.claim && it.owed)
+        };
+        let Breach { claim, .. } = breaches.find(is_news)?;
         let sentence = format!("✕ The property {} is violated.", text::property(*claim));
         Some(Status::new(StatusKind::Violation, sentence))
     }

@@ -2,6 +2,7 @@
 
 mod playground;
 mod speech;
+mod traffic;
 
 use crate::activity::Activity;
 use crate::activity::lesson_step::complete_selection;
@@ -212,7 +213,9 @@ impl<'a> Scenes<'a> {
         }
         let is_playgrounds_run = self.is_playground() && self.deck.stage.shows_run();
         self.now(selection, |scene| {
-            if is_playgrounds_run {
+            if let Some(report) = self.report(scene, view) {
+                report
+            } else if is_playgrounds_run {
                 playground::caption(self.deck, self.activity, scene, view)
             } else if self.has_worst_case_in_panel() {
                 playground::worst_case_caption(self.deck, scene, view)

@@ -28,6 +28,23 @@ impl Session {
         self.activity.is_playground(&self.deck.run)
     }
 
+    /// Whether a workload is sending requests where the next action would happen, so that [`Act::StopWorkloads`] would stop it.
+    pub fn runs_traffic(&self) -> bool {
+        self.own_snapshot().loads > 0
+    }
+
+    /// Whether the clock is running through the visitor's traffic, whose events pass too quickly to be followed one by one.
+    pub fn plays_traffic(&self) -> bool {
+        self.playing()
+            && self.activity.has_traffic(&self.deck)
+            && self.deck.run.story().at(self.position()).is_live()
+    }
+
+    /// Whether the [caption](Session::caption) tells what is happening to that traffic. It then changes seldom enough to be spoken.
+    pub fn reports_traffic(&self, selection: &Selection) -> bool {
+        self.scenes().reports_traffic(selection)
+    }
+
     /// Whether [`Seek::Next`](crate::Seek::Next) has somewhere to go.
     pub fn has_next(&self) -> bool {
         self.activity.has_next(&self.deck)

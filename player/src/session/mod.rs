@@ -11,7 +11,7 @@ mod routing;
 mod run;
 mod stage;
 
-use crate::actions::{challenge, choices};
+use crate::actions::{challenge, choices, traffic};
 use crate::activity::{Activity, Mode};
 use crate::deck::Deck;
 use crate::history::History;
@@ -20,7 +20,7 @@ use crate::playback::Motion;
 use crate::run::verdicts::Verdicts;
 use crate::run::{CLIENT, Driver, Run};
 use ringside_sim::share::link::FileLink;
-use ringside_sim::{Placed, Scenario, ScenarioFile};
+use ringside_sim::{Placed, Scenario, ScenarioFile, Workload};
 
 /// A run, what the visitor is doing with it, and what the stage shows. [`Session::handle`] changes it.
 #[derive(Debug)]
@@ -39,6 +39,8 @@ pub struct Session {
 impl Session {
     /// The client that sends a visitor's requests, unless another one is chosen.
     pub const CLIENT: &str = CLIENT;
+    /// The workload of the playground's *Run traffic*.
+    pub const TRAFFIC: Workload = traffic::USUAL;
 
     /// Opens a scenario at its beginning.
     pub fn new(scenario: Scenario) -> Self {

@@ -6,7 +6,7 @@ use crate::{for_any, open, short_playground};
 use proptest::collection::vec;
 use proptest::prelude::*;
 use proptest::test_runner::TestCaseResult;
-use ringside_core::{Key, Siblings, Value};
+use ringside_core::{Siblings, Value};
 use ringside_player::{Action, Intent, Past, Quorum, Seek, Session, Until};
 use ringside_scene::{Experiment, Selection, StageView};
 use ringside_sim::NodeState;
@@ -125,24 +125,29 @@ fn a_slider_shows_the_worst_case_in_the_panel_and_leaves_the_rings_values_and_fa
 }
 
 #[test]
-fn an_added_node_becomes_a_replica_of_the_visitors_key() {
+fn an_added_node_halves_a_widest_range() {
     after_any_moves(100, |mut session| {
         let file = session.recording().file();
         let is_new = file.setup().node(&session.next_name()).is_none();
         let has_positions = file.ring_options().tokens().next().is_some();
-        let key = Key::new(session.key());
+        let add = Action::Experiment(Experiment::AddNode, session.key().to_string(), Until::Outcome);
         // A fault may keep a node from joining, and an empty key is not valid.
-        if session.handle(Action::Experiment(Experiment::AddNode, key.to_string(), Until::Outcome)).is_err() {
+        if session.handle(add).is_err() || !is_new || !has_positions {
             return Ok(());
         }
         let added = session.recording().setup().nodes().last().expect("there are nodes");
         let ring = session.snapshot().plan.ring().clone();
-        let replicas = ring.preference(&key, session.tuned_config().n);
-        // A key that lies on the token of its only replica leaves no position between the two.
-        let whole = |position| ring.options().to_whole(position);
-        let has_no_room = replicas.len() == 1
-            && ring.tokens_of(replicas[0]).any(|it| whole(it.position) == whole(ring.position(&key)));
-        prop_assert!(replicas.contains(&added) || !is_new || !has_positions || has_no_room, "{replicas:?}");
+        let size = ring.options().size().expect("the ring has positions");
+        let mut tokens: Vec<_> =
+            ring.tokens().iter().map(|it| (it.node, ring.options().to_whole(it.position))).collect();
+        let own = tokens.iter().position(|(node, _)| *node == added).expect("it has joined");
+        tokens.rotate_left(own);
+        let ends = tokens.iter().cycle().skip(1);
+        let widths: Vec<u64> =
+            tokens.iter().zip(ends).map(|(from, to)| (to.1 + size - from.1) % size).collect();
+        let [after, others @ .., before] = &widths[..] else { unreachable!("it has joined another node") };
+        prop_assert!(after.abs_diff(*before) <= 2, "{tokens:?}");
+        prop_assert!(others.iter().all(|width| *width <= before + after), "{tokens:?}");
         Ok(())
     });
 }

@@ -23,6 +23,7 @@ mod ring;
 mod rules;
 mod sequences;
 mod steps;
+mod traffic;
 
 use moves::Move;
 use proptest::collection::vec;

@@ -65,7 +65,7 @@ fn a_drag_says_that_the_story_is_the_same_on_another_ring() {
     let dragged = notice(&[DragNode(3, 20)]);
     assert_eq!(dragged.as_deref(), Some("Replayed on the changed ring, as if D had always been at 20."));
     assert_eq!(notice(&[Put("tea"), Move::Tokens(4)]).as_deref(), Some("Replayed on the changed ring."));
-    let session = after(&[Try(Experiment::AddNode), Go(Seek::End), DragKey(25)]);
+    let session = after(&[Try(Experiment::AddNode), Go(Seek::End), DragKey(15)]);
     assert!(!session.warns() && session.notice().is_some_and(|said| said.starts_with("Replayed")));
     assert!(caption(&session).contains("F took over cart from D."), "{}", caption(&session));
 }

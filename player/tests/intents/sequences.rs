@@ -331,10 +331,10 @@ fn captions_explain_a_forward_a_new_client_and_the_problem() {
 #[test]
 fn an_added_node_has_a_whole_position_and_takes_a_copy_of_the_key() {
     let add = [Try(Experiment::AddNode), Go(Seek::Play), Move::Wait(400)];
-    for before in [&[][..], &[Put("tea"), Crash(1)]] {
+    for before in [&[][..], &[Put("tea"), Crash(4)]] {
         let session = after(&[before, &add].concat());
         let mut tokens = session.recording().file().ring_options().tokens();
-        assert_eq!(tokens.find(|(name, _)| *name == "F"), Some(("F", 40)));
+        assert_eq!(tokens.find(|(name, _)| *name == "F"), Some(("F", 20)));
         assert!(caption(&session).contains("F took over cart from C."), "{}", caption(&session));
         let timeline = session.timeline(session.origin());
         let passed = &chapters(&session)[..=timeline.current()];

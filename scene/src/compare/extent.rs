@@ -3,7 +3,7 @@
 
 use super::governed::Governed;
 use crate::facts::faults::fault_spans;
-use crate::facts::timing;
+use crate::facts::{is_manual, timing};
 use crate::narration::text;
 use crate::story::loss::last_loss;
 use crate::story::{Performed, Story};
@@ -217,7 +217,14 @@ fn is_step(run: &Recording, placed: &Placed) -> bool {
 /// The position at which the compared part of the run begins: `origin`, unless the user has made manual steps.
 fn latest_beginning(run: &Recording, origin: u64) -> u64 {
     let last = run.own_acts().iter().rfind(|placed| is_step(run, placed));
-    let Some(begins) = last.map(|last| beginning(run, last.after + 1)) else { return origin };
+    let Some(last) = last.map(|last| last.after + 1) else { return origin };
+    let begins = beginning(run, last);
+    // A visitor's workload is a story of its own, so that earlier ones do not use up the limit of events.
+    if let Some(period) =
+        run.load_period(last).filter(|period| period.begins > begins && is_manual(run, period.begins))
+    {
+        return period.begins;
+    }
     // The counts include every request of a workload, so all of them must run under the other settings.
     run.load_period(begins).filter(|period| period.covers(begins - 1)).map_or(begins, |period| period.begins)
 }

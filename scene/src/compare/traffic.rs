@@ -3,6 +3,7 @@
 use super::Extent;
 use super::gaps::{Gap, LatencyGap, Measure, Promises, exceeds_chance};
 use super::sides::Side;
+use crate::facts::load::compared_since;
 use crate::facts::toll::{MEDIAN, Toll};
 use crate::narration::narrate::Sentence;
 use crate::narration::text::{self, counted, grouped};
@@ -25,10 +26,14 @@ impl Counted {
     /// The counts at these positions; `None` unless the compared story has a workload.
     pub(super) fn of(runs: [&Recording; 2], positions: [u64; 2], extent: &Extent) -> Option<Self> {
         extent.load(runs[0])?;
-        let tolls = [0, 1].map(|side| Toll::of(runs[side], &runs[side].snapshot(positions[side])));
+        let since = [0, 1].map(|side| compared_since(runs[side], positions[side]));
+        let tolls =
+            [0, 1].map(|side| Toll::since(runs[side], since[side], &runs[side].snapshot(positions[side])));
         let of_workloads = [0, 1].map(|side| {
             let run = runs[side];
-            let scripted = || run.trace().requests().iter().filter(|op| !op.is_of_workload());
+            let scripted = || {
+                run.trace().requests().iter().filter(|op| !op.is_of_workload() && op.start_at > since[side])
+            };
             let outcome = |op: &Op| op.end_by(positions[side]).map(|end| end.outcome);
             let failed = scripted().filter_map(outcome).filter(|it| *it != OpOutcome::Ok).count();
             let stale = scripted().filter(|op| outcome(op).is_some() && run.is_stale(op)).count();

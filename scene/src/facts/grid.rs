@@ -30,7 +30,7 @@ pub(crate) struct Grid {
 impl Grid {
     /// The grid at a view's moment. The `opposite` side of a comparison gets the same bars. `None` if no workload has begun.
     pub(crate) fn of(view: &View<'_>, opposite: Option<&View<'_>>) -> Option<Self> {
-        let schedule = |view: &View<'_>| Schedule::of(view.trace(), view.position);
+        let schedule = |view: &View<'_>| Schedule::shown(view, opposite);
         let own = schedule(view)?;
         let other = opposite.and_then(schedule);
         let both = || [&own].into_iter().chain(&other);

@@ -1,6 +1,7 @@
 //! The workloads of a run, and when they send their requests.
 
 use super::{actions, is_manual};
+use crate::View;
 use ringside_core::order::by_number;
 use ringside_core::{Key, Span, Time};
 use ringside_sim::recording::LoadPeriod;
@@ -15,18 +16,34 @@ struct Sending {
     reads: Ratio,
     /// The times at which the workload sends. The end is the planned one, until the workload is stopped.
     times: Range<Time>,
+    /// The time of its last planned request, which comes a little before the planned end.
+    last: Time,
 }
 
 impl Schedule {
     /// `None` if no workload has begun.
     pub(crate) fn of(trace: &Trace, position: u64) -> Option<Self> {
+        Self::between(trace, 0, position)
+    }
+
+    /// The workloads that a view's timeline has. With an `opposite` side, those are the [compared](compared_since) ones.
+    pub(crate) fn shown(view: &View<'_>, opposite: Option<&View<'_>>) -> Option<Self> {
+        Self::between(view.trace(), shown_since(view, opposite), view.position)
+    }
+
+    fn between(trace: &Trace, since: u64, position: u64) -> Option<Self> {
         let mut all: Vec<Sending> = Vec::new();
-        for (here, event) in trace.acts().take_while(|(at, _)| *at <= position) {
+        for (here, event) in trace.acts().take_while(|(at, _)| *at <= position).filter(|(at, _)| *at > since)
+        {
             if let What::Act { act: Act::Workload(load), .. } = &event.what {
+                // The rates of two workloads add up only if the first still has requests to send.
+                let sent = all.iter_mut().filter(|it| it.last < event.at);
+                sent.for_each(|it| it.times.end = it.times.end.min(event.at));
                 all.push(Sending {
                     rate: load.rate,
                     reads: load.reads,
                     times: event.at..event.at + load.lasts,
+                    last: event.at + load.moment(load.operations().saturating_sub(1)),
                 });
             } else if let What::Act { act: Act::StopWorkloads, .. } = event.what {
                 // A request may have been sent at the very time of the stop.
@@ -85,6 +102,19 @@ impl Schedule {
         shares
             .map(|share| changes().map(|at| planned(at, share)).filter(|count| *count > 0).min().unwrap_or(0))
     }
+}
+
+/// The position after which a comparison counts requests. A visitor's earlier periods of load ran under the same settings on both
+/// sides, and would hide the difference in the latest.
+pub(crate) fn compared_since(recording: &Recording, position: u64) -> u64 {
+    let latest = recording.load_period(position).filter(|period| is_manual(recording, period.begins));
+    let before = latest.map(|period| period.begins - 1);
+    before.filter(|before| recording.load_period(*before).is_some()).unwrap_or(0)
+}
+
+/// The position after which a view's picture counts requests, beside an `opposite` one or alone.
+pub(crate) fn shown_since(view: &View<'_>, opposite: Option<&View<'_>>) -> u64 {
+    opposite.map_or(0, |_| compared_since(view.recording, view.position))
 }
 
 /// Whether a workload has yet to send requests at a position, so that a count there is not the whole story's.

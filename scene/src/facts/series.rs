@@ -1,6 +1,7 @@
 //! What a workload's timeline has for each bar: the latencies of its puts and gets, and the stale copies at its end.
 
 use super::grid::Grid;
+use super::load::shown_since;
 use super::toll::{MEDIAN, TAIL};
 use crate::View;
 use ringside_core::{Span, Time};
@@ -76,7 +77,7 @@ impl Series {
         Some(Self {
             grid,
             buckets: run.latency_buckets(grid.start, grid.step, view.position),
-            traffic: run.traffic(view.position),
+            traffic: run.traffic_between(shown_since(view, opposite), view.position),
             recent: grid.recent(view),
             copies: edges.into_iter().zip(run.copy_samples(&times)).collect(),
         })

@@ -47,17 +47,24 @@ pub(crate) enum Among {
 
 impl Toll {
     pub(crate) fn of(recording: &Recording, snapshot: &Snapshot) -> Self {
-        let has_resurrection = recording.resurrection(snapshot.position).is_some();
-        Self { has_resurrection, ..Self::of_frame(recording, snapshot) }
+        Self::since(recording, 0, snapshot)
     }
 
-    /// As [`Toll::of`], for a frame of playback, which must not search the run.
-    pub(crate) fn of_frame(recording: &Recording, snapshot: &Snapshot) -> Self {
-        let traffic = recording.traffic(snapshot.position);
+    /// As [`Toll::of`], without the requests that had begun by the position `since`.
+    pub(crate) fn since(recording: &Recording, since: u64, snapshot: &Snapshot) -> Self {
+        let has_resurrection = recording.resurrection(snapshot.position).is_some();
+        Self { has_resurrection, ..Self::of_frame(recording, since, snapshot) }
+    }
+
+    /// As [`Toll::since`], for a frame of playback, which must not search the run.
+    pub(crate) fn of_frame(recording: &Recording, since: u64, snapshot: &Snapshot) -> Self {
+        let traffic = recording.traffic_between(since, snapshot.position);
+        let split =
+            Some(recording.split_brain(snapshot.position)).filter(|now| *now != recording.split_brain(since));
         let due = snapshot.at.as_micros().saturating_sub(patience(&traffic, snapshot.config.timeout));
         Self {
             losses: recording.losses(snapshot),
-            split: recording.split_brain(snapshot.position),
+            split: split.unwrap_or_default(),
             has_resurrection: recording.known_resurrection(snapshot.position).is_some(),
             overdue: traffic.begun_within(Time::ZERO..Time::ZERO + Span::from_micros(due)).pending,
             traffic,

@@ -4,12 +4,11 @@
 //! look at every key, so use them only while playback is paused.
 
 use crate::View;
-use crate::facts::writes::newest;
+pub use crate::facts::missed::missing;
+use crate::facts::missed::{Missed, all_missing, missed_at, still_lacks};
 use crate::narration::{first_change, narrate, text};
-use ringside_core::version::Rules;
-use ringside_core::{Content, Key, NodeId, Note, Siblings, Time};
-use ringside_sim::{Act, Event, NodeSnapshot, Recording, Snapshot, What};
-use std::collections::BTreeSet;
+use ringside_core::{Key, NodeId, Note, Siblings, Time};
+use ringside_sim::{Act, Event, Recording, Snapshot, What};
 
 /// A node's latest return after a crash, a pause or a partition, when it had missed writes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -33,21 +32,12 @@ pub struct Backlog {
     missed: Vec<Missed>,
 }
 
-/// A node, and the versions that it lacks.
-type Missed = (NodeId, Vec<(Key, Siblings)>);
-
 impl Backlog {
     /// The backlog after the restart, resumption or heal that leads to `position`. `None` for any other event, and if no running
     /// node lacks a version.
     #[must_use]
     pub fn of(recording: &Recording, position: u64) -> Option<Self> {
-        let (_, event) = recording.trace().acts().find(|(at, _)| *at == position)?;
-        let What::Act { act, .. } = &event.what else { return None };
-        let node = if let Act::Resume(node) = act { Some(*node) } else { act.starts() };
-        let snapshot = (node.is_some() || *act == Act::Heal).then(|| recording.snapshot(position))?;
-        let mut missed =
-            node.map_or_else(|| all_missing(&snapshot), |node| vec![(node, missing(&snapshot, node))]);
-        missed.retain(|(node, keys)| !keys.is_empty() && snapshot.nodes[node.index()].runs());
+        let missed = missed_at(recording, position);
         (!missed.is_empty()).then_some(Self { position, missed })
     }
 
@@ -82,52 +72,6 @@ fn first_caught_up(
     caught_up: impl Fn(&Snapshot) -> bool,
 ) -> u64 {
     first_change(stale, fresh, |position| caught_up(&recording.snapshot(position)))
-}
-
-/// All nodes that are stale on some key. Empty if there are too many keys to check for each node.
-fn all_missing(snapshot: &Snapshot) -> Vec<Missed> {
-    /// The limit on stored keys × nodes. That many comparisons take a few milliseconds.
-    const MOST: usize = 20_000;
-    let stored: usize = snapshot.nodes.iter().map(|node| node.store.len()).sum();
-    if stored.saturating_mul(snapshot.nodes.len()) > MOST {
-        return Vec::new();
-    }
-    let all = snapshot.nodes.iter().map(|node| (node.id, missing(snapshot, node.id)));
-    all.filter(|(_, keys)| !keys.is_empty()).collect()
-}
-
-/// The keys that a node owns and is stale on, each with its newest versions.
-#[must_use]
-pub fn missing(snapshot: &Snapshot, node: NodeId) -> Vec<(Key, Siblings)> {
-    let Some(own) = snapshot.nodes.get(node.index()).map(|node| &node.store) else { return Vec::new() };
-    let rules = Rules::of(&snapshot.config);
-    let mut newer: BTreeSet<&Key> = BTreeSet::new();
-    for other in snapshot.nodes.iter().filter(|other| other.id != node) {
-        let hints = other.hints.iter().map(|(_, key, hint)| (key, &hint.versions));
-        let lacks = |(key, versions): &(&Key, &Siblings)| lacks(rules, own.get(key), versions);
-        newer.extend(other.store.iter().chain(hints).filter(lacks).map(|(key, _)| key));
-    }
-    let owned = newer.into_iter().filter(|key| snapshot.owners(key).contains(&node));
-    owned.map(|key| (key.clone(), newest(snapshot, key))).collect()
-}
-
-/// Whether a node that stores `own` for a key lacks some of `versions`. A node that stores nothing for the key does not count as
-/// lacking a tombstone.
-fn lacks(rules: Rules, own: Option<&Siblings>, versions: &Siblings) -> bool {
-    match own {
-        Some(own) => !rules.descends(own, versions),
-        None => versions.versions().iter().any(|version| version.content != Content::Tombstone),
-    }
-}
-
-/// Whether a node still lacks the versions of a key that it once `missed`. False if the key has since moved to other nodes, or
-/// was deleted and its tombstone purged.
-fn still_lacks(snapshot: &Snapshot, node: &NodeSnapshot, (key, missed): &(Key, Siblings)) -> bool {
-    let rules = Rules::of(&snapshot.config);
-    let own = node.store.get(key);
-    lacks(rules, own, missed)
-        && snapshot.owners(key).contains(&node.id)
-        && lacks(rules, own, &newest(snapshot, key))
 }
 
 /// Whether the node has everything that it once missed.

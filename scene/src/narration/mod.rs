@@ -15,6 +15,7 @@ pub(crate) mod settings;
 pub(crate) mod shorten;
 pub(crate) mod shortfalls;
 pub mod sift;
+pub(crate) mod situation;
 pub mod survival;
 pub mod text;
 pub mod traffic;

@@ -5,8 +5,10 @@ use super::waypoints::Waypoint;
 use super::{Beat, Performed, Story, Subject, action_at, answers};
 use crate::facts::answer::Flaw;
 use crate::facts::delivery;
+use crate::facts::load::Schedule;
 use crate::facts::sites::{self, Site};
 use crate::narration::text;
+use ringside_core::{Span, Time};
 use ringside_sim::lesson::Spot;
 use ringside_sim::vocabulary::{SETTINGS, Setting};
 use ringside_sim::{Act, Op, Recording, Trace};
@@ -81,6 +83,10 @@ impl Story {
                 Units::Events(events) => {
                     ((position + 1).saturating_sub(events.start), events.end - events.start)
                 }
+                Units::Time(times) => (
+                    here.spot().at.max(times.start).since(times.start).as_micros(),
+                    times.end.since(times.start).as_micros(),
+                ),
             };
             current as f64 + (passed.max(1) as f64 / all.max(1) as f64).min(1.0)
         });
@@ -98,6 +104,14 @@ impl Story {
             Units::Events(events) => {
                 let count = (events.end - events.start) as usize;
                 let position = events.start + chapter_at(part * count as f64, count) as u64;
+                Some(Waypoint::at(Spot { position, at: recording.trace().time_of(position) }))
+            }
+            Units::Time(times) => {
+                let passed = times.end.since(times.start).as_micros() as f64 * part.clamp(0.0, 1.0);
+                let position = recording.position_at(times.start + Span::from_micros(passed as u64));
+                // The next chapter begins with the action at the end of these times.
+                let next = chapters.get(current + 1).map_or(u64::MAX, |next| self.beats[next.start].position);
+                let position = position.min(next - 1);
                 Some(Waypoint::at(Spot { position, at: recording.trace().time_of(position) }))
             }
         }
@@ -148,6 +162,9 @@ impl Story {
         match (beat.subject, action(recording, beat), first) {
             (.., None) => true,
             (_, None, _) if beat.is_outshone => false,
+            // Under a visitor's workload, a chapter lasts from one action to the next.
+            (_, None, Some(first)) if first.is_live() && (beat.is_live() || beat.is_workload()) => false,
+            (_, Some(Act::Set(_)), _) if beat.is_live() => true,
             (_, Some(act @ (Act::Set(_) | Act::Link(_))), Some(first)) => {
                 action(recording, first).is_none_or(|first| discriminant(first) != discriminant(act))
             }
@@ -170,6 +187,13 @@ impl Story {
         let next = self.beats.get(beats.end).map(|next| next.position);
         let last = self.beats[beats.end - 1].position;
         match first.subject {
+            // The run is simulated only a little ahead of the clock, so its events would be no measure.
+            _ if first.is_live() => {
+                let trace = recording.trace();
+                let planned = || Schedule::of(trace, first.position).map_or(Time::ZERO, |it| it.times().end);
+                let end = next.map_or_else(planned, |next| trace.time_of(next));
+                Units::Time(trace.time_of(first.position)..end.max(trace.time_of(last)))
+            }
             Subject::Request(_) => {
                 let mut steps = self.waypoints(recording, beats.clone());
                 steps.retain(|step| (first.position..next.unwrap_or(u64::MAX)).contains(&step.order().0));
@@ -212,10 +236,11 @@ impl Story {
     }
 }
 
-/// The units that playback advances through within a chapter: the waypoints of a request, or single events.
+/// The units that playback advances through within a chapter: the waypoints of a request, single events, or time.
 enum Units {
     Steps(Vec<Waypoint>),
     Events(Range<u64>),
+    Time(Range<Time>),
 }
 
 pub(crate) fn request_chapter(trace: &Trace, op: &Op, flaw: Option<Flaw>) -> Chapter {

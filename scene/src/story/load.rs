@@ -4,7 +4,7 @@ use super::violation::end_of_search;
 use super::{Beat, Scene, Story, Subject};
 use crate::View;
 use crate::facts::demand::{Demand, Keys};
-use crate::facts::load::counted_period;
+use crate::facts::load::{counted_period, shown_since};
 use crate::facts::slow_requests::SlowRequests;
 use crate::facts::toll::Toll;
 use ringside_sim::Recording;
@@ -83,8 +83,8 @@ impl Scene<'_> {
 
     /// What the requests of this scene's run, or of the opposite one, have come to.
     pub(crate) fn toll(&self, view: &View<'_>) -> Toll {
-        let count = if self.is_in_motion { Toll::of_frame } else { Toll::of };
-        count(view.recording, view.snapshot)
+        let count = if self.is_in_motion { Toll::of_frame } else { Toll::since };
+        count(view.recording, shown_since(view, self.opposite), view.snapshot)
     }
 
     /// The slow requests so far, if they are those of a slow node.

@@ -29,6 +29,7 @@ pub(crate) mod requests;
 mod requirements;
 pub(crate) mod rows;
 mod scene;
+mod situation;
 mod skipped;
 pub(crate) mod stills;
 pub(crate) mod violation;
@@ -46,6 +47,7 @@ pub use presentation::Presentation;
 pub use requirements::Requirement;
 pub use scene::Scene;
 pub(crate) use scene::stop_at;
+pub use situation::{Outlook, Report};
 pub use waypoints::Waypoint;
 
 use crate::facts::answer::Flaw;
@@ -67,6 +69,7 @@ use reader::Reader;
 use ringside_core::{Config, Kind, Message, NodeId, Note, RequestId};
 use ringside_sim::availability::Share;
 use ringside_sim::{Act, Event, MessageId, Recording, Trace, What};
+use situation::Findings;
 use std::cell::RefCell;
 use std::rc::Rc;
 use stills::Stills;
@@ -118,6 +121,7 @@ pub struct Story {
     /// The slow requests, keyed by the number of requests that have ended.
     slow_requests: Memo<Option<SlowRequests>, usize>,
     requested_keys: Memo<Keys, Revision>,
+    findings: Findings,
     pub(crate) stills: Stills,
 }
 
@@ -172,25 +176,26 @@ impl Story {
             read: 0,
             resume: (Reader::new(recording.setup(), scripted), 1),
             violation: None,
-            expected_loss: Memo(RefCell::new(None)),
+            expected_loss: Memo::default(),
             loss: SilentLoss::NotSearched,
             has_sought_resurrection: false,
-            loss_by_fault: Memo(RefCell::new(None)),
-            lost: Memo(RefCell::new(None)),
-            lacks: Memo(RefCell::new(None)),
-            replicas: Memo(RefCell::new(None)),
-            rehashed: Memo(RefCell::new(None)),
-            ownership: Memo(RefCell::new(None)),
-            movement: Memo(RefCell::new(None)),
-            moved: Memo(RefCell::new(None)),
-            curve: Memo(RefCell::new(None)),
-            snapshot: Memo(RefCell::new(None)),
-            harm: Memo(RefCell::new(None)),
-            point: Memo(RefCell::new(None)),
-            race: Memo(RefCell::new(None)),
-            rows: Memo(RefCell::new(None)),
-            slow_requests: Memo(RefCell::new(None)),
-            requested_keys: Memo(RefCell::new(None)),
+            loss_by_fault: Memo::default(),
+            lost: Memo::default(),
+            lacks: Memo::default(),
+            replicas: Memo::default(),
+            rehashed: Memo::default(),
+            ownership: Memo::default(),
+            movement: Memo::default(),
+            moved: Memo::default(),
+            curve: Memo::default(),
+            snapshot: Memo::default(),
+            harm: Memo::default(),
+            point: Memo::default(),
+            race: Memo::default(),
+            rows: Memo::default(),
+            slow_requests: Memo::default(),
+            requested_keys: Memo::default(),
+            findings: Findings::default(),
             stills: Stills::default(),
         };
         story.extend(recording);
@@ -418,6 +423,12 @@ fn message_of(event: &Event) -> Option<MessageId> {
 /// work.
 #[derive(Debug)]
 pub(crate) struct Memo<T, K = [u64; 2]>(RefCell<Option<(K, Rc<T>)>>);
+
+impl<T, K> Default for Memo<T, K> {
+    fn default() -> Self {
+        Self(RefCell::new(None))
+    }
+}
 
 impl<T, K: PartialEq> Memo<T, K> {
     pub(crate) fn get(&self, key: K, compute: impl FnOnce() -> T) -> Rc<T> {

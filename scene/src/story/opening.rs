@@ -132,7 +132,10 @@ impl Opening {
     /// The opening's last caption, which invites the visitor to change a setting.
     #[must_use]
     pub fn invitation() -> Sentence {
-        Sentence::new("Your turn: move R to 1.", "Can a get then miss the latest put?")
+        Sentence::new(
+            "Your turn: move R to 1.",
+            "Can a get then miss the latest put? Or press Run traffic, and break the cluster.",
+        )
     }
 }
 

@@ -36,14 +36,26 @@ impl StageView {
             || self.0.panel.as_ref().is_some_and(|panel| (panel.is_tall)(scene))
     }
 
+    /// Whether the panel has the timeline of a workload, which can use all the height of a column.
+    #[must_use]
+    pub fn has_timeline(self, scene: &Scene<'_>) -> bool {
+        Placement::of(self, scene).is_drawn() && scene.rows() != Rows::Table
+    }
+
+    /// The part of a picture of this size, from its top left corner, that a timeline within it leaves free. `None` without one.
+    #[must_use]
+    pub fn room_beside_timeline(self, scene: &Scene<'_>, size: Size) -> Option<Size> {
+        self.allotment(scene, size).filter(|_| self.has_timeline(scene)).map(|allotted| allotted.ring)
+    }
+
     /// The view's panel by itself, for a host that shows it [apart](crate::Presentation::with_panel_apart) from the picture.
     #[must_use]
     pub fn panel(self, scene: &Scene<'_>, size: Size) -> Vec<Mark> {
         /// A column of at least this size is the panel's alone, and shows it as large as the ring beside it.
         const COLUMN: Size = Size::new(250.0, 260.0);
         let has_traffic = Placement::of(self, scene).is_drawn();
-        let has_rows = has_traffic && scene.rows() != Rows::Table;
-        let height = if has_rows { traffic::room::beside(scene.rows()) } else { COLUMN.height };
+        let height =
+            if self.has_timeline(scene) { traffic::room::beside(scene.rows()) } else { COLUMN.height };
         let scale = (size.width / COLUMN.width).min(size.height / height).max(1.0);
         let size = size.before_scaling(scale);
         let room = Rect::new(size.centre(), size).padded(-4.0, -1.0);
@@ -70,7 +82,7 @@ impl StageView {
     /// How a picture of this size is divided; `None` if it has no panel, or that is outside it.
     pub(super) fn allotment(self, scene: &Scene<'_>, size: Size) -> Option<Allotment> {
         let is_outside = scene.presentation.is_panel_apart || scene.presentation.below.has(Part::Panel);
-        Allotment::of(&scene.view, self.contents(scene), size).filter(|_| !is_outside)
+        Allotment::of(scene, self.contents(scene), size).filter(|_| !is_outside)
     }
 
     /// Whether a panel has the nodes' whole names, so that a picture of this size need not.

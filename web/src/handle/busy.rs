@@ -1,6 +1,7 @@
 //! Which intents take longer than a frame, and what the page says meanwhile.
 
 use ringside_player::{Action, Intent, Restart, Seek, Session};
+use ringside_scene::Experiment;
 use ringside_sim::Setup;
 
 pub(super) const LAYING_OUT: &str = "Busy: laying out a large ring …";
@@ -49,6 +50,9 @@ fn before(session: &Session, action: &Action) -> Option<&'static str> {
             (session.returns_slowly() || !session.recording().finished()).then_some(COMPARING)
         }
         Action::Set(_) if session.compares_settings() => session.returns_slowly().then_some(COMPARING),
+        Action::Experiment(Experiment::AddNode, ..) if session.runs_traffic() => {
+            session.returns_slowly().then_some(REPLAYING)
+        }
         Action::Ring(_) | Action::Join(..) => {
             repeats_slowly(session).then_some("Busy: restarting the run and replaying it up to here …")
         }

@@ -13,8 +13,10 @@ mod tabs;
 pub(crate) mod topic;
 mod ui;
 pub(crate) mod visit;
+mod workload;
 
 pub(crate) use mode::{Depth, Mode, Screen};
 pub(crate) use panel::Panel;
 pub(crate) use tabs::{ClusterTab, Tab};
 pub(crate) use ui::{OpenDialog, SUGGESTED_VALUES, ThemeChoice, Ui, UiAction};
+pub(crate) use workload::TypedWorkload;

@@ -1,7 +1,7 @@
 //! The reducer of the page's own state: its panels, dialogs, preferences and selection.
 //! State about the run, such as an open lesson or comparison, belongs to the session.
 
-use super::{ClusterTab, Panel, Screen, Tab};
+use super::{ClusterTab, Panel, Screen, Tab, TypedWorkload};
 use ringside_core::Key;
 use ringside_player::units::Unit;
 use ringside_scene::rumour::Rumour;
@@ -84,6 +84,8 @@ pub(crate) struct Ui {
     pub(crate) unit: Unit,
     /// The value as typed.
     pub(crate) value: String,
+    /// The parameters of the workbench's traffic.
+    pub(crate) workload: TypedWorkload,
     /// Whether single letters act as shortcuts in the ring and in the sequence diagram.
     pub(crate) letters: bool,
 }
@@ -133,6 +135,8 @@ pub(crate) enum UiAction {
     Key(String),
     /// A value was typed.
     Value(String),
+    /// A parameter of the workbench's traffic was typed or chosen.
+    Workload(TypedWorkload),
     /// The value has been put. Unless the visitor typed it, the form suggests another.
     SuggestValue,
     /// A scenario was opened. Selections of the old one are void.
@@ -160,6 +164,7 @@ impl Default for Ui {
             hues: Hues::default(),
             unit: Unit::default(),
             value: SUGGESTED_VALUES[0].to_owned(),
+            workload: TypedWorkload::default(),
             letters: true,
         }
     }
@@ -227,6 +232,7 @@ impl Reducible for Ui {
                 next.selection.key = fits.then(|| Key::new(meant));
             }
             UiAction::Value(value) => next.value = value,
+            UiAction::Workload(workload) => next.workload = workload,
             UiAction::SuggestValue => {
                 if let Some(at) = SUGGESTED_VALUES.iter().position(|value| *value == next.value) {
                     SUGGESTED_VALUES[(at + 1) % SUGGESTED_VALUES.len()].clone_into(&mut next.value);

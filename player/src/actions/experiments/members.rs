@@ -2,13 +2,15 @@
 
 use super::recipes::{down, recover, running};
 use super::rehearsal::Rehearsal;
+use crate::actions::{response, turn};
 use crate::activity::Activity;
 use crate::deck::Deck;
 use crate::playback::Motion;
 use crate::refusal::Refusal;
+use crate::run::label;
 use ringside_core::NodeId;
 use ringside_scene::{Experiment, text};
-use ringside_sim::{Act, NodeSnapshot, NodeState, Snapshot};
+use ringside_sim::{Act, NodeSnapshot, NodeState, Recording, Snapshot};
 
 pub(in crate::actions) fn remove(
     deck: &mut Deck,
@@ -16,9 +18,7 @@ pub(in crate::actions) fn remove(
     node: NodeId,
     motion: Motion,
 ) -> Result<(), Refusal> {
-    super::run_whole(deck, activity, Experiment::RemoveNode, motion, |rehearsal, _, _| {
-        rehearsal.marked(|rehearsal| take_out(rehearsal, node)).map_err(Refusal::new)
-    })
+    change(deck, activity, Experiment::RemoveNode, motion, |rehearsal| take_out(rehearsal, node))
 }
 
 pub(in crate::actions) fn rejoin(
@@ -27,11 +27,53 @@ pub(in crate::actions) fn rejoin(
     node: NodeId,
     motion: Motion,
 ) -> Result<(), Refusal> {
-    super::run_whole(deck, activity, Experiment::AddNode, motion, |rehearsal, run, _| {
-        if !run.can_join(node) {
-            return Err(Refusal::new("Only a node that has left by itself can join again."));
+    change(deck, activity, Experiment::AddNode, motion, |rehearsal| {
+        let now = rehearsal.snapshot();
+        let has_left = now.nodes.get(node.index()).is_some_and(|it| it.state == NodeState::Left);
+        if !has_left || now.is_removed(node) {
+            return Err("Only a node that has left by itself can join again.".to_owned());
         }
-        rehearsal.marked(|rehearsal| add(rehearsal, node)).map_err(Refusal::new)
+        add(rehearsal, node)
+    })
+}
+
+fn change(
+    deck: &mut Deck,
+    activity: &mut Activity,
+    experiment: Experiment,
+    motion: Motion,
+    recipe: impl FnOnce(&mut Rehearsal) -> Result<(), String>,
+) -> Result<(), Refusal> {
+    if activity.has_traffic(deck) {
+        response::adopt_right_side(deck, activity)?;
+        let recording = deck.run.recording().clone();
+        return change_under_traffic(deck, activity, &recording, motion, recipe);
+    }
+    super::run_whole(deck, activity, experiment, motion, |rehearsal, _, _| {
+        rehearsal.marked(recipe).map_err(Refusal::new)
+    })
+}
+
+/// Makes the change with which a recipe begins, in `recording`, which is the run's own or has one more machine. The recipe is rehearsed
+/// without the traffic, and only to see that the change comes to its end. It is no experiment, whose end a further action would cut off.
+pub(super) fn change_under_traffic(
+    deck: &mut Deck,
+    activity: &mut Activity,
+    recording: &Recording,
+    motion: Motion,
+    recipe: impl FnOnce(&mut Rehearsal) -> Result<(), String>,
+) -> Result<(), Refusal> {
+    let (position, at) = deck.run.place_of_action();
+    let mut rehearsal = super::rehearsal_of(&deck.run, recording.clone());
+    rehearsal.act(Act::StopWorkloads).and_then(|()| recipe(&mut rehearsal)).map_err(Refusal::new)?;
+    let (rehearsed, ..) = rehearsal.finish();
+    let change =
+        rehearsed.acts().iter().find(|placed| placed.after > position).map(|placed| placed.act.clone());
+    let change = change.expect("a recipe that succeeds has acted");
+    turn::act_and_play(deck, activity, motion, |deck, _| {
+        let label = label(recording, &change);
+        deck.take(recording.branch(position, at, change).map_err(Refusal::new)?, &label, 1);
+        Ok(())
     })
 }
 
@@ -54,10 +96,10 @@ pub(super) fn add(rehearsal: &mut Rehearsal, node: NodeId) -> Result<(), String>
     }
     rehearsal.act(Act::Join(node))?;
     if !rehearsal.wait_for(|now, _| now.plan.has(node))? {
-        let remedy = if down(&snapshot).is_empty() {
-            "End the faults that keep them apart"
-        } else {
-            "Restart the node that is down"
+        let remedy = match down(&snapshot).len() {
+            0 => "End the faults that keep them apart",
+            1 => "Restart the node that is down",
+            _ => "Restart the nodes that are down",
         };
         return Err(format!("{stuck} {remedy} first."));
     }

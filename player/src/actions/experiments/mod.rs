@@ -8,6 +8,7 @@ pub(crate) mod missed_write;
 mod reads;
 mod recipes;
 mod rehearsal;
+mod token;
 
 use super::guide::{TOKENS_ARE_BACK, leave_balance, play_to_stop};
 use super::requests::checked_key;
@@ -22,7 +23,7 @@ use crate::run::Run;
 use rehearsal::Rehearsal;
 use ringside_core::{Key, NodeId, Span};
 use ringside_scene::{Experiment, Performed, StageView};
-use ringside_sim::{Recording, ScenarioFile, Snapshot};
+use ringside_sim::Recording;
 
 /// The most events that an experiment may simulate, as a multiple of [`Run::at_once`]. It bounds how long the page blocks.
 const MOST_SLICES: u64 = 20;
@@ -49,6 +50,12 @@ pub(super) fn run(
 ) -> Result<(), Refusal> {
     let key = checked_key(key)?;
     response::adopt_right_side(deck, activity)?;
+    if experiment == Experiment::AddNode && activity.has_traffic(deck) {
+        let (recording, joiner) = with_joiner(&deck.run, &key).map_err(Refusal::new)?;
+        return members::change_under_traffic(deck, activity, &recording, motion, |it| {
+            members::add(it, joiner)
+        });
+    }
     // These pictures are not of the visitor's run, so no experiment could be watched in them.
     let hides_run = deck.stage.shows_guarantees()
         || deck.stage.view() == Some(StageView::QUORUM)
@@ -208,32 +215,8 @@ fn with_joiner(run: &Run, key: &Key) -> Result<(Recording, NodeId), String> {
     }
     let joiner = setup.welcome(&name).map_err(|why| format!("No node can be added: {why}."))?;
     let file = run.recording().file().edited(|scenario| scenario.setup = setup);
-    let placed = with_token_for_key(&run.snapshot(), &file, &name, key);
+    let placed = token::in_widest_range(run, &file, &name, key);
     Ok((run.with_file(placed.unwrap_or(file)), joiner))
-}
-
-/// Places the token of a new node so that the node becomes a replica of `key`: in the middle of the widest gap between the key and
-/// its last replica. `None` on a ring without positions, or without a free one there; the token then stays hashed.
-fn with_token_for_key(now: &Snapshot, file: &ScenarioFile, name: &str, key: &Key) -> Option<ScenarioFile> {
-    let options = file.ring_options();
-    let size = options.size().filter(|_| file.setup().vnodes == 1 && options.tokens().next().is_some())?;
-    let ring = now.plan.ring();
-    let origin = options.to_whole(ring.position(key));
-    let from_key = |position: u64| (position + size - origin) % size;
-    let mut ends: Vec<u64> =
-        ring.tokens().iter().map(|token| from_key(options.to_whole(token.position))).collect();
-    ends.sort_unstable();
-    // While there are fewer tokens than N, the gap after the last one counts too.
-    ends.push(size);
-    ends.truncate(now.config.n as usize);
-    let starts = [0].into_iter().chain(ends.iter().copied());
-    let placed = starts.zip(&ends).filter_map(|(start, end)| {
-        let middle = (origin + start.midpoint(*end)) % size;
-        let position = middle - middle % options.unit();
-        let placed = options.clone().with_token(name, position).ok()?;
-        (start..*end).contains(&from_key(position)).then_some((end - start, placed))
-    });
-    placed.max_by_key(|(gap, _)| *gap).map(|(_, placed)| file.with_ring_options(placed))
 }
 
 /// Carries out an experiment between its two notes. `joiner` is the node that it adds.

@@ -74,7 +74,7 @@ impl<'v, 'a> Count<'v, 'a> {
         const FIRST: &str = "the first {n} requests, at {rate} a second";
         const RATE: &str = "{n} requests a second";
         let view = self.view;
-        let Some(schedule) = Schedule::of(view.trace(), view.position) else { return };
+        let Some(schedule) = Schedule::shown(view, scene.opposite) else { return };
         let [low, high] = schedule.rates().map(|rate| text::grouped(rate as usize));
         let rate = if low == high { high } else { view.say("{low} to {high}", &[&low, &high]) };
         let older = if rate == "1" { "1 request a second" } else { RATE };

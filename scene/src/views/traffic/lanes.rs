@@ -31,8 +31,8 @@ struct Lane {
 }
 
 impl Lanes {
-    pub(super) fn of(view: &View<'_>) -> Self {
-        let schedule = Schedule::of(view.trace(), view.position);
+    pub(super) fn of(view: &View<'_>, opposite: Option<&View<'_>>) -> Self {
+        let schedule = Schedule::shown(view, opposite);
         let mut single: Vec<Lane> = Vec::new();
         for incident in schedule.iter().flat_map(|it| incidents::within(view, &it.times())) {
             for title in Title::all(view, &incident).into_iter().filter(|title| !title.words.is_empty()) {

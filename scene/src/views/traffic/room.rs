@@ -6,8 +6,8 @@ use crate::Size;
 use crate::draw::parts::is_narrow;
 use crate::facts::load::has_workload;
 use crate::facts::rows::Rows;
-use crate::story::Scene;
 use crate::story::rows::is_lesson;
+use crate::story::{Presentation, Scene};
 use crate::views::common::panel::place::{Allotment, BELOW_RULE, TOP};
 use crate::views::{LEGIBLE_SCALE, StageView};
 
@@ -16,8 +16,10 @@ const SHARE: f64 = 0.43;
 const WIDTHS: [f64; 2] = [240.0, 420.0];
 /// In a narrower picture, the panel stands below the ring.
 const LEAST_WIDTH_BESIDE: f64 = 540.0;
-/// The share of a given height that it then takes, as long as the ring keeps its least height. The usual height is enough for a ring.
+/// The share of a given height that it then takes, as long as the ring keeps its least height.
 const SHARE_BELOW: f64 = 0.55;
+/// On the page the visitor acts on the ring, so that gives way only to this height: the row of the requests, with two lanes.
+const REQUESTS_ROW: f64 = 150.0;
 const LEAST_RING_ABOVE: f64 = 190.0;
 const USUAL_RING_ABOVE: f64 = 270.0;
 /// The least height that the panel is given beside the ring, and below it, if there is room.
@@ -33,14 +35,15 @@ const CURVES_BELOW: f64 = 240.0;
 pub(crate) const SIDES_STACKED: f64 = 0.5;
 
 /// Divides a picture. Traffic says more than the ring, so the ring gives way further than for a table.
-pub(crate) fn allotment(rows: Rows, size: Size) -> Allotment {
+pub(crate) fn allotment(rows: Rows, size: Size, presentation: Presentation) -> Allotment {
     let Size { width, height } = size;
     if width >= LEAST_WIDTH_BESIDE {
         let column = (width * SHARE).clamp(WIDTHS[0], WIDTHS[1]);
         let beside = Allotment::beside(size, column, ((height - beside(rows)) / 2.0).max(TOP));
         return Allotment { panel: beside.panel.padded(-2.0, 0.0), ..beside };
     }
-    let panel = (height - LEAST_RING_ABOVE).min((height * SHARE_BELOW).max(height - USUAL_RING_ABOVE));
+    let wanted = if presentation.is_live { REQUESTS_ROW } else { height * SHARE_BELOW };
+    let panel = (height - LEAST_RING_ABOVE).min(wanted.max(height - USUAL_RING_ABOVE));
     Allotment::below(size, panel.clamp(LEAST_HEIGHT + BELOW_RULE, below(rows)))
 }
 

@@ -20,6 +20,9 @@ const LISTED: [usize; 2] = [25, 12];
 #[function_component]
 pub(super) fn RequestTab() -> Html {
     let page = use_page();
+    if page.session().plays_traffic() {
+        return html! { <p class="quiet">{ "Pause to look at a single request." }</p> };
+    }
     let choose = {
         let page = page.clone();
         Callback::from(move |number: String| {

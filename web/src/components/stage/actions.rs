@@ -4,6 +4,7 @@ use super::handles::message_areas;
 use super::holdings::holdings;
 use super::node_menu::{self, closing};
 use super::placing::{Bounds, Obstacle, beside, obstacles};
+use super::views::has_timeline;
 use crate::components::elements::focus;
 use crate::components::scrolling::scroll_into_view;
 use crate::hooks::{Page, use_page};
@@ -50,12 +51,13 @@ pub(super) fn Actions(&ActionsProps { room, panel }: &ActionsProps) -> Html {
     {
         let card = card.clone();
         let place = subject.as_ref().map(|subject| Bounds::around(subject.at, subject.radius));
+        let free = if subject.is_some() { free_room(&page, room, panel) } else { room };
         use_effect(move || {
             if let (Some(card), Some(place), Some((_, obstacles))) =
                 (card.cast::<HtmlElement>(), place, &*seen.borrow())
             {
                 let size = Size { width: card.offset_width().into(), height: card.offset_height().into() };
-                let corner = beside(place, size, Size { width: room.width + panel, ..room }, obstacles);
+                let corner = beside(place, size, free, obstacles);
                 // The page's Content Security Policy forbids `style` attributes, so use the CSSOM. A valid property never fails.
                 let _ = card.style().set_property("translate", &format!("{}px {}px", corner.x, corner.y));
             }
@@ -75,7 +77,21 @@ pub(super) fn Actions(&ActionsProps { room, panel }: &ActionsProps) -> Html {
     };
     let label = format!("Actions of {name}");
     let spoken = format!("{label} are open. Tab leads to them.");
-    html! { <div class="actions" ref={card} role="group" aria-label={label} data-spoken={spoken} {onkeydown}>{ buttons }</div> }
+    let class = classes!("actions", has_timeline(&page).then_some("below-timeline"));
+    html! { <div {class} ref={card} role="group" aria-label={label} data-spoken={spoken} {onkeydown}>{ buttons }</div> }
+}
+
+/// The room that the card may cover, from the stage's top left corner. A timeline stays in view, since it shows what the buttons do.
+fn free_room(page: &Page, room: Size, panel: f64) -> Size {
+    let view = page.view();
+    let (size, fit) = view.fit(room);
+    match page.with_staged_scene(|scene| view.room_beside_timeline(scene, size)) {
+        Some(free) => Size {
+            width: fit.corner.x + free.width * fit.scale,
+            height: fit.corner.y + free.height * fit.scale,
+        },
+        None => Size { width: room.width + panel, ..room },
+    }
 }
 
 /// Closes a node's card when playback starts or the view changes, since it would cover what the visitor has asked to see.
@@ -114,7 +130,9 @@ fn subject(page: &Page, room: Size) -> Option<Subject> {
     let discs = page.with_staged_scene(|scene| view.discs(scene, size));
     let (_, at, radius) = discs.into_iter().find(|(known, ..)| *known == node)?;
     let name = page.session().recording().setup().name(node).to_owned();
-    let buttons = html! { <>{ holdings(page, node) }{ node_menu::buttons(page, node, &name) }</> };
+    // A workload's values change too quickly to be read, and their list would reach over the timeline.
+    let holdings = if has_timeline(page) { Html::default() } else { holdings(page, node) };
+    let buttons = html! { <>{ holdings }{ node_menu::buttons(page, node, &name) }</> };
     Some(on_stage(name, at, radius, buttons))
 }
 

@@ -42,7 +42,12 @@ pub(in crate::components) fn controls(page: &Page, width: Width) -> Html {
                         <p class="quiet hint">{ hint(page) }</p>
                     }
                 </div>
-                if width != Width::Narrow { { miss_write(page) }{ add_node(page) } }
+                if width == Width::Narrow && !page.shows_what_if() && remedy(page).is_some() {
+                    { add_node(page) }
+                } else {
+                    { miss_write(page) }
+                }
+                if width != Width::Narrow { { add_node(page) } }
             </>
         },
         Mode::Playground => offer(page, view),
@@ -50,10 +55,11 @@ pub(in crate::components) fn controls(page: &Page, width: Width) -> Html {
     html! { <>{ own }if view == StageView::DATACENTERS { <Survival/> }</> }
 }
 
-/// The buttons that a narrow playground has beside *Put* and *Get*, rather than among the [`controls`].
+/// The button that a narrow playground has beside those for requests, rather than among the [`controls`]. The end of a fault changes
+/// places with *Add a node*, so that it is in view with the picture.
 pub(in crate::components) fn beside_requests(page: &Page) -> Html {
     let is_worst_case = page.shows_what_if() || page.view().shared() == StageView::QUORUM;
-    html! { <>{ miss_write(page) }{ if is_worst_case { watch(page) } else { add_node(page) } }</> }
+    if is_worst_case { watch(page) } else { remedy(page).unwrap_or_else(|| add_node(page)) }
 }
 
 pub(in crate::components) fn legend(page: &Page) -> Html {
@@ -79,8 +85,8 @@ fn miss_write(page: &Page) -> Html {
     if !page.session().is_preloaded() {
         return Html::default();
     }
-    if let Some(remedy) = page.session().remedy_for_missed_write() {
-        return end_fault(page, remedy);
+    if let Some(remedy) = remedy(page) {
+        return remedy;
     }
     let obstacle = page.session().obstacle_to_missed_write();
     let is_off = obstacle.is_some();
@@ -97,7 +103,8 @@ fn miss_write(page: &Page) -> Html {
 }
 
 /// The button that stands in for *Miss a write* while a partition or a crash rules that out.
-fn end_fault(page: &Page, remedy: Act) -> Html {
+fn remedy(page: &Page) -> Option<Html> {
+    let remedy = page.session().remedy_for_missed_write().filter(|_| page.session().is_preloaded())?;
     let label = match remedy.starts() {
         Some(node) => format!("Restart {}", page.session().recording().labels().get(node)),
         None => "Heal".to_owned(),
@@ -108,7 +115,7 @@ fn end_fault(page: &Page, remedy: Act) -> Html {
         page.send(Action::Act(remedy.clone()));
         scrolling::show_picture();
     });
-    html! { <button type="button" class="miss" {onclick}>{ label }</button> }
+    Some(html! { <button type="button" class="miss" {onclick}>{ label }</button> })
 }
 
 /// A hint that names the faults that the ring currently accepts.

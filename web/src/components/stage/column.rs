@@ -2,7 +2,7 @@
 
 use super::bar;
 use super::request_path::RequestPath;
-use super::views::has_request_path;
+use super::views::{has_request_path, has_timeline};
 use crate::components::workbench::quorum_table::TradeOffs;
 use crate::hooks::{use_page, use_picture};
 use crate::paint::Layer;
@@ -26,6 +26,8 @@ pub(super) fn Column(&ColumnProps { has_panel }: &ColumnProps) -> Html {
     let (class, below) = if page.shows_what_if() {
         let buttons = html! { <div class="buttons">{ bar::watch(&page) }{ bar::caveat(&page) }</div> };
         ("column", html! { <div class="what-if">{ buttons }<TradeOffs folded=true/></div> })
+    } else if has_panel && has_timeline(&page) {
+        ("column only-timeline", Html::default())
     } else if has_request_path(&page) {
         let path = page.path();
         let view = page.view();

@@ -27,6 +27,7 @@ pub(crate) fn Narration() -> Html {
     let at_stop = !session.playing() && session.stop_here().is_some();
     let compares = page.shows_two_runs();
     let departure = session.departure();
+    let reports_traffic = session.reports_traffic(&page.selection());
     let mut sentence =
         departure.map_or_else(|| session.caption(&page.selection()), |from| from.caption.clone());
     // A lecture has no sliders to invite to.
@@ -111,14 +112,16 @@ pub(crate) fn Narration() -> Html {
         && !is_introduction;
     // The first steps of a request come before its event, so the last event is of something earlier.
     let is_before_request = session.waypoint().begun() > session.position();
-    // While playing, the sentence changes too fast to be read out: only the status is announced.
+    let is_about_traffic = reports_traffic || page.with_scene(|scene| scene.beat().is_workload());
+    // While playing, most sentences change too fast to be read out: only the status is announced.
+    let is_spoken = !playing || reports_traffic;
     html! {
         <section {class} aria-label="Narration" tabindex="0">
             if page.ui.lecture { { slide(&page) } }
-            if playing { <p class={classes!("sentence", long)}>{ sentence.clone() }</p> }
+            if !is_spoken { <p class={classes!("sentence", long)}>{ sentence.clone() }</p> }
             <p class="status" data-spoken={(!yields).then_some("")}>
                 if let Some(request) = session.spoken_request() { <span class="off-screen">{ request + " " }</span> }
-                if !playing { <span class={classes!("sentence", long)}>{ sentence }</span>{ " " } }
+                if is_spoken { <span class={classes!("sentence", long)}>{ sentence }</span>{ " " } }
                 <span class={classes!(said, alarm)} data-spoken={yields.then_some("")}>{ status }</span>
                 if !playing && !page.session().is_preloaded() { { warnings(&session) } }
             </p>
@@ -127,7 +130,7 @@ pub(crate) fn Narration() -> Html {
                     if departure.is_none() { <Offers/> }
                     if *differs { <Why of={Of::Differences}/> }
                     // The Rebalancing view and the count of a workload are not about the last event.
-                    if view != StageView::REBALANCING && !is_before_request && !page.with_scene(|scene| scene.beat().is_workload()) {
+                    if view != StageView::REBALANCING && !is_before_request && !is_about_traffic {
                         <Why of={Of::Event}/>
                     }
                 </div>

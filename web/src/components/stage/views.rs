@@ -97,7 +97,13 @@ fn Stage() -> Html {
 
 /// Whether the request's path belongs to the view on the stage.
 pub(crate) fn has_request_path(page: &Page) -> bool {
-    has_request_path_in(page, page.view()) && !page.shows_what_if()
+    has_request_path_in(page, page.view()) && !page.shows_what_if() && !has_timeline(page)
+}
+
+/// Whether the playground's panel has the timeline of a workload, which takes the room of the request's path.
+pub(super) fn has_timeline(page: &Page) -> bool {
+    let view = page.view();
+    page.mode() == Mode::Playground && page.with_staged_scene(|scene| view.has_timeline(scene))
 }
 
 fn has_request_path_in(page: &Page, view: StageView) -> bool {

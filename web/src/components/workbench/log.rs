@@ -21,16 +21,34 @@ const AROUND: [u64; 2] = [20, 10];
 #[function_component]
 pub(crate) fn EventLog() -> Html {
     let page = use_page();
+    let small = use_width() == Width::Narrow;
+    // A small window shows one panel at a time, so there the log is never folded.
+    let folded = !small && page.ui.folded.unwrap_or_else(|| page.session().lesson().is_some());
+    html! {
+        <section class={classes!("log", folded.then_some("folded"))} aria-label="Event log">
+            { head(&page, small, folded) }
+            if !folded {
+                if page.ui.filter.is_some() { <LogFilter/> }
+                if page.session().plays_traffic() {
+                    <div class="log-lines"><p class="quiet">{ "Pause to read the events." }</p></div>
+                } else {
+                    <Lines/>
+                }
+            }
+        </section>
+    }
+}
+
+#[function_component]
+fn Lines() -> Html {
+    let page = use_page();
     let pane = use_node_ref();
     let here = use_node_ref();
     let sifted = use_mut_ref(Sifted::default);
     let size = use_size(&pane);
-    let small = use_width() == Width::Narrow;
     let session = page.session();
     let (position, len) = (session.position(), session.recording().len());
     let playing = session.playing();
-    // A small window shows one panel at a time, so there the log is never folded.
-    let folded = !small && page.ui.folded.unwrap_or_else(|| session.lesson().is_some());
     let filter = in_force(&page);
     let shown = {
         let trace = session.recording().trace();
@@ -40,7 +58,7 @@ pub(crate) fn EventLog() -> Html {
     };
     {
         let (pane, here) = (pane.clone(), here.clone());
-        use_effect_with((position, session.generation(), size, folded, filter), move |_| {
+        use_effect_with((position, session.generation(), size, filter), move |_| {
             // Measuring a line now would make the browser lay out the page twice.
             after_layout(move || {
                 if let (Some(pane), Some(here)) = (pane.cast::<HtmlElement>(), here.cast::<HtmlElement>()) {
@@ -84,26 +102,20 @@ pub(crate) fn EventLog() -> Html {
     let (before, after) = (shown.before, shown.after);
     let none = if len == 0 { "Nothing has happened yet." } else { "No event matches the filter." };
     html! {
-        <section class={classes!("log", folded.then_some("folded"))} aria-label="Event log">
-            { head(&page, small, folded) }
-            if !folded {
-                if page.ui.filter.is_some() { <LogFilter/> }
-                <div class="log-lines" tabindex="0" ref={pane.clone()}
-                    onkeydown={Callback::from(move |event| rove(&pane, &event))}>
-                    if before > 0 { <p class="quiet">{ plural::count(before, "earlier event") }</p> }
-                    if shown.events.is_empty() { <p class="quiet">{ none }</p> }
-                    <ol onclick={go}>{ page.with_view(lines) }</ol>
-                    if after > 0 { <p class="quiet">{ plural::count(after, "later event") }</p> }
-                </div>
-            }
-        </section>
+        <div class="log-lines" tabindex="0" ref={pane.clone()} onkeydown={Callback::from(move |event| rove(&pane, &event))}>
+            if before > 0 { <p class="quiet">{ plural::count(before, "earlier event") }</p> }
+            if shown.events.is_empty() { <p class="quiet">{ none }</p> }
+            <ol onclick={go}>{ page.with_view(lines) }</ol>
+            if after > 0 { <p class="quiet">{ plural::count(after, "later event") }</p> }
+        </div>
     }
 }
 
 /// The buttons above the lines: one folds them away, the other opens the filter.
 fn head(page: &Page, small: bool, folded: bool) -> Html {
     let session = page.session();
-    let place = format!("{} of {}", session.position(), session.recording().len());
+    let place = (!session.plays_traffic())
+        .then(|| format!("{} of {}", session.position(), session.recording().len()));
     let on = |action: UiAction| {
         let page = page.clone();
         Callback::from(move |_: MouseEvent| page.dispatch(action.clone()))

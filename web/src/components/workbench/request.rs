@@ -1,6 +1,7 @@
-//! Put, get and delete, as a visitor types them.
+//! Put, get and delete, as a visitor types them, and the button for traffic beside them.
 
 use super::client::{Client, change_sender};
+use super::workload;
 use crate::components::scrolling;
 use crate::components::widgets::controls::List;
 use crate::components::widgets::disclosure::Disclosure;
@@ -72,6 +73,7 @@ pub(crate) fn RequestForm(props: &RequestFormProps) -> Html {
             <button type="submit" form={FORM} class={full.then_some("primary")}>{ "Put" }</button>
             <button type="button" onclick={sends(get)}>{ "Get" }</button>
             if full { <button type="button" onclick={sends(delete)}>{ "Delete" }</button> }
+            { workload::button(&page) }
         </>
     };
     html! {

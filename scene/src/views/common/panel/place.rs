@@ -2,13 +2,14 @@
 //! never on the moment of playback, so the panel keeps its place.
 
 use super::line;
+use crate::Size;
 use crate::draw::board::Board;
 use crate::draw::geometry::{Rect, Segment};
 use crate::draw::mark::Point;
 use crate::facts::rows::Rows;
+use crate::story::Scene;
 use crate::views::common::dial::has_long_labels;
 use crate::views::traffic;
-use crate::{Size, View};
 
 /// The space between the panel's rule and its content, and at the picture's edges.
 pub(crate) const MARGIN: f64 = 10.0;
@@ -63,13 +64,13 @@ pub(crate) struct Allotment {
 
 impl Allotment {
     /// `None` if the story has nothing for a panel.
-    pub(crate) fn of(view: &View<'_>, contents: Contents, size: Size) -> Option<Self> {
+    pub(crate) fn of(scene: &Scene<'_>, contents: Contents, size: Size) -> Option<Self> {
         let Size { width, height } = size;
-        let column =
-            (width * if has_long_labels(view) { WIDE_SHARE } else { SHARE }).clamp(WIDTHS[0], WIDTHS[1]);
+        let column = (width * if has_long_labels(&scene.view) { WIDE_SHARE } else { SHARE })
+            .clamp(WIDTHS[0], WIDTHS[1]);
         match contents {
             Contents::Nothing => None,
-            Contents::Traffic(rows) => Some(traffic::room::allotment(rows, size)),
+            Contents::Traffic(rows) => Some(traffic::room::allotment(rows, size, scene.presentation)),
             Contents::Table if width - column >= LEAST_RING.width => {
                 Some(Self::beside(size, column, (height / 2.0 - ABOVE_CENTRE).min(height * 0.22).max(TOP)))
             }

@@ -1,0 +1,271 @@
+//! What is happening to the requests of a running workload, and why.
+//!
+//! Only the requests since the latest fault or setting count. Most findings rest on the first request that shows them, so they hold
+//! until the next action, and a caption need not change with the counts.
+
+use super::cause::Reach;
+use super::series::RequestKind;
+use crate::View;
+use ringside_core::{Kind, Level, NodeId, Quorum, Span, Time};
+use ringside_sim::check::Staleness;
+use ringside_sim::faults::Fault;
+use ringside_sim::{Act, Op, OpOutcome, What};
+
+/// A failure that has no lasting cause is news for this long, which is the time to read about it.
+const RECENT_FAILURE: Span = Span::from_secs(2);
+/// The number of requests after an action from which the usual course of a request is concluded.
+const SAMPLE: usize = 200;
+
+pub(crate) struct Situation<'a> {
+    /// The latest action other than a request, with its position. `None` if that was before this workload.
+    pub(crate) action: Option<(u64, &'a Act)>,
+    pub(crate) trouble: Option<Trouble>,
+    pub(crate) harm: Option<Harm<'a>>,
+    /// How the requests get by; `None` until one that is going to time out would have done so.
+    pub(crate) course: Option<Course>,
+}
+
+/// The gravest fault in force.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) enum Trouble {
+    Partition,
+    /// These members have crashed or are paused.
+    Stopped(Vec<NodeId>),
+    /// Links are cut, or messages are lost or held.
+    Network,
+    Slow(Vec<NodeId>),
+}
+
+pub(crate) enum Harm<'a> {
+    /// Requests of this kind, or else of both, fail because fewer than `need` of the nodes that would count can be reached.
+    NoQuorum { kind: Option<RequestKind>, need: u32, has_fallbacks: bool },
+    /// Gets time out at replicas that their coordinators do not suspect yet, although fallbacks could answer.
+    Undetected,
+    /// Requests have failed for a reason that is not known.
+    Failures,
+    /// A get has missed this write.
+    Stale(&'a Op, Option<Staleness>),
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Course {
+    /// Fallbacks have made up a quorum.
+    Fallbacks,
+    /// They have, but only after gets had timed out at replicas that were [not suspected yet](Harm::Undetected).
+    FallbacksAfterTimeouts,
+    /// The only failures were of requests that a node was handling when it stopped.
+    LostInFlight,
+    /// Requests of this kind, or else of both, need every replica, and so wait for a slow one.
+    WaitsForSlowReplica(Option<RequestKind>),
+    /// Only the requests that a slow node coordinates or forwards wait for it.
+    WaitsForSlowCoordinator,
+    Plain,
+}
+
+/// The workload's requests that have begun since the latest action.
+struct Requests<'v, 'a> {
+    view: &'v View<'a>,
+    since: u64,
+    ops: &'a [Op],
+}
+
+impl<'a> Situation<'a> {
+    pub(crate) fn of(view: &View<'a>) -> Self {
+        let acts = view.trace().acts().take_while(|(position, _)| *position <= view.position);
+        let changes = acts.filter_map(|(position, event)| {
+            let What::Act { act, .. } = &event.what else { return None };
+            let is_of_clients =
+                matches!(act, Act::Operation(_) | Act::Workload(_) | Act::StopWorkloads | Act::Note);
+            (!is_of_clients).then_some((position, act))
+        });
+        let action = changes.last();
+        let since = action.map_or(0, |(position, _)| position);
+        let begun = view.begun();
+        let requests =
+            Requests { view, since, ops: &begun[begun.partition_point(|op| op.start_at <= since)..] };
+        let period = view.recording.load_period(view.position);
+        let trouble = Trouble::of(view);
+        let harm = match requests.failure(trouble.as_ref()) {
+            // The stale gets of a partition last, and would take turns with its first timeouts.
+            Some(Harm::Undetected) if trouble == Some(Trouble::Partition) => {
+                requests.stale_get().or(Some(Harm::Undetected))
+            }
+            failure => failure.or_else(|| requests.stale_get()),
+        };
+        Self {
+            action: action.filter(|(position, _)| period.is_some_and(|period| period.begins < *position)),
+            harm,
+            course: requests.course(trouble.as_ref()),
+            trouble,
+        }
+    }
+}
+
+impl Trouble {
+    fn of(view: &View<'_>) -> Option<Self> {
+        let members = || view.snapshot.plan.members().iter().copied();
+        let stopped: Vec<NodeId> = members().filter(|node| !view.runs(*node)).collect();
+        let slow: Vec<NodeId> = members().filter(|node| view.snapshot.nodes[node.index()].slow > 1).collect();
+        let mut faults = view.recording.faults().all().iter().filter(|period| period.covers(view.position));
+        if view.snapshot.is_split() {
+            Some(Self::Partition)
+        } else if !stopped.is_empty() {
+            Some(Self::Stopped(stopped))
+        } else if faults.any(|it| matches!(it.fault, Fault::Link(..) | Fault::Loss(_) | Fault::Hold(_))) {
+            Some(Self::Network)
+        } else {
+            (!slow.is_empty()).then_some(Self::Slow(slow))
+        }
+    }
+}
+
+impl<'a> Requests<'_, 'a> {
+    fn all(&self) -> impl DoubleEndedIterator<Item = &'a Op> + use<'a> {
+        self.ops.iter().filter(|op| op.is_of_workload())
+    }
+
+    fn has_failed(&self, op: &Op) -> bool {
+        op.end_by(self.view.position).is_some_and(|end| end.outcome != OpOutcome::Ok)
+    }
+
+    fn failure(&self, trouble: Option<&Trouble>) -> Option<Harm<'a>> {
+        let failed = || self.all().filter(|op| self.has_failed(op));
+        let latest = failed().next_back()?;
+        if !matches!(trouble, Some(Trouble::Partition | Trouble::Stopped(_))) {
+            return Some(Harm::Failures);
+        }
+        let blocked = failed().take(SAMPLE).find(|op| self.lacks_quorum(op));
+        if let Some(blocked) = blocked {
+            return Some(self.no_quorum(blocked));
+        }
+        if !failed().take(SAMPLE).all(|op| self.has_waited_for_silent_replicas(op)) {
+            return Some(Harm::Failures);
+        }
+        let ended = latest.end.as_ref().map_or(Time::ZERO, |end| end.at);
+        (self.view.snapshot.at.since(ended) < RECENT_FAILURE).then_some(Harm::Undetected)
+    }
+
+    fn level(&self, kind: RequestKind) -> Level {
+        let config = &self.view.snapshot.config;
+        if kind == RequestKind::Puts { config.writes() } else { config.reads() }
+    }
+
+    fn need(&self, kind: RequestKind) -> u32 {
+        self.level(kind).of(self.view.snapshot.replicas())
+    }
+
+    fn lacks_replicas(&self, op: &Op) -> bool {
+        Reach::of(self.view.snapshot, op, self.level(kind_of(op))).is_some_and(|reach| reach != Reach::Enough)
+    }
+
+    /// Whether a request cannot reach its quorum, with the fallbacks that the settings allow.
+    fn lacks_quorum(&self, op: &Op) -> bool {
+        let now = self.view.snapshot;
+        let from = op.coordinator.map_or(op.via, |(node, _)| node);
+        let reached = || now.plan.members().iter().filter(|node| now.reachable(from, **node)).count() as u32;
+        self.lacks_replicas(op) && (now.config.quorum == Quorum::Strict || reached() < self.need(kind_of(op)))
+    }
+
+    /// The harm that a blocked request shows. With different quorums, the larger one fails more keys, so only that is told.
+    fn no_quorum(&self, blocked: &Op) -> Harm<'a> {
+        let [puts, gets] = RequestKind::ALL.map(|kind| self.need(kind));
+        let larger = if puts > gets { RequestKind::Puts } else { RequestKind::Gets };
+        let has = |kind| self.all().take(SAMPLE).any(|op| kind_of(op) == kind);
+        let kind = if has(larger) { larger } else { kind_of(blocked) };
+        Harm::NoQuorum {
+            kind: (puts != gets).then_some(kind),
+            need: self.need(kind),
+            has_fallbacks: self.view.snapshot.config.quorum == Quorum::Sloppy,
+        }
+    }
+
+    /// Whether a request is a get that has asked a replica which it cannot reach, and lacks a quorum without fallbacks.
+    fn has_waited_for_silent_replicas(&self, op: &Op) -> bool {
+        let mut sent = op.sent.iter().map(|id| &self.view.trace().message(*id).envelope);
+        !op.kind.is_write()
+            && self.lacks_replicas(op)
+            && sent.any(|it| it.message.kind() == Kind::Read && !self.view.snapshot.reachable(it.from, it.to))
+    }
+
+    fn stale_get(&self) -> Option<Harm<'a>> {
+        let View { recording, position, .. } = *self.view;
+        if recording.traffic_between(self.since, position).counts().stale == 0 {
+            return None;
+        }
+        let gets = self.all().filter(|op| !op.kind.is_write() && op.end_by(position).is_some());
+        let get = gets
+            .filter(|op| recording.is_stale(op))
+            .min_by_key(|op| op.end.as_ref().map(|end| end.position))?;
+        let write = recording.missed_write(get)?;
+        Some(Harm::Stale(write, recording.staleness(write, get)))
+    }
+
+    fn course(&self, trouble: Option<&Trouble>) -> Option<Course> {
+        let now = self.view.snapshot;
+        let timeout = now.config.timeout;
+        let settled = self.all().next()?.start + timeout.times(2);
+        if now.at < settled {
+            return None;
+        }
+        let early = self.all().take_while(|op| op.start + timeout <= settled).take(SAMPLE);
+        let sample: Vec<&Op> = early.filter(|op| op.end_by(self.view.position).is_some()).collect();
+        Some(match trouble {
+            Some(Trouble::Slow(nodes)) => self.course_with_slow_nodes(&sample, nodes),
+            // While its gets time out, the early sample may have no request that a fallback has saved.
+            Some(Trouble::Partition | Trouble::Stopped(_)) if self.all().any(|op| self.has_failed(op)) => {
+                let mut latest =
+                    self.all().rev().filter(|op| op.end_by(self.view.position).is_some()).take(SAMPLE);
+                latest.any(|op| self.has_needed_fallback(op)).then_some(Course::FallbacksAfterTimeouts)?
+            }
+            Some(Trouble::Partition | Trouble::Stopped(_))
+                if sample.iter().any(|op| self.has_needed_fallback(op)) =>
+            {
+                Course::Fallbacks
+            }
+            Some(Trouble::Stopped(nodes)) if self.has_lost_only_requests_at(nodes) => Course::LostInFlight,
+            Some(_) | None => Course::Plain,
+        })
+    }
+
+    fn has_needed_fallback(&self, op: &Op) -> bool {
+        !self.has_failed(op) && self.lacks_replicas(op)
+    }
+
+    /// Whether requests that were in flight at the latest action have failed, and each was at one of these nodes.
+    fn has_lost_only_requests_at(&self, nodes: &[NodeId]) -> bool {
+        let begun = self.view.begun();
+        let before = begun[..begun.len() - self.ops.len()].iter().rev().take(SAMPLE);
+        let mut lost = before.filter(|op| op.end_by(self.since).is_none() && self.has_failed(op)).peekable();
+        lost.peek().is_some() && lost.all(|op| is_handled_by(op, nodes))
+    }
+
+    fn course_with_slow_nodes(&self, sample: &[&Op], slow: &[NodeId]) -> Course {
+        let others: Vec<&Op> = sample.iter().copied().filter(|op| !is_handled_by(op, slow)).collect();
+        let has_waited = |op: &Op| op.end.iter().flat_map(|end| &end.replies).any(|node| slow.contains(node));
+        let always_waits = |kind| {
+            self.need(kind) >= self.view.snapshot.replicas()
+                && others.iter().any(|op| kind_of(op) == kind && has_waited(op))
+        };
+        // A slow reply is now and then among the first by chance.
+        let is_rare = others.iter().filter(|op| has_waited(op)).count() * 20 <= others.len();
+        match RequestKind::ALL.map(always_waits) {
+            [true, true] => Course::WaitsForSlowReplica(None),
+            [true, false] => Course::WaitsForSlowReplica(Some(RequestKind::Puts)),
+            [false, true] => Course::WaitsForSlowReplica(Some(RequestKind::Gets)),
+            [false, false] if is_rare && !others.is_empty() && others.len() < sample.len() => {
+                Course::WaitsForSlowCoordinator
+            }
+            [false, false] => Course::Plain,
+        }
+    }
+}
+
+fn kind_of(op: &Op) -> RequestKind {
+    if op.kind.is_write() { RequestKind::Puts } else { RequestKind::Gets }
+}
+
+/// Whether one of these nodes has received a request from its client, or has coordinated it.
+fn is_handled_by(op: &Op, nodes: &[NodeId]) -> bool {
+    let forwarded = |node: &NodeId| op.coordinator.is_some_and(|(coordinator, _)| coordinator == *node);
+    nodes.iter().any(|node| op.via == *node || forwarded(node))
+}

@@ -1,0 +1,223 @@
+//! The caption while a visitor's workload runs: the harm that its requests meet, or else what the latest action has done, or else why
+//! they get by.
+
+use super::{Memo, Scene};
+use crate::facts::demand::Demand;
+use crate::facts::missed::{Mender, StaleCopy, menders};
+use crate::facts::relief::{Relief, Windows};
+use crate::facts::situation::{Harm, Situation, Trouble};
+use crate::facts::wait;
+use crate::narration::narrate::Sentence;
+use crate::narration::situation::{of_fault, of_harm, of_health, of_menders, of_relief};
+use crate::narration::text;
+use ringside_core::{NodeId, Note, Quorum, Span, Want};
+use ringside_sim::Act;
+use ringside_sim::faults::{Fault, FaultPeriod};
+
+/// For how long the first sentence about a recovery or a repair stays, however soon that is over.
+const READING: Span = Span::from_secs(2);
+
+/// The caption of a running workload.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Report {
+    /// What is happening, and why.
+    pub sentence: Sentence,
+    /// The state of the cluster, by which a host can suggest what to try next.
+    pub outlook: Outlook,
+}
+
+/// How well a cluster serves a workload.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Outlook {
+    /// It has no fault and does no harm, and no change is in progress.
+    Healthy,
+    /// Requests fail that a sloppy quorum would take to fallbacks.
+    NeedsFallbacks,
+    /// Anything else.
+    Unsettled,
+}
+
+/// The findings that take a replay, each keyed by the position of its action.
+#[derive(Debug, Default)]
+pub(super) struct Findings {
+    stale: Memo<Vec<StaleCopy>, u64>,
+    menders: Memo<Vec<Mender>, u64>,
+    relief: Memo<Option<Relief>, (u64, Windows)>,
+}
+
+/// What an action has done, and whether that is over.
+struct News {
+    sentence: Sentence,
+    is_over: bool,
+}
+
+impl Scene<'_> {
+    /// What is happening to the requests of a workload that a visitor has started. It changes only when that does, and not with the
+    /// counts. `None` unless such a workload is running and is the scene's subject.
+    #[must_use]
+    pub fn report(&self) -> Option<Report> {
+        let view = &self.view;
+        if !self.beat.is_live()
+            || !self.is_about_traffic()
+            || self.exact
+            || !view.recording.is_under_load(view.position)
+        {
+            return None;
+        }
+        let Situation { action, trouble, harm, course } = Situation::of(view);
+        let news =
+            self.membership_change().or_else(|| action.and_then(|(position, act)| self.news(position, act)));
+        let is_settled = trouble.is_none() && harm.is_none() && news.as_ref().is_none_or(|news| news.is_over);
+        let is_recovery = action.is_some_and(|(_, act)| is_recovery(act));
+        let sentence = match (&harm, news, &trouble) {
+            (Some(Harm::Stale(..)), Some(news), _) if is_recovery => {
+                news.sentence.and("Some gets were stale meanwhile.")
+            }
+            (Some(harm), ..) => of_harm(view, trouble.as_ref(), harm),
+            (None, Some(news), _) => news.sentence,
+            (None, None, Some(trouble)) => of_fault(view, trouble, course),
+            (None, None, None) => of_health(view, self.does_every_node_serve_all()),
+        };
+        if view.recording.losses(view.snapshot).lost > 0 {
+            return Some(Report {
+                sentence: sentence.and("Acknowledged writes are lost."),
+                outlook: Outlook::Unsettled,
+            });
+        }
+        let running = view.snapshot.plan.members().iter().filter(|node| view.runs(**node)).count() as u32;
+        let outlook = match (harm, trouble) {
+            (Some(Harm::NoQuorum { need, .. }), Some(Trouble::Stopped(_)))
+                if view.snapshot.config.quorum == Quorum::Strict && running >= need =>
+            {
+                Outlook::NeedsFallbacks
+            }
+            _ if is_settled => Outlook::Healthy,
+            _ => Outlook::Unsettled,
+        };
+        Some(Report { sentence, outlook })
+    }
+
+    /// Whether every node is a replica of every key, and no get spares one of them.
+    fn does_every_node_serve_all(&self) -> bool {
+        let now = self.view.snapshot;
+        now.replicas() as usize >= now.plan.members().len()
+            && !now.plan.ring().reads_only_needed()
+            && Demand::of(&self.view).is_some_and(|demand| demand.requests > 0)
+    }
+
+    /// The oldest change of the members or of N that is in progress.
+    fn membership_change(&self) -> Option<News> {
+        let view = &self.view;
+        let mut open = view.recording.faults().all().iter().filter(|period| period.covers(view.position));
+        let (lead, rest) = open.find_map(|period| {
+            let moves = |node, verb| {
+                (format!("{} {verb}.", view.name(node)), "Requests go on while its keys move.".to_owned())
+            };
+            if let Fault::RaisingN(n) = period.fault {
+                let in_use = view.snapshot.replicas();
+                let rest = format!("Requests use {in_use} replicas until the new ones have their copies.");
+                return Some((format!("N is rising to {n}."), rest));
+            }
+            let Fault::Change(node, want) = period.fault else { return None };
+            Some(match want {
+                Want::Join | Want::Replace { .. } => moves(node, "is joining"),
+                Want::Leave => moves(node, "is leaving"),
+                Want::Remove => moves(node, "is being removed"),
+            })
+        })?;
+        let rest = wait::of(view).map_or(rest, |wait| wait.sentence());
+        Some(News { sentence: Sentence::new(lead, rest), is_over: false })
+    }
+
+    /// What the latest action, at this position, has led to. `None` if the requests' own course says more.
+    fn news(&self, position: u64, act: &Act) -> Option<News> {
+        let view = &self.view;
+        let is_fresh = view.snapshot.at.since(view.trace().time_of(position)) < READING;
+        if is_recovery(act) {
+            return Some(self.recovery(position, act, is_fresh));
+        }
+        if let Act::Repair(node) = act {
+            return Some(self.repair(position, *node, is_fresh));
+        }
+        let change = view
+            .recording
+            .faults()
+            .all()
+            .iter()
+            .rfind(|it| it.from.position == position && !it.is_aborted)?;
+        let Fault::Change(node, want) = change.fault else { return None };
+        Some(match want {
+            Want::Join | Want::Replace { .. } => self.join(node, change),
+            Want::Leave | Want::Remove => News {
+                sentence: Sentence::new(
+                    format!("{} has left.", view.name(node)),
+                    "The other nodes serve its keys.",
+                ),
+                is_over: true,
+            },
+        })
+    }
+
+    fn join(&self, node: NodeId, join: &FaultPeriod) -> News {
+        let view = &self.view;
+        let relief = Windows::of(view, join).and_then(|windows| {
+            let key = (join.from.position, windows.clone());
+            *self.story.findings.relief.get(key, || Relief::of(view, node, join, &windows))
+        });
+        let rest =
+            relief.map_or_else(|| "It is now a replica of its ranges.".to_owned(), |it| of_relief(view, &it));
+        // The comparison of the loads fills the caption, so no suggestion follows it.
+        News { sentence: Sentence::new(format!("{} has joined.", view.name(node)), rest), is_over: false }
+    }
+
+    fn recovery(&self, position: u64, act: &Act, is_fresh: bool) -> News {
+        let view = &self.view;
+        let findings = &self.story.findings;
+        let stale = findings.stale.get(position, || StaleCopy::all_at(view.recording, position));
+        let copies = stale.len();
+        let (lead, cause, whose) = match act.nodes().first() {
+            Some(node) => (format!("{} is back.", view.name(*node)), "It returned with", "its"),
+            None => ("The network is healed.".to_owned(), "The fault has left", "the"),
+        };
+        let (rest, is_over) = if copies == 0 {
+            (String::new(), true)
+        } else if is_fresh {
+            (format!("{cause} {}.", text::counted(copies, "stale copy")), false)
+        } else if stale.iter().any(|copy| copy.is_stale(view.recording, view.snapshot)) {
+            ("Some copies are still stale.".to_owned(), false)
+        } else {
+            let found =
+                findings.menders.get(position, || menders(view.recording, &stale, position, view.position));
+            (
+                of_menders(&found, copies, whose)
+                    .unwrap_or_else(|| "The stale copies have caught up.".to_owned()),
+                true,
+            )
+        };
+        News { sentence: Sentence::new(lead, rest), is_over }
+    }
+
+    fn repair(&self, position: u64, node: NodeId, is_fresh: bool) -> News {
+        let view = &self.view;
+        let name = view.name(node);
+        if is_fresh {
+            let rest = "It compares Merkle trees with the other replicas.";
+            return News { sentence: Sentence::new(format!("{name} runs a repair."), rest), is_over: false };
+        }
+        let end = view.recording.position_at(view.trace().time_of(position) + READING).min(view.position);
+        let notes = (position..=end).filter_map(|at| view.trace().event(at)).flat_map(|event| &event.notes);
+        let rest = match notes.filter(|note| matches!(note, Note::Synchronised { changed: true, .. })).count()
+        {
+            0 => format!("Within {READING}, anti-entropy changed no copy."),
+            copies => format!("Within {READING}, anti-entropy updated {}.", text::counted(copies, "copy")),
+        };
+        News { sentence: Sentence::new(format!("{name} has run a repair."), rest), is_over: true }
+    }
+}
+
+/// Whether an action brings back nodes that may have missed writes.
+fn is_recovery(act: &Act) -> bool {
+    matches!(act, Act::Restart(_) | Act::Wipe(_) | Act::RestartOld(_) | Act::Resume(_) | Act::Heal)
+}

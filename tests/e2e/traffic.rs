@@ -1,0 +1,101 @@
+//! *Run traffic*: what stays in view while it plays, what a screen reader hears, and what stands still.
+
+use super::visit::{Visit, assert_in_sight, text};
+use ringside_tests::browser::{LAPTOP, PHONE, keys};
+
+fn crash(visit: &Visit, name: &str) {
+    visit.page.button(&format!("Node {name}, up")).press(keys::ENTER);
+    visit.page.button(&format!("Crash {name}")).click();
+    visit.page.button(&format!("Node {name}, down")).wait();
+}
+
+/// Waits until the run has played this many more events.
+fn play_on(visit: &Visit, events: u64) {
+    let from = visit.moment().event;
+    visit.wait_moment("the traffic goes on", |now| now.event > from + events);
+}
+
+#[test]
+#[ignore = "needs dist/ and Chromium: cargo xtask test"]
+fn one_press_runs_traffic_with_the_ring_its_timeline_and_the_sliders_in_view() {
+    for window in [LAPTOP, PHONE] {
+        let visit = Visit::moving("");
+        let page = &visit.page;
+        page.resize_to(window);
+        page.next_frame();
+        assert_in_sight(&page.button("Run traffic"));
+        page.button("Run traffic").click();
+        page.status().wait_text("Requests succeed.");
+        [page.button("Stop"), page.slider("N"), page.slider("W"), page.region("Narration")]
+            .iter()
+            .for_each(assert_in_sight);
+        page.slider("W").set_value("1");
+        page.status().wait_text("W = 1");
+        assert!(!page.button("Watch it happen").exists(), "a slider shows no worst case");
+
+        page.button("Node B, up").press(keys::ENTER);
+        let card = page.get("group", "Actions of B");
+        card.wait();
+        play_on(&visit, 100);
+        let is_clear = "const card = this.getBoundingClientRect();
+            const panel = document.querySelector('#app .ring-panel')?.getBoundingClientRect();
+            return panel ? card.right <= panel.left : card.top >= this.closest('.stage').getBoundingClientRect().bottom - 1;";
+        assert_eq!(card.eval(is_clear), true, "{window:?}: the card covers the timeline");
+        card.get("button", "Crash B").press(keys::ESCAPE);
+
+        page.button("Stop").click();
+        page.status().wait_text("The workload has ended.");
+        page.button("Run traffic").wait();
+        page.assert_no_errors();
+    }
+}
+
+#[test]
+#[ignore = "needs dist/ and Chromium: cargo xtask test"]
+fn an_outage_is_announced_once_without_its_counts_and_its_link_opens_it() {
+    let visit = Visit::moving("");
+    let page = &visit.page;
+    page.get("checkbox", "Sloppy quorum").click();
+    page.button("Run traffic").click();
+    page.status().wait_text("Requests succeed.");
+    crash(&visit, "C");
+    crash(&visit, "D");
+    page.status().wait_text("C and D are down. Keys that have both as replicas cannot reach a quorum of 2");
+    page.execute(
+        "globalThis.changes = 0;
+         new MutationObserver(() => changes++)
+           .observe(document.querySelector('[role=status]'), { childList: true, characterData: true, subtree: true });",
+        &[],
+    );
+    play_on(&visit, 1_500);
+    assert_eq!(page.execute("return changes", &[]), 0);
+
+    page.button("Pause").click();
+    let moment = visit.at_rest();
+    let caption = visit.caption();
+    let link = visit.link();
+    visit.reload_at(&link[link.find('#').expect("a link has a fragment")..]);
+    visit.wait_moment("the link's moment", |now| now.event == moment.event);
+    assert_eq!(visit.caption().trim(), caption.trim());
+    page.button("Stop").wait();
+    page.assert_no_errors();
+}
+
+#[test]
+#[ignore = "needs dist/ and Chromium: cargo xtask test"]
+fn the_workbenchs_log_and_request_tab_stand_still_until_playback_pauses() {
+    let visit = Visit::moving("#s=sandbox");
+    let page = &visit.page;
+    let request = visit.tab("Request");
+    page.button("Run traffic").click();
+    request.wait_text("Pause to look at a single request.");
+    let log = || text(&page.region("Event log").eval("return this.textContent"));
+    let before = log();
+    play_on(&visit, 500);
+    assert_eq!(log(), before);
+    page.button("Pause").click();
+    visit.at_rest();
+    page.region("Event log").wait_text("key");
+    assert!(!request.text().contains("Pause to look"));
+    page.assert_no_errors();
+}
