@@ -10,6 +10,7 @@ mod load;
 mod manual;
 mod native;
 mod page;
+mod playground;
 mod runs;
 mod search;
 mod stills;
@@ -78,6 +79,7 @@ fn main() -> ExitCode {
     if wanted("traffic") {
         traffic::counting(&mut table);
         figures::outage(&mut table);
+        playground::measure(&mut table, FRAME);
     }
     if wanted("topics") {
         topics::measure(&mut table);

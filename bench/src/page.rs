@@ -134,14 +134,14 @@ pub(crate) fn experiments(table: &mut Table, budgets: [f64; 2]) {
 }
 
 /// The median and the 99th percentile of frame times. Logs them, with the longest frame.
-fn summary(what: &str, took: &[f64]) -> [f64; 2] {
+pub(crate) fn summary(what: &str, took: &[f64]) -> [f64; 2] {
     let [median, p99, longest] = [0.5, 0.99, 1.0].map(|part| quantile(took, part));
     eprintln!("  {what}: median {median:.1} ms, p99 {p99:.1} ms, longest {longest:.1} ms");
     [median, p99]
 }
 
 /// Adds the worst median and the worst 99th percentile of these summaries.
-fn add(table: &mut Table, what: &str, times: &[[f64; 2]], budgets: [f64; 2]) {
+pub(crate) fn add(table: &mut Table, what: &str, times: &[[f64; 2]], budgets: [f64; 2]) {
     for (at, name) in ["median", "p99"].into_iter().enumerate() {
         table.add(
             format!("{what}: frame, {name}"),
@@ -334,7 +334,7 @@ pub(crate) fn hooked(site: &Site, fragment: &str) -> Browser {
 }
 
 /// Waits for the next `count` frames, and returns how long each took, in milliseconds.
-fn frames_taken(page: &Browser, count: u64) -> Vec<f64> {
+pub(crate) fn frames_taken(page: &Browser, count: u64) -> Vec<f64> {
     let script = "const [count, done] = arguments;
       window.framesTaken.length = 0;
       (function look() { window.framesTaken.length >= count ? done(window.framesTaken.slice(0, count)) : setTimeout(look, 20); })();";

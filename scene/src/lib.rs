@@ -256,7 +256,17 @@ impl<'a> View<'a> {
 
     /// The key that stands for a workload over several keys, in the views that are always about a single one.
     pub(crate) fn stand_in_key(&self) -> Option<&'a Key> {
-        self.is_amid_many_keys().then(|| self.key_of_request())?
+        self.is_amid_many_keys().then(|| self.visitors_key().or_else(|| self.key_of_request()))?
+    }
+
+    /// The key that a visitor was looking at before starting the latest workload, or has asked for since.
+    fn visitors_key(&self) -> Option<&'a Key> {
+        let run = self.recording;
+        run.load_period(self.position).filter(|period| facts::is_manual(run, period.begins))?;
+        let mut done = run.own_acts().iter().rev().filter(|placed| placed.after < self.position);
+        let asked =
+            done.find_map(|it| if let Act::Operation(request) = &it.act { Some(&request.key) } else { None });
+        asked.or_else(|| self.only_key())
     }
 
     /// Whether the request shown is merely the latest of a workload over several keys.

@@ -110,7 +110,7 @@ pub(crate) fn carry_out(
     motion: Motion,
     continued: Option<&Checkpoint>,
 ) -> Result<(), Refusal> {
-    let stops_traffic = traffic::needs_quiet(&action) && activity.has_traffic(deck);
+    let stops_traffic = traffic::needs_quiet(&action, &deck.run) && activity.has_traffic(deck);
     if stops_traffic {
         traffic::stop(deck, activity)?;
     }

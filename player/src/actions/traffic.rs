@@ -53,20 +53,19 @@ pub(super) fn play(deck: &mut Deck) {
 /// Plays on after an action. The pace slows down by itself for a visitor's own request; reduced motion skips to its answer.
 pub(super) fn play_after_action(deck: &mut Deck, motion: Motion) {
     let acted = deck.run.take_acted();
-    let request = acted.filter(|position| motion == Motion::Jumps && is_request_at(&deck.run, *position));
+    let request = acted.filter(|position| motion == Motion::Jumps && deck.run.is_request_at(*position));
     if let Some(position) = request {
         deck.playback.follow_action(&mut deck.run, position, Extent::Answer, motion);
     }
     play(deck);
 }
 
-fn is_request_at(run: &Run, position: u64) -> bool {
-    matches!(run.action_at(position), Some(Act::Operation(_)))
-}
-
 /// Whether an action cannot happen under traffic: it repeats the run on another ring, or is an experiment with requests of its own.
-pub(super) fn needs_quiet(action: &Action) -> bool {
-    matches!(action, Action::Ring(_) | Action::MissWrite(_))
+/// After a rewind, another ring repeats the later actions too, which a stop would replace.
+pub(super) fn needs_quiet(action: &Action, run: &Run) -> bool {
+    let is_rewound = run.recording().acts().last().is_some_and(|last| last.after >= run.position());
+    matches!(action, Action::Ring(_) if !is_rewound)
+        || matches!(action, Action::MissWrite(_))
         || matches!(action, Action::Experiment(experiment, ..) if *experiment != Experiment::AddNode)
 }
 

@@ -59,7 +59,13 @@ impl Run {
         }
         self.move_to(after, self.recording().trace().time_of(after).max(at).as_micros() as f64);
         self.acted = Some(after);
-        self.next_generation();
+        // The frames simulate traffic as it plays, so a short lead will do. Only a request is drawn with its end in mind.
+        if self.traffic_at(after).is_some() && !self.is_request_at(after) {
+            self.generation += 1;
+            self.run_on(self.at_once() / 10);
+        } else {
+            self.next_generation();
+        }
         if forks { "The earlier run is kept." } else { "" }
     }
 

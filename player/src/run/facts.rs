@@ -45,6 +45,11 @@ impl Run {
         (is_manual && !self.is_scripted()).then_some(period.begins)
     }
 
+    /// Whether the action that leads to a position is a request.
+    pub(crate) fn is_request_at(&self, position: u64) -> bool {
+        matches!(self.action_at(position), Some(Act::Operation(_)))
+    }
+
     /// The clock's place as a link encodes it: the time or, if only some events of that time have happened, the event count.
     pub(crate) fn place(&self) -> Place {
         let is_whole_moment = self.recording().position_at(self.time()) == self.position();

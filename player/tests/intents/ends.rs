@@ -2,7 +2,7 @@
 
 use proptest::prelude::*;
 use proptest::test_runner::TestCaseResult;
-use ringside_core::Kind;
+use ringside_core::{Kind, Time};
 use ringside_player::{Action, Session};
 use ringside_scene::Performed;
 use ringside_scene::{Selection, Size, StageView, Thing};
@@ -20,6 +20,8 @@ pub(crate) struct Before {
     is_playground: bool,
     /// Whether a node was down or the network split, and the stage had neither Guarantees nor the worst case.
     shows_fault: bool,
+    /// The moment on screen, if it had traffic.
+    pub(crate) traffic: Option<Time>,
 }
 
 impl Before {
@@ -34,8 +36,15 @@ impl Before {
                 && !session.keeps_tab()
                 && !session.shows_worst_case()
                 && !session.shows_guarantees(),
+            traffic: has_traffic(session).then(|| session.time()),
         }
     }
+}
+
+fn has_traffic(session: &Session) -> bool {
+    let position = session.position();
+    session.runs_traffic()
+        || session.recording().load_period(position).is_some_and(|period| period.covers(position))
 }
 
 fn has_fault(now: &Snapshot) -> bool {
@@ -60,6 +69,11 @@ pub(crate) fn has_deliverable_hint(now: &Snapshot) -> bool {
 pub(crate) fn check_action(session: &Session, action: &Action, before: &Before) -> TestCaseResult {
     match action {
         _ if !before.is_playground => Ok(()),
+        Action::Ask(_) | Action::Act(_) | Action::SlowDown(_) | Action::Set(_)
+            if before.traffic.is_some() =>
+        {
+            check_moment(session, before)
+        }
         Action::Ask(_) | Action::Act(_) | Action::SlowDown(_) => {
             check_beginning(session, before)?;
             check_end(session)
@@ -68,6 +82,24 @@ pub(crate) fn check_action(session: &Session, action: &Action, before: &Before) 
         Action::Ring(_) => check_drag(session, before),
         _ => Ok(()),
     }
+}
+
+fn check_moment(session: &Session, before: &Before) -> TestCaseResult {
+    let new = session.recording().acts().last().filter(|last| !before.run.acts().contains(last));
+    // A client still waits for the answer to its last request.
+    let is_pending =
+        |op: &Op| !op.is_of_workload() && op.end.as_ref().is_none_or(|end| Some(end.at) > before.traffic);
+    let waits = |placed: &Placed| {
+        matches!(placed.act, Act::Operation(_)) && before.run.trace().requests().iter().any(is_pending)
+    };
+    if let Some(placed) = new.filter(|placed| !before.compares && !waits(placed)) {
+        prop_assert_eq!(
+            Some(placed.at),
+            before.traffic,
+            "under traffic, an action happens at the moment on screen"
+        );
+    }
+    Ok(())
 }
 
 fn check_beginning(session: &Session, before: &Before) -> TestCaseResult {
@@ -130,7 +162,10 @@ fn check_setting(session: &Session, before: &Before) -> TestCaseResult {
 
 fn check_drag(session: &Session, before: &Before) -> TestCaseResult {
     // A drag ends an experiment, and leaves out its notes, its timing and its actions on messages that are no longer sent.
-    let is_kept = |act: &&Act| !matches!(act, Act::Note | Act::Link(_) | Act::Heal | Act::ToMessage { .. });
+    // It also stops the traffic.
+    let is_kept = |act: &&Act| {
+        !matches!(act, Act::StopWorkloads | Act::Note | Act::Link(_) | Act::Heal | Act::ToMessage { .. })
+    };
     let names = |run: &Recording| -> Vec<&'static str> {
         // With other replicas, a missed write becomes an ordinary put.
         let arranges = |it: &Placed| {

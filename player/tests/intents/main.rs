@@ -91,6 +91,18 @@ fn the_rules_hold_in_the_playground() {
 
 #[test]
 #[ignore = "slow: cargo xtask test --only native"]
+fn the_rules_hold_around_a_press_of_run_traffic() {
+    let start = short_playground();
+    let any = || moves::any(&start.link.file);
+    let later = prop_oneof![10 => any(), 2 => Just(Move::Wait(7)), 1 => Just(Move::Traffic)];
+    for_any(&(proptest::bool::ANY, vec(any(), 0..3), vec(later, 1..8)), 300, |(jumps, before, after)| {
+        let mut visitor = rules::Visitor::new(&start, jumps);
+        before.iter().chain(&[Move::Traffic]).chain(&after).try_for_each(|next| visitor.make(next))
+    });
+}
+
+#[test]
+#[ignore = "slow: cargo xtask test --only native"]
 fn the_rules_hold_in_a_visitors_own_file() {
     let text = "ringside = 2
         cluster = { nodes = 5, vnodes = 1, quorum = 'strict', versions = 'lww', gossip = 'off', anti_entropy = 'off' }

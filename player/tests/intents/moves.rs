@@ -2,11 +2,11 @@
 
 use proptest::prelude::*;
 use proptest::sample::select;
-use ringside_core::{Key, Level, NodeId};
+use ringside_core::{Key, Level, NodeId, Span};
 use ringside_player::{Action, Drag, Intent, Quorum, Request, RingChange, Seek, Session, Setting, Until};
 use ringside_scene::{Experiment, Movable, Selection, StageView};
 use ringside_sim::challenge::Tunable;
-use ringside_sim::{Act, ConfigChange, ScenarioFile};
+use ringside_sim::{Act, ConfigChange, ScenarioFile, Workload};
 
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(crate) enum Move {
@@ -36,6 +36,8 @@ pub(crate) enum Move {
     Pinch,
     Tokens(u32),
     Try(Experiment),
+    /// Presses *Run traffic*, for a thinner workload than the page's, or *Stop*.
+    Traffic,
     Compare,
     Undo,
     StartOver,
@@ -163,6 +165,10 @@ impl Move {
             Self::Tokens(tokens) if has_ring => one(Action::Ring(RingChange::Tokens(tokens))),
             Self::Try(experiment) => {
                 one(Action::Experiment(experiment, session.key().to_owned(), Until::FirstStop))
+            }
+            Self::Traffic if session.runs_traffic() => one(Action::Act(Act::StopWorkloads)),
+            Self::Traffic => {
+                one(Action::RunTraffic(Workload { rate: 20, lasts: Span::from_secs(6), ..Session::TRAFFIC }))
             }
             Self::Compare if session.comparison().is_some() => one(Action::EndComparison),
             Self::Compare => one(Action::Compare(None)),

@@ -160,6 +160,8 @@ impl Visitor {
         let generation = self.session.generation();
         let earlier = Before::of(&self.session);
         let shown = Shown::of(&self.session);
+        // Under traffic, each move of a control is an action of its own.
+        self.moving.take_if(|_| earlier.traffic.is_some());
         let ends_comparison =
             matches!(intent, Intent::Touch(_)) && self.session.is_playground() && made.versus.is_some();
         if let Err(refusal) = self.session.handle(intent.clone()) {
@@ -290,8 +292,8 @@ impl Visitor {
 
     /// No action changes the playground's tab, unless that tab does not show the run.
     fn check_tab(&self, action: &Action, before: &Seen) -> TestCaseResult {
-        let leads_to_run =
-            before.view == "quorum" && matches!(action, Action::Experiment(..) | Action::Compare(_));
+        let leads_to_run = matches!(action, Action::RunTraffic(_)) && before.view != "ring"
+            || before.view == "quorum" && matches!(action, Action::Experiment(..) | Action::Compare(_));
         if self.session.keeps_tab()
             && self.session.set_aside().is_none()
             && !leads_to_run

@@ -225,6 +225,7 @@ impl Story {
                     op.end_by(position).and_then(|_| Flaw::of(recording, op)),
                 )
             }
+            (_, Some(Act::StopWorkloads)) => plain("stop"),
             (_, Some(_)) => plain(&labels(recording, self.beats[beats.clone()].iter().map(Beat::position))),
             (Subject::Workload, _) => plain("workload"),
             (Subject::Handoff(_), _) => plain("handoff"),

@@ -1,6 +1,7 @@
 //! The rules of the playground that change under traffic.
 
 use super::{C, D, add_node, all_requests, caption, choose, fresh, play, running, send};
+use crate::moves::shown_key;
 use crate::sequences::chapters;
 use ringside_core::{Key, Span, Time};
 use ringside_player::{
@@ -210,4 +211,21 @@ fn a_second_press_has_the_same_rate_its_own_chapter_and_no_news_of_the_first() {
         format!("{:?}", StageView::RING.panel(scene, Size { width: 300.0, height: 400.0 }))
     });
     assert!(texts.contains("\"10 a second"), "{texts}");
+}
+
+#[test]
+fn the_ring_returns_to_the_visitors_key_after_traffic() {
+    for key in ["cart", "dog"] {
+        let mut session = fresh(1);
+        if key != "cart" {
+            send(&mut session, Action::Ask(Request::put(key, "tea")));
+        }
+        send(&mut session, short(2));
+        play(&mut session, 1_000);
+        send(&mut session, Action::Act(Act::StopWorkloads));
+        play_to_end(&mut session);
+        send(&mut session, Action::Act(Act::Crash(D)));
+        assert_eq!(shown_key(&session), Some(Key::new(key)));
+        assert!(chapters(&session).ends_with(&["workload", "stop", "crash D"].map(str::to_owned)));
+    }
 }
