@@ -1,5 +1,7 @@
 //! The status line.
 
+use ringside_core::Time;
+
 /// The kind of the first sentence of a status line, which decides how the line is shown.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 #[non_exhaustive]
@@ -26,12 +28,22 @@ pub enum StatusKind {
 pub(crate) struct Status {
     kind: StatusKind,
     text: String,
+    /// The time at which a running clock clears it, if nothing else has by then.
+    until: Option<Time>,
 }
 
 impl Status {
     pub(crate) fn new(kind: StatusKind, text: impl Into<String>) -> Self {
         let text = text.into();
-        Self { kind: if text.is_empty() { StatusKind::Plain } else { kind }, text }
+        Self { kind: if text.is_empty() { StatusKind::Plain } else { kind }, text, until: None }
+    }
+
+    pub(crate) fn until(self, time: Time) -> Self {
+        Self { until: Some(time), ..self }
+    }
+
+    pub(crate) fn has_expired(&self, now: Time) -> bool {
+        self.until.is_some_and(|until| until <= now)
     }
 
     pub(crate) fn plain(text: impl Into<String>) -> Self {
@@ -61,7 +73,7 @@ impl Status {
         } else if next.text.is_empty() {
             self
         } else {
-            Self { kind: self.kind, text: format!("{} {}", self.text, next.text) }
+            Self { text: format!("{} {}", self.text, next.text), ..self }
         }
     }
 }

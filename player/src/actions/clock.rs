@@ -9,6 +9,8 @@ use crate::playback::outcome::Outcome;
 use crate::playback::{Departure, Direction, Motion, Steps};
 use crate::run::verdicts::Verdicts;
 use crate::scenes::Scenes;
+use crate::status::{Status, StatusKind};
+use ringside_core::Span;
 use ringside_scene::compare::Progress;
 use ringside_scene::{Selection, StageView, figure};
 
@@ -76,6 +78,18 @@ pub(crate) fn pause_at_outcome(deck: &mut Deck, activity: &mut Activity) {
     pause(deck, activity);
 }
 
+/// Shows a warning, and pauses so that it can be read. Traffic goes on instead, and gets its caption back after a few seconds.
+pub(crate) fn warn(deck: &mut Deck, activity: &mut Activity, warning: String) {
+    const READING: Span = Span::from_secs(5);
+    let mut status = Status::new(StatusKind::Warning, warning);
+    if deck.playback.playing() && activity.has_traffic(deck) && deck.stage.shows_run() {
+        status = status.until(deck.run.time() + READING);
+    } else {
+        pause_at_outcome(deck, activity);
+    }
+    deck.playback.set_status(status);
+}
+
 /// Lets a frame pass for the clock, for the pause before a loop starts again, or for the guide's tour.
 /// Returns whether anything changed.
 pub(crate) fn frame(
@@ -92,6 +106,9 @@ pub(crate) fn frame(
         return deck.gliding().is_none()
             && activity.rest_for(deck, frame_ms)
             && with_glide(deck, activity, motion, guide::resume_tour);
+    }
+    if deck.playback.status().has_expired(deck.run.time()) {
+        deck.playback.say("");
     }
     match deck.playback.rest_for(frame_ms) {
         None => deck.advance(verdicts, frame_ms),

@@ -88,10 +88,7 @@ impl Session {
                 deck.on_both_sides(|deck| deck.apply(acts, setup.map(|setup| *setup)).map_err(Refusal::new))
             })?,
             Intent::Say(status) => deck.playback.notify(status),
-            Intent::Warn(warning) => {
-                clock::pause_at_outcome(deck, activity);
-                deck.playback.warn(warning);
-            }
+            Intent::Warn(warning) => clock::warn(deck, activity, warning),
         }
         Ok(())
     }

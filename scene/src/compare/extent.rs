@@ -3,7 +3,8 @@
 
 use super::governed::Governed;
 use crate::facts::faults::fault_spans;
-use crate::facts::{is_manual, timing};
+use crate::facts::load::latest_press;
+use crate::facts::timing;
 use crate::narration::text;
 use crate::story::loss::last_loss;
 use crate::story::{Performed, Story};
@@ -220,13 +221,12 @@ fn latest_beginning(run: &Recording, origin: u64) -> u64 {
     let Some(last) = last.map(|last| last.after + 1) else { return origin };
     let begins = beginning(run, last);
     // A visitor's workload is a story of its own, so that earlier ones do not use up the limit of events.
-    if let Some(period) =
-        run.load_period(last).filter(|period| period.begins > begins && is_manual(run, period.begins))
-    {
-        return period.begins;
+    if let Some(press) = latest_press(run, last).filter(|press| *press >= begins) {
+        return press;
     }
     // The counts include every request of a workload, so all of them must run under the other settings.
-    run.load_period(begins).filter(|period| period.covers(begins - 1)).map_or(begins, |period| period.begins)
+    let period = run.load_period(begins).filter(|period| period.covers(begins - 1));
+    period.map_or(begins, |period| latest_press(run, begins).unwrap_or(0).max(period.begins))
 }
 
 /// The first position of the experiment, or of the series of manual steps, that includes the manual action at position `action`.

@@ -40,6 +40,8 @@ pub(super) struct LatencyGap {
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Promises {
     pub(super) has_fresh_reads: bool,
+    /// Whether the last of the settings guarantee fresh reads, whatever came before them.
+    pub(super) ends_with_fresh_reads: bool,
     /// Whether any two writes of a key have a replica in common, which rules out a split brain.
     pub(super) has_overlapping_writes: bool,
     pub(super) versions: Versions,

@@ -132,8 +132,10 @@ impl Counted {
 
     /// The side that alone lacks the guarantee of fresh reads, if none of its gets is stale. Its counts would look as safe as the other's.
     fn fresh_by_luck(&self) -> Option<usize> {
-        let given = self.promises.map(|it| it.has_fresh_reads);
-        (0..2).find(|side| !given[*side] && given[1 - side] && self.tolls[*side].traffic.counts().stale == 0)
+        let given =
+            [self.promises.map(|it| it.has_fresh_reads), self.promises.map(|it| it.ends_with_fresh_reads)];
+        let lacks_it_alone = |side: usize| given.iter().any(|given| !given[side] && given[1 - side]);
+        (0..2).find(|side| lacks_it_alone(*side) && self.tolls[*side].traffic.counts().stale == 0)
     }
 
     /// What one side gains, and what it pays.
@@ -214,6 +216,7 @@ impl Counted {
 fn promises(run: &Recording, from: u64, to: u64) -> Promises {
     let mut promises = Promises {
         has_fresh_reads: true,
+        ends_with_fresh_reads: true,
         has_overlapping_writes: true,
         versions: run.setup().config.versions,
     };
@@ -227,7 +230,8 @@ fn promises(run: &Recording, from: u64, to: u64) -> Promises {
             Settings::at(run.setup(), &then, config).guarantee(Claim::FreshReads).is_given()
         };
         let config = &then.config;
-        promises.has_fresh_reads &= is_fresh(config);
+        promises.ends_with_fresh_reads = is_fresh(config);
+        promises.has_fresh_reads &= promises.ends_with_fresh_reads;
         // Two writes overlap if a get at their level would be sure to overlap one.
         promises.has_overlapping_writes &=
             is_fresh(&Config { r: config.w, read_level: config.write_level, ..config.clone() });

@@ -5,7 +5,7 @@ use crate::View;
 use ringside_core::order::by_number;
 use ringside_core::{Key, Span, Time};
 use ringside_sim::recording::LoadPeriod;
-use ringside_sim::{Act, Ratio, Recording, Trace, What, Workload};
+use ringside_sim::{Act, Placed, Ratio, Recording, Trace, What, Workload};
 use std::ops::Range;
 
 /// The workloads that have begun by a position.
@@ -104,11 +104,25 @@ impl Schedule {
     }
 }
 
-/// The position after which a comparison counts requests. A visitor's earlier periods of load ran under the same settings on both
-/// sides, and would hide the difference in the latest.
+/// The position of the latest workload by `position` that a visitor has started while no other one had requests to send.
+pub(crate) fn latest_press(recording: &Recording, position: u64) -> Option<u64> {
+    let is_alone = |placed: &Placed| {
+        let earlier = Schedule::of(recording.trace(), placed.after);
+        earlier
+            .iter()
+            .flat_map(|it| &it.0)
+            .all(|it| it.last < placed.at || it.times.end <= placed.at + Span::from_micros(1))
+    };
+    let mut acts = recording.own_acts().iter().rev().filter(|placed| placed.after < position);
+    acts.find(|placed| matches!(placed.act, Act::Workload(_)))
+        .filter(|placed| is_alone(placed))
+        .map(|placed| placed.after + 1)
+}
+
+/// The position after which a comparison counts requests. A visitor's earlier workloads ran under the same settings on both sides,
+/// and would hide the difference in the latest.
 pub(crate) fn compared_since(recording: &Recording, position: u64) -> u64 {
-    let latest = recording.load_period(position).filter(|period| is_manual(recording, period.begins));
-    let before = latest.map(|period| period.begins - 1);
+    let before = latest_press(recording, position).map(|press| press - 1);
     before.filter(|before| recording.load_period(*before).is_some()).unwrap_or(0)
 }
 

@@ -8,7 +8,7 @@ use std::cmp::Reverse;
 use std::ops::Range;
 
 /// The time before a join, and after it, whose requests are counted.
-const MEASURED: Span = Span::from_secs(3);
+const MEASURED: Span = Span::from_secs(2);
 
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Relief {

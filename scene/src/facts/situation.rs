@@ -9,7 +9,7 @@ use crate::View;
 use ringside_core::{Kind, Level, NodeId, Quorum, Span, Time};
 use ringside_sim::check::Staleness;
 use ringside_sim::faults::Fault;
-use ringside_sim::{Act, Op, OpOutcome, What};
+use ringside_sim::{Act, NodeState, Op, OpOutcome, What};
 
 /// A failure that has no lasting cause is news for this long, which is the time to read about it.
 const RECENT_FAILURE: Span = Span::from_secs(2);
@@ -21,7 +21,7 @@ pub(crate) struct Situation<'a> {
     pub(crate) action: Option<(u64, &'a Act)>,
     pub(crate) trouble: Option<Trouble>,
     pub(crate) harm: Option<Harm<'a>>,
-    /// How the requests get by; `None` until one that is going to time out would have done so.
+    /// How the requests get by; `None` until one that is going to time out would have done so, and if that is not known.
     pub(crate) course: Option<Course>,
 }
 
@@ -41,8 +41,12 @@ pub(crate) enum Harm<'a> {
     NoQuorum { kind: Option<RequestKind>, need: u32, has_fallbacks: bool },
     /// Gets time out at replicas that their coordinators do not suspect yet, although fallbacks could answer.
     Undetected,
+    /// Requests time out that a paused node has received or coordinates.
+    AtPausedNode,
     /// Requests have failed for a reason that is not known.
     Failures,
+    /// With fallbacks, a get on one side of a partition has missed a write on the other.
+    StaleAcrossPartition,
     /// A get has missed this write.
     Stale(&'a Op, Option<Staleness>),
 }
@@ -51,6 +55,8 @@ pub(crate) enum Harm<'a> {
 pub(crate) enum Course {
     /// Fallbacks have made up a quorum.
     Fallbacks,
+    /// They have, and only requests that a node was handling when it stopped have failed.
+    FallbacksAfterLosses,
     /// They have, but only after gets had timed out at replicas that were [not suspected yet](Harm::Undetected).
     FallbacksAfterTimeouts,
     /// The only failures were of requests that a node was handling when it stopped.
@@ -78,12 +84,12 @@ impl<'a> Situation<'a> {
                 matches!(act, Act::Operation(_) | Act::Workload(_) | Act::StopWorkloads | Act::Note);
             (!is_of_clients).then_some((position, act))
         });
-        let action = changes.last();
-        let since = action.map_or(0, |(position, _)| position);
+        let press = view.recording.load_period(view.position).map_or(0, |period| period.begins);
+        let action = changes.last().filter(|(position, _)| *position > press);
+        let since = action.map_or(press, |(position, _)| position);
         let begun = view.begun();
         let requests =
             Requests { view, since, ops: &begun[begun.partition_point(|op| op.start_at <= since)..] };
-        let period = view.recording.load_period(view.position);
         let trouble = Trouble::of(view);
         let harm = match requests.failure(trouble.as_ref()) {
             // The stale gets of a partition last, and would take turns with its first timeouts.
@@ -92,12 +98,7 @@ impl<'a> Situation<'a> {
             }
             failure => failure.or_else(|| requests.stale_get()),
         };
-        Self {
-            action: action.filter(|(position, _)| period.is_some_and(|period| period.begins < *position)),
-            harm,
-            course: requests.course(trouble.as_ref()),
-            trouble,
-        }
+        Self { action, harm, course: requests.course(trouble.as_ref()), trouble }
     }
 }
 
@@ -131,12 +132,17 @@ impl<'a> Requests<'_, 'a> {
     fn failure(&self, trouble: Option<&Trouble>) -> Option<Harm<'a>> {
         let failed = || self.all().filter(|op| self.has_failed(op));
         let latest = failed().next_back()?;
-        if !matches!(trouble, Some(Trouble::Partition | Trouble::Stopped(_))) {
+        if !matches!(trouble, Some(Trouble::Partition | Trouble::Stopped(_))) || !has_plain_quorums(self.view)
+        {
             return Some(Harm::Failures);
         }
+        let is_at_paused_node = |op: &Op| self.view.state(handler(op)) == NodeState::Paused;
         let blocked = failed().take(SAMPLE).find(|op| self.lacks_quorum(op));
         if let Some(blocked) = blocked {
             return Some(self.no_quorum(blocked));
+        }
+        if failed().take(SAMPLE).any(is_at_paused_node) {
+            return Some(Harm::AtPausedNode);
         }
         if !failed().take(SAMPLE).all(|op| self.has_waited_for_silent_replicas(op)) {
             return Some(Harm::Failures);
@@ -155,14 +161,15 @@ impl<'a> Requests<'_, 'a> {
     }
 
     fn lacks_replicas(&self, op: &Op) -> bool {
-        Reach::of(self.view.snapshot, op, self.level(kind_of(op))).is_some_and(|reach| reach != Reach::Enough)
+        let reach = Reach::of(self.view.snapshot, op, self.level(kind_of(op)));
+        self.view.runs(handler(op)) && reach.is_some_and(|reach| reach != Reach::Enough)
     }
 
     /// Whether a request cannot reach its quorum, with the fallbacks that the settings allow.
     fn lacks_quorum(&self, op: &Op) -> bool {
         let now = self.view.snapshot;
-        let from = op.coordinator.map_or(op.via, |(node, _)| node);
-        let reached = || now.plan.members().iter().filter(|node| now.reachable(from, **node)).count() as u32;
+        let reached =
+            || now.plan.members().iter().filter(|node| now.reachable(handler(op), **node)).count() as u32;
         self.lacks_replicas(op) && (now.config.quorum == Quorum::Strict || reached() < self.need(kind_of(op)))
     }
 
@@ -197,14 +204,26 @@ impl<'a> Requests<'_, 'a> {
             .filter(|op| recording.is_stale(op))
             .min_by_key(|op| op.end.as_ref().map(|end| end.position))?;
         let write = recording.missed_write(get)?;
-        Some(Harm::Stale(write, recording.staleness(write, get)))
+        let cause = recording.staleness(write, get);
+        let (now, [reader, writer]) = (self.view.snapshot, [get, write].map(handler));
+        let is_across = now.is_split()
+            && self.view.runs(reader)
+            && self.view.runs(writer)
+            && !now.reachable(reader, writer);
+        if is_across
+            && now.config.quorum == Quorum::Sloppy
+            && matches!(cause, Some(Staleness::Fallback { .. }))
+        {
+            return Some(Harm::StaleAcrossPartition);
+        }
+        Some(Harm::Stale(write, cause))
     }
 
     fn course(&self, trouble: Option<&Trouble>) -> Option<Course> {
         let now = self.view.snapshot;
         let timeout = now.config.timeout;
         let settled = self.all().next()?.start + timeout.times(2);
-        if now.at < settled {
+        if now.at < settled || !has_plain_quorums(self.view) {
             return None;
         }
         let early = self.all().take_while(|op| op.start + timeout <= settled).take(SAMPLE);
@@ -220,7 +239,12 @@ impl<'a> Requests<'_, 'a> {
             Some(Trouble::Partition | Trouble::Stopped(_))
                 if sample.iter().any(|op| self.has_needed_fallback(op)) =>
             {
-                Course::Fallbacks
+                match trouble {
+                    Some(Trouble::Stopped(nodes)) if self.has_lost_only_requests_at(nodes) => {
+                        Course::FallbacksAfterLosses
+                    }
+                    Some(_) | None => Course::Fallbacks,
+                }
             }
             Some(Trouble::Stopped(nodes)) if self.has_lost_only_requests_at(nodes) => Course::LostInFlight,
             Some(_) | None => Course::Plain,
@@ -258,6 +282,18 @@ impl<'a> Requests<'_, 'a> {
             [false, false] => Course::Plain,
         }
     }
+}
+
+/// Whether R and W are numbers of replicas, wherever those are. At other levels, a hint may count, or only some datacenter.
+pub(crate) fn has_plain_quorums(view: &View<'_>) -> bool {
+    let config = &view.snapshot.config;
+    let is_plain = |level: Level| !level.is_local() && !matches!(level, Level::Any | Level::EachQuorum);
+    is_plain(config.writes()) && is_plain(config.reads())
+}
+
+/// The coordinator of a request, or else the node that has received it.
+fn handler(op: &Op) -> NodeId {
+    op.coordinator.map_or(op.via, |(node, _)| node)
 }
 
 fn kind_of(op: &Op) -> RequestKind {

@@ -45,6 +45,19 @@ pub(crate) enum Among {
     Gets,
 }
 
+impl Among {
+    pub(crate) fn of(traffic: &Traffic) -> Self {
+        match [traffic.puts(), traffic.gets()]
+            .map(Requests::counts)
+            .map(|kind| kind.ended() > 0 && kind.failed == 0)
+        {
+            [false, true] => Self::Puts,
+            [true, false] => Self::Gets,
+            _ => Self::Requests,
+        }
+    }
+}
+
 impl Toll {
     pub(crate) fn of(recording: &Recording, snapshot: &Snapshot) -> Self {
         Self::since(recording, 0, snapshot)
@@ -75,10 +88,11 @@ impl Toll {
     pub(crate) fn damage(&self) -> Vec<Damage> {
         let counts = self.traffic.counts();
         let [puts, gets] = [self.traffic.puts(), self.traffic.gets()].map(Requests::counts);
-        let (among, of) = match [puts, gets].map(|kind| kind.ended() > 0 && kind.failed == 0) {
-            [false, true] => (Among::Puts, puts.ended()),
-            [true, false] => (Among::Gets, gets.ended()),
-            _ => (Among::Requests, counts.ended()),
+        let among = Among::of(&self.traffic);
+        let of = match among {
+            Among::Puts => puts.ended(),
+            Among::Gets => gets.ended(),
+            Among::Requests => counts.ended(),
         };
         [
             (self.losses.lost > 0).then_some(Damage::LostWrites(self.losses.lost)),

@@ -8,10 +8,13 @@ use crate::View;
 use crate::facts::missed::Mender;
 use crate::facts::relief::{Gain, Relief};
 use crate::facts::series::RequestKind;
-use crate::facts::situation::{Course, Harm, Trouble};
-use ringside_core::{Level, NodeId};
+use crate::facts::situation::{Course, Harm, Trouble, has_plain_quorums};
+use ringside_core::NodeId;
 use ringside_sim::NodeState;
 use ringside_sim::check::Staleness;
+use ringside_sim::traffic::Losses;
+
+pub(crate) const FAILED_SINCE: &str = "Some requests have failed since.";
 
 pub(crate) fn of_harm(view: &View<'_>, trouble: Option<&Trouble>, harm: &Harm<'_>) -> Sentence {
     let lead =
@@ -24,20 +27,21 @@ pub(crate) fn of_harm(view: &View<'_>, trouble: Option<&Trouble>, harm: &Harm<'_
             lead(""),
             "Some gets time out, since their coordinators still wait for silent replicas instead of asking fallbacks.",
         ),
-        Harm::Failures if trouble.is_some() => Sentence::new(lead(""), "Some requests have failed since."),
+        Harm::AtPausedNode => Sentence::new(lead(""), "Requests that go through a paused node time out."),
+        Harm::Failures if trouble.is_some() => Sentence::new(lead(""), FAILED_SINCE),
         Harm::Failures => Sentence::new("Some requests have failed.", ""),
-        Harm::Stale(_, Some(Staleness::NoOverlap { n, r, w, .. })) => Sentence::new(
-            "Some gets are stale.",
-            format!(
-                "With R = {r}, W = {w} and N = {n}, a get can read only replicas that lack the latest put."
-            ),
-        ),
-        Harm::Stale(_, Some(Staleness::Fallback { .. })) if trouble == Some(&Trouble::Partition) => {
+        Harm::Stale(_, Some(Staleness::NoOverlap { n, r, w, .. })) if has_plain_quorums(view) => {
             Sentence::new(
-                lead(""),
-                "Each side makes up its quorums with fallbacks, so some gets are stale: they miss the other side’s puts.",
+                "Some gets are stale.",
+                format!(
+                    "With R = {r}, W = {w} and N = {n}, a get can miss every replica that has the latest put."
+                ),
             )
         }
+        Harm::StaleAcrossPartition => Sentence::new(
+            lead(""),
+            "Fallbacks let both sides answer, so some gets are stale: they miss the other side’s puts.",
+        ),
         Harm::Stale(write, cause) => {
             let cause = cause.and_then(|cause| wording::stale_cause(view, write, cause));
             let stale = cause.map_or_else(
@@ -46,6 +50,25 @@ pub(crate) fn of_harm(view: &View<'_>, trouble: Option<&Trouble>, harm: &Harm<'_
             );
             if trouble.is_some() { Sentence::new(lead(""), stale) } else { Sentence::new(stale, "") }
         }
+    }
+}
+
+/// The stale gets since an action, in few words, to follow what that action has done.
+pub(crate) fn of_stale_gets(view: &View<'_>, cause: Option<Staleness>) -> &'static str {
+    if matches!(cause, Some(Staleness::NoOverlap { .. })) && has_plain_quorums(view) {
+        "With R + W ≤ N, some gets are stale."
+    } else {
+        "Some gets have been stale since."
+    }
+}
+
+pub(crate) const fn of_losses(losses: &Losses) -> Option<&'static str> {
+    if losses.lost > 0 {
+        Some("Acknowledged writes are lost.")
+    } else if losses.discarded > 0 {
+        Some("Last-write-wins has discarded concurrent writes.")
+    } else {
+        None
     }
 }
 
@@ -108,6 +131,10 @@ pub(crate) fn of_fault(view: &View<'_>, trouble: &Trouble, course: Option<Course
         (Trouble::Stopped(nodes), Some(Course::Fallbacks)) => {
             format!("The quorum is sloppy, so fallbacks stand in for {}, and requests succeed.", it(nodes))
         }
+        (Trouble::Stopped(nodes), Some(Course::FallbacksAfterLosses)) => format!(
+            "Only requests in flight at {} have failed: the quorum is sloppy, so fallbacks stand in.",
+            it(nodes)
+        ),
         (Trouble::Stopped(nodes), Some(Course::LostInFlight)) => {
             format!(
                 "Only requests in flight at {} have failed: the other replicas still make a quorum.",
@@ -137,7 +164,7 @@ pub(crate) fn of_fault(view: &View<'_>, trouble: &Trouble, course: Option<Course
     Sentence::new(of_trouble(view, trouble), rest)
 }
 
-fn of_trouble(view: &View<'_>, trouble: &Trouble) -> String {
+pub(crate) fn of_trouble(view: &View<'_>, trouble: &Trouble) -> String {
     match trouble {
         Trouble::Partition => "The network is split.".to_owned(),
         Trouble::Network => "The network has a fault.".to_owned(),
@@ -164,9 +191,8 @@ fn are(view: &View<'_>, nodes: &[NodeId], word: &str) -> String {
 pub(crate) fn of_health(view: &View<'_>, serves_all: bool) -> Sentence {
     let config = &view.snapshot.config;
     let replicas = view.snapshot.replicas();
-    let is_counted = |level: Level| !level.is_local() && !matches!(level, Level::Any | Level::EachQuorum);
     let [w, r] = [config.writes(), config.reads()].map(|level| level.of(replicas));
-    let rest = if !is_counted(config.writes()) || !is_counted(config.reads()) {
+    let rest = if !has_plain_quorums(view) {
         String::new()
     } else if serves_all {
         let caveat = if r + w <= replicas { ", and with R + W ≤ N a get can be stale" } else { "" };

@@ -8,7 +8,9 @@ use crate::facts::relief::{Relief, Windows};
 use crate::facts::situation::{Harm, Situation, Trouble};
 use crate::facts::wait;
 use crate::narration::narrate::Sentence;
-use crate::narration::situation::{of_fault, of_harm, of_health, of_menders, of_relief};
+use crate::narration::situation::{
+    FAILED_SINCE, of_fault, of_harm, of_health, of_losses, of_menders, of_relief, of_stale_gets, of_trouble,
+};
 use crate::narration::text;
 use ringside_core::{NodeId, Note, Quorum, Span, Want};
 use ringside_sim::Act;
@@ -70,21 +72,17 @@ impl Scene<'_> {
         let news =
             self.membership_change().or_else(|| action.and_then(|(position, act)| self.news(position, act)));
         let is_settled = trouble.is_none() && harm.is_none() && news.as_ref().is_none_or(|news| news.is_over);
-        let is_recovery = action.is_some_and(|(_, act)| is_recovery(act));
         let sentence = match (&harm, news, &trouble) {
-            (Some(Harm::Stale(..)), Some(news), _) if is_recovery => {
-                news.sentence.and("Some gets were stale meanwhile.")
-            }
+            (Some(Harm::Stale(_, cause)), Some(news), None) => news.sentence.and(of_stale_gets(view, *cause)),
+            (Some(Harm::Failures), Some(news), None) => news.sentence.and(FAILED_SINCE),
             (Some(harm), ..) => of_harm(view, trouble.as_ref(), harm),
-            (None, Some(news), _) => news.sentence,
+            (None, Some(news), Some(trouble)) => news.sentence.and(&of_trouble(view, trouble)),
+            (None, Some(news), None) => news.sentence,
             (None, None, Some(trouble)) => of_fault(view, trouble, course),
             (None, None, None) => of_health(view, self.does_every_node_serve_all()),
         };
-        if view.recording.losses(view.snapshot).lost > 0 {
-            return Some(Report {
-                sentence: sentence.and("Acknowledged writes are lost."),
-                outlook: Outlook::Unsettled,
-            });
+        if let Some(loss) = of_losses(&view.recording.losses(view.snapshot)) {
+            return Some(Report { sentence: sentence.and(loss), outlook: Outlook::Unsettled });
         }
         let running = view.snapshot.plan.members().iter().filter(|node| view.runs(**node)).count() as u32;
         let outlook = match (harm, trouble) {
@@ -166,8 +164,8 @@ impl Scene<'_> {
             let key = (join.from.position, windows.clone());
             *self.story.findings.relief.get(key, || Relief::of(view, node, join, &windows))
         });
-        let rest =
-            relief.map_or_else(|| "It is now a replica of its ranges.".to_owned(), |it| of_relief(view, &it));
+        let rest = relief
+            .map_or_else(|| "Watch what the other nodes now serve.".to_owned(), |it| of_relief(view, &it));
         // The comparison of the loads fills the caption, so no suggestion follows it.
         News { sentence: Sentence::new(format!("{} has joined.", view.name(node)), rest), is_over: false }
     }

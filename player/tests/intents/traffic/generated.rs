@@ -18,6 +18,8 @@ fn any_action() -> impl Strategy<Value = Action> {
         4 => of_node(|node| Action::Act(Act::Crash(node))),
         3 => of_node(|node| Action::Act(Act::Restart(node))),
         1 => of_node(|node| Action::Act(Act::Wipe(node))),
+        1 => of_node(|node| Action::Act(Act::Pause(node))),
+        1 => of_node(|node| Action::Act(Act::Resume(node))),
         2 => of_node(Action::SlowDown),
         1 => of_node(|node| Action::Act(Act::Repair(node))),
         1 => of_node(Action::Remove),
@@ -34,7 +36,11 @@ fn is_offered(session: &Session, action: &Action) -> bool {
     let state = |node: &NodeId| session.snapshot().nodes[node.index()].state;
     if let Action::Act(Act::Restart(node) | Act::Wipe(node)) = action {
         state(node) == NodeState::Down
-    } else if let Action::Act(Act::Crash(node) | Act::Repair(node)) | Action::SlowDown(node) = action {
+    } else if let Action::Act(Act::Resume(node)) = action {
+        state(node) == NodeState::Paused
+    } else if let Action::Act(Act::Crash(node) | Act::Pause(node) | Act::Repair(node))
+    | Action::SlowDown(node) = action
+    {
         state(node) == NodeState::Up
     } else {
         true
@@ -59,6 +65,14 @@ impl Evidence<'_> {
 
     fn has_stale_get(&self) -> bool {
         self.ended().any(|op| !op.kind.is_write() && self.session.recording().is_stale(op))
+    }
+
+    fn has_missed_other_side(&self) -> bool {
+        let (run, now) = (self.session.recording(), self.session.snapshot());
+        let at = |op: &Op| op.coordinator.map_or(op.via, |(node, _)| node);
+        self.ended().any(|get| {
+            run.missed_write(get).is_some_and(|put| now.is_split() && !now.reachable(at(get), at(put)))
+        })
     }
 
     fn has_recent_failure(&self) -> bool {
@@ -116,20 +130,30 @@ impl Evidence<'_> {
     fn unsupported(&self, caption: &str) -> Option<&'static str> {
         let now = self.session.snapshot();
         let is_recovery = caption.contains(" mended ");
-        let rules: [(&str, &dyn Fn() -> bool); 17] = [
+        let rules: [(&str, &dyn Fn() -> bool); 22] = [
             ("Requests succeed.", &|| self.failed().next().is_none() && !self.has_stale_get()),
             ("requests succeed", &|| !self.has_recent_failure()),
             ("still make a quorum", &|| self.failed().next().is_none() && !self.has_key_without_quorum()),
             ("cannot reach", &|| self.has_key_without_quorum()),
             (" fail.", &|| self.failed().next().is_some()),
-            ("time out", &|| self.failed().all(|op| !op.kind.is_write()) && self.failed().next().is_some()),
+            ("Too few nodes", &|| {
+                (now.nodes.iter().filter(|node| node.runs() && now.plan.has(node.id)).count() as u32)
+                    < now.config.r.max(now.config.w)
+            }),
+            ("paused node time out", &|| self.failed().any(|op| !now.nodes[op.via.index()].runs())),
+            ("failed since", &|| self.failed().next().is_some() != caption.contains("No request")),
+            ("other side’s puts", &|| self.has_missed_other_side()),
+            ("been stale", &|| self.has_stale_get()),
+            ("gets time out", &|| {
+                self.failed().all(|op| !op.kind.is_write()) && self.failed().next().is_some()
+            }),
             ("timed out", &|| self.failed().all(|op| !op.kind.is_write()) && self.failed().next().is_some()),
             ("fallbacks stand in", &|| self.has_fallback()),
             ("makes up its quorums", &|| self.has_fallback() && now.is_split()),
             ("are stale", &|| self.has_stale_get()),
             ("was stale", &|| self.has_stale_get()),
-            ("were stale", &|| self.has_stale_get()),
-            ("go through", &|| self.are_only_handled_requests_slow()),
+            ("quorum is sloppy", &|| now.config.quorum == ringside_core::Quorum::Sloppy),
+            ("are slow.", &|| !caption.contains("go through") || self.are_only_handled_requests_slow()),
             ("ew puts", &|| !is_recovery || self.has_stored_for(true)),
             ("ead repair", &|| !is_recovery || self.has_stored_for(false)),
             ("ints", &|| {

@@ -1,5 +1,6 @@
 //! The playground under traffic.
 
+mod captions;
 mod generated;
 mod moves;
 mod rules;

@@ -1,6 +1,7 @@
 //! The rules of the playground that change under traffic.
 
 use super::{C, D, add_node, all_requests, caption, choose, fresh, play, running, send};
+use crate::ends::ROOM;
 use crate::moves::shown_key;
 use crate::sequences::chapters;
 use ringside_core::{Key, Span, Time};
@@ -228,4 +229,64 @@ fn the_ring_returns_to_the_visitors_key_after_traffic() {
         assert_eq!(shown_key(&session), Some(Key::new(key)));
         assert!(chapters(&session).ends_with(&["workload", "stop", "crash D"].map(str::to_owned)));
     }
+}
+
+#[test]
+fn both_sides_count_the_same_press_although_the_one_before_it_has_pending_requests() {
+    let mut session = running(1);
+    for action in
+        [choose(ringside_core::Quorum::Strict), Action::Act(Act::Crash(C)), Action::Act(Act::Crash(D))]
+    {
+        send(&mut session, action);
+    }
+    play(&mut session, 2_000);
+    send(&mut session, Action::Act(Act::StopWorkloads));
+    play(&mut session, 100);
+    send(&mut session, short(2));
+    play_to_end(&mut session);
+    send(&mut session, Action::Compare(Some("quorum=sloppy".to_owned())));
+    send(&mut session, Seek::End);
+    let lines = session.pair(|pair| pair.describe(StageView::RING)).expect("it compares").join("\n");
+    assert_eq!(lines.matches("300 requests: ").count(), 2, "{lines}");
+}
+
+#[test]
+fn a_warning_does_not_pause_the_traffic_and_goes_by_itself() {
+    let mut session = running(1);
+    send(&mut session, Intent::Warn("Heal the network first.".to_owned()));
+    play(&mut session, 4_000);
+    assert!(session.plays_traffic() && session.warns());
+    play(&mut session, 2_000);
+    assert!(session.plays_traffic() && !session.warns());
+}
+
+#[test]
+fn a_comparison_with_a_quorum_that_became_strict_names_the_missing_guarantee() {
+    let mut session = running(1);
+    for action in
+        [Action::Act(Act::Crash(C)), Action::Act(Act::Crash(D)), choose(ringside_core::Quorum::Strict)]
+    {
+        send(&mut session, action);
+        play(&mut session, 2_000);
+    }
+    send(&mut session, Action::Compare(Some("quorum=sloppy".to_owned())));
+    send(&mut session, Seek::End);
+    let said = caption(&session);
+    assert!(said.contains("stale get") || said.contains("resh reads are not guaranteed"), "{said}");
+}
+
+#[test]
+fn the_sides_of_a_comparison_count_their_failures_among_the_same_requests() {
+    let mut session = running(1);
+    for action in
+        [choose(ringside_core::Quorum::Strict), Action::Act(Act::Crash(C)), Action::Act(Act::Crash(D))]
+    {
+        send(&mut session, action);
+        play(&mut session, 500);
+    }
+    // With R = 1, only puts fail.
+    send(&mut session, Action::Compare(Some("r=1".to_owned())));
+    send(&mut session, Seek::End);
+    let texts = session.pair(|pair| format!("{:?}", pair.marks(StageView::RING, ROOM))).expect("it compares");
+    assert_eq!(texts.matches("of 4,500 failed").count(), 2);
 }

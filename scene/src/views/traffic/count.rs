@@ -9,9 +9,9 @@ use crate::draw::geometry::Rect;
 use crate::draw::label::Label;
 use crate::draw::mark::{Ink, Lettering, Point};
 use crate::draw::parts::{left, right};
-use crate::facts::load::{Schedule, has_more_to_send};
+use crate::facts::load::{Schedule, has_more_to_send, shown_since};
 use crate::facts::rows::Rows;
-use crate::facts::toll::{MEDIAN, TAIL, Toll};
+use crate::facts::toll::{Among, MEDIAN, TAIL, Toll};
 use crate::narration::{label, text};
 use crate::story::Scene;
 use crate::views::common::row::Row;
@@ -29,6 +29,8 @@ pub(super) struct Count<'v, 'a> {
     pub(super) is_cut: bool,
     /// Whether it is cut, or has pending requests of a workload.
     pub(super) is_open: bool,
+    /// Whether the sides of a comparison have failures of different kinds, which only their share of all requests can compare.
+    pub(super) differs_in_kind: bool,
 }
 
 /// The heights of the parts that are never dropped. Both sides of a comparison get the same.
@@ -60,7 +62,13 @@ impl<'v, 'a> Count<'v, 'a> {
         let run = view.recording;
         let is_cut = !run.is_of_lesson() && has_more_to_send(run, view.position, view.snapshot.at);
         let is_open = is_cut || !run.is_of_lesson() && run.is_under_load(view.position);
-        Self { view, toll: scene.toll(view), is_cut, is_open }
+        let failing = |side: &View<'_>| {
+            let traffic = side.recording.traffic_between(shown_since(side, scene.opposite), side.position);
+            (traffic.counts().failed > 0).then(|| Among::of(&traffic))
+        };
+        let kinds = scene.opposite.and_then(|opposite| failing(&scene.view).zip(failing(opposite)));
+        let differs_in_kind = kinds.is_some_and(|(own, other)| own != other);
+        Self { view, toll: scene.toll(view), is_cut, is_open, differs_in_kind }
     }
 
     /// The scene's count, followed by that of the opposite side.

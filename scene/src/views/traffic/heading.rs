@@ -162,7 +162,7 @@ impl Count<'_, '_> {
                     Among::Puts => "{n} of {all} puts failed",
                     Among::Gets => "{n} of {all} gets failed",
                 };
-                if view.has_word_like(full, OF_ALL) {
+                if view.has_word_like(full, OF_ALL) && !self.differs_in_kind {
                     share([full, "{n} failed"], failed, of)
                 } else {
                     share([OF_ALL, "{n} failed"], failed, self.toll.traffic.counts().ended())

@@ -68,11 +68,11 @@ pub(super) fn closing(page: &Page, label: String, act: impl Fn(&Page) + 'static)
 }
 
 /// A crash has no animation that the card could cover, so the card stays open and then offers Restart. On a phone it would cover Put
-/// and Get.
+/// and Get, and under traffic the keys that now fail.
 fn crash(page: &Page, node: NodeId, name: &str) -> Html {
     let page = page.clone();
     let onclick = Callback::from(move |_: MouseEvent| {
-        if media("(max-width: 34.99em)") {
+        if media("(max-width: 34.99em)") || page.session().runs_traffic() {
             page.dispatch(UiAction::Deselect);
             show_picture();
         }

@@ -44,11 +44,13 @@ pub(crate) fn QuorumSliders() -> Html {
                     { slider(&page, Quorum::W, "write quorum", config) }
                 }
             </div>
+            // The workbench has this switch among its mechanisms.
+            if page.mode() == Mode::Playground { { sloppy(&page, config) } }
         </>
     }
 }
 
-/// What goes with the sliders: the kind of quorum, and what the settings mean.
+/// What the settings of the sliders mean.
 #[function_component]
 pub(crate) fn QuorumMeaning() -> Html {
     let page = use_page();
@@ -77,8 +79,6 @@ pub(crate) fn QuorumMeaning() -> Html {
     };
     html! {
         <>
-            // The workbench has this switch among its mechanisms.
-            if page.mode() == Mode::Playground { { sloppy(&page, config) } }
             <p id={MEANING} class="meaning">{ meaning }</p>
             if width != Width::Wide && shows_worst_case { <TradeOffs folded={page.shows_what_if()}/> }
         </>
