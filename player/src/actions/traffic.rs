@@ -22,7 +22,7 @@ pub(crate) const USUAL: Workload = Workload {
     rate: 150,
     keys: 10,
     zipf: None,
-    reads: Ratio { numerator: 50, denominator: 100 },
+    reads: Ratio { numerator: 1, denominator: 2 },
     lasts: Span::from_secs(30),
 };
 
