@@ -69,7 +69,7 @@ fn slowest_actions(site: &Site, traffic: Option<u64>) -> [f64; 2] {
         press(&page, "Run traffic");
         play_to(&page, events);
     }
-    let faults = [in_menu(&page, "Repair", "E"), in_menu(&page, "Crash", "E"), press(&page, "Restart E")];
+    let faults = [in_menu(&page, "Repair", "E"), in_menu(&page, "Crash", "C"), press(&page, "Restart C")];
     let members = [press(&page, "Add a node"), in_menu(&page, "Remove", "B")];
     page.assert_no_errors();
     [worst(faults), worst(members)]

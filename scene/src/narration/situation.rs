@@ -58,7 +58,7 @@ pub(crate) fn of_stale_gets(view: &View<'_>, cause: Option<Staleness>) -> &'stat
     if matches!(cause, Some(Staleness::NoOverlap { .. })) && has_plain_quorums(view) {
         "With R + W ≤ N, some gets are stale."
     } else {
-        "Some gets have been stale since."
+        "Some later gets were stale."
     }
 }
 

@@ -143,7 +143,7 @@ impl Evidence<'_> {
             ("paused node time out", &|| self.failed().any(|op| !now.nodes[op.via.index()].runs())),
             ("failed since", &|| self.failed().next().is_some() != caption.contains("No request")),
             ("other side’s puts", &|| self.has_missed_other_side()),
-            ("been stale", &|| self.has_stale_get()),
+            ("were stale", &|| self.has_stale_get()),
             ("gets time out", &|| {
                 self.failed().all(|op| !op.kind.is_write()) && self.failed().next().is_some()
             }),
