@@ -123,7 +123,7 @@ fn a_click_between_the_start_of_the_wasm_and_its_first_picture_is_not_lost() {
     let late = "new MutationObserver((_, watch) => {
         watch.disconnect();
         // On a busy machine the first picture may be gone by then, and a visitor would hit the live button.
-        const get = () => ['#first', '#app'].map((part) => document.querySelector(`${part} .request button:last-child`)).find(Boolean);
+        const get = () => ['#first', '#app'].map((part) => document.querySelector(`${part} .request button:nth-child(2)`)).find(Boolean);
         setTimeout(() => requestAnimationFrame(() => requestAnimationFrame(() => get().click())));
     }).observe(document.querySelector('#app'), { childList: true });";
     visit.page.execute(late, &[]);

@@ -2,6 +2,7 @@
 
 use super::visit::Visit;
 use ringside_tests::browser::{LAPTOP, PHONE, keys};
+use serde_json::json;
 
 #[test]
 #[ignore = "needs dist/ and Chromium: cargo xtask test"]
@@ -15,13 +16,17 @@ fn a_put_is_stepped_through_by_keyboard_and_its_result_waits_for_the_ack() {
     page.status().wait_text("which coordinates the request");
     assert_eq!(page.focused().1, "Next");
     assert!(!page.button("Why?").exists(), "it would explain the request before");
-    page.press(&keys::ENTER.repeat(4));
-    let shown = page.execute(
-        "return document.querySelector('main').innerText.match(/acked so far|The put succeeded/g)",
-        &[],
+    // A step is drawn in the next frame, and its glide is short, so the page itself notes what it shows first.
+    page.get("list", "Write path").eval(
+        "const main = document.querySelector('main');
+         new MutationObserver(() => {
+           const said = main.innerText.match(/acked so far|The put succeeded/);
+           if (said) globalThis.shownFirst ??= [said[0], this.isConnected, this.innerText.includes('succeeded')];
+         }).observe(main, { childList: true, characterData: true, subtree: true });",
     );
-    assert_eq!(shown[0], "acked so far");
-    assert!(!page.get("list", "Write path").text().contains("succeeded"));
+    page.press(&keys::ENTER.repeat(4));
+    page.wait_until("the last step is drawn", "globalThis.shownFirst");
+    assert_eq!(page.execute("return shownFirst", &[]), json!(["acked so far", true, false]));
     page.status().wait_text("The put succeeded");
     page.press(keys::RIGHT);
     page.button("Step through").wait();

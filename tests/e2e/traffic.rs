@@ -29,6 +29,8 @@ fn one_press_runs_traffic_with_the_ring_its_timeline_and_the_sliders_in_view() {
         [page.button("Stop"), page.slider("N"), page.slider("W"), page.region("Narration")]
             .iter()
             .for_each(assert_in_sight);
+        let gap = page.get("checkbox", "Sloppy quorum").bounds().y - page.slider("W").bounds().y;
+        assert!(gap < 80.0, "{window:?}: the kind of quorum is {gap} px below the sliders");
         page.slider("W").set_value("1");
         page.status().wait_text("W = 1");
         assert!(!page.button("Watch it happen").exists(), "a slider shows no worst case");

@@ -44,13 +44,12 @@ pub(crate) fn QuorumSliders() -> Html {
                     { slider(&page, Quorum::W, "write quorum", config) }
                 }
             </div>
-            // The workbench has this switch among its mechanisms.
-            if page.mode() == Mode::Playground { { sloppy(&page, config) } }
+            if has_had_traffic(&page) { { sloppy(&page, config) } }
         </>
     }
 }
 
-/// What the settings of the sliders mean.
+/// What goes with the sliders: the kind of quorum, and what the settings mean.
 #[function_component]
 pub(crate) fn QuorumMeaning() -> Html {
     let page = use_page();
@@ -79,6 +78,7 @@ pub(crate) fn QuorumMeaning() -> Html {
     };
     html! {
         <>
+            if !has_had_traffic(&page) { { sloppy(&page, config) } }
             <p id={MEANING} class="meaning">{ meaning }</p>
             if width != Width::Wide && shows_worst_case { <TradeOffs folded={page.shows_what_if()}/> }
         </>
@@ -100,8 +100,18 @@ fn slider(page: &Page, which: Quorum, hint: &'static str, config: &Config) -> Ht
     html! { <Slider {name} {hint} min=1 max={max as i32} value={value as i32} {commit} {preview} described_by={MEANING}/> }
 }
 
+/// A narrow window shows the meaning far below the sliders. Traffic needs the kind of quorum in view, so that then goes with the sliders.
+fn has_had_traffic(page: &Page) -> bool {
+    let session = page.session();
+    session.recording().load_period(session.recording().len()).is_some()
+}
+
 fn sloppy(page: &Page, config: &Config) -> Html {
     use ringside_core::Quorum::{Sloppy, Strict};
+    // The workbench has this switch among its mechanisms.
+    if page.mode() != Mode::Playground {
+        return Html::default();
+    }
     let (checked, page) = (config.quorum == Sloppy, page.clone());
     let onchange = Callback::from(move |_: Event| {
         let (quorum, word) = if checked { (Strict, "strict") } else { (Sloppy, "sloppy") };
