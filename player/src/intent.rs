@@ -8,7 +8,7 @@ use crate::history::bookmark::Bookmark;
 use crate::playback::clock::Speed;
 use crate::stage::sketch::Drag;
 use crate::stage::sliders::Quorum;
-use ringside_core::NodeId;
+use ringside_core::{NodeId, RequestId};
 use ringside_scene::StageView;
 use ringside_sim::tuning::{Cases, Pick, Tune};
 use ringside_sim::{Act, ScenarioFile, Setup};
@@ -38,6 +38,9 @@ pub enum Intent {
     Counterexample(ScenarioFile, Option<String>),
     /// Sets the visitor's run aside for a topic, or returns to it.
     Topic(Option<Topic>),
+    /// Steps through a request that has ended, in a *close-up* without the other requests, or returns to the traffic where it was.
+    /// Whatever else changes the run or leaves the request returns there first.
+    CloseUp(Option<RequestId>),
     /// Touches the stage, or a node on it. The worst case gives way to the run, and so does the playground's comparison.
     /// A node counts for the side of a partition that is being chosen, for a task that asks for nodes, or for the reader's choice
     /// of the nodes that crash. In the playground, a node pauses the request that is playing, until an action or a touch beside the nodes.

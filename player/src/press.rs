@@ -41,7 +41,7 @@ impl Press {
     /// A press at a point: on the grip there, or else at the beginning of a line across the ring.
     #[must_use]
     pub fn new(at: Point, grips: Grips, fit: Fit) -> Self {
-        let from = in_the_drawing(fit, at);
+        let from = fit.in_drawing(at);
         let release = grips.near(from, Self::REACH / fit.scale).map_or(Release::Cut(None), |grip| {
             Release::Move { what: grip.of.clone(), from: grip.position, to: grip.position }
         });
@@ -96,7 +96,7 @@ impl Press {
 
     /// Follows the pointer to a point.
     pub fn follow(&mut self, at: Point) -> Vec<Intent> {
-        let at = in_the_drawing(self.fit, at);
+        let at = self.fit.in_drawing(at);
         let begins = !self.has_moved;
         if begins && !self.begins_gesture(at) {
             return Vec::new();
@@ -168,8 +168,4 @@ impl Press {
         let grip = grips.all().iter().find(|grip| grip.of == *what)?;
         Some(Action::Ring(RingChange::Move(what.clone(), grips.stepped(grip, steps))))
     }
-}
-
-fn in_the_drawing(fit: Fit, at: Point) -> Point {
-    Point::new((at.x - fit.corner.x) / fit.scale, (at.y - fit.corner.y) / fit.scale)
 }

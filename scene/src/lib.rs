@@ -40,7 +40,7 @@ pub use narration::{absence, explain, markdown, narrate, next, sift, survival, t
 pub use palette::{Hues, Palette, Rgb, Theme};
 pub use story::{
     Answer, Beat, Chapter, Experiment, Gesture, Held, Holdings, Landmark, Opening, Outlook, Path, Performed,
-    Presentation, Report, Requirement, Scene, Story, Timeline, Waypoint,
+    Presentation, Report, Requirement, Scene, Story, Timeline, Waypoint, close_up,
 };
 pub use views::StageView;
 pub use views::charts::{latency as charts, quorum_table, staleness};
@@ -200,11 +200,17 @@ impl<'a> View<'a> {
     ///
     /// Otherwise it is the request of the last manual action, until its client has the answer, and after that the latest request
     /// that has begun. If that one belongs to a workload, a pending request that belongs to none is shown instead.
+    /// A close-up shows only its own requests.
     #[must_use]
     pub fn op(&self) -> Option<&'a Op> {
         let selected = self.selection.request.and_then(|request| self.trace().op(request));
         let waits = |op: &&Op| op.end_by(self.position).is_none() && !op.is_of_workload();
-        selected.filter(|op| op.start_at <= self.position).or_else(|| self.latest_manual()).or_else(|| {
+        let has_begun = |op: &&Op| op.start_at <= self.position;
+        if let Some(close_up) = self.recording.close_up() {
+            let own = [close_up.subject(), close_up.first()].into_iter().filter_map(|it| self.trace().op(it));
+            return selected.into_iter().chain(own).find(has_begun);
+        }
+        selected.filter(has_begun).or_else(|| self.latest_manual()).or_else(|| {
             let last = self.begun().last()?;
             let waiting = || self.begun().iter().rev().take(Self::RECENT).find(waits);
             if last.is_of_workload() { waiting().or(Some(last)) } else { Some(last) }
@@ -244,6 +250,7 @@ impl<'a> View<'a> {
     {
         match &self.selection.key {
             Some(key) => Some(key),
+            None if let Some(it) = self.recording.close_up() => Some(&self.trace().op(it.subject())?.key),
             None if self.is_amid_many_keys() => None,
             None => self.lesson_key().or_else(|| self.key_of_request()).or_else(|| self.only_key()),
         }

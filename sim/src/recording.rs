@@ -6,6 +6,7 @@
 mod admit;
 mod background;
 mod branch;
+mod close_up;
 mod ends;
 mod faults;
 mod loads;
@@ -19,6 +20,7 @@ mod stops;
 mod twin;
 
 pub use crate::model::limits::{check_key, check_value};
+pub use close_up::CloseUp;
 pub use ends::Effect;
 pub use loads::LoadPeriod;
 pub(crate) use twin::Recasting;
@@ -114,6 +116,7 @@ pub struct Recording {
     /// The world after the last event of `trace`.
     head: World,
     finished: bool,
+    close_up: Option<CloseUp>,
     diagnoses: Diagnoses,
     derived: Derived,
 }
@@ -174,6 +177,7 @@ impl Recording {
             room: Room::default(),
             head,
             finished: false,
+            close_up: None,
             diagnoses: Diagnoses::default(),
             derived: Derived::default(),
         }
@@ -288,11 +292,14 @@ impl Recording {
     #[must_use]
     pub fn ended(&self) -> Time {
         match self.scenario().until {
-            Some(until) if self.finished && self.acts.is_empty() && !self.is_cut_short() => {
-                Time::ZERO + until
-            }
+            Some(until) if self.has_reached_its_end() && self.acts.is_empty() => Time::ZERO + until,
             Some(_) | None => self.head.now(),
         }
+    }
+
+    /// Whether the run is over, and has not only been cut off: for its size, or as a close-up.
+    fn has_reached_its_end(&self) -> bool {
+        self.finished && !self.is_cut_short() && self.close_up.is_none()
     }
 
     /// Simulates at most `max_events` more events. Returns whether the run is over.
@@ -359,6 +366,9 @@ impl Recording {
     }
 
     fn advance(&mut self) -> bool {
+        if self.close_up.is_some() {
+            return false;
+        }
         let end_at = self.end_at();
         self.place_next();
         let sent = self.trace.messages.len();
@@ -448,9 +458,12 @@ impl Recording {
         let mut snapshot = world.snapshot_after(&mut cursor.last);
         // A run without an "until" is over at its last event, even if it never became quiet. Otherwise no checker would examine
         // its final state.
-        let ended = self.finished && !self.is_cut_short();
-        let last = ended && self.scenario().until.is_none() && snapshot.position == self.len();
+        let last =
+            self.has_reached_its_end() && self.scenario().until.is_none() && snapshot.position == self.len();
         snapshot.over |= last;
+        if let Some(close_up) = &self.close_up {
+            snapshot.under_way.retain(|id| !close_up.hides(&self.trace, *id));
+        }
         snapshot
     }
 

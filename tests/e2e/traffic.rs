@@ -101,3 +101,93 @@ fn the_workbenchs_log_and_request_tab_stand_still_until_playback_pauses() {
     assert!(!request.text().contains("Pause to look"));
     page.assert_no_errors();
 }
+
+/// The playground at the end of a short outage of C and D, under a strict quorum.
+fn after_outage() -> Visit {
+    let visit = Visit::moving("");
+    let page = &visit.page;
+    page.get("checkbox", "Sloppy quorum").click();
+    page.button("Run traffic").click();
+    page.status().wait_text("Requests succeed.");
+    crash(&visit, "C");
+    crash(&visit, "D");
+    page.status().wait_text("C and D are down. Keys that have both");
+    play_on(&visit, 1_000);
+    visit
+}
+
+/// Moves the pointer over a drawing until it is on a red bar, and clicks there. Returns the cursor that the drawing then had.
+const CLICK_A_RED_BAR: &str = "const [selector, done] = arguments;
+    const all = [...document.querySelectorAll(selector)];
+    const top = all.at(-1), box = top.getBoundingClientRect();
+    const isRed = (canvas, x, y) => [-1, 0, 1].every((dy) => {
+        const scale = canvas.width / box.width;
+        const [r, g, b, a] = canvas.getContext('2d').getImageData(x * scale, (y + dy * 3) * scale, 1, 1).data;
+        return a > 250 && r > 150 && g < 70 && b < 70;
+    });
+    const frames = async () => { for (let i = 0; i < 3; i++) await new Promise(requestAnimationFrame); };
+    const send = (type, x, y) =>
+        top.dispatchEvent(new MouseEvent(type, { bubbles: true, clientX: box.left + x, clientY: box.top + y }));
+    (async () => {
+        for (let y = 0; y < box.height; y += 4) for (let x = 0; x < box.width; x += 2) {
+            if (!all.some((canvas) => isRed(canvas, x, y) && isRed(canvas, x + 2, y))) continue;
+            send('mousemove', x + 1, y);
+            await frames();
+            const cursor = getComputedStyle(top).cursor;
+            if (cursor !== 'pointer') continue;
+            send('click', x + 1, y);
+            return done(cursor);
+        }
+        done('no bar');
+    })();";
+
+#[test]
+#[ignore = "needs dist/ and Chromium: cargo xtask test"]
+fn a_red_bar_leads_to_a_failed_request_beside_the_ring_and_within_the_workbenchs_picture() {
+    let visit = after_outage();
+    let page = &visit.page;
+    page.resize_to(LAPTOP);
+    page.button("Pause").click();
+    let moment = visit.at_rest();
+    let look_and_return = |canvases: &str| {
+        page.next_frame();
+        assert_eq!(page.execute_async(CLICK_A_RED_BAR, &[canvases.into()]), "pointer", "{canvases}");
+        page.button("Back to traffic").wait();
+        let caption = visit.caption();
+        assert!(caption.contains(" s failed.") || caption.contains(" s timed out."), "{caption}");
+        page.button("Back to traffic").click();
+        visit.wait_moment("the traffic is where it was", |now| now.event == moment.event);
+    };
+    look_and_return("#app .ring-panel canvas");
+    page.button("Workbench").click();
+    page.region("Event log").wait();
+    look_and_return("#app .stage > canvas");
+    page.assert_no_errors();
+}
+
+#[test]
+#[ignore = "needs dist/ and Chromium: cargo xtask test"]
+fn the_captions_link_leads_to_a_request_by_keyboard_whose_link_opens_it_and_escape_resumes_the_traffic() {
+    let visit = after_outage();
+    let page = &visit.page;
+    page.resize_to(PHONE);
+    page.button("Step through").press(keys::ENTER);
+    assert_in_sight(&page.button("Back to traffic"));
+    assert_eq!(page.execute("return document.activeElement.textContent", &[]), "Next");
+    page.button("Next").press(keys::ESCAPE);
+    page.status().wait_text("C and D are down.");
+    play_on(&visit, 100);
+
+    page.button("Step through").click();
+    page.button("Back to traffic").wait();
+    page.button("Step forward").click();
+    let moment = visit.at_rest();
+    let link = visit.link();
+    assert!(link.contains("&request=load1-"), "{link}");
+    visit.reload_at(&link[link.find('#').expect("a link has a fragment")..]);
+    page.button("Back to traffic").wait();
+    assert_eq!(visit.at_rest().event, moment.event);
+    page.button("Back to traffic").click();
+    page.status().wait_text("C and D are down.");
+    page.assert_no_errors();
+}

@@ -37,9 +37,10 @@ fn names(words: &str, op: &Op) -> bool {
     words.split_once("’s ").is_some_and(|(client, kind)| is_of(client, op) && kind == op.kind.name())
 }
 
-/// The latest request of a client.
+/// The latest request of a client, other than those that a close-up hides.
 pub(super) fn latest<'a>(subject: &Subject<'a>, client: &str) -> Option<&'a Op> {
-    let ops = subject.reading.run.trace().requests().iter();
+    let run = subject.reading.run;
+    let ops = run.trace().requests().iter().filter(|op| run.close_up().is_none_or(|it| it.has(op.request)));
     ops.filter(|op| op.start_at <= subject.reading.now.position).rfind(|op| is_of(client, op))
 }
 

@@ -115,6 +115,13 @@ const ABSENCES: &[Rule] = &[
         let counted = replies(s.op?);
         s.all(said[0].rsplit_once(' ')?.0, |node| !counted.contains(&node))
     }),
+    ("{} was chosen to keep a hint for {}, which does not count towards W.", |s, said| {
+        let (put, holder) = (s.op?, s.node(said[0])?);
+        let stated = (put.request, holder, s.node(said[1])?);
+        let is_stated = |note: &Note| matches!(note, Note::StandsIn { request, fallback, owner, .. } if (*request, *fallback, *owner) == stated);
+        let is_chosen = s.reading.events().any(|(_, event)| event.notes.iter().any(is_stated));
+        Some(is_chosen && put.kind.is_write() && !s.reading.fallbacks(put).contains(&holder))
+    }),
     ("{} stood in for {}: {}.", |s, said| {
         let stated = (s.op?.request, s.node(said[0])?, s.node(said[1])?, !said[2].ends_with("was suspected"));
         let is_stated = |note: &Note| {

@@ -14,6 +14,7 @@
 //!   arrive in the trace's order.
 //! - `whole.rs` checks that small stories are shown in full. It draws 24 with realistic names, and again with the longest
 //!   allowed, in each view at 340, 358 and 688 pixels. It draws some with `cases` and as comparisons too.
+//! - `close_ups.rs` selects bars of generated workloads, and checks each step of their requests as those of a story.
 //! - `crossed.rs` checks each view with each control that a story accepts.
 //!
 //! The default seeds give no false statement among 136,000, and a fault in 9 of 26,000 figures. Most of those are cut
@@ -30,6 +31,7 @@ mod background;
 mod balance;
 mod causes;
 mod clients;
+mod close_ups;
 mod coordinators;
 mod crossed;
 mod defaults;
@@ -212,31 +214,37 @@ impl Findings {
         let parsed = ScenarioFile::parse(file).unwrap_or_else(|error| panic!("{error}\n{file}"));
         let mut run = Recording::open(parsed, Vec::new());
         run.run_story(4_000);
-        let (story, selection) = (Story::of(&run), &Selection::default());
+        let story = Story::of(&run);
+        self.beats(name, file, &run, &story);
+        // A story that never comes to rest is too long to compare.
+        if run.finished() {
+            self.comparison(name, &mut run, &story, versus);
+            self.count_unchecked(&run);
+        }
+    }
+
+    /// Checks the statements at each beat of a story, and the layouts at a few.
+    fn beats(&mut self, name: &str, file: &str, run: &Recording, story: &Story) {
+        let selection = &Selection::default();
         let mut moments: Vec<u64> =
             story.around(run.len()).0.iter().map(|beat| beat.position()).chain([run.len()]).collect();
         moments.dedup();
         let every = moments.len().div_ceil(LAID_OUT);
         for (number, &position) in moments.iter().rev().enumerate() {
-            let (reading, now) = (Reading::at(&run, position), run.trace().time_of(position));
+            let (reading, now) = (Reading::at(run, position), run.trace().time_of(position));
             self.place = format!("at {now}, after {position} events, in:\n{file}");
-            let view = View { recording: &run, snapshot: &reading.now, position, now, selection };
+            let view = View { recording: run, snapshot: &reading.now, position, now, selection };
             story.show(&view, false, |scene| {
                 self.statements(scene, &reading);
-                self.about_exchange(scene, &story, &reading);
+                self.about_exchange(scene, story, &reading);
                 for shown in
                     StageView::ALL.iter().filter(|shown| number % every == 0 && shown.empty(scene).is_none())
                 {
-                    self.layouts(&run, &format!("{name}, event {position}, {}", shown.name()), |room| {
+                    self.layouts(run, &format!("{name}, event {position}, {}", shown.name()), |room| {
                         shown.draw(scene, room).expect("it is not empty").0
                     });
                 }
             });
-        }
-        // A story that never comes to rest is too long to compare.
-        if run.finished() {
-            self.comparison(name, &mut run, &story, versus);
-            self.count_unchecked(&run);
         }
     }
 
@@ -361,6 +369,7 @@ fn verdict(sentence: &str, subject: &Subject<'_>) -> Option<(&'static str, bool)
         .unwrap_or(sentence);
     let mut rules = outcomes::RULES
         .iter()
+        .chain(close_ups::RULES)
         .chain(traffic::rules::RULES)
         .chain(repairs::ALARMS)
         .chain(waits::DURATIONS)

@@ -64,8 +64,9 @@ fn nodes(s: &Subject<'_>, list: &str) -> Option<Vec<NodeId>> {
 /// The requests of a client that have ended in this way.
 fn answered<'a>(s: &Subject<'a>, client: &str, outcome: OpOutcome) -> impl Iterator<Item = &'a Op> {
     let requests = s.reading.run.trace().requests().iter();
-    requests
-        .filter(move |op| op.client == client && op.end.as_ref().is_some_and(|end| end.outcome == outcome))
+    requests.filter(move |op| {
+        op.client.eq_ignore_ascii_case(client) && op.end.as_ref().is_some_and(|end| end.outcome == outcome)
+    })
 }
 
 /// For each root hash that has passed between two nodes, whether they held the same versions of the keys that they shared.

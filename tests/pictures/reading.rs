@@ -248,8 +248,15 @@ pub(crate) fn value(op: &Op) -> Option<&str> {
     if let OpKind::Put(value) = &op.kind { Some(value.as_str()) } else { None }
 }
 
-/// Whether a value looks like this when it is whole or cut.
+/// The short form of a value that the first workload has written.
+pub(crate) fn short_form(value: &str) -> Option<String> {
+    value.strip_prefix("load1-").map(|number| format!("v{number}"))
+}
+
+/// Whether a value looks like this when it is whole or cut. That of a workload also has a short form.
 pub(crate) fn shows(shown: &str, value: &str) -> bool {
+    let of_workload = short_form(value);
+    let value = of_workload.as_deref().filter(|_| !shown.starts_with("load")).unwrap_or(value);
     match shown.trim_matches(['“', '”']).split('…').collect::<Vec<_>>()[..] {
         [whole] => whole == value,
         [head, tail] => value.starts_with(head) && value.ends_with(tail),

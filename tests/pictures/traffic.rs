@@ -29,7 +29,7 @@ use super::outcomes::drawn;
 
 const OUTAGE: &str = include_str!("../../docs/figures/outage.toml");
 
-fn run(file: &str) -> Recording {
+pub(super) fn run(file: &str) -> Recording {
     let file = ScenarioFile::parse(file).unwrap_or_else(|error| panic!("{error}\n{file}"));
     let mut run = Recording::open(file, Vec::new());
     run.run_story(u64::MAX);
@@ -37,7 +37,7 @@ fn run(file: &str) -> Recording {
 }
 
 /// A workload with faults, whose `[cluster]` has these settings.
-fn story(seed: u64, settings: &str) -> String {
+pub(super) fn story(seed: u64, settings: &str) -> String {
     let mut dice = Dice::new(seed);
     let nodes = dice.pick(&[
         "nodes = 5",

@@ -31,7 +31,8 @@ pub(crate) fn listener(page: &Page) -> Callback<KeyboardEvent> {
     })
 }
 
-/// Lets Space and the left and right arrows move the run while the focus is on nothing that has its own use for them.
+/// Lets Space and the left and right arrows move the run while the focus is on nothing that has its own use for them. Escape
+/// then leaves a close-up.
 #[hook]
 pub(crate) fn use_transport_keys(page: &Page) {
     let latest = use_mut_ref(|| page.clone());
@@ -39,7 +40,9 @@ pub(crate) fn use_transport_keys(page: &Page) {
     use_effect_with((), move |()| {
         let pressed = move |event: &Event| {
             let page = latest.borrow().clone();
-            let Some(event) = event.dyn_ref::<KeyboardEvent>().filter(|event| is_for_transport(event)) else {
+            let is_close_up = page.session().is_close_up();
+            let Some(event) = event.dyn_ref::<KeyboardEvent>().filter(|it| is_for_transport(it, is_close_up))
+            else {
                 return;
             };
             if page.ui.screen.is_none()
@@ -56,9 +59,10 @@ pub(crate) fn use_transport_keys(page: &Page) {
     });
 }
 
-fn is_for_transport(event: &KeyboardEvent) -> bool {
+fn is_for_transport(event: &KeyboardEvent, is_close_up: bool) -> bool {
     let free = match event.key().as_str() {
         " " => "body, h2, .narration",
+        "Escape" if is_close_up => "body, .narration, :is(.narration, .transport, .trail) button",
         "ArrowLeft" | "ArrowRight" => "body, h2, .narration, :is(button, a, summary):not(dialog *, .menu *)",
         _ => return false,
     };
@@ -84,6 +88,9 @@ fn act(page: &Page, key: &str, shift: bool) -> bool {
         "arrowup" => select_message(page, false),
         "p" if page.mode() == Mode::Workbench => shortcuts::partition(page),
         "?" => page.dispatch(UiAction::Show(OpenDialog::Help)),
+        "escape" if page.session().is_close_up() && page.ui.selection.node.is_none() => {
+            shortcuts::leave_close_up(page)
+        }
         "escape" if page.mode() != Mode::Lecture => {
             page.send(Intent::Touch(None));
             page.dispatch(UiAction::Clear);

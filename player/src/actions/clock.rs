@@ -24,6 +24,9 @@ pub(crate) fn play(deck: &mut Deck, activity: &mut Activity) {
     if deck.playback.release_request() || guide::resume_tour(deck, activity) {
         return;
     }
+    if deck.run.is_close_up() {
+        return play_close_up(deck, activity);
+    }
     deck.playback.enter_request(&mut deck.run);
     if activity.has_traffic(deck) {
         return traffic::play(deck);
@@ -45,6 +48,16 @@ pub(crate) fn play(deck: &mut Deck, activity: &mut Activity) {
         return deck.playback.play_until_settled(&deck.run, end);
     }
     deck.playback.play(&mut deck.run);
+}
+
+/// Plays a close-up to its end, and from there again from its start.
+fn play_close_up(deck: &mut Deck, activity: &Activity) {
+    if deck.run.at_end() || activity.step_ahead(deck).is_none() {
+        deck.go_to_start_of_close_up();
+    }
+    deck.playback.enter_request(&mut deck.run);
+    let end = Outcome::Reached(deck.run.recording().len());
+    deck.playback.play_to(&mut deck.run, end, Motion::Plays);
 }
 
 /// Whether playback ends with the last consequence of the visitor's actions. Routine work is worth watching only at a manual speed,

@@ -81,7 +81,8 @@ pub(crate) fn tokens_at(stop: usize) -> u32 {
 /// The experiment that the clock stands in, or at the end of.
 pub(crate) fn running_experiment(deck: &Deck) -> Option<Performed> {
     let latest = Performed::latest(deck.run.recording(), deck.run.position())?;
-    (deck.run.position() <= latest.ends() && deck.stage.comparison().is_none()).then_some(latest)
+    let is_shown = deck.stage.comparison().is_none() && !deck.run.is_close_up();
+    (deck.run.position() <= latest.ends() && is_shown).then_some(latest)
 }
 
 /// The positions of the stops of the running experiment.
@@ -91,8 +92,10 @@ pub(crate) fn experiment_stops(deck: &Deck) -> Vec<u64> {
 }
 
 impl Activity {
+    /// The guide of the visitor's run, which a close-up suspends.
     fn guide(&self, deck: &Deck) -> Option<&Guide> {
-        if let Mode::Free(guide) = &self.mode { guide.get(deck) } else { None }
+        let Mode::Free(guide) = &self.mode else { return None };
+        guide.get(deck).filter(|_| !deck.run.is_close_up())
     }
 
     /// Changes the guide, if the mode has one.

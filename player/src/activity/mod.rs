@@ -80,14 +80,18 @@ impl Activity {
 
     /// Whether the visitor has the playground's controls, and not those of a lesson, a challenge, the workbench or an embed.
     pub(crate) const fn is_playground(&self, run: &Run) -> bool {
-        matches!(self.mode, Mode::Free(_)) && !self.is_workbench() && !run.is_scripted()
+        self.is_free() && !self.is_workbench() && !run.is_scripted()
+    }
+
+    /// Whether the mode has no course of its own, as a lesson, a challenge, a figure and a topic have.
+    pub(crate) const fn is_free(&self) -> bool {
+        matches!(self.mode, Mode::Free(_))
     }
 
     /// Whether the next action would happen under a visitor's [traffic](crate::actions::traffic). The workload of a lesson's task
     /// is played as the lesson says.
     pub(crate) fn has_traffic(&self, deck: &Deck) -> bool {
-        matches!(self.mode, Mode::Free(_))
-            && deck.run.traffic_at(deck.stage.own_spot(&deck.run).position).is_some()
+        self.is_free() && deck.run.traffic_at(deck.stage.own_spot(&deck.run).position).is_some()
     }
 
     /// Whether the stage keeps its tab instead of following the story. The ring's panel then shows what the cluster does. The

@@ -4,6 +4,7 @@
 //! `Deck::change_run` ends whatever referred to the recording that it replaces: it resets the stage and playback, and an `OfRecording`
 //! value of a higher layer lapses. The generation changes then too, and hosts key their caches by it.
 
+pub(crate) mod close_up;
 mod comparison;
 mod manual;
 mod playing;
@@ -20,6 +21,8 @@ pub(crate) struct Deck {
     pub(crate) stage: Stage,
     /// How often [`Deck::change_run`] has replaced the recording.
     replacements: u64,
+    /// The traffic, during a close-up.
+    waiting: Option<close_up::Waiting>,
 }
 
 /// A value that is about one recording. It lapses when [`Deck::change_run`] replaces that recording, so higher layers need no notice.
@@ -50,7 +53,7 @@ impl<T: Default> OfRecording<T> {
 
 impl Deck {
     pub(crate) fn new(run: Run) -> Self {
-        Self { run, playback: Playback::new(), stage: Stage::default(), replacements: 0 }
+        Self { run, playback: Playback::new(), stage: Stage::default(), replacements: 0, waiting: None }
     }
 
     /// Changes the run. If that replaces its recording, everything that was about the old one ends.

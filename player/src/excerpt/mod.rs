@@ -56,6 +56,8 @@ pub enum Remark {
     TextDiffers,
     /// The figure compares two durations of a retold story, whose messages have other delays than on the page.
     HasOtherDurations,
+    /// The page shows the close-up of one request, and the figure the traffic that this returns to.
+    LacksCloseUp,
 }
 
 impl Remark {
@@ -73,6 +75,9 @@ impl Remark {
             Self::HasOtherDurations => {
                 "The figure repeats your steps with other random delays, so its durations are not those of the page."
             }
+            Self::LacksCloseUp => {
+                "A figure cannot step through one request of a workload, so it shows the traffic."
+            }
             Self::TextDiffers => {
                 "A code block cannot name exactly this picture, and shows the nearest moment."
             }
@@ -83,6 +88,10 @@ impl Remark {
 impl Excerpt {
     /// What a session's stage shows, for a document. This repeats the run, in the playground many times, so it takes longer than a frame.
     pub fn of(session: &Session) -> Self {
+        if session.is_close_up() {
+            return Self::of_bookmark(&session.bookmark())
+                .expect("a bookmark of a run alone is never refused");
+        }
         let picture = Picture::of(session);
         let mut excerpt =
             durations::excerpt(session, &picture).unwrap_or_else(|| Self::of_picture(session, &picture));
@@ -95,7 +104,9 @@ impl Excerpt {
     /// # Errors
     /// Why a session cannot resume the bookmark.
     pub fn of_bookmark(bookmark: &Bookmark) -> Result<Self, Refusal> {
-        resumed(bookmark).map(|session| Self::of(&session))
+        let mut excerpt = Self::of(&resumed(&bookmark.of_traffic())?);
+        excerpt.remarks.extend(bookmark.request.as_ref().map(|_| Remark::LacksCloseUp));
+        Ok(excerpt)
     }
 
     fn of_picture(session: &Session, picture: &Picture) -> Self {

@@ -27,6 +27,11 @@ pub struct Bookmark {
     /// Distinguishes pictures that have the same place of the clock. It is the [step](ringside_scene::Story::phase_number) of a request or,
     /// while the left side of a comparison waits for the right, the place on its timeline in thousandths of a chapter.
     pub phase: Option<u32>,
+    /// The name of the request whose [close-up](crate::Intent::CloseUp) is shown. `link` then has the place of the traffic, and
+    /// `phase` and `view` are the close-up's.
+    pub request: Option<String>,
+    /// The place of that close-up's clock; `None` for its first step.
+    pub within: Option<Place>,
     /// The index of a lesson's stop, for a link without a place.
     pub stop: Option<usize>,
     /// The key of the next request; `None` for that of the last manual request, or else the scenario's first.
@@ -62,7 +67,8 @@ pub struct Past {
 impl Bookmark {
     pub(crate) fn of(deck: &Deck, activity: &Activity) -> Self {
         let Deck { run, stage, .. } = deck;
-        let mut link = FileLink::to_run(run.name().map(str::to_owned), run.recording(), Some(run.place()));
+        let own = run.branch();
+        let mut link = FileLink::to_run(run.name().map(str::to_owned), own.recording(), Some(own.place()));
         let tune =
             activity.challenge().and_then(|challenge| challenge.changed_design(run)).map(ToString::to_string);
         if tune.is_some() {
@@ -75,8 +81,10 @@ impl Bookmark {
         }
         let mut bookmark = Self {
             link,
-            picked: run.recording().picked().to_vec(),
+            picked: own.recording().picked().to_vec(),
             phase: deck.phase(),
+            request: run.recording().close_up().map(|close_up| close_up.name().to_owned()),
+            within: run.is_close_up().then(|| run.place()),
             stop: None,
             key: None,
             looks_up: stage.looks_up(),
@@ -91,6 +99,14 @@ impl Bookmark {
         let is_usual = key == bookmark.usual_key().unwrap_or_else(|| run.first_key());
         bookmark.key = (bookmark.looks_up || !is_usual).then(|| key.to_owned());
         bookmark
+    }
+
+    /// This bookmark without its close-up, if it has one: the traffic that the close-up returns to.
+    pub(crate) fn of_traffic(&self) -> Self {
+        match self.request {
+            Some(_) => Self { request: None, within: None, phase: None, view: None, ..self.clone() },
+            None => self.clone(),
+        }
     }
 
     pub(super) fn typed_key(&self) -> Option<String> {
@@ -178,8 +194,7 @@ impl History {
     /// Moves the clock to a bookmark's place and phase.
     fn go_to_place(&self, deck: &mut Deck, activity: &mut Activity, bookmark: &Bookmark, motion: Motion) {
         match bookmark.link.place {
-            Some(Place::Moment(at)) => deck.playback.head_for(&mut deck.run, To::Time(at)),
-            Some(Place::Event(position)) => go_to_event(deck, position),
+            Some(place) => go_to(deck, place),
             None if let Some(stop) = bookmark.stop => lesson::resume(deck, stop),
             None if deck.run.is_preloaded() && deck.stage.comparison().is_none() => {
                 guide::begin_opening(deck, activity, motion);
@@ -203,6 +218,13 @@ impl History {
         {
             activity.follow(deck, course);
         }
+    }
+}
+
+pub(crate) fn go_to(deck: &mut Deck, place: Place) {
+    match place {
+        Place::Moment(at) => deck.playback.head_for(&mut deck.run, To::Time(at)),
+        Place::Event(position) => go_to_event(deck, position),
     }
 }
 

@@ -2,6 +2,7 @@
 
 use ringside_core::{NodeId, Time};
 use ringside_scene::text;
+use ringside_sim::share::link::Place;
 use ringside_sim::{Act, Deed, MessageId, Recording};
 
 /// A run, with the clock's place in it.
@@ -55,6 +56,17 @@ impl Branch {
             position: parent.position,
             at: Time::from_micros(parent.now as u64),
         })
+    }
+
+    /// The clock's place as a link encodes it: the time or, if only some events of that time have happened, the event count.
+    pub(crate) fn place(&self) -> Place {
+        let time = Time::from_micros(self.now as u64);
+        let is_whole_moment = self.recording.position_at(time) == self.position;
+        if is_whole_moment { Place::Moment(time) } else { Place::Event(self.position) }
+    }
+
+    pub(crate) const fn recording(&self) -> &Recording {
+        &self.recording
     }
 
     /// Whether a visitor has named the branch. Such a branch is never replaced or pruned.

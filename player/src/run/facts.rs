@@ -26,7 +26,9 @@ impl Run {
 
     /// The position at which the story and its timeline begin.
     pub(crate) fn origin(&self) -> u64 {
-        if self.lacks_opening() {
+        if let Some(start) = self.start_of_close_up() {
+            start
+        } else if self.lacks_opening() {
             self.recording().acts().first().map_or(0, |first| first.after + 1)
         } else {
             self.start_of_opening()
@@ -50,10 +52,9 @@ impl Run {
         matches!(self.action_at(position), Some(Act::Operation(_)))
     }
 
-    /// The clock's place as a link encodes it: the time or, if only some events of that time have happened, the event count.
+    /// See [`Branch::place`](super::Branch::place).
     pub(crate) fn place(&self) -> Place {
-        let is_whole_moment = self.recording().position_at(self.time()) == self.position();
-        if is_whole_moment { Place::Moment(self.time()) } else { Place::Event(self.position()) }
+        self.shown().place()
     }
 
     /// The key of the scenario's first request; without one, the first key that the file places or preloads.
@@ -132,9 +133,10 @@ impl Run {
         }
     }
 
-    /// Whether gossip has yet to show a node that another one is gone, or is back, where the clock stands.
+    /// Whether gossip has yet to show a node that another one is gone, or is back, where the clock stands. A close-up ends before
+    /// that.
     pub(crate) fn has_unnoticed_change(&self) -> bool {
-        has_unnoticed_change(&self.snapshot())
+        !self.is_close_up() && has_unnoticed_change(&self.snapshot())
     }
 
     /// Whether every node is known to have noticed the faults and their ends. A cluster may be too large to tell.

@@ -2,6 +2,7 @@
 
 mod branch;
 mod branches;
+mod close_up;
 mod consequences;
 mod facts;
 mod mark;
@@ -42,6 +43,8 @@ pub(crate) struct Run {
     branches: Vec<Branch>,
     /// The index of the branch on the page.
     current: usize,
+    /// The close-up that stands in for that branch.
+    close_up: Option<Branch>,
     /// The number of the next branch.
     next_id: u32,
     /// Incremented whenever the current recording is replaced, which invalidates the caches.
@@ -87,6 +90,7 @@ impl Run {
             file,
             branches: vec![Branch::new(0, "first run".to_owned(), recording)],
             current: 0,
+            close_up: None,
             next_id: 1,
             generation: 0,
             driver,
@@ -180,22 +184,31 @@ impl Run {
         &mut self.branches[self.current]
     }
 
+    /// The current branch, or the close-up in its place.
+    fn shown(&self) -> &Branch {
+        self.close_up.as_ref().unwrap_or_else(|| self.branch())
+    }
+
+    fn shown_mut(&mut self) -> &mut Branch {
+        self.close_up.as_mut().unwrap_or(&mut self.branches[self.current])
+    }
+
     pub(crate) fn recording(&self) -> &Recording {
-        &self.branch().recording
+        &self.shown().recording
     }
 
     /// The current recording, for a caller that simulates more of it.
     pub(crate) fn recording_mut(&mut self) -> &mut Recording {
-        &mut self.branch_mut().recording
+        &mut self.shown_mut().recording
     }
 
     pub(crate) fn position(&self) -> u64 {
-        self.branch().position
+        self.shown().position
     }
 
     /// The clock's time in simulated µs, with a fraction between events.
     pub(crate) fn now(&self) -> f64 {
-        self.branch().now
+        self.shown().now
     }
 
     pub(crate) fn time(&self) -> Time {
@@ -213,7 +226,7 @@ impl Run {
     }
 
     pub(crate) fn move_to(&mut self, position: u64, now: f64) {
-        let branch = self.branch_mut();
+        let branch = self.shown_mut();
         branch.position = position;
         branch.now = now;
     }

@@ -19,7 +19,7 @@ pub(super) struct SpotCache(RefCell<Option<(CacheKey, Spots)>>);
 
 impl Run {
     pub(crate) fn lesson(&self) -> Option<&Lesson> {
-        self.recording().scenario().lesson.as_ref().filter(|_| !self.is_scripted())
+        self.recording().scenario().lesson.as_ref().filter(|_| !self.is_scripted() && !self.is_close_up())
     }
 
     /// The places of the stops, as far as the run is simulated.

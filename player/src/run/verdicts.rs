@@ -59,7 +59,7 @@ impl Moment {
             length: run.recording().len(),
             ended: run.ended_requests(),
             position: run.position(),
-            over: run.at_end(),
+            over: run.at_end() && !run.is_close_up(),
         }
     }
 }

@@ -31,6 +31,11 @@ impl<'a> Scenes<'a> {
         self.activity.is_playground(&self.deck.run)
     }
 
+    /// Whether the playground shows the visitor's own run. A close-up is of the past, so it gets no advice on what to do next.
+    fn is_own_playground(self) -> bool {
+        self.is_playground() && !self.deck.run.is_close_up()
+    }
+
     /// Calls `look` with the scene where the clock stands.
     pub(crate) fn now<T>(self, selection: &Selection, look: impl FnOnce(&Scene<'_>) -> T) -> T {
         self.at(self.deck.run.spot(), selection, look)
@@ -63,7 +68,7 @@ impl<'a> Scenes<'a> {
             let scene = if is_about_key { scene.about_key() } else { *scene }.with_keys(keys);
             let scene =
                 if self.is_playground() { scene.without_earlier_answers().with_durations() } else { scene };
-            let scene = if self.is_playground() && run.is_preloaded() {
+            let scene = if self.is_own_playground() && run.is_preloaded() {
                 Opening::present(&scene)
             } else {
                 self.of_stop(&scene)
@@ -114,7 +119,7 @@ impl<'a> Scenes<'a> {
             })
         };
         let is_shown = |_: &Key| {
-            selection.request.is_none() && (stage.looks_up() || self.is_playground() && !has_own_key())
+            selection.request.is_none() && (stage.looks_up() || self.is_own_playground() && !has_own_key())
         };
         Selection {
             key: selection.key.clone().or_else(|| stage.typed_key().filter(is_shown)),
@@ -192,7 +197,7 @@ impl<'a> Scenes<'a> {
 
     /// The stale replica whose repair the playground's caption offers.
     pub(crate) fn offered_repair(self, selection: &Selection) -> Option<NodeId> {
-        let is_offered = self.is_playground()
+        let is_offered = self.is_own_playground()
             && self.staged_view(selection) == StageView::RING
             && playground::is_settled(self.deck, self.activity);
         is_offered.then(|| self.now(selection, |scene| scene.repairable()))?
@@ -211,7 +216,7 @@ impl<'a> Scenes<'a> {
         if let Some(compared) = self.pair(|pair| pair.caption(view)) {
             return compared;
         }
-        let is_playgrounds_run = self.is_playground() && self.deck.stage.shows_run();
+        let is_playgrounds_run = self.is_own_playground() && self.deck.stage.shows_run();
         self.now(selection, |scene| {
             if let Some(report) = self.report(scene, view) {
                 report

@@ -95,7 +95,9 @@ impl Session {
     /// visitor's run or settings, or else the [prelude](Session::prelude).
     pub fn notice(&self) -> Option<&str> {
         let status = self.deck.playback.status().unseen();
-        status.or_else(|| self.history.notice(&self.deck)).or_else(|| self.prelude())
+        status
+            .or_else(|| self.history.notice(&self.deck).filter(|_| !self.is_close_up()))
+            .or_else(|| self.prelude())
     }
 
     /// Whether the visitor is in the workbench.

@@ -61,7 +61,9 @@ impl Session {
 
     /// Moves the clock towards its destination, as far as the run is simulated. Returns whether it had one.
     pub fn head_on(&mut self) -> bool {
-        self.deck.playback.head_on(&mut self.deck.run)
+        let had_destination = self.deck.playback.head_on(&mut self.deck.run);
+        self.resume_close_up();
+        had_destination
     }
 
     /// Does a short part of the search for a counterexample. At its end, it plays the counterexample or says that there is none. Returns whether

@@ -1,8 +1,9 @@
 //! The session: it holds the parts, opens them, routes intents to their handlers, and forwards getters.
-//! Its own rules are in `routing` and `aside`, such as what an intent means in a topic.
+//! Its own rules are in `routing`, `aside` and `close_up`, such as what an intent means in a topic.
 
 mod activity;
 mod aside;
+mod close_up;
 // A child of this module, so that the parts of a session can stay private.
 #[path = "../compat/mod.rs"]
 mod compat;
@@ -34,6 +35,8 @@ pub struct Session {
     writers: u32,
     /// The visitor's own session, while this one is a counterexample or a topic that stands in for it.
     aside: Option<Box<Self>>,
+    /// A bookmark whose close-up opens once its run is simulated far enough.
+    awaited: Option<Box<Bookmark>>,
 }
 
 impl Session {
@@ -130,6 +133,7 @@ impl Session {
             motion: Motion::default(),
             writers: 1,
             aside: None,
+            awaited: None,
         }
     }
 

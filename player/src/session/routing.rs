@@ -22,19 +22,24 @@ impl Session {
         let intent = intent.into();
         let meant = if self.is_topic() { self.meant_in_topic(intent)? } else { Some(intent) };
         let Some(intent) = meant else { return Ok(()) };
-        self.route(intent)?;
+        if self.is_close_up() {
+            self.route_in_close_up(intent)?;
+        } else {
+            self.route(intent)?;
+        }
         self.activity.forget_missing_nodes(&self.deck.run);
         // `offer_at_last_stop` runs after every intent, so this clears the flag that would make the next frame call it again.
         self.deck.playback.take_stop_reached();
         choices::offer_at_last_stop(&mut self.deck, &self.activity);
         // Before its first stop, a lesson begins again.
-        if self.lesson_step() == 0 && !self.is_seeking() {
+        if self.lesson_step() == 0 && !self.is_seeking() && !self.is_close_up() {
             self.activity.record(Answer::Reset);
         }
         Ok(())
     }
 
-    fn route(&mut self, intent: Intent) -> Result<(), Refusal> {
+    pub(super) fn route(&mut self, intent: Intent) -> Result<(), Refusal> {
+        self.awaited.take_if(|_| matches!(intent, Intent::Do(_) | Intent::Undo | Intent::Seek(_)));
         let Self { deck, activity, history, motion, .. } = self;
         let motion = *motion;
         match intent {
@@ -60,6 +65,9 @@ impl Session {
             Intent::Counterexample(file, remedy) => self.open_counterexample(file, remedy),
             Intent::Topic(Some(topic)) => self.open_topic(&topic)?,
             Intent::Topic(None) => self.leave_topic(),
+            Intent::CloseUp(Some(request)) => self.open_close_up(request)?,
+            // `route_in_close_up` has returned to the traffic already.
+            Intent::CloseUp(None) => {}
             Intent::Touch(node) => self.touch(node)?,
             Intent::Drag(drag) if deck.stage.tuning().is_some() => choices::drag(deck, activity, drag)?,
             Intent::Drag(drag) => {
@@ -124,7 +132,9 @@ impl Session {
         } else {
             self.close_workbench();
         }
-        self.history.resume(&mut self.deck, &mut self.activity, bookmark, self.motion);
+        self.history.resume(&mut self.deck, &mut self.activity, &bookmark.of_traffic(), self.motion);
+        self.awaited = bookmark.request.is_some().then(|| Box::new(bookmark.clone()));
+        self.resume_close_up();
         if bookmark.shows_guarantees && self.set_aside().is_some() {
             self.show_guarantees();
         }
@@ -191,6 +201,7 @@ impl Session {
             | Intent::View(_)
             | Intent::Writers(_)
             | Intent::Counterexample(..)
+            | Intent::CloseUp(_)
             | Intent::Slide(_)
             | Intent::TypeKey(_)
             | Intent::Sender(_)

@@ -52,6 +52,11 @@ impl Session {
         self.deck.run.recording()
     }
 
+    /// As [`Session::recording`], but the whole run also during a [close-up](Session::is_close_up).
+    pub fn own_recording(&self) -> &Recording {
+        self.deck.run.branch().recording()
+    }
+
     /// A number that changes whenever the current run is changed or replaced. Caches use it as a key.
     pub const fn generation(&self) -> u64 {
         self.deck.run.generation()

@@ -158,9 +158,9 @@ impl Session {
         self.comparison().is_some()
     }
 
-    /// The world that the next action meets: where the clock stands or, in a comparison, where it returns to.
+    /// The world that the next action meets: where the clock stands, or where it returns to from a comparison or a close-up.
     pub fn own_snapshot(&self) -> Rc<Snapshot> {
-        self.deck.run.snapshot_at(self.deck.stage.own_spot(&self.deck.run).position)
+        self.deck.own_snapshot()
     }
 
     /// The slider that is being dragged, and its value.

@@ -139,6 +139,12 @@ impl Board {
 }
 
 impl Fit {
+    /// The point of the drawing that lies at a point of its room.
+    #[must_use]
+    pub fn in_drawing(&self, at: Point) -> Point {
+        Point::new((at.x - self.corner.x) / self.scale, (at.y - self.corner.y) / self.scale)
+    }
+
     /// Chooses the board for the available space (`room`), scales it as large as fits, and centres it.
     #[must_use]
     pub fn new(room: Size) -> Self {

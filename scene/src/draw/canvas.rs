@@ -9,6 +9,7 @@ use super::needs::{Needs, Part};
 use super::parts::transform;
 use super::placer::{Placer, Weight};
 use crate::Size;
+use crate::facts::series::RequestKind;
 use ringside_core::{Key, NodeId, RequestId, Time};
 use std::rc::Rc;
 
@@ -21,7 +22,7 @@ pub struct Layer {
     pub areas: Vec<Area>,
 }
 
-/// Something that a view draws, and that a callout may point at.
+/// Something that a view draws, and that a callout or a pointer may point at.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Pinned {
     Node(NodeId),
@@ -31,6 +32,8 @@ pub(crate) enum Pinned {
     Request(RequestId),
     Client(String),
     Datacenter(String),
+    /// A row of a workload's timeline: that of the latency of one kind of request, or else that of all requests.
+    Bars(Option<RequestKind>),
 }
 
 /// A place at which an author's callout may point. A round thing is given by its bounding square.

@@ -68,9 +68,11 @@ impl Beliefs {
     pub(crate) fn behind_handoff(view: &View<'_>, hint: &MessageRecord) -> Option<Self> {
         let write = view.op().filter(|op| !op.is_of_workload() && !is_outdated(view, op))?;
         carried(&hint.envelope.message, &write.key).filter(|versions| has(versions, write))?;
-        let owner = &hint.envelope.to;
-        Self::of(view, write, write.coordinator?.0)
-            .filter(|it| it.avoided.contains(owner) || it.suspected.contains(owner))
+        Self::of(view, write, write.coordinator?.0).filter(|it| it.leaves_out(hint.envelope.to))
+    }
+
+    pub(crate) fn leaves_out(&self, node: NodeId) -> bool {
+        self.avoided.contains(&node) || self.suspected.contains(&node)
     }
 }
 

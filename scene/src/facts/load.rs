@@ -147,9 +147,10 @@ pub(crate) fn has_more_to_send(recording: &Recording, position: u64, now: Time) 
         || !is_over && steps.any(|(index, step)| matches!(step.act, Act::Workload(_)) && !is_begun(index))
 }
 
-/// The workloads of a story, whether or not they have begun.
+/// The workloads of a story, whether or not they have begun. They are no part of a close-up's story.
 pub(crate) fn workloads(recording: &Recording) -> impl Iterator<Item = &Workload> {
-    actions(recording).filter_map(|act| if let Act::Workload(load) = act { Some(load) } else { None })
+    let acts = actions(recording).filter(|_| recording.close_up().is_none());
+    acts.filter_map(|act| if let Act::Workload(load) = act { Some(load) } else { None })
 }
 
 /// The workloads that have begun by a position.

@@ -38,6 +38,7 @@ pub(crate) mod relay;
 pub(crate) mod relief;
 pub(crate) mod replicas;
 pub(crate) mod rows;
+pub(crate) mod sample;
 pub(crate) mod series;
 pub(crate) mod sharing;
 pub(crate) mod siblings;
@@ -59,8 +60,8 @@ pub(crate) mod whereabouts;
 pub(crate) mod wiped;
 pub(crate) mod writes;
 
-use ringside_core::Key;
-use ringside_sim::{Act, Op, OpOutcome, Recording, Trace};
+use ringside_core::{Key, RequestId, Wake};
+use ringside_sim::{Act, Event, Op, OpOutcome, Recording, Trace, What};
 
 /// The maximum number of earlier requests to search, where searching the whole run would take too long for one frame.
 const SEARCHED: usize = 256;
@@ -99,4 +100,23 @@ pub(crate) fn is_uneventful(recording: &Recording) -> bool {
 /// choices.
 pub(crate) fn is_manual(recording: &Recording, position: u64) -> bool {
     recording.own_acts().binary_search_by_key(&position, |placed| placed.after + 1).is_ok()
+}
+
+/// The request that an event belongs to.
+pub(crate) fn request_of(trace: &Trace, event: &Event) -> Option<RequestId> {
+    let request = match event.what {
+        What::Delivered(id)
+        | What::Waits(id)
+        | What::Lost(id, _)
+        | What::Act { act: Act::ToMessage { message: id, .. }, .. } => {
+            trace.messages.get(id.0 as usize)?.envelope.message.request()
+        }
+        What::Woke(_, Wake::TimeLimit(request) | Wake::HalfTime(request))
+        | What::GaveUp(request)
+        | What::Asked(_, request)
+        | What::Took(_, request) => Some(request),
+        What::Act { request, .. } => request,
+        What::Woke(..) => None,
+    };
+    event.answers.last().map(|(answered, _)| *answered).or(request)
 }

@@ -77,16 +77,8 @@ struct Requests<'v, 'a> {
 
 impl<'a> Situation<'a> {
     pub(crate) fn of(view: &View<'a>) -> Self {
-        let acts = view.trace().acts().take_while(|(position, _)| *position <= view.position);
-        let changes = acts.filter_map(|(position, event)| {
-            let What::Act { act, .. } = &event.what else { return None };
-            let is_of_clients =
-                matches!(act, Act::Operation(_) | Act::Workload(_) | Act::StopWorkloads | Act::Note);
-            (!is_of_clients).then_some((position, act))
-        });
-        let press = view.recording.load_period(view.position).map_or(0, |period| period.begins);
-        let action = changes.last().filter(|(position, _)| *position > press);
-        let since = action.map_or(press, |(position, _)| position);
+        let action = latest_action(view);
+        let since = action.map_or_else(|| start_of_load(view), |(position, _)| position);
         let begun = view.begun();
         let requests =
             Requests { view, since, ops: &begun[begun.partition_point(|op| op.start_at <= since)..] };
@@ -100,6 +92,22 @@ impl<'a> Situation<'a> {
         };
         Self { action, harm, course: requests.course(trouble.as_ref()), trouble }
     }
+}
+
+/// See [`Situation::action`].
+pub(crate) fn latest_action<'a>(view: &View<'a>) -> Option<(u64, &'a Act)> {
+    let acts = view.trace().acts().take_while(|(position, _)| *position <= view.position);
+    let changes = acts.filter_map(|(position, event)| {
+        let What::Act { act, .. } = &event.what else { return None };
+        let is_of_clients =
+            matches!(act, Act::Operation(_) | Act::Workload(_) | Act::StopWorkloads | Act::Note);
+        (!is_of_clients).then_some((position, act))
+    });
+    changes.last().filter(|(position, _)| *position > start_of_load(view))
+}
+
+fn start_of_load(view: &View<'_>) -> u64 {
+    view.recording.load_period(view.position).map_or(0, |period| period.begins)
 }
 
 impl Trouble {

@@ -2,6 +2,7 @@
 
 pub mod absence;
 mod causes;
+pub(crate) mod close_up;
 pub mod explain;
 pub(crate) mod label;
 mod lag;

@@ -1,8 +1,8 @@
 //! Shortens long values so that different values still look different. Widths are in cells, as `text::cells` counts them.
 
 use super::text::cells;
-use ringside_sim::Trace;
 use ringside_sim::trace::OpKind;
+use ringside_sim::{Act, Event, Trace, What, Workload};
 use std::ops::Range;
 
 /// A shortened value must stay distinct from the values of this many of the run's latest requests.
@@ -17,9 +17,19 @@ const NEGATIONS: [&str; 3] = ["not", "no", "never"];
 /// Shortens a value to one line of at most `most` cells. It keeps the first word in which the value differs from the run's other
 /// recent values, and then as many words as fit: `…not paid`.
 pub(crate) fn value(trace: &Trace, value: &str, most: usize) -> String {
+    if let Some(short) = of_workload(trace, value) {
+        let last = most.saturating_sub(1);
+        return if cells(&short) <= most { short } else { format!("…{}", tail(&short, last)) };
+    }
     let is_cut = head(value, most) != value;
     let form = is_cut.then(|| Wording::new(rivals(trace, value), value)?.within(most)).flatten();
     form.unwrap_or_else(|| among(recent(trace), value, most)).replace(char::is_control, " ")
+}
+
+/// The short form of a value that a workload has written. In a run without a workload, such a value is a user's own text.
+pub(crate) fn of_workload(trace: &Trace, value: &str) -> Option<String> {
+    let starts_workload = |event: &Event| matches!(event.what, What::Act { act: Act::Workload(_), .. });
+    Workload::short_value(value).filter(|_| trace.events.iter().any(starts_workload))
 }
 
 /// The fewest cells, up to `most`, in which whole words tell a value from the run's other recent values. `None` if they need more.

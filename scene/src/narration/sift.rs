@@ -1,7 +1,8 @@
 //! The filter of the event log: selects the events about a node, a key or a mechanism.
 
+use crate::facts::request_of;
 use ringside_core::{Key, Kind, Message, NodeId, Note, RequestId, Transfer, Wake};
-use ringside_sim::{Act, Event, Trace, What};
+use ringside_sim::{Act, Event, Recording, Trace, What};
 
 /// Which events to show. A field that is `None` matches every event.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -213,11 +214,29 @@ pub struct Sifted {
 impl Sifted {
     /// Updates the positions for this run and filter, and returns them in order.
     pub fn follow(&mut self, run: u64, trace: &Trace, filter: &Filter) -> &[u64] {
+        self.follow_among(run, trace, filter, |_| true)
+    }
+
+    /// As [`Sifted::follow`], for a close-up: without the events of the requests that it hides.
+    pub fn follow_close_up(&mut self, run: u64, recording: &Recording, filter: &Filter) -> &[u64] {
+        let trace = recording.trace();
+        let is_hidden = |request| recording.close_up().is_some_and(|close_up| !close_up.has(request));
+        self.follow_among(run, trace, filter, |event| !request_of(trace, event).is_some_and(is_hidden))
+    }
+
+    fn follow_among(
+        &mut self,
+        run: u64,
+        trace: &Trace,
+        filter: &Filter,
+        is_shown: impl Fn(&Event) -> bool,
+    ) -> &[u64] {
         if self.run != run || self.filter != *filter || self.looked_at > trace.events.len() {
             *self = Self { filter: filter.clone(), run, ..Self::default() };
         }
         let new = trace.events[self.looked_at..].iter().zip(self.looked_at as u64 + 1..);
-        self.positions.extend(new.filter(|(event, _)| filter.takes(trace, event)).map(|(_, at)| at));
+        self.positions
+            .extend(new.filter(|(event, _)| is_shown(event) && filter.takes(trace, event)).map(|(_, at)| at));
         self.looked_at = trace.events.len();
         &self.positions
     }

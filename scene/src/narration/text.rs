@@ -6,7 +6,7 @@ use crate::facts::client::Client;
 use crate::facts::levels::Levels;
 use crate::facts::sites::{Grouped, Site};
 use ringside_core::node::membership::{Fact, Known};
-use ringside_core::{Content, Dot, Exchange, Kind, Level, NodeId, Pulse, Siblings, Span, Time};
+use ringside_core::{Content, Dot, Exchange, Kind, Level, NodeId, Pulse, Siblings, Span, Time, Value};
 use ringside_sim::check::words;
 use ringside_sim::trace::OpKind;
 use ringside_sim::vocabulary::level_name;
@@ -101,7 +101,7 @@ pub fn values(view: &View<'_>, siblings: &Siblings) -> String {
     }
     let named = siblings.versions().iter().map(|version| {
         let content = match &version.content {
-            Content::Value(value) => prose::set_apart(value.as_str()),
+            Content::Value(value) => prose::set_apart(&whole(view.trace(), value)),
             Content::Tombstone => "a tombstone".to_owned(),
         };
         format!("{content} ({})", dot(view, version.dot))
@@ -400,6 +400,11 @@ pub(crate) const LONGEST_IN_ERROR: usize = 40;
 /// A key, short enough for a caption.
 pub(crate) fn brief(text: &str) -> String {
     typed(&clipped(text, LONGEST))
+}
+
+/// A value without any cut. That of a workload has its short form.
+pub(crate) fn whole(trace: &Trace, value: &Value) -> String {
+    shorten::of_workload(trace, value.as_str()).unwrap_or_else(|| value.as_str().to_owned())
 }
 
 /// A value, short enough for a caption and set apart from its words.

@@ -7,6 +7,7 @@
 pub(crate) mod answers;
 pub(crate) mod background;
 pub(crate) mod chapters;
+mod close_up;
 pub(crate) mod conclusions;
 mod cures;
 pub(crate) mod detail;
@@ -37,6 +38,7 @@ mod waypoints;
 
 pub use answers::Answer;
 pub use chapters::{Chapter, Timeline};
+pub use close_up::close_up;
 pub use experiment::{Experiment, Performed};
 pub use gesture::Gesture;
 pub use holdings::{Held, Holdings};
@@ -210,6 +212,16 @@ impl Story {
 
     /// Reads the events that have been simulated since the story was last extended.
     pub fn extend(&mut self, recording: &Recording) {
+        if let Some(close_up) = recording.close_up() {
+            self.beats.truncate(1);
+            self.beats.extend(Reader::new(recording.setup(), false).read_close_up(recording, close_up));
+        } else {
+            self.read_on(recording);
+        }
+        self.read = recording.len();
+    }
+
+    fn read_on(&mut self, recording: &Recording) {
         let known = self.shown_violation().map(|violation| violation.position);
         self.violation = self.violation.take().or_else(|| Violation::of_counterexample(recording));
         if self.violation.is_none() && matches!(self.loss, SilentLoss::NotSearched) {
@@ -241,7 +253,6 @@ impl Story {
                 self.beats.extend(reader.next(recording));
             }
         }
-        self.read = recording.len();
     }
 
     /// The violation that has a beat of its own: the one that the scenario expects, or else a silent loss.

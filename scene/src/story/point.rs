@@ -19,7 +19,10 @@ impl Scene<'_> {
         let latest = answered_steps(view).filter_map(|op| Some(op.end.as_ref()?.position)).max();
         let find = || {
             let ops = wrong_read(view).or_else(|| self.expected_violation()).or_else(|| lost_write(view));
-            ops.into_iter().flatten().filter(|op| !op.is_preloaded()).map(|op| op.request).collect()
+            let is_shown = |op: &&Op| {
+                !op.is_preloaded() && view.recording.close_up().is_none_or(|it| it.has(op.request))
+            };
+            ops.into_iter().flatten().filter(is_shown).map(|op| op.request).collect()
         };
         let is_over = view.position == view.recording.len();
         self.story.point.get((latest, is_over), find).as_ref().clone()

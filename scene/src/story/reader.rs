@@ -1,5 +1,6 @@
 //! Finds the beats of a run (the events that get a caption), one event at a time.
 
+mod close_up;
 mod episodes;
 mod interruptions;
 mod membership;
@@ -11,7 +12,7 @@ use super::{Beat, Performed, Subject, message_of};
 use crate::facts::delivery::is_lost_by;
 use crate::facts::exchange::Exchange;
 use crate::facts::news::only_gossip;
-use crate::facts::{actions, is_manual};
+use crate::facts::{actions, is_manual, request_of};
 use ringside_core::{Kind, NodeId, Note, RequestId, Span, Time, Wake};
 use ringside_sim::trace::HintFact;
 use ringside_sim::{Act, Event, MessageId, OpOutcome, Recording, Setup, Trace, What};
@@ -380,23 +381,4 @@ fn holds_hints(trace: &Trace, position: u64) -> bool {
         }
     }
     !held.is_empty()
-}
-
-/// The request that an event belongs to.
-pub(super) fn request_of(trace: &Trace, event: &Event) -> Option<RequestId> {
-    let request = match event.what {
-        What::Delivered(id)
-        | What::Waits(id)
-        | What::Lost(id, _)
-        | What::Act { act: Act::ToMessage { message: id, .. }, .. } => {
-            trace.messages.get(id.0 as usize)?.envelope.message.request()
-        }
-        What::Woke(_, Wake::TimeLimit(request) | Wake::HalfTime(request))
-        | What::GaveUp(request)
-        | What::Asked(_, request)
-        | What::Took(_, request) => Some(request),
-        What::Act { request, .. } => request,
-        What::Woke(..) => None,
-    };
-    event.answers.last().map(|(answered, _)| *answered).or(request)
 }

@@ -1,19 +1,18 @@
 //! One moment of a story: the run, and the subject that every picture and caption of that moment is about.
 
 use super::path::Phase;
-use super::reader::request_of;
 use super::{
     Beat, Gesture, Performed, Presentation, Story, Subject, Waypoint, action_at, message_of, requests,
 };
 use crate::facts::client::is_outdated;
 use crate::facts::exchange::Exchange;
-use crate::facts::filler;
 use crate::facts::harm::Harm;
 use crate::facts::lag::Lag;
 use crate::facts::rows::Rows;
 use crate::facts::siblings::SiblingCause;
 use crate::facts::timing::Period;
 use crate::facts::writes::newest;
+use crate::facts::{filler, request_of};
 use crate::{Selection, View};
 use ringside_core::{Key, Kind, Message, RequestId};
 use ringside_sim::lesson::{Spot, Stop};

@@ -40,8 +40,13 @@ impl Scene<'_> {
         if self.exact {
             return narrate::sentence(&self.view);
         }
-        let caption = self.narration();
-        match self.sibling_cause().filter(|_| self.beat.say.is_none() && !self.view.selection.quiz) {
+        let (caption, explains_siblings) = match self.view.recording.close_up() {
+            Some(close_up) => {
+                (self.caption_of_close_up(close_up, self.narration()), self.has_siblings_in_answer())
+            }
+            None => (self.narration(), self.beat.say.is_none() && !self.view.selection.quiz),
+        };
+        match self.sibling_cause().filter(|_| explains_siblings) {
             Some(cause) => {
                 let subject = self.view.op().filter(|op| self.beat.subject == Subject::Request(op.request));
                 caption.and(&cause.sentence(&self.view, subject))

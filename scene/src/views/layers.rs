@@ -51,8 +51,7 @@ impl StageView {
         {
             return Layer::default();
         }
-        let cached = scene.story.stills.find(&self.stamp(scene, size));
-        let still = cached.unwrap_or_else(|| self.draw_and_cache(scene, size));
+        let still = self.cached_still(scene, size);
         let mut canvas = Canvas::above(still.canvas);
         if let Some(draw) = self.0.moving {
             draw(&self.own_scene(scene), &mut canvas);
@@ -87,6 +86,12 @@ impl StageView {
             self.draw_panel(scene, allotted, &mut canvas);
         }
         canvas
+    }
+
+    /// The still layer, which is only drawn if it is not cached.
+    pub(super) fn cached_still(self, scene: &Scene<'_>, size: Size) -> Still {
+        let cached = scene.story.stills.find(&self.stamp(scene, size));
+        cached.unwrap_or_else(|| self.draw_and_cache(scene, size))
     }
 
     /// Draws the still layer, places the callouts around its content, and caches both for the following frames.

@@ -7,11 +7,12 @@ use super::traffic::{self, Placement};
 use crate::Size;
 use crate::draw::canvas::Canvas;
 use crate::draw::geometry::Rect;
-use crate::draw::mark::{Ink, Mark};
+use crate::draw::mark::{Ink, Mark, Point};
 use crate::draw::needs::{Needs, Part, Parts};
 use crate::draw::parts::enlarge;
 use crate::facts::rows::Rows;
 use crate::story::Scene;
+use ringside_core::RequestId;
 
 /// The definition of a view's panel.
 #[derive(Debug)]
@@ -51,6 +52,28 @@ impl StageView {
     /// The view's panel by itself, for a host that shows it [apart](crate::Presentation::with_panel_apart) from the picture.
     #[must_use]
     pub fn panel(self, scene: &Scene<'_>, size: Size) -> Vec<Mark> {
+        let (canvas, scale) = self.panel_apart(scene, size);
+        let mut marks = canvas.into_layer().marks;
+        enlarge(&mut marks, scale);
+        marks
+    }
+
+    /// The request that stands for the bar of a workload's timeline at a point of the picture. In the row of puts or of gets, that is
+    /// the slowest of its kind. In the row of all requests it is a failed one, or else a stale one, or else the slowest.
+    #[must_use]
+    pub fn request_of_bar(self, scene: &Scene<'_>, size: Size, at: Point) -> Option<RequestId> {
+        traffic::request_at(&scene.view, &self.cached_still(scene, size).canvas, at)
+    }
+
+    /// As [`StageView::request_of_bar`], for a point of the [panel by itself](StageView::panel).
+    #[must_use]
+    pub fn request_of_bar_in_panel(self, scene: &Scene<'_>, size: Size, at: Point) -> Option<RequestId> {
+        let (canvas, scale) = self.panel_apart(scene, size);
+        traffic::request_at(&scene.view, &canvas, Point::new(at.x / scale, at.y / scale))
+    }
+
+    /// The panel by itself, and the factor by which it is enlarged to this size.
+    fn panel_apart(self, scene: &Scene<'_>, size: Size) -> (Canvas, f64) {
         /// A column of at least this size is the panel's alone, and shows it as large as the ring beside it.
         const COLUMN: Size = Size::new(250.0, 260.0);
         let has_traffic = Placement::of(self, scene).is_drawn();
@@ -65,9 +88,7 @@ impl StageView {
         } else if let Some(panel) = self.panel_of(scene, room.size.width, Place::Beside) {
             panel.draw(&scene.view, room, Place::Beside, &mut canvas);
         }
-        let mut marks = canvas.into_layer().marks;
-        enlarge(&mut marks, scale);
-        marks
+        (canvas, scale)
     }
 
     fn contents(self, scene: &Scene<'_>) -> Contents {

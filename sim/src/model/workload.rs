@@ -68,6 +68,14 @@ impl Workload {
         parse_numbers(name, "-client").is_some()
     }
 
+    /// A short form of the value that a workload's put writes: `v579` for `load1-579`, and `v2.579` for `load2-579`. `None` for
+    /// any other value.
+    #[must_use]
+    pub fn short_value(value: &str) -> Option<String> {
+        let (load, number) = parse_name(value)?;
+        Some(if load == 1 { format!("v{number}") } else { format!("v{load}.{number}") })
+    }
+
     /// Its keys, the one that it is most likely to request first.
     pub fn keys_by_chance(&self) -> impl Iterator<Item = Key> + use<> {
         (1..=u64::from(self.keys)).map(key)

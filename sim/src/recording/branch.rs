@@ -97,6 +97,7 @@ impl Recording {
             room: Room { most: self.room.most, ..checkpoints.last()?.room },
             head: World::clone(head),
             finished: false,
+            close_up: None,
             diagnoses: Diagnoses::default(),
             derived: Derived::default(),
         };

@@ -23,9 +23,12 @@ impl LoadPeriod {
 }
 
 impl Recording {
-    /// The latest period of load that has begun by `position`.
+    /// The latest period of load that has begun by `position`. A [close-up](Recording::close_up) has none.
     #[must_use]
     pub fn load_period(&self, position: u64) -> Option<LoadPeriod> {
+        if self.close_up.is_some() {
+            return None;
+        }
         self.derived.with(|periods: &mut Periods| {
             periods.read(&self.trace);
             periods.found[..periods.found.partition_point(|it| it.begins <= position)].last().copied()

@@ -7,7 +7,7 @@ use ringside_sim::check::words;
 
 use super::number;
 use crate::pictures::reading::shows;
-use crate::pictures::reading::{succeeded, value};
+use crate::pictures::reading::{short_form, succeeded, value};
 use crate::pictures::ring::siblings::true_reason;
 use crate::pictures::statement::{Rule, Subject};
 
@@ -196,6 +196,7 @@ fn is_any_current_superseded(s: &Subject<'_>) -> Option<bool> {
 /// Whether a name is a write's value, its writer or its dot.
 fn goes_by(s: &Subject<'_>, write: &Op, name: &str) -> bool {
     value(write).unwrap_or("deleted") == name.trim_matches(['“', '”'])
+        || value(write).and_then(short_form).is_some_and(|short| short == name)
         || name.strip_suffix("’s") == Some(&write.client)
         || dot_named(s, write, name).is_some()
 }

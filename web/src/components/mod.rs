@@ -24,6 +24,7 @@ pub(crate) use app::App;
 
 /// The button actions that are also bound to keyboard shortcuts, re-exported for `keys.rs`.
 pub(crate) mod shortcuts {
+    pub(crate) use crate::components::stage::close_up::leave as leave_close_up;
     pub(crate) use crate::components::workbench::node_actions::crash_or_restart;
     pub(crate) use crate::components::workbench::partition::begin as partition;
     pub(crate) use crate::components::workbench::request::ask_by_key;

@@ -121,7 +121,7 @@ impl Page {
 
     /// Whether steps go by exact events, as in the workbench, instead of following the story.
     pub(crate) fn steps_by_events(&self) -> bool {
-        self.mode() == Mode::Workbench && !self.compares()
+        self.mode() == Mode::Workbench && !self.compares() && !self.session().is_close_up()
     }
 
     /// Steps forward or back once. When stepping by events, `large` uses the next larger unit.
@@ -156,6 +156,13 @@ impl Page {
             Depth::Story if self.session().lesson().is_some() => Mode::Lesson,
             Depth::Story if self.session().challenge().is_some() => Mode::Challenge,
             Depth::Story => Mode::Playground,
+        }
+    }
+
+    /// Points at a thing, or at nothing any more.
+    pub(crate) fn hover(&self, thing: Option<Thing>) {
+        if thing != self.ui.selection.hover {
+            self.dispatch(UiAction::Hover(thing));
         }
     }
 

@@ -31,6 +31,10 @@ pub(crate) struct Route {
     writers: Option<u32>,
     /// Which phase of a request to show, where several share the same moment.
     pub(crate) phase: Option<u32>,
+    /// The name of the request whose close-up is shown.
+    request: Option<String>,
+    /// The place within that close-up.
+    within: Option<Place>,
     /// The key of the next request.
     key: Option<String>,
     /// A key whose replicas are shown.
@@ -52,6 +56,7 @@ impl Route {
         let (mut route, mut depth) = (Self::default(), None);
         route.key = copied::value(fragment, "key");
         route.lookup = copied::value(fragment, "lookup");
+        route.request = copied::value(fragment, "request");
         for part in copied::fragment(&without_keys(fragment)).split('&').filter(|part| !part.is_empty()) {
             match part.split_once('=') {
                 Some(("s", name)) => route.scenario = Some(name.to_owned()),
@@ -66,6 +71,11 @@ impl Route {
                 Some(("phase", phase)) => {
                     route.phase = phase.parse().ok();
                     route.expect(route.phase.is_some(), phase, "a step of a request; write it like phase=2");
+                }
+                Some(("within", at)) => {
+                    route.within =
+                        moment(at).map(Place::Moment).or_else(|| at.parse().ok().map(Place::Event));
+                    route.expect(route.within.is_some(), at, "a time; write it like within=120ms");
                 }
                 Some(("picked", list)) => {
                     let picked: Result<Vec<usize>, _> = list.split(',').map(str::parse).collect();
@@ -167,6 +177,8 @@ impl Route {
         bookmark.link.place = self.at.map(Place::Moment).or(bookmark.link.place);
         bookmark.picked = self.picked;
         bookmark.phase = self.phase;
+        bookmark.request = self.request;
+        bookmark.within = self.within;
         bookmark.stop = self.stop.map(|stop| stop - 1);
         bookmark.looks_up = self.lookup.is_some();
         bookmark.key = self.lookup.or(self.key);
@@ -267,10 +279,11 @@ impl Look {
     }
 }
 
-/// A fragment without the parts that hold a key. Once it is unescaped, a key may look like further parts.
+/// A fragment without the parts that hold a key or a name. Once it is unescaped, such a text may look like further parts.
 fn without_keys(fragment: &str) -> String {
-    let holds_key =
-        |part: &str| ["key=", "lookup="].iter().any(|name| part.trim_start_matches("amp;").starts_with(name));
+    let holds_key = |part: &str| {
+        ["key=", "lookup=", "request="].iter().any(|name| part.trim_start_matches("amp;").starts_with(name))
+    };
     fragment.split('&').filter(|part| !holds_key(part)).collect::<Vec<_>>().join("&")
 }
 

@@ -26,7 +26,8 @@ pub(crate) fn last_shown() -> Option<String> {
 /// The URL fragment that opens a bookmark on the page. An unchanged built-in scenario goes by its name, which people can read.
 pub(crate) fn fragment(bookmark: &Bookmark) -> String {
     let key = part("key", bookmark.key.as_deref().filter(|_| !bookmark.looks_up).map(escaped_key));
-    text(&bookmark.link, Look::of_bookmark(bookmark)) + &key + &details(bookmark) + &settings(bookmark)
+    let run = text(&bookmark.link, Look::of_bookmark(bookmark));
+    run + &key + &close_up(bookmark) + &details(bookmark) + &settings(bookmark)
 }
 
 /// The fragment that an embed gives for its run: always `#v1.…`, and without the page's layout.
@@ -63,6 +64,15 @@ fn details(bookmark: &Bookmark) -> String {
     .concat()
 }
 
+/// The parts that open a close-up, which only the page has.
+fn close_up(bookmark: &Bookmark) -> String {
+    let within = bookmark.within.map(|place| match place {
+        Place::Moment(at) => moment(at),
+        Place::Event(position) => position.to_string(),
+    });
+    part("request", bookmark.request.as_deref().map(escaped_name)) + &part("within", within)
+}
+
 /// The parts that open the reader's settings in a challenge, and a comparison.
 fn settings(bookmark: &Bookmark) -> String {
     part("tune", bookmark.tune.as_deref().map(escaped))
@@ -91,6 +101,11 @@ fn escaped_key(key: &str) -> String {
             },
         )
         .collect()
+}
+
+/// A request's name may be any text, but usually looks like `load1-579`.
+fn escaped_name(name: &str) -> String {
+    escaped_key(name).replace("%2D", "-")
 }
 
 fn text(link: &FileLink, look: Look) -> String {

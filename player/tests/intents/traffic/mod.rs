@@ -1,6 +1,7 @@
 //! The playground under traffic.
 
 mod captions;
+mod close_ups;
 mod generated;
 mod moves;
 mod rules;

@@ -9,9 +9,10 @@ use ringside_sim::trace::OpKind;
 use ringside_sim::{Event, NodeState, Op, Operation};
 
 /// What an operation asks, as an infinitive: `put cart = milk`.
-pub(super) fn asks(operation: &Operation) -> String {
+pub(super) fn asks(view: &View<'_>, operation: &Operation) -> String {
     let key = text::typed(operation.key.as_str());
-    let value = operation.kind.value().map(|value| format!(" = {}", text::typed(value.as_str())));
+    let value =
+        operation.kind.value().map(|value| format!(" = {}", text::typed(&text::whole(view.trace(), value))));
     format!("{} {key}{}", operation.kind.name(), value.unwrap_or_default())
 }
 
@@ -27,7 +28,7 @@ pub(super) fn asked(
     request: Option<RequestId>,
 ) -> Sentence {
     let via = view.name(operation.via);
-    let lead = format!("{} asks {via} to {}.", text::client_first(&operation.client), asks(operation));
+    let lead = format!("{} asks {via} to {}.", text::client_first(&operation.client), asks(view, operation));
     let sentence = Sentence { lead, rest: String::new() };
     let Some(op) = request.and_then(|request| view.trace().op(request)) else { return sentence };
     if event.notes.is_empty() && event.sent.is_empty() {
@@ -181,7 +182,8 @@ pub(super) fn client_result(view: &View<'_>, event: &Event, op: &Op) -> Option<S
         Outcome::Stored(_) => format!("{client} receives “ok”."),
         Outcome::Found(found) if found.values().next().is_none() => format!("{client} receives “not found”."),
         Outcome::Found(found) => {
-            let values: Vec<String> = found.values().map(|value| format!("“{}”", value.as_str())).collect();
+            let values: Vec<String> =
+                found.values().map(|value| format!("“{}”", text::whole(view.trace(), value))).collect();
             match values.len() {
                 many if many > text::MOST_VERSIONS => format!("{client} gets {many} siblings."),
                 _ => format!("{client} gets {}.", text::list(values)),

@@ -200,9 +200,17 @@ fn fallback_causes(view: &View<'_>, op: &Op) -> Vec<String> {
     let notes =
         events.into_iter().flatten().flat_map(|event| event.notes.iter().map(|note| (&event.what, note)));
     let sentences = notes.filter_map(|(what, note)| {
-        let Note::StandsIn { request, fallback, owner, believed_up, .. } = note else { return None };
+        let Note::StandsIn { request, fallback, owner, believed_up, counts } = note else { return None };
+        if *request != op.request {
+            return None;
+        }
         let fallback = view.name(*fallback);
         let owner = view.name(*owner);
+        if !counts && view.trace().level(view.setup(), op) != Level::Any {
+            return Some(format!(
+                "{fallback} was chosen to keep a hint for {owner}, which does not count towards W."
+            ));
+        }
         let why = if !*believed_up {
             format!("{owner} was suspected.")
         } else if matches!(what, What::Woke(_, Wake::TimeLimit(_))) {
@@ -212,7 +220,7 @@ fn fallback_causes(view: &View<'_>, op: &Op) -> Vec<String> {
         } else {
             format!("{} had forwarded the write to it.", view.name(op.via))
         };
-        (*request == op.request).then(|| format!("{fallback} stood in for {owner}: {why}"))
+        Some(format!("{fallback} stood in for {owner}: {why}"))
     });
     sentences.collect()
 }

@@ -18,7 +18,7 @@ pub(super) fn causes(view: &View<'_>, position: u64) -> Vec<String> {
         let Some((here, event)) = next.and_then(|here| Some((here, view.trace().event(here)?))) else {
             break;
         };
-        sentences.push(format!("{}{}", at(view, here), origin(view, &event.what)));
+        sentences.push(format!("{}{}", at(view, here), origin(view, here, &event.what)));
         next = cause_of(view, here, &mut sentences);
     }
     sentences.reverse();
@@ -29,8 +29,10 @@ pub(super) fn causes(view: &View<'_>, position: u64) -> Vec<String> {
 ///
 /// A scenario's step gets no remark, since the user may never have seen the file. Nor does an action in a run without steps,
 /// which may be repeating the steps of a challenge.
-fn origin(view: &View<'_>, what: &What) -> &'static str {
-    if matches!(what, What::Act { step: None, .. }) && !view.recording.scenario().steps.is_empty() {
+fn origin(view: &View<'_>, position: u64, what: &What) -> &'static str {
+    // In a close-up, a workload's request is an action too.
+    let is_manual = || view.recording.acts().iter().any(|placed| placed.after + 1 == position);
+    if matches!(what, What::Act { .. }) && !view.recording.scenario().steps.is_empty() && is_manual() {
         " It was a manual action."
     } else if matches!(what, What::Asked(..)) {
         " The workload made this request."

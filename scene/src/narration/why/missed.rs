@@ -4,6 +4,7 @@ use super::answer::{answers, is_in_flight, sent, state, why_no_answer};
 use super::aside;
 use crate::View;
 use crate::facts::answer::{counterpart, missed};
+use crate::facts::belief::Beliefs;
 use crate::facts::cause::Freshness;
 use crate::facts::delivery::discards;
 use crate::facts::progress::Progress;
@@ -93,7 +94,13 @@ fn why_lacking(view: &View<'_>, write: &Op, node: NodeId, began: u64) -> Option<
     {
         write.dot.map(|(_, minted)| minted)?
     } else {
-        let record = sent(view, write, Kind::Write, (coordinator, node)).last()?;
+        let Some(record) = sent(view, write, Kind::Write, (coordinator, node)).last() else {
+            Beliefs::of(view, write, coordinator).filter(|it| it.leaves_out(node))?;
+            return Some(format!(
+                "{name} did not have it: the coordinator {} had skipped {name}.",
+                view.name(coordinator)
+            ));
+        };
         match record.fate.filter(|fate| fate.position <= began && fate.lost.is_none()) {
             Some(fate) => fate.position,
             None => return Some(format!("{name} did not have it: {}.", state(view, record, began))),

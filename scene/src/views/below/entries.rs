@@ -116,7 +116,7 @@ pub(in crate::views) fn request(view: &View<'_>, op: &Op, width: f64) -> Entry {
     pieces.extend(asked(view, op, Lettering::plain(FONT - 0.5).mono(), width));
     pieces.extend(answer(view, op));
     pieces.retain(|piece| piece.width > 0.0);
-    let values = written(op).into_iter().chain(returned(view, op)).map(|value| text::visible(value.as_str()));
+    let values = written(op).into_iter().chain(returned(view, op)).map(|value| visible(view, value));
     Entry {
         part: Part::Requests,
         pieces,
@@ -124,6 +124,10 @@ pub(in crate::views) fn request(view: &View<'_>, op: &Op, width: f64) -> Entry {
         values: values.collect(),
         quotes: quotes(view, op),
     }
+}
+
+fn visible(view: &View<'_>, value: &Value) -> String {
+    text::visible(&text::whole(view.trace(), value))
 }
 
 const fn written(op: &Op) -> Option<&Value> {
@@ -143,10 +147,9 @@ fn quotes(view: &View<'_>, op: &Op) -> Vec<Quote> {
             Line::Remark(_) => {}
         }
     }
-    for value in written(op)
-        .into_iter()
-        .flat_map(|value| [text::visible, prose::set_apart].map(|form| form(value.as_str())))
-    {
+    for value in written(op).into_iter().flat_map(|value| {
+        [text::visible, prose::set_apart].map(|form| form(&text::whole(view.trace(), value)))
+    }) {
         requests.push(view.say("put {value}", &[&value]));
         requests.push(view.say("put {key} = {value}", &[&text::visible(op.key.as_str()), &value]));
         let action = view.say("{client} puts {value}", &[&label::client(view, &op.client), &value]);
@@ -157,11 +160,8 @@ fn quotes(view: &View<'_>, op: &Op) -> Vec<Quote> {
     }
     let quote = |words: String, values: &[&Value]| {
         // Even with room, an answer only counts many siblings.
-        let has_all = values.iter().all(|value| words.contains(value.as_str()));
-        has_all.then(|| Quote {
-            words,
-            values: values.iter().map(|value| text::visible(value.as_str())).collect(),
-        })
+        let has_all = values.iter().all(|value| words.contains(&text::whole(view.trace(), value)));
+        has_all.then(|| Quote { words, values: values.iter().map(|value| visible(view, value)).collect() })
     };
     let requests = requests.into_iter().filter_map(|words| quote(words, written(op).as_slice()));
     requests.chain(answers.into_iter().filter_map(|words| quote(words, &returned(view, op)))).collect()
@@ -172,9 +172,11 @@ pub(in crate::views) fn asked(view: &View<'_>, op: &Op, lettering: Lettering, wi
     let key = text::visible(op.key.as_str());
     let words = match &op.kind {
         OpKind::Put(value) if view.has_word_like("put {key} = {value}", "put {value}") => {
-            view.say("put {key} = {value}", &[&key, &text::visible(value.as_str())])
+            view.say("put {key} = {value}", &[&key, &visible(view, value)])
         }
-        OpKind::Put(value) => view.say("put {value}", &[&prose::set_apart(value.as_str())]),
+        OpKind::Put(value) => {
+            view.say("put {value}", &[&prose::set_apart(&text::whole(view.trace(), value))])
+        }
         OpKind::Get => view.say("get {key}", &[&key]),
         OpKind::Delete => view.say("delete {key}", &[&key]),
     };
@@ -203,9 +205,7 @@ pub(in crate::views) fn answer(view: &View<'_>, op: &Op) -> Vec<Row> {
         return vec![arrow, Row::text(answered.whole(view), PLAIN.bold(), answered.ink())];
     }
     let is_current = !verdict::flaw(view, op).is_some_and(Flaw::is_alarm);
-    let chip = |value: &Value| {
-        Chips::of_value(text::visible(value.as_str()), is_current).whole_row(view, FONT - 0.5)
-    };
+    let chip = |value: &Value| Chips::of_value(visible(view, value), is_current).whole_row(view, FONT - 0.5);
     let lead = op.kind.is_write().then(|| Row::text(view.word("ok"), PLAIN.bold(), Ink::Text));
     let flaw = answered.flaw.map(|flaw| Row::text(label::marked(view, flaw), PLAIN.bold(), answered.ink()));
     let beside = op.kind.is_write().then(|| Row::text(beside(view, op), PLAIN, Ink::Muted));

@@ -9,11 +9,11 @@ pub use crate::facts::series::RequestKind;
 use super::coverage::Coverage;
 use crate::draw::canvas::Canvas;
 use crate::draw::geometry::Rect;
-use crate::draw::mark::Mark;
+use crate::draw::mark::{Mark, Point};
 use crate::story::Scene;
 use crate::views::traffic::{self, Beside};
 use crate::{Size, View};
-use ringside_core::Span;
+use ringside_core::{RequestId, Span};
 use ringside_sim::predict::{Coordinator, Latency, Model, Prediction, Waits};
 use ringside_sim::traffic::Traffic;
 use ringside_sim::{Delays, Recording, Scenario, Setup};
@@ -62,13 +62,23 @@ pub fn measured(view: &View<'_>) -> Arc<Traffic> {
 /// The panel of a workload by itself: its heading, its timeline and its counts.
 #[must_use]
 pub fn counts(scene: &Scene<'_>, size: Size) -> Vec<Mark> {
-    panel(scene, size, Beside::default())
+    panel(scene, size, Beside::default()).into_layer().marks
 }
 
 /// As [`counts`], for a host that shows the curves and a table of the [measured] percentiles beside it. The timeline does not repeat
 /// those numbers, and marks the part of the run that they cover.
 #[must_use]
 pub fn counts_beside_table(scene: &Scene<'_>, size: Size) -> Vec<Mark> {
+    panel_beside_table(scene, size).into_layer().marks
+}
+
+/// As [`StageView::request_of_bar`](crate::StageView::request_of_bar), for a point of [`counts_beside_table`].
+#[must_use]
+pub fn request_of_bar(scene: &Scene<'_>, size: Size, at: Point) -> Option<RequestId> {
+    traffic::request_at(&scene.view, &panel_beside_table(scene, size), at)
+}
+
+fn panel_beside_table(scene: &Scene<'_>, size: Size) -> Canvas {
     let curves_since = Coverage::of(&scene.view, None).since(&scene.view);
     panel(scene, size, Beside { curves_since, has_percentiles: true })
 }
@@ -79,9 +89,10 @@ pub fn conditions(view: &View<'_>) -> String {
     Coverage::of(view, None).conditions(view)
 }
 
-fn panel(scene: &Scene<'_>, size: Size, beside: Beside) -> Vec<Mark> {
-    let room = Rect::new(size.centre(), size).grown(-1.0);
-    Canvas::layer_of(size, |canvas| traffic::draw_beside(scene, room, beside, canvas)).marks
+fn panel(scene: &Scene<'_>, size: Size, beside: Beside) -> Canvas {
+    let mut canvas = Canvas::new(size);
+    traffic::draw_beside(scene, Rect::new(size.centre(), size).grown(-1.0), beside, &mut canvas);
+    canvas
 }
 
 impl Fresh {

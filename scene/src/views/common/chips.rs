@@ -68,7 +68,12 @@ impl Chips {
         }
         let versions = held.versions().iter().map(|version| Version {
             words: content_text(view, &version.content),
-            whole: if let Content::Value(value) = &version.content { Some(value.clone()) } else { None },
+            whole: match &version.content {
+                Content::Value(value) if shorten::of_workload(view.trace(), value.as_str()).is_none() => {
+                    Some(value.clone())
+                }
+                Content::Value(_) | Content::Tombstone => None,
+            },
             is_tombstone: matches!(version.content, Content::Tombstone),
             is_current: newest.versions().iter().any(|new| new.request == version.request),
         });

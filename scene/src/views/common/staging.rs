@@ -203,7 +203,9 @@ impl<'a> Staging<'a> {
         }
         // The answer may decide which write that is. Choosing it for the end of the get keeps the tally the same throughout.
         let at_the_end = View { position: self.last_position(view), ..*view };
-        counterpart(&at_the_end, get).filter(|write| !write.is_preloaded())
+        // A get that fails has nothing to compare, so a close-up of it keeps to that request.
+        let is_alone = view.recording.close_up().is_some() && client::has_failed(&at_the_end, get);
+        counterpart(&at_the_end, get).filter(|write| !write.is_preloaded() && !is_alone)
     }
 
     /// Another client's write to show beside the scene's request. For a get, this is the latest write by the client of its

@@ -9,10 +9,12 @@ mod form;
 mod heading;
 mod lanes;
 mod placement;
+mod pointing;
 pub(crate) mod room;
 mod rows;
 
 pub(crate) use placement::{Host, Placement, is_drawn, is_in_figure};
+pub(crate) use pointing::request_at;
 
 use crate::Size;
 use crate::draw::canvas::Canvas;
@@ -145,7 +147,9 @@ impl Panel<'_, '_> {
         if bars.has_title {
             self.count.draw_rate(self.scene, self.take(TITLE_LINE), width, canvas);
         }
-        axes.draw_bars(&self.count.toll.traffic, self.take(bars.height + GAP / 2.0).y, bars.height, canvas);
+        let top = self.take(bars.height + GAP / 2.0).y;
+        axes.draw_bars(&self.count.toll.traffic, top, bars.height, canvas);
+        axes.offer_bars(view, None, [top, top + bars.height], canvas);
         if self.form.has_plots() {
             self.draw_counts(canvas);
         }

@@ -236,6 +236,7 @@ impl<'p, 'a> Plots<'p, 'a> {
             }
             canvas.draw(Sign::Dark.fill(axes.bar(bar, median, room.bottom())));
         }
+        axes.offer_bars(self.view, Some(kind), [room.top(), room.bottom()], canvas);
         Span::from_micros(longest).to_string()
     }
 

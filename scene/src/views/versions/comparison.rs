@@ -13,6 +13,7 @@ use crate::views::common::chips;
 use crate::{Size, View};
 use ringside_core::Actor;
 use ringside_sim::check::words;
+use ringside_sim::trace::OpKind;
 use std::cmp::Ordering;
 
 const SMALL: Lettering = Lettering::plain(11.0);
@@ -80,7 +81,8 @@ impl Comparison {
         let entries: Vec<Entry> = both.iter().map(|dot| entry(dot.actor)).collect();
         let is_ahead = |side: usize| entries.iter().any(|it| it.counters[side] > it.counters[1 - side]);
         let value = |at: usize| {
-            versions.shown[at].value.as_deref().map_or_else(|| "deleted".to_owned(), text::visible)
+            let OpKind::Put(value) = &writes[at].op.kind else { return "deleted".to_owned() };
+            text::visible(&text::whole(view.trace(), value))
         };
         let writer = |at: usize| {
             let op = writes[at].op;

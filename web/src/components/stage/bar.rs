@@ -20,6 +20,8 @@ use ringside_sim::scenario::PLAYGROUND;
 use ringside_sim::{Act, ConfigChange};
 use yew::prelude::*;
 
+const HIDDEN: &str = "Other requests are hidden. They still change the nodes’ values.";
+
 /// The controls of the view on the stage.
 pub(in crate::components) fn controls(page: &Page, width: Width) -> Html {
     let view = page.view();
@@ -27,6 +29,7 @@ pub(in crate::components) fn controls(page: &Page, width: Width) -> Html {
         Mode::Topic | Mode::Lesson | Mode::Lecture => return super::knobs::knobs(page),
         Mode::Challenge | Mode::Screen(_) => return Html::default(),
         Mode::Workbench => html! { <NodeActions/> },
+        Mode::Playground if page.session().is_close_up() => html! { <p class="quiet">{ HIDDEN }</p> },
         Mode::Playground if page.with_scene(|scene| view.empty(scene)).is_some() => Html::default(),
         Mode::Playground if view.shared() == StageView::QUORUM => of_worst_case(page, width),
         Mode::Playground if view == StageView::REBALANCING => {
@@ -104,7 +107,11 @@ fn miss_write(page: &Page) -> Html {
 
 /// The button that stands in for *Miss a write* while a partition or a crash rules that out.
 fn remedy(page: &Page) -> Option<Html> {
-    let remedy = page.session().remedy_for_missed_write().filter(|_| page.session().is_preloaded())?;
+    let remedy = page.session().remedy_for_missed_write()?;
+    // The fault that a close-up shows may be over.
+    if !page.session().is_preloaded() || page.session().is_close_up() {
+        return None;
+    }
     let label = match remedy.starts() {
         Some(node) => format!("Restart {}", page.session().recording().labels().get(node)),
         None => "Heal".to_owned(),

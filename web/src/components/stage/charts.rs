@@ -1,7 +1,8 @@
 //! The Charts tab: how many requests failed, how long the others took and how fresh gets were, beside what is predicted.
 
+use super::close_up;
 use crate::components::widgets::drawing::Drawing;
-use crate::hooks::{use_page, use_size};
+use crate::hooks::{Page, use_page, use_size};
 use crate::judges;
 use ringside_core::{Config, Level, Span};
 use ringside_scene::charts::{
@@ -30,6 +31,7 @@ pub(super) struct ChartsProps {
 pub(super) fn ChartsTab(&ChartsProps { height }: &ChartsProps) -> Html {
     let page = use_page();
     let place = use_node_ref();
+    let timeline = use_node_ref();
     let width = use_size(&place).width.floor().max(240.0);
     let predicted = use_state_eq(Predicted::default);
     let session = page.session();
@@ -62,7 +64,7 @@ pub(super) fn ChartsTab(&ChartsProps { height }: &ChartsProps) -> Html {
     html! {
         <div class="charts">
             if has_bars {
-                <div><Drawing marks={page.with_scene(|scene| charts::counts_beside_table(scene, bars))} size={bars} title="Requests"/></div>
+                <div>{ selectable_bars(&page, &timeline, bars) }</div>
             }
             <div ref={place}>
                 <p class="conditions">{ &conditions }</p>
@@ -76,6 +78,12 @@ pub(super) fn ChartsTab(&ChartsProps { height }: &ChartsProps) -> Html {
             </div>
         </div>
     }
+}
+
+fn selectable_bars(page: &Page, element: &NodeRef, size: Size) -> Html {
+    let marks = page.with_scene(|scene| charts::counts_beside_table(scene, size));
+    let find: close_up::Finder = |_, scene, size, at| charts::request_of_bar(scene, size, at);
+    close_up::selectable(page, element, find, html! { <Drawing {marks} {size} title="Requests"/> })
 }
 
 fn legend(measured: &Traffic, predicted: &Predicted) -> &'static str {

@@ -1,8 +1,8 @@
 //! The column beside the picture in a wide window: the ring's panel, and below it the request's path or the trade-offs.
 
-use super::bar;
 use super::request_path::RequestPath;
 use super::views::{has_request_path, has_timeline};
+use super::{bar, close_up};
 use crate::components::workbench::quorum_table::TradeOffs;
 use crate::hooks::{use_page, use_picture};
 use crate::paint::Layer;
@@ -50,6 +50,10 @@ pub(super) fn Column(&ColumnProps { has_panel }: &ColumnProps) -> Html {
 /// The verdict and the table of the nodes. The picture's text alternative includes them.
 #[function_component]
 fn RingPanel() -> Html {
+    let page = use_page();
+    let element = use_node_ref();
     let canvas = use_picture(Layer::Panel, None);
-    html! { <div class="ring-panel"><canvas ref={canvas} aria-hidden="true"/></div> }
+    let find: close_up::Finder = |page, scene, size, at| page.view().request_of_bar_in_panel(scene, size, at);
+    let drawing = html! { <canvas ref={canvas} aria-hidden="true"/> };
+    html! { <div class="ring-panel">{ close_up::selectable(&page, &element, find, drawing) }</div> }
 }

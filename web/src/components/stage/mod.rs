@@ -4,6 +4,7 @@ mod actions;
 mod availability;
 pub(super) mod bar;
 mod charts;
+pub(super) mod close_up;
 mod column;
 pub(super) mod datacenters;
 mod gestures;

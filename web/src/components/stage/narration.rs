@@ -1,5 +1,6 @@
 //! One sentence: what just happened, and why.
 
+use super::close_up;
 use super::offers::Offers;
 use super::why::{Of, Why};
 use crate::components::dialogs::help;
@@ -115,6 +116,8 @@ pub(crate) fn Narration() -> Html {
     let is_about_traffic = reports_traffic || page.with_scene(|scene| scene.beat().is_workload());
     // While playing, most sentences change too fast to be read out: only the status is announced.
     let is_spoken = !playing || reports_traffic;
+    let is_at_rest = !playing && !yields;
+    let offer = close_up::offer(&page);
     html! {
         <section {class} aria-label="Narration" tabindex="0">
             if page.ui.lecture { { slide(&page) } }
@@ -125,18 +128,17 @@ pub(crate) fn Narration() -> Html {
                 <span class={classes!(said, alarm)} data-spoken={yields.then_some("")}>{ status }</span>
                 if !playing && !page.session().is_preloaded() { { warnings(&session) } }
             </p>
-            if !playing && !yields && is_about_run {
+            // The playground's buttons keep their room during playback, so that the caption does not wrap again when they appear.
+            if is_about_run && (is_at_rest || mode == Mode::Playground || offer != Html::default()) {
                 <div class="asides" key={page.scenario().unwrap_or_default()}>
-                    if departure.is_none() { <Offers/> }
-                    if *differs { <Why of={Of::Differences}/> }
+                    <>{ offer }</>
+                    if is_at_rest && departure.is_none() { <Offers/> }
+                    if is_at_rest && *differs { <Why of={Of::Differences}/> }
                     // The Rebalancing view and the count of a workload are not about the last event.
-                    if view != StageView::REBALANCING && !is_before_request && !is_about_traffic {
+                    if is_at_rest && view != StageView::REBALANCING && !is_before_request && !is_about_traffic {
                         <Why of={Of::Event}/>
                     }
                 </div>
-            } else if is_about_run && mode == Mode::Playground {
-                // The buttons keep their room during playback, so that the caption does not wrap again when they appear.
-                <div class="asides"/>
             }
             // A narrow playground has its tabs far below a comparison.
             if width == Width::Narrow && mode == Mode::Playground && page.compares() {

@@ -10,7 +10,7 @@ use ringside_sim::{Act, NodeState, Snapshot};
 use yew::prelude::*;
 
 pub(super) fn buttons(page: &Page, node: NodeId, name: &str) -> Html {
-    let now = page.session().snapshot();
+    let now = page.session().own_snapshot();
     let button = |verb: &str, action: Action| {
         closing(page, format!("{verb} {name}"), move |page| page.send(action.clone()))
     };

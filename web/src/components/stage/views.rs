@@ -8,7 +8,7 @@ use super::gestures::{Gestures, use_gestures};
 use super::handles::Handles;
 use super::nodes::Nodes;
 use super::pointer::Pointer;
-use super::{bar, datacenters, tabs};
+use super::{bar, close_up, datacenters, tabs};
 use crate::components::guarantees::{Guarantees, Memory};
 use crate::components::layout::{Width, use_width};
 use crate::components::workbench::request::sentence;
@@ -165,13 +165,14 @@ fn Canvases(props: &CanvasesProps) -> Html {
     let view = page.view();
     let (size, fit) = view.fit(props.size);
     let Pointer { onclick, onmousemove, onmouseleave } = Pointer::new(&page, view, size, Some(fit));
+    let (class, title) = close_up::hint(&page);
     // A lesson's texts would not be true of a run with other faults or requests.
     let follows_lesson = page.session().lesson().is_some() && page.mode() != Mode::Workbench;
     html! {
         <>
             <canvas ref={base} aria-hidden="true"/>
             <canvas ref={still} aria-hidden="true"/>
-            <canvas ref={moving} aria-hidden="true" {onclick} {onmousemove} {onmouseleave}/>
+            <canvas ref={moving} aria-hidden="true" {class} {title} {onclick} {onmousemove} {onmouseleave}/>
             <Handles room={props.size} line={props.line} selected={props.selected.clone()}/>
             <Nodes size={props.size}/>
             <Actions room={props.size} panel={props.panel}/>

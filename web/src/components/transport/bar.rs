@@ -39,8 +39,8 @@ pub(crate) fn Transport() -> Html {
     // Only one button leads on, so Play is quiet where Next is near.
     let is_beside_next = mode == Mode::Playground || mode == Mode::Lesson && width == Width::Narrow;
     let unit = page.steps_by_events().then_some(page.ui.unit);
-    // The playground and comparisons use chapters, which reach the start and the end without extra buttons.
-    let has_chapters = mode == Mode::Playground || page.compares();
+    // The playground, comparisons and close-ups use chapters, which reach the start and the end without extra buttons.
+    let has_chapters = mode == Mode::Playground || page.compares() || page.session().is_close_up();
     let title = if page.session().speed().is_some() { "Speed: manual" } else { "Speed: auto" };
     // The transport stays in view while the picture scrolls away. In the workbench, the visitor may be watching another panel.
     let onclick = (mode != Mode::Workbench).then_some(move |event: MouseEvent| {

@@ -53,7 +53,11 @@ fn Lines() -> Html {
     let shown = {
         let trace = session.recording().trace();
         let mut sifted = sifted.borrow_mut();
-        let found = (!filter.is_empty()).then(|| sifted.follow(session.generation(), trace, &filter));
+        let found = if session.is_close_up() {
+            Some(sifted.follow_close_up(session.generation(), session.recording(), &filter))
+        } else {
+            (!filter.is_empty()).then(|| sifted.follow(session.generation(), trace, &filter))
+        };
         Shown::around(position, AROUND[usize::from(playing)], found, len)
     };
     {

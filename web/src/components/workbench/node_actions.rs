@@ -22,7 +22,7 @@ pub(crate) fn NodeActions() -> Html {
     let page = use_page();
 
     let session = page.session();
-    let snapshot = session.snapshot();
+    let snapshot = session.own_snapshot();
     let node = page.selection().node.and_then(|node| snapshot.nodes.get(node.index()));
     acts(&page, &snapshot, node)
 }
@@ -140,7 +140,7 @@ fn more(snapshot: &Snapshot, node: &NodeSnapshot) -> Vec<(&'static str, Act)> {
 
 /// Crashes a running node, restarts one that is down, resumes a paused one, lets one that has left join.
 pub(crate) fn crash_or_restart(page: &Page, node: NodeId) {
-    let state = page.session().snapshot().nodes.get(node.index()).map(|node| node.state);
+    let state = page.session().own_snapshot().nodes.get(node.index()).map(|node| node.state);
     if let Some((_, act)) = state.and_then(|state| deeds(state).first()) {
         page.send(Action::Act(act(node)));
     }

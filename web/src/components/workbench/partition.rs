@@ -54,7 +54,7 @@ fn Sides(props: &SidesProps) -> Html {
         use_effect_with((), move |()| focus(&cut_button));
     }
     let session = page.session();
-    let snapshot = session.snapshot();
+    let snapshot = session.own_snapshot();
     let setup = session.recording().setup();
     let chosen = session.chosen_side().unwrap_or_default();
     let toggle = |id: NodeId| {
@@ -125,7 +125,7 @@ pub(crate) fn begin(page: &Page) {
     if page.session().chosen_side().is_some() {
         return page.send(Intent::ChooseSide(None));
     }
-    let snapshot = page.session().snapshot();
+    let snapshot = page.session().own_snapshot();
     let running = snapshot.nodes.iter().filter(|node| node.state != NodeState::Left).map(|node| node.id);
     let running: Vec<NodeId> = running.collect();
     let guess = match page.selection().node {

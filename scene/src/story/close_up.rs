@@ -1,0 +1,82 @@
+//! The story of a *close-up*: one request of a workload, which is told as a scripted request is. See [`Recording::single_out`].
+
+use super::path::Phase;
+use super::{Scene, Subject, Waypoint};
+use crate::facts::sample;
+use crate::facts::situation::latest_action;
+use crate::narration::close_up::{of_choice, of_gap, of_lost_forward, of_piled_up_siblings, of_staleness};
+use crate::narration::narrate::Sentence;
+use ringside_core::RequestId;
+use ringside_sim::Recording;
+use ringside_sim::recording::CloseUp;
+
+/// The close-up of a request. That of a stale get begins with the write that it missed. `None` unless the request has ended.
+#[must_use]
+pub fn close_up(recording: &Recording, request: RequestId) -> Option<Recording> {
+    let missed = sample::missed_write(recording, recording.trace().op(request)?);
+    recording.single_out(request, missed.map(|write| write.request))
+}
+
+impl Waypoint {
+    /// The first step of a close-up; `None` for any other run.
+    #[must_use]
+    pub fn start_of_close_up(recording: &Recording) -> Option<Self> {
+        let first = recording.trace().op(recording.close_up()?.first())?;
+        Self::of_path(recording, first).first().copied()
+    }
+}
+
+impl Scene<'_> {
+    /// Whether the moment is about traffic, of which a request has ended, so that there is a [sample](Scene::sample).
+    #[must_use]
+    pub fn has_sample(&self) -> bool {
+        let view = &self.view;
+        let mut latest = view.begun().iter().rev();
+        self.is_about_traffic() && latest.any(|op| op.is_of_workload() && op.end_by(view.position).is_some())
+    }
+
+    /// One of the requests that the caption of traffic is about: a failed one, or else a stale one, or else the slowest. While a
+    /// visitor's traffic runs, those are the requests since the latest action.
+    #[must_use]
+    pub fn sample(&self) -> Option<RequestId> {
+        let view = &self.view;
+        let is_live = self.beat.is_live() && view.recording.is_under_load(view.position);
+        let action = latest_action(view).filter(|_| is_live);
+        sample::since(view, action).filter(|_| self.is_about_traffic()).map(|op| op.request)
+    }
+
+    /// The `usual` caption as a close-up has it. The first step of a request says why it is shown. The answer names the causes
+    /// that lie among the hidden requests, which a scripted story would have shown.
+    pub(crate) fn caption_of_close_up(&self, close_up: &CloseUp, usual: Sentence) -> Sentence {
+        let view = &self.view;
+        let trace = view.trace();
+        let Some((first, last)) = trace.op(close_up.first()).zip(trace.op(close_up.subject())) else {
+            return usual;
+        };
+        let is_answered =
+            self.beat.subject == Subject::Request(last.request) && last.end_by(self.beat.position).is_some();
+        match self.phase {
+            Some((request, Phase::Asks)) if request == first.request => {
+                Sentence::new(of_choice(view.recording, first, last), usual.whole())
+            }
+            Some((_, Phase::Asks)) => Sentence::new(of_gap(trace, first, last), usual.whole()),
+            None | Some((_, Phase::Answer)) if is_answered => match of_staleness(view, last) {
+                Some(cause) => Sentence::new(usual.lead, cause),
+                None => {
+                    let remark =
+                        of_lost_forward(view, last).or_else(|| of_piled_up_siblings(view, &last.key));
+                    usual.and(&remark.unwrap_or_default())
+                }
+            },
+            None | Some(_) => usual,
+        }
+    }
+
+    /// Whether the beat's request has succeeded with siblings in its answer. A workload's keys have siblings most of the time, so a
+    /// close-up explains only these.
+    pub(crate) fn has_siblings_in_answer(&self) -> bool {
+        let Subject::Request(request) = self.beat.subject else { return false };
+        let end = self.view.trace().op(request).and_then(|op| op.end_by(self.beat.position));
+        end.and_then(|end| end.returned.as_ref()).is_some_and(|answer| answer.versions().len() > 1)
+    }
+}

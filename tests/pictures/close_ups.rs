@@ -1,0 +1,283 @@
+//! From a bar to one of its requests. Bars are found by pointing at the picture, and their close-ups pass the rules of any story.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::ops::Range;
+
+use ringside_core::{Kind, RequestId, Span, Time};
+use ringside_scene::text::{rounded, rounded_up};
+use ringside_scene::{
+    Point, Presentation, Scene, Selection, Size, StageView, Story, Thing, View, Waypoint, close_up, messages,
+};
+use ringside_sim::{NodeState, Op, OpOutcome, Recording};
+
+use super::drawn::texts;
+use super::reading::{Reading, succeeded};
+use super::statement::{Rule, Subject};
+use super::traffic::{run, story};
+use super::{Findings, chosen_seeds};
+
+const WIDE: Size = Size { width: 960.0, height: 540.0 };
+/// The length of a bar in a workload of three seconds at 10 requests a second or more.
+const BAR: u64 = 100_000;
+const FOLLOWING: [StageView; 4] =
+    [StageView::RING, StageView::DATACENTERS, StageView::SEQUENCE, StageView::VERSIONS];
+const SETTINGS: [&str; 4] =
+    ["quorum = 'strict'", "r = 1, w = 1", "quorum = 'strict', r = 1, w = 2", "quorum = 'sloppy'"];
+
+pub(super) const RULES: &[Rule] = &[
+    ("This {} at {} failed.", |s, said| {
+        Some(is_subject(s, said)? && outcome(subject(s)?) == OpOutcome::Failed)
+    }),
+    ("This {} at {} timed out.", |s, said| {
+        Some(is_subject(s, said)? && outcome(subject(s)?) == OpOutcome::Unknown)
+    }),
+    ("This {} at {} took {}.", |s, said| {
+        let op = subject(s)?;
+        let is_fine = outcome(op) == OpOutcome::Ok && !is_stale(s.reading.run, op);
+        Some(is_subject(s, said)? && is_fine && said[2] == rounded_up(latency(op)))
+    }),
+    ("A stale get at {} missed this put.", |s, said| {
+        let missed = Reading::at(s.reading.run, s.reading.run.len()).missed(subject(s)?);
+        Some(is_subject(s, &["get", said[0]])? && missed.contains(&first(s)?))
+    }),
+    ("The get begins {} later.", |s, said| Some(gap(s)? == (said[0].to_owned(), 0))),
+    ("The get begins {} later, after {} other {}.", |s, said| {
+        Some(gap(s)? == (said[0].to_owned(), said[1].parse().ok()?))
+    }),
+    ("{} had forwarded it to {}, which was down.", |s, said| {
+        let (op, to) = (subject(s)?, s.node(said[1])?);
+        let forward = *s.reading.messages(op, Kind::Forward).first()?;
+        let then = s.reading.run.snapshot(forward.fate?.position);
+        let is_down = then.nodes[to.index()].state == NodeState::Down;
+        Some(op.via == s.node(said[0])? && forward.envelope.to == to && is_down && op.coordinator.is_none())
+    }),
+    ("{} was down during that put.", was_down),
+    ("{} were down during that put.", was_down),
+    ("Most siblings of {} are puts that timed out, but took effect.", |s, said| {
+        let (key, reading) = (s.key?, s.reading);
+        let mut kept: Vec<&Op> =
+            reading.run.setup().nodes().flat_map(|node| reading.kept(node, key)).collect();
+        kept.sort_by_key(|op| op.request);
+        kept.dedup();
+        let siblings = kept.iter().filter(|op| !kept.iter().any(|later| reading.supersedes(later, op)));
+        let unknown =
+            siblings.clone().filter(|op| op.end.iter().any(|end| end.outcome == OpOutcome::Unknown));
+        Some(said[0] == key.as_str() && unknown.count() * 2 > siblings.count())
+    }),
+    ("{} did not have it: the coordinator {} had skipped {}.", |s, said| {
+        let (node, coordinator) = (s.node(said[0])?, s.node(said[1])?);
+        let is_skipped = |write: &&Op| {
+            write.coordinator.is_some_and(|(it, _)| it == coordinator)
+                && s.reading.preference(write).contains(&node)
+                && !s.reading.fan_out(write).contains(&node)
+        };
+        Some(said[2] == said[0] && s.reading.missed(s.op?).iter().any(is_skipped))
+    }),
+];
+
+fn subject<'a>(s: &Subject<'a>) -> Option<&'a Op> {
+    s.reading.run.trace().op(s.reading.run.close_up()?.subject())
+}
+
+fn first<'a>(s: &Subject<'a>) -> Option<&'a Op> {
+    s.reading.run.trace().op(s.reading.run.close_up()?.first())
+}
+
+/// Whether a sentence begins with the kind and the time of the close-up's request.
+fn is_subject(s: &Subject<'_>, said: &[&str]) -> Option<bool> {
+    let op = subject(s)?;
+    Some(said[0] == op.kind.name() && said[1] == rounded(op.start.since(Time::ZERO)))
+}
+
+/// The time from the missed put's ack to the get, and the number of writes of their key that began between the two.
+fn gap(s: &Subject<'_>) -> Option<(String, usize)> {
+    let (put, get) = (first(s)?, subject(s)?);
+    let is_between = |op: &&Op| put.request < op.request && op.request < get.request;
+    let others = s.reading.run.trace().ops.iter().filter(is_between);
+    let writes = others.filter(|op| op.kind.is_write() && op.key == get.key).count();
+    Some((rounded(get.start.since(put.end.as_ref()?.at)), writes))
+}
+
+fn was_down(s: &Subject<'_>, said: &[&str]) -> Option<bool> {
+    let (put, get) = (first(s)?, subject(s)?.end.as_ref()?);
+    let moments = [put.start_at, put.end.as_ref()?.position].map(|at| s.reading.run.snapshot(at));
+    s.all(said[0], |node| {
+        get.replies.contains(&node)
+            && moments.iter().all(|then| then.nodes[node.index()].state == NodeState::Down)
+    })
+}
+
+fn outcome(op: &Op) -> OpOutcome {
+    op.end.as_ref().expect("it has ended").outcome
+}
+
+fn latency(op: &Op) -> Span {
+    op.end.as_ref().expect("it has ended").at.since(op.start)
+}
+
+fn is_stale(run: &Recording, op: &Op) -> bool {
+    !op.kind.is_write() && outcome(op) == OpOutcome::Ok && run.missed_write(op).is_some()
+}
+
+/// The bar in which a request has begun. The workload begins at 1 ms.
+const fn bar_of(op: &Op) -> u64 {
+    (op.start.as_micros() - 1_000) / BAR
+}
+
+fn at<T>(run: &Recording, story: &Story, step: Waypoint, look: impl FnOnce(&Scene<'_>) -> T) -> T {
+    let spot = step.spot();
+    let (snapshot, selection) = (&run.snapshot(spot.position), &Selection::default());
+    story.show_step(
+        &View { recording: run, snapshot, position: spot.position, now: spot.at, selection },
+        step,
+        look,
+    )
+}
+
+/// The requests that a pointer finds in each row of the timeline, from the top down and from left to right.
+fn pointed_at(scene: &Scene<'_>) -> Vec<Vec<RequestId>> {
+    let find = |x: u32, y: u32| StageView::RING.request_of_bar(scene, WIDE, Point::new(x.into(), y.into()));
+    let lines = (0..WIDE.height as u32).step_by(6).map(|y| {
+        let mut found: Vec<RequestId> =
+            (0..WIDE.width as u32).step_by(4).filter_map(|x| find(x, y)).collect();
+        found.dedup();
+        found
+    });
+    let lines: Vec<Vec<RequestId>> = lines.collect();
+    lines.split(Vec::is_empty).filter_map(|row| row.first().cloned()).collect()
+}
+
+/// What a request has to be in order to stand for some others.
+fn rank(run: &Recording, op: &Op, by_latency: bool) -> (u8, Span) {
+    match outcome(op) {
+        OpOutcome::Ok if is_stale(run, op) && !by_latency => (1, Span::ZERO),
+        OpOutcome::Ok => (0, latency(op)),
+        OpOutcome::Failed | OpOutcome::Unknown => (2, Span::ZERO),
+    }
+}
+
+/// Checks that each bar leads to a request of its own with its outcome, and returns the requests of the first row.
+fn check_bars(run: &Recording, position: u64, file: &str) -> Vec<RequestId> {
+    let step = Waypoint::at(ringside_sim::lesson::Spot { position, at: run.trace().time_of(position) });
+    let rows =
+        at(run, &Story::of(run), step, |scene| pointed_at(&scene.presented(Presentation::default().live())));
+    let mut found_rows = rows.iter();
+    for kind in [None, Some("put"), Some("get")] {
+        let counts = |op: &&Op| match kind {
+            Some(kind) => op.kind.name() == kind && succeeded(op, position),
+            None => op.end_by(position).is_some(),
+        };
+        let mut worst = BTreeMap::new();
+        for op in run.trace().requests().iter().filter(counts) {
+            let known = worst.entry(bar_of(op)).or_default();
+            *known = rank(run, op, kind.is_some()).max(*known);
+        }
+        let row = (!worst.is_empty()).then(|| found_rows.next()).flatten().into_iter().flatten();
+        let chosen = row.filter_map(|request| run.trace().op(*request)).filter(counts);
+        let found: Vec<_> = chosen.map(|op| (bar_of(op), rank(run, op, kind.is_some()))).collect();
+        assert_eq!(found, Vec::from_iter(worst), "the row of {kind:?}, at {position} in {file}");
+    }
+    rows[0].clone()
+}
+
+/// Checks each step of a request's close-up, and that it shows no other request.
+fn check_close_up(whole: &Recording, request: RequestId, file: &str, findings: &mut Findings) {
+    let run = &close_up(whole, request).expect("it has ended");
+    let story = Story::of(run);
+    let (op, name) = (whole.trace().op(request).expect("it exists"), format!("request {}", request.0));
+    let own = BTreeSet::from([run.close_up().expect("it is one").first(), request]);
+    assert_eq!(own.len(), 1 + usize::from(is_stale(whole, op)), "{name} in {file}");
+    assert_eq!(run.trace().op(request).map(|it| &it.end), Some(&op.end), "{name} in {file}");
+    assert_eq!(run.digest(), whole.digest_at(run.len()));
+
+    let file = &format!("the close-up of {name} of {file}");
+    findings.beats(&name, file, run, &story);
+    let start = Waypoint::start_of_close_up(run);
+    for step in std::iter::successors(start, |step| story.step(run, *step, true, &[])) {
+        let reading = Reading::at(run, step.spot().position);
+        findings.place = format!("at {step:?} in {file}");
+        at(run, &story, step, |scene| {
+            let view = scene.view();
+            let of_message = |id| run.trace().message(id).envelope.message.request();
+            let mut shown: Vec<_> =
+                messages::under_way(view).iter().filter_map(|it| of_message(it.0)).collect();
+            let areas = StageView::RING.still(scene, WIDE).areas.into_iter();
+            shown.extend(
+                areas.filter_map(|it| if let Thing::Request(of) = it.thing { Some(of) } else { None }),
+            );
+            assert!(shown.iter().all(|of| own.contains(of)), "{shown:?} {}", findings.place);
+            assert!(scene.answers(9).len() <= own.len() && view.key() == Some(&op.key), "{}", findings.place);
+            for shown in FOLLOWING.into_iter().filter(|shown| shown.empty(scene).is_none()) {
+                let marks = shown.draw(scene, WIDE).expect("it is not empty").0;
+                let drawn = texts(&marks).map(|(text, _)| text).collect::<String>();
+                let words = shown.caption(scene).whole() + &drawn;
+                assert!(!words.contains("load1"), "{words} {}", findings.place);
+                assert!(!shown.describe(scene).concat().contains("workload to"), "{}", findings.place);
+            }
+            if scene.step() == Some(0) {
+                let subject = Subject { reading: &reading, op: None, key: view.key(), other: None };
+                findings.check(&scene.caption().lead, &subject);
+            }
+        });
+    }
+    findings.count_unchecked(run);
+}
+
+fn generated(seeds: Range<u64>) -> impl Iterator<Item = String> {
+    seeds.map(|seed| story(seed, SETTINGS[seed as usize % SETTINGS.len()]))
+}
+
+/// Two nodes crash and restart, which generated workloads seldom have: writes are forwarded to them, and gets meet their old values.
+fn restarts(seed: u64) -> String {
+    let r = 1 + seed % 2;
+    format!(
+        "ringside = 2\nseed = {seed}\ncluster = {{ nodes = 5, quorum = 'strict', r = {r}, w = 1, read_repair = 'off' }}
+         step = [{{ at = '1ms', workload = {{ rate = 150, for = '3s', keys = 40, clients = 3 }} }},
+           {{ at = '900ms', crash = 'C' }}, {{ at = '900ms', crash = 'D' }},
+           {{ at = '2800ms', restart = 'C' }}, {{ at = '2800ms', restart = 'D' }}]"
+    )
+}
+
+fn check(files: impl Iterator<Item = String>) -> Findings {
+    let mut findings = Findings::default();
+    for file in files {
+        let run = run(&file);
+        let end = run.load_period(run.len()).and_then(|period| period.ends).expect("the workload ends");
+        check_bars(&run, run.position_at(Time::from_micros(2_750_000)), &file);
+        // The first and the last request of each kind and outcome.
+        let mut chosen = BTreeMap::new();
+        for op in check_bars(&run, end, &file).into_iter().filter_map(|request| run.trace().op(request)) {
+            let kind = (op.kind.name(), outcome(op).name(), is_stale(&run, op));
+            chosen.entry(kind).or_insert([op.request; 2])[1] = op.request;
+        }
+        for request in chosen.into_values().flatten().collect::<BTreeSet<_>>() {
+            check_close_up(&run, request, &file, &mut findings);
+        }
+    }
+    findings.illegible.iter().for_each(|figure| println!("{}", figure.report()));
+    findings.untrue.iter().for_each(|fault| println!("untrue: {fault}"));
+    let statements: usize = findings.checked.values().sum();
+    println!(
+        "{statements} statements; {} of {} figures are illegible",
+        findings.illegible.len(),
+        findings.figures
+    );
+    assert!(findings.untrue.is_empty());
+    findings
+}
+
+#[test]
+fn a_few_bars_lead_to_a_request_with_their_outcome() {
+    assert!(check(generated(0..2)).figures > 0);
+}
+
+#[test]
+#[ignore = "slow: cargo xtask test --only native"]
+fn each_bar_leads_to_a_request_with_its_outcome_which_is_drawn_truthfully_and_legibly() {
+    let findings = check(generated(chosen_seeds().unwrap_or(0..24)).chain((0..12).map(restarts)));
+    // As for generated stories with seeds that have no list of their faults.
+    assert!(findings.illegible.len() * 100 <= findings.figures);
+    let unused: Vec<_> =
+        RULES.iter().map(|rule| rule.0).filter(|it| !findings.checked.contains_key(it)).collect();
+    assert!(chosen_seeds().is_some() || unused.is_empty(), "no close-up has these sentences: {unused:?}");
+}
