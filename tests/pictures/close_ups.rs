@@ -3,15 +3,16 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 
-use ringside_core::{Kind, RequestId, Span, Time};
-use ringside_scene::text::{rounded, rounded_up};
+use ringside_core::{Kind, NodeId, RequestId, Span, Time};
+use ringside_scene::text::rounded;
 use ringside_scene::{
     Point, Presentation, Scene, Selection, Size, StageView, Story, Thing, View, Waypoint, close_up, messages,
 };
+use ringside_sim::lesson::Spot;
 use ringside_sim::{NodeState, Op, OpOutcome, Recording};
 
 use super::drawn::texts;
-use super::reading::{Reading, succeeded};
+use super::reading::{Reading, replies, succeeded};
 use super::statement::{Rule, Subject};
 use super::traffic::{run, story};
 use super::{Findings, chosen_seeds};
@@ -34,15 +35,13 @@ pub(super) const RULES: &[Rule] = &[
     ("This {} at {} took {}.", |s, said| {
         let op = subject(s)?;
         let is_fine = outcome(op) == OpOutcome::Ok && !is_stale(s.reading.run, op);
-        Some(is_subject(s, said)? && is_fine && said[2] == rounded_up(latency(op)))
+        Some(is_subject(s, said)? && is_fine && said[2] == rounded(latency(op)))
     }),
-    ("A stale get at {} missed this put.", |s, said| {
-        let missed = Reading::at(s.reading.run, s.reading.run.len()).missed(subject(s)?);
-        Some(is_subject(s, &["get", said[0]])? && missed.contains(&first(s)?))
+    ("This get at {} was stale.", |s, said| {
+        Some(is_subject(s, &["get", said[0]])? && is_stale(s.reading.run, subject(s)?))
     }),
-    ("The get begins {} later.", |s, said| Some(gap(s)? == (said[0].to_owned(), 0))),
-    ("The get begins {} later, after {} other {}.", |s, said| {
-        Some(gap(s)? == (said[0].to_owned(), said[1].parse().ok()?))
+    ("The get at {} missed this put.", |s, said| {
+        Some(is_subject(s, &["get", said[0]])? && has_missed(s, first(s)?)?)
     }),
     ("{} had forwarded it to {}, which was down.", |s, said| {
         let (op, to) = (subject(s)?, s.node(said[1])?);
@@ -51,8 +50,10 @@ pub(super) const RULES: &[Rule] = &[
         let is_down = then.nodes[to.index()].state == NodeState::Down;
         Some(op.via == s.node(said[0])? && forward.envelope.to == to && is_down && op.coordinator.is_none())
     }),
-    ("{} was down during that put.", was_down),
-    ("{} were down during that put.", was_down),
+    ("But {} was down during the put of {}.", was_absent),
+    ("But {} were down during the put of {}.", was_absent),
+    ("{} was down, and did not answer.", did_not_answer),
+    ("{} were down, and did not answer.", did_not_answer),
     ("Most siblings of {} are puts that timed out, but took effect.", |s, said| {
         let (key, reading) = (s.key?, s.reading);
         let mut kept: Vec<&Op> =
@@ -89,22 +90,31 @@ fn is_subject(s: &Subject<'_>, said: &[&str]) -> Option<bool> {
     Some(said[0] == op.kind.name() && said[1] == rounded(op.start.since(Time::ZERO)))
 }
 
-/// The time from the missed put's ack to the get, and the number of writes of their key that began between the two.
-fn gap(s: &Subject<'_>) -> Option<(String, usize)> {
-    let (put, get) = (first(s)?, subject(s)?);
-    let is_between = |op: &&Op| put.request < op.request && op.request < get.request;
-    let others = s.reading.run.trace().ops.iter().filter(is_between);
-    let writes = others.filter(|op| op.kind.is_write() && op.key == get.key).count();
-    Some((rounded(get.start.since(put.end.as_ref()?.at)), writes))
+fn has_missed(s: &Subject<'_>, write: &Op) -> Option<bool> {
+    Some(Reading::at(s.reading.run, s.reading.run.len()).missed(subject(s)?).contains(&write))
 }
 
-fn was_down(s: &Subject<'_>, said: &[&str]) -> Option<bool> {
-    let (put, get) = (first(s)?, subject(s)?.end.as_ref()?);
+/// Whether exactly these nodes have answered the get, and were down when a put that it missed began and ended.
+fn was_absent(s: &Subject<'_>, said: &[&str]) -> Option<bool> {
+    let put = s.write(said[1])?;
     let moments = [put.start_at, put.end.as_ref()?.position].map(|at| s.reading.run.snapshot(at));
-    s.all(said[0], |node| {
-        get.replies.contains(&node)
-            && moments.iter().all(|then| then.nodes[node.index()].state == NodeState::Down)
-    })
+    let was_down =
+        |node: NodeId| moments.iter().all(|then| then.nodes[node.index()].state == NodeState::Down);
+    Some(has_missed(s, put)? && s.are(said[0], &replies(subject(s)?))? && s.all(said[0], was_down)?)
+}
+
+/// Whether a request has failed, and these nodes were down when a message of it reached them.
+fn did_not_answer(s: &Subject<'_>, said: &[&str]) -> Option<bool> {
+    let (op, run) = (subject(s)?, s.reading.run);
+    let was_down = |node: NodeId| {
+        let sent = op.sent.iter().map(|id| run.trace().message(*id)).filter(|it| it.envelope.to == node);
+        let mut arrivals = sent.filter_map(|it| it.fate);
+        arrivals.any(|fate| run.snapshot(fate.position).nodes[node.index()].state == NodeState::Down)
+    };
+    Some(
+        outcome(op) != OpOutcome::Ok
+            && s.all(said[0], |node| was_down(node) && !replies(op).contains(&node))?,
+    )
 }
 
 fn outcome(op: &Op) -> OpOutcome {
@@ -158,7 +168,7 @@ fn rank(run: &Recording, op: &Op, by_latency: bool) -> (u8, Span) {
 
 /// Checks that each bar leads to a request of its own with its outcome, and returns the requests of the first row.
 fn check_bars(run: &Recording, position: u64, file: &str) -> Vec<RequestId> {
-    let step = Waypoint::at(ringside_sim::lesson::Spot { position, at: run.trace().time_of(position) });
+    let step = Waypoint::at(Spot { position, at: run.trace().time_of(position) });
     let rows =
         at(run, &Story::of(run), step, |scene| pointed_at(&scene.presented(Presentation::default().live())));
     let mut found_rows = rows.iter();
@@ -230,8 +240,10 @@ fn generated(seeds: Range<u64>) -> impl Iterator<Item = String> {
 /// Two nodes crash and restart, which generated workloads seldom have: writes are forwarded to them, and gets meet their old values.
 fn restarts(seed: u64) -> String {
     let r = 1 + seed % 2;
+    // In format 1, a node forwards a write without a probe.
+    let version = 1 + seed / 2 % 2;
     format!(
-        "ringside = 2\nseed = {seed}\ncluster = {{ nodes = 5, quorum = 'strict', r = {r}, w = 1, read_repair = 'off' }}
+        "ringside = {version}\nseed = {seed}\ncluster = {{ nodes = 5, quorum = 'strict', r = {r}, w = 1, read_repair = 'off' }}
          step = [{{ at = '1ms', workload = {{ rate = 150, for = '3s', keys = 40, clients = 3 }} }},
            {{ at = '900ms', crash = 'C' }}, {{ at = '900ms', crash = 'D' }},
            {{ at = '2800ms', restart = 'C' }}, {{ at = '2800ms', restart = 'D' }}]"
@@ -247,7 +259,7 @@ fn check(files: impl Iterator<Item = String>) -> Findings {
         // The first and the last request of each kind and outcome.
         let mut chosen = BTreeMap::new();
         for op in check_bars(&run, end, &file).into_iter().filter_map(|request| run.trace().op(request)) {
-            let kind = (op.kind.name(), outcome(op).name(), is_stale(&run, op));
+            let kind = (op.kind.name(), outcome(op).name(), is_stale(&run, op), op.coordinator.is_some());
             chosen.entry(kind).or_insert([op.request; 2])[1] = op.request;
         }
         for request in chosen.into_values().flatten().collect::<BTreeSet<_>>() {
@@ -269,6 +281,19 @@ fn check(files: impl Iterator<Item = String>) -> Findings {
 #[test]
 fn a_few_bars_lead_to_a_request_with_their_outcome() {
     assert!(check(generated(0..2)).figures > 0);
+}
+
+#[test]
+fn a_node_that_coordinates_after_its_own_probes_is_not_said_to_skip_a_replica_that_it_writes_to() {
+    let run = &close_up(&run(&generated(157..158).collect::<String>()), RequestId(54)).expect("it has ended");
+    let put = run.close_up().and_then(|it| run.trace().op(it.first())).expect("it has a first request");
+    let caption = |position| {
+        let step = Waypoint::at(Spot { position, at: run.trace().time_of(position) });
+        at(run, &Story::of(run), step, |scene| StageView::RING.alternative(scene))
+    };
+    assert!(caption(put.start_at).contains("skips C"), "its probes leave out C");
+    let coordinating = caption(put.coordinator.expect("it has succeeded").1);
+    assert!(!coordinating.contains("skips C"), "{coordinating}");
 }
 
 #[test]

@@ -34,7 +34,7 @@ pub(crate) fn follows_requests(view: Option<StageView>) -> bool {
 }
 
 impl Deck {
-    /// Pauses at the first step of a request's close-up.
+    /// Pauses at the first step of a request, in its close-up. The write that a stale get has missed lies before that.
     pub(crate) fn open_close_up(&mut self, request: RequestId) -> Result<(), Refusal> {
         if self.stage.comparison().is_some() || self.stage.tuning().is_some() || self.run.is_scripted() {
             return Err(Refusal::new("only a request of your own run can be stepped through"));
@@ -47,7 +47,11 @@ impl Deck {
         playback.set_speed(self.playback.speed());
         let view = self.stage.view().filter(|view| [StageView::RING, StageView::DATACENTERS].contains(view));
         self.show_close_up(CloseUp { run, playback, view });
-        self.go_to_start_of_close_up();
+        let recording = self.run.recording();
+        let steps = recording.trace().op(request).map(|op| Waypoint::of_path(recording, op));
+        if let Some(first) = steps.iter().flatten().next() {
+            self.playback.go_to_waypoint(&mut self.run, *first);
+        }
         Ok(())
     }
 

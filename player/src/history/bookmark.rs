@@ -30,7 +30,7 @@ pub struct Bookmark {
     /// The name of the request whose [close-up](crate::Intent::CloseUp) is shown. `link` then has the place of the traffic, and
     /// `phase` and `view` are the close-up's.
     pub request: Option<String>,
-    /// The place of that close-up's clock; `None` for its first step.
+    /// The place of that close-up's clock; `None` for the first step of that request.
     pub within: Option<Place>,
     /// The index of a lesson's stop, for a link without a place.
     pub stop: Option<usize>,

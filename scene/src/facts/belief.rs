@@ -49,13 +49,13 @@ impl Beliefs {
     /// coordinator's.
     pub(crate) fn behind(view: &View<'_>, op: &Op) -> Vec<Self> {
         let choices = [Choice::of_forwarder(view, op), Choice::of_coordinator(view, op)];
-        let made = choices.into_iter().flatten().filter(|choice| choice.position <= view.position);
-        let mut all: Vec<Self> = made.filter_map(|choice| choice.beliefs(view)).collect();
-        // A node whose probes go unanswered may coordinate the write itself. Its later beliefs are the ones that count.
-        if matches!(&all[..], [first, second] if first.holder == second.holder) {
-            all.remove(0);
+        let mut made: Vec<Choice<'_>> =
+            choices.into_iter().flatten().filter(|choice| choice.position <= view.position).collect();
+        // A node whose probes go unanswered may coordinate the write itself. Only its later choice counts, even if that leaves out nobody.
+        if matches!(&made[..], [first, second] if first.node == second.node) {
+            made.remove(0);
         }
-        all
+        made.into_iter().filter_map(|choice| choice.beliefs(view)).collect()
     }
 
     /// The beliefs on which one node has acted in a request; `None` if it has left out no node.

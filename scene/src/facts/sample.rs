@@ -2,14 +2,15 @@
 //! what the other requests, which its close-up hides, have to do with it.
 
 use super::answer::missed;
+use super::delivery::receivers;
 use super::grid::Grid;
 use super::series::RequestKind;
 use super::succeeded;
 use super::writes::{made, newest};
 use crate::View;
-use ringside_core::{Key, Kind, NodeId};
+use ringside_core::{Key, Kind, NodeId, Span};
 use ringside_sim::faults::Fault;
-use ringside_sim::{Act, Loss, Op, OpOutcome, Recording, Trace};
+use ringside_sim::{Act, Fate, Loss, Op, OpEnd, OpOutcome, Recording, Trace};
 
 /// The request for a bar: in the row of one `kind` the slowest of that kind, and otherwise the [worst](worst). `None` if the bar has
 /// no such request that has ended.
@@ -23,13 +24,15 @@ pub(crate) fn of_bar<'a>(view: &View<'a>, grid: Grid, bar: u64, kind: Option<Req
     }
 }
 
-/// The worst of the requests that have met an `action`, at its position, or else of all. A fault also meets those in flight.
+/// The worst of the requests that have met an `action`, at its position, or without one of all. A fault also meets those in flight.
+/// Until one of them has ended, those of the last second stand in.
 pub(crate) fn since<'a>(view: &View<'a>, action: Option<(u64, &Act)>) -> Option<&'a Op> {
     let of_workloads = || view.begun().iter().filter(|op| op.is_of_workload());
     let met = action.and_then(|(position, act)| {
         let interrupts = act.stops().is_some() || matches!(act, Act::Partition(_));
         let has_met = |op: &&Op| op.start_at > position || interrupts && op.end_by(position).is_none();
-        worst(view, of_workloads().filter(has_met))
+        let is_recent = |op: &&Op| view.now < op.start + Span::from_secs(1);
+        worst(view, of_workloads().filter(has_met)).or_else(|| worst(view, of_workloads().filter(is_recent)))
     });
     met.or_else(|| worst(view, of_workloads()))
 }
@@ -52,18 +55,20 @@ pub(crate) fn missed_write<'a>(recording: &'a Recording, get: &'a Op) -> Option<
     missed(recording, get).first().copied()
 }
 
-/// The number of writes of a get's key that began after `write`, and before the get.
-pub(crate) fn writes_between(trace: &Trace, write: &Op, get: &Op) -> usize {
-    let [from, to] =
-        [write.start_at, get.start_at - 1].map(|at| trace.ops.partition_point(|op| op.start_at <= at));
-    trace.ops[from..to].iter().filter(|op| op.kind.is_write() && op.key == get.key).count()
-}
-
-/// Those of some nodes that were down from the beginning of a write to its end.
-pub(crate) fn down_during(recording: &Recording, write: &Op, nodes: &[NodeId]) -> Vec<NodeId> {
+/// Whether every node whose reply counted for a get was down from the beginning of a write to its end.
+pub(crate) fn has_heard_only_absent(recording: &Recording, get: &OpEnd, write: &Op) -> bool {
     let span = [write.start_at, write.end.as_ref().map_or(write.start_at, |end| end.position)];
     let periods = recording.faults().all().iter().filter(|period| span.iter().all(|at| period.covers(*at)));
-    nodes.iter().copied().filter(|node| periods.clone().any(|it| it.fault == Fault::Down(*node))).collect()
+    get.replies.iter().all(|node| periods.clone().any(|period| period.fault == Fault::Down(*node)))
+}
+
+/// The nodes at which the coordinator's reads or writes were lost before a request ended, because they were down.
+pub(crate) fn found_down(trace: &Trace, op: &Op) -> Vec<NodeId> {
+    let Some(end) = &op.end else { return Vec::new() };
+    let is_lost = |fate: Fate| fate.lost == Some(Loss::Down) && fate.position <= end.position;
+    let sent = op.sent.iter().map(|id| trace.message(*id));
+    let asks = if op.kind.is_write() { Kind::Write } else { Kind::Read };
+    receivers(sent.filter(|it| it.envelope.message.kind() == asks && it.fate.is_some_and(is_lost)))
 }
 
 /// Whether a key has several siblings, most of which are puts that have timed out. Their clients got no context from them, so no

@@ -1,14 +1,17 @@
 //! The story of a *close-up*: one request of a workload, which is told as a scripted request is. See [`Recording::single_out`].
 
 use super::path::Phase;
+use super::requests::quorum_met;
 use super::{Scene, Subject, Waypoint};
-use crate::facts::sample;
 use crate::facts::situation::latest_action;
-use crate::narration::close_up::{of_choice, of_gap, of_lost_forward, of_piled_up_siblings, of_staleness};
+use crate::facts::{sample, succeeded};
+use crate::narration::close_up::{
+    of_absence, of_down_nodes, of_missed_write, of_piled_up_siblings, of_staleness, of_subject,
+};
 use crate::narration::narrate::Sentence;
 use ringside_core::RequestId;
-use ringside_sim::Recording;
 use ringside_sim::recording::CloseUp;
+use ringside_sim::{Op, Recording};
 
 /// The close-up of a request. That of a stale get begins with the write that it missed. `None` unless the request has ended.
 #[must_use]
@@ -53,23 +56,31 @@ impl Scene<'_> {
         let Some((first, last)) = trace.op(close_up.first()).zip(trace.op(close_up.subject())) else {
             return usual;
         };
+        let missed = Some(first).filter(|first| first.request != last.request);
         let is_answered =
             self.beat.subject == Subject::Request(last.request) && last.end_by(self.beat.position).is_some();
         match self.phase {
-            Some((request, Phase::Asks)) if request == first.request => {
-                Sentence::new(of_choice(view.recording, first, last), usual.whole())
+            Some((request, Phase::Asks)) if request == last.request => {
+                of_subject(view.recording, last, missed).and(&usual.whole())
             }
-            Some((_, Phase::Asks)) => Sentence::new(of_gap(trace, first, last), usual.whole()),
-            None | Some((_, Phase::Answer)) if is_answered => match of_staleness(view, last) {
-                Some(cause) => Sentence::new(usual.lead, cause),
-                None => {
-                    let remark =
-                        of_lost_forward(view, last).or_else(|| of_piled_up_siblings(view, &last.key));
-                    usual.and(&remark.unwrap_or_default())
-                }
-            },
+            Some((_, Phase::Asks)) => of_missed_write(first, last).and(&usual.whole()),
+            None | Some((_, Phase::Answer)) if is_answered => self.with_hidden_causes(last, usual),
             None | Some(_) => usual,
         }
+    }
+
+    fn with_hidden_causes(&self, op: &Op, usual: Sentence) -> Sentence {
+        let view = &self.view;
+        if let Some((write, end)) = sample::missed_write(view.recording, op).zip(op.end.as_ref()) {
+            let cause = if sample::has_heard_only_absent(view.recording, end, write) {
+                Some(format!("{} {}", quorum_met(view, op, end), of_absence(view, &end.replies, write)))
+            } else {
+                of_staleness(view, write, op)
+            };
+            return Sentence::new(usual.lead, cause.unwrap_or(usual.rest));
+        }
+        let down = of_down_nodes(view, op).filter(|_| !succeeded(op, view.position));
+        usual.and(&down.unwrap_or_default()).and(&of_piled_up_siblings(view, &op.key).unwrap_or_default())
     }
 
     /// Whether the beat's request has succeeded with siblings in its answer. A workload's keys have siblings most of the time, so a

@@ -437,7 +437,7 @@ fn is_level_any(view: &View<'_>, op: &Op) -> bool {
 }
 
 /// A sentence on the nodes that met a request's quorum: `B and C acked, which meets W = 2.`
-fn quorum_met(view: &View<'_>, op: &Op, end: &OpEnd) -> String {
+pub(super) fn quorum_met(view: &View<'_>, op: &Op, end: &OpEnd) -> String {
     if op.kind.is_write() && view.has_single_copies() {
         return text::of_node(format!("{} stored it.", text::few(view, &end.replies)));
     }

@@ -71,7 +71,10 @@ fn an_outage_leads_to_a_failed_request_whose_reasons_name_both_crashes() {
         assert!(captions[0].starts_with("This ") && captions[0].contains(" Client "), "{captions:#?}");
         let answer =
             captions.iter().find(|it| it.starts_with("The get failed") || it.starts_with("The put timed"));
-        assert!(answer.is_some_and(|it| it.contains("are puts that timed out")), "{captions:#?}");
+        assert!(
+            answer.is_some_and(|it| it.contains("are puts that timed out") && it.contains(" down")),
+            "{captions:#?}"
+        );
         let answered = op(&session, request).end.map_or(0, |end| end.position);
         send(&mut session, Seek::Position(answered));
         let reasons = reasons(&session);
@@ -103,11 +106,13 @@ fn a_stale_get_after_a_restart_comes_after_the_put_that_it_missed_and_the_restar
             continue;
         };
         send(&mut session, Intent::CloseUp(Some(get)));
+        assert!(caption(&session).contains("was stale. Step back for the put that it missed."));
+        send(&mut session, Seek::Start);
         let captions = steps(&mut session);
         let place = |words: &str| captions.iter().position(|it| it.contains(words));
         if place("C restarts").is_some() {
-            let order =
-                ["missed this put", "The put succeeded", "C restarts", "The get begins", "C was down during"];
+            let cause = "C replied, which meets R = 1. But C was down during the put of v";
+            let order = ["missed this put", "The put succeeded", "C restarts", "This get at", cause];
             assert!(order.map(place).is_sorted() && place(order[0]) == Some(0), "{captions:#?}");
             told += 1;
         }
@@ -146,6 +151,16 @@ fn the_link_keeps_to_the_requests_that_the_caption_is_about() {
     play(&mut session, 2_000);
     let request = step_through(&mut session);
     assert_ne!(op(&session, request).end.map(|end| end.outcome), Some(OpOutcome::Ok));
+}
+
+#[test]
+fn the_link_right_after_an_action_leads_to_a_recent_request() {
+    let mut session = running(1);
+    play(&mut session, 5_000);
+    send(&mut session, Action::Set(Setting::Quorum(Quorum::W, 3)));
+    let now = session.time();
+    let request = step_through(&mut session);
+    assert!(now.since(op(&session, request).start) < Span::from_secs(1));
 }
 
 #[test]

@@ -95,6 +95,7 @@ fn why_lacking(view: &View<'_>, write: &Op, node: NodeId, began: u64) -> Option<
         write.dot.map(|(_, minted)| minted)?
     } else {
         let Some(record) = sent(view, write, Kind::Write, (coordinator, node)).last() else {
+            view.trace().preference(write, began).filter(|replicas| replicas.contains(&node))?;
             Beliefs::of(view, write, coordinator).filter(|it| it.leaves_out(node))?;
             return Some(format!(
                 "{name} did not have it: the coordinator {} had skipped {name}.",

@@ -125,10 +125,12 @@ fn remedy(page: &Page) -> Option<Html> {
     Some(html! { <button type="button" class="miss" {onclick}>{ label }</button> })
 }
 
-/// A hint that names the faults that the ring currently accepts.
+/// A hint that names what the picture currently accepts.
 fn hint(page: &Page) -> &'static str {
     if page.session().snapshot().is_split() {
         "Select the line to heal the network."
+    } else if page.session().offers_close_up(&page.selection()) {
+        "Select a node to crash or slow it, or a bar for one of its requests."
     } else {
         "Select a node to crash or slow it. Draw a line to partition."
     }
