@@ -178,8 +178,15 @@ fn the_captions_link_leads_to_a_request_by_keyboard_whose_link_opens_it_and_esca
     page.status().wait_text("C and D are down.");
     play_on(&visit, 100);
 
+    page.resize_to(LAPTOP);
     page.button("Step through").click();
     page.button("Back to traffic").wait();
+    page.button("Play").click();
+    page.button("Pause").wait();
+    let is_whole =
+        "const [own, caption] = [this, this.closest('.narration')].map((it) => it.getBoundingClientRect());
+        return own.top >= caption.top && own.bottom <= caption.bottom && own.left > caption.width / 2;";
+    assert_eq!(page.button("Back to traffic").eval(is_whole), true, "during playback");
     page.button("Step forward").click();
     let moment = visit.at_rest();
     let link = visit.link();

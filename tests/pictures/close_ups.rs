@@ -9,6 +9,7 @@ use ringside_scene::{
     Point, Presentation, Scene, Selection, Size, StageView, Story, Thing, View, Waypoint, close_up, messages,
 };
 use ringside_sim::lesson::Spot;
+use ringside_sim::warnings::unreached_steps;
 use ringside_sim::{NodeState, Op, OpOutcome, Recording};
 
 use super::drawn::texts;
@@ -199,6 +200,7 @@ fn check_close_up(whole: &Recording, request: RequestId, file: &str, findings: &
     assert_eq!(own.len(), 1 + usize::from(is_stale(whole, op)), "{name} in {file}");
     assert_eq!(run.trace().op(request).map(|it| &it.end), Some(&op.end), "{name} in {file}");
     assert_eq!(run.digest(), whole.digest_at(run.len()));
+    assert_eq!(unreached_steps(run, run.len()), [], "its end is not that of the run: {name} in {file}");
 
     let file = &format!("the close-up of {name} of {file}");
     findings.beats(&name, file, run, &story);

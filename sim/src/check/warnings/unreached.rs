@@ -69,7 +69,7 @@ pub fn not_begun(recording: &Recording, position: u64, id: &str) -> Option<Strin
 }
 
 fn is_over(recording: &Recording, position: u64) -> bool {
-    recording.finished() && position == recording.len()
+    recording.finished() && recording.close_up().is_none() && position == recording.len()
 }
 
 /// What became of the operation `op`, for which a step that never ran was waiting, as the end of a sentence.

@@ -126,7 +126,7 @@ pub(crate) fn Narration() -> Html {
                 if let Some(request) = session.spoken_request() { <span class="off-screen">{ request + " " }</span> }
                 if is_spoken { <span class={classes!("sentence", long)}>{ sentence }</span>{ " " } }
                 <span class={classes!(said, alarm)} data-spoken={yields.then_some("")}>{ status }</span>
-                if !playing && !page.session().is_preloaded() { { warnings(&session) } }
+                if !playing && !session.is_preloaded() { { warnings(&session) } }
             </p>
             // The playground's buttons keep their room during playback, so that the caption does not wrap again when they appear.
             if is_about_run && (is_at_rest || mode == Mode::Playground || offer != Html::default()) {

@@ -1,5 +1,5 @@
 //! Lists the clients of the Datacenters view. A client appears once at each datacenter to which it sends requests. The list is read
-//! from the scenario's steps, so no client appears or moves during playback.
+//! from the scenario's steps, or from a close-up's requests, so no client appears or moves during playback.
 
 use super::floor::Site;
 use crate::View;
@@ -43,7 +43,11 @@ pub(super) fn clients<'a>(view: &View<'a>, sites: &[Site<'a>]) -> Vec<SiteClient
     let is_workload = view.op().is_some_and(Op::is_of_workload);
     let requests: Vec<&Op> =
         selected.into_iter().chain(recent_requests(view)).filter(|_| !is_workload).collect();
-    let planned = actions(view.recording).take(SEARCHED).filter_map(|act| {
+    let close_up = view.recording.close_up();
+    let followed = close_up.into_iter().flat_map(|it| [it.first(), it.subject()]);
+    let followed =
+        followed.filter_map(|request| view.trace().op(request)).map(|op| (op.client.as_str(), op.via));
+    let planned = actions(view.recording).take(SEARCHED).filter(|_| close_up.is_none()).filter_map(|act| {
         if let Act::Operation(operation) = act {
             Some((operation.client.as_str(), operation.via))
         } else {
@@ -51,7 +55,7 @@ pub(super) fn clients<'a>(view: &View<'a>, sites: &[Site<'a>]) -> Vec<SiteClient
         }
     });
     let mut clients: Vec<SiteClient<'a>> = Vec::new();
-    for (name, via) in planned.chain(requests.iter().map(|op| (op.client.as_str(), op.via))) {
+    for (name, via) in planned.chain(followed).chain(requests.iter().map(|op| (op.client.as_str(), op.via))) {
         let Some(site) = site_of(via) else { continue };
         if clients.iter().all(|client| (client.name, client.site) != (name, site)) {
             let op = requests.iter().copied().find(|op| op.client == name && site_of(op.via) == Some(site));
@@ -75,7 +79,7 @@ pub(super) fn clients<'a>(view: &View<'a>, sites: &[Site<'a>]) -> Vec<SiteClient
 fn placeholder<'a>(view: &View<'a>, site: usize) -> SiteClient<'a> {
     let number = site.min(PLACEHOLDERS.len() - 1);
     let label = match number {
-        _ if view.recording.has_scripted_requests() => String::new(),
+        _ if view.recording.has_scripted_requests() || view.recording.close_up().is_some() => String::new(),
         0 => label::client(view, PLACEHOLDERS[0]),
         _ => view.say_number("client {n}", number + 1),
     };
