@@ -392,12 +392,12 @@ fn a_workload_of_one_key_keeps_its_values_beside_the_loads() {
         "{TOKENS}\nstep = [{{ workload = {{ rate = 20, for = '1s', keys = 1, reads = '0%', clients = 1 }} }}]"
     );
     let texts = figure("", &file, "760");
-    assert!(texts.contains("key1 at") && texts.contains("load1-20"), "{texts}");
+    assert!(texts.contains("key1 at") && texts.contains(" v20 "), "{texts}");
     assert_eq!([" 100 %", " 0 %"].map(|share| texts.matches(share).count()), [3, 2], "{texts}");
 }
 
 #[test]
 fn a_view_of_one_key_still_has_one_under_a_workload_of_many() {
     let texts = figure("view=versions", "step = [{ workload = { rate = 20, for = '1s', keys = 3 } }]", "760");
-    assert!(texts.contains("load1-"), "{texts}");
+    assert!(texts.contains("v20 ["), "{texts}");
 }
