@@ -89,7 +89,7 @@ fn act(page: &Page, key: &str, shift: bool) -> bool {
         "p" if page.mode() == Mode::Workbench => shortcuts::partition(page),
         "?" => page.dispatch(UiAction::Show(OpenDialog::Help)),
         "escape" if page.session().is_close_up() && page.ui.selection.node.is_none() => {
-            shortcuts::leave_close_up(page)
+            shortcuts::leave_close_up(page);
         }
         "escape" if page.mode() != Mode::Lecture => {
             page.send(Intent::Touch(None));

@@ -39,9 +39,9 @@ pub(crate) fn since<'a>(view: &View<'a>, action: Option<(u64, &Act)>) -> Option<
 
 /// The latest request that has failed, or else the latest stale get, or else the slowest request.
 fn worst<'a>(view: &View<'a>, ops: impl DoubleEndedIterator<Item = &'a Op> + Clone) -> Option<&'a Op> {
-    let ended = || ops.clone().filter(|op| op.end_by(view.position).is_some());
-    let failed = ended().rfind(|op| !succeeded(op, view.position));
-    failed.or_else(|| ended().rfind(|op| view.recording.is_stale(op))).or_else(|| slowest(view, ended()))
+    let ended = ops.filter(|op| op.end_by(view.position).is_some());
+    let failed = ended.clone().rfind(|op| !succeeded(op, view.position));
+    failed.or_else(|| ended.clone().rfind(|op| view.recording.is_stale(op))).or_else(|| slowest(view, ended))
 }
 
 /// The slowest of the requests that have succeeded, which are those that the latencies count.

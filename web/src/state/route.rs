@@ -60,37 +60,7 @@ impl Route {
         for part in copied::fragment(&without_keys(fragment)).split('&').filter(|part| !part.is_empty()) {
             match part.split_once('=') {
                 Some(("s", name)) => route.scenario = Some(name.to_owned()),
-                Some(("at", at)) => {
-                    route.at = moment(at);
-                    route.expect(route.at.is_some(), at, "a time; write it like 120ms");
-                }
-                Some(("stop", stop)) => {
-                    route.stop = stop.parse().ok().filter(|stop| *stop > 0);
-                    route.expect(route.stop.is_some(), stop, "a step of a lesson; write it like stop=2");
-                }
-                Some(("phase", phase)) => {
-                    route.phase = phase.parse().ok();
-                    route.expect(route.phase.is_some(), phase, "a step of a request; write it like phase=2");
-                }
-                Some(("within", at)) => {
-                    route.within =
-                        moment(at).map(Place::Moment).or_else(|| at.parse().ok().map(Place::Event));
-                    route.expect(route.within.is_some(), at, "a time; write it like within=120ms");
-                }
-                Some(("picked", list)) => {
-                    let picked: Result<Vec<usize>, _> = list.split(',').map(str::parse).collect();
-                    route.expect(picked.is_ok(), list, "a list of actions; write it like picked=0,2");
-                    route.picked = picked.unwrap_or_default();
-                }
-                Some(("writers", count)) => {
-                    route.writers =
-                        count.parse().ok().filter(|count| (1..=Search::MAX_WRITERS).contains(count));
-                    let wanted = format!(
-                        "a number of writers from 1 to {}; write it like writers=2",
-                        Search::MAX_WRITERS
-                    );
-                    route.expect(route.writers.is_some(), count, &wanted);
-                }
+                Some((name, value)) if route.read_number(name, value) => {}
                 Some(("on", "ring")) => route.on_ring = true,
                 Some(("stage", "story")) => depth = Some(Depth::Story),
                 Some(("stage", "explore")) => depth = Some(Depth::Explore),
@@ -132,6 +102,42 @@ impl Route {
         route.depth =
             depth.unwrap_or_else(|| if is_challenge { Depth::Story } else { Look::usual(name).depth });
         route
+    }
+
+    /// Reads a part whose value is a number, a time or a list of numbers. Returns whether `name` is that of such a part.
+    fn read_number(&mut self, name: &str, value: &str) -> bool {
+        match name {
+            "at" => {
+                self.at = moment(value);
+                self.expect(self.at.is_some(), value, "a time; write it like 120ms");
+            }
+            "stop" => {
+                self.stop = value.parse().ok().filter(|stop| *stop > 0);
+                self.expect(self.stop.is_some(), value, "a step of a lesson; write it like stop=2");
+            }
+            "phase" => {
+                self.phase = value.parse().ok();
+                self.expect(self.phase.is_some(), value, "a step of a request; write it like phase=2");
+            }
+            "within" => {
+                self.within =
+                    moment(value).map(Place::Moment).or_else(|| value.parse().ok().map(Place::Event));
+                self.expect(self.within.is_some(), value, "a time; write it like within=120ms");
+            }
+            "picked" => {
+                let picked: Result<Vec<usize>, _> = value.split(',').map(str::parse).collect();
+                self.expect(picked.is_ok(), value, "a list of actions; write it like picked=0,2");
+                self.picked = picked.unwrap_or_default();
+            }
+            "writers" => {
+                self.writers = value.parse().ok().filter(|count| (1..=Search::MAX_WRITERS).contains(count));
+                let wanted =
+                    format!("a number of writers from 1 to {}; write it like writers=2", Search::MAX_WRITERS);
+                self.expect(self.writers.is_some(), value, &wanted);
+            }
+            _ => return false,
+        }
+        true
     }
 
     /// Notes that `given` is not what is `wanted`, unless it `is_valid`.

@@ -183,6 +183,28 @@ mod tests {
     }
 
     #[test]
+    fn a_link_has_each_step_of_a_close_up_and_returns_to_the_traffic() {
+        let session = &mut open("");
+        let workload =
+            ringside_sim::Workload { lasts: ringside_core::Span::from_secs(1), ..Session::TRAFFIC };
+        session.handle(Action::RunTraffic(workload)).unwrap();
+        let traffic = after(session, Seek::End);
+        let request = session.recording().trace().op_named("load1-79").map(|op| op.request);
+        assert!(after(session, Intent::CloseUp(request)).contains("&request=load1-79&within="));
+        assert_eq!(open(&format!("{traffic}&amp;request=load1-79")).bookmark(), session.bookmark());
+        while session.has_next() {
+            after(session, Seek::Next);
+        }
+        assert_eq!(after(session, Intent::CloseUp(None)), traffic);
+        for within in ["0", "1ms", "99999999", "9s"] {
+            let opened = open(&format!("{traffic}&request=load1-79&within={within}"));
+            assert!(
+                opened.is_close_up() && !opened.is_seeking() && opened.waypoint().begun() >= opened.origin()
+            );
+        }
+    }
+
+    #[test]
     fn what_was_last_shown_can_be_opened_without_the_session() {
         remember(&open("#s=stale-read&at=23ms"));
         assert_eq!(last_shown().as_deref(), Some("#s=stale-read&at=23ms"));
