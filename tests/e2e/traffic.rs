@@ -120,9 +120,10 @@ fn after_outage() -> Visit {
 const CLICK_A_RED_BAR: &str = "const [selector, done] = arguments;
     const all = [...document.querySelectorAll(selector)];
     const top = all.at(-1), box = top.getBoundingClientRect();
-    const isRed = (canvas, x, y) => [-1, 0, 1].every((dy) => {
-        const scale = canvas.width / box.width;
-        const [r, g, b, a] = canvas.getContext('2d').getImageData(x * scale, (y + dy * 3) * scale, 1, 1).data;
+    const copy = new OffscreenCanvas(box.width, box.height).getContext('2d', { willReadFrequently: true });
+    all.forEach((canvas) => copy.drawImage(canvas, 0, 0, box.width, box.height));
+    const isRed = (x, y) => [-3, 0, 3].every((dy) => {
+        const [r, g, b, a] = copy.getImageData(x, y + dy, 1, 1).data;
         return a > 250 && r > 150 && g < 70 && b < 70;
     });
     const frames = async () => { for (let i = 0; i < 3; i++) await new Promise(requestAnimationFrame); };
@@ -130,7 +131,7 @@ const CLICK_A_RED_BAR: &str = "const [selector, done] = arguments;
         top.dispatchEvent(new MouseEvent(type, { bubbles: true, clientX: box.left + x, clientY: box.top + y }));
     (async () => {
         for (let y = 0; y < box.height; y += 4) for (let x = 0; x < box.width; x += 2) {
-            if (!all.some((canvas) => isRed(canvas, x, y) && isRed(canvas, x + 2, y))) continue;
+            if (!isRed(x, y) || !isRed(x + 2, y)) continue;
             send('mousemove', x + 1, y);
             await frames();
             const cursor = getComputedStyle(top).cursor;

@@ -226,6 +226,26 @@ fn check_close_up(whole: &Recording, request: RequestId, file: &str, findings: &
                 assert!(!words.contains("load1"), "{words} {}", findings.place);
                 assert!(!shown.describe(scene).concat().contains("workload to"), "{}", findings.place);
             }
+            if let Some(end) =
+                op.end.as_ref().filter(|end| scene.step() == Some(4) && end.position == view.position)
+            {
+                let is_earlier = |put: &Op| {
+                    reading.returned(op).iter().any(|it| it.dot.map(|d| d.1) > put.dot.map(|d| d.1))
+                };
+                let is_kept = |put: &Op| reading.writes(&op.key).iter().all(|it| !reading.beats(it, put));
+                let missed = run
+                    .trace()
+                    .op(run.close_up().expect("it is one").first())
+                    .filter(|it| it.request != request);
+                let needs_cause =
+                    end.outcome == OpOutcome::Ok && missed.is_some_and(|put| is_earlier(put) && is_kept(put));
+                let caption = scene.caption().whole();
+                assert!(
+                    !needs_cause || caption.contains(" kept"),
+                    "a later value, and no word on why it is stale: {caption} {}",
+                    findings.place
+                );
+            }
             if scene.step() == Some(0) {
                 let subject = Subject { reading: &reading, op: None, key: view.key(), other: None };
                 findings.check(&scene.caption().lead, &subject);

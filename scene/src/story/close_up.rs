@@ -3,6 +3,8 @@
 use super::path::Phase;
 use super::requests::quorum_met;
 use super::{Scene, Subject, Waypoint};
+use crate::View;
+use crate::facts::siblings::SiblingCause;
 use crate::facts::situation::latest_action;
 use crate::facts::{sample, succeeded};
 use crate::narration::close_up::{
@@ -83,11 +85,15 @@ impl Scene<'_> {
         usual.and(&down.unwrap_or_default()).and(&of_piled_up_siblings(view, &op.key).unwrap_or_default())
     }
 
-    /// Whether the beat's request has succeeded with siblings in its answer. A workload's keys have siblings most of the time, so a
-    /// close-up explains only these.
-    pub(crate) fn has_siblings_in_answer(&self) -> bool {
+    /// Whether the beat's request has siblings in its answer, or has missed a sibling of the value that it returned. A workload's keys
+    /// have siblings most of the time, so a close-up explains only these.
+    pub(crate) fn is_answer_about_siblings(&self) -> bool {
         let Subject::Request(request) = self.beat.subject else { return false };
-        let end = self.view.trace().op(request).and_then(|op| op.end_by(self.beat.position));
-        end.and_then(|end| end.returned.as_ref()).is_some_and(|answer| answer.versions().len() > 1)
+        let then = View { position: self.beat.position, ..self.view };
+        then.trace().op(request).is_some_and(|op| {
+            let answer = op.end_by(then.position).and_then(|end| end.returned.as_ref());
+            answer.is_some_and(|it| it.versions().len() > 1)
+                || SiblingCause::of_stale_get(&then, op).is_some()
+        })
     }
 }

@@ -42,7 +42,7 @@ impl Scene<'_> {
         }
         let (caption, explains_siblings) = match self.view.recording.close_up() {
             Some(close_up) => {
-                (self.caption_of_close_up(close_up, self.narration()), self.has_siblings_in_answer())
+                (self.caption_of_close_up(close_up, self.narration()), self.is_answer_about_siblings())
             }
             None => (self.narration(), self.beat.say.is_none() && !self.view.selection.quiz),
         };
