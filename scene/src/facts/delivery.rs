@@ -139,6 +139,15 @@ pub(crate) fn discards<'a>(recording: &'a Recording, op: &'a Op) -> Vec<Discard<
     all
 }
 
+/// Whether a node had a write right after it had coordinated or received it. Unlike [`discards`], this replays the run, and so also
+/// finds a loss that no event notes, as within a hint.
+pub(crate) fn has_stored(view: &View<'_>, op: &Op, node: NodeId) -> bool {
+    let minted = op.dot.filter(|(dot, _)| dot.actor.node == node).map(|(_, position)| position);
+    let writes = op.sent.iter().map(|id| view.trace().message(*id)).filter(|sent| sent.envelope.to == node);
+    let mut arrivals = minted.into_iter().chain(writes.filter_map(delivered_at));
+    arrivals.any(|position| super::writes::holds(view, &view.recording.snapshot(position), node, op))
+}
+
 /// The latest writes of a key that made their versions before a position, the latest first.
 fn written_before<'a>(trace: &'a Trace, key: &'a Key, position: u64) -> impl Iterator<Item = &'a Op> {
     super::before(trace, key, position)

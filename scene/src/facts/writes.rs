@@ -220,3 +220,11 @@ impl<'a> History<'a> {
         if is_covered && !has_successor { Fate::Discarded(Defeat::Covered) } else { Fate::Gone }
     }
 }
+
+/// Whether a node has a write, or one that supersedes it, in its data or in a hint.
+pub(crate) fn holds(view: &View<'_>, then: &Snapshot, node: NodeId, write: &Op) -> bool {
+    let Some(disk) = then.nodes.get(node.index()) else { return false };
+    let hints = disk.hints.of_key(&write.key).map(|(_, hint)| &hint.versions);
+    let mut copies = disk.store.get(&write.key).into_iter().chain(hints);
+    copies.any(|copy| includes(view.recording, copy, write))
+}

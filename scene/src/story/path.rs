@@ -221,6 +221,8 @@ fn fans_out(view: &View<'_>, op: &Op, is_reached: bool) -> String {
             .into_iter()
             .find(|discard| is_reached && discard.node == node);
         let kept = discard.and_then(|discard| discard.kept).map(|kept| text::written(view.trace(), kept));
+        let is_hint = !replicas.contains(&node);
+        let has_copy = has_copy && (!is_hint || !is_reached || delivery::has_stored(view, op, node));
         return match kept {
             Some(kept) if asked.is_empty() => format!("keeps {kept} instead"),
             Some(kept) => format!("keeps {kept} instead, and sends that to {others}"),

@@ -3,7 +3,7 @@
 use super::{aside, at, chain, held_since, missed};
 use crate::View;
 use crate::facts::answer::Failure;
-use crate::facts::delivery::discards;
+use crate::facts::delivery::{discards, has_stored};
 use crate::facts::probe::probed;
 use crate::facts::progress::{Answered, Progress, Slot};
 use crate::facts::writes::made;
@@ -154,7 +154,8 @@ fn why_failed(view: &View<'_>, op: &Op, progress: &Progress, end: &OpEnd) -> Vec
         let has_kept =
             |node: &NodeId| !discards.iter().any(|discard| discard.node == *node || discard.kept.is_some());
         let acked = progress.slots.iter().filter(|slot| has_answered(slot)).map(Slot::answerer);
-        let stored: Vec<NodeId> = acked.filter(has_kept).collect();
+        let stored: Vec<NodeId> =
+            acked.filter(|node| has_kept(node) && has_stored(view, op, *node)).collect();
         sentences.push(if stored.is_empty() {
             "The outcome is unknown, not failed: an unacknowledged write may still have landed.".to_owned()
         } else {

@@ -8,13 +8,13 @@ use crate::facts::belief::Beliefs;
 use crate::facts::cause::Freshness;
 use crate::facts::delivery::discards;
 use crate::facts::progress::Progress;
-use crate::facts::writes::{Defeat, includes, made};
+use crate::facts::writes::{Defeat, holds, made};
 use crate::narration::{first_change, text, wording};
 use ringside_core::{Kind, NodeId};
+use ringside_sim::Op;
 use ringside_sim::check::Staleness;
 use ringside_sim::guarantee::quorums_overlap;
 use ringside_sim::trace::OpKind;
-use ringside_sim::{Op, Snapshot};
 
 /// Sentences on the acknowledged write that a get missed: which nodes had it, and why the get still did not see it. Empty if
 /// there is no such write.
@@ -55,14 +55,6 @@ fn displaced<'a>(view: &View<'a>, get: &'a Op) -> Option<String> {
 fn named(view: &View<'_>, write: &Op) -> String {
     let OpKind::Put(value) = &write.kind else { return "The delete".to_owned() };
     format!("The put of {}", text::value(view.trace(), value.as_str()))
-}
-
-/// Whether a node has a write, or one that supersedes it, in its data or in a hint.
-fn holds(view: &View<'_>, then: &Snapshot, node: NodeId, write: &Op) -> bool {
-    let Some(disk) = then.nodes.get(node.index()) else { return false };
-    let hints = disk.hints.of_key(&write.key).map(|(_, hint)| &hint.versions);
-    let mut copies = disk.store.get(&write.key).into_iter().chain(hints);
-    copies.any(|copy| includes(view.recording, copy, write))
 }
 
 fn whereabouts(view: &View<'_>, write: &Op, get: &Op, holders: &[NodeId]) -> String {
