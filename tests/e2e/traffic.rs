@@ -9,6 +9,19 @@ fn crash(visit: &Visit, name: &str) {
     visit.page.button(&format!("Node {name}, down")).wait();
 }
 
+/// The playground under traffic and a strict quorum, with C and D down.
+fn outage() -> Visit {
+    let visit = Visit::moving("");
+    let page = &visit.page;
+    page.get("checkbox", "Sloppy quorum").click();
+    page.button("Run traffic").click();
+    page.status().wait_text("Requests succeed.");
+    crash(&visit, "C");
+    crash(&visit, "D");
+    page.status().wait_text("C and D are down. Keys that have both as replicas cannot reach a quorum of 2");
+    visit
+}
+
 /// Waits until the run has played this many more events.
 fn play_on(visit: &Visit, events: u64) {
     let from = visit.moment().event;
@@ -55,14 +68,8 @@ fn one_press_runs_traffic_with_the_ring_its_timeline_and_the_sliders_in_view() {
 #[test]
 #[ignore = "needs dist/ and Chromium: cargo xtask test"]
 fn an_outage_is_announced_once_without_its_counts_and_its_link_opens_it() {
-    let visit = Visit::moving("");
+    let visit = outage();
     let page = &visit.page;
-    page.get("checkbox", "Sloppy quorum").click();
-    page.button("Run traffic").click();
-    page.status().wait_text("Requests succeed.");
-    crash(&visit, "C");
-    crash(&visit, "D");
-    page.status().wait_text("C and D are down. Keys that have both as replicas cannot reach a quorum of 2");
     page.execute(
         "globalThis.changes = 0;
          new MutationObserver(() => changes++)
@@ -102,20 +109,6 @@ fn the_workbenchs_log_and_request_tab_stand_still_until_playback_pauses() {
     page.assert_no_errors();
 }
 
-/// The playground at the end of a short outage of C and D, under a strict quorum.
-fn after_outage() -> Visit {
-    let visit = Visit::moving("");
-    let page = &visit.page;
-    page.get("checkbox", "Sloppy quorum").click();
-    page.button("Run traffic").click();
-    page.status().wait_text("Requests succeed.");
-    crash(&visit, "C");
-    crash(&visit, "D");
-    page.status().wait_text("C and D are down. Keys that have both");
-    play_on(&visit, 1_000);
-    visit
-}
-
 /// Moves the pointer over a drawing until it is on a red bar, and clicks there. Returns the cursor that the drawing then had.
 const CLICK_A_RED_BAR: &str = "const [selector, done] = arguments;
     const all = [...document.querySelectorAll(selector)];
@@ -145,7 +138,8 @@ const CLICK_A_RED_BAR: &str = "const [selector, done] = arguments;
 #[test]
 #[ignore = "needs dist/ and Chromium: cargo xtask test"]
 fn a_red_bar_leads_to_a_failed_request_beside_the_ring_and_within_the_workbenchs_picture() {
-    let visit = after_outage();
+    let visit = outage();
+    play_on(&visit, 1_000);
     let page = &visit.page;
     page.resize_to(LAPTOP);
     page.button("Pause").click();
@@ -169,7 +163,8 @@ fn a_red_bar_leads_to_a_failed_request_beside_the_ring_and_within_the_workbenchs
 #[test]
 #[ignore = "needs dist/ and Chromium: cargo xtask test"]
 fn the_captions_link_leads_to_a_request_by_keyboard_whose_link_opens_it_and_escape_resumes_the_traffic() {
-    let visit = after_outage();
+    let visit = outage();
+    play_on(&visit, 1_000);
     let page = &visit.page;
     page.resize_to(PHONE);
     page.button("Step through").press(keys::ENTER);

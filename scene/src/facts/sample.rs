@@ -24,8 +24,8 @@ pub(crate) fn of_bar<'a>(view: &View<'a>, grid: Grid, bar: u64, kind: Option<Req
     }
 }
 
-/// The worst of the requests that have met an `action`, at its position, or without one of all. A fault also meets those in flight.
-/// Until one of them has ended, those of the last second stand in.
+/// The worst of the requests since an `action`, or of all requests if there is no action. After a crash or a partition, those that
+/// were in flight count too. If none of them has ended yet, the choice is among the requests of the last second.
 pub(crate) fn since<'a>(view: &View<'a>, action: Option<(u64, &Act)>) -> Option<&'a Op> {
     let of_workloads = || view.begun().iter().filter(|op| op.is_of_workload());
     let met = action.and_then(|(position, act)| {
