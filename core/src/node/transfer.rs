@@ -315,7 +315,8 @@ impl Transfers {
     }
 }
 
-/// The nodes that are asked for a range.
+/// The nodes that are asked for a range. If no live owner loses the range, it is streamed from all its current owners,
+/// even under `StreamFrom::Any`.
 fn sources(moved: &Move, config: &Config) -> Vec<NodeId> {
     let others = || moved.owners.iter().copied();
     let any =

@@ -1,4 +1,7 @@
 //! Looks for a seed and a moment at which the retold story has the page's picture.
+//!
+//! Without the playground's opening, messages get other delays. So seeds are tried until the answers, the tally, and each
+//! node's values, hints and suspicions are those of the page. Durations, counters and earlier quorums may differ.
 
 use super::Excerpt;
 use super::picture::{Picture, show};

@@ -122,7 +122,8 @@ fn phases(view: &View<'_>, grid: &Grid) -> Vec<Range<u64>> {
     edges.windows(2).map(|edges| edges[0]..edges[1]).collect()
 }
 
-/// Whether a latency changes over time. Within one phase, bars differ only by chance.
+/// Whether a latency changes over time: its median or its 90th percentile differs by half or more between two phases, or a bar
+/// has a spike. Within one phase, bars differ only by chance.
 fn varies(series: &Series, kind: RequestKind, phases: &[Range<u64>]) -> bool {
     const RANKS: [u32; 2] = [MEDIAN, 900];
     let shifts = |rank| {
