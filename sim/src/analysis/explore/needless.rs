@@ -129,7 +129,12 @@ impl<'a> Expired<'a> {
                     && first.position < decline.position
             })
         };
-        let mut declines = all().filter(|decline| !is_repeated(decline));
+        // A write also goes to pending owners. One that declines, as after an aborted change, leaves no slot to fill.
+        let is_of_owner = |decline: &Decline| {
+            let owners = self.trace.preference(self.op, decline.position - 1);
+            owners.is_none_or(|owners| owners.contains(&decline.from))
+        };
+        let mut declines = all().filter(|decline| !is_repeated(decline) && is_of_owner(decline));
         // A fallback may have filled the slot, or hold the place of the new owner. A pending owner may have counted already.
         if self.fallbacks().next().is_some() || self.config.pending_acks == PendingAcks::Count {
             return None;
