@@ -14,8 +14,8 @@ use crate::support::spelling::ScenarioError;
 use crate::support::spelling::read::Read;
 use crate::support::spelling::text::{quoted, same_word};
 use cells::{
-    after_load, bare, columns, ends_in_other_name, is_code, is_full_uuid, is_ip, is_masked, is_printed_code,
-    is_share, is_uuid, share,
+    after_load, bare, can_be_in_name, columns, ends_in_other_name, is_code, is_full_uuid, is_ip, is_masked,
+    is_printed_code, is_share, is_uuid, share, without_fraction,
 };
 use line::{Column, Line};
 use markup::Markup;
@@ -58,6 +58,8 @@ pub(super) struct Row {
     pub(super) ends_in_other_name: bool,
     /// The number of table headers above it.
     pub(super) table: u32,
+    /// The column that its header has after Rack, as that of `dsetool status` does.
+    pub(super) further_column: Option<String>,
 }
 
 impl Row {
@@ -97,6 +99,8 @@ struct Reader {
     tables: u32,
     /// Whether a header has announced the Rack column.
     has_racks: bool,
+    /// The column after Rack in the last header.
+    further_column: Option<String>,
     /// Whether the last header has `Owns (effective)`.
     effective: Option<bool>,
     /// The line at which a second output of the command begins, and the error for any row below that line.
@@ -240,6 +244,8 @@ impl Reader {
         let has = |name: &str| words.iter().any(|word| same_word(word, name));
         if words.windows(2).any(|pair| same_word(pair[0], "address") && same_word(pair[1], "load")) {
             self.tables += 1;
+            let next = words.iter().skip_while(|word| !same_word(word, "rack")).nth(1);
+            self.further_column = next.filter(|word| can_be_in_name(word)).map(|word| (*word).to_owned());
         }
         if let Some(at) =
             words.iter().position(|word| word.ends_with(':') && same_word(bare(word), "datacenter"))
@@ -338,6 +344,7 @@ impl Reader {
         let wrong = |why: &str| format!("the row of {} {why}", quoted(address));
         let (tokens, rack) =
             columns(text, rest).map_err(|why| wrong(&format!("{why}; expected {EXAMPLE}")))?;
+        let rack = if self.further_column.is_some() { without_fraction(&rack).to_owned() } else { rack };
         if rack.is_empty() && self.has_racks && !self.is_unnamed {
             return Err(wrong("has no rack; put each node on one line that ends with its rack"));
         }
@@ -378,6 +385,7 @@ impl Reader {
             host_id: host_id.to_owned(),
             ends_in_other_name: ends_in_other_name(rest, &rack),
             table: self.tables,
+            further_column: self.further_column.clone(),
             rack,
         });
         Ok(())

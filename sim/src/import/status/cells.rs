@@ -84,7 +84,7 @@ pub(super) fn ends_in_other_name(words: &[&str], rack: &str) -> bool {
 }
 
 /// Whether a word can be part of a rack's name, unlike an arrow or a field of a log.
-fn can_be_in_name(word: &str) -> bool {
+pub(super) fn can_be_in_name(word: &str) -> bool {
     word.starts_with(char::is_alphanumeric) && !word.contains(['=', ':'])
 }
 
@@ -145,6 +145,11 @@ fn rack_name(line: &str, words: &[&str]) -> String {
     };
     let further = words.windows(2).zip(gaps.into_iter().rev()).take_while(goes_on).count();
     trimmed(&words[..=further].join(" ")).to_owned()
+}
+
+/// A rack's name without a further column's number such as `0.90`, which follows a name that fills its column after only one space.
+pub(super) fn without_fraction(rack: &str) -> &str {
+    rack.rsplit_once(' ').filter(|(_, last)| is_share(last)).map_or(rack, |(name, _)| name)
 }
 
 /// A rack's name without an arrow, a full stop or unpaired emphasis at its end, which would make a rack of its own. A mask of

@@ -91,8 +91,8 @@ fn a_factor_below_the_effective_ownership_gets_a_warning() {
 
 #[test]
 fn two_tables_that_become_one_datacenter_get_a_warning() {
-    let header = "--  Address  Load  Effective-Ownership  VNodes  Rack  Health [0,1]";
-    let table = |name| format!("DC: {name}\n{header}\nUN  {name}1  2 GiB  100.0%  16  r1  0.90\n");
+    let header = "--  Address  Load  Effective-Ownership  VNodes  Rack";
+    let table = |name| format!("DC: {name}\n{header}\nUN  {name}1  2 GiB  100.0%  16  r1\n");
     let text = table("east") + &table("west");
     let warnings = read(&text).warnings;
     assert!(matches!(&warnings[..], [only] if only.contains("table begins at \"west1\"")), "{warnings:?}");
@@ -105,4 +105,37 @@ fn a_negative_load_is_a_load() {
     for load in ["-3.20 GB", "-3.20GB", "-980 bytes", "-980"] {
         assert_eq!(read(&STATUS.replace("12.5 GiB", load)).toml, read(STATUS).toml, "{load}");
     }
+}
+
+#[test]
+fn a_column_after_the_rack_gets_a_warning_and_its_number_is_no_part_of_the_rack() {
+    let header = "Datacenter: east\n--  Address  Load  Owns  VNodes  Rack  Health [0,1]\n";
+    for rack in ["r1  ", "eu-central-1a ", "Zone 1 "] {
+        let row = |node| format!("UN  db{node}  2 GiB  ?  8  {rack}0.{node}0\n");
+        let Import { summary, warnings, .. } =
+            read(&(1..=3).map(row).fold(header.to_owned(), |all, it| all + &it));
+        assert!(summary[0].ends_with(&format!("3 in {}.", rack.trim())), "{summary:?}");
+        assert!(matches!(&warnings[..], [only] if only.contains("\"Health\" after Rack")), "{warnings:?}");
+    }
+    // A log's fields and a note's arrow are no columns.
+    for suffix in [" host=db1", " <--"] {
+        assert_eq!(read(&STATUS.replace("Rack", &format!("Rack{suffix}"))).warnings, [""; 0], "{suffix}");
+    }
+}
+
+#[test]
+fn rows_without_a_heading_get_a_warning_if_they_own_more_than_five_replicas() {
+    let rows = |count: u32| -> String {
+        let row = |node| format!("UN  192.0.2.{node}  2 GiB  16  50.0%  0a0a0a0a-{node:02}  r1\n");
+        (1..=count).map(row).collect()
+    };
+    let warnings = read(&rows(12)).warnings;
+    assert!(
+        matches!(&warnings[..], [only] if only.contains("factor 6, so they may be of several")),
+        "{warnings:?}"
+    );
+    assert_eq!(read(&rows(10)).warnings, [""; 0]);
+    assert_eq!(read(&format!("Datacenter: east\n{}", rows(12))).warnings, [""; 0]);
+    let stated = Import::read(rows(12).as_bytes(), "6".parse().ok()).unwrap().warnings;
+    assert_eq!(stated, warnings, "a stated factor does not say where the nodes are");
 }
