@@ -9,7 +9,7 @@ use ringside_sim::check::words;
 use ringside_sim::import::assumed_replication;
 use ringside_sim::trace::OpKind;
 use ringside_sim::traffic::Counts;
-use ringside_sim::warnings::unreached_steps;
+use ringside_sim::warnings::unreached_summary;
 use ringside_sim::{Expected, Op, OpEnd, OpOutcome, Recording, Scenario, Setup, Verdict, plural};
 use std::collections::BTreeMap;
 
@@ -78,15 +78,7 @@ fn headline(checked: &Checked, prefix: &str) -> String {
 
 /// A line on the steps that never ran, about which the verdict says nothing; empty if all ran.
 fn unreached(recording: &Recording) -> String {
-    let all = recording.scenario().steps.len();
-    let steps = match unreached_steps(recording, recording.len())[..] {
-        [] => return String::new(),
-        [(only, _)] => format!("step {} of {all}", only + 1),
-        [(first, _), ref more @ ..] => {
-            format!("step {} and {} more of its {all} steps", first + 1, more.len())
-        }
-    };
-    format!("{NOTICE}The run never reached {steps}.{NOTICE:#}\n")
+    unreached_summary(recording).map(|sentence| format!("{NOTICE}{sentence}{NOTICE:#}\n")).unwrap_or_default()
 }
 
 /// The counts that explain the verdict, and every failure. A passing expectation never hides a violated guarantee.

@@ -400,3 +400,18 @@ fn a_step_that_never_ran_is_named_below_the_verdict() {
         );
     }
 }
+
+#[test]
+fn a_step_after_that_of_a_rack_is_not_numbered_and_a_figure_names_until() {
+    let story = "ringside = 2\nuntil = '1s'\ncluster.racks = { r1 = ['A', 'B'] }
+        step = [{ crash = 'r1' }, { at = '5s', get.key = 'k' }]";
+    let story = file("unreached-after-rack.toml", story);
+    let report = String::from_utf8(ringside(&["run", path(&story)]).stdout).expect("it is text");
+    assert_eq!(
+        report.lines().nth(1),
+        Some("The run never reached a later step (get op1, at 5 s)."),
+        "{report}"
+    );
+    let warning = String::from_utf8(ringside(&["render", path(&story)]).stderr).expect("it is text");
+    assert!(warning.contains("raise or remove \"until\"") && !warning.contains("gossip"), "{warning}");
+}

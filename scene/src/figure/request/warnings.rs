@@ -116,8 +116,8 @@ impl Request {
         }
     }
 
-    /// The warning for a run that reached the limit of events before all its steps had happened, mostly on periodic events such
-    /// as gossip. `None` if the figure shows an earlier moment anyway.
+    /// The warning for a run that reached its `until` before all its steps had happened, or else the limit of events, mostly on
+    /// periodic events such as gossip. `None` if the figure shows an earlier moment anyway.
     fn unfinished(&self, recording: &Recording) -> Option<String> {
         let steps = recording
             .trace()
@@ -128,10 +128,14 @@ impl Request {
             return None;
         }
         let simulated = text::roughly(recording.ended().since(Time::ZERO));
-        Some(format!(
-            "the figure has only the first {simulated} of the story. {}",
+        let is_ended_by_file =
+            recording.scenario().until.is_some_and(|until| Time::ZERO + until <= recording.ended());
+        let advice = if is_ended_by_file {
+            "The file ends it before its last step; raise or remove \"until\".".to_owned()
+        } else {
             recording.periodic_advice()?
-        ))
+        };
+        Some(format!("the figure has only the first {simulated} of the story. {advice}"))
     }
 
     /// The warning for a workload that is too long to count, unless the figure reaches a moment that the author has chosen.

@@ -12,7 +12,7 @@ pub(super) const NAMED: usize = 5;
 /// those of a whole rack get no number, since the file may or may not have listed its nodes one by one.
 pub(crate) fn named_steps(scenario: &Scenario, mut chosen: &[(u32, &Step)]) -> Vec<String> {
     let Scenario { setup, steps, .. } = scenario;
-    let first_group = (0..steps.len()).find(|index| group(setup, &steps[*index..]).is_some());
+    let first_group = first_group(scenario);
     let mut names = Vec::new();
     while let Some(&(index, step)) = chosen.first().filter(|_| names.len() < NAMED) {
         let index = index as usize;
@@ -28,6 +28,11 @@ pub(crate) fn named_steps(scenario: &Scenario, mut chosen: &[(u32, &Step)]) -> V
     }
     names.extend((!chosen.is_empty()).then(|| format!("{} more", chosen.len())));
     names
+}
+
+/// The index of the first step that is one of several for a whole datacenter or rack.
+pub(crate) fn first_group(Scenario { setup, steps, .. }: &Scenario) -> Option<usize> {
+    (0..steps.len()).find(|index| group(setup, &steps[*index..]).is_some())
 }
 
 /// The name and the size of the datacenter or rack to all of whose nodes the first of `steps` do the same, at one moment.

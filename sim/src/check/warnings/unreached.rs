@@ -1,6 +1,6 @@
 //! Warnings about steps that a run never reached.
 
-use super::step_names::{NAMED, named_steps};
+use super::step_names::{NAMED, first_group, named_steps};
 use crate::history::snapshot::Snapshot;
 use crate::history::trace::What;
 use crate::model::act::Act;
@@ -23,6 +23,24 @@ pub fn unreached_steps(recording: &Recording, position: u64) -> Vec<(u32, &Step)
     let done: BTreeSet<u32> =
         inserted(recording.trace().acts().filter_map(|(_, event)| of_step(&event.what)));
     (0..).zip(&recording.scenario().steps).filter(|(number, _)| !done.contains(number)).collect()
+}
+
+/// A sentence on the steps that never ran; `None` if all have, or the run still goes on.
+#[must_use]
+pub fn unreached_summary(recording: &Recording) -> Option<String> {
+    let scenario = recording.scenario();
+    let all = scenario.steps.len();
+    let left = unreached_steps(recording, recording.len());
+    let steps = match left[..] {
+        [] => return None,
+        // A step about a rack has become one for each of its nodes, so a count would not be that of the file.
+        _ if first_group(scenario).is_some() => list(&named_steps(scenario, &left)),
+        [(only, _)] => format!("step {} of {all}", only + 1),
+        [(first, _), ref more @ ..] => {
+            format!("step {} and {} more of its {all} steps", first + 1, more.len())
+        }
+    };
+    Some(format!("The run never reached {steps}."))
 }
 
 pub(super) fn warnings(recording: &Recording, snapshot: &Snapshot) -> Vec<String> {
