@@ -85,7 +85,7 @@ fn story(property: Claim, found: &Counterexample) -> String {
 }
 
 fn remedy(found: &Counterexample) -> String {
-    let effect = found.remedy.effect("with these faults");
+    let effect = found.remedy_effect("with these faults");
     match found.remedy.found() {
         Some(remedy) => format!("Remedy: {}\n{effect}\nCost: {}", remedy.setting, remedy.cost),
         None => format!("Remedy: none. {effect}"),

@@ -10,9 +10,10 @@ mod tests;
 pub use crate::compat::{add_remedies, assumptions, effect, footnotes, one, table};
 
 use json::{Field, objects};
-use ringside_sim::Claim;
 use ringside_sim::explore::find::{self, Fault, Search};
+use ringside_sim::preset::Store;
 use ringside_sim::share::link::FileLink;
+use ringside_sim::{Claim, ScenarioFile};
 use serde_json::Value as Json;
 use std::fmt::Display;
 
@@ -245,6 +246,19 @@ impl Counterexample {
             link: FileLink::to(found.file()).to_text(),
             scenario: found.file().to_toml(),
             remedy,
+        }
+    }
+
+    /// As [`RemedyStatus::effect`]. If the settings resemble a preset, only those of its store were tried, and this says so.
+    #[must_use]
+    pub fn remedy_effect(&self, faults: &str) -> String {
+        let store = || Store::of(ScenarioFile::parse(&self.scenario).ok()?.setup());
+        match (self.remedy == RemedyStatus::NoneFound).then(store).flatten() {
+            Some(store) => format!(
+                "No setting of {}, nor any two, is known to keep the property under these faults.",
+                store.name()
+            ),
+            None => self.remedy.effect(faults),
         }
     }
 }

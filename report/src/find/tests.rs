@@ -52,3 +52,15 @@ fn the_released_functions_agree_with_the_types() {
     assert_eq!(effect(&rows[0]["counterexample"]["remedy"], "here"), remedy.effect("here"));
     assert_eq!(effect(&Json::Null, "here"), RemedyStatus::NoneFound.effect("here"));
 }
+
+#[test]
+fn a_missing_remedy_names_the_store_whose_settings_were_tried() {
+    let effect = |cluster: &str| {
+        let file = ScenarioFile::parse(&format!("ringside = 2\ncluster = {{ {cluster} }}")).unwrap();
+        let search = Search::of(&file).unwrap();
+        let found = search.find(Claim::NoLostWrites, &mut |_| ()).counterexample.unwrap();
+        Counterexample::of(&found, RemedyStatus::NoneFound).remedy_effect("here")
+    };
+    assert!(effect("preset = 'cassandra'").starts_with("No setting of Cassandra,"));
+    assert_eq!(effect("w = 1"), RemedyStatus::NoneFound.effect("here"));
+}

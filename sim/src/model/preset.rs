@@ -85,7 +85,9 @@ impl Store {
         }
     }
 
-    pub(crate) const fn name(self) -> &'static str {
+    /// Its name in a sentence.
+    #[must_use]
+    pub const fn name(self) -> &'static str {
         match self {
             Self::Dynamo => "Dynamo",
             Self::Riak => "Riak",

@@ -44,7 +44,7 @@ fn counterexample(found: &Counterexample, column: usize, watch: &Callback<Watche
         watch.reform(move |_: MouseEvent| Watched { link: link.clone(), remedy: remedy.clone(), compares })
     };
     let class = Fault::ALL[column].title().to_ascii_lowercase();
-    let effect = found.remedy.effect(&format!("with faults up to “{class}”"));
+    let effect = found.remedy_effect(&format!("with faults up to “{class}”"));
     html! {
         <>
             <h3>{ found.title.as_str() }</h3>
