@@ -71,7 +71,13 @@ pub(crate) const RULES: &[Rule] = &[
     ("Node {} still avoids {}.", |s, said| distrusts(s, said, FailureDetector::avoids)),
     ("Node {} suspects {}.", |s, said| believes(s, s.node(said[0])?, &format!("suspects {}", said[1]))),
     ("No replica replied in time.", |s, _| Some(nobody_replied(s.reading, s.op?))),
-    ("{} still believed {} to be up, and only a put turns to fallbacks while it waits.", |s, said| {
+    ("After this timeout it avoids {}.", |s, said| {
+        let get = s.op?;
+        let then = s.reading.run.snapshot(get.end.as_ref()?.position);
+        let detector = &then.nodes[get.coordinator?.0.index()].mind.as_ref()?.detector;
+        s.all(said[0], |node| detector.avoids(node))
+    }),
+    ("{} still believed {} to be up, so it asked no fallback.", |s, said| {
         let get = s.op?;
         let (coordinator, since) = get.coordinator?;
         let then = s.reading.run.snapshot(since);

@@ -122,6 +122,16 @@ const ABSENCES: &[Rule] = &[
         let is_chosen = s.reading.events().any(|(_, event)| event.notes.iter().any(is_stated));
         Some(is_chosen && put.kind.is_write() && !s.reading.fallbacks(put).contains(&holder))
     }),
+    ("{} did not know yet that {} was unreachable, and chose it as the fallback for {}.", |s, said| {
+        let (coordinator, chosen) = (s.node(said[0])?, s.node(said[1])?);
+        let stated = (s.op?.request, chosen, s.node(said[2])?);
+        let is_stated = |note: &Note| matches!(note, Note::StandsIn { request, fallback, owner, .. } if (*request, *fallback, *owner) == stated);
+        let (position, _) = s.reading.events().find(|(_, event)| event.notes.iter().any(is_stated))?;
+        let then = s.reading.run.snapshot(position);
+        let is_trusted =
+            then.nodes[coordinator.index()].beliefs(then.at).all(|it| it.member != chosen || it.up);
+        Some(s.op?.coordinator?.0 == coordinator && is_trusted && !then.reachable(coordinator, chosen))
+    }),
     ("{} stood in for {}: {}.", |s, said| {
         let stated = (s.op?.request, s.node(said[0])?, s.node(said[1])?, !said[2].ends_with("was suspected"));
         let is_stated = |note: &Note| {

@@ -86,6 +86,24 @@ fn why(story: &str) -> String {
     at_the_end(story, |view| why::answer(view, view.op().expect("there is a request")).join(" "))
 }
 
+#[test]
+fn why_says_that_a_coordinator_could_not_know_of_an_unreachable_fallback() {
+    let story = "ring = { tokens = { A = 10, B = 30, C = 50, D = 70, E = 90 }, keys = { k = 99 } }
+        step = [{ partition = [['C', 'D']] }, { put = { key = 'k', value = 'v', via = 'A' } }]";
+    let sentence = "A did not know yet that D was unreachable, and chose it as the fallback for C.";
+    assert!(why(story).contains(sentence), "{}", why(story));
+    assert!(!why(&story.replace(", 'D']", "]")).contains("did not know"));
+}
+
+#[test]
+fn why_says_what_changes_after_a_get_has_timed_out() {
+    let story = "ring = { tokens = { A = 10, B = 30, C = 50, D = 70, E = 90 }, keys = { k = 99 } }
+        step = [{ crash = 'B' }, { crash = 'C' }, { get = { key = 'k', via = 'A' } }]";
+    let sentences =
+        "A still believed B and C to be up, so it asked no fallback. After this timeout it avoids B and C.";
+    assert!(why(story).contains(sentences), "{}", why(story));
+}
+
 /// The lines of the event log.
 fn log(story: &str) -> String {
     at_the_end(story, |view| (1..=view.position).map(|at| narrate::line(view, at) + "\n").collect())

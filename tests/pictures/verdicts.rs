@@ -1,8 +1,8 @@
 //! Rules for the verdict on a request, and for the causes that go with it.
 
-use ringside_core::{Kind, NodeId};
+use ringside_core::{Kind, NodeId, Note, Siblings};
 use ringside_sim::check::Verdict;
-use ringside_sim::{Judgement, Op, OpOutcome, What};
+use ringside_sim::{Event, Judgement, Op, OpOutcome, What};
 
 use super::clients;
 use super::reading::{Reading, replies, succeeded, value};
@@ -122,6 +122,21 @@ pub(crate) const RULES: &[Rule] = &[
         let is_dropped = |write: &Op| write.dot.is_some() && prefers_another(&whole, node, write);
         let is_lost = !said[1].contains('✕') || s.reading.reported_lost().is_some();
         Some(is_lost && run.trace().ops.iter().any(is_dropped))
+    }),
+    ("At {}: {}, read repair.", |s, said| {
+        let (node, run) = (s.node(said[0])?, s.reading.run);
+        // A chip may shorten its value, or count many.
+        let is_abridged = said[1].contains('…') || said[1].contains("siblings");
+        let stores_it = |(position, event): (u64, &Event)| {
+            event.notes.iter().any(|note| {
+                let Note::Repairs { key, to, .. } = note else { return false };
+                let names = |held: &Siblings| {
+                    held.values().all(|value| is_abridged || said[1].contains(value.as_str()))
+                };
+                *to == node && run.snapshot(position).nodes[node.index()].store.get(key).is_some_and(names)
+            })
+        };
+        Some((1..).zip(&run.trace().events).any(stores_it))
     }),
     ("At {}: {}, stale copy.", |s, said| {
         let (node, reading) = (s.node(said[0])?, s.reading);

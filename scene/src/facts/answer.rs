@@ -230,6 +230,15 @@ pub(crate) fn reflects(recording: &Recording, end: &OpEnd, write: &Op) -> bool {
     reflect(recording, end.returned.as_ref().unwrap_or(&Siblings::new()), write)
 }
 
+/// For a get with the flaw [`Flaw::Older`]: the previous get of its key, and the latest write that this has returned.
+pub(crate) fn missed_since_last_get<'a>(recording: &'a Recording, get: &'a Op) -> Option<(&'a Op, &'a Op)> {
+    let trace = recording.trace();
+    let mut earlier = before(trace, &get.key, get.start_at);
+    let previous = earlier.find(|op| !op.kind.is_write() && succeeded(op, get.start_at - 1))?;
+    let write = writers(trace, previous.end.as_ref()?).last()?;
+    (Flaw::of(recording, get) == Some(Flaw::Older)).then_some((previous, write))
+}
+
 /// Whether `get` misses a write that the previous get of its key had returned, even if that write has not been acknowledged.
 fn goes_back(recording: &Recording, get: &Op) -> bool {
     let trace = recording.trace();

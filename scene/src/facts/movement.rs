@@ -2,6 +2,7 @@
 //! only if a transfer delivered it, and has *stayed* only if its node held it then.
 
 mod deliveries;
+pub(crate) mod growth;
 
 use super::loss::Loss;
 use super::modulo::{Reassignment, Slots};

@@ -12,7 +12,7 @@ use crate::facts::writes::Defeat;
 use crate::narration::narrate::Sentence;
 use crate::narration::text;
 use ringside_core::node::outbox::Refusal;
-use ringside_core::{Level, RequestId, Value};
+use ringside_core::{Level, NodeId, Note, RequestId, Value};
 use ringside_sim::check::{Removal, Staleness};
 use ringside_sim::{Op, Trace};
 
@@ -265,11 +265,17 @@ pub(crate) fn vector(view: &View<'_>, vector: &ringside_core::VersionVector) -> 
     format!("[{}]", vector.iter().map(|dot| text::dot_label(view, dot)).collect::<Vec<_>>().join(", "))
 }
 
-/// Why a sloppy get that timed out asked no fallback, as a sentence.
-pub(crate) fn no_fallback(view: &View<'_>, get: &Op) -> Option<String> {
-    let silent = text::few(view, &ringside_sim::warnings::unsuspected(view.recording, get)?);
-    Some(format!(
-        "{} still believed {silent} to be up, and only a put turns to fallbacks while it waits.",
-        view.name(get.coordinator?.0)
-    ))
+/// The sentences on why a sloppy get that timed out asked no fallback, and why the next one may.
+pub(crate) fn no_fallback(view: &View<'_>, get: &Op) -> Option<Vec<String>> {
+    let silent = ringside_sim::warnings::unsuspected(view.recording, get)?;
+    let timeout = view.trace().event(get.end.as_ref()?.position)?;
+    let is_avoided = |node: &NodeId| {
+        timeout.notes.iter().any(|note| matches!(note, Note::Avoids { member, .. } if member == node))
+    };
+    let coordinator = view.name(get.coordinator?.0);
+    let names = text::few(view, &silent);
+    let mut sentences =
+        vec![format!("{coordinator} still believed {names} to be up, so it asked no fallback.")];
+    sentences.extend(silent.iter().all(is_avoided).then(|| format!("After this timeout it avoids {names}.")));
+    Some(sentences)
 }

@@ -59,6 +59,7 @@ use crate::facts::exchange::exchange_of;
 use crate::facts::harm::Harm;
 use crate::facts::lack::Lack;
 use crate::facts::loss::Loss;
+use crate::facts::movement::growth::Growth;
 use crate::facts::movement::{Movement, keys_in};
 use crate::facts::race::Case;
 use crate::facts::recovery::Tiding;
@@ -107,6 +108,8 @@ pub struct Story {
     movement: Memo<Movement>,
     /// The data that it has moved, once it has taken effect.
     moved: Memo<Movement>,
+    /// What that change and the joins before it have moved together.
+    pub(crate) growth: Memo<Option<Growth>, u64>,
     /// Each node's share of the keys, for the Datacenters view.
     pub(crate) ownership: Memo<Vec<(NodeId, Share)>>,
     /// The imbalance of hashed rings by tokens per node, keyed by the number of members.
@@ -189,6 +192,7 @@ impl Story {
             ownership: Memo::default(),
             movement: Memo::default(),
             moved: Memo::default(),
+            growth: Memo::default(),
             curve: Memo::default(),
             snapshot: Memo::default(),
             harm: Memo::default(),

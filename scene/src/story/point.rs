@@ -2,8 +2,7 @@
 
 use super::Scene;
 use crate::View;
-use crate::facts::answer::{Flaw, last_write, missed, writers};
-use crate::facts::before;
+use crate::facts::answer::{Flaw, last_write, missed, missed_since_last_get};
 use crate::facts::is_manual;
 use ringside_core::RequestId;
 use ringside_sim::{Op, What};
@@ -13,7 +12,7 @@ const SEARCHED: usize = 256;
 
 impl Scene<'_> {
     /// The requests that the scenario is about: the one that shows the first violation so far, and then the write that was missed
-    /// or lost. Empty if there is no violation.
+    /// or lost, or the get that had returned a newer value. Empty if there is no violation.
     pub(crate) fn point(&self) -> Vec<RequestId> {
         let view = &self.view;
         let latest = answered_steps(view).filter_map(|op| Some(op.end.as_ref()?.position)).max();
@@ -54,13 +53,10 @@ fn wrong_read<'a>(view: &View<'a>) -> Option<Vec<&'a Op>> {
     let is_wrong = |op: &&Op| Flaw::of(view.recording, op).is_some_and(|flaw| !flaw.is_failure());
     let get =
         answered_steps(view).filter(is_wrong).min_by_key(|get| get.end.as_ref().map(|end| end.position))?;
-    // A get that returns an older value than an earlier get did has missed the write that the earlier get returned.
-    let returned = || {
-        let earlier = before(view.trace(), &get.key, get.start_at).find(|op| !op.kind.is_write())?;
-        writers(view.trace(), earlier.end.as_ref()?).last()
-    };
-    let write = missed(view.recording, get).first().copied().or_else(returned);
-    Some([get].into_iter().chain(write.or_else(|| last_write(view.trace(), get))).collect())
+    // A get that goes back in time is wrong only beside the get before it.
+    let previous = || Some(missed_since_last_get(view.recording, get)?.0);
+    let other = missed(view.recording, get).first().copied().or_else(previous);
+    Some([get].into_iter().chain(other.or_else(|| last_write(view.trace(), get))).collect())
 }
 
 /// The first acknowledged write of the view's key that is lost.

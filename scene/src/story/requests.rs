@@ -104,7 +104,7 @@ fn progress(view: &View<'_>, op: &Op, after: &str) -> Sentence {
     match reply {
         Reply::Failed => Sentence::new(format!("The {kind} failed."), why)
             .and(&beliefs_behind_outcome(view, op).unwrap_or_default())
-            .and(&wording::no_fallback(view, op).unwrap_or_default()),
+            .and(&wording::no_fallback(view, op).unwrap_or_default().join(" ")),
         Reply::TimedOut => Sentence::new(format!("The {kind} timed out."), why)
             .and(&discarded(view, op).unwrap_or_else(|| "It may still take effect.".to_owned()))
             .and(&hints(view, op))

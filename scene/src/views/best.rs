@@ -58,6 +58,7 @@ impl Scene<'_> {
             _ if view.selection.quiz => home,
             // A lesson may have selected another key than the request's, and that key has no versions yet.
             Subject::Request(_) if view.op().is_some_and(|op| view.key() != Some(&op.key)) => home,
+            Subject::Request(_) if stop.is_some() && self.first_goes_back() => StageView::SEQUENCE,
             Subject::Request(_) if view.op().is_some_and(|op| read_siblings(view, op)) => StageView::VERSIONS,
             Subject::Request(_) if read_hides_loss(view) => StageView::VERSIONS,
             Subject::Request(_) if read_truncated(view) && has_conflict(view) => StageView::VERSIONS,
@@ -70,6 +71,15 @@ impl Scene<'_> {
             | Subject::Handoff(_)
             | Subject::Recovery(_) => home,
         }
+    }
+
+    /// Whether the request is the story's first wrong get, and has returned less than the get before it. That is a matter of order in
+    /// time, which the ring cannot show.
+    fn first_goes_back(&self) -> bool {
+        self.view.op().is_some_and(|op| {
+            Flaw::of(self.view.recording, op) == Some(Flaw::Older)
+                && self.point().first() == Some(&op.request)
+        })
     }
 
     /// Whether the current step of a lesson resumes the node whose suspicion was the previous subject.

@@ -428,7 +428,11 @@ impl StageView {
     /// The caption and the text alternative as one text, for the title of an SVG file. If both are empty, it is the view's title.
     #[must_use]
     pub fn alternative(self, scene: &Scene<'_>) -> String {
-        let text = self.caption(scene).and(&self.describe(scene).join(" ")).whole();
+        let caption = self.caption(scene);
+        let mut lines = self.describe(scene);
+        // A screen reader would say the count of a workload twice.
+        lines.retain(|line| *line != caption.rest);
+        let text = caption.and(&lines.join(" ")).whole();
         if text.trim().is_empty() { self.title().to_owned() } else { text }
     }
 }

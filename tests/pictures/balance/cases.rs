@@ -262,3 +262,39 @@ fn moving_the_key_of_the_merkle_topic_changes_only_the_hashes_above_its_two_leav
     // Six leaves, two of their parents, and the key `feed`, whose name looks like a hash.
     assert_eq!(last.intersection(&third).count(), 9, "{last:?} {third:?}");
 }
+
+#[test]
+fn several_joins_are_also_told_together() {
+    let file = "filler = 600\ncluster = { nodes = 6, vnodes = 64, gossip = '200ms' }
+        step = [{ at = '1s', join = 'G' }, { at = '5s', join = 'H' }, { at = '9s', join = 'I' }]";
+    let all = statements(file);
+    let moved = share(&all, " % of the copies are on other nodes than before the first of 3 joins.");
+    assert!((28..=38).contains(&moved), "three of nine nodes hold about a third: {moved}");
+    for size in ["880x480", "640x360", "360x420", "360x960"] {
+        let mut request = Request::default();
+        for (name, value) in [("view", "rebalancing"), ("at", "end"), ("size", size)] {
+            request.set(name, value).expect("it is valid");
+        }
+        let parsed = ScenarioFile::parse(&format!("ringside = 1\n{file}")).expect("it is valid");
+        let figure = request.svg(&mut Recording::open(parsed, Vec::new())).expect("there is a figure");
+        let (_, drawn) = figure.split_once("</title>").expect("it has a title");
+        contains(drawn, &["6 → 9 nodes", &format!("{moved} % moved")]);
+    }
+    says(&file.replace("join = 'H'", "leave = 'A'"), &["I has joined", "!before the first of"]);
+}
+
+#[test]
+fn a_figure_s_name_has_no_sentence_twice_and_quotes_a_value_that_reads_as_a_label() {
+    let figure = svg("at=end", "step = [{ workload = { rate = 10, for = '2s' } }]");
+    let (_, name) = figure.split_once("<title>").expect("it has a name");
+    assert_eq!(name.matches("20 requests: 20 ok").count(), 1, "{name}");
+    for value in ["nothing", "deleted"] {
+        let file = format!("step = [{{ put = {{ key = 'k', value = '{value}' }} }}]");
+        contains(
+            &svg("view=sequence at=end", &file),
+            &[&format!("write (“{value}”)"), &format!("!write ({value})")],
+        );
+        let figure = svg("at=end", &file);
+        contains(&figure, &[&format!("holds “{value}”."), &format!("!holds {value}.")]);
+    }
+}

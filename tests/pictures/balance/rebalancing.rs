@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use ringside_core::ring::Placement;
-use ringside_core::{Change, Key, NodeId, Ring};
+use ringside_core::{Change, Key, NodeId, Note, Ring};
 
 use super::number;
 use super::placement::{Rebalance, clockwise, percent, stores};
@@ -136,7 +136,6 @@ pub(super) const CHANGES: &[Rule] = &[
 ];
 
 pub(super) const MODULO: &[Rule] = &[
-    ("{} % moved", |s, said| moves_share(s, said[0])),
     ("{} % moves", |s, said| moves_share(s, said[0])),
     ("{} % reassigned", |s, said| reassigns_share(s, said[0])),
     ("{} % would move", |s, said| Some(latest(s)?.stranded.is_empty() && modulo_share(s, said[0])?)),
@@ -160,6 +159,15 @@ pub(super) const MODULO: &[Rule] = &[
     ("{} reassigns {} % of the copies; hash mod nodes would reassign {} %.", |s, said| {
         Some(reassigns_share(s, said[1])? && modulo_share(s, said[2])?)
     }),
+    ("{} % of the copies are on other nodes than before the first of {} joins.", |s, said| {
+        let (joins, _, moved) = growth(s)?;
+        Some(number(said[0])? == moved && number(said[1])? == joins)
+    }),
+    ("{} → {} nodes: {} % moved", |s, said| {
+        let (joins, members, moved) = growth(s)?;
+        Some([number(said[0])?, number(said[1])?, number(said[2])?] == [members, members + joins, moved])
+    }),
+    ("{} % moved", |s, said| moves_share(s, said[0])),
     ("mod {} → mod {}", |s, said| {
         let Rebalance { old, new, .. } = latest(s)?;
         Some(number(said[0])? == old.members().len() && number(said[1])? == new.members().len())
@@ -266,6 +274,27 @@ pub(super) const SHARES: &[Rule] = &[
         Some(number(said[1])? == now.nodes[node.index()].store.len())
     }),
 ];
+
+/// The last joins in a row, the members before them, and the percentage of the copies that they have put on other nodes.
+fn growth(s: &Subject<'_>) -> Option<(usize, usize, usize)> {
+    let log = s.reading.now.plan.log();
+    let joins = log.iter().rev().take_while(|change| matches!(change, Change::Join(_))).count();
+    let first = u32::try_from(log.len() - joins + 1).ok()?;
+    let begins = |note: &Note| matches!(note, Note::ChangeBegun { epoch, .. } if *epoch == first);
+    let ends = |note: &Note| matches!(note, Note::Switched { epoch, .. } if *epoch as usize == log.len());
+    let (begun, _) = s.reading.events().filter(|(_, event)| event.notes.iter().any(begins)).last()?;
+    let (ended, _) = s.reading.events().find(|(_, event)| event.notes.iter().any(ends))?;
+    let [before, after] = [begun - 1, ended].map(|position| s.reading.run.snapshot(position));
+    let members = before.nodes.iter().filter(|node| before.plan.has(node.id));
+    let keys: BTreeSet<&Key> = members.flat_map(|node| node.store.iter().map(|(key, _)| key)).collect();
+    let held = |key: &&Key| {
+        let holders = after.owners(key).into_iter().filter(|node| stores(&after, *node, key));
+        holders.map(|node| !before.owners(key).contains(&node)).collect::<Vec<_>>()
+    };
+    let are_new: Vec<bool> = keys.iter().flat_map(held).collect();
+    let moved = percent(are_new.iter().filter(|is_new| **is_new).count(), are_new.len());
+    Some((joins, before.plan.members().len(), moved))
+}
 
 fn latest<'a>(s: &Subject<'a>) -> Option<Rebalance<'a>> {
     Rebalance::latest(s.reading)

@@ -41,6 +41,8 @@ pub(super) fn of(view: &View<'_>, op: &Op, most: usize) -> Vec<String> {
         outcome.extend(not_waited_for(&then, &progress));
     }
     causes.extend(fallback_causes(&then, op));
+    // This may have happened after the answer, but the picture shows it.
+    outcome.extend(unreachable_fallback(view, op));
     outcome.truncate(most);
     causes.truncate(most - outcome.len());
     [causes, outcome].concat()
@@ -146,7 +148,7 @@ fn why_failed(view: &View<'_>, op: &Op, progress: &Progress, end: &OpEnd) -> Vec
         format!("{shortfall} when its timeout of {limit} expired.")
     }];
     sentences.extend(datacenters_without_quorum(view, op, progress));
-    sentences.extend(wording::no_fallback(view, op));
+    sentences.extend(wording::no_fallback(view, op).unwrap_or_default());
     if end.outcome == OpOutcome::Unknown {
         let discards = discards(view.recording, op);
         // `kept` is set if the coordinator discarded this write and sent the winning one instead. No node ever has this write
@@ -224,6 +226,32 @@ fn fallback_causes(view: &View<'_>, op: &Op) -> Vec<String> {
         Some(format!("{fallback} stood in for {owner}: {why}"))
     });
     sentences.collect()
+}
+
+/// A sentence on the first fallback that a write's coordinator chose although it could not reach it.
+fn unreachable_fallback(view: &View<'_>, op: &Op) -> Option<String> {
+    let (coordinator, _) = op.coordinator.filter(|_| op.kind.is_write())?;
+    let messages = op.sent.iter().map(|id| view.trace().message(*id));
+    let mut lost = messages.filter(|sent| {
+        sent.envelope.from == coordinator
+            && sent.fate.is_some_and(|fate| fate.position <= view.position && fate.lost.is_some())
+    });
+    lost.find_map(|write| {
+        let fallback = write.envelope.to;
+        let owner = view.trace().event(write.sent_at)?.notes.iter().find_map(|note| {
+            let Note::StandsIn { request, fallback: chosen, owner, .. } = note else { return None };
+            (*request == op.request && *chosen == fallback).then_some(*owner)
+        })?;
+        let then = view.recording.snapshot(write.sent_at);
+        let detector = &then.nodes[coordinator.index()].mind.as_ref()?.detector;
+        let is_unaware = detector.up(fallback) && !detector.avoids(fallback);
+        (is_unaware && !then.reachable(coordinator, fallback)).then(|| {
+            let [coordinator, fallback, owner] = [coordinator, fallback, owner].map(|node| view.name(node));
+            format!(
+                "{coordinator} did not know yet that {fallback} was unreachable, and chose it as the fallback for {owner}."
+            )
+        })
+    })
 }
 
 fn not_waited_for(view: &View<'_>, progress: &Progress) -> Option<String> {

@@ -21,21 +21,25 @@ pub(crate) fn draw_wait(view: &View<'_>, dial: &Dial, charts: &[Rect], canvas: &
     }
 }
 
-/// Writes the first of these forms that fits inside the ring, preferably below its middle. A ring that is too small has the line
-/// below or above it, clear of the `charts`.
+/// Writes the first of these forms that fits, in red.
 pub(crate) fn draw(forms: &[String], dial: &Dial, charts: &[Rect], canvas: &mut Canvas) {
+    let forms = forms.iter().map(|words| format!("✕ {words}"));
+    let label = Label::of_forms(forms, Lettering::plain(dial.small).bold().halo(), Ink::Alarm);
+    draw_line(&label, dial, charts, canvas);
+}
+
+/// Writes a label inside the ring, preferably below its middle. A ring that is too small has it below or above, clear of the `charts`.
+pub(crate) fn draw_line(label: &Label, dial: &Dial, charts: &[Rect], canvas: &mut Canvas) {
     if dial.bare {
         return;
     }
-    let forms = forms.iter().map(|words| format!("✕ {words}"));
-    let label = Label::of_forms(forms, Lettering::plain(dial.small).bold().halo(), Ink::Alarm);
     let off = |rect: &Rect| (rect.centre.y - dial.centre.y).abs();
     let is_inside =
         |rect: &Rect| (off(rect) + rect.size.height / 2.0).hypot(rect.size.width / 2.0) < dial.orbit;
     // The dots of the copies stand around the band.
     let is_outside = |rect: &Rect| off(rect) - rect.size.height / 2.0 > dial.band_outer * 1.4;
     let mut place = |suits: &dyn Fn(&Rect) -> bool| {
-        canvas.place(&label, |placer, size| {
+        canvas.place(label, |placer, size| {
             let steps = (placer.size().height / STEP) as i32;
             let down_then_up = (0..steps).chain((-steps..0).rev());
             let places =

@@ -43,11 +43,12 @@ pub(crate) struct Version {
     pub(crate) is_current: bool,
 }
 
-/// The text of a version's chip, before it is cut to fit.
+/// The text of a version's chip, before it is cut to fit. A value that equals a label is quoted.
 pub(crate) fn content_text(view: &View<'_>, content: &Content) -> String {
     /// The most characters that fit in any view.
     const MOST: usize = 60;
     match content {
+        Content::Value(value) if is_label(view, value.as_str()) => format!("“{value}”"),
         Content::Value(value) => text::visible(&shorten::value(view.trace(), value.as_str(), MOST)),
         Content::Tombstone => view.word("deleted"),
     }
@@ -55,8 +56,12 @@ pub(crate) fn content_text(view: &View<'_>, content: &Content) -> String {
 
 /// The text of a chip for use in a sentence. The labels `nothing` and `deleted` are no values, so they are not set apart.
 pub(crate) fn in_sentence(view: &View<'_>, chip: &str) -> String {
-    let is_label = chip == view.word("nothing") || chip == view.word("deleted");
-    if is_label { chip.to_owned() } else { prose::set_apart(chip) }
+    if is_label(view, chip) { chip.to_owned() } else { prose::set_apart(chip) }
+}
+
+/// Whether a chip with this text would stand for no value, or for a tombstone.
+pub(crate) fn is_label(view: &View<'_>, chip: &str) -> bool {
+    chip == view.word("nothing") || chip == view.word("deleted")
 }
 
 impl Chips {

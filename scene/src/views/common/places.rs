@@ -350,6 +350,10 @@ pub(crate) fn further_dots<'k>(
 /// Labels the keys that [`further_dots`] has drawn, in the space that the rest of the picture leaves free.
 pub(crate) fn further_names(view: &View<'_>, dial: &Dial, keys: &[&Key], canvas: &mut Canvas) {
     let lettering = Lettering::plain(dial.small - 1.0).mono();
+    if !keys.is_empty() {
+        // Right beside a position's number, a name would read as `cart 0`.
+        canvas.texts().into_iter().for_each(|line| canvas.placer().take(line.padded(APART * 2.0, 0.0)));
+    }
     for key in keys.iter().take(MOST) {
         let form = |most| Form::of(vec![Row::text(text::clipped(key.as_str(), most), lettering, Ink::Muted)]);
         draw_label(view, dial, key, &[text::LONGEST, SHORT_NAME].map(form), canvas);

@@ -1,6 +1,7 @@
 //! The copies of sampled keys as dots around a ring, and the same membership change under `hash mod nodes`.
 
 use super::divisors;
+use super::layout::Layout;
 use crate::draw::canvas::Canvas;
 use crate::draw::geometry::Rect;
 use crate::draw::label::Label;
@@ -95,7 +96,7 @@ pub(super) fn draw_on_ring(view: &View<'_>, dial: &Dial, movement: &Movement, ca
 }
 
 /// Draws a second ring of dots around `centre`, which shows the copies that `hash mod nodes` would move. Also draws a title
-/// above each of the two rings, and a legend below them.
+/// above each of the two rings.
 pub(super) fn draw_modulo_ring(
     view: &View<'_>,
     dial: &Dial,
@@ -129,20 +130,38 @@ pub(super) fn draw_modulo_ring(
         Rect::new(centre, Size::new(belt.inner * 1.7, belt.inner)),
         &modulo_headline(view, movement),
     );
+}
 
+/// Draws the legend below both rings, of which the second is around `centre`. A line on `growth` comes first, below the first ring. It
+/// takes the place of the legend's first line if there is no room for three.
+pub(super) fn draw_legend(
+    layout: &Layout,
+    movement: &Movement,
+    centre: Point,
+    growth: Option<Label>,
+    canvas: &mut Canvas,
+) {
+    let dial = &layout.dial;
+    let width = dial.size.width + centre.x - dial.centre.x;
     let large = if movement.moves_its_share() {
         "Large dots move, and have the colour of their new node."
     } else {
         "Large dots get a new node, and have its colour."
     };
-    let small =
-        Lettering::plain(if width + centre.x - dial.centre.x < SMALL_FONT_BELOW * 2.0 { 11.0 } else { 12.5 });
-    let legend =
-        [Label::of_forms(dots_legend(movement), small, Ink::Muted), Label::new(large, small, Ink::Muted)];
-    for (row, line) in (1..).zip(legend) {
-        let down = belt.outer() + (small.size + 2.5) * f64::from(row);
-        let at = Point::new(dial.centre.x.midpoint(centre.x), centre.y + down);
-        canvas.label(&line, at, width + centre.x - dial.centre.x);
+    let small = Lettering::plain(if width < SMALL_FONT_BELOW * 2.0 { 11.0 } else { 12.5 });
+    let middle = dial.centre.x.midpoint(centre.x);
+    let y = |row: u8| centre.y + Belt::around(dial).outer() + (small.size + 2.5) * f64::from(row);
+    let bars_below = layout.bars.filter(|bars| bars.top() > centre.y);
+    let has_third_row = y(3) + small.size / 2.0 <= bars_below.map_or(canvas.size().height, |bars| bars.top());
+    let mut lines = vec![
+        (Label::of_forms(dots_legend(movement), small, Ink::Muted), middle, width),
+        (Label::new(large, small, Ink::Muted), middle, width),
+    ];
+    if let Some(growth) = growth {
+        lines.splice(..usize::from(!has_third_row), [(growth, dial.centre.x, dial.size.width)]);
+    }
+    for (row, (line, x, room)) in (1..).zip(lines) {
+        canvas.label(&line, Point::new(x, y(row)), room);
     }
 }
 

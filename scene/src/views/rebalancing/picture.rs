@@ -3,7 +3,7 @@
 
 use super::bars::Bars;
 use super::layout::Layout;
-use super::{balance, copies, curve, is_about_shares, movement, names, table};
+use super::{balance, copies, curve, growth, is_about_shares, movement, names, table};
 use crate::draw::canvas::Canvas;
 use crate::draw::chip::{Chip, Finish};
 use crate::draw::geometry::Rect;
@@ -91,10 +91,11 @@ pub(super) fn still(scene: &Scene<'_>, canvas: &mut Canvas) {
         Some(movement) if labelled.are_all => mark_ranges(view, dial, movement, canvas),
         Some(movement) => {
             copies::draw_on_ring(view, dial, movement, canvas);
-            layout
-                .modulo_centre
-                .into_iter()
-                .for_each(|centre| copies::draw_modulo_ring(view, dial, movement, centre, canvas));
+            if let Some(centre) = layout.modulo_centre {
+                copies::draw_modulo_ring(view, dial, movement, centre, canvas);
+                let growth = growth::label(scene, dial).filter(|_| layout.has_rings_side_by_side());
+                copies::draw_legend(&layout, movement, centre, growth, canvas);
+            }
         }
         None if labelled.are_all => {}
         None => draw_key_dots(view, dial, canvas),
@@ -176,7 +177,8 @@ fn draw_headline(scene: &Scene<'_>, layout: &Layout, canvas: &mut Canvas) {
     }
 }
 
-/// Says what a change waits for, which writes it has lost or brought back, and how many copies it has left missing.
+/// Says what a change waits for, which writes it has lost or brought back, and how many copies it has left missing. What
+/// several joins have moved together comes last, since it matters least.
 fn draw_alarms(scene: &Scene<'_>, layout: &Layout, movement: Option<&Movement>, canvas: &mut Canvas) {
     let view = &scene.view;
     let charts: Vec<Rect> = [layout.bars, layout.curve, layout.table].into_iter().flatten().collect();
@@ -202,6 +204,9 @@ fn draw_alarms(scene: &Scene<'_>, layout: &Layout, movement: Option<&Movement>, 
             &charts,
             canvas,
         );
+    }
+    if let Some(growth) = growth::label(scene, &layout.dial).filter(|_| !layout.has_rings_side_by_side()) {
+        alarms::draw_line(&growth, &layout.dial, &charts, canvas);
     }
 }
 

@@ -1,9 +1,10 @@
 //! The arrows of an episode and their labels. A label has words and *chips*, which are small boxes that each show one value.
 
 use super::episodes::{Party, Tick};
+use super::replies::{merged_by, newest};
 use crate::View;
 use crate::draw::mark::Thing;
-use crate::facts::answer::{Reply, last_write};
+use crate::facts::answer::Reply;
 use crate::facts::delivery::was_lost;
 use crate::facts::delivery::{carried, discards, hint_changed, is_counted, repairs};
 use crate::facts::movement::keys_in;
@@ -11,10 +12,10 @@ use crate::facts::probe;
 use crate::facts::writes::Defeat;
 use crate::narration::{label, shorten, text};
 use crate::story::detail::{Detail, Hidden};
+use crate::views::common::chips::{content_text, is_label};
 use crate::views::common::values::Holding;
 use ringside_core::node::anti_entropy::Comparison;
 use ringside_core::order::by_number;
-use ringside_core::version::Rules;
 use ringside_core::{Content, Kind, Message, NodeId, Note, Siblings};
 use ringside_sim::trace::OpKind;
 use ringside_sim::{Act, MessageId, MessageRecord, Op, What};
@@ -191,22 +192,6 @@ fn client(op: &Op) -> Party<'_> {
     Party::Client(if op.is_of_workload() { WORKLOAD } else { &op.client })
 }
 
-/// The newest versions that a get could return: all its replies, merged with the last write that succeeded before the get.
-fn newest(view: &View<'_>, get: &Op) -> Siblings {
-    let trace = view.trace();
-    let written = last_write(trace, get).and_then(|write| write.end.as_ref()?.returned.as_ref());
-    let replies = get.sent.iter().filter_map(|id| {
-        let Message::ReadReply { versions, .. } = &trace.message(*id).envelope.message else { return None };
-        Some(versions)
-    });
-    let rules = Rules::of(&view.snapshot.config);
-    let mut newest = Siblings::new();
-    for versions in replies.chain(&get.own).chain(written) {
-        rules.merge(&mut newest, versions);
-    }
-    newest
-}
-
 impl Arrow<'_> {
     /// An arrow of zero length: only a label on a node's lane.
     const fn local(thing: Thing, node: NodeId, position: u64, label: Label) -> Self {
@@ -350,8 +335,10 @@ impl<'v, 'a> Labeller<'v, 'a> {
     pub(super) fn written(&self, versions: &Siblings) -> Label {
         let chips = |max_chars: usize| {
             versions.versions().iter().map(move |version| match &version.content {
-                Content::Value(value) => self.value(value.as_str(), max_chars),
-                Content::Tombstone => self.view.word("deleted"),
+                Content::Value(value) if !is_label(self.view, value.as_str()) => {
+                    self.value(value.as_str(), max_chars)
+                }
+                Content::Value(_) | Content::Tombstone => content_text(self.view, &version.content),
             })
         };
         let first = versions.versions().first().and_then(|version| self.view.trace().op(version.request));
@@ -429,7 +416,10 @@ impl<'v, 'a> Labeller<'v, 'a> {
             arrows.push(at(coordinator, since, own.with(view.word(words), Tone::Stale)));
             let repair = repairs(view.trace(), op).into_iter().find(|(repaired, _)| *repaired == coordinator);
             arrows.extend(repair.map(|(_, position)| {
-                at(coordinator, position, Label::words(view.word("read repair"), Tone::Mechanism))
+                // The replies have the same value, so a shortened form of it is not worth its room.
+                let stored = Some(self.written(&merged_by(view, op, position)));
+                let label = stored.filter(|label| label.whole().is_none()).unwrap_or_default();
+                at(coordinator, position, label.with(view.word("read repair"), Tone::Mechanism))
             }));
         }
         let hints: Vec<_> = op.hinted.iter().filter(|(hint, _)| hint.holder == coordinator).collect();

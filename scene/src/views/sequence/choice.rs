@@ -5,7 +5,7 @@ use super::diagram::Options;
 use super::episodes::{Episode, Topic};
 use crate::View;
 use crate::facts;
-use crate::facts::answer::{last_write, writers};
+use crate::facts::answer::{last_write, missed_since_last_get, writers};
 use crate::views::callouts;
 use ringside_core::order::by_number;
 use ringside_sim::Op;
@@ -108,6 +108,7 @@ fn causes<'a>(view: &View<'a>, episodes: &[Episode<'a>], violation: &[usize]) ->
 
 /// The episodes from which the get with the index `get` has its answer: the writes of the siblings that it returned, and the latest
 /// repair of a node that replied to it. Without that repair, the node's reply would contradict the arrows that lead to the node.
+/// For a get that goes back in time, the write that the get before it has returned comes first.
 fn sources<'a>(view: &View<'a>, episodes: &[Episode<'a>], get: usize) -> Vec<usize> {
     let Some(op) = episodes[get].op(view).filter(|op| !op.kind.is_write()) else { return Vec::new() };
     let Some(end) = op.end_by(view.position) else { return Vec::new() };
@@ -122,7 +123,9 @@ fn sources<'a>(view: &View<'a>, episodes: &[Episode<'a>], get: usize) -> Vec<usi
         writes.clone().count() > 1
             && writes.clone().any(|write| episodes[*index].topic == Topic::Request(write.request))
     };
-    repair.into_iter().chain((0..get).rev().filter(is_sibling)).collect()
+    let newer = missed_since_last_get(view.recording, op).map(|(_, write)| Topic::Request(write.request));
+    let newer = (0..get).rev().find(|index| Some(episodes[*index].topic) == newer);
+    newer.into_iter().chain(repair).chain((0..get).rev().filter(is_sibling)).collect()
 }
 
 /// Whether the last action up to the start of an episode was a manual one, rather than a step of the scenario.

@@ -22,6 +22,7 @@ mod folded;
 mod labels;
 mod lanes;
 mod picture;
+mod replies;
 mod score;
 #[cfg(test)]
 mod tests;

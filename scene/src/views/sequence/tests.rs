@@ -181,6 +181,35 @@ fn a_get_that_is_left_out_is_named_with_its_read_repair() {
 }
 
 #[test]
+fn a_get_that_goes_back_in_time_is_shown_with_the_get_before_it() {
+    let run = run("not-linearizable");
+    let stop = run.recording.scenario().lesson.as_ref().unwrap().spots(&run.recording)[2].unwrap();
+    for size in [FENCE, PHONE] {
+        let marks = marks(&run, stop.position, size);
+        assert_eq!(find(&marks, "get cart").len(), 2, "{:?}", texts(&marks));
+    }
+    assert_shows(&marks(&run, stop.position, Size::new(900.0, 400.0)), &["put cart = oat milk"]);
+}
+
+#[test]
+fn a_coordinator_that_repairs_itself_shows_its_new_value() {
+    let file = r#"ringside = 2
+        data.k = "old"
+        cluster = { nodes = 3, quorum = "strict", hinted_handoff = false, gossip = "off" }
+        step = [
+          { drop = { kind = "write", to = "C" } },
+          { put = { key = "k", value = "new", via = "A" } },
+          { get = { key = "k", via = "C" } },
+        ]"#;
+    let run = run(file);
+    look(&run, run.end(), |scene| {
+        let arrows = super::diagram(scene, FENCE).arrows;
+        let repair = arrows.iter().find(|arrow| arrow.label.words == "read repair").unwrap();
+        assert_eq!(repair.label.values.versions, [("new".to_owned(), true)]);
+    });
+}
+
+#[test]
 fn from_fixes_the_beginning_and_keeps_a_fault_that_began_before() {
     let run = run(REPAIR);
     let from = |millis, size| {
