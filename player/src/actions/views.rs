@@ -82,7 +82,8 @@ pub(crate) fn type_key(deck: &mut Deck, activity: &mut Activity, text: String) {
     deck.stage.set_key_text(None);
     let of_story = Scenes::of(deck, activity).shown_key();
     deck.stage.set_key_text(Some(text));
-    if of_story != deck.stage.typed_key() {
+    // In an embed, only a link types a key, and it does so to keep the page's lookup.
+    if of_story != deck.stage.typed_key() || deck.run.is_scripted() {
         look_up(deck);
     }
 }

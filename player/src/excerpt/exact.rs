@@ -1,8 +1,9 @@
 //! The excerpt that has the page's own run, with its seed and its times.
 
-use super::picture::Picture;
+use super::picture::{Picture, show};
 use super::retelling::{is_switch_of_missed_write, without_idle_joiners};
 use super::{Excerpt, Remark, title};
+use crate::actions::seek::Seek;
 use crate::history::bookmark::Bookmark;
 use crate::session::Session;
 use ringside_core::{Span, Time};
@@ -30,10 +31,28 @@ pub(super) fn excerpt(page: &Session, picture: &Picture) -> Excerpt {
     {
         at = best_moment(&mut player, picture, page, at);
         remarks.extend(picture.lacking_at(&mut player, at));
-    } else if picture.step.is_some() && page.comparison().is_none() {
+    } else if page.comparison().is_some() {
+        let has_numbers = has_pages_numbers(page, picture, &text, bookmark.versus.as_deref(), at);
+        remarks.extend((!has_numbers).then_some(Remark::TextHasOtherNumbers));
+    } else if picture.step.is_some() {
         remarks.push(Remark::TextLacksStep);
     }
     Excerpt { bookmark, text, at, is_default_moment: false, remarks }
+}
+
+/// Whether the comparison of a text is known to have the page's numbers at the moment `at`. The page's right side branches off at the
+/// visitor's story, and a text's at its first step, so their random delays differ.
+fn has_pages_numbers(page: &Session, picture: &Picture, text: &str, versus: Option<&str>, at: Time) -> bool {
+    let numbers = |session: &Session| {
+        let words = session.pair(|pair| pair.alternative(picture.view)).unwrap_or_default();
+        let numbers = words.split(|letter: char| !letter.is_ascii_digit());
+        numbers.filter(|number| !number.is_empty()).map(str::to_owned).collect::<Vec<_>>()
+    };
+    picture.player_of_text(text, versus).is_some_and(|mut player| {
+        let at = at.min(player.recording().ended());
+        show(&mut player, Seek::FigureAt(at));
+        numbers(&player) == numbers(page)
+    })
 }
 
 /// Whether the picture is that of the run's story, and not that of a comparison or of a lesson's stop.

@@ -58,6 +58,8 @@ pub enum Remark {
     HasOtherDurations,
     /// The page shows the close-up of one request, and the figure the traffic that this returns to.
     LacksCloseUp,
+    /// The text's comparison has other numbers than the page's, or is too long to check.
+    TextHasOtherNumbers,
 }
 
 impl Remark {
@@ -71,7 +73,11 @@ impl Remark {
             Self::TextLacksStep => {
                 "A code block cannot name a step within a request, and shows the nearest moment."
             }
-            Self::TextLacksKey => "A code block cannot look up a key, and shows that of the last request.",
+            Self::TextLacksKey => "A code block cannot look up a key, and shows its last step instead.",
+            Self::TextHasOtherNumbers => {
+                "A code block repeats the comparison with other random delays, so its numbers may differ from the page’s. \
+                 The link has the page’s numbers."
+            }
             Self::HasOtherDurations => {
                 "The figure repeats your steps with other random delays, so its durations are not those of the page."
             }

@@ -20,7 +20,7 @@ pub(super) struct Picture {
     pub(super) key: Option<Key>,
     /// The [step](Scene::step) within a request.
     pub(super) step: Option<u8>,
-    looks_up: bool,
+    pub(super) looks_up: bool,
     /// The most events that a player simulates.
     pub(super) most_events: u64,
 }
@@ -84,7 +84,9 @@ impl Picture {
     /// What the player of a text lacks of this picture at the moment `at`.
     pub(super) fn lacking_at(&self, player: &mut Session, at: Time) -> Option<Remark> {
         let is_shown = self.is_shown_at(player, at);
-        if self.has_other_key_than(player) {
+        // The picture of a text is about its last step, if it has any.
+        let lacks_lookup = self.looks_up && !player.recording().trace().acts.is_empty();
+        if lacks_lookup || self.has_other_key_than(player) {
             Some(Remark::TextLacksKey)
         } else if self.step.is_some() {
             Some(Remark::TextLacksStep)

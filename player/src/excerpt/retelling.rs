@@ -63,6 +63,23 @@ impl Retelling {
             start: Time::ZERO + Span::from_secs(start),
         })
     }
+
+    /// For a lookup after nothing but joins: a cluster that has those members from the start. A file can show a lookup only if it has
+    /// no step, since its picture is otherwise about that step.
+    pub(super) fn as_lookup(&self, page: &Session) -> Option<Self> {
+        let steps = &self.file.scenario().steps;
+        let has_only_joins = !steps.is_empty() && steps.iter().all(|step| matches!(step.act, Act::Join(_)));
+        (self.picture.looks_up && has_only_joins).then(|| Self {
+            file: self.file.edited(|scenario| {
+                scenario.title = title::of_lookup(page.key());
+                scenario.setup.joiners = 0;
+                scenario.steps.clear();
+            }),
+            picture: self.picture.with_gist(self.picture.gist.clone()),
+            offset: Span::ZERO,
+            start: Time::ZERO,
+        })
+    }
 }
 
 /// The playground's file, with the value that the opening has left by position `first` as its data. `None` for any other run, and if

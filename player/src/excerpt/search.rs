@@ -37,6 +37,10 @@ pub(super) fn retold(page: &Session, picture: &Picture) -> Option<Excerpt> {
         return None;
     }
     let retelling = Retelling::of(page, picture)?;
+    retelling.as_lookup(page).iter().chain([&retelling]).find_map(|it| with_any_seed(page, picture, it))
+}
+
+fn with_any_seed(page: &Session, picture: &Picture, retelling: &Retelling) -> Option<Excerpt> {
     // The tries run what a reader's player would read.
     let file = ScenarioFile::parse(&retelling.file.to_compact_toml()).ok()?;
     let starts =
@@ -50,7 +54,7 @@ pub(super) fn retold(page: &Session, picture: &Picture) -> Option<Excerpt> {
                     first.when = When::At(start);
                 }
             });
-            let mut attempt = Attempt { retelling: &retelling, file, events: 0 };
+            let mut attempt = Attempt { retelling, file, events: 0 };
             if let Some(found) = attempt.find() {
                 return found.excerpt(page, &retelling.picture);
             }

@@ -227,6 +227,22 @@ fn a_link_keeps_what_a_block_cannot_name() {
 }
 
 #[test]
+fn a_lookup_stays_a_lookup_after_any_action() {
+    const JOIN: [Move; 2] = [Try(Experiment::AddNode), Go(Seek::End)];
+    let told = |moves: &[Move]| {
+        let page = after_opening(&[moves, &[Type("cart:user-48213")]].concat());
+        assert!(caption(&page).starts_with("The key cart:user-48213 lives on "), "{}", caption(&page));
+        let excerpt = checked(&page);
+        assert_eq!(caption(&player_of_link(&excerpt)), caption(&page), "{moves:?}");
+        let is_kept = caption(&page).starts_with(&caption(&player_of_block(&excerpt)));
+        assert_eq!(excerpt.remarks.contains(&Remark::TextLacksKey), !is_kept, "{moves:?}: {}", excerpt.text);
+        is_kept
+    };
+    assert!(told(&JOIN) && told(&[JOIN, JOIN].concat()));
+    assert!(!told(&[Crash(2)]) && !told(&[&[Crash(3)][..], &JOIN].concat()));
+}
+
+#[test]
 fn a_node_that_leaves_and_joins_again_is_a_member_at_first() {
     let excerpt = checked(&after_opening(&[Put("tea"), Move::Remove(2), Move::Rejoin(2), Get]));
     assert!(!excerpt.remarks.contains(&Remark::TextDiffers));
@@ -270,6 +286,31 @@ fn a_comparison_has_the_last_settings_in_versus_alone() {
     for player in [player_of_block(&excerpt), player_of_link(&excerpt)] {
         assert!(caption(&player).contains(" with W = 2, and "), "{}", caption(&player));
     }
+}
+
+#[test]
+fn a_compared_block_has_the_pages_numbers_or_says_that_it_may_not() {
+    let told = |session: &Session| {
+        let words = session.pair(|pair| pair.alternative(StageView::RING)).unwrap();
+        words.split(' ').filter(|word| word.starts_with(char::is_numeric)).collect::<Vec<_>>().join(" ")
+    };
+    let mut remarked = [0; 2];
+    for moves in [
+        &[Put("tea"), Slide(W, 3)][..],
+        &[Move::Slow(2), Put("tea"), Slide(W, 3)],
+        &[Move::Slow(2), Put("tea"), Get, Slide(R, 3)],
+        &[Crash(1), Crash(2), Put("tea")],
+        &[Slide(R, 1), Miss, GetVia(1)],
+    ] {
+        let page = after_opening(&[moves, &[Compare]].concat());
+        let excerpt = Excerpt::of(&page);
+        let has_remark = excerpt.remarks.contains(&Remark::TextHasOtherNumbers);
+        remarked[usize::from(has_remark)] += 1;
+        assert_eq!(told(&player_of_link(&excerpt)), told(&page), "{moves:?}");
+        let [of_block, of_page] = [told(&player_of_block(&excerpt)), told(&page)];
+        assert_eq!(of_block != of_page, has_remark, "{moves:?}:\n{of_block:?}\n{of_page:?}");
+    }
+    assert!(remarked.iter().all(|count| *count > 0), "{remarked:?}");
 }
 
 #[test]
