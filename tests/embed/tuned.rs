@@ -229,3 +229,17 @@ fn a_lesson_offers_its_tune_at_its_last_stop_only() {
     page.slider("R").wait_gone();
     page.assert_no_errors();
 }
+
+#[test]
+#[ignore = "needs dist/ and Chromium: cargo xtask test"]
+fn a_scripts_request_plays_and_a_choice_that_drops_it_warns() {
+    let host = Host::with_script("<ringside-player scenario='sandbox'></ringside-player>");
+    host.wait_ready(1);
+    host.page.execute("window.warned = []; console.warn = (text) => warned.push(text)", &[]);
+    host.value("await players[0].choose({ r: 1 }), await players[0].put('k', 'v'), await players[0].play()");
+    host.wait_pause(0);
+    assert_eq!(host.value("[(await players[0].ops()).at(-1).outcome, warned]"), json!(["ok", []]));
+    host.value("await players[0].choose({ r: 3 }), await players[0].choose({ r: 2 })");
+    let warned = host.value("warned.map((text) => text.includes('without 1 action'))");
+    assert_eq!(warned, json!([true]));
+}

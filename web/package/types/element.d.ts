@@ -95,7 +95,7 @@ export interface RingsidePlayer extends HTMLElement, Reflected, Methods {
   set step(marker: number | string | null);
   play(): Promise<void>;
   pause(): Promise<void>;
-  /** Repeats the story with these choices and the earlier ones, and shows the corresponding moment. */
+  /** Repeats the story with these choices and the earlier ones, and shows the corresponding moment. Drops later actions, with a warning. */
   choose(choices: Choices): Promise<void>;
   addEventListener: Listen<AddEventListenerOptions> & HTMLElement["addEventListener"];
   removeEventListener: Listen<EventListenerOptions> & HTMLElement["removeEventListener"];

@@ -5,9 +5,9 @@ use ringside_core::NodeId;
 use ringside_core::order::inserted;
 use ringside_player::{Intent, Press, Tuning};
 use ringside_scene::{Fit, Grips, Movable, Point, Size, text};
-use ringside_sim::Recording;
 use ringside_sim::challenge::Choice;
 use ringside_sim::tuning::{Cases, Choices, Knob, Pick, Tune, Tuner};
+use ringside_sim::{Recording, plural};
 use serde_json::{Map, Value as Json, json};
 
 /// The most keys and nodes that get sliders in a view without a ring to drag them on.
@@ -35,6 +35,16 @@ impl Cluster {
             None => picks(&Tuner::new(self.session.recording().clone())?, given),
         }?;
         self.send_all(vec![Intent::Choose(picks)])
+    }
+
+    /// The warning for a script whose next choice drops actions; `None` if there are none.
+    pub(crate) fn warning_of_choice(&self) -> Option<String> {
+        let dropped =
+            Some(self.session.tuning()?.further_actions(self.session.recording())).filter(|it| *it > 0)?;
+        Some(format!(
+            "choose() has repeated the story without {} that came after it. To keep actions, change settings with set().",
+            plural::count(dropped, "action")
+        ))
     }
 
     /// The values of what `tune` names, and the other choices that differ from the file, in the form that [`Cluster::choose`] takes.

@@ -57,6 +57,16 @@ impl Tuning {
         })
     }
 
+    /// How many manual actions of `run` are no part of the story, so that the next choice drops them.
+    #[must_use]
+    pub fn further_actions(&self, run: &Recording) -> usize {
+        let story = self.telling.run().acts();
+        run.acts()
+            .iter()
+            .filter(|done| story.iter().all(|own| (own.at, &own.act) != (done.at, &done.act)))
+            .count()
+    }
+
     /// Notes where a choice has left the clock. The next choice keeps the same moment, unless the clock has moved from there.
     pub(crate) fn shown_at(mut self, spot: Spot) -> Self {
         if let Some(moment) = &mut self.moment {
