@@ -1,8 +1,8 @@
 //! What a step of a lesson shows, given the reader's answers. The page and embeds only lay it out.
 
 use super::answers::Answers;
-use super::mistake;
 use super::task_button::task_button;
+use super::{caveat, mistake};
 use crate::deck::Deck;
 use crate::run::Run;
 use crate::run::verdicts::{Moment, Verdicts};
@@ -24,7 +24,9 @@ pub struct LessonStep<'a> {
     pub heading: Option<&'a str>,
     /// The result of the previous step's task, which may not have been shown yet. That of a selection is shown at once, and not again.
     pub previous_result: Option<&'a str>,
-    /// In its place, the response to an attempt at that task that has not worked. This is plain text, not Markdown.
+    /// What the reader's setting gives up, if it has completed that task but guarantees less than the task's own. This is plain text.
+    pub previous_caveat: Option<String>,
+    /// In place of the result, the response to an attempt at that task that has not worked. This is plain text, not Markdown.
     pub previous_mistake: Option<String>,
     /// The stop's text. It is true only of the stop's moment, so it is absent once the clock has moved on or a choice is made.
     pub say: Option<&'a str>,
@@ -92,6 +94,7 @@ impl<'a> Reader<'a, '_> {
             stop,
             heading: (!has_chosen).then_some(stop.name.as_str()),
             previous_result: previous_result.filter(is_shown),
+            previous_caveat: previous.filter(|_| is_here).and_then(|before| caveat::sentence(run, before)),
             previous_mistake: number
                 .checked_sub(1)
                 .filter(|before| is_here && run.has_acted_on_task(*before))

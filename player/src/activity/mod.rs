@@ -4,6 +4,7 @@
 //! The file chooses among free play, a lesson and a challenge. The workbench covers any mode but a topic.
 
 pub(crate) mod answers;
+mod caveat;
 pub(crate) mod challenge;
 pub(crate) mod guide;
 pub(crate) mod lesson_step;

@@ -1,7 +1,7 @@
 //! Every answer that the controls of a task offer: a right one makes the closing text true, and a wrong one can be corrected.
 
 use crate::common::{Visit, check_tasks, open, resume_lesson, watch};
-use ringside_core::{Key, Siblings, Span, Time};
+use ringside_core::{Key, Level, Siblings, Span, Time};
 use ringside_player::{Action, LessonStep, Restart, Seek, Session, Setting};
 use ringside_sim::scenario::builtins;
 use ringside_sim::vocabulary::{LEVELS, SETTINGS};
@@ -146,6 +146,29 @@ fn every_number_of_virtual_nodes_bears_out_the_closing_text_or_is_called_wrong()
             vnodes < 32 || *keys.iter().max().unwrap() <= 2 * keys.iter().min().unwrap(),
             "{vnodes}: {keys:?}"
         );
+    }
+}
+
+#[test]
+fn a_setting_that_passes_but_guarantees_less_is_told_what_it_gives_up() {
+    let caveat = |name, stop, level| {
+        let mut session = open(name);
+        resume_lesson(&mut session, stop);
+        attempt(
+            &mut session,
+            &[Act::Set(ConfigChange { write_level: Some(level), ..ConfigChange::default() })],
+        );
+        assert_eq!(session.is_task_done(stop, session.answers()), Some(true), "{name}: {level:?}");
+        session.current_step(session.answers()).unwrap().previous_caveat.unwrap_or_default()
+    };
+    assert!(caveat("near-or-everywhere", 1, Level::Quorum).ends_with("a get can still be stale."));
+    assert!(caveat("one-site-is-gone", 2, Level::Count(1)).ends_with("may be on only 1 node."));
+    for (name, stop, level) in [
+        ("near-or-everywhere", 1, Level::EachQuorum),
+        ("near-or-everywhere", 1, Level::All),
+        ("one-site-is-gone", 2, Level::LocalQuorum),
+    ] {
+        assert_eq!(caveat(name, stop, level), "", "{name}: {level:?}");
     }
 }
 

@@ -45,7 +45,8 @@ impl Cluster {
         };
         let (number, stop) = (step.number, step.stop);
         let takeaways = step.takeaways.iter().map(String::as_str);
-        let text: Vec<&str> = step.previous_result.into_iter().chain(step.say).chain(takeaways).collect();
+        let result = step.previous_result.into_iter().chain(step.previous_caveat.as_deref());
+        let text: Vec<&str> = result.chain(step.say).chain(takeaways).collect();
         // Whether to hide the narration, which would repeat the text or answer the question.
         let told = !self.session.playing() && (!text.is_empty() || step.is_here && stop.question.is_some());
         let place = words.say("Step {n} of {count}", &[&(number + 1).to_string(), &count.to_string()]);

@@ -145,6 +145,8 @@ const CONTROLS: [(&str, &[&str]); 7] = [
         "Selected: {nodes}.", "Not quite: select again.", "Press Next to see the result.", "Not quite.",
         "Not quite: the get returned {found} instead of {wanted}.", "Not quite: the {request} succeeded.",
         "Not quite: the {request} did not succeed.", "Try again.", "Press Back to try again.",
+        "But your setting passed by luck: a get can still be stale.",
+        "But your setting is less durable: an acknowledged put may be on only {nodes}.",
     ]),
     ("tune", &["Reset", "Position of {name}", "Cases"]),
     ("challenge", &[

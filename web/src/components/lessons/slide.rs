@@ -29,7 +29,7 @@ pub(crate) fn slide(page: &Page) -> Html {
     parts.into_iter().collect()
 }
 
-/// The numbered choices, or only the right one.
+/// The list of choices, or only the right one.
 fn choices(page: &Page, question: &Question, has_answer: bool) -> Html {
     let shown = (1..).zip(&question.choices).filter(|(number, _)| !has_answer || *number == question.answer);
     html! {

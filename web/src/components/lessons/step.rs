@@ -102,9 +102,10 @@ fn at_stop(page: &Page, step: &LessonStep<'_>, is_last: bool) -> Html {
     // A task moves the clock within its step, and the takeaways wait for the last step's answer.
     let is_left = !step.is_here && step.task.is_none() && !is_last;
     let mistake = step.previous_mistake.as_ref().map(|mistake| html! { <b>{ mistake }</b> });
+    let caveat = step.previous_caveat.as_ref().map(|caveat| html! { <>{ " " }<b>{ caveat }</b></> });
     let result = step
         .previous_result
-        .map(|result| html! { <><b>{ "Done. " }</b>{ authored(page, result) }</> })
+        .map(|result| html! { <><b>{ "Done. " }</b>{ authored(page, result) }{ caveat }</> })
         .or(mistake);
     html! {
         <>
