@@ -240,6 +240,6 @@ fn a_scripts_request_plays_and_a_choice_that_drops_it_warns() {
     host.wait_pause(0);
     assert_eq!(host.value("[(await players[0].ops()).at(-1).outcome, warned]"), json!(["ok", []]));
     host.value("await players[0].choose({ r: 3 }), await players[0].choose({ r: 2 })");
-    let warned = host.value("warned.map((text) => text.includes('without 1 action'))");
+    let warned = host.value("warned.map((text) => text.includes('dropped 1 action'))");
     assert_eq!(warned, json!([true]));
 }

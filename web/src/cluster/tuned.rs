@@ -42,7 +42,7 @@ impl Cluster {
         let dropped =
             Some(self.session.tuning()?.further_actions(self.session.recording())).filter(|it| *it > 0)?;
         Some(format!(
-            "choose() has repeated the story without {} that came after it. To keep actions, change settings with set().",
+            "choose() repeats only the story, and has dropped {}. To keep actions, change settings with set().",
             plural::count(dropped, "action")
         ))
     }

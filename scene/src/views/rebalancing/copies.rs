@@ -132,8 +132,8 @@ pub(super) fn draw_modulo_ring(
     );
 }
 
-/// Draws the legend below both rings, of which the second is around `centre`. A line on `growth` comes first, below the first ring. It
-/// takes the place of the legend's first line if there is no room for three.
+/// Draws the legend below both rings, of which the second is around `centre`. A line on `growth` stands below the first ring. If the
+/// rings are side by side without room for three lines, it takes the place of the legend's first.
 pub(super) fn draw_legend(
     layout: &Layout,
     movement: &Movement,
@@ -157,8 +157,14 @@ pub(super) fn draw_legend(
         (Label::of_forms(dots_legend(movement), small, Ink::Muted), middle, width),
         (Label::new(large, small, Ink::Muted), middle, width),
     ];
-    if let Some(growth) = growth {
-        lines.splice(..usize::from(!has_third_row), [(growth, dial.centre.x, dial.size.width)]);
+    match growth {
+        Some(growth) if centre.y > dial.centre.y => {
+            canvas.label(&growth, dial.centre.moved(0.0, y(0) - centre.y + small.size / 2.0), width);
+        }
+        Some(growth) => {
+            lines.splice(..usize::from(!has_third_row), [(growth, dial.centre.x, dial.size.width)]);
+        }
+        None => {}
     }
     for (row, (line, x, room)) in (1..).zip(lines) {
         canvas.label(&line, Point::new(x, y(row)), room);

@@ -85,11 +85,6 @@ impl Layout {
         Self { dial, ..layout }
     }
 
-    /// Whether the ring for `hash mod nodes` stands beside the other, rather than below it or nowhere.
-    pub(super) fn has_rings_side_by_side(&self) -> bool {
-        self.modulo_centre.is_some_and(|centre| centre.x > self.dial.centre.x)
-    }
-
     const fn of(dial: Dial) -> Self {
         Self {
             dial,

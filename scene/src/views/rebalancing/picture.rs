@@ -93,8 +93,7 @@ pub(super) fn still(scene: &Scene<'_>, canvas: &mut Canvas) {
             copies::draw_on_ring(view, dial, movement, canvas);
             if let Some(centre) = layout.modulo_centre {
                 copies::draw_modulo_ring(view, dial, movement, centre, canvas);
-                let growth = growth::label(scene, dial).filter(|_| layout.has_rings_side_by_side());
-                copies::draw_legend(&layout, movement, centre, growth, canvas);
+                copies::draw_legend(&layout, movement, centre, growth::label(scene, dial), canvas);
             }
         }
         None if labelled.are_all => {}
@@ -205,7 +204,7 @@ fn draw_alarms(scene: &Scene<'_>, layout: &Layout, movement: Option<&Movement>, 
             canvas,
         );
     }
-    if let Some(growth) = growth::label(scene, &layout.dial).filter(|_| !layout.has_rings_side_by_side()) {
+    if let Some(growth) = growth::label(scene, &layout.dial).filter(|_| layout.modulo_centre.is_none()) {
         alarms::draw_line(&growth, &layout.dial, &charts, canvas);
     }
 }

@@ -23,7 +23,7 @@ const ROOMY_STEP: f64 = 30.0;
 /// The distance between the lanes in a row of a score.
 const STEP_IN_A_ROW: f64 = 44.0;
 /// The maximum distance between lanes, in pixels.
-const MOST_STEP: f64 = 76.0;
+pub(super) const MOST_STEP: f64 = 76.0;
 /// The largest share of the picture's width that the names of the lanes may take.
 const NAME_SHARE: f64 = 0.24;
 /// How many steps of the scenario, and how many manual actions, are searched for clients.

@@ -81,6 +81,9 @@ fn still(scene: &Scene<'_>, canvas: &mut Canvas) {
     let diagram = diagram(scene, canvas.size());
     if let Some(score) = score(scene, &diagram) {
         if score.height() <= canvas.size().height {
+            // Only the rows of a whole story are the same at every moment, so only those can be stretched without a jump.
+            let is_of_story = scene.presentation.height == Height::OfStory;
+            let score = if is_of_story { score.stretched(canvas.size().height) } else { score };
             return score.draw(&scene.view, canvas);
         }
         canvas.need_height(score.height());

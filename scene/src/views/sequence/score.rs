@@ -14,7 +14,7 @@ use super::changes::{Change, History};
 use super::diagram::Diagram;
 use super::episodes::{Episode, Party, Tick};
 use super::labels::Style;
-use super::lanes::Lanes;
+use super::lanes::{Lanes, MOST_STEP};
 use super::picture;
 use crate::draw::canvas::Canvas;
 use crate::draw::mark::Point;
@@ -106,6 +106,22 @@ impl<'a> Score<'a> {
             self.rows.truncate(begun);
         }
         Self { coda: self.coda.until(position), ..self }
+    }
+
+    /// Moves the lanes apart to fill a greater height.
+    pub(super) fn stretched(mut self, height: f64) -> Self {
+        let gaps = |row: &Staff<'_>| row.diagram.lanes.parties.len().saturating_sub(1) as f64;
+        let spare = (height - self.height()).max(0.0) / self.rows.iter().map(gaps).sum::<f64>().max(1.0);
+        let mut shift = 0.0;
+        for row in &mut self.rows {
+            let more = spare.min(MOST_STEP - row.diagram.lanes.step).floor();
+            row.top += shift;
+            row.diagram.lanes.top += shift;
+            row.diagram.lanes.step += more;
+            shift += more * gaps(row);
+            row.diagram.size.height += shift;
+        }
+        self
     }
 
     fn bottom_of_rows(&self) -> f64 {

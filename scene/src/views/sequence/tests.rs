@@ -210,6 +210,33 @@ fn a_coordinator_that_repairs_itself_shows_its_new_value() {
 }
 
 #[test]
+fn the_rows_of_a_story_fill_the_height_of_its_player() {
+    let file = r#"ringside = 2
+        data = { "payment:txn-5521" = "authorized" }
+        cluster = { nodes = ["kv-use1a-01", "kv-use1b-01", "kv-use1c-01"], quorum = "strict", hinted_handoff = false }
+        step = [
+          { crash = "kv-use1b-01" }, { crash = "kv-use1c-01" },
+          { put = { key = "payment:txn-5521", value = "captured", via = "kv-use1a-01", client = "checkout-api" } },
+          { restart = "kv-use1b-01" }, { restart = "kv-use1c-01" },
+          { plus = "5s", get = { key = "payment:txn-5521", via = "kv-use1a-01", client = "checkout-api" } },
+        ]"#;
+    let run = run(file);
+    let presentation = Presentation { height: super::Height::OfStory, ..Presentation::default() };
+    let mut with_rows = 0;
+    for width in (500..=760).step_by(20) {
+        let size = Size::new(f64::from(width), 480.0);
+        let marks = look(&run, run.end(), |scene| {
+            let scene = scene.presented(presentation);
+            with_rows += usize::from(super::score(&scene, &super::diagram(&scene, size)).is_some());
+            StageView::SEQUENCE.marks(&scene, size)
+        });
+        let lowest = find(&marks, "kv-use1c-01").iter().map(|(at, _)| at.y).fold(0.0, f64::max);
+        assert!((size.height / 2.0..size.height).contains(&lowest), "{width}: {lowest}");
+    }
+    assert!(with_rows > 0);
+}
+
+#[test]
 fn from_fixes_the_beginning_and_keeps_a_fault_that_began_before() {
     let run = run(REPAIR);
     let from = |millis, size| {
