@@ -320,7 +320,7 @@ fn a_node_that_coordinates_after_its_own_probes_is_not_said_to_skip_a_replica_th
 
 #[test]
 fn no_node_is_said_to_have_a_put_that_it_has_never_stored() {
-    for (seed, request) in [(220, 299), (324, 57)] {
+    for (seed, request) in [(110, 130), (220, 299), (324, 57)] {
         let file = generated(seed..seed + 1).collect::<String>();
         let mut findings = Findings::default();
         check_close_up(&run(&file), RequestId(request), &file, &mut findings);

@@ -145,7 +145,10 @@ pub(crate) fn has_stored(view: &View<'_>, op: &Op, node: NodeId) -> bool {
     let minted = op.dot.filter(|(dot, _)| dot.actor.node == node).map(|(_, position)| position);
     let writes = op.sent.iter().map(|id| view.trace().message(*id)).filter(|sent| sent.envelope.to == node);
     let mut arrivals = minted.into_iter().chain(writes.filter_map(delivered_at));
-    arrivals.any(|position| super::writes::holds(view, &view.recording.snapshot(position), node, op))
+    // A write that supersedes this one does not count: the node has then discarded this one.
+    arrivals.any(|position| {
+        super::writes::copies(&view.recording.snapshot(position), node, &op.key).any(|copy| has(copy, op))
+    })
 }
 
 /// The latest writes of a key that made their versions before a position, the latest first.

@@ -223,8 +223,17 @@ impl<'a> History<'a> {
 
 /// Whether a node has a write, or one that supersedes it, in its data or in a hint.
 pub(crate) fn holds(view: &View<'_>, then: &Snapshot, node: NodeId, write: &Op) -> bool {
-    let Some(disk) = then.nodes.get(node.index()) else { return false };
-    let hints = disk.hints.of_key(&write.key).map(|(_, hint)| &hint.versions);
-    let mut copies = disk.store.get(&write.key).into_iter().chain(hints);
-    copies.any(|copy| includes(view.recording, copy, write))
+    copies(then, node, &write.key).any(|copy| includes(view.recording, copy, write))
+}
+
+/// What a node has of a key: its data, and its hints.
+pub(super) fn copies<'s>(
+    then: &'s Snapshot,
+    node: NodeId,
+    key: &'s Key,
+) -> impl Iterator<Item = &'s Siblings> {
+    then.nodes.get(node.index()).into_iter().flat_map(move |disk| {
+        let hints = disk.hints.of_key(key).map(|(_, hint)| &hint.versions);
+        disk.store.get(key).into_iter().chain(hints)
+    })
 }
