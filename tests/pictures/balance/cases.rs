@@ -278,7 +278,7 @@ fn several_joins_are_also_told_together() {
         let parsed = ScenarioFile::parse(&format!("ringside = 1\n{file}")).expect("it is valid");
         let figure = request.svg(&mut Recording::open(parsed, Vec::new())).expect("there is a figure");
         let (_, drawn) = figure.split_once("</title>").expect("it has a title");
-        contains(drawn, &["6 → 9 nodes", &format!("{moved} % moved")]);
+        contains(drawn, &["last join: 11 %", "6 → 9 nodes", &format!("{moved} % moved")]);
     }
     says(&file.replace("join = 'H'", "leave = 'A'"), &["I has joined", "!before the first of"]);
 }

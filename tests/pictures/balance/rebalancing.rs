@@ -136,6 +136,7 @@ pub(super) const CHANGES: &[Rule] = &[
 ];
 
 pub(super) const MODULO: &[Rule] = &[
+    ("last join: {} %", |s, said| moves_share(s, said[0])),
     ("{} % moves", |s, said| moves_share(s, said[0])),
     ("{} % reassigned", |s, said| reassigns_share(s, said[0])),
     ("{} % would move", |s, said| Some(latest(s)?.stranded.is_empty() && modulo_share(s, said[0])?)),

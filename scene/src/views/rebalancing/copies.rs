@@ -29,6 +29,13 @@ pub(super) struct Belt {
     pub(super) depth: f64,
 }
 
+/// Whether the picture also has the total of several joins, from which the share of its own change must be told apart.
+#[derive(Clone, Copy)]
+pub(super) enum Told {
+    Alone,
+    BesideTotal,
+}
+
 /// The dot of one copy.
 #[derive(Clone, Copy)]
 enum Dot {
@@ -102,6 +109,7 @@ pub(super) fn draw_modulo_ring(
     dial: &Dial,
     movement: &Movement,
     centre: Point,
+    told: Told,
     canvas: &mut Canvas,
 ) {
     let Some(shares) = movement.shares() else { return };
@@ -123,7 +131,11 @@ pub(super) fn draw_modulo_ring(
         canvas.text(above.moved(0.0, -font_size * 1.35), name, Lettering::plain(font_size), Ink::Text);
         canvas.text(above, share, Lettering::plain(font_size + 2.0).bold(), Ink::Text);
     };
-    title(dial.centre, &capital(movement.method()), format!("{} % {ring}", shares.ring));
+    let share = match told {
+        Told::BesideTotal if movement.moves_its_share() => format!("last join: {} %", shares.ring),
+        Told::BesideTotal | Told::Alone => format!("{} % {ring}", shares.ring),
+    };
+    title(dial.centre, &capital(movement.method()), share);
     title(centre, "hash mod nodes", format!("{} % {modulo}", shares.modulo));
     headline(
         canvas,
@@ -162,7 +174,7 @@ pub(super) fn draw_legend(
             canvas.label(&growth, dial.centre.moved(0.0, y(0) - centre.y + small.size / 2.0), width);
         }
         Some(growth) => {
-            lines.splice(..usize::from(!has_third_row), [(growth, dial.centre.x, dial.size.width)]);
+            lines.splice(..usize::from(!has_third_row), [(growth, dial.centre.x, dial.size.width - 12.0)]);
         }
         None => {}
     }

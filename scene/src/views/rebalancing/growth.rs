@@ -23,5 +23,7 @@ pub(super) fn sentence(scene: &Scene<'_>) -> Option<String> {
 pub(super) fn label(scene: &Scene<'_>, dial: &Dial) -> Option<Label> {
     let Growth { moved, members: [before, after], .. } = of(scene).filter(|_| !dial.bare)?;
     let words = format!("{before} → {after} nodes: {moved} % moved");
-    Some(Label::new(words, Lettering::plain(dial.small).bold().halo(), Ink::Text).down_to(SMALLEST_TEXT))
+    Some(
+        Label::new(words, Lettering::plain(dial.small + 1.0).bold().halo(), Ink::Text).down_to(SMALLEST_TEXT),
+    )
 }

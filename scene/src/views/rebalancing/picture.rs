@@ -92,8 +92,10 @@ pub(super) fn still(scene: &Scene<'_>, canvas: &mut Canvas) {
         Some(movement) => {
             copies::draw_on_ring(view, dial, movement, canvas);
             if let Some(centre) = layout.modulo_centre {
-                copies::draw_modulo_ring(view, dial, movement, centre, canvas);
-                copies::draw_legend(&layout, movement, centre, growth::label(scene, dial), canvas);
+                let growth = growth::label(scene, dial);
+                let told = if growth.is_some() { copies::Told::BesideTotal } else { copies::Told::Alone };
+                copies::draw_modulo_ring(view, dial, movement, centre, told, canvas);
+                copies::draw_legend(&layout, movement, centre, growth, canvas);
             }
         }
         None if labelled.are_all => {}
