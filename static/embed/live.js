@@ -184,6 +184,8 @@ class Run {
   }
 
   #changed() {
+    const warning = this.#cluster.takeWarning();
+    if (warning) console.warn(`<ringside-player>: ${warning}`);
     this.#touched = true;
     this.#marks.restart();
     this.#show();

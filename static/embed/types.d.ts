@@ -183,6 +183,7 @@ export interface Cluster extends Record<Moving | Changing | Reading, Call> {
   cases(cases: string): void;
   choose(choices: unknown): boolean;
   choices(): object;
+  takeWarning(): string | undefined;
   tuned(width: number, height: number, view?: string): Tuned | null;
   grab(x: number, y: number, width: number, height: number, view?: string): void;
   dragTo(x: number, y: number): boolean;

@@ -45,6 +45,8 @@ pub(crate) struct Cluster {
     chosen: Option<room::Chosen>,
     /// The pointer press in progress on a grip (a draggable key or node).
     press: Option<Press>,
+    /// The number of actions that choices have dropped, and that no warning has reported yet.
+    dropped: usize,
     /// The incremental search for violations, with the generation of the run that it searches.
     violations: RefCell<(u64, BreachSearch)>,
 }
@@ -79,6 +81,7 @@ impl Cluster {
             presentation: Presentation::default(),
             chosen: None,
             press: None,
+            dropped: 0,
             violations: RefCell::default(),
         };
         tune.map_or(Ok(()), |tune| cluster.send(Action::TuneAll(tune)))
@@ -96,7 +99,14 @@ impl Cluster {
 
     /// Sends an intent. The error is worded as on the command line.
     fn send(&mut self, intent: impl Into<Intent>) -> Result<(), String> {
-        self.session.handle(intent).map_err(|refusal| refusal.reason().to_owned())
+        let at_stake = self.actions_at_stake();
+        self.session.handle(intent).map_err(|refusal| refusal.reason().to_owned())?;
+        if let Some(((before, actions), tuning)) = at_stake.zip(self.session.tuning())
+            && *tuning.choices() != before
+        {
+            self.dropped += actions;
+        }
+        Ok(())
     }
 
     /// Sends intents up to the first that is refused. Returns whether the run has changed.

@@ -37,14 +37,17 @@ impl Cluster {
         self.send_all(vec![Intent::Choose(picks)])
     }
 
-    /// The warning for a script whose next choice drops actions; `None` if there are none.
-    pub(crate) fn warning_of_choice(&self) -> Option<String> {
-        let dropped =
-            Some(self.session.tuning()?.further_actions(self.session.recording())).filter(|it| *it > 0)?;
-        Some(format!(
-            "choose() repeats only the story, and has dropped {}. To keep actions, change settings with set().",
-            plural::count(dropped, "action")
-        ))
+    /// The choices in force, and how many actions another choice would drop; `None` if it would drop none.
+    pub(super) fn actions_at_stake(&self) -> Option<(Choices, usize)> {
+        let tuning = self.session.tuning()?;
+        let actions = tuning.further_actions(self.session.recording());
+        (actions > 0).then(|| (tuning.choices().clone(), actions))
+    }
+
+    /// A warning on the actions that choices have dropped since the last call, if any.
+    pub(crate) fn take_warning(&mut self) -> Option<String> {
+        let dropped = Some(std::mem::take(&mut self.dropped)).filter(|dropped| *dropped > 0)?;
+        Some(format!("a choice repeats only the story, and has dropped {}", plural::count(dropped, "action")))
     }
 
     /// The values of what `tune` names, and the other choices that differ from the file, in the form that [`Cluster::choose`] takes.

@@ -158,7 +158,9 @@ impl Tuner {
             Knob::Setting(tunable) => {
                 let run = self.original.run();
                 let manual = run.acts().iter().map(|placed| &placed.act);
-                let acts = run.scenario().steps.iter().map(|step| &step.act).chain(manual);
+                let steps = || run.scenario().steps.iter().map(|step| &step.act);
+                let is_free_in_file = tunable.obstacle_among(file.setup(), steps()).is_none();
+                let acts = steps().chain(manual);
                 let remedy = if tunable == Tunable::N && !file.setup().centres.is_empty() {
                     "choose \"r\" or \"w\""
                 } else {
@@ -166,7 +168,13 @@ impl Tuner {
                 };
                 tunable
                     .obstacle_among(file.setup(), acts)
-                    .map(|why| format!("cannot be chosen, since {why}; {remedy}"))
+                    .map(|why| {
+                        if is_free_in_file {
+                            "cannot be chosen, since an action has set it; choose it before that action".to_owned()
+                        } else {
+                            format!("cannot be chosen, since {why}; {remedy}")
+                        }
+                    })
                     .or_else(|| {
                         let kind = self.kind_with_own_levels(tunable)?;
                         Some(format!(

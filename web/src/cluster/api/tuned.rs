@@ -6,12 +6,6 @@ use ringside_scene::{Point, Size};
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
 
-#[wasm_bindgen]
-extern "C" {
-    #[wasm_bindgen(js_namespace = console)]
-    fn warn(message: &str);
-}
-
 #[wasm_bindgen(js_class = Cluster)]
 impl Class {
     /// Lets the reader change the parameters in a comma-separated list: `tune("r,w")`.
@@ -31,7 +25,6 @@ impl Class {
     }
 
     /// Repeats the story with further choices: `choose({ r: 2, down: ["B"] })`. Returns whether the run has changed.
-    /// That drops the actions which are no part of the story, with a warning in the console.
     ///
     /// # Errors
     /// A choice is invalid, or cannot work with this scenario.
@@ -39,12 +32,13 @@ impl Class {
         let choices = serde_json::from_str(&text(&choices)?);
         let choices =
             choices.map_err(|_| thrown("the choices must be an object such as { r: 2, down: [\"B\"] }"))?;
-        let warning = self.0.warning_of_choice();
-        let has_changed = self.0.choose(&choices).map_err(thrown)?;
-        if let Some(warning) = warning.filter(|_| has_changed) {
-            warn(&warning);
-        }
-        Ok(has_changed)
+        self.0.choose(&choices).map_err(thrown)
+    }
+
+    /// A warning on the actions that choices have dropped since the last call, if any.
+    #[wasm_bindgen(js_name = takeWarning)]
+    pub fn take_warning(&mut self) -> Option<String> {
+        self.0.take_warning()
     }
 
     /// The choices in force, in the form that `choose` takes.

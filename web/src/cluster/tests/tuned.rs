@@ -221,3 +221,24 @@ fn the_buttons_of_nodes_lie_on_the_discs_of_the_svg_in_any_room() {
         }
     }
 }
+
+#[test]
+fn a_slider_that_drops_a_scripts_actions_warns_once() {
+    let mut cluster = Cluster::open("#s=sandbox", None).unwrap();
+    cluster.tune("r").unwrap();
+    cluster.perform(&["tune", "r", "1"], false).unwrap();
+    cluster.ask("get", "k", Map::new()).unwrap();
+    cluster.apply("crash = 'A'").unwrap();
+    assert_eq!(cluster.take_warning(), None);
+    cluster.perform(&["tune", "r", "3"], false).unwrap();
+    assert!(cluster.take_warning().unwrap().ends_with("has dropped 2 actions"));
+    assert_eq!(cluster.take_warning(), None);
+}
+
+#[test]
+fn a_choice_after_set_blames_the_action_and_not_a_step() {
+    let mut cluster = Cluster::open("#s=sandbox", None).unwrap();
+    cluster.apply("set = { r = 1 }").unwrap();
+    let error = cluster.choose(json!({ "r": 3 }).as_object().unwrap()).unwrap_err();
+    assert!(error.ends_with("since an action has set it; choose it before that action"), "{error}");
+}
