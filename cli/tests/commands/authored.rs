@@ -128,7 +128,7 @@ fn a_figure_that_leaves_out_requests_and_callouts_warns_and_names_a_size_that_ha
         let options = ["render", "-", "--view", "spacetime", "--at", "end", "--bare", "--size", size];
         String::from_utf8(piped(&options, file.as_bytes()).stderr).expect("it is text")
     };
-    let narrow = warning("640x400");
+    let narrow = warning("680x400");
     assert!(narrow.contains("the client’s intervening get and the callout “op2: Hier”; --size "), "{narrow}");
     let suggested = narrow.split("--size ").nth(1).and_then(|rest| rest.split(' ').next());
     assert_eq!(warning(suggested.expect("it names a size")), "");

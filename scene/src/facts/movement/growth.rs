@@ -1,4 +1,4 @@
-//! What several joins in a row have moved together. That is less than the sum of their shares, since a copy may move twice.
+//! What several joins in a row have moved together. That can be less than the sum of their shares, since a copy may move twice.
 
 use super::{Movement, percent, ring_before, stores};
 use ringside_core::order::inserted;
