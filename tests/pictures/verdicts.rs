@@ -1,12 +1,12 @@
 //! Rules for the verdict on a request, and for the causes that go with it.
 
-use ringside_core::{Kind, NodeId, Note, Siblings};
+use ringside_core::{Kind, NodeId, Note};
 use ringside_sim::check::Verdict;
 use ringside_sim::{Event, Judgement, Op, OpOutcome, What};
 
 use super::clients;
 use super::reading::{Reading, replies, succeeded, value};
-use super::statement::{Rule, Subject, lists, parts};
+use super::statement::{Rule, Subject, items, lists, parts};
 
 pub(crate) const RULES: &[Rule] = &[
     ("Fresh read: {} displaced {} {} timestamp{}.", |s, said| {
@@ -125,15 +125,18 @@ pub(crate) const RULES: &[Rule] = &[
     }),
     ("At {}: {}, read repair.", |s, said| {
         let (node, run) = (s.node(said[0])?, s.reading.run);
-        // A chip may shorten its value, or count many.
-        let is_abridged = said[1].contains('…') || said[1].contains("siblings");
         let stores_it = |(position, event): (u64, &Event)| {
             event.notes.iter().any(|note| {
                 let Note::Repairs { key, to, .. } = note else { return false };
-                let names = |held: &Siblings| {
-                    held.values().all(|value| is_abridged || said[1].contains(value.as_str()))
+                let then = Reading::at(run, position);
+                // Under a workload, a later write may have arrived since the node read its own copy.
+                let has = |write: &Op| {
+                    then.stored(node, key).iter().any(|it| *it == write || then.beats(it, write))
                 };
-                *to == node && run.snapshot(position).nodes[node.index()].store.get(key).is_some_and(names)
+                let is_stored = |chip: &String| {
+                    s.writes(if chip == "deleted" { "the delete" } else { chip }).into_iter().any(has)
+                };
+                *to == node && items(said[1]).iter().all(is_stored)
             })
         };
         Some((1..).zip(&run.trace().events).any(stores_it))

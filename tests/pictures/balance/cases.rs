@@ -40,7 +40,8 @@ const FORK: &str = "cluster.gossip = 'off'
             { put = { key = 'k', value = 'tea', client = 'Ann' } }, { put = { key = 'k', value = 'jam', client = 'Bob' } }]";
 
 /// Stories for sentences that generated ones hardly ever have.
-pub(super) const RARE: [&str; 20] = [
+pub(super) const RARE: [&str; 21] = [
+    "filler = 100\ncluster = { nodes = 4, gossip = '200ms' }\nstep = [{ join = 'E' }, { plus = '5s', join = 'F' }]",
     SWAP,
     FORK,
     "data.k = 'v'\nfiller = 47\ncluster = { n = 2, gossip = '200ms' }\nstep = [{ get = { key = 'k' } }, { join = 'D' }]
