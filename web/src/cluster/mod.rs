@@ -6,6 +6,7 @@ mod api;
 mod buttons;
 mod challenge;
 mod controls;
+mod dropped;
 mod lesson;
 mod marks;
 mod picture;
@@ -16,6 +17,7 @@ mod tests;
 mod tuned;
 
 use crate::state::share;
+use dropped::Dropped;
 use ringside_core::order::inserted;
 use ringside_core::{Key, NodeId, Time};
 use ringside_player::units::Unit;
@@ -45,8 +47,7 @@ pub(crate) struct Cluster {
     chosen: Option<room::Chosen>,
     /// The pointer press in progress on a grip (a draggable key or node).
     press: Option<Press>,
-    /// The number of actions that choices have dropped, and that no warning has reported yet.
-    dropped: usize,
+    dropped: Dropped,
     /// The incremental search for violations, with the generation of the run that it searches.
     violations: RefCell<(u64, BreachSearch)>,
 }
@@ -81,7 +82,7 @@ impl Cluster {
             presentation: Presentation::default(),
             chosen: None,
             press: None,
-            dropped: 0,
+            dropped: Dropped::default(),
             violations: RefCell::default(),
         };
         tune.map_or(Ok(()), |tune| cluster.send(Action::TuneAll(tune)))
@@ -104,7 +105,7 @@ impl Cluster {
         if let Some(((before, actions), tuning)) = at_stake.zip(self.session.tuning())
             && *tuning.choices() != before
         {
-            self.dropped += actions;
+            self.dropped.by_choices += actions;
         }
         Ok(())
     }
@@ -286,7 +287,11 @@ impl Cluster {
     /// Performs these actions at the clock's position. `setup` is the run's own, or has one more machine.
     fn carry_out(&mut self, acts: Vec<Act>, setup: Option<Setup>) -> Result<Option<String>, String> {
         let id = if let [Act::Operation(operation)] = &acts[..] { Some(operation.id.clone()) } else { None };
-        self.send(Intent::Apply(acts, setup.map(Box::new))).map(|()| id)
+        let position = self.session.position();
+        let later = self.session.recording().acts().iter().filter(|placed| placed.after >= position).count();
+        self.send(Intent::Apply(acts, setup.map(Box::new)))?;
+        self.dropped.by_actions += later;
+        Ok(id)
     }
 
     /// The settings in force, by the keys of `[cluster]`.

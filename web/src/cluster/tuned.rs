@@ -5,9 +5,9 @@ use ringside_core::NodeId;
 use ringside_core::order::inserted;
 use ringside_player::{Intent, Press, Tuning};
 use ringside_scene::{Fit, Grips, Movable, Point, Size, text};
+use ringside_sim::Recording;
 use ringside_sim::challenge::Choice;
 use ringside_sim::tuning::{Cases, Choices, Knob, Pick, Tune, Tuner};
-use ringside_sim::{Recording, plural};
 use serde_json::{Map, Value as Json, json};
 
 /// The most keys and nodes that get sliders in a view without a ring to drag them on.
@@ -42,12 +42,6 @@ impl Cluster {
         let tuning = self.session.tuning()?;
         let actions = tuning.further_actions(self.session.recording());
         (actions > 0).then(|| (tuning.choices().clone(), actions))
-    }
-
-    /// A warning on the actions that choices have dropped since the last call, if any.
-    pub(crate) fn take_warning(&mut self) -> Option<String> {
-        let dropped = Some(std::mem::take(&mut self.dropped)).filter(|dropped| *dropped > 0)?;
-        Some(format!("a choice repeats only the story, and has dropped {}", plural::count(dropped, "action")))
     }
 
     /// The values of what `tune` names, and the other choices that differ from the file, in the form that [`Cluster::choose`] takes.

@@ -35,7 +35,7 @@ impl Class {
         self.0.choose(&choices).map_err(thrown)
     }
 
-    /// A warning on the actions that choices have dropped since the last call, if any.
+    /// A warning on the actions that have been dropped since the last call, if any.
     #[wasm_bindgen(js_name = takeWarning)]
     pub fn take_warning(&mut self) -> Option<String> {
         self.0.take_warning()

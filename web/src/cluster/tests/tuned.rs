@@ -1,6 +1,7 @@
 //! Choices as a script writes them, the controls of `tune`, and the options of `exportSvg`.
 
 use super::super::Cluster;
+use ringside_player::Seek;
 use ringside_scene::Size;
 use serde_json::{Map, Value as Json, json};
 
@@ -241,4 +242,21 @@ fn a_choice_after_set_blames_the_action_and_not_a_step() {
     cluster.apply("set = { r = 1 }").unwrap();
     let error = cluster.choose(json!({ "r": 3 }).as_object().unwrap()).unwrap_err();
     assert!(error.ends_with("since an action has set it; choose it before that action"), "{error}");
+}
+
+#[test]
+fn an_action_in_the_past_warns_of_the_later_ones_that_it_drops() {
+    let mut cluster = Cluster::open("#s=sandbox", None).unwrap();
+    cluster.apply("put = { key = 'k', value = 'tea' }").unwrap();
+    cluster.step(1, "request").unwrap();
+    let between = cluster.session.position();
+    cluster.apply("put = { key = 'k', value = 'jam' }").unwrap();
+    cluster.apply("set = { r = 3 }").unwrap();
+    cluster.show(Seek::Position(between));
+    assert!(cluster.apply("restart = 'nobody'").is_err());
+    assert_eq!(cluster.take_warning(), None);
+    cluster.apply("get = { key = 'k' }").unwrap();
+    assert_eq!(cluster.take_warning().unwrap(), "an action at an earlier moment has dropped 2 later actions");
+    cluster.apply("crash = 'A'").unwrap();
+    assert_eq!(cluster.take_warning(), None);
 }
