@@ -60,6 +60,8 @@ pub enum Remark {
     LacksCloseUp,
     /// The text's comparison has other numbers than the page's, or is too long to check.
     TextHasOtherNumbers,
+    /// The text has the key of a lookup and its replicas, and only the link has the walk from one to the next.
+    TextLacksWalk,
 }
 
 impl Remark {
@@ -74,6 +76,7 @@ impl Remark {
                 "A code block cannot name a step within a request, and shows the nearest moment."
             }
             Self::TextLacksKey => "A code block cannot look up a key, and shows its last step instead.",
+            Self::TextLacksWalk => "A code block marks the key’s replicas, but not the walk along the ring.",
             Self::TextHasOtherNumbers => {
                 "A code block repeats the comparison with other random delays, so its numbers may differ from the page’s. \
                  The link has the page’s numbers."

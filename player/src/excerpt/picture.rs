@@ -88,6 +88,8 @@ impl Picture {
         let lacks_lookup = self.looks_up && !player.recording().trace().acts.is_empty();
         if lacks_lookup || self.has_other_key_than(player) {
             Some(Remark::TextLacksKey)
+        } else if self.looks_up && is_shown {
+            Some(Remark::TextLacksWalk)
         } else if self.step.is_some() {
             Some(Remark::TextLacksStep)
         } else {

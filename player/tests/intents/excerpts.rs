@@ -185,7 +185,6 @@ fn a_block_ends_on_the_pages_subject_on_the_ring() {
         (&[Try(Experiment::AddNode), Go(Seek::End)], "F has joined"),
         (&[Cut(0), PutVia(0, "honey"), PutVia(2, "tea"), Heal, Get], "2 siblings"),
         (&[Type("session:8f3a2c"), Crash(2)], "C crashes."),
-        (&[Type("user:7")], "The key user:7 lives on A, B and C."),
         (&[Put("a"), Get, Put("b"), Get, Put("c"), Get, Put("d"), Get], "The get returned d."),
         (&[Slide(R, 1), Miss, GetVia(1)], "Stale read"),
     ] {
@@ -200,6 +199,10 @@ fn a_block_ends_on_the_pages_subject_on_the_ring() {
         );
         assert_eq!(excerpt.text.contains("cart"), !matches!(moves[0], Type(_)), "{}", excerpt.text);
     }
+    let lookup = checked(&after_opening(&[Type("user:7")]));
+    assert_eq!(lookup.remarks, [Remark::TextLacksWalk]);
+    assert_eq!(caption(&player_of_block(&lookup)), "The key user:7 lives on A, B and C.");
+    assert!(!lookup.text.contains("cart"), "{}", lookup.text);
     assert!(!tally(&after_opening(&[Put("honey")])).is_empty(), "the tally is compared");
     assert_eq!(retold(&[Put("honey"), Tab("sequence")]).bookmark.view, Some(StageView::SEQUENCE));
 }
@@ -236,9 +239,10 @@ fn a_lookup_stays_a_lookup_after_any_action() {
         assert_eq!(caption(&player_of_link(&excerpt)), caption(&page), "{moves:?}");
         let is_kept = caption(&page).starts_with(&caption(&player_of_block(&excerpt)));
         assert_eq!(excerpt.remarks.contains(&Remark::TextLacksKey), !is_kept, "{moves:?}: {}", excerpt.text);
+        assert_eq!(excerpt.remarks.contains(&Remark::TextLacksWalk), is_kept, "{moves:?}");
         is_kept
     };
-    assert!(told(&JOIN) && told(&[JOIN, JOIN].concat()));
+    assert!(told(&[]) && told(&JOIN) && told(&[JOIN, JOIN].concat()));
     assert!(!told(&[Crash(2)]) && !told(&[&[Crash(3)][..], &JOIN].concat()));
 }
 
