@@ -160,3 +160,21 @@ fn no_read_is_called_stale_unless_the_checker_agrees() {
     }
     assert!(stale_runs > 2, "{stale_runs}");
 }
+
+#[test]
+fn a_tally_names_its_put_while_a_later_one_is_pending() {
+    let run = builtin().find(|(name, _)| *name == "not-linearizable").unwrap().1;
+    let end = run.recording.trace().op_named("r4").unwrap().end.as_ref().unwrap().position;
+    let story = Story::of(&run.recording);
+    let mut tallies = 0;
+    for size in (300..=400).step_by(10).flat_map(|height| [360, 390].map(|width| (width, height))) {
+        let size = crate::Size::new(size.0.into(), size.1.into());
+        let marks = run.at(end, |view| story.show(view, false, |scene| StageView::RING.marks(scene, size)));
+        let texts: Vec<&str> = marks.iter().filter_map(extent).map(|(text, _)| text).collect();
+        if texts.iter().any(|text| text.ends_with("W = 2")) {
+            tallies += 1;
+            assert!(texts.iter().any(|text| text.starts_with("put “oat milk”")), "{size:?}: {texts:?}");
+        }
+    }
+    assert!(tallies > 10, "{tallies}");
+}
