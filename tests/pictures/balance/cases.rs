@@ -269,7 +269,9 @@ fn several_joins_are_also_told_together() {
     let file = "filler = 600\ncluster = { nodes = 6, vnodes = 64, gossip = '200ms' }
         step = [{ at = '1s', join = 'G' }, { at = '5s', join = 'H' }, { at = '9s', join = 'I' }]";
     let all = statements(file);
-    let moved = share(&all, " % of the copies are on other nodes than before the first of 3 joins.");
+    let totals: Vec<String> =
+        all.iter().filter_map(|it| Some(it.strip_prefix("After 3 joins, ")?.to_owned())).collect();
+    let moved = share(&totals, " % of the copies are on other nodes.");
     assert!((28..=38).contains(&moved), "three of nine nodes hold about a third: {moved}");
     for size in ["880x480", "640x360", "360x420", "360x960"] {
         let mut request = Request::default();
@@ -281,7 +283,12 @@ fn several_joins_are_also_told_together() {
         let (_, drawn) = figure.split_once("</title>").expect("it has a title");
         contains(drawn, &["last join: 11 %", "6 → 9 nodes", &format!("{moved} % moved")]);
     }
-    says(&file.replace("join = 'H'", "leave = 'A'"), &["I has joined", "!before the first of"]);
+    contains(
+        &svg("view=rebalancing at=end", file),
+        &[&format!("would have moved. After 3 joins, {moved} %")],
+    );
+    contains(&svg("view=rebalancing at=end hide=baseline", file), &["stayed. After 3 joins, "]);
+    says(&file.replace("join = 'H'", "leave = 'A'"), &["I has joined", "!joins, "]);
 }
 
 #[test]

@@ -160,9 +160,9 @@ pub(super) const MODULO: &[Rule] = &[
     ("{} reassigns {} % of the copies; hash mod nodes would reassign {} %.", |s, said| {
         Some(reassigns_share(s, said[1])? && modulo_share(s, said[2])?)
     }),
-    ("{} % of the copies are on other nodes than before the first of {} joins.", |s, said| {
+    ("After {} joins, {} % of the copies are on other nodes.", |s, said| {
         let (joins, _, moved) = growth(s)?;
-        Some(number(said[0])? == moved && number(said[1])? == joins)
+        Some(number(said[0])? == joins && number(said[1])? == moved)
     }),
     ("{} → {} nodes: {} % moved", |s, said| {
         let (joins, members, moved) = growth(s)?;

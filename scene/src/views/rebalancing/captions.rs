@@ -1,6 +1,6 @@
 //! The captions of the Rebalancing view. The ring has them too, while a membership change is its subject.
 
-use super::{balance, copies, curve, has_many_keys, loads, movement, summary, tokens, tunes_tokens};
+use super::{balance, copies, curve, growth, has_many_keys, loads, movement, summary, tokens, tunes_tokens};
 use crate::View;
 use crate::facts::movement::{Movement, NAMED, Phase, Shares, holds, ranges_in};
 use crate::facts::wait;
@@ -79,7 +79,8 @@ fn of_ring(scene: &Scene<'_>) -> Option<Sentence> {
         }
         Phase::Done => {
             let own = own_move(view, &movement).filter(|_| named.is_none() && movement.shares().is_none());
-            outcome(view, &movement, &heading, named).and(&own.unwrap_or_default())
+            let total = growth::sentence(scene).unwrap_or_default();
+            outcome(view, &movement, &heading, named).and(&own.unwrap_or_default()).and(&total)
         }
         Phase::Pending
             if scene.beat.position == movement.begun || movement.copies.is_empty() || !movement.has_data =>

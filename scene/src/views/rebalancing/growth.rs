@@ -13,10 +13,10 @@ fn of(scene: &Scene<'_>) -> Option<Growth> {
     *scene.story.growth.get(last.begun, || Growth::until(scene.view.recording, &last))
 }
 
-/// The sentence for the caption and the text alternative.
+/// The sentence for the caption.
 pub(super) fn sentence(scene: &Scene<'_>) -> Option<String> {
     let Growth { moved, joins, .. } = of(scene)?;
-    Some(format!("{moved} % of the copies are on other nodes than before the first of {joins} joins."))
+    Some(format!("After {joins} joins, {moved} % of the copies are on other nodes."))
 }
 
 /// The same as a line in the picture.

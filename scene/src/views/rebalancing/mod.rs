@@ -53,7 +53,7 @@ pub(super) const ROW: Row = Row {
     moving: Some(picture::moving),
     discs: picture::discs,
     grips: |scene, size| Some(Grips::on_dial(&scene.view, &Layout::new(scene, size).dial, None)),
-    caption: |scene| Some(caption(scene)?.and(&growth::sentence(scene).unwrap_or_default())),
+    caption,
     describe,
     below: |scene, _| keys_below(scene),
     roomy: |_, size, below| if is_narrow(size) && below.has(Part::Keys) { size.width * 1.5 } else { 0.0 },
@@ -303,7 +303,6 @@ fn describe(scene: &Scene<'_>) -> Vec<String> {
             ));
         }
     }
-    lines.extend(growth::sentence(scene));
     lines.extend(balance(scene).filter(|_| !shows_shares).map(|balance| curve::caption(scene, balance).rest));
     lines.extend(places::describe(view));
     lines
