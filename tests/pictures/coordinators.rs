@@ -97,8 +97,10 @@ pub(crate) const RULES: &[Rule] = &[
 /// Whether clauses such as `C, which it suspects` or `suspects C` held for a node when it forwarded, coordinated or refused the request.
 fn believes(s: &Subject<'_>, holder: NodeId, clauses: &str) -> Option<bool> {
     let op = s.op?;
-    let position = op.coordinator.filter(|(node, _)| *node == holder).map_or(op.start_at, |(_, since)| since);
-    let then = s.reading.run.snapshot(position);
+    // Until a node coordinates, what it believed when it sent its probes applies.
+    let coordinating =
+        op.coordinator.filter(|(node, since)| *node == holder && *since <= s.reading.now.position);
+    let then = s.reading.run.snapshot(coordinating.map_or(op.start_at, |(_, since)| since));
     let detector = &then.nodes[holder.index()].mind.as_ref()?.detector;
     let is_true = |clause: &str| {
         let first = |patterns: [&str; 2]| patterns.into_iter().find_map(|pattern| parts(pattern, clause));

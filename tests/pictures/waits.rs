@@ -32,7 +32,9 @@ pub(super) const DURATIONS: &[Rule] = &[
         Some(took(s, said[0])? && coordinates(s, said[1])? && replies(s.op?) == [s.node(said[1])?])
     }),
     ("It took {}: {} did not have to wait for {}.", |s, said| {
-        let is_spared = is_slow(s, said[2])? && !replies(s.op?).contains(&s.node(said[2])?);
+        let replied = replies(s.op?);
+        let is_spared =
+            s.all(said[2], |node| s.reading.now.nodes[node.index()].slow > 1 && !replied.contains(&node))?;
         Some(took(s, said[0])? && coordinates(s, said[1])? && is_spared)
     }),
     ("It took {}: the coordinator {} is slow.", |s, said| {
