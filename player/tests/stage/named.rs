@@ -79,3 +79,8 @@ fn a_pending_get_stands_beside_the_put_that_it_races_with() {
         session.send_paused(Action::ForTask(hold.clone()));
     }
 }
+
+#[test]
+fn an_outage_is_shown_with_its_datacenter() {
+    assert_drawn(&at("one-site-is-gone", 1), "west");
+}

@@ -9,7 +9,7 @@ use crate::facts::writes::{self, Fate};
 use crate::story::path::Phase;
 use crate::story::{Experiment, Gesture, Performed, Scene, Subject, stop_at};
 use crate::views::StageView;
-use ringside_core::Time;
+use ringside_core::{NodeId, Time};
 use ringside_sim::lesson::{Spot, Stop, Way};
 use ringside_sim::{Act, Op};
 
@@ -50,6 +50,8 @@ impl Scene<'_> {
                 StageView::GOSSIP
             }
             Subject::Exchange(_) => StageView::MERKLE,
+            // The Gossip view is about one node, and has no datacenters.
+            Subject::Suspicion(node) if stop.is_some() && is_in_outage(view, node) => home,
             Subject::Suspicion(_) => StageView::GOSSIP,
             Subject::Rebalance(_) => StageView::REBALANCING,
             Subject::Workload if stop.is_some() && has_join_or_leave(view) => StageView::REBALANCING,
@@ -100,6 +102,12 @@ impl Scene<'_> {
 /// Whether a lesson stop has a task, and `is_wanted` accepts the way in which the task is solved.
 fn has_task(stop: &Stop, is_wanted: fn(&Way) -> bool) -> bool {
     stop.task.as_ref().is_some_and(|task| is_wanted(&task.way))
+}
+
+/// Whether a node is down with the whole of its datacenter.
+fn is_in_outage(view: &View<'_>, node: NodeId) -> bool {
+    let centre = view.setup().centres.iter().find(|centre| centre.nodes.contains(&node));
+    centre.is_some_and(|centre| !centre.nodes.iter().any(|node| view.is_up(*node)))
 }
 
 /// The view that the current lesson stop requests. It applies until simulated time advances, so it survives a change of
