@@ -79,6 +79,8 @@ export class Height {
       if (this.#isGiven) return;
       // A grid or a flex row would stretch the player over the gap.
       player.style.height = "auto";
+      // Under a max-height, the player would shrink to make room for the gap.
+      player.style.flex = "none";
       const more = this.#grow(view, boards);
       const excess = player.offsetHeight - most;
       if (excess <= 0) return;
@@ -89,6 +91,7 @@ export class Height {
     } finally {
       gap.style.cssText = gapStyle;
       player.style.height = height;
+      player.style.removeProperty("flex");
     }
   }
 

@@ -57,7 +57,8 @@ export function naturalHeight(player, stage, drawing) {
 }
 
 export const STYLE = `
-:host { display: block; break-inside: avoid; }
+/* In a block, the player would overflow a max-height, and without a doctype its 100% would be the viewport's height. */
+:host { display: flex; flex-direction: column; break-inside: avoid; }
 /* A container that shrinks to fit, such as a table cell, asks for this width, and may give less. */
 :host::before { content: ""; display: grid; grid-template-columns: minmax(0, 640px); }
 :host([hidden]), [hidden], .problem:empty, .title:empty, .caption:empty, .nodes:empty, .knobs:empty, .unwanted { display: none !important; }

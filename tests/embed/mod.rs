@@ -87,6 +87,10 @@ impl Host {
             "<!doctype html><html lang=\"en\"><head><meta charset=\"utf-8\"><title>A document</title>\
              <link rel=\"icon\" href=\"data:,\"><script>{LISTEN}</script></head><body>{body}</body></html>"
         );
+        Self::of_document(ringside, &document)
+    }
+
+    fn of_document(ringside: Site, document: &str) -> Self {
         let document = document.replace("RINGSIDE/", &ringside.url(""));
         let site = Site::start(&dist(), &[("document.html", &document)]);
         let page = Browser::start();

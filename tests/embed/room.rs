@@ -1,6 +1,7 @@
 //! The room that a player takes in its document: the height that its story needs, and a usable width in any container.
 
-use super::Host;
+use super::{Host, LISTEN, scripted};
+use ringside_tests::browser::Site;
 use serde_json::{Value, json};
 
 /// A sequence diagram that needs several rows on a phone, and more in one of its cases than in the other.
@@ -167,7 +168,7 @@ fn the_chosen_case_stands_out_in_print_and_in_forced_colours() {
 #[test]
 #[ignore = "needs dist/ and Chromium: cargo xtask test"]
 fn a_figure_without_a_play_button_can_try_again_to_load() {
-    let host = Host::uncached(&super::scripted("<main style='width: 640px'></main>"));
+    let host = Host::uncached(&scripted("<main style='width: 640px'></main>"));
     host.ringside.withhold(".wasm", 100);
     host.value(&format!("document.querySelector('main').innerHTML = {}", json!(fence(SHORT))));
     host.page.button("Try again").wait();
@@ -230,4 +231,34 @@ fn the_controls_stick_for_as_long_as_the_window_is_too_low() {
         host.page
             .wait_until("it follows the window", &format!("part(0, 'player').matches('.tall') === {sticks}"));
     }
+}
+
+#[test]
+#[ignore = "needs dist/ and Chromium: cargo xtask test"]
+fn a_document_without_a_doctype_gives_a_player_the_same_height() {
+    for (width, figure) in [(700, SHORT), (358, TALL)] {
+        let body = scripted(&format!("<main style='width: {width}px'>{}</main>", fence(figure)));
+        let [standard, quirky] = ["<!doctype html>", ""].map(|doctype| {
+            let head = format!("{doctype}<link rel='icon' href='data:,'><script>{LISTEN}</script>");
+            let host = Host::of_document(Site::cached(), &(head + &body));
+            host.wait_ready(1);
+            host.page.wait_until("it is live", "part(0, 'live')");
+            host.page.next_frame();
+            assert_eq!(host.value("document.compatMode === 'BackCompat'"), doctype.is_empty());
+            host.value(HEIGHT)
+        });
+        assert_eq!(quirky, standard, "{figure}");
+    }
+}
+
+#[test]
+#[ignore = "needs dist/ and Chromium: cargo xtask test"]
+fn a_maximum_below_the_usual_height_keeps_the_player_off_the_text_after_it() {
+    let style = "<style>ringside-player { max-height: 380px }</style>";
+    let host = Host::with_script(&format!("{style}<main style='width: 700px'>{}</main>", fence(SHORT)));
+    host.wait_ready(1);
+    host.page.wait_until("it is live", "part(0, 'live')");
+    host.page.next_frame();
+    assert_eq!(host.value(&format!("[{HEIGHT}, part(0, 'player').offsetHeight]")), json!([380, 380]));
+    host.picture("maximum.png");
 }
