@@ -57,8 +57,8 @@ pub(crate) struct Staging<'a> {
     has_earlier_answers: bool,
     /// The duration that the card of the request has once that is answered.
     pub(crate) duration: Option<Span>,
-    /// The position of the lesson's stop that the scene is at. A layout for a later moment must tally the same write as the stop.
-    stop: Option<u64>,
+    /// The scene's position in the trace. A layout for a later position must tally the same write as the scene.
+    position: u64,
 }
 
 impl<'a> Staging<'a> {
@@ -87,7 +87,7 @@ impl<'a> Staging<'a> {
             is_in_motion: scene.is_in_motion,
             has_earlier_answers: scene.has_earlier_answers,
             duration: None,
-            stop: stop_at(view).map(|_| view.position),
+            position: view.position,
         };
         match scene.beat.subject {
             Subject::Request(_) => staging.request = Self::of_view(view).request,
@@ -146,7 +146,7 @@ impl<'a> Staging<'a> {
             is_in_motion: true,
             has_earlier_answers: true,
             duration: None,
-            stop: stop_at(view).map(|_| view.position),
+            position: view.position,
         }
     }
 
@@ -198,8 +198,8 @@ impl<'a> Staging<'a> {
     pub(crate) fn counterpart(&self, view: &View<'a>) -> Option<&'a Op> {
         let get = self.request.filter(|op| !op.kind.is_write())?;
         // A lesson that stops during a get asks how its race with a pending write will end.
-        let is_pending = |op: &&Op| self.stop.is_some_and(|stop| op.end_by(stop).is_none());
-        if is_pending(&get) {
+        let is_pending = |op: &&Op| op.end_by(self.position).is_none();
+        if is_pending(&get) && stop_at(&View { position: self.position, ..*view }).is_some() {
             let latest = before(view.trace(), &get.key, get.start_at).find(|op| op.kind.is_write());
             if let Some(racing) = latest.filter(is_pending) {
                 return Some(racing);
