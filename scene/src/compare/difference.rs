@@ -274,7 +274,7 @@ pub(super) fn remedy(runs: Runs<'_>, checked: [u64; 2], [left, right]: &[Side; 2
 pub(super) fn one_sided_property(
     runs: Runs<'_>,
     checked: [u64; 2],
-    wanted: fn(Claim) -> bool,
+    wanted: impl Fn(Claim) -> bool,
 ) -> Option<(Claim, usize)> {
     let violated = [0, 1].map(|side| violated(runs[side], checked[side]));
     // Convergence and ring agreement are checked only at the end of a run, and the right side may not have ended.

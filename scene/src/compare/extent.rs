@@ -161,7 +161,7 @@ impl Extent {
         let narrated = violation.or(last_caption.filter(|_| !is_experiment));
         let ends = narrated.map_or(answered, |narrated| narrated.max(answered));
         let has_load = served.is_some_and(|end| end >= begins);
-        let ends = if has_load { last_loss(run, ends, until) } else { ends };
+        let ends = if has_load || violation.is_none() { last_harm(run, ends, until) } else { ends };
         let config = run.snapshot(last).config;
         let later = run.snapshot(run.len()).config;
         let later_config = Some(later).filter(|later| *later != config);
@@ -178,6 +178,12 @@ impl Extent {
             is_partial: false,
         })
     }
+}
+
+/// The position of the last lost write or of deleted data that comes back, between two positions; `from` if there is neither. A
+/// handoff or a repair may do either after the last answer. Both sides must wait for it, or one would look safer than the other.
+pub(super) fn last_harm(run: &Recording, from: u64, to: u64) -> u64 {
+    last_loss(run, from, to).max(run.resurrection(to).unwrap_or(from))
 }
 
 /// The settings under which the requests between two positions began, and then those at the second position. An R under which no get

@@ -16,7 +16,7 @@ use crate::narration::narrate::Sentence;
 use crate::narration::{label, text};
 use crate::story::rows::is_lesson;
 use ringside_sim::guarantee::Settings;
-use ringside_sim::{Claim, Op, Recording, Versus};
+use ringside_sim::{Op, Recording, Versus};
 
 /// The conclusion of a comparison: how its sides differ, or that they do not.
 #[derive(Debug)]
@@ -143,8 +143,8 @@ impl<'a> Evidence<'a> {
 
     fn of_counts<'s>(&self, counted: &Counted, caveats: impl Iterator<Item = &'s String>) -> Finding {
         let Self { runs, names, checked, .. } = *self;
-        // The counts speak for these properties. Where gets are stale, it is luck which of the others they violate.
-        let is_uncounted = |claim| !matches!(claim, Claim::FreshReads | Claim::NoLostWrites);
+        // Where gets are stale, it is luck which of the other properties they violate.
+        let is_uncounted = |claim| !counted.speaks_for(claim);
         let property = counted.is_calm().then(|| one_sided_property(runs, checked, is_uncounted)).flatten();
         let is_explained = property.is_some_and(|(claim, side)| {
             let is_guaranteed = |side: usize| {

@@ -71,7 +71,7 @@ pub(super) fn one_sided_slow_requests(
     })
 }
 
-/// Names the side that is left with more stale copies, as a clause, unless chance can explain that. No get need have met them.
+/// Names the side with more stale copies at the workload's end, as a clause, unless chance can explain that. No get need have met them.
 pub(super) fn stale_copies_left(
     runs: [&Recording; 2],
     positions: [u64; 2],
@@ -88,7 +88,7 @@ pub(super) fn stale_copies_left(
     let side = usize::from(counts[1] > counts[0]);
     let [own, other] = [side, 1 - side].map(|side| grouped(counts[side]));
     exceeds_chance(counts)
-        .then(|| format!("{own} stale copies are left with {} (against {other})", names[side]))
+        .then(|| format!("the workload leaves {own} stale copies with {} (against {other})", names[side]))
 }
 
 /// A sentence as a part of another one. It must not begin with a name.

@@ -1,8 +1,7 @@
 //! Finds the stops of a comparison: the pairs of corresponding moments in its two runs.
 
-use super::extent::{Extent, most_events};
+use super::extent::{Extent, last_harm, most_events};
 use crate::story::chapters;
-use crate::story::loss::last_loss;
 use ringside_core::order::{by_number, sort};
 use ringside_core::{RequestId, Want};
 use ringside_sim::faults::Fault;
@@ -73,14 +72,13 @@ pub(super) fn fault_label(run: &Recording, faults: &[RangeInclusive<u64>], posit
     Some(chapters::labels(run, faults.iter().find(|fault| *fault.end() == position)?.clone()))
 }
 
-/// Moves the right side's `last` stop on to its last lost write, or to deleted data that comes back. A handoff or a repair may do
-/// either after the last answer.
+/// Moves the right side's `last` stop on to its [last harm](last_harm).
 pub(super) fn await_losses(left: &Recording, twin: &mut Twin, last: &mut Stop) {
     // Unlike `Twin::finish`, a copy can stop at a change that waits for good.
     let mut ahead = twin.run().clone();
     ahead.run_story(most_events(left));
     let end = if left.scenario().until.is_some() { ahead.position_at(left.ended()) } else { ahead.len() };
-    let position = last_loss(&ahead, last.spots[1].position, end).max(ahead.resurrection(end).unwrap_or(0));
+    let position = last_harm(&ahead, last.spots[1].position, end);
     if position > last.spots[1].position {
         twin.finish();
         last.spots[1] = spot(twin.run(), position.min(twin.run().len()));

@@ -80,6 +80,12 @@ impl Counted {
         self.decided().next().is_some()
     }
 
+    /// Whether the sentence has the count behind a property. Discarded writes violate `no-lost-writes`, but are not always compared.
+    pub(super) fn speaks_for(&self, property: Claim) -> bool {
+        let is_of_writes = |gap: &Gap| matches!(gap.measure, Measure::LostWrites | Measure::DiscardedWrites);
+        property == Claim::FreshReads || property == Claim::NoLostWrites && self.gaps.iter().any(is_of_writes)
+    }
+
     /// Whether no get is stale, and no count names a better side.
     pub(super) fn is_calm(&self) -> bool {
         !self.differs() && self.gaps.iter().all(|gap| gap.measure != Measure::StaleGets)

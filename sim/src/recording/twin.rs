@@ -100,9 +100,14 @@ impl Recording {
                 && branches.is_none_or(|(from, _)| from <= *position && is_manual(*position, event))
         };
         let mut pending: Vec<&Op> = Vec::new();
+        let mut is_in_script = true;
         for (position, event) in self.trace.acts().filter(repeats) {
             let What::Act { act, .. } = &event.what else { continue };
             twin.repeat(self, position, versus.overriding(act), &mut pending)?;
+            is_in_script &= !is_manual(position, event);
+            if is_in_script {
+                twin.run.scripted = twin.run.acts.len();
+            }
             pending.extend(self.begun_by(event));
         }
         twin.run_as_far_as(self, *story.end(), &mut pending)?;

@@ -2,9 +2,9 @@
 
 use std::ops::Range;
 
-use ringside_scene::StageView;
 use ringside_scene::figure::Request;
 use ringside_scene::text::grouped;
+use ringside_scene::{Scene, StageView};
 
 use super::{OUTAGE, Reported, compared, run};
 use crate::pictures::dice::Dice;
@@ -229,4 +229,84 @@ fn a_warning_that_holds_for_both_sides_names_neither() {
     request.set("versus", "r=1").expect("it is a setting");
     let warnings = request.warnings(&mut run(file)).expect("there is a figure");
     assert!(matches!(&warnings[..], [only] if only.starts_with("The get op1 went to B")), "{warnings:?}");
+}
+
+/// A story of deletes that a partition keeps from some replicas until their tombstones are gone, around up to two workloads.
+fn with_deletes_and_workloads(seed: u64) -> String {
+    let mut dice = Dice::new(seed);
+    let mut steps = vec![format!("partition = [{}]", dice.pick(&["['A']", "['A', 'B']", "['C', 'E']"]))];
+    for value in 0..=dice.below(4) {
+        let request = format!("key = '{}', via = '{}'", dice.pick(&["a", "b"]), dice.pick(&["A", "B", "D"]));
+        steps.push(match dice.below(2) {
+            0 => format!("delete = {{ {request} }}"),
+            _ => format!("put = {{ {request}, value = 'v{value}' }}"),
+        });
+    }
+    steps.push("plus = '2s', heal = true".to_owned());
+    for _ in 0..dice.pick(&[0, 0, 1, 2]) {
+        let place = dice.pick(&[0, 1, steps.len()]);
+        steps.insert(place, "workload = { rate = 20, for = '1s', keys = 10 }".to_owned());
+    }
+    format!(
+        "ringside = 2\nseed = {seed}\ndata = {{ a = 'old', b = 'old' }}
+        cluster = {{ r = 1, w = 1, quorum = 'strict', versions = '{}', tombstones = '500ms' }}\nstep = [{{ {} }}]",
+        dice.pick(&["lww", "dotted"]),
+        steps.join(" }, { ")
+    )
+}
+
+fn check_that_equal_runs_look_equal(seeds: Range<u64>) {
+    for seed in seeds {
+        let file = with_deletes_and_workloads(seed);
+        // No hint gets that old, so both sides have the same run.
+        let (caption, sides) = compared(&mut run(&file), "hint_window=4h", |pair| {
+            let seen = |scene: &Scene<'_>| (scene.view().key().cloned(), StageView::CHARTS.describe(scene));
+            (pair.caption(StageView::RING).whole(), pair.scenes().each_ref().map(seen))
+        });
+        assert!(!caption.contains("only with") && !caption.contains("fewer"), "{caption}\n{file}");
+        assert_eq!(sides[0], sides[1], "{file}");
+    }
+}
+
+#[test]
+fn both_sides_of_equal_runs_show_the_same_harm_requests_and_key() {
+    check_that_equal_runs_look_equal(0..12);
+}
+
+#[test]
+#[ignore = "slow: cargo xtask test --only native"]
+fn both_sides_of_many_equal_runs_show_the_same() {
+    check_that_equal_runs_look_equal(12..400);
+}
+
+#[test]
+fn the_right_side_counts_all_workloads_of_a_file() {
+    let file = "ringside = 2\ncluster = { nodes = 3, quorum = 'strict' }
+        step = [
+          { workload = { rate = 100, for = '3s', keys = 10 } }, { at = '1s', crash = 'C' }, { at = '2s', restart = 'C' },
+          { at = '5s', workload = { rate = 100, for = '2s', keys = 10 } },
+        ]";
+    let told = caption(file, "w=3");
+    assert!(told.starts_with("With W = 2, fewer requests fail (0 against 54)"), "{told}");
+}
+
+#[test]
+fn deleted_data_that_comes_back_on_both_sides_is_blamed_on_neither() {
+    let file = "ringside = 2\ndata = { a = '1', b = '1', c = '1' }
+        cluster = { r = 1, w = 1, quorum = 'strict', versions = 'lww', tombstones = '500ms' }
+        step = [
+          { partition = [['A', 'B']] }, { delete = { key = 'a', via = 'D' } }, { put = { key = 'b', value = 'v1', via = 'C', client = 'c1' } },
+          { put = { key = 'c', value = 'v2', via = 'B', client = 'c2' } }, { delete = { key = 'c', via = 'A' } }, { plus = '2s', heal = true },
+        ]";
+    let told = caption(file, "r=2");
+    assert!(!told.contains("only with"), "{told}");
+}
+
+#[test]
+fn writes_that_only_one_side_discards_are_named_by_their_property() {
+    let file = "ringside = 2\nnetwork.delay = '10ms'
+        cluster = { nodes = 3, versions = 'lww', quorum = 'strict', r = 3, w = 1 }
+        step = [{ workload = { rate = 200, for = '1s', keys = 2, clients = 4 } }]";
+    let told = caption(file, "w=3");
+    assert!(told.contains("only the run with W = 3 violates “no lost writes”"), "{told}");
 }

@@ -209,7 +209,8 @@ fn a_comparison_names_the_stale_copies_that_only_one_side_is_left_with() {
     )[0];
     let without = told("hinted_handoff=false");
     assert!(
-        without.contains(&format!("{left} stale copies are left with")) && without.contains("(against 0)"),
+        without.contains(&format!("workload leaves {left} stale copies with"))
+            && without.contains("(against 0)"),
         "{left}: {without}"
     );
     assert!(!told("w=1").contains("copies"), "{}", told("w=1"));
