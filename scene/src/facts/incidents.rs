@@ -128,6 +128,14 @@ fn new_values(view: &View<'_>) -> Vec<NewValue> {
                 it.index != index || it.takes_effect.is_some_and(|from| from.position < position)
             });
             let change = setting.only(&all);
+            // Taking back a value that has not taken effect changes nothing.
+            let is_in_force = match values.iter().rfind(|it| it.index == index) {
+                Some(last) => last.change == change,
+                None => change.apply(&view.setup().config) == view.setup().config,
+            };
+            if is_in_force {
+                continue;
+            }
             let waits_for = raise.filter(|_| change.n.or(change.r).or(change.w).is_some());
             let takes_effect = waits_for.map_or(Some(Spot { position, at: event.at }), |raise| raise.to);
             values.push(NewValue { index, change, takes_effect });

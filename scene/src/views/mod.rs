@@ -431,7 +431,9 @@ impl StageView {
         let caption = self.caption(scene);
         let mut lines = self.describe(scene);
         // A screen reader would say the count of a workload twice.
-        lines.retain(|line| *line != caption.rest);
+        lines.retain(|line| {
+            *line != caption.rest && !(scene.is_about_traffic() && caption.rest.contains(line))
+        });
         let text = caption.and(&lines.join(" ")).whole();
         if text.trim().is_empty() { self.title().to_owned() } else { text }
     }

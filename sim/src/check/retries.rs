@@ -15,7 +15,7 @@ pub(super) struct Retries<'a> {
 }
 
 impl Retries<'_> {
-    /// The replicas that were asked again, in order.
+    /// The further replicas that were asked in place of silent ones, in order.
     pub(super) fn asked(self) -> impl Iterator<Item = NodeId> {
         let Self { trace, op, position } = self;
         let is_retry = move |sent: &&MessageRecord| {
@@ -48,7 +48,7 @@ impl Recording {
     pub fn has_late_retry(&self, get: &Op) -> bool {
         let Some(end) = get.end.as_ref().filter(|end| end.outcome == OpOutcome::Ok) else { return false };
         let retries = Retries { trace: self.trace(), op: get, position: end.position };
-        retries.asked().next().is_some()
+        retries.asked().any(|node| end.replies.contains(&node))
             && self.scenario().lesson.is_none()
             && Store::of(self.setup()) == Some(Store::Cassandra)
             && self.trace().level(self.setup(), get) != Level::EachQuorum

@@ -39,7 +39,8 @@ pub enum Fault {
     Delay(Delay),
     /// The messages that match are held.
     Hold(Matcher),
-    /// An action drops, duplicates, corrupts, replays, holds or delivers single messages. This takes no time.
+    /// An action drops, duplicates, corrupts, replays, holds or delivers single messages. This takes no time. An action on the next
+    /// messages that match counts when it is taken, even if none ever does.
     Messages,
     /// A membership change of the node has been requested, and has neither taken effect nor been aborted. It takes no time if the
     /// node that receives the command can complete it alone.

@@ -213,7 +213,7 @@ fn completes(event: &Event, node: NodeId) -> bool {
     event.notes.iter().any(|note| matches!(note, Note::Switched { change, .. } if change.concerns(node)))
 }
 
-/// The fault without a duration that the last action has caused, if it had any effect.
+/// The fault without a duration that the last action has caused, or has armed for later messages.
 #[expect(clippy::wildcard_enum_match_arm, reason = "the faults of the other actions are states of the world")]
 fn instant_fault(act: &Act, world: &World, trace: &Trace) -> Option<Fault> {
     let was_in_flight =

@@ -1,8 +1,10 @@
 //! No figure looks safer than its run: it has each kind of harm, and says what it has not counted.
 
+use ringside_scene::StageView;
+use ringside_sim::lesson::Spot;
 use serde_json::Value as Json;
 
-use super::{Report, run};
+use super::{OUTAGE, Report, at, run};
 use crate::pictures::dice::Dice;
 use crate::pictures::outcomes::drawn;
 
@@ -92,6 +94,10 @@ fn a_late_retry_is_named_beside_the_latencies_of_the_cassandra_preset() {
         file.replace("nodes = 3", "nodes = 5, n = 5").replace("'C' }", "'C' }, { at = '1s', crash = 'D' }");
     shows("", &twice, &[CAVEAT]);
     shows("", &file.replace("nodes = 3", "nodes = 3, r = 'one'"), &["!Cassandra"]);
+    // The first replica's reply comes after the retry was sent, but before the retry's own reply.
+    let distant = file.replace("nodes = 3 }", "nodes = 3, timeout = '250ms' }\nnetwork.delay = '70ms'");
+    let distant = distant.replace("crash = 'C'", "heal = true");
+    shows("", &distant, &["!Cassandra"]);
     shows("", &format!("cluster = {{ nodes = 3, read_fanout = 'needed' }}\n{steps}"), &["!Cassandra"]);
 }
 
@@ -135,7 +141,7 @@ fn resurrection(workload: &str) -> String {
 fn no_workload_hides_deleted_data_that_comes_back() {
     shows("", &resurrection("rate = 20, for = '20s'"), &["The deleted milk came back"]);
     shows("", &resurrection("rate = 10, for = '45s'"), &["came back"]);
-    shows("at=44s", &resurrection("rate = 10, for = '45s'"), &["Deleted data came back"]);
+    shows("at=44s", &resurrection("rate = 10, for = '45s'"), &["Deleted data came back", "!back so far"]);
     shows("at=39s", &resurrection("rate = 10, for = '45s'"), &["!came back"]);
     let stale_get = "{ at = '31s', get = { key = 'cart', via = 'C', r = 'one' } }, { at = '40s'";
     shows("", &resurrection("rate = 20, for = '20s'").replace("{ at = '40s'", stale_get), &["came back"]);
@@ -179,4 +185,14 @@ fn a_percentile_is_never_rounded_down() {
     let run = run(&format!("ringside = 2\n{file}"));
     let told = ringside_scene::traffic::sentences(&run, &run.snapshot(run.len())).join(" ");
     assert!(told.contains("half took at most 1.05 s"), "{told}");
+}
+
+#[test]
+fn a_text_alternative_has_the_count_once() {
+    let run = run(OUTAGE);
+    let end = run.load_period(run.len()).and_then(|load| load.ends).expect("it has ended");
+    let text = at(&run, Spot { position: end, at: run.trace().time_of(end) }, |story, view| {
+        story.show(view, false, |scene| StageView::RING.alternative(scene))
+    });
+    assert_eq!(text.matches("800 requests: ").count(), 1, "{text}");
 }

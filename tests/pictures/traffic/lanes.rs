@@ -335,6 +335,7 @@ fn a_change_has_a_lane_however_soon_it_takes_effect_and_a_setting_only_from_then
     for (nodes, steps, wanted) in [
         (3, "{ at = '2s', leave = 'A' }".to_owned(), &["A leave: at 2 s"][..]),
         (5, raise.to_owned(), &["N = 4: since 2.", "W = 4: since 2."]),
+        (5, format!("{raise}, {{ at = '2001ms', set = {{ n = 3, w = 2 }} }}"), &[]),
         (
             5,
             format!("{{ at = '1s', crash = 'A' }}, {raise}"),

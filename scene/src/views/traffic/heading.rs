@@ -110,14 +110,16 @@ impl Count<'_, '_> {
         if wording == Wording::Unlisted && damage.iter().any(is_unlisted) {
             damage.retain(is_unlisted);
         }
+        let ends_with_count = damage.last() != Some(&Damage::Resurrection);
         let mut items: Vec<String> = if is_alarm {
             damage.into_iter().map(|it| self.words(it, wording)).collect()
         } else {
             self.healthy()
         };
         items.retain(|item| !item.is_empty());
-        if let Some(last) =
-            items.last_mut().filter(|_| self.is_open && self.toll.traffic.counts().ended() > 0)
+        if let Some(last) = items
+            .last_mut()
+            .filter(|_| self.is_open && ends_with_count && self.toll.traffic.counts().ended() > 0)
         {
             let marked = self.view.say("{count} so far", &[last]);
             // An author who hides this label wants the count without it.

@@ -197,6 +197,20 @@ fn a_write_that_gets_its_timestamp_after_a_pause() {
 }
 
 #[test]
+fn a_pause_is_not_blamed_for_what_a_fast_clock_does() {
+    let old = "put = { key = 'k', value = 'old', via = 'A' }";
+    let new = "put = { key = 'k', value = 'new', via = 'B' }";
+    let steps = [
+        (1, "skew = { node = 'A', by = '1m' }"),
+        (2, "pause = 'A'"),
+        (3, old),
+        (5, new),
+        (6, "resume = 'A'"),
+    ];
+    warns_unless(&file("nodes = 3\ncoordinator = 'any'", &steps), "because it waited", ("'6s'", "'4s'"));
+}
+
+#[test]
 fn equal_timestamps_that_cassandra_resolves_by_content() {
     let apple = "put = { key = 'k', value = 'apple', via = 'B', client = 'b' }";
     for loser in ["put = { key = 'k', value = 'pear', via = 'A' }", "delete = { key = 'k', via = 'A' }"] {

@@ -24,7 +24,7 @@ pub(super) fn warnings(recording: &Recording, position: u64) -> [Option<String>;
         let [ours, theirs] = winners.entry(&write.op.key).or_insert([write; 2]);
         if write.rank() > ours.rank() {
             *ours = write;
-        } else if ours.has_waited(trace) && ours.op.start < write.op.start && ours.op.kind != write.op.kind {
+        } else if ours.has_waited_for(write.op, trace) && ours.op.kind != write.op.kind {
             by_pause.get_or_insert([ours.op, write.op]);
         }
         if write.cassandra_rank() > theirs.cassandra_rank() {
@@ -78,10 +78,13 @@ impl<'r> Write<'r> {
         Some(Self { op, dot, stamp, asked })
     }
 
-    /// Whether it was stamped only when the node that the client had asked resumed.
-    fn has_waited(&self, trace: &Trace) -> bool {
-        let stamped = self.op.dot.and_then(|(_, position)| trace.event(position));
-        stamped.is_some_and(|event| matches!(event.what, What::Took(..)))
+    /// Whether it began before a `later` write, but was stamped only after that had begun, when a paused node resumed.
+    fn has_waited_for(&self, later: &Op, trace: &Trace) -> bool {
+        let stamped = self.op.dot.map(|(_, position)| position).filter(|position| *position > later.start_at);
+        self.op.start < later.start
+            && stamped
+                .and_then(|position| trace.event(position))
+                .is_some_and(|it| matches!(it.what, What::Took(..)))
     }
 
     const fn rank(&self) -> (Time, Dot) {
