@@ -147,9 +147,11 @@ fn rack_name(line: &str, words: &[&str]) -> String {
     trimmed(&words[..=further].join(" ")).to_owned()
 }
 
-/// A rack's name without a further column's number such as `0.90`, which follows a name that fills its column after only one space.
+/// A rack's name without a further column's number from 0 to 1, such as a health of `0.90`. That follows a name that fills its column
+/// after only one space.
 pub(super) fn without_fraction(rack: &str) -> &str {
-    rack.rsplit_once(' ').filter(|(_, last)| is_share(last)).map_or(rack, |(name, _)| name)
+    let is_fraction = |word: &str| is_share(word) && share(word).is_none_or(|hundredths| hundredths <= 100);
+    rack.rsplit_once(' ').filter(|(_, last)| is_fraction(last)).map_or(rack, |(name, _)| name)
 }
 
 /// A rack's name without an arrow, a full stop or unpaired emphasis at its end, which would make a rack of its own. A mask of

@@ -117,6 +117,9 @@ fn a_column_after_the_rack_gets_a_warning_and_its_number_is_no_part_of_the_rack(
         assert!(summary[0].ends_with(&format!("3 in {}.", rack.trim())), "{summary:?}");
         assert!(matches!(&warnings[..], [only] if only.contains("\"Health\" after Rack")), "{warnings:?}");
     }
+    let row = |node| format!("UN  db{node}  2 GiB  ?  8  Row 1.{node}\n");
+    let Import { summary, .. } = read(&(1..=3).map(row).fold(header.to_owned(), |all, it| all + &it));
+    assert!(summary[0].contains("3 racks"), "no health is above 1: {summary:?}");
     // A log's fields and a note's arrow are no columns.
     for suffix in [" host=db1", " <--"] {
         assert_eq!(read(&STATUS.replace("Rack", &format!("Rack{suffix}"))).warnings, [""; 0], "{suffix}");
