@@ -198,7 +198,7 @@ fn the_network_loses_messages_and_a_workload_starts_and_stops() {
     form.get("textbox", "Keys").fill("2");
     form.get("textbox", "Seconds").fill("1");
     assert_eq!(page.accessibility_violations(), Vec::<String>::new());
-    page.button("Run traffic").click();
+    form.get("textbox", "Seconds").press(keys::ENTER);
     page.button("Pause").wait();
     visit.scrub(2);
     page.region("Event log").wait_text("3 clients");

@@ -1,6 +1,8 @@
 //! *Run traffic*: what stays in view while it plays, what a screen reader hears, and what stands still.
 
 use super::visit::{Visit, assert_in_sight, text};
+use ringside_core::Span;
+use ringside_sim::scenario::span;
 use ringside_tests::browser::{LAPTOP, PHONE, keys};
 
 fn crash(visit: &Visit, name: &str) {
@@ -192,5 +194,37 @@ fn the_captions_link_leads_to_a_request_by_keyboard_whose_link_opens_it_and_esca
     assert_eq!(visit.at_rest().event, moment.event);
     page.button("Back to traffic").click();
     page.status().wait_text("C and D are down.");
+    page.assert_no_errors();
+}
+
+/// The workbench after two seconds of traffic and a change of the network, in the close-up of its first request.
+fn early_close_up() -> Visit {
+    let visit = Visit::moving("#s=sandbox");
+    visit.unfold();
+    let page = &visit.page;
+    page.button("Run traffic").click();
+    play_on(&visit, 2_500);
+    page.combobox("Loss").choose("10 %");
+    page.button("Pause").click();
+    visit.at_rest();
+    let link = visit.link();
+    visit.reload_at(&format!("{}&request=load1-1", &link[link.find('#').expect("a link has a fragment")..]));
+    page.button("Back to traffic").wait();
+    visit
+}
+
+#[test]
+#[ignore = "needs dist/ and Chromium: cargo xtask test"]
+fn during_a_close_up_the_networks_controls_and_the_figures_name_are_of_the_present() {
+    let visit = early_close_up();
+    let page = &visit.page;
+    visit.unfold();
+    let loss = text(&page.combobox("Loss").eval("return this.selectedOptions[0].textContent"));
+    page.button("Embed").click();
+    let dialog = page.get("dialog", "Embed");
+    dialog.wait_text("Save sandbox-");
+    let said = dialog.text();
+    let moment = said.split("Save sandbox-").nth(1).and_then(|name| span(name.split_once(".svg")?.0).ok());
+    assert_eq!((loss.as_str(), moment.map(|it| it > Span::from_secs(1))), ("10 %", Some(true)), "{said}");
     page.assert_no_errors();
 }

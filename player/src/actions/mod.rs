@@ -111,13 +111,13 @@ pub(crate) fn carry_out(
     continued: Option<&Checkpoint>,
 ) -> Result<(), Refusal> {
     let stops_traffic = traffic::needs_quiet(&action, &deck.run) && activity.has_traffic(deck);
-    if stops_traffic {
-        traffic::stop(deck, activity)?;
+    if !stops_traffic {
+        return route(deck, activity, action, motion, continued);
     }
+    traffic::stop(deck, activity)?;
+    let stopped = deck.run.position();
     route(deck, activity, action, motion, continued)?;
-    if stops_traffic {
-        traffic::tell_of_stop(deck, activity);
-    }
+    traffic::tell_of_stop(deck, activity, stopped);
     Ok(())
 }
 
@@ -137,6 +137,10 @@ fn route(
             })?;
         }
         Action::Act(act) => {
+            // A stop uses no setting, so the run does not adopt those of a comparison's right side.
+            if act == Act::StopWorkloads && !deck.run.is_scripted() {
+                deck.end_comparison();
+            }
             let turn = Turn::of_act(&act).in_menu(&deck.playback);
             add_to_story(deck, activity, &turn, motion, |deck, _| deck.act(act))?;
         }

@@ -80,11 +80,11 @@ pub(super) fn stop(deck: &mut Deck, activity: &mut Activity) -> Result<(), Refus
     Ok(())
 }
 
-/// Lets the caption of the action that has followed a [`stop`] say so.
-pub(super) fn tell_of_stop(deck: &mut Deck, activity: &mut Activity) {
+/// Lets the caption of the action that has followed a [`stop`] at the position `stopped` say so.
+pub(super) fn tell_of_stop(deck: &mut Deck, activity: &mut Activity, stopped: u64) {
     if deck.playback.status().kind() == StatusKind::Repeated {
         deck.playback.prepend_status(Status::new(StatusKind::Repeated, STOPPED_FIRST));
     } else {
-        activity.set_prelude(deck, 0..=u64::MAX, STOPPED_FIRST);
+        activity.set_prelude(deck, stopped.min(deck.run.position())..=u64::MAX, STOPPED_FIRST);
     }
 }

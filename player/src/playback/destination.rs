@@ -4,6 +4,7 @@ use super::Playback;
 use super::state::State;
 use super::units::Unit;
 use crate::run::{AT_ONCE, FARTHEST, Run};
+use crate::status::StatusKind;
 use ringside_core::Time;
 use ringside_sim::Recording;
 
@@ -66,7 +67,12 @@ impl Playback {
     /// Moves the clock towards its destination, as far as the run is simulated. Returns whether it had a destination.
     pub(crate) fn head_on(&mut self, run: &mut Run) -> bool {
         let Some(to) = self.state.destination() else { return false };
+        // The notice of a replay is about the run that the clock is following, so it lasts beyond the way there.
+        let notice = Some(self.status().clone()).filter(|status| status.kind() == StatusKind::Repeated);
         self.go_towards(run, to);
+        if let Some(notice) = notice {
+            self.set_status(notice);
+        }
         true
     }
 

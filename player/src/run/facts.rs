@@ -127,7 +127,7 @@ impl Run {
     pub(crate) fn next_name(&self) -> String {
         let setup = self.recording().setup();
         let mut joiners = setup.nodes().skip(setup.founding().count());
-        match joiners.find(|node| self.can_join(*node)) {
+        match joiners.find(|node| can_join(&self.snapshot(), *node)) {
             Some(joiner) => setup.name(joiner).to_owned(),
             None => (0..).map(node_name).find(|name| !setup.names.contains(name)).unwrap_or_default(),
         }
@@ -144,15 +144,20 @@ impl Run {
         self.recording().setup().names.len() <= MOST_OBSERVERS && !self.has_unnoticed_change()
     }
 
-    /// Whether a node is outside the cluster, and could join. One that was removed while it was down still takes itself for a member.
-    pub(crate) fn can_join(&self, node: NodeId) -> bool {
-        self.has_left(node) && !self.snapshot().is_removed(node)
-    }
-
-    /// Whether a node is outside the cluster where the clock stands: it has left, or has not joined yet.
+    /// Whether a node is [outside the cluster](has_left) where the clock stands.
     pub(crate) fn has_left(&self, node: NodeId) -> bool {
-        self.snapshot().nodes.get(node.index()).is_some_and(|node| node.state == NodeState::Left)
+        has_left(&self.snapshot(), node)
     }
+}
+
+/// Whether a node is outside the cluster, and could join. One that was removed while it was down still takes itself for a member.
+pub(crate) fn can_join(now: &Snapshot, node: NodeId) -> bool {
+    has_left(now, node) && !now.is_removed(node)
+}
+
+/// Whether a node has left, or has not joined yet.
+fn has_left(now: &Snapshot, node: NodeId) -> bool {
+    now.nodes.get(node.index()).is_some_and(|node| node.state == NodeState::Left)
 }
 
 pub(super) fn has_unnoticed_change(now: &Snapshot) -> bool {

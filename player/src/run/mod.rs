@@ -13,6 +13,7 @@ mod stops;
 pub(crate) mod verdicts;
 
 pub use branch::{Branch, Fork, label};
+pub(crate) use facts::can_join;
 pub(crate) use mark::Mark;
 
 use ringside_core::Time;

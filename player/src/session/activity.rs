@@ -71,9 +71,10 @@ impl Session {
     }
 
     /// The first step of the visitor's own put, get, repair or join, while the playground shows that action at rest,
-    /// in a view that can follow it.
+    /// in a view that can follow it. A caption about traffic [offers a request](Session::offers_close_up) instead.
     pub fn first_step_of_action(&self) -> Option<ringside_scene::Waypoint> {
-        Scenes::of(&self.deck, &self.activity).first_step_of_action()
+        let first = Scenes::of(&self.deck, &self.activity).first_step_of_action();
+        first.filter(|_| !self.offers_close_up(&Selection::default()))
     }
 
     /// Whether the guide goes on by itself, while the clock stands at each step.

@@ -8,7 +8,7 @@ use crate::history::bookmark::{Bookmark, go_to};
 use crate::intent::Intent;
 use crate::refusal::Refusal;
 use ringside_core::RequestId;
-use ringside_scene::{Selection, Waypoint, text};
+use ringside_scene::{Selection, StageView, Waypoint, text};
 
 impl Session {
     /// Whether the stage follows one request of the traffic. See [`Intent::CloseUp`].
@@ -18,7 +18,11 @@ impl Session {
 
     /// Whether the caption is about traffic, and offers to step through [one of its requests](ringside_scene::Scene::sample).
     pub fn offers_close_up(&self, selection: &Selection) -> bool {
-        self.has_close_ups() && self.scene(selection, |scene| scene.has_sample())
+        const COUNTING: [StageView; 4] =
+            [StageView::RING, StageView::DATACENTERS, StageView::CHARTS, StageView::SEQUENCE];
+        self.has_close_ups()
+            && COUNTING.contains(&self.scenes().staged_view(selection))
+            && self.scene(selection, |scene| scene.has_sample())
     }
 
     /// Whether the bars of a timeline lead to close-ups, as they do in the playground and the workbench.

@@ -2,6 +2,7 @@
 
 use super::Session;
 use crate::actions::experiments::{members, missed_write};
+use crate::run::can_join;
 use crate::scenes::Scenes;
 use crate::stage::sliders::Quorum;
 use crate::stage::tuning::Tuning;
@@ -90,12 +91,12 @@ impl Session {
 
     /// Why [`Action::Remove`](crate::Action::Remove) is not possible for any node now, as sentences; `None` if it may be.
     pub fn obstacle_to_removal(&self) -> Option<String> {
-        members::obstacle_to_removal(&self.snapshot())
+        members::obstacle_to_removal(self.own_recording(), &self.own_snapshot())
     }
 
     /// Whether [`Action::Rejoin`](crate::Action::Rejoin) applies to a node.
     pub fn can_join(&self, node: NodeId) -> bool {
-        self.deck.run.can_join(node)
+        can_join(&self.own_snapshot(), node)
     }
 
     /// The chapters from position `origin` on, or those of the comparison.

@@ -51,9 +51,10 @@ impl StaleCopy {
     /// Those of the running nodes that the action at a position has brought back.
     pub(crate) fn all_at(recording: &Recording, position: u64) -> Vec<Self> {
         let now = recording.snapshot(position);
+        let timeout = recording.shortest_timeout(position);
         let is_due = |op: &&Op| {
             let end = op.end_by(position).filter(|end| end.outcome == OpOutcome::Ok);
-            op.is_preloaded() || end.is_some_and(|end| now.at.since(end.at) > now.config.timeout)
+            op.is_preloaded() || end.is_some_and(|end| now.at.since(end.at) > timeout)
         };
         let mut due: BTreeMap<&Key, Vec<RequestId>> = BTreeMap::new();
         for write in recording.trace().ops.iter().filter(|op| op.kind.is_write()).filter(is_due) {

@@ -72,12 +72,10 @@ impl Toll {
     /// As [`Toll::since`], for a frame of playback, which must not search the run.
     pub(crate) fn of_frame(recording: &Recording, since: u64, snapshot: &Snapshot) -> Self {
         let traffic = recording.traffic_between(since, snapshot.position);
-        let split =
-            Some(recording.split_brain(snapshot.position)).filter(|now| *now != recording.split_brain(since));
         let due = snapshot.at.as_micros().saturating_sub(patience(&traffic, snapshot.config.timeout));
         Self {
             losses: recording.losses(snapshot),
-            split: split.unwrap_or_default(),
+            split: recording.split_brain_between(since, snapshot.position),
             has_resurrection: recording.known_resurrection(snapshot.position).is_some(),
             overdue: traffic.begun_within(Time::ZERO..Time::ZERO + Span::from_micros(due)).pending,
             traffic,

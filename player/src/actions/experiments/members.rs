@@ -7,9 +7,10 @@ use crate::activity::Activity;
 use crate::deck::Deck;
 use crate::playback::Motion;
 use crate::refusal::Refusal;
-use crate::run::label;
-use ringside_core::NodeId;
+use crate::run::{can_join, label};
+use ringside_core::{NodeId, Want};
 use ringside_scene::{Experiment, text};
+use ringside_sim::faults::Fault;
 use ringside_sim::{Act, NodeSnapshot, NodeState, Recording, Snapshot};
 
 pub(in crate::actions) fn remove(
@@ -28,9 +29,7 @@ pub(in crate::actions) fn rejoin(
     motion: Motion,
 ) -> Result<(), Refusal> {
     change(deck, activity, Experiment::AddNode, motion, |rehearsal| {
-        let now = rehearsal.snapshot();
-        let has_left = now.nodes.get(node.index()).is_some_and(|it| it.state == NodeState::Left);
-        if !has_left || now.is_removed(node) {
+        if !can_join(&rehearsal.snapshot(), node) {
             return Err("Only a node that has left by itself can join again.".to_owned());
         }
         add(rehearsal, node)
@@ -78,11 +77,16 @@ pub(super) fn change_under_traffic(
 }
 
 /// Why the cluster cannot spare a member; `None` if it can.
-pub(crate) fn obstacle_to_removal(now: &Snapshot) -> Option<String> {
+pub(crate) fn obstacle_to_removal(recording: &Recording, now: &Snapshot) -> Option<String> {
+    // Under traffic, the next removal may come while the last one is still in progress.
+    let is_leaving = |node: &NodeId| {
+        let mut in_force = recording.faults().all().iter().filter(|period| period.covers(now.position));
+        in_force.any(|it| matches!(it.fault, Fault::Change(of, Want::Leave | Want::Remove) if of == *node))
+    };
+    let staying = now.plan.members().iter().filter(|node| !is_leaving(node)).count();
     let n = now.config.n;
     let remedy = if n > 1 { "Lower N, or add a node" } else { "Add a node first" };
-    (now.plan.members().len() <= n as usize)
-        .then(|| format!("Too few nodes would be left for N = {n}. {remedy}."))
+    (staying <= n as usize).then(|| format!("Too few nodes would be left for N = {n}. {remedy}."))
 }
 
 pub(super) fn add(rehearsal: &mut Rehearsal, node: NodeId) -> Result<(), String> {
@@ -113,7 +117,7 @@ pub(super) fn take_out(rehearsal: &mut Rehearsal, node: NodeId) -> Result<(), St
         .get(node.index())
         .filter(|_| snapshot.plan.has(node))
         .ok_or("That node is not a member.")?;
-    obstacle_to_removal(&snapshot).map_or(Ok(()), Err)?;
+    obstacle_to_removal(rehearsal.recording(), &snapshot).map_or(Ok(()), Err)?;
     if snapshot.config.gossip.is_none() {
         return Err("A removal spreads by gossip, which is off. Turn it on in the workbench.".to_owned());
     }

@@ -57,6 +57,10 @@ impl Rehearsal {
         self.recording.trace()
     }
 
+    pub(super) const fn recording(&self) -> &Recording {
+        &self.recording
+    }
+
     pub(super) fn setup(&self) -> &Setup {
         self.recording.setup()
     }

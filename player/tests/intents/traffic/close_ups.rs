@@ -347,3 +347,39 @@ fn looking_at_a_few_requests_changes_nothing() {
 fn looking_at_a_request_adds_nothing_to_the_run_or_to_undo_and_its_link_opens_it() {
     check_that_looking_changes_nothing(200);
 }
+
+#[test]
+fn a_nodes_menu_has_the_changes_of_the_present() {
+    let mut session = running(1);
+    let early = session.recording().trace().op_named("load1-5").map(|op| op.request);
+    for node in [C, D] {
+        send(&mut session, Action::Remove(node));
+        play(&mut session, 10_000);
+    }
+    send(&mut session, Intent::CloseUp(early));
+    assert!(session.can_join(C) && session.obstacle_to_removal().is_some());
+}
+
+#[test]
+fn only_a_caption_about_traffic_has_the_link_and_then_no_other_of_that_name() {
+    let mut session = running(1);
+    let offers = |session: &Session| session.offers_close_up(&Selection::default());
+    for (view, has_link) in [
+        (StageView::QUORUM, false),
+        (StageView::MERKLE, false),
+        (StageView::CHARTS, true),
+        (StageView::RING, true),
+    ] {
+        send(&mut session, Intent::View(Some(view)));
+        assert_eq!(offers(&session), has_link, "{}", view.name());
+    }
+    for action in [Act::Partition(vec![vec![NodeId(4)]]), Act::Repair(NodeId(1))] {
+        send(&mut session, Action::Act(action));
+    }
+    for _ in 0..10 {
+        send(&mut session, Seek::Play);
+        play(&mut session, 100);
+        send(&mut session, Seek::Pause);
+        assert!(!offers(&session) || session.first_step_of_action().is_none());
+    }
+}

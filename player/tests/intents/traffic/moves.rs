@@ -4,7 +4,7 @@ use super::{C, D, add_node, caption, choose, play, running, send, since};
 use ringside_core::{Span, Time};
 use ringside_player::{Action, Quorum, Session, Setting};
 use ringside_sim::traffic::{Requests, Traffic};
-use ringside_sim::{Act, OpOutcome};
+use ringside_sim::{Act, ConfigChange, OpOutcome};
 use std::collections::BTreeSet;
 use std::ops::RangeInclusive;
 use std::sync::Arc;
@@ -158,4 +158,18 @@ fn the_caption_of_a_recovery_counts_the_stale_copies_of_the_timeline() {
             assert_says(&session, &format!(" {stale} stale copies"));
         }
     }
+}
+
+#[test]
+fn the_caption_of_a_recovery_agrees_with_the_timeline_after_the_timeout_was_raised() {
+    let mut session = running(1);
+    let change = ConfigChange { timeout: Some(Span::from_secs(5)), ..ConfigChange::default() };
+    for action in [Act::Set(change), Act::Crash(C)] {
+        send(&mut session, Action::Act(action));
+    }
+    play(&mut session, 4_000);
+    let stale = session.recording().copy_samples(&[session.time()])[0].stale;
+    send(&mut session, Action::Act(Act::Restart(C)));
+    play(&mut session, 500);
+    assert_says(&session, &format!(" {stale} stale copies"));
 }

@@ -4,7 +4,7 @@ use super::{C, D, add_node, all_requests, caption, choose, fresh, play, running,
 use crate::ends::ROOM;
 use crate::moves::shown_key;
 use crate::sequences::chapters;
-use ringside_core::{Key, Span, Time};
+use ringside_core::{Key, NodeId, Span, Time};
 use ringside_player::{
     Action, Drag, Intent, Quorum, Request, Restart, RingChange, Seek, Session, Setting, StatusKind,
 };
@@ -289,4 +289,67 @@ fn the_sides_of_a_comparison_count_their_failures_among_the_same_requests() {
     send(&mut session, Seek::End);
     let texts = session.pair(|pair| format!("{:?}", pair.marks(StageView::RING, ROOM))).expect("it compares");
     assert_eq!(texts.matches("of 4,500 failed").count(), 2);
+}
+
+#[test]
+fn nodes_that_are_still_leaving_count_against_a_further_removal() {
+    let mut session = running(1);
+    for node in [C, D] {
+        send(&mut session, Action::Remove(node));
+        play(&mut session, 100);
+    }
+    assert!(session.obstacle_to_removal().is_some());
+    let refusal = session.handle(Action::Remove(NodeId(1))).unwrap_err().to_string();
+    assert!(refusal.starts_with("Too few nodes would be left for N = 3."), "{refusal}");
+}
+
+#[test]
+fn stop_during_a_comparison_keeps_the_visitors_settings() {
+    let mut session = running(1);
+    send(&mut session, Action::Compare(Some("r=1 w=1".to_owned())));
+    send(&mut session, Action::Act(Act::StopWorkloads));
+    play_to_end(&mut session);
+    assert!(session.comparison().is_none() && !session.runs_traffic());
+    assert_eq!((session.tuned_config().r, session.tuned_config().w), (2, 2));
+}
+
+#[test]
+fn the_stop_before_an_experiment_is_not_told_while_the_traffic_runs() {
+    let mut session = running(1);
+    let moment = session.position();
+    send(&mut session, Action::MissWrite(Request::put("cart", "tea")));
+    play_to_end(&mut session);
+    send(&mut session, Seek::Position(moment - 500));
+    assert_eq!(session.notice(), None);
+}
+
+#[test]
+fn a_drag_after_a_rewind_says_that_it_has_replayed_the_traffic() {
+    let mut session = running(1);
+    let moment = session.position();
+    play(&mut session, 500);
+    send(&mut session, Action::Act(Act::Crash(C)));
+    send(&mut session, Seek::Position(moment));
+    send(&mut session, Action::Ring(RingChange::Move(Movable::Key(Key::new("cart")), 45)));
+    assert!(session.is_seeking(), "the rest of the traffic takes more than one frame");
+    while session.is_seeking() {
+        session.run_on(5_000);
+        session.head_on();
+    }
+    assert!(session.status().starts_with("Replayed on the changed ring"), "{}", session.status());
+}
+
+#[test]
+fn a_second_comparison_counts_the_split_brain_of_its_own_traffic() {
+    let mut session = fresh(1);
+    for action in [short(3), Action::Act(Act::Partition(vec![vec![C, D]]))] {
+        send(&mut session, action);
+    }
+    play_to_end(&mut session);
+    send(&mut session, short(3));
+    play_to_end(&mut session);
+    send(&mut session, Action::Compare(Some("quorum=strict".to_owned())));
+    send(&mut session, Seek::End);
+    let lines = session.pair(|pair| pair.describe(StageView::RING)).expect("it compares").join("\n");
+    assert_eq!(lines.matches("Both sides of a split wrote 10 keys").count(), 1, "{lines}");
 }

@@ -3,6 +3,7 @@
 //! Two acknowledged writes of a key are a *split brain* if their coordinators were cut off from each other from the start of the first
 //! until the ack of the last, and no node acknowledged both. The latter matters only for cut links, which a quorum can bridge.
 
+use super::Recent;
 use super::cuts::Cuts;
 use super::ledger::Ledger;
 use crate::check::no_lost_writes::remains;
@@ -32,13 +33,22 @@ impl Recording {
     /// The keys that both sides of a split have written by a position. This is quick enough for every frame.
     #[must_use]
     pub fn split_brain(&self, position: u64) -> SplitBrain {
+        self.split_brain_between(0, position)
+    }
+
+    /// As [`Recording::split_brain`], without the writes that had begun by the position `since`.
+    #[must_use]
+    pub fn split_brain_between(&self, since: u64, position: u64) -> SplitBrain {
         let position = position.min(self.len());
-        self.derived().with(|watch: &mut Watch| {
+        self.derived().with(|recent: &mut Recent<Watch>| {
+            let known = recent.take(|it| (it.since == since).then_some(it.position));
+            let mut watch = known.unwrap_or_else(|| Watch { since, ..Watch::default() });
             if watch.position < position {
                 watch.advance(self, position);
             }
             let [keys, healed, siblings] =
                 [&watch.written, &watch.healed, &watch.siblings].map(|keys| keys.count_at(position));
+            recent.keep(watch);
             let keeps_one = self.setup().config.versions == Versions::LastWriteWins;
             SplitBrain { keys, healed, siblings, overwritten: if keeps_one { healed } else { 0 } }
         })
@@ -47,6 +57,8 @@ impl Recording {
 
 #[derive(Default)]
 struct Watch {
+    /// Only the writes that begin after this position count.
+    since: u64,
     /// The number of events that have been read.
     position: u64,
     cuts: Cuts,
@@ -101,7 +113,7 @@ impl Watch {
                 let ended =
                     ledger.between(self.position, position).iter().filter_map(|it| trace.op(it.request));
                 for (op, end) in ended.filter_map(|op| Some((op, op.end.as_ref()?))) {
-                    if op.kind.is_write() && end.outcome == OpOutcome::Ok {
+                    if op.kind.is_write() && end.outcome == OpOutcome::Ok && op.start_at > self.since {
                         self.heal(recording, end.position);
                         self.acknowledge(op, end);
                     }

@@ -46,8 +46,10 @@ impl Recording {
         CopySample { stale, hints: holders.map(|node| node.hints.len()).sum() }
     }
 
-    /// The shortest timeout up to a position. By the one in force, a raise would look like a recovery.
-    fn shortest_timeout(&self, position: u64) -> Span {
+    /// The shortest timeout up to a position, after which a missing write makes a [stale copy](CopySample::stale). By the one in force,
+    /// a raise would look like a recovery.
+    #[must_use]
+    pub fn shortest_timeout(&self, position: u64) -> Span {
         let acts = self.trace().acts().take_while(|(at, _)| *at <= position);
         let timeouts = acts.filter_map(|(_, event)| {
             if let What::Act { act: Act::Set(change), .. } = &event.what { change.timeout } else { None }

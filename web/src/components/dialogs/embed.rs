@@ -148,10 +148,12 @@ impl Source {
 
 fn embedded(session: &Session, offer: &Offer, line: &PlayerLine) -> Embedded {
     let here = web_sys::window().and_then(|window| window.location().href().ok()).unwrap_or_default();
+    // The figure of a close-up has the traffic that it returns to.
+    let moment = if session.is_close_up() { session.own_snapshot().at } else { session.time() };
     Embedded {
         base: Embedded::base(&here),
         fragment: offer.fragment_for(line),
-        file: format!("{}.svg", file_name::picture(session.name(), &offer.title, session.time())),
+        file: format!("{}.svg", file_name::picture(session.name(), &offer.title, moment)),
         title: if offer.title.is_empty() { "Ringside".to_owned() } else { offer.title.clone() },
         view: line.view,
         controls: line.controls,

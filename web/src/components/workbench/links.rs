@@ -22,7 +22,7 @@ pub(crate) fn Links(props: &LinksProps) -> Html {
     let chosen = use_state_eq(|| None::<NodeId>);
     let from = props.from;
     let session = page.session();
-    let (setup, snapshot) = (session.recording().setup(), session.snapshot());
+    let (setup, snapshot) = (session.recording().setup(), session.own_snapshot());
     let others: Vec<NodeId> = setup.nodes().filter(|node| *node != from).collect();
     let to = chosen.filter(|node| others.contains(node)).or_else(|| others.first().copied());
     let Some(to) = to else { return Html::default() };

@@ -30,7 +30,7 @@ pub(crate) fn Messages() -> Html {
     let page = use_page();
     let chosen = use_state_eq(Matcher::default);
     let session = page.session();
-    let (setup, snapshot) = (session.recording().setup(), session.snapshot());
+    let (setup, snapshot) = (session.recording().setup(), session.own_snapshot());
     let node = |at: Option<NodeId>| at.filter(|node| node.index() < setup.names.len());
     let matcher = Matcher { from: node(chosen.from), to: node(chosen.to), ..*chosen };
     let list = |name: &'static str,

@@ -14,7 +14,7 @@ const SHARES: [u32; 7] = [0, 1, 5, 10, 25, 50, 100];
 #[function_component]
 pub(crate) fn Network() -> Html {
     let page = use_page();
-    let network = page.session().snapshot().network.clone();
+    let network = page.session().own_snapshot().network.clone();
     let list = |name: &'static str,
                 changes: Vec<(String, NetworkChange)>,
                 other: fn(&ringside_sim::Network) -> String| {

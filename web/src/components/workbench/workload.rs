@@ -30,13 +30,15 @@ const TYPED: [Parameter; 4] = [
 pub(super) fn button(page: &Page) -> Html {
     let label = if page.session().runs_traffic() { "Stop" } else { "Run traffic" };
     let page = page.clone();
-    let onclick = Callback::from(move |_: MouseEvent| {
-        let intent = press(&page);
-        page.dispatch(UiAction::Clear);
-        page.send(intent);
-        scrolling::show_picture();
-    });
+    let onclick = Callback::from(move |_: MouseEvent| run_or_stop(&page));
     html! { <button type="button" class="run-traffic" {onclick}>{ label }</button> }
+}
+
+fn run_or_stop(page: &Page) {
+    let intent = press(page);
+    page.dispatch(UiAction::Clear);
+    page.send(intent);
+    scrolling::show_picture();
 }
 
 fn press(page: &Page) -> Intent {
@@ -78,9 +80,17 @@ pub(crate) fn WorkloadForm() -> Html {
         let options = values.iter().map(|(value, word)| ((*value).to_owned(), (*word).to_owned()));
         setting(name, options.collect::<Vec<_>>(), text(&mut typed.clone()).clone(), set(text))
     };
+    let onkeydown = {
+        let page = page.clone();
+        move |event: KeyboardEvent| {
+            if event.key() == "Enter" && !page.session().runs_traffic() {
+                run_or_stop(&page);
+            }
+        }
+    };
     html! {
         <div role="group" aria-label="Workload">
-            <div class="fields">{ for TYPED.iter().map(input) }</div>
+            <div class="fields" {onkeydown}>{ for TYPED.iter().map(input) }</div>
             { list("Gets", &[("0", "none"), ("10", "10 %"), ("50", "50 %"), ("90", "90 %"), ("100", "all")], |typed| &mut typed.reads) }
             { list("Key skew", &[("", "no"), ("1000", "Zipf 1"), ("2000", "Zipf 2")], |typed| &mut typed.zipf) }
         </div>
