@@ -239,6 +239,12 @@ pub(crate) fn missed_since_last_get<'a>(recording: &'a Recording, get: &'a Op) -
     (Flaw::of(recording, get) == Some(Flaw::Older)).then_some((previous, write))
 }
 
+/// Whether a get has begun while a write of its key was pending that came after `write`.
+pub(crate) fn races_with_later_write(trace: &Trace, get: &Op, write: &Op) -> bool {
+    let mut later = before(trace, &get.key, get.start_at).take_while(|op| op.start_at > write.start_at);
+    later.any(|op| op.kind.is_write() && !op.is_of_workload() && op.end_by(get.start_at).is_none())
+}
+
 /// Whether `get` misses a write that the previous get of its key had returned, even if that write has not been acknowledged.
 fn goes_back(recording: &Recording, get: &Op) -> bool {
     let trace = recording.trace();

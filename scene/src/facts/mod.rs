@@ -16,6 +16,7 @@ pub(crate) mod flow;
 pub(crate) mod fork;
 pub(crate) mod grid;
 pub(crate) mod harm;
+pub(crate) mod hidden_causes;
 pub(crate) mod hint;
 pub(crate) mod incidents;
 pub(crate) mod lack;

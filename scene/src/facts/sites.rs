@@ -2,10 +2,11 @@
 //!
 //! A step about a site is read as one action for each of its nodes, so the site's name must be found again from those.
 
+use crate::View;
 use ringside_core::NodeId;
 use ringside_core::order::sort;
 use ringside_sim::faults::FaultPeriod;
-use ringside_sim::{Act, LinkChange, Recording, Setup, Trace, What};
+use ringside_sim::{Act, LinkChange, NodeState, Recording, Setup, Trace, What};
 use std::mem::discriminant;
 use std::ops::Range;
 
@@ -89,6 +90,17 @@ fn racks(setup: &Setup, nodes: &[NodeId]) -> Vec<Site> {
         }
     }
     racks
+}
+
+/// Whether the site of these nodes is down: it has nodes that have not left the cluster, and none of them is up.
+pub(crate) fn is_down(view: &View<'_>, nodes: &[NodeId]) -> bool {
+    let mut members = nodes.iter().filter(|node| view.state(**node) != NodeState::Left).peekable();
+    members.peek().is_some() && members.all(|node| !view.is_up(*node))
+}
+
+/// Whether a node is down with the whole of its datacenter.
+pub(crate) fn is_in_outage(view: &View<'_>, node: NodeId) -> bool {
+    view.setup().centres.iter().any(|centre| centre.nodes.contains(&node) && is_down(view, &centre.nodes))
 }
 
 /// The sides of a partition, with only the nodes of the sorted `cluster`.

@@ -4,7 +4,7 @@ use super::narrate::Sentence;
 use super::{text, wording};
 use crate::View;
 use crate::facts::answer::Flaw;
-use crate::facts::sample::{forwarded_in_vain, found_down, has_piled_up};
+use crate::facts::hidden_causes::{forwarded_in_vain, found_down, has_piled_up};
 use ringside_core::{Key, NodeId, Time};
 use ringside_sim::trace::OpKind;
 use ringside_sim::{Op, Recording};

@@ -4,6 +4,7 @@ use super::path::Phase;
 use super::requests::quorum_met;
 use super::{Scene, Subject, Waypoint};
 use crate::View;
+use crate::facts::hidden_causes::{has_heard_only_absent, missed_write};
 use crate::facts::siblings::SiblingCause;
 use crate::facts::situation::latest_action;
 use crate::facts::{sample, succeeded};
@@ -18,7 +19,7 @@ use ringside_sim::{Op, Recording};
 /// The close-up of a request. That of a stale get begins with the write that it missed. `None` unless the request has ended.
 #[must_use]
 pub fn close_up(recording: &Recording, request: RequestId) -> Option<Recording> {
-    let missed = sample::missed_write(recording, recording.trace().op(request)?);
+    let missed = missed_write(recording, recording.trace().op(request)?);
     recording.single_out(request, missed.map(|write| write.request))
 }
 
@@ -73,8 +74,8 @@ impl Scene<'_> {
 
     fn with_hidden_causes(&self, op: &Op, usual: Sentence) -> Sentence {
         let view = &self.view;
-        if let Some((write, end)) = sample::missed_write(view.recording, op).zip(op.end.as_ref()) {
-            let cause = if sample::has_heard_only_absent(view.recording, end, write) {
+        if let Some((write, end)) = missed_write(view.recording, op).zip(op.end.as_ref()) {
+            let cause = if has_heard_only_absent(view.recording, end, write) {
                 Some(format!("{} {}", quorum_met(view, op, end), of_absence(view, &end.replies, write)))
             } else {
                 of_staleness(view, write, op)

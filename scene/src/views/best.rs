@@ -3,13 +3,14 @@
 use crate::View;
 use crate::facts::answer::Flaw;
 use crate::facts::news::only_gossip;
+use crate::facts::sites::is_in_outage;
 use crate::facts::versions::{Standing, Versions};
 use crate::facts::wait;
 use crate::facts::writes::{self, Fate};
 use crate::story::path::Phase;
 use crate::story::{Experiment, Gesture, Performed, Scene, Subject, stop_at};
 use crate::views::StageView;
-use ringside_core::{NodeId, Time};
+use ringside_core::Time;
 use ringside_sim::lesson::{Spot, Stop, Way};
 use ringside_sim::{Act, Op};
 
@@ -102,12 +103,6 @@ impl Scene<'_> {
 /// Whether a lesson stop has a task, and `is_wanted` accepts the way in which the task is solved.
 fn has_task(stop: &Stop, is_wanted: fn(&Way) -> bool) -> bool {
     stop.task.as_ref().is_some_and(|task| is_wanted(&task.way))
-}
-
-/// Whether a node is down with the whole of its datacenter.
-fn is_in_outage(view: &View<'_>, node: NodeId) -> bool {
-    let centre = view.setup().centres.iter().find(|centre| centre.nodes.contains(&node));
-    centre.is_some_and(|centre| !centre.nodes.iter().any(|node| view.is_up(*node)))
 }
 
 /// The view that the current lesson stop requests. It applies until simulated time advances, so it survives a change of

@@ -3,6 +3,7 @@
 
 use super::{aside, at, held_since, latest_action};
 use crate::View;
+use crate::facts::is_manual;
 use crate::narration::text;
 use ringside_core::{NodeId, RequestId, Wake};
 use ringside_sim::{Act, Loss, MessageId, MessageRecord, What};
@@ -30,9 +31,7 @@ pub(super) fn causes(view: &View<'_>, position: u64) -> Vec<String> {
 /// A scenario's step gets no remark, since the user may never have seen the file. Nor does an action in a run without steps,
 /// which may be repeating the steps of a challenge.
 fn origin(view: &View<'_>, position: u64, what: &What) -> &'static str {
-    // In a close-up, a workload's request is an action too.
-    let is_manual = || view.recording.acts().iter().any(|placed| placed.after + 1 == position);
-    if matches!(what, What::Act { .. }) && !view.recording.scenario().steps.is_empty() && is_manual() {
+    if is_manual(view.recording, position) && !view.recording.scenario().steps.is_empty() {
         " It was a manual action."
     } else if matches!(what, What::Asked(..)) {
         " The workload made this request."

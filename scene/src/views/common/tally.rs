@@ -12,7 +12,7 @@ use crate::View;
 use crate::draw::canvas::Pinned;
 use crate::draw::geometry::{Circle, Rect};
 use crate::draw::mark::{Ink, Mark, Stroke, cross};
-use crate::facts::before;
+use crate::facts::answer::races_with_later_write;
 use crate::facts::tally::{Mishap, Response, Tally};
 use crate::narration::{label, text};
 use ringside_core::NodeId;
@@ -106,7 +106,7 @@ impl Table {
             nodes.extend(Some(node).filter(|node| !nodes.contains(node)));
         }
         let is_one_of_two = match &earlier {
-            Some((write, _)) => races_with_later_write(view, request, write),
+            Some((write, _)) => races_with_later_write(view.trace(), request, write),
             None => request.kind.is_write() && staging.other_writer(view).is_some(),
         };
         let series = |(op, tally): (&Op, &Tally)| {
@@ -188,13 +188,6 @@ impl Table {
         let notes = said.map(|said| format!("In the tally, {said}")).into_iter().chain(self.note.clone());
         self.requests.iter().map(sentence).chain(notes.map(|note| note + ".")).collect()
     }
-}
-
-/// Whether a get has begun while a write of its key was pending that came after `write`.
-fn races_with_later_write(view: &View<'_>, get: &Op, write: &Op) -> bool {
-    let mut later =
-        before(view.trace(), &get.key, get.start_at).take_while(|op| op.start_at > write.start_at);
-    later.any(|op| op.kind.is_write() && !op.is_of_workload() && op.end_by(get.start_at).is_none())
 }
 
 /// The shading behind a node that counted towards both quorums.

@@ -4,9 +4,10 @@ use super::super::stack;
 use super::{LEAST_HEIGHT_WITH_HEADING, NARROWEST_IN_A_ROW, PADDING};
 use crate::draw::geometry::Rect;
 use crate::draw::mark::Point;
+use crate::facts::sites;
 use crate::{Size, View};
 use ringside_core::NodeId;
-use ringside_sim::{NodeState, Setup};
+use ringside_sim::Setup;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// A rectangle, given by its edges in pixels.
@@ -81,10 +82,8 @@ impl Frame {
 }
 
 impl Site<'_> {
-    /// Whether the datacenter is down: it has nodes that have not left the cluster, and none of them is up.
     pub(in super::super) fn is_down(&self, view: &View<'_>) -> bool {
-        let mut members = self.nodes.iter().filter(|node| view.state(**node) != NodeState::Left).peekable();
-        members.peek().is_some() && members.all(|node| !view.is_up(*node))
+        sites::is_down(view, &self.nodes)
     }
 
     /// Whether the datacenter's name is in a heading row above its nodes.
