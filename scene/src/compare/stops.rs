@@ -79,7 +79,8 @@ pub(super) fn await_losses(left: &Recording, twin: &mut Twin, last: &mut Stop) {
     ahead.run_story(most_events(left));
     let end = if left.scenario().until.is_some() { ahead.position_at(left.ended()) } else { ahead.len() };
     let position = last_harm(&ahead, last.spots[1].position, end);
-    if position > last.spots[1].position {
+    // A story turns to its lost writes only once its run is over.
+    if position > last.spots[1].position || ahead.losses(&ahead.snapshot(end)).lost > 0 {
         twin.finish();
         last.spots[1] = spot(twin.run(), position.min(twin.run().len()));
     }

@@ -2,11 +2,12 @@
 
 use std::ops::Range;
 
+use ringside_scene::compare::{Comparison, Progress};
 use ringside_scene::figure::Request;
 use ringside_scene::text::grouped;
 use ringside_scene::{Scene, StageView};
 
-use super::{OUTAGE, Reported, compared, run};
+use super::{OUTAGE, Reported, at, compared, run};
 use crate::pictures::dice::Dice;
 use crate::pictures::outcomes::drawn;
 
@@ -309,4 +310,17 @@ fn writes_that_only_one_side_discards_are_named_by_their_property() {
         step = [{ workload = { rate = 200, for = '1s', keys = 2, clients = 4 } }]";
     let told = caption(file, "w=3");
     assert!(told.contains("only the run with W = 3 violates “no lost writes”"), "{told}");
+}
+
+#[test]
+fn both_sides_end_on_the_key_that_both_lose() {
+    let mut left = run("ringside = 2\ncluster = { nodes = 4, n = 1, r = 1, w = 1 }\nring = { tokens = { A = 10, B = 30, C = 50, D = 70 }, keys = { cart = 5, user = 25 } }
+        step = [{ put = { key = 'cart', value = 'tea' } }, { put = { key = 'user', value = 'ada' } }, { wipe = 'A' }]");
+    let comparison = Comparison::new(&mut left, 0, Some("hint_window=4h")).expect("it can be compared");
+    let end = Progress::at(comparison.last());
+    let keys = at(&left, comparison.spots(&left, end)[0], |story, view| {
+        comparison
+            .show(story, view, end, |pair| pair.scenes().map(|it| it.view().key().map(ToString::to_string)))
+    });
+    assert_eq!(keys.each_ref().map(Option::as_deref), [Some("cart"); 2]);
 }
