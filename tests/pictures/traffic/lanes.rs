@@ -366,3 +366,10 @@ fn an_authors_words_for_a_changed_link_or_network_still_apply() {
     );
     assert!(texts.contains("A–B getrennt") && !texts.contains("Leitung"), "{texts}");
 }
+
+#[test]
+fn two_faults_that_share_the_last_lane_are_both_named() {
+    let file = with_steps(&["set = { w = 1 }", "crash = 'C'", "crash = 'G'"]);
+    let texts = drawn("", &file, "390x340");
+    assert!(texts.contains("W = 1") && texts.contains("C down or G down"), "{texts}");
+}

@@ -72,7 +72,7 @@ impl Lanes {
     pub(super) fn draw(mut self, view: &View<'_>, axes: &Axes, top: f64, rows: usize, canvas: &mut Canvas) {
         if self.len() > rows {
             let rest = self.0.split_off(rows.saturating_sub(1));
-            let words = view.say_number("and {n} more", rest.len());
+            let words = shared_title(view, &rest, axes.right - axes.left);
             self.0.push(Lane {
                 title: Title::plain(words),
                 times: rest.into_iter().flat_map(|it| it.times).collect(),
@@ -95,6 +95,20 @@ impl Lanes {
         };
         self.0.iter().map(sentence).collect()
     }
+}
+
+/// The title of the last row, which has the stripes of the `rest`. It names two lanes if it can: below `A down`, a mere number would
+/// read as one of further nodes.
+fn shared_title(view: &View<'_>, rest: &[Lane], width: f64) -> String {
+    const EITHER: &str = "{one} or {other}";
+    const MORE: &str = "and {n} more";
+    let named = match rest {
+        [one, other] if view.has_word_like(EITHER, MORE) => {
+            Some(view.say(EITHER, &[&one.title.text(view), &other.title.text(view)]))
+        }
+        _ => None,
+    };
+    named.filter(|words| SMALL.width(words) <= width).unwrap_or_else(|| view.say_number(MORE, rest.len()))
 }
 
 impl Lane {
