@@ -31,6 +31,8 @@ pub(super) fn excerpt(page: &Session, picture: &Picture) -> Excerpt {
     {
         at = best_moment(&mut player, picture, page, at);
         remarks.extend(picture.lacking_at(&mut player, at));
+    } else if page.comparison().is_some_and(|it| it.lacks_earlier_traffic(page.recording())) {
+        remarks.push(Remark::TextHasEarlierTraffic);
     } else if page.comparison().is_some() {
         let has_numbers = has_pages_numbers(page, picture, &text, bookmark.versus.as_deref(), at);
         remarks.extend((!has_numbers).then_some(Remark::TextHasOtherNumbers));

@@ -60,6 +60,8 @@ pub enum Remark {
     LacksCloseUp,
     /// The text's comparison has other numbers than the page's, or is too long to check.
     TextHasOtherNumbers,
+    /// The page compares the latest of several runs of traffic, and the text all of them.
+    TextHasEarlierTraffic,
     /// The text has the key of a lookup and its replicas, and only the link has the walk from one to the next.
     TextLacksWalk,
 }
@@ -78,8 +80,11 @@ impl Remark {
             Self::TextLacksKey => "A code block cannot look up a key, and shows its last step instead.",
             Self::TextLacksWalk => "A code block marks the key’s replicas, but not the walk along the ring.",
             Self::TextHasOtherNumbers => {
-                "A code block repeats the comparison with other random delays, so its numbers may differ from the page’s. \
+                "A code block and the saved figure repeat the comparison with other random delays, so their numbers may differ. \
                  The link has the page’s numbers."
+            }
+            Self::TextHasEarlierTraffic => {
+                "A code block and the saved figure compare all your traffic. The link has only the latest, as the page does."
             }
             Self::HasOtherDurations => {
                 "The figure repeats your steps with other random delays, so its durations are not those of the page."

@@ -35,6 +35,8 @@ pub(super) struct Extent {
     pub(super) is_counterexample: bool,
     /// Whether the story is cut off during a workload, at the limit of events.
     pub(super) is_partial: bool,
+    /// Whether the story goes on to its [last harm](last_harm). A counterexample without a workload ends on its violation instead.
+    pub(super) awaits_harm: bool,
 }
 
 pub(super) fn most_events(run: &Recording) -> u64 {
@@ -92,6 +94,7 @@ impl Extent {
             later_config: None,
             is_counterexample: false,
             is_partial: false,
+            awaits_harm: true,
         }
     }
 
@@ -108,6 +111,7 @@ impl Extent {
             later_config: None,
             is_counterexample: false,
             is_partial: true,
+            awaits_harm: false,
         }
     }
 
@@ -161,7 +165,8 @@ impl Extent {
         let narrated = violation.or(last_caption.filter(|_| !is_experiment));
         let ends = narrated.map_or(answered, |narrated| narrated.max(answered));
         let has_load = served.is_some_and(|end| end >= begins);
-        let ends = if has_load || violation.is_none() { last_harm(run, ends, until) } else { ends };
+        let awaits_harm = has_load || violation.is_none();
+        let ends = if awaits_harm { last_harm(run, ends, until) } else { ends };
         let config = run.snapshot(last).config;
         let later = run.snapshot(run.len()).config;
         let later_config = Some(later).filter(|later| *later != config);
@@ -176,6 +181,7 @@ impl Extent {
             later_config,
             is_counterexample: violation.is_some(),
             is_partial: false,
+            awaits_harm,
         })
     }
 }

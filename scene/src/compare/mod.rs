@@ -27,7 +27,7 @@ pub use picture::Pair;
 pub use so_far::StepsSoFar;
 
 use crate::facts::answer::Flaw;
-use crate::facts::load::has_workload;
+use crate::facts::load::{compared_since, has_workload};
 use crate::facts::rows::Rows;
 use crate::facts::timing::{self, Period};
 use crate::facts::{actions, is_uneventful};
@@ -172,7 +172,7 @@ impl Comparison {
             TwinError::TooLong | _ => extent::too_long(most),
         })?;
         let mut stops = stops(left, &twin, &extent);
-        if let Some(last) = stops.last_mut().filter(|_| !extent.is_partial) {
+        if let Some(last) = stops.last_mut().filter(|_| extent.awaits_harm) {
             await_losses(left, &mut twin, last);
         }
         // Run the right side to its end, since some violations show only once the cluster is quiet.
@@ -205,6 +205,12 @@ impl Comparison {
             rows: OnceCell::new(),
             shown: RefCell::default(),
         })
+    }
+
+    /// Whether the counts leave out traffic that a visitor has run before the compared one.
+    #[must_use]
+    pub fn lacks_earlier_traffic(&self, left: &Recording) -> bool {
+        compared_since(left, self.extent.ends) > 0
     }
 
     /// The settings in which the right-hand side differs.

@@ -20,6 +20,8 @@ pub(super) struct Counted {
     of_workloads: [[usize; 2]; 2],
     promises: [Promises; 2],
     is_partial: bool,
+    /// Whether a visitor's earlier traffic is left out.
+    lacks_earlier: bool,
 }
 
 impl Counted {
@@ -42,7 +44,14 @@ impl Counted {
         });
         let promises = [0, 1].map(|side| promises(runs[side], extent.begins, positions[side]));
         let gaps = Gap::all(&tolls, promises);
-        Some(Self { tolls, gaps, of_workloads, promises, is_partial: extent.is_partial })
+        Some(Self {
+            tolls,
+            gaps,
+            of_workloads,
+            promises,
+            is_partial: extent.is_partial,
+            lacks_earlier: since[0] > 0,
+        })
     }
 
     /// Whether the counts have something to say that no scripted request shows: lost or returning data, or a difference.
@@ -121,6 +130,7 @@ impl Counted {
         clauses.extend(
             self.fresh_by_luck().map(|side| format!("fresh reads are not guaranteed with {}", names[side])),
         );
+        clauses.extend(self.lacks_earlier.then(|| "only the latest traffic is compared".to_owned()));
         if self.is_partial {
             let all = counted(self.tolls[0].traffic.counts().all(), "request");
             clauses.insert(0, format!("only the first {all} could be compared"));

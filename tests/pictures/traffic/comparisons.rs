@@ -6,6 +6,7 @@ use ringside_scene::compare::{Comparison, Progress};
 use ringside_scene::figure::Request;
 use ringside_scene::text::grouped;
 use ringside_scene::{Scene, StageView};
+use ringside_sim::Verdict;
 
 use super::{OUTAGE, Reported, at, compared, run};
 use crate::pictures::dice::Dice;
@@ -236,10 +237,12 @@ fn a_warning_that_holds_for_both_sides_names_neither() {
 fn with_deletes_and_workloads(seed: u64) -> String {
     let mut dice = Dice::new(seed);
     let mut steps = vec![format!("partition = [{}]", dice.pick(&["['A']", "['A', 'B']", "['C', 'E']"]))];
-    for value in 0..=dice.below(4) {
+    steps.push(format!("skew = {{ node = 'D', by = '{}' }}", dice.pick(&["0s", "5s"])));
+    for value in 0..=dice.below(6) {
         let request = format!("key = '{}', via = '{}'", dice.pick(&["a", "b"]), dice.pick(&["A", "B", "D"]));
-        steps.push(match dice.below(2) {
+        steps.push(match dice.below(3) {
             0 => format!("delete = {{ {request} }}"),
+            1 => format!("get = {{ {request} }}"),
             _ => format!("put = {{ {request}, value = 'v{value}' }}"),
         });
     }
@@ -256,12 +259,23 @@ fn with_deletes_and_workloads(seed: u64) -> String {
     )
 }
 
+/// The file as a counterexample: with the expectation of the first property that its run violates, if any.
+fn expecting_its_violation(file: &str) -> String {
+    let run = run(file);
+    let violated = run.judge(run.len()).into_iter().find(|it| it.verdict == Verdict::Broken);
+    let expectation =
+        violated.map(|it| format!("\nexpect = [{{ claim = '{}', verdict = 'broken' }}]", it.claim.name()));
+    file.to_owned() + &expectation.unwrap_or_default()
+}
+
 fn check_that_equal_runs_look_equal(seeds: Range<u64>) {
-    for seed in seeds {
-        let file = with_deletes_and_workloads(seed);
+    for file in seeds.map(with_deletes_and_workloads).flat_map(|file| [expecting_its_violation(&file), file])
+    {
         // No hint gets that old, so both sides have the same run.
         let (caption, sides) = compared(&mut run(&file), "hint_window=4h", |pair| {
-            let seen = |scene: &Scene<'_>| (scene.view().key().cloned(), StageView::CHARTS.describe(scene));
+            let seen = |scene: &Scene<'_>| {
+                (scene.view().key().cloned(), scene.best_view().name(), StageView::CHARTS.describe(scene))
+            };
             (pair.caption(StageView::RING).whole(), pair.scenes().each_ref().map(seen))
         });
         assert!(!caption.contains("only with") && !caption.contains("fewer"), "{caption}\n{file}");

@@ -6,7 +6,8 @@ use crate::moves::shown_key;
 use crate::sequences::chapters;
 use ringside_core::{Key, NodeId, Span, Time};
 use ringside_player::{
-    Action, Drag, Intent, Quorum, Request, Restart, RingChange, Seek, Session, Setting, StatusKind,
+    Action, Drag, Excerpt, Intent, Quorum, Remark, Request, Restart, RingChange, Seek, Session, Setting,
+    StatusKind,
 };
 use ringside_scene::{Movable, Selection, Size, StageView};
 use ringside_sim::preset::Store;
@@ -352,4 +353,19 @@ fn a_second_comparison_counts_the_split_brain_of_its_own_traffic() {
     send(&mut session, Seek::End);
     let lines = session.pair(|pair| pair.describe(StageView::RING)).expect("it compares").join("\n");
     assert_eq!(lines.matches("Both sides of a split wrote 10 keys").count(), 1, "{lines}");
+}
+
+#[test]
+fn a_comparison_and_its_figure_say_which_of_two_presses_they_count() {
+    let mut session = fresh(1);
+    for _ in 0..2 {
+        send(&mut session, short(2));
+        play_to_end(&mut session);
+    }
+    send(&mut session, Action::Compare(Some("w=3".to_owned())));
+    send(&mut session, Seek::End);
+    assert!(caption(&session).ends_with("Only the latest traffic is compared."), "{}", caption(&session));
+    let remarks: Vec<&str> = Excerpt::of(&session).remarks.into_iter().map(Remark::sentence).collect();
+    let remarks = remarks.join(" ");
+    assert!(remarks.contains("compare all your traffic") && !remarks.contains("random delays"), "{remarks}");
 }
