@@ -15,18 +15,21 @@ use std::collections::{BTreeMap, BTreeSet};
 
 impl Recording {
     /// The stale copies and the hints after all events up to each of these times, which should ascend. A sample replays the run
-    /// from a checkpoint, so the run and its branches keep it.
+    /// from the sample before it or from a checkpoint, so the run and its branches keep it.
     #[must_use]
     pub fn copy_samples(&self, times: &[Time]) -> Vec<CopySample> {
-        let mut cursor = Cursor::without_trees();
         self.derived().with(|CopySamples(samples): &mut CopySamples| {
             let sample = |time: &Time| {
                 let position = self.position_at(*time);
-                let take = || self.sample_copies(&self.snapshot_from(&mut cursor, position), *time);
+                let take = || self.sample_copies(&self.snapshot_for_sample(position), *time);
                 *samples.entry((position, *time)).or_insert_with(take)
             };
             times.iter().map(sample).collect()
         })
+    }
+
+    fn snapshot_for_sample(&self, position: u64) -> Snapshot {
+        self.derived().with(|SampleCursor(cursor): &mut SampleCursor| self.snapshot_from(cursor, position))
     }
 
     fn sample_copies(&self, snapshot: &Snapshot, now: Time) -> CopySample {
@@ -55,6 +58,15 @@ impl Recording {
             if let What::Act { act: Act::Set(change), .. } = &event.what { change.timeout } else { None }
         });
         timeouts.fold(self.setup().config.timeout, Span::min)
+    }
+}
+
+/// The world of the last sample. A large cluster has few checkpoints, and a replay from one of those would stall a frame.
+struct SampleCursor(Cursor);
+
+impl Default for SampleCursor {
+    fn default() -> Self {
+        Self(Cursor::without_trees())
     }
 }
 
