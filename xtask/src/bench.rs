@@ -25,7 +25,7 @@ const WITH_PAGE: [&str; 11] = [
     "wasm",
 ];
 /// Those that the document leaves out. One that misses a budget belongs there.
-const ONLY_PRINTED: [&str; 6] = ["native", "wasm", "search", "manual", "large", "topics"];
+const ONLY_PRINTED: [&str; 5] = ["native", "wasm", "search", "manual", "topics"];
 /// The end of a table in the document. `<!-- bench NAME -->` is its beginning.
 const END: &str = "<!-- end -->";
 
