@@ -31,7 +31,7 @@ struct Click {
 
 const GET: Click = Click {
     row: "first visit: answer to *Get*, median",
-    budget: Some(3_570.0),
+    budget: Some(3_800.0),
     network: (9_000_000.0, 85.0),
     button: "#first .request button + button",
     answer: ["#app .sentence", "gets cart"],

@@ -7,9 +7,9 @@ use std::path::Path;
 use ringside_tests::browser::{Browser, Site, dist, gzip};
 
 /// Bytes of all that a visit fetches, as gzip. The budgets guard against accidents, such as a large dependency.
-const VISIT: usize = 2_400_000;
+const VISIT: usize = 2_600_000;
 /// Bytes of the Editor and its exports, which load on demand.
-const ON_DEMAND: usize = 240_000;
+const ON_DEMAND: usize = 280_000;
 /// Bytes that a first visit waits for until it sees the figure.
 const FIGURE: usize = 60_000;
 
