@@ -13,6 +13,9 @@ use ringside_core::ring::Centre;
 /// The datacenter name that nodetool prints for a node whose datacenter is unknown.
 const PLACEHOLDER: &str = "UNKNOWN_DC";
 
+/// The highest replication factor that is usual in one datacenter.
+const HIGHEST_USUAL: u32 = 5;
+
 #[derive(Clone, Copy)]
 pub(super) struct Factor {
     pub(super) copies: u32,
@@ -58,6 +61,23 @@ pub(super) fn odd_ownership(rows: &[Row], datacenter: &str) -> Option<u32> {
     let is_odd =
         counts_replicas(rows) && implied(rows, Some(datacenter))?.assumed && implied(rows, None)?.assumed;
     is_odd.then_some((sum * 100 + WHOLE / 2) / WHOLE)
+}
+
+/// Refuses a datacenter that owns unusually many replicas, unless `stated` confirms them. The rows of several datacenters under one
+/// heading own the sum of their replication factors.
+pub(super) fn refuse_merged_datacenters(rows: &[Row], stated: Option<&Replication>) -> Read<()> {
+    for Group { name, rows: own } in groups(rows, |row| &row.datacenter) {
+        let owned = implied(rows, Some(name)).map_or(0, |owned| owned.copies);
+        let confirmed = stated.and_then(|stated| stated.of(name).or(stated.others)).unwrap_or(0);
+        if owned > HIGHEST_USUAL.max(confirmed) {
+            let message = format!(
+                "the rows of {name} own {owned} replicas of each key, so they may be of several datacenters; write \
+                 \"Datacenter: NAME\" above the rows of each, or confirm the replication factor {owned} with CREATE KEYSPACE or --rf"
+            );
+            return Err(at_line(own[0].line, message));
+        }
+    }
+    Ok(())
 }
 
 /// Infers `SimpleStrategy` if ownership adds up to a whole number of replicas across the cluster, but not in every datacenter.

@@ -6,9 +6,6 @@ use super::{Group, groups};
 use crate::support::plural;
 use crate::support::spelling::text::quoted;
 
-/// The highest replication factor that is usual in one datacenter.
-const HIGHEST_USUAL_FACTOR: u32 = 5;
-
 pub(super) struct Findings {
     pub(super) summary: Vec<String>,
     pub(super) warnings: Vec<String>,
@@ -18,15 +15,7 @@ impl Findings {
     /// `rows` has all nodes of the input, including those that `datacenters` omits.
     pub(super) fn of(rows: &[Row], datacenters: &[Group<'_>], factors: &[Factor]) -> Self {
         let warnings = datacenters.iter().zip(factors).flat_map(|(it, factor)| {
-            [
-                ownership(rows, it, *factor),
-                twin_racks(it),
-                no_racks(it),
-                mask_as_rack(it),
-                further_column(it),
-                merged_tables(it),
-                merged_without_heading(rows, it),
-            ]
+            [ownership(rows, it, *factor), twin_racks(it), no_racks(it), mask_as_rack(it), further_column(it)]
         });
         Self {
             summary: datacenters.iter().zip(factors).map(|(it, factor)| summary(it, *factor)).collect(),
@@ -98,26 +87,6 @@ fn mask_as_rack(Group { name, rows }: &Group<'_>) -> Option<String> {
         "In {name}, {} counts as a rack. If it is part of a masked host ID, write that as one word.",
         quoted(&row.rack)
     ))
-}
-
-/// The reader refuses a second table of nodetool without a heading, but not one with the header of another tool.
-fn merged_tables(Group { name, rows }: &Group<'_>) -> Option<String> {
-    let row = rows.iter().find(|row| row.table != rows[0].table)?;
-    Some(format!(
-        "In {name}, a second table begins at {}. If it is another datacenter, write \"Datacenter: NAME\" above it.",
-        quoted(&row.address)
-    ))
-}
-
-/// `grep` drops the headings, and the rows of all datacenters then own the sum of their replication factors.
-fn merged_without_heading(rows: &[Row], Group { name, rows: own }: &Group<'_>) -> Option<String> {
-    let owned = factors::owned(rows, name).filter(|owned| *owned > HIGHEST_USUAL_FACTOR)?;
-    own.iter().all(|row| row.unplaced).then(|| {
-        format!(
-            "The rows without a heading have the replication factor {owned}, so they may be of several datacenters. \
-             If so, write \"Datacenter: NAME\" above the rows of each."
-        )
-    })
 }
 
 /// Only the gap before it tells a further column from the last word of a rack's name.

@@ -91,6 +91,7 @@ impl Import {
         factors::drop_token_shares(&mut all);
         let replication =
             replication.map_or_else(|| keyspace::find(&input, &mut assumptions), |given| Ok(Some(given)))?;
+        factors::refuse_merged_datacenters(&all, replication.as_ref())?;
         let replication = replication.or_else(|| factors::across_datacenters(&all, &mut assumptions));
         let rows = members(&all, replication.as_ref(), &mut assumptions)?;
         let datacenters = groups(rows.iter().copied(), |row| &row.datacenter);

@@ -24,6 +24,12 @@ pub(super) const EXAMPLE: &str = "\"UN 192.0.2.1 1.2 GiB 16 50.0% HOST-ID rack1\
 
 const KEEP_ONE: &str = "keep one output of nodetool status";
 
+/// The datacenter of the rows whose table has no name.
+const UNNAMED: &str = "datacenter1";
+
+const NO_HEADING: &str = "this row has no heading, so its datacenter is unknown; paste the whole output of nodetool status, or \
+                          write \"Datacenter: NAME\" above the rows of each datacenter";
+
 const RIAK: &str = "this lists the members of a Riak cluster, and only nodetool status can be imported; write a scenario \
                     with preset = \"riak\" and your number of nodes in [cluster]";
 
@@ -56,8 +62,6 @@ pub(super) struct Row {
     pub(super) host_id: String,
     /// Whether it ends in a word that was skipped, but could be its rack.
     pub(super) ends_in_other_name: bool,
-    /// The number of table headers above it.
-    pub(super) table: u32,
     /// The column that its header has after Rack, as that of `dsetool status` does.
     pub(super) further_column: Option<String>,
 }
@@ -95,8 +99,8 @@ struct Reader {
     is_in_table: bool,
     /// The number of words before the status in the last row, such as those of a log's prefix.
     prefix: usize,
-    /// The number of table headers so far, including those of other tools, such as `dsetool status`.
-    tables: u32,
+    /// Whether a datacenter's heading or a table's header has been read. `grep` drops both, and with them the datacenters.
+    has_heading: bool,
     /// Whether a header has announced the Rack column.
     has_racks: bool,
     /// The column after Rack in the last header.
@@ -242,32 +246,25 @@ impl Reader {
     /// Reads the heading of a datacenter or the header of a table, if the line is one.
     fn heading(&mut self, line: u32, words: &[&str], was_in_table: bool) -> Result<(), String> {
         let has = |name: &str| words.iter().any(|word| same_word(word, name));
-        if words.windows(2).any(|pair| same_word(pair[0], "address") && same_word(pair[1], "load")) {
-            self.tables += 1;
+        let is_header_of_nodetool = has("address") && has("load") && has("owns");
+        // Other tools, such as `dsetool status`, have no column Owns.
+        let is_header =
+            words.windows(2).any(|pair| same_word(pair[0], "address") && same_word(pair[1], "load"));
+        if is_header {
             let next = words.iter().skip_while(|word| !same_word(word, "rack")).nth(1);
             self.further_column = next.filter(|word| can_be_in_name(word)).map(|word| (*word).to_owned());
         }
-        if let Some(at) =
-            words.iter().position(|word| word.ends_with(':') && same_word(bare(word), "datacenter"))
-        {
-            let name = &words[at + 1..];
-            let is_name = |word: &&&str| word.starts_with(char::is_alphanumeric) && !word.ends_with(':');
-            self.datacenter = name[..name.iter().take_while(is_name).count()].join(" ").replace('*', "");
-            self.is_unnamed = self.datacenter.is_empty();
-            self.has_rows = false;
-            if self.rows.iter().any(|row| row.datacenter == self.datacenter) {
-                let error =
-                    format!("the heading of datacenter {} repeats; {KEEP_ONE}", quoted(&self.datacenter));
-                self.second_output = Some((line, error));
-            }
-        } else if has("address") && has("load") && has("owns") {
+        let label = words.iter().position(|word| word.ends_with(':') && same_word(bare(word), "datacenter"));
+        if let Some(at) = label {
+            self.begin_datacenter(line, &words[at + 1..]);
+            return Ok(());
+        }
+        if is_header || is_header_of_nodetool {
+            self.begin_table(line);
+        }
+        if is_header_of_nodetool {
             if has("state") && has("token") {
                 return Err("this is the output of nodetool ring; use that of nodetool status".to_owned());
-            }
-            if self.has_rows {
-                let error =
-                    format!("this table has no heading; write \"Datacenter: NAME\" above it, or {KEEP_ONE}");
-                self.second_output.get_or_insert((line, error));
             }
             self.is_in_table = true;
             self.has_racks = has("rack");
@@ -280,6 +277,36 @@ impl Reader {
             self.is_in_table = was_in_table;
         }
         Ok(())
+    }
+
+    /// Reads the heading of a datacenter. `words` are those after its label.
+    fn begin_datacenter(&mut self, line: u32, words: &[&str]) {
+        let is_name = |word: &&&str| word.starts_with(char::is_alphanumeric) && !word.ends_with(':');
+        self.datacenter = words[..words.iter().take_while(is_name).count()].join(" ").replace('*', "");
+        self.is_unnamed = self.datacenter.is_empty();
+        self.has_heading = true;
+        self.has_rows = false;
+        if self.rows.iter().any(|row| row.datacenter == self.datacenter_of_rows()) {
+            let error = if self.is_unnamed {
+                "this heading has no name; write \"Datacenter: NAME\"".to_owned()
+            } else {
+                format!("the heading of datacenter {} repeats; {KEEP_ONE}", quoted(&self.datacenter))
+            };
+            self.second_output = Some((line, error));
+        }
+    }
+
+    fn begin_table(&mut self, line: u32) {
+        self.has_heading = true;
+        if self.has_rows {
+            let error =
+                format!("this table has no heading; write \"Datacenter: NAME\" above it, or {KEEP_ONE}");
+            self.second_output.get_or_insert((line, error));
+        }
+    }
+
+    fn datacenter_of_rows(&self) -> &str {
+        if self.datacenter.is_empty() { UNNAMED } else { &self.datacenter }
     }
 
     /// Refuses a line that has too few columns for a row, but lists a new node. A note may mention one that is listed above it.
@@ -323,6 +350,9 @@ impl Reader {
         if is_row {
             if let Some((line, error)) = &self.second_output {
                 return Err(at_line(*line, error.clone()));
+            }
+            if !self.has_heading {
+                return Err(at_line(line, NO_HEADING.to_owned()));
             }
             self.command_in_prefix = is_command(words);
         } else if is_command(words) && !self.rows.is_empty() && !self.command_in_prefix {
@@ -371,7 +401,7 @@ impl Reader {
         let owns = rest.iter().take(2).filter(|word| is_share(word)).find_map(|word| share(word));
         let host_id = rest.iter().take(3).find(|word| is_uuid(word)).copied().unwrap_or_default();
         let unplaced = self.datacenter.is_empty();
-        let datacenter = if unplaced { "datacenter1" } else { &self.datacenter }.to_owned();
+        let datacenter = self.datacenter_of_rows().to_owned();
         self.rows.push(Row {
             line,
             code: code.to_ascii_uppercase(),
@@ -384,7 +414,6 @@ impl Reader {
             is_annotated: false,
             host_id: host_id.to_owned(),
             ends_in_other_name: ends_in_other_name(rest, &rack),
-            table: self.tables,
             further_column: self.further_column.clone(),
             rack,
         });

@@ -43,6 +43,11 @@ fn read(text: &str) -> Import {
     Import::read(text.as_bytes(), None).unwrap_or_else(|error| panic!("{error}\n{text}"))
 }
 
+/// Reads rows below a heading that only names their datacenter.
+fn read_rows(rows: &str) -> Import {
+    read(&format!("Datacenter: datacenter1\n{rows}"))
+}
+
 fn factors(setup: &Setup) -> Vec<u32> {
     setup.centres.iter().map(|centre| centre.copies).collect()
 }
@@ -181,8 +186,9 @@ fn two_nodes_that_halve_a_rack_own_about_half_each() {
 
 #[test]
 fn a_cluster_without_vnodes_has_one_token_per_node() {
-    let setup =
-        read("UN db1 4 KiB ? 0a0a0a0a-01 -42 Rack 1\nUN db2 ? 50.0% 0a0a0a0a-02 0 Rack 2").scenario.setup;
+    let setup = read_rows("UN db1 4 KiB ? 0a0a0a0a-01 -42 Rack 1\nUN db2 ? 50.0% 0a0a0a0a-02 0 Rack 2")
+        .scenario
+        .setup;
     assert_eq!(
         (setup.vnodes, setup.zone(NodeId(1)), setup.centre(NodeId(1))),
         (1, Some("Rack 2"), Some("datacenter1"))
@@ -224,7 +230,7 @@ fn long_host_names_keep_what_tells_them_apart() {
         (["store-0.east", "store-0.west"], ["east", "west"]),
     ] {
         let rows = hosts.map(|host| format!("UN {host}.{long} 1 GiB 8 ? 0a0a0a0a-01 r1\n"));
-        assert_eq!(read(&rows.concat()).scenario.setup.names, expected);
+        assert_eq!(read_rows(&rows.concat()).scenario.setup.names, expected);
     }
 }
 
@@ -292,7 +298,7 @@ fn unreadable_input_gets_its_line_and_the_cause() {
         ("'3'", "['r1', 'r1']", 16, "distinct racks"),
         ("'3'", "[r1]", 16, "distinct racks"),
         ("'north': '3', 'south' : 1", "north: 3", 16, "needs a map"),
-        (STATUS, "UJ db1 1 GiB 8 ? 0a0a0a0a-01 r1\n", 1, "every node is joining"),
+        (STATUS, "Datacenter: north\nUJ db1 1 GiB 8 ? 0a0a0a0a-01 r1\n", 2, "every node is joining"),
         (STATUS, "TokenRange:\n\tTokenRange(start_token:1, end_token:2)\n", 2, "nodetool describering"),
         (STATUS, "Status Ring Pending Node\n", 1, "preset = \"riak\""),
         (STATUS, "\nvalid 100.0% -- 'dev1@127.0.0.1'\n", 2, "members of a Riak cluster"),
@@ -370,11 +376,12 @@ fn a_rack_has_the_words_that_single_spaces_separate_up_to_an_annotation() {
             "** down",
             " pod=a",
         ] {
-            let setup = read(&format!("UN  db1  4 KiB  16  ?  0a0a0a0a-01  {name}{after}")).scenario.setup;
+            let setup =
+                read_rows(&format!("UN  db1  4 KiB  16  ?  0a0a0a0a-01  {name}{after}")).scenario.setup;
             assert_eq!(setup.zone(NodeId(0)), Some(name), "{name}{after}");
         }
         for host_id in ["", "xxxx ", "<id> ", "redacted  "] {
-            let setup = read(&format!("UN  db1  4 KiB  16  ?  {host_id}{name}")).scenario.setup;
+            let setup = read_rows(&format!("UN  db1  4 KiB  16  ?  {host_id}{name}")).scenario.setup;
             assert_eq!(setup.zone(NodeId(0)), Some(name), "{host_id}{name}");
         }
     }
@@ -383,9 +390,10 @@ fn a_rack_has_the_words_that_single_spaces_separate_up_to_an_annotation() {
 #[test]
 fn a_note_after_one_row_makes_no_further_rack() {
     for annotated in ["0a0a0a0a-01  r1 DOWN", "0a0a0a0a-01  r1 is the new one", "r1  <-- this one"] {
-        let setup = read(&format!("UN db1 4 KiB 16 ?  {annotated}\nUN db2 4 KiB 16 ?  r1")).scenario.setup;
+        let setup =
+            read_rows(&format!("UN db1 4 KiB 16 ?  {annotated}\nUN db2 4 KiB 16 ?  r1")).scenario.setup;
         assert_eq!(setup.zone(NodeId(0)), Some("r1"), "{annotated}");
     }
-    let assumed = read("UN db1 4 KiB 16 ?  0a0a0a0a-01  East 2\nUN db2 4 KiB 16 ?  East").assumptions;
+    let assumed = read_rows("UN db1 4 KiB 16 ?  0a0a0a0a-01  East 2\nUN db2 4 KiB 16 ?  East").assumptions;
     assert!(assumed.iter().any(|line| line.ends_with("taken for a note: db1.")), "{assumed:?}");
 }

@@ -90,12 +90,18 @@ fn a_factor_below_the_effective_ownership_gets_a_warning() {
 }
 
 #[test]
-fn two_tables_that_become_one_datacenter_get_a_warning() {
+fn a_second_table_without_a_name_is_refused() {
     let header = "--  Address  Load  Effective-Ownership  VNodes  Rack";
     let table = |name| format!("DC: {name}\n{header}\nUN  {name}1  2 GiB  100.0%  16  r1\n");
     let text = table("east") + &table("west");
-    let warnings = read(&text).warnings;
-    assert!(matches!(&warnings[..], [only] if only.contains("table begins at \"west1\"")), "{warnings:?}");
+    let unnamed = text.replace("DC: east", "Datacenter: datacenter1").replace("DC: west", "Datacenter:");
+    for (text, line) in [(&text, 5), (&unnamed, 4)] {
+        let error = Import::read(text.as_bytes(), None).unwrap_err();
+        assert!(
+            error.place == Some((line, 1)) && error.message.contains("write \"Datacenter: NAME\""),
+            "{error}"
+        );
+    }
     assert_eq!(read(&text.replace("DC:", "Datacenter:")).warnings, [""; 0]);
     assert_eq!(read(&(table("east") + header)).warnings, [""; 0]);
 }
@@ -127,18 +133,18 @@ fn a_column_after_the_rack_gets_a_warning_and_its_number_is_no_part_of_the_rack(
 }
 
 #[test]
-fn rows_without_a_heading_get_a_warning_if_they_own_more_than_five_replicas() {
-    let rows = |count: u32| -> String {
-        let row = |node| format!("UN  192.0.2.{node}  2 GiB  16  50.0%  0a0a0a0a-{node:02}  r1\n");
-        (1..=count).map(row).collect()
-    };
-    let warnings = read(&rows(12)).warnings;
-    assert!(
-        matches!(&warnings[..], [only] if only.contains("factor 6, so they may be of several")),
-        "{warnings:?}"
-    );
-    assert_eq!(read(&rows(10)).warnings, [""; 0]);
-    assert_eq!(read(&format!("Datacenter: east\n{}", rows(12))).warnings, [""; 0]);
-    let stated = Import::read(rows(12).as_bytes(), "6".parse().ok()).unwrap().warnings;
-    assert_eq!(stated, warnings, "a stated factor does not say where the nodes are");
+fn more_than_five_replicas_in_one_datacenter_must_be_confirmed() {
+    let status = |nodes: usize| east(EFFECTIVE, &vec!["UN 16 50.0% r1"; nodes]);
+    let import = |text: &str, factor: &str| Import::read(text.as_bytes(), factor.parse().ok());
+    assert_eq!(read(&status(10)).warnings, [""; 0]);
+    for (nodes, factor) in [(12, ""), (11, ""), (12, "3"), (12, "west=6")] {
+        let error = import(&status(nodes), factor).unwrap_err();
+        assert!(error.place == Some((3, 1)) && error.message.contains("own 6 replicas"), "{error}");
+    }
+    let simple = super::keyspace("a", "'class': 'SimpleStrategy', 'replication_factor': 6");
+    for (keyspace, factor) in
+        [("", "6"), ("", "east=6"), (&super::keyspace("a", "'east': 6"), ""), (&simple, "")]
+    {
+        assert_eq!(import(&(status(12) + keyspace), factor).unwrap().warnings, [""; 0]);
+    }
 }

@@ -1,6 +1,6 @@
 //! Pastes whose addresses or host IDs are masked.
 
-use super::read;
+use super::read_rows;
 use crate::import::Import;
 
 /// Rows with masked addresses, each from its status and a digit that its host ID repeats.
@@ -15,9 +15,9 @@ fn masked(rows: &[(&str, char)]) -> String {
 #[test]
 fn a_masked_table_that_was_pasted_twice_is_refused() {
     let text = masked(&[("UN", 'a'), ("UN", 'b'), ("UN", 'c'), ("DN", 'a'), ("UN", 'B')]);
-    let error = Import::read(text.as_bytes(), None).unwrap_err();
-    assert_eq!(error.place, Some((4, 1)));
-    assert!(error.message.contains("line 1") && error.message.contains("keep one output"), "{error}");
+    let error = Import::read(format!("Datacenter: east\n{text}").as_bytes(), None).unwrap_err();
+    assert_eq!(error.place, Some((5, 1)));
+    assert!(error.message.contains("line 2") && error.message.contains("keep one output"), "{error}");
 }
 
 #[test]
@@ -32,7 +32,7 @@ fn other_repeats_of_host_ids_are_imported() {
         (twice.replace("-aaaaaaaaaaaa", ""), 4),
         (twice.lines().map(log_prefix).collect(), 4),
     ] {
-        assert_eq!(read(&text).scenario.setup.names.len(), nodes, "{text}");
+        assert_eq!(read_rows(&text).scenario.setup.names.len(), nodes, "{text}");
     }
 }
 
@@ -43,7 +43,7 @@ fn uuid_in(line: &str) -> &str {
 #[test]
 fn a_mask_of_several_words_that_is_taken_for_the_rack_gets_a_warning() {
     let warnings = |ends: [&str; 2]| {
-        read(&ends.map(|end| format!("UN  x.x.x.x  2 GiB  16  ?  {end}\n")).concat()).warnings.concat()
+        read_rows(&ends.map(|end| format!("UN  x.x.x.x  2 GiB  16  ?  {end}\n")).concat()).warnings.concat()
     };
     for ends in [
         ["<host id>  r1", "<host id>  r2"],

@@ -65,6 +65,15 @@ proptest! {
     #![proptest_config(ProptestConfig { failure_persistence: None, ..ProptestConfig::default() })]
 
     #[test]
+    fn no_filter_merges_datacenters(cluster in vec(datacenter(), 2..=3), keeps_headers: bool, factor in 0..7_u32) {
+        let is_kept = |line: &&str| line.contains("GiB") || keeps_headers && line.starts_with("--");
+        let filtered = status(&cluster, 4).lines().filter(is_kept).collect::<Vec<_>>().join("\n");
+        let stated = (factor > 0).then(|| factor.to_string().parse().unwrap());
+        let error = Import::read(filtered.as_bytes(), stated).unwrap_err();
+        prop_assert!(error.message.contains("write \"Datacenter: NAME\""), "{}", error);
+    }
+
+    #[test]
     fn a_printed_cluster_comes_back_with_its_factors_and_states(cluster in vec(datacenter(), 1..=3), tokens in 1..20_u32) {
         let (status, factors) = (status(&cluster, tokens), cluster.iter().map(|dc| dc.0).collect::<Vec<_>>());
         let import = Import::read(status.as_bytes(), None);

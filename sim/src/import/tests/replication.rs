@@ -1,6 +1,6 @@
 //! Where the replication factors come from, and whether results call them assumed.
 
-use super::{EFFECTIVE, KEYSPACE, STATUS, east, factors, keyspace, read};
+use super::{EFFECTIVE, KEYSPACE, STATUS, east, factors, keyspace, read, read_rows};
 use crate::analysis::availability::Availability;
 use crate::import::Import;
 use crate::model::assumed::assumed_replication;
@@ -71,7 +71,7 @@ fn effective_ownership_gives_the_replication_factor() {
         assert_eq!(factors_of(&read(&status).scenario), expected, "{status}");
     }
     let without_header = "UN a 1 GiB 8 50.0% 0a0a0a0a-01 r1\nUN b 1 GiB 8 50.0% 0a0a0a0a-02 r1";
-    assert_eq!(factors_of(&read(without_header).scenario), "1 (1 in datacenter1)");
+    assert_eq!(factors_of(&read_rows(without_header).scenario), "1 (1 in datacenter1)");
     let simple = STATUS.replace("100.0%", "20.0%").replace("32      ? ", "32 20.0% ");
     assert_eq!(factors_of(&read(&simple).scenario), "1 0 (1 in north, 0 in south)");
 }
