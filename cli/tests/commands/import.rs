@@ -144,7 +144,7 @@ fn only_shares_that_hold_for_any_tokens_are_unmarked() {
         let row = |(node, rack)| {
             format!("{} n{node} 1 GiB 1 ? 0a0a0a0a-01 r{rack}\n", if node < 2 { "DN" } else { "UN" })
         };
-        racks.into_iter().enumerate().map(row).collect()
+        racks.into_iter().enumerate().map(row).fold("Datacenter: x\n".to_owned(), |all, row| all + &row)
     };
     let is_estimate =
         |file: &str| [0, 1].map(|level| ring(file)["availability"][level]["now"]["estimate"] == true);
@@ -156,21 +156,24 @@ fn only_shares_that_hold_for_any_tokens_are_unmarked() {
 
     // `SimpleStrategy` may put both replicas on the two nodes that are down.
     let simple = format!(
-        "Datacenter: x\n{}create keyspace k with replication = {{'class': 'SimpleStrategy', 'replication_factor': 2}};",
+        "{}create keyspace k with replication = {{'class': 'SimpleStrategy', 'replication_factor': 2}};",
         rows([1; 6]).replace("UN n3", "Datacenter: y\nUN n3")
     );
     assert_eq!(is_estimate(&stdout(&["import", "-"], &simple)), [true, true]);
 }
 
 #[test]
-fn ring_names_the_faults_that_it_leaves_out() {
+fn ring_counts_the_faults_before_the_first_request_and_names_the_others() {
     let file = input("untimed-crashes.toml");
-    let text = stdout(&["ring", "-"], &file);
-    assert!(text.contains("leave out step 1 (crash A), step 2 (crash B) and step 3 (crash C)."), "{text}");
-    let advised = ring(&file.replace("[[step]]", "[[step]]\nat = '0ms'"));
-    assert!(
-        (percent_now(&advised, "quorum") - 50.9).abs() < 0.1 && !advised.to_string().contains("leave out")
-    );
+    let get = "[[step]]\nget = { key = 'k', via = 'F' }\n";
+    for counted in [file.clone(), file.replace("[[step]]", "[[step]]\nat = '0ms'"), format!("{file}{get}")] {
+        let table = ring(&counted);
+        assert!(
+            (percent_now(&table, "quorum") - 50.9).abs() < 0.1 && !table.to_string().contains("leave out")
+        );
+    }
+    let text = stdout(&["ring", "-"], &format!("{file}[[step]]\nrestart = 'A'\n{get}[[step]]\ncrash = 'D'"));
+    assert!(text.contains("leave out step 1 (crash A) and step 6 (crash D)."), "{text}");
 }
 
 #[test]

@@ -4,18 +4,19 @@
 
 mod model;
 mod spread;
+mod start;
 
-use crate::check::warnings::named_steps;
 use crate::history::snapshot::{NodeState, Snapshot};
-use crate::model::act::Act;
 use crate::model::assumed::{DIVIDED_REPLICAS, has_assumed_tokens};
-use crate::model::scenario::{Scenario, ScenarioFile, Step, When};
+use crate::model::scenario::{Scenario, ScenarioFile};
 use crate::model::setup::Setup;
 use crate::model::vocabulary::level_name;
-use crate::support::lists::list;
 use model::Model;
-use ringside_core::{Config, Detector, Level, NodeId, ReadRepair, Ring, Time};
+use ringside_core::{Config, Detector, Level, NodeId, ReadRepair, Ring};
+use start::Start;
 use std::fmt;
+
+pub use start::omitted_faults;
 
 /// Ownership and availability of one ring, starting from the members that are down now.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -106,24 +107,12 @@ impl Availability {
         Self::of_file(&scenario.clone().into())
     }
 
-    /// The availability of the initial cluster, without the nodes that the steps at time 0 leave crashed or paused.
+    /// The availability of the initial cluster, without the nodes that are down or paused at the first request. In a file without
+    /// a request, all steps count.
     #[must_use]
     pub fn of_file(file: &ScenarioFile) -> Self {
-        let Scenario { setup, steps, .. } = file.scenario();
-        let mut states = vec![NodeState::Up; setup.names.len()];
-        for step in steps.iter().filter(|step| step.when == When::At(Time::ZERO)) {
-            let is = |node: NodeId, state| states[node.index()] == state;
-            #[expect(clippy::wildcard_enum_match_arm, reason = "no other action stops or starts a member")]
-            let (node, state) = match step.act {
-                Act::Crash(node) => (node, NodeState::Down),
-                Act::Pause(node) if is(node, NodeState::Up) => (node, NodeState::Paused),
-                Act::Resume(node) if is(node, NodeState::Paused) => (node, NodeState::Up),
-                Act::Restart(node) if is(node, NodeState::Down) => (node, NodeState::Up),
-                Act::Wipe(node) | Act::RestartOld(node) => (node, NodeState::Up),
-                _ => continue,
-            };
-            states[node.index()] = state;
-        }
+        let setup = file.setup();
+        let states = Start::of(file.scenario()).states;
         Self::of_ring(setup, &file.ring(), &setup.config, states, Known::of(file.scenario()))
     }
 
@@ -273,28 +262,6 @@ impl Row {
     pub fn title(&self) -> String {
         level_name(self.level) + if self.blocking_gets { ", blocking gets" } else { "" }
     }
-}
-
-/// Sentences that name the faults and changes of a file that [`Availability::of_file`] leaves out; `None` if there are none.
-#[must_use]
-pub fn omitted_faults(file: &ScenarioFile) -> Option<String> {
-    let Scenario { setup, steps, .. } = file.scenario();
-    let omitted: Vec<(u32, &Step)> = (0..).zip(steps).filter(|(_, step)| is_omitted(step)).collect();
-    let loss = (setup.network.loss.numerator > 0).then(|| "the network's loss".to_owned());
-    let all: Vec<String> = loss.into_iter().chain(named_steps(file.scenario(), &omitted)).collect();
-    (!all.is_empty()).then(|| {
-        format!("The tables leave out {}. Only crashes and pauses with at = \"0ms\" count.", list(&all))
-    })
-}
-
-fn is_omitted(step: &Step) -> bool {
-    let is_counted = matches!(step.act, Act::Crash(_) | Act::Pause(_)) && step.when == When::At(Time::ZERO);
-    let is_work = matches!(
-        step.act,
-        Act::Operation(_) | Act::Workload(_) | Act::StopWorkloads | Act::Repair(_) | Act::Note
-    );
-    let is_recovery = matches!(step.act, Act::Restart(_) | Act::Resume(_) | Act::Heal | Act::Release(_));
-    !(is_counted || is_work || is_recovery)
 }
 
 /// The named levels that differ in this cluster, and R and W where they are numbers.

@@ -5,7 +5,7 @@ use super::*;
 use crate::model::references::OpOutcome;
 use crate::recording::Recording;
 use crate::support::rng::{Purpose, Rng};
-use ringside_core::{Key, hash};
+use ringside_core::{Key, Time, hash};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// Up to three datacenters or none, with uneven racks. If `degraded`, about every third node is down.
@@ -145,13 +145,43 @@ fn the_table_equals_simulated_requests_on_random_topologies() {
 }
 
 #[test]
-fn the_table_starts_from_the_states_that_a_run_has_at_time_0() {
+fn the_table_starts_from_the_states_that_a_run_has_at_its_first_request() {
+    const ACTIONS: [&str; 6] = ["crash", "crash", "pause", "restart", "wipe", "get"];
+    let mut degraded = 0;
+    for seed in 0..300 {
+        let mut rng = Rng::new(seed, Purpose::Scenario);
+        let mut below = |bound: usize| rng.below(bound as u64) as usize;
+        let step = |index: usize| {
+            // Times differ, since the table also counts a step that follows the request at the same instant.
+            let when =
+                [String::new(), "plus = '30ms', ".to_owned(), format!("at = '{}.{index}1ms', ", below(90))];
+            let action = match ACTIONS[below(ACTIONS.len())] {
+                "get" => "get = { key = 'k', via = 'E' }".to_owned(),
+                action => format!("{action} = '{}'", ["A", "B", "C"][below(3)]),
+            };
+            format!("{{ {}{action} }}", when[below(3)])
+        };
+        let text = format!("ringside = 2\nstep = [{}]", (1..7).map(step).collect::<Vec<_>>().join(", "));
+        let file = ScenarioFile::parse(&text).unwrap();
+        let table = Availability::of_file(&file);
+        let mut run = Recording::open(file, Vec::new());
+        run.run_to_end();
+        let first = run.trace().requests().first().map_or(run.len(), |op| op.start_at);
+        assert_eq!(Availability::at(run.setup(), &run.snapshot(first)), table, "{text}");
+        degraded += usize::from(table.is_degraded());
+    }
+    assert!(degraded > 100, "{degraded}");
+}
+
+#[test]
+fn steps_at_the_time_of_the_first_request_count_in_their_order() {
     let actions =
         "crash A,pause A,resume A,crash B,restart B,pause C,restart C,pause D,resume D,crash E,wipe E";
     let step = |action: &str| format!("[[step]]\nat = '0ms'\n{}'\n", action.replace(' ', " = '"));
     let steps: String = actions.split(',').map(step).collect();
+    let get = "[[step]]\nat = '0ms'\nget = { key = 'k' }\n";
     let scenario =
-        Scenario::parse(&format!("ringside = 1\n{steps}[[step]]\nat = '1s'\ncrash = 'B'")).unwrap();
+        Scenario::parse(&format!("ringside = 1\n{get}{steps}[[step]]\nat = '1s'\ncrash = 'B'")).unwrap();
     let table = Availability::at_start(&scenario);
     let states: Vec<&str> = scenario.setup.nodes().map(|node| table.state(node).name()).collect();
     assert_eq!(states, ["down", "up", "paused", "up", "up"]);

@@ -1,0 +1,93 @@
+//! The state from which the tables of a file start: that of its nodes at its first request.
+//!
+//! The order of the steps is read from the file, since a large cluster takes long to simulate up to a late request.
+
+use crate::check::warnings::named_steps;
+use crate::history::snapshot::NodeState;
+use crate::model::act::Act;
+use crate::model::scenario::{Scenario, ScenarioFile, Step, When};
+use crate::support::lists::list;
+use ringside_core::order::by_number;
+use ringside_core::{NodeId, Time};
+
+pub(super) struct Start {
+    /// The state of each node, indexed by [`NodeId`].
+    pub(super) states: Vec<NodeState>,
+    /// The indices of the steps that have led there.
+    steps: Vec<usize>,
+}
+
+impl Start {
+    pub(super) fn of(Scenario { setup, steps, .. }: &Scenario) -> Self {
+        let before = before_first_request(steps);
+        let mut states = vec![NodeState::Up; setup.names.len()];
+        for index in &before {
+            let is = |node: NodeId, state| states[node.index()] == state;
+            #[expect(clippy::wildcard_enum_match_arm, reason = "no other action stops or starts a member")]
+            let (node, state) = match steps[*index].act {
+                Act::Crash(node) => (node, NodeState::Down),
+                Act::Pause(node) if is(node, NodeState::Up) => (node, NodeState::Paused),
+                Act::Resume(node) if is(node, NodeState::Paused) => (node, NodeState::Up),
+                Act::Restart(node) if is(node, NodeState::Down) => (node, NodeState::Up),
+                Act::Wipe(node) | Act::RestartOld(node) => (node, NodeState::Up),
+                _ => continue,
+            };
+            states[node.index()] = state;
+        }
+        Self { states, steps: before }
+    }
+
+    /// Whether the step with this index is a fault or a change that the tables do not show.
+    fn omits(&self, index: usize, act: &Act) -> bool {
+        if let Act::Crash(node) | Act::Pause(node) = act {
+            return self.states[node.index()] == NodeState::Up || !self.steps.contains(&index);
+        }
+        let is_work = is_request(act) || matches!(act, Act::StopWorkloads | Act::Repair(_) | Act::Note);
+        let is_recovery = matches!(act, Act::Restart(_) | Act::Resume(_) | Act::Heal | Act::Release(_));
+        !(is_work || is_recovery)
+    }
+}
+
+/// Sentences that name the faults and changes of a file that [`Availability::of_file`](super::Availability::of_file) leaves out;
+/// `None` if there are none.
+#[must_use]
+pub fn omitted_faults(file: &ScenarioFile) -> Option<String> {
+    let scenario = file.scenario();
+    let start = Start::of(scenario);
+    let is_omitted = |(index, step): &(u32, &Step)| start.omits(*index as usize, &step.act);
+    let omitted: Vec<(u32, &Step)> = (0..).zip(&scenario.steps).filter(is_omitted).collect();
+    let loss = (scenario.setup.network.loss.numerator > 0).then(|| "the network's loss".to_owned());
+    let all: Vec<String> = loss.into_iter().chain(named_steps(scenario, &omitted)).collect();
+    let moment = if scenario.steps.iter().any(|step| is_request(&step.act)) {
+        "at the first request"
+    } else {
+        "after the last step"
+    };
+    (!all.is_empty()).then(|| {
+        format!("The tables leave out {}. Only nodes that are down or paused {moment} count.", list(&all))
+    })
+}
+
+const fn is_request(act: &Act) -> bool {
+    matches!(act, Act::Operation(_) | Act::Workload(_))
+}
+
+/// The indices of the steps up to the time of the first request, in the order in which they happen. A step without a time is taken
+/// to follow the one before it after its pause, although a repair or a membership change would delay it.
+fn before_first_request(steps: &[Step]) -> Vec<usize> {
+    let mut timed: Vec<(usize, Time)> = Vec::new();
+    // The end of the previous step; `None` if it depends on a request.
+    let mut previous = Some(Time::ZERO);
+    for (index, step) in steps.iter().enumerate() {
+        let at = match &step.when {
+            When::At(at) => Some(*at),
+            When::After { .. } => previous.zip(step.when.pause()).map(|(previous, pause)| previous + pause),
+        };
+        timed.extend(at.map(|at| (index, at)));
+        previous = at.filter(|_| !is_request(&step.act));
+    }
+    by_number(&mut timed, |(_, at)| at.as_micros());
+    let first_request = timed.iter().find(|(index, _)| is_request(&steps[*index].act)).map(|(_, at)| *at);
+    timed.retain(|(_, at)| first_request.is_none_or(|first| *at <= first));
+    timed.into_iter().map(|(index, _)| index).collect()
+}
