@@ -2,14 +2,14 @@
 
 use crate::text::escaped;
 use annotate_snippets::{AnnotationKind, Group, Level, Renderer, Snippet};
+use ringside_sim::scenario::decode;
 
 /// Characters shown on each side of the mistake.
 const CONTEXT: usize = 60;
 
-/// The excerpt for a line and a column, both from 1. `None` if the file is not UTF-8 text or the line is blank.
+/// The excerpt for a line and a column, both from 1. `None` if the file is not text or the line is blank.
 pub(crate) fn at(file: &[u8], (line, column): (u32, u32)) -> Option<String> {
-    let text = str::from_utf8(file).ok().filter(|text| !text.contains('\0'))?;
-    let text = text.strip_prefix('\u{feff}').unwrap_or(text).replace("\r\n", "\n").replace('\t', " ");
+    let text = decode(file).ok()?.replace("\r\n", "\n").replace('\t', " ");
     let source =
         text.split(['\n', '\r']).nth(line.checked_sub(1)? as usize).filter(|line| !line.is_empty())?;
     let chars: Vec<char> = source.chars().collect();

@@ -22,11 +22,12 @@ pub(crate) struct Options {
     #[arg(value_parser = options::path())]
     file: PathBuf,
     /// Replication factor per datacenter: 3, or dc1=3,dc2=2 [default: from the keyspace or Owns, else assumed]
-    #[arg(long, value_parser = replication)]
-    rf: Option<Replication>,
+    #[arg(long)]
+    rf: Vec<String>,
 }
 
 pub(crate) fn run(Options { file, rf }: Options) -> Result<ExitCode, Failure> {
+    let rf = options::joined_by_name(&rf).as_deref().map(replication).transpose()?;
     let bytes = input::bytes(&file, "file with the output of nodetool status")?;
     let import = Import::read(&bytes, rf)
         .and_then(Import::upgraded)

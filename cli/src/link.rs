@@ -4,7 +4,7 @@ use crate::failure::Failure;
 use crate::text::escaped;
 use crate::{input, options, print};
 use ringside_sim::ScenarioFile;
-use ringside_sim::scenario::builtin;
+use ringside_sim::scenario::{builtin, decode};
 use ringside_sim::share::copied;
 use ringside_sim::share::link::{FileLink, Link};
 use std::ffi::OsString;
@@ -53,7 +53,9 @@ pub(crate) fn link(LinkOptions { file, base }: LinkOptions) -> Result<ExitCode, 
 
 pub(crate) fn unlink(UnlinkOptions { link }: &UnlinkOptions) -> Result<ExitCode, Failure> {
     let text = if link == "-" {
-        String::from_utf8_lossy(&input::bytes(Path::new(link), "link")?).into_owned()
+        let file = Path::new(link);
+        let bytes = input::bytes(file, "link")?;
+        decode(&bytes).map_err(|error| input::invalid(file, &bytes, &error))?
     } else {
         link.to_string_lossy().into_owned()
     };

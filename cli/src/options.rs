@@ -51,6 +51,23 @@ pub(crate) fn number(
     }
 }
 
+/// The values of a repeated option as one list; `None` if the option is absent.
+pub(crate) fn joined(values: &[String]) -> Option<String> {
+    (!values.is_empty()).then(|| values.join(","))
+}
+
+/// As [`joined`], for a list of `NAME=VALUE` that may begin with a value for all names. Of those values, the last wins.
+pub(crate) fn joined_by_name(values: &[String]) -> Option<String> {
+    let mut for_all = None;
+    let mut named = Vec::new();
+    for value in values {
+        let mut items = value.split(',').peekable();
+        for_all = items.next_if(|first| !first.contains(['=', ':'])).or(for_all);
+        named.extend(items);
+    }
+    (!values.is_empty()).then(|| Vec::from_iter(for_all.into_iter().chain(named)).join(","))
+}
+
 /// Any path. An empty one is left to the command, which explains it like any other that cannot be opened.
 pub(crate) fn path() -> impl TypedValueParser<Value = PathBuf> {
     OsStringValueParser::new().map(PathBuf::from)

@@ -56,7 +56,7 @@ pub(crate) struct Arguments {
     w: Option<Level>,
     /// How long each leg of a request takes; see below
     #[arg(long, value_name = "L")]
-    latency: Option<String>,
+    latency: Vec<String>,
     /// Either outside or replica
     #[arg(long, value_name = "C", default_value = "outside", value_parser = coordinator_of)]
     coordinator: Coordinator,
@@ -65,7 +65,7 @@ pub(crate) struct Arguments {
     table: bool,
     #[arg(long, value_name = "TIMES")]
     #[arg(help = format!("When reads begin after a write's acknowledgement [default: {MOMENTS}]"))]
-    at: Option<String>,
+    at: Vec<String>,
     /// Writes and reads to sample, 1 to 10000000
     #[arg(long, value_name = "N", default_value_t = TRIALS)]
     #[arg(value_parser = options::number("--trials", 1..=Trials::MAX))]
@@ -112,6 +112,7 @@ pub(crate) fn run(arguments: Arguments) -> Result<ExitCode, Failure> {
 /// Builds the model, and rejects arguments that contradict each other.
 fn checked(arguments: Arguments) -> Result<Options, Failure> {
     let Arguments { n, mut r, mut w, latency, coordinator, table, at, trials, seed, json } = arguments;
+    let at = options::joined(&at);
     if table {
         table::check([("--r", r.is_some()), ("--w", w.is_some()), ("--at", at.is_some())], trials)?;
         (r, w) = (Some(Level::One), Some(Level::One));
@@ -125,7 +126,7 @@ fn checked(arguments: Arguments) -> Result<Options, Failure> {
             )));
         }
     }
-    let latency = needed(latency, "--latency L")?;
+    let latency = needed(options::joined_by_name(&latency), "--latency L")?;
     let legs = Latency::parse(&latency).map_err(|why| Failure::usage(format!("--latency: {why}")))?;
     let model = Model::new(n, r, w, legs, coordinator).map_err(Failure::usage)?;
     let at = moments(at.as_deref().unwrap_or(MOMENTS))?;
@@ -376,7 +377,7 @@ mod tests {
         let p = prediction.waits().within(Span::ZERO) * 100.0;
         let tables = tables(&options, &prediction);
         for part in [
-            "N = 3, R = 1, W = 1, latency write=10ms, a random replica as the coordinator of each operation\n",
+            "N = 3, R = 1, W = 1, latency lnkd-disk,write=10ms, a random replica as the coordinator of each operation\n",
             &format!("  0 ms   {p:.2} %\n  10 ms  100.00 %\n"),
             "99 % are fresh from t = 10 ms on, 99.9 % from t = 10 ms on.\n",
             "         p50   p99   p99.9\n  read   0 ms  0 ms  0 ms\n",

@@ -38,7 +38,7 @@ pub(crate) struct Options {
     view: Option<String>,
     /// Also draw the same steps under other settings, such as "r=2 w=2"
     #[arg(long, value_name = "KEYS")]
-    versus: Option<String>,
+    versus: Vec<String>,
     /// The label of the case to draw, if the file has cases [default: the first]
     #[arg(long, value_name = "LABEL", conflicts_with = "versus")]
     case: Option<String>,
@@ -50,7 +50,7 @@ pub(crate) struct Options {
     heading: Option<String>,
     /// What to leave out: positions, timestamps, vectors, tally, late, background, baseline
     #[arg(long, value_name = "LIST")]
-    hide: Option<String>,
+    hide: Vec<String>,
     /// The member that the Gossip view is about
     #[arg(long, value_name = "NAME")]
     node: Option<String>,
@@ -108,11 +108,11 @@ pub(crate) fn run(options: Options) -> Result<ExitCode, Failure> {
         ("at", at),
         ("from", from),
         ("view", view),
-        ("versus", versus),
+        ("versus", options::joined(&versus)),
         ("case", case),
         ("bare", bare),
         ("heading", heading),
-        ("hide", hide),
+        ("hide", options::joined(&hide)),
         ("node", node),
         ("duration", duration),
         ("caption", caption),

@@ -6,7 +6,7 @@ use clap::Command;
 use clap::error::{ContextKind, ErrorKind};
 use std::error::Error;
 
-/// The last of a repeated option wins, and an option's value may begin with `-`.
+/// Of a repeated option that is no list, the last wins, and an option's value may begin with `-`.
 pub(crate) fn like_getopt(command: Command) -> Command {
     command.args_override_self(true).mut_args(|argument| {
         let takes_value = !argument.is_positional() && argument.get_action().takes_values();

@@ -85,6 +85,7 @@ pub mod scenario {
     pub use crate::format::builtin::{PLAYGROUND, builtin, builtins};
     pub use crate::format::{Versus, builtin, schema as format};
     pub use crate::model::scenario::{Expectation, Expected, Scenario, ScenarioFile, Step, When};
+    pub use crate::support::spelling::source::{decode, file_text};
     pub use crate::support::spelling::{ScenarioError, delay::delay, player::PlayerOption, value::span};
 }
 

@@ -65,7 +65,10 @@ fn both_render_commands_have_the_same_options() {
     let native = between("cli/src/render.rs", "struct Options {", "\n}");
     let native: BTreeSet<&str> = native
         .lines()
-        .filter_map(|line| Some(line.trim().split_once(": Option<").or(line.trim().split_once(": bool"))?.0))
+        .filter_map(|line| {
+            [": Option<", ": Vec<", ": bool"].iter().find_map(|kind| line.trim().split_once(kind))
+        })
+        .map(|(name, _)| name)
         .collect();
     assert_eq!(quoted(&between("web/package/cli/render.js", "readArguments(args,", ";"), '"'), native);
 }

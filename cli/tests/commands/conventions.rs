@@ -186,3 +186,52 @@ fn a_message_shows_a_path_as_it_was_typed() {
         assert!(message.contains(path), "{args:?}: {message}");
     }
 }
+
+#[test]
+fn a_repeated_list_is_joined_and_of_a_single_value_the_last_wins() {
+    let status = concat!(env!("CARGO_MANIFEST_DIR"), "/../docs/nodetool-status.txt");
+    let predict = "predict --n 3 --r 1 --w 1 --trials 100";
+    for (command, repeated, joined) in [
+        ("import STATUS", "--rf eu-west=3 --rf us-east=2", "--rf eu-west=3,us-east=2"),
+        ("import STATUS", "--rf 3 --rf us-east=1 --rf 2", "--rf 2,us-east=1"),
+        ("render quorum-overlap", "--versus r=2 --versus w=3", "--versus r=2,w=3"),
+        (
+            "render quorum-overlap",
+            "--hide tally --at 1ms --hide positions --at end",
+            "--hide tally,positions --at end",
+        ),
+        (predict, "--latency 1ms --at 1ms --at 2ms,3ms", "--latency 1ms --at 1ms,2ms,3ms"),
+        (predict, "--latency 1ms,write=9ms --latency 2ms,ack=5ms", "--latency 2ms,write=9ms,ack=5ms"),
+    ] {
+        let [repeated, joined] = [repeated, joined].map(|options| {
+            let words = command.split(' ').chain(options.split(' '));
+            ringside(&words.map(|word| if word == "STATUS" { status } else { word }).collect::<Vec<_>>())
+        });
+        assert!(joined.status.success() && repeated == joined, "{repeated:?}\n{joined:?}");
+    }
+}
+
+#[test]
+fn an_option_replaces_the_list_of_the_file() {
+    let figure = |lines: &str, options: &[&str]| {
+        let file = format!("#:player scenario=quorum-overlap\n{lines}");
+        crate::stdout(&[&["render", "-"], options].concat(), &file)
+    };
+    let lines = "#:player versus=r=2\n#:player versus=w=3";
+    assert_eq!(figure(lines, &[]), figure("", &["--versus", "r=2 w=3"]));
+    assert_eq!(figure(lines, &["--versus", "r=3"]), figure("", &["--versus", "r=3"]));
+}
+
+#[test]
+fn every_command_reads_utf_16_by_its_mark_and_refuses_other_encodings() {
+    let status = include_str!("../../../docs/nodetool-status.txt");
+    for (command, text) in [("digest", "ringside = 2\n"), ("import", status), ("unlink", "#s=siblings\n")] {
+        let read = |bytes: &[u8]| crate::piped(&[command, "-"], bytes);
+        let utf16: Vec<u8> = format!("\u{feff}{text}").encode_utf16().flat_map(u16::to_le_bytes).collect();
+        assert!(read(&utf16).status.success() && read(&utf16) == read(text.as_bytes()), "{command}");
+        for bytes in [&utf16[2..], &[b"\xe4\n", text.as_bytes()].concat()] {
+            let error = String::from_utf8(read(bytes).stderr).unwrap();
+            assert!(error.starts_with("error: -:1:") && error.contains("save the file as UTF-8"), "{error}");
+        }
+    }
+}

@@ -290,7 +290,7 @@ fn what_is_wrong_with_a_file_is_said_with_its_place_and_a_hint() {
     let empty = bad("empty.toml", b"");
     assert!(empty.starts_with("error: FILE:") && empty.contains("ringside = 2"), "{empty}");
     let binary = bad("binary.toml", b"\x7fELF\x02\x01\x00\xff\xfe\x00");
-    assert!(binary.starts_with("error: FILE:1:8: ") && binary.contains("UTF-8"), "{binary}");
+    assert!(binary.starts_with("error: FILE:1:7: ") && binary.contains("UTF-8"), "{binary}");
     let large = bad("large.toml", &vec![b'#'; 2 * 1_048_576]);
     assert!(large.starts_with("error: FILE: ") && large.contains("1 MiB"), "{large}");
 }

@@ -30,13 +30,14 @@ pub struct ExpectationResult {
 /// at the time that it names, or else at the end.
 #[must_use]
 pub fn expect(recording: &Recording) -> Vec<ExpectationResult> {
+    expect_of(&recording.scenario().expectations, recording)
+}
+
+/// As [`expect`], for a run that repeats the steps of a scenario, and so has no expectations of its own.
+#[must_use]
+pub fn expect_of(expectations: &[Expectation], recording: &Recording) -> Vec<ExpectationResult> {
     let mut cache = VerdictCache { recording, at: None };
-    recording
-        .scenario()
-        .expectations
-        .iter()
-        .map(|expectation| check_expectation(recording, &mut cache, expectation))
-        .collect()
+    expectations.iter().map(|expectation| check_expectation(recording, &mut cache, expectation)).collect()
 }
 
 /// Caches the last verdicts. Expectations mostly ask for several properties at one moment, and checking is slow.

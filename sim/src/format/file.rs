@@ -19,7 +19,7 @@ impl Scenario {
     /// The longest scenario file, in bytes: 1 MiB.
     pub const MAX_BYTES: usize = source::MOST_BYTES;
 
-    /// Reads a scenario file from its bytes: UTF-8 or UTF-16, with or without a byte order mark.
+    /// Reads a scenario file from its bytes: UTF-8, or UTF-16 with a byte order mark.
     ///
     /// # Errors
     /// As [`Scenario::parse`]; also where the bytes are neither UTF-8 nor UTF-16.
@@ -56,13 +56,12 @@ impl Scenario {
 }
 
 impl ScenarioFile {
-    /// Reads a file from its bytes: UTF-8 or UTF-16, with or without a byte order mark.
+    /// Reads a file from its bytes: UTF-8, or UTF-16 with a byte order mark.
     ///
     /// # Errors
     /// As [`ScenarioFile::parse`]; also where the bytes are neither UTF-8 nor UTF-16.
     pub fn from_bytes(bytes: &[u8]) -> Result<Self, ScenarioError> {
-        source::check_size(bytes)?;
-        Self::parse(&source::decoded(bytes)?)
+        Self::parse(&source::file_text(bytes)?)
     }
 
     /// Reads a file, resolves every name and checks every limit. Any line ending will do, and a Markdown code fence around

@@ -1,5 +1,7 @@
 //! Cleans up links copied from chats and mails, which wrap lines, add quotes or brackets, and append full stops.
 
+use percent_encoding::percent_decode_str;
+
 /// The fragment of a copied URL, without its `#` and without the characters that chats and mails add. None of these can be part
 /// of a link.
 ///
@@ -44,25 +46,7 @@ fn is_foreign(letter: char) -> bool {
 
 /// Decodes `%23` and other percent escapes.
 fn unescaped(text: &str) -> String {
-    if !text.contains('%') {
-        return text.to_owned();
-    }
-    let digit = |byte: Option<&u8>| byte.and_then(|byte| char::from(*byte).to_digit(16));
-    let (mut bytes, mut rest) = (Vec::new(), text.as_bytes());
-    while let Some((&first, behind)) = rest.split_first() {
-        let escaped = digit(behind.first()).zip(digit(behind.get(1))).filter(|_| first == b'%');
-        match escaped.and_then(|(high, low)| u8::try_from(high * 16 + low).ok()) {
-            Some(byte) => {
-                bytes.push(byte);
-                rest = &behind[2..];
-            }
-            None => {
-                bytes.push(first);
-                rest = behind;
-            }
-        }
-    }
-    String::from_utf8_lossy(&bytes).into_owned()
+    percent_decode_str(text).decode_utf8_lossy().into_owned()
 }
 
 #[cfg(test)]

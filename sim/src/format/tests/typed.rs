@@ -21,10 +21,8 @@ fn every_encoding_and_every_end_of_a_line_is_the_same_scenario() {
     let marked = format!("\u{feff}{FILE}");
     for (name, bytes) in [
         ("UTF-8 with a mark", marked.clone().into_bytes()),
-        ("UTF-16, little end first", utf16(FILE, u16::to_le_bytes)),
-        ("UTF-16, big end first", utf16(FILE, u16::to_be_bytes)),
-        ("the same with a mark", utf16(&marked, u16::to_le_bytes)),
-        ("and big end first", utf16(&marked, u16::to_be_bytes)),
+        ("UTF-16, little end first", utf16(&marked, u16::to_le_bytes)),
+        ("UTF-16, big end first", utf16(&marked, u16::to_be_bytes)),
         ("lines of Windows", FILE.replace('\n', "\r\n").into_bytes()),
         ("lines of old Macs", FILE.replace('\n', "\r").into_bytes()),
         ("a code fence", format!("\n ```toml\n{FILE}```\n\n").into_bytes()),
@@ -43,7 +41,7 @@ fn a_mistake_has_its_place_in_the_file_as_it_is() {
         format!("\u{feff}{wrong}").into_bytes(),
         wrong.replace('\n', "\r\n").into_bytes(),
         wrong.replace('\n', "\r").into_bytes(),
-        utf16(wrong, u16::to_le_bytes),
+        utf16(&format!("\u{feff}{wrong}"), u16::to_le_bytes),
     ] {
         assert_eq!(place(&bytes), Some((2, 1)));
     }
@@ -52,10 +50,24 @@ fn a_mistake_has_its_place_in_the_file_as_it_is() {
 }
 
 #[test]
-fn a_text_that_breaks_off_is_refused() {
-    for bytes in [&utf16(FILE, u16::to_le_bytes)[..41], &[0xff, 0xfe, b'a', 0, 0, 0xd8]] {
-        let error = read(bytes).unwrap_err();
-        assert!(error.message.contains("UTF-16 up to here and then breaks off"), "{error}");
+fn invalid_bytes_and_nuls_are_refused_at_their_place() {
+    let marked = utf16(&format!("\u{feff}{FILE}"), u16::to_le_bytes);
+    for (bytes, place, fault) in [
+        (utf16(FILE, u16::to_le_bytes), (1, 2), "a NUL"),
+        (utf16(FILE, u16::to_be_bytes), (1, 1), "a NUL"),
+        (b"\xff\xfe\0\0r\0\0\0".to_vec(), (1, 1), "a NUL"),
+        (b"ringside = 1\n# \0".to_vec(), (2, 3), "a NUL"),
+        (marked[..43].to_vec(), (2, 8), "bytes that are not UTF-16"),
+        (vec![0xff, 0xfe, b'a', 0, 0, 0xd8], (1, 2), "bytes that are not UTF-16"),
+        (b"# \xef\xbf\xbd\r\n\r# K\xe4se".to_vec(), (3, 4), "bytes that are not UTF-8"),
+        (b"\xef\xbb\xbf# \xe4".to_vec(), (1, 3), "bytes that are not UTF-8"),
+    ] {
+        let error = read(&bytes).unwrap_err();
+        assert_eq!(error.place, Some(place), "{error}");
+        assert!(
+            error.message.contains(fault) && error.message.ends_with("save the file as UTF-8"),
+            "{error}"
+        );
     }
 }
 

@@ -19,8 +19,11 @@ pub struct PlayerOption {
 /// What word processors make of an opening quote.
 const CURLY_QUOTES: [char; 7] = ['“', '”', '„', '‘', '’', '«', '»'];
 
+/// The options whose values are lists, each with the separator of its items.
+const SEPARATORS: [(&str, char); 4] = [("hide", ','), ("tune", ','), ("versus", ','), ("cases", ';')];
+
 impl PlayerOption {
-    /// The options in the bytes of a file, in order.
+    /// The options in the bytes of a file, in order. A list that is repeated is joined to its first occurrence.
     ///
     /// # Errors
     /// The file is no text, a quote is curly or not closed, or `scenario` names a built-in scenario although the file has its own.
@@ -47,7 +50,7 @@ impl PlayerOption {
                     return Err(option.error(both.to_owned()));
                 }
                 given.clone_into(&mut option.value);
-                options.push(option);
+                option.add_to(&mut options);
                 rest = after;
             }
         }
@@ -58,6 +61,21 @@ impl PlayerOption {
     #[must_use]
     pub const fn error(&self, message: String) -> ScenarioError {
         ScenarioError { place: Some(self.place), message }
+    }
+
+    fn add_to(self, options: &mut Vec<Self>) {
+        let separator = SEPARATORS.iter().find(|(name, _)| *name == self.name);
+        // A list without a value stays apart, so that it is reported at its own place.
+        let is_same_list = |earlier: &&mut Self| {
+            earlier.name == self.name && !earlier.value.is_empty() && !self.value.is_empty()
+        };
+        match separator.and_then(|(_, separator)| Some((separator, options.iter_mut().find(is_same_list)?))) {
+            Some((separator, earlier)) => {
+                earlier.value.push(*separator);
+                earlier.value.push_str(&self.value);
+            }
+            None => options.push(self),
+        }
     }
 }
 
@@ -127,6 +145,15 @@ mod tests {
     }
 
     #[test]
+    fn a_repeated_list_is_joined_and_a_single_value_is_not() {
+        assert_eq!(
+            read(b"#:player hide=late at=1s versus=r=2\n#:player at=2s versus=w=3 hide=tally"),
+            ["1:10: hide=late,tally", "1:20: at=1s", "1:26: versus=r=2,w=3", "2:10: at=2s"]
+        );
+        assert_eq!(read(b"#:player cases='A: r=1' cases='B: r=2'"), ["1:10: cases=A: r=1;B: r=2"]);
+    }
+
+    #[test]
     fn a_curly_quote_is_named_unless_straight_ones_enclose_it() {
         let error = PlayerOption::all_in("#:player cases=“A: r=1; B: r=2”".as_bytes()).unwrap_err();
         assert_eq!(error.to_string(), "1:10: the value of \"cases\" begins with a curly quote; write \"");
@@ -137,7 +164,7 @@ mod tests {
     fn options_keep_their_places_in_every_encoding() {
         let file = "#:players x\n # : Player: caption='ä b' bare, at = end\n#:player versus=r=2\nringside = 1 #:player y\n";
         let expected = ["2:14: caption=ä b", "2:28: bare=", "2:34: at=end", "3:10: versus=r=2"];
-        let utf16: Vec<u8> = file.encode_utf16().flat_map(u16::to_le_bytes).collect();
+        let utf16: Vec<u8> = format!("\u{feff}{file}").encode_utf16().flat_map(u16::to_le_bytes).collect();
         assert_eq!(read(&utf16), expected);
         for ending in ["\n", "\r\n", "\r"] {
             assert_eq!(read(format!("\u{feff}{}", file.replace('\n', ending)).as_bytes()), expected);

@@ -5,10 +5,8 @@
 use super::ScenarioError;
 use super::read::grouped;
 use super::text::place;
+use encoding_rs::{DecoderResult, UTF_8};
 use std::borrow::Cow;
-
-/// A byte order: turns two bytes into one unit of UTF-16.
-type Order = fn([u8; 2]) -> u16;
 
 /// The longest scenario file, in bytes: 1 MiB.
 pub(crate) const MOST_BYTES: usize = 1_048_576;
@@ -24,62 +22,56 @@ pub(crate) fn check_size(bytes: &[u8]) -> Result<(), ScenarioError> {
 
 /// The text of a file within the size limit, decoded and made [`plain`].
 pub(crate) fn text(bytes: &[u8]) -> Result<String, ScenarioError> {
+    Ok(plain(&file_text(bytes)?).into_owned())
+}
+
+/// The text of a scenario file, as its author wrote it.
+///
+/// # Errors
+/// The file has more than 1 MiB, or cannot be [decoded](decode).
+pub fn file_text(bytes: &[u8]) -> Result<String, ScenarioError> {
     check_size(bytes)?;
-    Ok(plain(&decoded(bytes)?).into_owned())
+    decode(bytes)
 }
 
-/// The text in these bytes: UTF-8, or UTF-16 in either order, with or without a byte order mark.
-pub(crate) fn decoded(bytes: &[u8]) -> Result<Cow<'_, str>, ScenarioError> {
-    if let Some((order, units)) = utf16(bytes) {
-        return decoded_utf16(order, units).map(Cow::Owned);
-    }
-    std::str::from_utf8(bytes).map(Cow::Borrowed).map_err(|error| {
-        let byte = error.valid_up_to();
-        let message = format!(
-            "this is not text: byte {byte} is not UTF-8; a scenario is a TOML file in UTF-8, so save it in that encoding"
-        );
-        ScenarioError { place: Some(place(bytes, byte)), message }
-    })
-}
-
-/// The byte order of UTF-16, and the text after a byte order mark; `None` for another encoding. Without a mark, the first two
-/// characters show the order, since they are ASCII in a scenario.
-fn utf16(bytes: &[u8]) -> Option<(Order, &[u8])> {
-    match bytes {
-        [0xff, 0xfe, units @ ..] | units @ [1..=0x7f, 0, 1..=0x7f, 0, ..] => {
-            Some((u16::from_le_bytes, units))
+/// The text in these bytes, without its byte order mark. That mark chooses UTF-16, and all else is UTF-8.
+///
+/// # Errors
+/// The line and the column of the first invalid byte or NUL, and how to save the file.
+pub fn decode(bytes: &[u8]) -> Result<String, ScenarioError> {
+    let mut decoder = UTF_8.new_decoder();
+    let room = decoder.max_utf8_buffer_length_without_replacement(bytes.len());
+    let mut text = String::with_capacity(room.expect("the bytes are in memory"));
+    // The decoder stops at an invalid byte, so that byte's place is the end of the text.
+    let (result, _) = decoder.decode_to_string_without_replacement(bytes, &mut text, true);
+    let (before, fault) = match text.split_once('\0') {
+        Some((before, _)) => {
+            (before, "a NUL, as a binary file or UTF-16 without a byte order mark does".to_owned())
         }
-        [0xfe, 0xff, units @ ..] | units @ [0, 1..=0x7f, 0, 1..=0x7f, ..] => {
-            Some((u16::from_be_bytes, units))
-        }
-        _ => None,
-    }
-}
-
-fn decoded_utf16(order: Order, bytes: &[u8]) -> Result<String, ScenarioError> {
-    let (pairs, rest) = bytes.as_chunks::<2>();
-    let mut text = String::with_capacity(bytes.len() / 2);
-    let broken = |text: &str| {
-        let message =
-            "this is not text: it is UTF-16 up to here and then breaks off; save the file again, in UTF-8";
-        ScenarioError { place: Some(place(text.as_bytes(), text.len())), message: message.to_owned() }
+        None if result == DecoderResult::InputEmpty => return Ok(text),
+        None => (text.as_str(), format!("bytes that are not {}", decoder.encoding().name())),
     };
-    for letter in char::decode_utf16(pairs.iter().map(|pair| order(*pair))) {
-        text.push(letter.map_err(|_| broken(&text))?);
-    }
-    if rest.is_empty() { Ok(text) } else { Err(broken(&text)) }
+    let before = with_line_feeds(before);
+    Err(ScenarioError {
+        place: Some(place(before.as_bytes(), before.len())),
+        message: format!("this line has {fault}; save the file as UTF-8"),
+    })
 }
 
 /// The text in the form that TOML needs: no byte order mark, line feeds as line endings, and no code fence around it.
 pub(crate) fn plain(text: &str) -> Cow<'_, str> {
-    let text = text.strip_prefix('\u{feff}').unwrap_or(text);
-    let mut plain = Cow::Borrowed(text);
-    if text.contains('\r') {
-        plain = Cow::Owned(text.replace("\r\n", "\n").replace('\r', "\n"));
-    }
+    let plain = with_line_feeds(text.strip_prefix('\u{feff}').unwrap_or(text));
     match unfenced(&plain) {
         Some(unfenced) => Cow::Owned(unfenced),
         None => plain,
+    }
+}
+
+fn with_line_feeds(text: &str) -> Cow<'_, str> {
+    if text.contains('\r') {
+        Cow::Owned(text.replace("\r\n", "\n").replace('\r', "\n"))
+    } else {
+        Cow::Borrowed(text)
     }
 }
 
