@@ -179,7 +179,8 @@ fn data_attributes(scene: &Scene<'_>, shown: StageView) -> String {
 
 fn attributes(scene: &Scene<'_>, shown: StageView, caption: &narrate::Sentence, setting: &str) -> String {
     let view = scene.view();
-    let [notch, notches] = [view.position, view.recording.len()].map(|position| scene.story.notch(position));
+    let notch = scene.story.notch(view.recording, Spot { position: view.position, at: view.now });
+    let notches = scene.story.last_notch(view.recording);
     let lead = svg::escape(&caption.lead);
     let rest = svg::escape(&caption.rest);
     let name = shown.name();

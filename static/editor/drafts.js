@@ -3,10 +3,13 @@
 import { archive, archived } from "./archive.js";
 
 const [TYPED, EARLIER, VALID] = ["ringside-scenario-text", "ringside-earlier-texts", "ringside-valid-text"];
+const CHOSEN = "ringside-chosen-text";
 
 export class Drafts {
   /** @type {string | undefined} The text in the editor, if the author has changed it. */
   typed;
+  /** @type {string | undefined} The example or the run that the author has put into the editor. It only has to outlast a reload. */
+  chosen;
   /** @type {string[]} Typed texts that were replaced, the latest last. */
   earlier = [];
   /** Whether the browser has stored them. A sandboxed frame has no store, and a full one refuses. */
@@ -21,6 +24,7 @@ export class Drafts {
       const earlier = sessionStorage.getItem(EARLIER);
       this.earlier = earlier === null ? archived() : JSON.parse(earlier);
       this.typed = sessionStorage.getItem(TYPED) ?? (earlier === null ? this.earlier.pop() : undefined);
+      this.chosen = sessionStorage.getItem(CHOSEN) ?? undefined;
       this.valid = sessionStorage.getItem(VALID) ?? undefined;
     } catch {
       this.areKept = false;
@@ -38,6 +42,12 @@ export class Drafts {
   /** @param {string} fence */
   showed(fence) {
     this.valid = fence;
+    this.#keep();
+  }
+
+  /** @param {string | undefined} text */
+  choose(text) {
+    this.chosen = text;
     this.#keep();
   }
 
@@ -61,8 +71,8 @@ export class Drafts {
   #keep(more) {
     try {
       sessionStorage.setItem(EARLIER, JSON.stringify(this.earlier));
-      if (this.typed === undefined) sessionStorage.removeItem(TYPED);
-      else sessionStorage.setItem(TYPED, this.typed);
+      store(TYPED, this.typed);
+      store(CHOSEN, this.chosen);
       if (this.valid !== undefined) sessionStorage.setItem(VALID, this.valid);
       more?.();
       // Only a write to the archive shows that it accepts texts again.
@@ -71,4 +81,13 @@ export class Drafts {
       this.areKept = false;
     }
   }
+}
+
+/**
+ * @param {string} key
+ * @param {string | undefined} text
+ */
+function store(key, text) {
+  if (text === undefined) sessionStorage.removeItem(key);
+  else sessionStorage.setItem(key, text);
 }

@@ -4,7 +4,7 @@
 // player enters the fence, when that is copied or exported.
 
 import { choosesMoments } from "../embed/attributes.js";
-import { fetched, messageOf, textOf } from "../embed/files.js";
+import { fetched, messageOf } from "../embed/files.js";
 import { make } from "../embed/markup.js";
 import { isDark } from "../embed/surroundings.js";
 import { Drafts } from "./drafts.js";
@@ -16,7 +16,7 @@ import { suggester } from "./suggest.js";
 import { Tester } from "./tester.js";
 import { rangeOf, stepAt } from "./toml.js";
 
-/** @import { Field, Order, Page } from "./types.js" */
+/** @import { Field, Order, Page, Remarks } from "./types.js" */
 
 /** The ms after a keystroke in which a further one replaces it. */
 const DEBOUNCE = 25;
@@ -44,6 +44,8 @@ class Editor {
   #followsCursor = false;
   /** The text that the moment was chosen for. */
   #drawn = "";
+  /** @type {Remarks} Those on the text that is drawn. */
+  #remarks = {};
   /** Aborts when the picture that is being made is outdated. */
   #refreshing = new AbortController();
   /** @type {AbortController | undefined} */
@@ -88,7 +90,7 @@ class Editor {
   };
 
   /**
-   * Shows the author's text from before, else the current run, else the first example.
+   * Shows the author's text from before, else the one from before a reload, else the current run, else the first example.
    * @param {boolean} hasRun
    */
   async #begin(hasRun) {
@@ -96,14 +98,14 @@ class Editor {
       .then(async (answer) => examplesIn(await answer.text()));
     this.#attempt(async () => {
       for (const { title, text } of await examples) {
-        this.#parts.examples.list.append(Object.assign(button(title), { onclick: () => this.#replace(text) }));
+        this.#parts.examples.list.append(Object.assign(button(title), { onclick: () => this.#choose(text) }));
       }
     });
     if (drafts.typed !== undefined) {
       this.#show(drafts.typed);
       this.#say(hasRun ? "This is your text from before. Examples has the current run." : "");
     } else {
-      const text = hasRun ? await this.#currentRun() : (await examples)[0].text;
+      const text = drafts.chosen ?? (hasRun ? await this.#currentRun() : (await examples)[0].text);
       if (drafts.typed === undefined) this.#replace(text);
     }
   }
@@ -122,6 +124,7 @@ class Editor {
   }
 
   close() {
+    drafts.choose(undefined);
     for (const work of [this.#refreshing, this.#exporting]) work?.abort();
     this.#dialog.close();
     this.#tester.close();
@@ -140,12 +143,12 @@ class Editor {
     for (const tab of view.all) tab.onclick = () => this.#setOption("view", tab.value || undefined);
     saving.onclick = () => this.#offerExport();
     controls.onchange = () => this.#setOption("controls", controls.value === usualControls(this.#field.text()) ? undefined : controls.value);
-    current.onclick = () => this.#attempt(async () => this.#replace(await this.#currentRun()));
+    current.onclick = () => this.#attempt(async () => this.#choose(await this.#currentRun()));
     open.onclick = () => file.click();
     file.onchange = () => {
       const [chosen] = file.files ?? [];
       file.value = "";
-      if (chosen) this.#attempt(async () => this.#replace(textOf(new Uint8Array(await chosen.slice(0, MOST_BYTES).arrayBuffer()))));
+      if (chosen) this.#open(chosen).catch((error) => this.#say(`${chosen.name} was not opened: ${messageOf(error)}`));
     };
     copy.onclick = () => this.#attempt(() => this.#copy());
     words.onclick = () => this.#attempt(() => this.#insertWords());
@@ -161,6 +164,19 @@ class Editor {
   #showPane(tab) {
     this.#parts.pane.select(tab);
     this.#host.dataset.pane = tab.value;
+  }
+
+  /** @param {string} text An example, or the current run. */
+  #choose(text) {
+    drafts.choose(text);
+    this.#replace(text);
+  }
+
+  /** @param {File} file It is the author's own text, and is kept as a typed one is. */
+  async #open(file) {
+    const text = this.#page.code.Cluster.fileText(new Uint8Array(await file.slice(0, MOST_BYTES).arrayBuffer()));
+    this.#replace(text);
+    drafts.type(this.#field.text());
   }
 
   /** @param {string} text */
@@ -195,6 +211,13 @@ class Editor {
     [this.#at, this.#followsCursor] = [at, followsCursor];
     this.#parts.moment.textContent = at ? `at=${at}` : "";
     this.#parts.reset.hidden = !at && !followsCursor;
+    this.#advise();
+  }
+
+  #advise() {
+    const { advice, adviceOnAt } = this.#remarks;
+    // A chosen moment replaces the text's own `at`.
+    this.#parts.advice.textContent = [advice, this.#at === undefined && adviceOnAt].filter(Boolean).join(" ");
   }
 
   /** @param {string} words */
@@ -257,6 +280,8 @@ class Editor {
     const step = this.#followsCursor ? this.#step : undefined;
     const outcome = await this.#tester.test({ text, at: this.#at, step, room: size }, signal);
     if ("mistake" in outcome) {
+      this.#remarks = {};
+      this.#advise();
       // After a reload, no picture is left from before the mistake.
       if (!room.firstChild && drafts.valid !== undefined) await this.#preview.show(drafts.valid, signal);
       throw new Error(outcome.mistake);
@@ -264,10 +289,10 @@ class Editor {
     const fence = atMoment(text, outcome.at);
     if (outcome.still) this.#preview.showStill(outcome.still, () => this.#attempt(() => this.#preview.show(fence, signal)));
     else await this.#preview.show(fence, signal);
+    this.#remarks = outcome;
     this.#setMoment(this.#at, this.#followsCursor);
     if (!outcome.still) drafts.showed(fence);
     this.#complain(undefined);
-    this.#parts.advice.textContent = outcome.advice ?? "";
     return { text: fence, view: outcome.view };
   }
 

@@ -6,7 +6,11 @@ import { playerFor } from "../embed/fences.js";
 import { open } from "../embed/live.js";
 import { draw, make } from "../embed/markup.js";
 
+/** @import { Live } from "../embed/types.js" */
 /** @import { Page, Still } from "./types.js" */
+
+/** @type {WeakMap<Element, Live>} The run of each player. */
+const runs = new WeakMap();
 
 export class Preview {
   #room;
@@ -20,7 +24,15 @@ export class Preview {
   constructor(room, page, moved) {
     this.#room = room;
     this.#moved = moved;
-    define({ site: new URL("../", import.meta.url).href, start: (host) => open(host, page.code), fences: false });
+    define({
+      site: new URL("../", import.meta.url).href,
+      fences: false,
+      async start(host) {
+        const run = await open(host, page.code);
+        runs.set(host.element, run);
+        return run;
+      },
+    });
   }
 
   /**
@@ -44,12 +56,32 @@ export class Preview {
     }
     player.className = "";
     for (const other of [...this.#room.children]) if (other !== player) other.remove();
-    // What a reader does to the run is not in the fence.
-    let isOwn = !choosesMoments(player.getAttribute("controls"));
-    player.addEventListener("change", () => {
-      isOwn = false;
+    if (!choosesMoments(player.getAttribute("controls"))) this.#followClock(player);
+  }
+
+  /**
+   * Reports the moments that the author chooses. What a reader does to the run is not in the fence, so those of another run do not
+   * count, and neither does the step from one run to another.
+   * @param {HTMLElement} player
+   */
+  #followClock(player) {
+    let hasMoved = false;
+    /** @type {number | undefined} The position to which the last change has led, until its step has come. */
+    let afterChange;
+    const report = (/** @type {Event} */ event) => hasMoved && runs.get(player)?.isAuthored() && this.#moved(`${detailOf(event).at_ms}ms`);
+    player.addEventListener("change", (event) => {
+      afterChange = detailOf(event).position;
+      report(event);
     });
-    for (const kind of ["step", "pause"]) player.addEventListener(kind, (event) => isOwn && this.#moved(`${detailOf(event).at_ms}ms`));
+    player.addEventListener("step", (event) => {
+      hasMoved ||= detailOf(event).position !== afterChange;
+      afterChange = undefined;
+      report(event);
+    });
+    player.addEventListener("pause", (event) => {
+      hasMoved = true;
+      report(event);
+    });
   }
 
   /**
@@ -67,4 +99,4 @@ export class Preview {
 }
 
 /** @param {Event} event */
-const detailOf = (event) => /** @type {CustomEvent<{ message: string, at_ms: number }>} */ (event).detail;
+const detailOf = (event) => /** @type {CustomEvent<{ message: string, position: number, at_ms: number }>} */ (event).detail;

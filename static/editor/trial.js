@@ -56,8 +56,8 @@ export async function attempt(code, { text, at: kept, step, room: [width, height
     await begin(cluster, attribute, view, pause);
     pause();
     const [late] = pastTheEnd(code, text, (name) => named(name)?.value);
-    const remarks = [cluster.challengeAdvice(), advice(cluster), late && sentence(late)];
-    const outcome = { at, view: cluster.viewName(view), advice: remarks.filter(Boolean).join(" ") };
+    const remarks = [cluster.challengeAdvice(), advice(cluster)];
+    const outcome = { at, view: cluster.viewName(view), advice: remarks.filter(Boolean).join(" "), adviceOnAt: late && sentence(late) };
     // On a busy machine, even a small run can take that long once.
     if (longest <= HEAVY || !cluster.isLarge()) return outcome;
     const { lead, rest } = cluster.words(view);

@@ -69,17 +69,22 @@ export interface Still {
   rest: string;
 }
 
+export interface Remarks {
+  advice?: string;
+  /** The warning for an `at` in the text that the story does not reach. */
+  adviceOnAt?: string;
+}
+
 export type Outcome =
   | { mistake: string }
-  | {
+  | (Remarks & {
       /** The moment on display, unless it is the text's own. */
       at?: string;
       /** The name of the view that it shows first. */
       view: string;
-      advice?: string;
       /** Its picture, if a player would keep the page busy for too long. */
       still?: Still;
-    };
+    });
 
 export type Format = "svg" | "png" | "gif" | "html" | "toml";
 

@@ -52,7 +52,7 @@ export class Display {
     const hasChoices = isTuned(element) || controlsOf(element) === "lesson";
     this.#tuning = parts.tuning && hasChoices ? new TuningPanel(parts.tuning, this.look, perform, hand) : undefined;
     // The element of an earlier release lacks the styles for growing.
-    this.#height = host.mayGrow && new Height(element, parts, moment);
+    this.#height = host.mayGrow && new Height(host, moment);
     this.#mount(parts.drawing, perform);
 
     const { signal } = this.#open;

@@ -13,6 +13,8 @@ const ADDED = "data-ringside-fence";
 export const OPTIONS = ATTRIBUTES.filter((name) => name !== "src");
 /** The beginning of such a line. */
 export const PLAYER_LINE = /^\s*#\s*:\s*player\b:?/i;
+/** The options whose values are lists, each with the separator of its items. */
+const SEPARATORS = new Map([["hide", ","], ["tune", ","], ["versus", ","], ["cases", ";"]]);
 /** Holds within the bare value of an option that is a list. */
 const IN_A_LIST = /(?<=(?:^|[\s,:])(?:hide|tune)\s*=\s*[^\s,]*(?:,\s*[^\s=,]+)*)/;
 /** A further item of a list: a word that is no option. */
@@ -25,7 +27,7 @@ export const OPTION = new RegExp(`([^\\s=,]+)(?:\\s*=\\s*(?:"([^"]*)"|'([^']*)'|
 /**
  * Reads the options in lines such as `#:player view=merkle caption="Two trees" autoplay`. They are in a TOML comment
  * because most Markdown tools drop what follows the language of a fence. Needs no DOM. `render` reads them by the same
- * rules: see sim/src/support/spelling/player.rs.
+ * rules: see sim/src/support/spelling/player.rs. A list that is repeated is joined to its first occurrence.
  *
  * @param {string} text
  * @returns {Option[]}
@@ -33,7 +35,7 @@ export const OPTION = new RegExp(`([^\\s=,]+)(?:\\s*=\\s*(?:"([^"]*)"|'([^']*)'|
  */
 export function fenceOptions(text) {
   const hasScenario = /^[ \t]*[^#\s]/m.test(text);
-  return text.split(/\r\n?|\n/).flatMap((content, index) => {
+  const written = text.split(/\r\n?|\n/).flatMap((content, index) => {
     const prefix = PLAYER_LINE.exec(content)?.[0];
     if (!prefix) return [];
     const pairs = content.slice(prefix.length).matchAll(OPTION);
@@ -49,7 +51,23 @@ export function fenceOptions(text) {
       return { name, value, line, column };
     });
   });
+  /** @type {Option[]} */
+  const options = [];
+  for (const option of written) {
+    const earlier = SEPARATORS.has(option.name) && options.find(({ name }) => name === option.name);
+    if (earlier) earlier.value = valueOfRepeated(option.name, earlier.value, option.value);
+    else options.push(option);
+  }
+  return options;
 }
+
+/**
+ * The value of an option that is given again: a list is joined, and of a single value the later wins.
+ * @param {string} name
+ * @param {string} earlier
+ * @param {string} later
+ */
+export const valueOfRepeated = (name, earlier, later) => (SEPARATORS.has(name) ? earlier + SEPARATORS.get(name) + later : later);
 
 /**
  * The text of highlighted code as its author wrote it.

@@ -16,23 +16,6 @@ export async function fetched(url, options) {
   return answer;
 }
 
-/**
- * The text of a file, also one that was saved as UTF-16.
- * @param {Uint8Array} bytes
- */
-export const textOf = (bytes) => new TextDecoder(bytes[0] === 0xff ? "utf-16le" : bytes[0] === 0xfe ? "utf-16be" : "utf-8").decode(bytes);
-
-/**
- * The text of a scenario file.
- * @param {URL} url
- */
-export async function scenarioAt(url) {
-  const text = textOf(new Uint8Array(await (await fetched(url)).arrayBuffer()));
-  // Many hosts answer a wrong path with their start page.
-  if (/^\s*</.test(text)) throw new Error(`${url.href} is a web page, not a scenario file. Check the path.`);
-  return text;
-}
-
 /** @param {unknown} error */
 export const messageOf = (error) => (error instanceof Error ? error.message : String(error));
 

@@ -2,12 +2,16 @@
 
 import { boardForRoom, boardForWidth, grownHeight, layOut } from "./boards.js";
 import { make } from "./markup.js";
-import { GROWN, NARROW } from "./style.js";
+import { GROWN, NARROW, usualPicture } from "./style.js";
 
 /** @import { Board, Host, Moment } from "./types.js" */
 
 /** More pixels than any picture needs, or any text beside a player has. */
 const PROBE = 100_000;
+/** A narrower player is hidden, or has no room for a picture. */
+const LEAST_WIDTH = 100;
+/** A frame that has this part of the height that it asks for shows the grown picture, scaled to fit. */
+const GRANTED = 0.9;
 /** The class of a player that would be taller if its host allowed that. */
 const CAPPED = "capped";
 
@@ -15,22 +19,25 @@ export class Height {
   #element;
   #parts;
   #moment;
+  #askForHeight;
   /** What the height was last chosen for. */
   #chosenFor = "";
   /** Whether the host decides the height. */
   #isGiven = true;
   /** @type {Board | undefined} */
   #board;
+  /** @type {Board | undefined} The grown picture whose height a frame has asked of its parent. */
+  #asked;
 
   /**
-   * @param {HTMLElement} element
-   * @param {Host["parts"]} parts
+   * @param {Host} host
    * @param {Moment} moment
    */
-  constructor(element, parts, moment) {
+  constructor({ element, parts, askForHeight }, moment) {
     this.#element = element;
     this.#parts = parts;
     this.#moment = moment;
+    this.#askForHeight = askForHeight;
   }
 
   /**
@@ -45,10 +52,14 @@ export class Height {
     if (chosenFor !== this.#chosenFor) {
       this.#chosenFor = chosenFor;
       this.#measure(view, mayGrow, boards);
+      this.#asked = undefined;
+      this.#askForHeight?.(() => this.#growth(view));
       // A reader's choice may have a longer sentence, which must move nothing.
       if (player.matches(".tuned:not(.bare, .full)")) words.style.height = `${words.offsetHeight}px`;
     }
     if (boards && this.#isGiven) this.#adopt(boardForRoom(boards, [drawing.clientWidth, drawing.clientHeight]), view);
+    else if (this.#asked && drawing.clientHeight >= GRANTED * this.#asked.size[1]) this.#adopt(this.#asked, view);
+    else if (this.#asked) this.#release();
     this.#keepInView(drawing.offsetHeight);
   }
 
@@ -114,6 +125,21 @@ export class Height {
     const more = forCaption + (needed ?? height) - height;
     stage.style.setProperty("--more", `${more}px`);
     return more;
+  }
+
+  /**
+   * The height that the picture would add to its usual one if it could grow.
+   * @param {string | undefined} view
+   */
+  #growth(view) {
+    const { player } = this.#parts;
+    if (player.offsetWidth < LEAST_WIDTH) return 0;
+    const [width, height] = usualPicture(player.offsetWidth, player.matches(".tuned"), player.matches(".compared"));
+    const needed = this.#moment.chooseHeight(width, height, width, view);
+    this.#release();
+    if (needed === undefined) return 0;
+    this.#asked = { usual: [width, height, width], mayGrow: true, hasGrown: true, size: [width, needed] };
+    return needed - height;
   }
 
   /**

@@ -1,9 +1,8 @@
 // Connects a player to what happens around it: the reader's input, edits of its text, and changes of its size and theme.
 
-import { isInteractive, option } from "./attributes.js";
-import { fitWords, tell } from "./shell.js";
+import { isInteractive } from "./attributes.js";
+import { fitWords, tellHeight } from "./shell.js";
 import { letSlidersScroll } from "./sliders.js";
-import { naturalHeight } from "./style.js";
 import { fitSlide, keepInput, watchTheme } from "./surroundings.js";
 
 /** @import { Presenter } from "./presenter.js" */
@@ -67,13 +66,11 @@ export function observe(element, parts, presenter, signal) {
  * @param {HTMLElement} element
  * @param {Parts} parts
  */
-function resized(element, { player, stage, drawing, words, panels }) {
+function resized(element, parts) {
+  const { player, words } = parts;
   const isFull = player.matches(".full");
   if (!isFull) fitSlide(element, player);
   words.style.removeProperty("--longest");
   fitWords(words);
-  if (isFull) return;
-  const cut = [panels.lesson.lastElementChild, panels.challenge].reduce((sum, part) => sum + (part ? part.scrollHeight - part.clientHeight : 0), 0);
-  const natural = Math.round(naturalHeight(player, stage, drawing) + cut);
-  tell(element, "resize", { height: parseInt(option(element, "height") ?? "", 10) || natural });
+  if (!isFull) tellHeight(element, parts);
 }

@@ -3,7 +3,7 @@
 import { flag, option, tuneOf } from "./attributes.js";
 import { begin } from "./begin.js";
 import { Display, viewOf } from "./display.js";
-import { messageOf, scenarioAt } from "./files.js";
+import { fetched, messageOf } from "./files.js";
 import { relabel } from "./look.js";
 import { Marks, breath } from "./marks.js";
 import { draw, make } from "./markup.js";
@@ -26,6 +26,8 @@ class Run {
   #shown = { position: 0, playing: false };
   /** Whether the reader or a script has changed the run. */
   #touched = false;
+  /** Whether the clock was put at time 0. The events of that instant have happened, but playback has not passed them. */
+  #isAtStart;
 
   /**
    * @param {Cluster} cluster
@@ -36,6 +38,7 @@ class Run {
     this.#cluster = cluster;
     this.#host = host;
     this.#shown.position = cluster.state().position;
+    this.#isAtStart = cluster.state().at_ms === 0;
     // The focus on a button of the still's picture may be what has started this run.
     const focused = parts.drawing.querySelector(":focus")?.getAttribute("data-name");
     this.#display = new Display(cluster, host, (gesture) => this.perform(gesture), this.#hand());
@@ -82,7 +85,15 @@ class Run {
   async seek(when) {
     this.#cluster.headFor(when);
     while (!this.#host.signal.aborted && !this.#cluster.headOn()) await breath();
-    if (!this.#host.signal.aborted) this.#show();
+    if (this.#host.signal.aborted) return;
+    const { position, at_ms } = this.#cluster.state();
+    if (at_ms === 0 && position < this.#shown.position) this.#isAtStart = true;
+    this.#show();
+  }
+
+  /** Whether the run is the author's: the reader has done nothing to it, or has returned to the figure's own choices. */
+  isAuthored() {
+    return !this.#touched || this.#cluster.hasOwnChoices();
   }
 
   /** @param {unknown} choices */
@@ -188,12 +199,14 @@ class Run {
     if (warning) console.warn(`<ringside-player>: ${warning}`);
     this.#touched = true;
     this.#marks.restart();
-    this.#show();
-    this.#host.tell("change", { ...this.#cluster.state(), choices: this.#cluster.choices() });
+    this.#show("change");
   }
 
-  /** Shows the current state, and dispatches its events. */
-  #show() {
+  /**
+   * Shows the current state, and dispatches its events.
+   * @param {"change"} [cause] Its event comes first, so that a listener can tell the resulting step from a move of the clock.
+   */
+  #show(cause) {
     const state = this.#cluster.state();
     const { position, playing } = this.#shown;
     Object.assign(this.#shown, { position: state.position, playing: state.playing });
@@ -202,11 +215,24 @@ class Run {
     this.dress();
     if (!state.playing) this.#display.link(this.#touched);
     this.#schedule();
+    if (cause) this.#host.tell(cause, { ...state, choices: this.#cluster.choices() });
     if (position !== state.position) {
       this.#host.tell("step", state);
-      if (!this.#host.signal.aborted) this.#marks.pass(position, state.position);
+      // Playback moves backwards only by starting over, and may have gone on from there.
+      const hasStartedOver = state.playing && state.position < position && !cause;
+      this.#pass(hasStartedOver ? 0 : position, state.position);
     }
     if (playing !== state.playing) this.#host.tell(state.playing ? "play" : "pause", state);
+  }
+
+  /**
+   * @param {number} from
+   * @param {number} to
+   */
+  #pass(from, to) {
+    if (to <= from || this.#host.signal.aborted) return;
+    this.#marks.pass(this.#isAtStart ? 0 : from, to);
+    this.#isAtStart = false;
   }
 
   /** @param {boolean} playing */
@@ -230,7 +256,7 @@ class Run {
 
   /** @param {number} notch A value of the timeline. */
   scrub(notch) {
-    return this.seek(this.#cluster.positionOfNotch(notch));
+    return this.seek(this.#cluster.momentOfNotch(notch));
   }
 
   /** @param {number} now */
@@ -260,8 +286,13 @@ class Run {
  */
 async function read(code, { name, source = `#s=${name}`, text }, seed) {
   const isFile = text === undefined && !source.includes("#");
-  const scenario = text ?? (isFile ? await scenarioAt(new URL(source, document.baseURI)) : source.slice(source.indexOf("#")));
+  const url = isFile ? new URL(source, document.baseURI) : undefined;
+  const bytes = url && new Uint8Array(await (await fetched(url)).arrayBuffer());
+  let scenario = text ?? (isFile ? "" : source.slice(source.indexOf("#")));
   try {
+    if (bytes) scenario = code.Cluster.fileText(bytes);
+    // Many hosts answer a wrong path with their start page.
+    if (url && /^\s*</.test(scenario)) throw new Error(`${url.href} is a web page, not a scenario file. Check the path.`);
     return code.Cluster.open(scenario, seed);
   } catch (cause) {
     const number = Number(/^(\d+):\d+: /.exec(messageOf(cause))?.[1]);

@@ -8,15 +8,52 @@ export const breath = () => new Promise((resolve) => setTimeout(resolve));
 /** How many events are simulated for a still that nobody has touched. */
 const UNASKED = 20_000;
 
+/** Reports the marks of one kind. A stretch that is passed before they are known waits for them. */
+class Reporter {
+  #tell;
+  /** @type {Mark[] | undefined} */
+  #marks;
+  /** @type {[from: number, to: number][]} */
+  #waiting = [];
+
+  /** @param {(mark: Mark) => void} tell */
+  constructor(tell) {
+    this.#tell = tell;
+  }
+
+  /**
+   * @param {number} from
+   * @param {number} to A later position.
+   */
+  pass(from, to) {
+    if (!this.#marks) this.#waiting.push([from, to]);
+    for (const mark of this.#marks ?? []) if (from < mark.position && mark.position <= to) this.#tell(mark);
+  }
+
+  /** @param {Mark[]} marks */
+  learn(marks) {
+    this.#marks = marks;
+    for (const [from, to] of this.#waiting.splice(0)) this.pass(from, to);
+  }
+
+  /**
+   * Drops the marks. What was passed up to `position` is part of the next run too, and is still to be reported.
+   * @param {number} position
+   */
+  forget(position) {
+    this.#marks = undefined;
+    for (const stretch of this.#waiting) stretch[1] = Math.min(stretch[1], position);
+  }
+}
+
 export class Marks {
   #cluster;
   #host;
-  /** @type {["marker" | "violation", Mark][]} */
-  #known = [];
-  /** @type {[number, number][] | undefined} The stretches that playback has passed while the search is in progress. */
-  #passed;
+  #markers = new Reporter((mark) => this.#host.tell("marker", mark));
+  #violations = new Reporter((mark) => this.#host.tell("violation", mark));
   #search = new AbortController();
-  #wanted = false;
+  /** The last position that the search covers. Nothing is searched before playback first moves forward. */
+  #searched = 0;
 
   /**
    * @param {Cluster} cluster
@@ -30,13 +67,7 @@ export class Marks {
 
   /** Searches again, since the run has changed. */
   restart() {
-    this.stop();
-    this.#search = new AbortController();
-    this.#known = [];
-    // What was passed up to here is part of the new run too, and is still to be reported.
-    const { position } = this.#cluster.state();
-    this.#passed = (this.#passed ?? []).map(([from, to]) => [from, Math.min(to, position)]);
-    this.#find(this.#search.signal).catch((error) => this.#host.fail(error));
+    this.#begin(this.#cluster.state().position, this.#searched > 0);
   }
 
   stop() {
@@ -45,56 +76,41 @@ export class Marks {
 
   /**
    * @param {number} from
-   * @param {number} to
+   * @param {number} to A later position.
    */
   pass(from, to) {
-    if (!this.#wanted) {
-      this.#wanted = true;
-      this.restart();
-    }
-    const last = this.#passed?.at(-1);
-    if (last?.[1] === from && from < to) last[1] = to;
-    else this.#passed?.push([from, to]);
-    this.#tell(this.#known, from, to);
+    // A script can move past the end of the story, which makes the run longer.
+    if (to > this.#searched) this.#begin(Infinity, true);
+    for (const reporter of [this.#markers, this.#violations]) reporter.pass(from, to);
   }
 
-  /** @param {AbortSignal} signal */
-  async #find(signal) {
+  /**
+   * @param {number} kept The position up to which the run is the same as before.
+   * @param {boolean} isWanted Whether to look for marks, or only to simulate ahead for the timeline.
+   */
+  #begin(kept, isWanted) {
+    this.stop();
+    this.#search = new AbortController();
+    this.#searched = isWanted ? Infinity : 0;
+    for (const reporter of [this.#markers, this.#violations]) reporter.forget(kept);
+    this.#find(isWanted, this.#search.signal).catch((error) => this.#host.fail(error));
+  }
+
+  /**
+   * @param {boolean} isWanted
+   * @param {AbortSignal} signal
+   */
+  async #find(isWanted, signal) {
     const cluster = this.#cluster;
     const pause = () => breath().then(() => signal.throwIfAborted());
-    // A stretch that was passed before this search began has had its markers.
-    const earlier = Math.max(0, ...(this.#passed ?? []).map(([, to]) => to));
-    while (!cluster.lookAhead() && (this.#wanted || cluster.state().events < UNASKED)) await pause();
+    while (!cluster.lookAhead() && (isWanted || cluster.state().events < UNASKED)) await pause();
     const { position, events, at_ms } = cluster.state();
     this.#host.place(position, events, at_ms, cluster.notches());
-    if (!this.#wanted) return;
-    this.#add("marker", cluster.markers(), earlier);
+    if (!isWanted) return;
+    this.#searched = events;
+    this.#markers.learn(cluster.markers());
     do await pause();
     while (!cluster.checkAhead());
-    this.#add("violation", cluster.violations(), 0);
-  }
-
-  /**
-   * Adds marks, and reports those after `since` that were passed before they were known.
-   * @param {"marker" | "violation"} kind
-   * @param {Mark[]} marks
-   * @param {number} since
-   */
-  #add(kind, marks, since) {
-    /** @type {[typeof kind, Mark][]} */
-    const found = marks.map((mark) => [kind, mark]);
-    const passed = this.#passed ?? [];
-    this.#known.push(...found);
-    if (kind === "violation") this.#passed = undefined;
-    for (const [from, to] of passed) this.#tell(found, Math.max(from, since), to);
-  }
-
-  /**
-   * @param {[string, Mark][]} marks
-   * @param {number} from
-   * @param {number} to
-   */
-  #tell(marks, from, to) {
-    for (const [kind, mark] of marks) if (from < mark.position && mark.position <= to) this.#host.tell(kind, mark);
+    this.#violations.learn(cluster.violations());
   }
 }

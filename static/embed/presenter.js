@@ -6,7 +6,7 @@ import { isLoadFailure, messageOf } from "./files.js";
 import { fillsFrame } from "./fullscreen.js";
 import { make, write } from "./markup.js";
 import { Problems } from "./problems.js";
-import { applyAttributes, place, reserveKnobs, say, showProgress, tell } from "./shell.js";
+import { UNMEASURED, applyAttributes, place, reserveKnobs, say, showProgress, tell, tellHeight } from "./shell.js";
 import { isOnSlide } from "./surroundings.js";
 import { Autoplay, endWaiting, untilNeeded } from "./waiting.js";
 
@@ -177,6 +177,7 @@ export class Presenter {
     if (this.#phase.is !== "outgoing") this.#blank();
     this.#problems.reset();
     this.#autoplay.check();
+    this.#parts.stage.dataset.more = this.#asksForHeight() ? UNMEASURED : "0";
     const url = this.#figureUrl();
     if (!url && (await this.#showBuilt(signal))) return;
     const figure = url && (await this.#showReadyMade(url, signal));
@@ -278,7 +279,12 @@ export class Presenter {
       tell: (name, detail) => tell(this.#element, name, detail),
       fail: (error) => this.#problems.fail(error),
       makeWay: () => this.#makeWay(),
-      mayGrow: () => this.#mayGrow(),
+      mayGrow: () => this.#storyDecidesHeight() && !fillsFrame(this.#element),
+      askForHeight: (more) => {
+        if (!this.#asksForHeight()) return;
+        parts.stage.dataset.more = String(more());
+        tellHeight(this.#element, parts);
+      },
       boards: () => (parts.player.matches(".full") || this.#isTooNarrow() ? undefined : this.#phase.boards),
       progress: (share) => parts.progress.setAttribute("value", String(share)),
     };
@@ -301,11 +307,16 @@ export class Presenter {
     return this.#element.offsetWidth > 0 && this.#element.offsetWidth < NARROWEST_STILL;
   }
 
-  /** Whether nothing but a style sheet could give the player's height. */
-  #mayGrow() {
+  /** Whether nothing but a style sheet or a frame could give the player's height. */
+  #storyDecidesHeight() {
     const element = this.#element;
-    const isPlaced = this.#parts.player.matches(".full") || fillsFrame(element) || isOnSlide(element) || Boolean(option(element, "height"));
+    const isPlaced = this.#parts.player.matches(".full") || isOnSlide(element) || Boolean(option(element, "height"));
     // A ready-made still has its size before the story is known.
     return !isPlaced && !choosesMoments(controlsOf(element)) && !this.#figureUrl();
+  }
+
+  /** A frame cannot grow by itself, so it tells its parent the height that an element would take. */
+  #asksForHeight() {
+    return fillsFrame(this.#element) && this.#storyDecidesHeight();
   }
 }

@@ -41,8 +41,10 @@ export class Problems {
    * @param {unknown} cause
    */
   ofStart(cause) {
-    if (isLoadFailure(cause)) this.#failedLoad = messageOf(cause);
-    if (!(cause instanceof WebAssembly.CompileError && /security|CSP|unsafe-eval/i.test(cause.message))) return cause;
+    // A browser's own words for a failed download, such as "Failed to fetch", name neither the file nor a remedy.
+    const error = cause instanceof TypeError ? new Error(`The simulator could not be fetched; check the connection. (${cause.message})`, { cause }) : cause;
+    if (isLoadFailure(error)) this.#failedLoad = messageOf(error);
+    if (!(cause instanceof WebAssembly.CompileError && /security|CSP|unsafe-eval/i.test(cause.message))) return error;
     return new Error("This page's Content-Security-Policy must list 'wasm-unsafe-eval' under script-src.", { cause });
   }
 

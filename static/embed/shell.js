@@ -2,6 +2,7 @@
 
 import { controlsOf, flag, isTuned, option } from "./attributes.js";
 import { directionOf, icon, make, styled } from "./markup.js";
+import { naturalHeight } from "./style.js";
 import { isDark } from "./surroundings.js";
 
 /** @import { Parts, Span } from "./types.js" */
@@ -107,6 +108,22 @@ export function showProgress({ play, progress }, isLoading) {
  */
 export function tell(element, name, detail) {
   element.dispatchEvent(new CustomEvent(name, { detail }));
+}
+
+/** The `data-more` of a frame's stage until its story is known. After that, it is the height that the story adds, in pixels. */
+export const UNMEASURED = "?";
+
+/**
+ * Dispatches the height that suits the player's width.
+ * @param {HTMLElement} element
+ * @param {Parts} parts
+ */
+export function tellHeight(element, { player, stage, drawing, panels }) {
+  const { more = 0 } = stage.dataset;
+  if (more === UNMEASURED) return;
+  const cut = [panels.lesson.lastElementChild, panels.challenge].reduce((sum, part) => sum + (part ? part.scrollHeight - part.clientHeight : 0), 0);
+  const natural = Math.round(naturalHeight(player, stage, drawing) + cut + Number(more));
+  tell(element, "resize", { height: parseInt(option(element, "height") ?? "", 10) || natural });
 }
 
 /**

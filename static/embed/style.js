@@ -70,7 +70,7 @@ code { font: 0.93em/1 ui-monospace, monospace; font-weight: inherit; }
   color-scheme: light;
   --ground: #faf9f6; --shade: #ecebe6; --ink: #14171c; --quiet: #555a62; --hair: #d2d1cc; --edge: #7d8188; --rim: #14171c;
   --alarm: #b3261e; --control: 32px;
-  position: relative; display: flex; flex-direction: column; gap: 8px; height: 100%; max-height: 100%; padding: 16px; overflow: hidden;
+  position: relative; display: flex; flex-direction: column; gap: 8px; width: 100%; height: 100%; max-height: 100%; padding: 16px; overflow: hidden;
   background: var(--ground); color: var(--ink); font: 14.5px/20px system-ui, sans-serif; text-align: start; direction: ltr;
   letter-spacing: normal; text-transform: none; text-shadow: none; white-space: normal; container-type: inline-size;
 }
@@ -255,7 +255,7 @@ input { flex: 1 1 0; width: 0; height: var(--control); margin: 0; }
 }
 
 .player.full {
-  position: fixed; inset: 0; width: 100%; height: 100% !important; max-height: none !important; margin: 0; border: 0;
+  position: fixed; inset: 0; height: 100% !important; max-height: none !important; margin: 0; border: 0;
   background: var(--ground); overflow: auto; overscroll-behavior: contain;
 }
 .player:not(.full) + .gap { display: none; }

@@ -183,6 +183,7 @@ export interface Cluster extends Record<Moving | Changing | Reading, Call> {
   cases(cases: string): void;
   choose(choices: unknown): boolean;
   choices(): object;
+  hasOwnChoices(): boolean;
   takeWarning(): string | undefined;
   tuned(width: number, height: number, view?: string): Tuned | null;
   grab(x: number, y: number, width: number, height: number, view?: string): void;
@@ -200,7 +201,7 @@ export interface Cluster extends Record<Moving | Changing | Reading, Call> {
   frame(ms: number): void;
   watch(view?: string): void;
   notches(): Float64Array;
-  positionOfNotch(notch: number): number;
+  momentOfNotch(notch: number): string;
   picture(width: number, height: number, view: string | undefined, palette: string | undefined, dark: boolean): string;
   buttons(width: number, height: number, view: string | undefined, withoutNodes: boolean): string;
   nodes(width: number, height: number, view?: string): NodeButton[];
@@ -266,7 +267,7 @@ export type Attributed = Pick<Element, "getAttribute">;
 
 /** The glue of the wasm, initialised. */
 export interface Code {
-  Cluster: { open(text: string, seed?: string): Cluster };
+  Cluster: { open(text: string, seed?: string): Cluster; fileText(bytes: Uint8Array): string };
 }
 
 /** The scenario: the name of a built-in one, the URL of a link or a file, or a text. */
@@ -293,6 +294,8 @@ export interface Host {
   place(position: number, events: number, at: number, notches: Iterable<number>): void;
   tell(name: string, detail: object): void;
   fail(error: unknown): void;
+  /** In a frame, tells the parent the height that the story needs. `more` measures what that adds to the usual one. */
+  askForHeight?(more: () => number): void;
   /** Removes what the last run has left on display. The new run calls it just before it draws. */
   makeWay?(): void;
   /** Whether the story may decide the height, unless a style sheet gives it. The element of an earlier release lacks this. */
@@ -306,6 +309,7 @@ export interface Host {
 export interface Live extends Record<Method, Call> {
   scrub(notch: number): unknown;
   toggle(): void;
+  isAuthored(): boolean;
   perform(gesture: Gesture): void;
   dress(): void;
   /** Ends the run. If the host has `makeWay`, its picture and its controls stay until `clear`. */

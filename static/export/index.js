@@ -84,9 +84,10 @@ export function previewed(format, fence, { page, dark = false, size, signal }) {
  * @returns {Promise<string[]>}
  */
 export async function runWarnings(fence, { page, signal }) {
+  const named = (/** @type {string} */ wanted) => fenceOptions(fence).find(({ name }) => name === wanted)?.value;
   // A built-in scenario is not the author's to correct.
-  if (fenceOptions(fence).some(({ name }) => name === "scenario")) return [];
-  return inStudio(page, signal, (ask) => ask("run", fence));
+  if (named("scenario")) return [];
+  return inStudio(page, signal, (ask) => ask("run", fence, named("cases")));
 }
 
 /**

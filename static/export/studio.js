@@ -7,7 +7,7 @@ import loadEncoder, { Encoder } from "./encoder.js";
  * @typedef {{ take(): [svg: string, duration: number, share: number] | undefined }} Frames See web/src/package.rs.
  * @typedef {{ set(name: string, value: string): void, title(): string, lang(): string, words(): string, svg(): string,
  *   warnings(): string[], frames(): Frames }} Figure
- * @typedef {{ incomplete(): string | undefined, failedExpectation(): string | undefined, warnings(): string[] }} ScenarioFile
+ * @typedef {{ incomplete(): string | undefined, failedExpectation(cases?: string): string | undefined, warnings(): string[] }} ScenarioFile
  * @typedef {typeof calls} Calls
  */
 
@@ -48,13 +48,14 @@ const calls = {
   /**
    * Runs a scenario to its end, and returns what did not go as written.
    * @param {string} fence
+   * @param {string | undefined} cases Its option of that name.
    */
-  run(fence) {
+  run(fence, cases) {
     const file = new code.ScenarioFile(new TextEncoder().encode(fence));
     const incomplete = file.incomplete();
     // An expectation may be about the part that did not run.
     if (incomplete) return [incomplete];
-    const failed = file.failedExpectation();
+    const failed = file.failedExpectation(cases);
     return [...(failed ? [`an expectation does not hold: ${failed}`] : []), ...file.warnings()];
   },
 

@@ -63,7 +63,7 @@ fn picture(page: &Browser) -> String {
 }
 
 #[track_caller]
-fn copied(page: &Browser) -> String {
+pub(super) fn copied(page: &Browser) -> String {
     let catch = "window.copied = undefined;
       navigator.clipboard.write = async ([item]) => { window.copied = await (await item.getType('text/plain')).text(); }";
     page.execute(catch, &[]);

@@ -150,3 +150,29 @@ fn a_pasted_story_does_not_inherit_the_moment_of_the_one_before() {
     page.button("Reset the moment").wait_gone();
     wait_caption(page, "The put succeeded.");
 }
+
+#[test]
+#[ignore = "needs dist/ and Chromium: cargo xtask test"]
+fn a_chosen_example_and_an_opened_file_outlast_a_reload() {
+    let visit = Visit::to("#editor");
+    let page = &visit.page;
+    let first = settled(page);
+    page.button("Examples").click();
+    page.button("An outage under load").click();
+    let example = settled(page);
+    assert_ne!(example, first);
+    page.reload();
+    assert_eq!(settled(page), example);
+
+    let open =
+        "const files = new DataTransfer(), chooser = document.querySelector('.editor input[type=file]');
+        files.items.add(new File([new Uint8Array(arguments[0])], 'mine.toml'));
+        chooser.files = files.files;
+        chooser.dispatchEvent(new Event('change'));";
+    page.execute(open, &[serde_json::json!(b"ringside = 2\n# K\xe4se".to_vec())]);
+    page.status().wait_text("mine.toml was not opened: 2:4: this line has bytes that are not UTF-8");
+    page.execute(open, &[serde_json::json!(OWN.as_bytes())]);
+    wait_caption(page, "The put succeeded.");
+    page.reload();
+    assert_eq!(settled(page), OWN);
+}

@@ -64,3 +64,17 @@ fn two_durations_are_saved_from_the_block_and_give_way_to_a_readers_slider() {
     assert!(!page.textbox("Element").value().contains("versus"));
     page.assert_no_errors();
 }
+
+#[test]
+#[ignore = "needs dist/ and Chromium: cargo xtask test"]
+fn a_snippet_that_has_changed_is_no_longer_called_copied() {
+    let visit = Visit::to("#s=quorum-overlap");
+    let page = &visit.page;
+    page.execute("navigator.clipboard.writeText = async () => {}", &[]);
+    page.button("Embed").click();
+    page.button("Copy element").click();
+    let is_copied = "document.querySelector('.snippet').textContent.includes('Copied.')";
+    page.wait_until("it is copied", is_copied);
+    page.combobox("Controls").choose("full");
+    page.wait_until("the status is gone", &format!("!{is_copied}"));
+}

@@ -10,6 +10,7 @@ mod cluster;
 mod course;
 mod editor;
 mod editor_input;
+mod editor_moments;
 mod excerpts;
 mod experiments;
 pub(crate) mod export;

@@ -5,6 +5,7 @@ mod authored;
 mod built;
 mod crossed;
 mod elements;
+mod events;
 mod frames;
 mod full_screen;
 mod neighbours;

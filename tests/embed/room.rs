@@ -1,6 +1,8 @@
 //! The room that a player takes in its document: the height that its story needs, and a usable width in any container.
 
 use super::{Host, LISTEN, scripted};
+use ringside_sim::ScenarioFile;
+use ringside_sim::share::link::FileLink;
 use ringside_tests::browser::Site;
 use serde_json::{Value, json};
 
@@ -144,6 +146,48 @@ fn a_container_that_shrinks_to_fit_gives_a_usable_width() {
         let wanted = if index < 4 { 640..=640 } else { 350..=358 };
         assert!(wanted.contains(&width.as_u64().expect("a number")), "{widths}");
     }
+}
+
+#[test]
+#[ignore = "needs dist/ and Chromium: cargo xtask test"]
+fn a_player_fills_a_host_that_centres_its_content() {
+    let rules =
+        ["display: flex; justify-content: center; align-items: center", "display: grid; place-items: center"];
+    let player = |rule| {
+        format!("<ringside-player scenario='quorum-overlap' style='{rule}; width: 760px'></ringside-player>")
+    };
+    let host = Host::with_script(&rules.map(player).concat());
+    host.wait_figures(rules.len());
+    assert_eq!(host.value("[0, 1].map((of) => part(of, 'player').offsetWidth)"), json!([760, 760]));
+}
+
+#[test]
+#[ignore = "needs dist/ and Chromium: cargo xtask test"]
+fn a_frame_asks_for_the_height_that_an_element_takes() {
+    let traffic =
+        "ringside = 2\nstep = [{ workload = { rate = 50, for = '4s' } }, { at = '1s', crash = 'C' }]";
+    let link = FileLink::to(ScenarioFile::parse(traffic).expect("it is valid")).to_text();
+    for width in [640, 374] {
+        let host = Host::with_script(&format!(
+            "<script>addEventListener('message', ({{ data }}) => data.event === 'resize' && (window.asked ??= []).push(data.detail.height))</script>
+             <iframe title='Traffic' width='{width}' height='620' style='border: 0' src='RINGSIDE/embed.html{link}'></iframe>
+             <ringside-player src='{link}' style='width: {width}px'></ringside-player>"
+        ));
+        host.value("players[0].state()");
+        host.page.wait_until("the frame has asked", "window.asked");
+        let is_equal = format!("asked.every((height) => Math.abs(height - {HEIGHT}) <= 20)");
+        assert_eq!(host.value(&is_equal), true, "{}", host.value(&format!("[asked, {HEIGHT}]")));
+    }
+}
+
+#[test]
+#[ignore = "needs dist/ and Chromium: cargo xtask test"]
+fn a_download_that_breaks_off_is_named() {
+    let host = Host::uncached(&scripted("<main style='width: 640px'></main>"));
+    host.value("void (window.fetch = ((real) => (url, ...rest) => /wasm$/.test(url) ? Promise.reject(new TypeError('Failed to fetch')) : real(url, ...rest))(fetch))");
+    host.value(&format!("document.querySelector('main').innerHTML = {}", json!(fence(SHORT))));
+    host.page.button("Try again").wait();
+    host.wait_text(0, "problem", "The simulator could not be fetched; check the connection.");
 }
 
 #[test]

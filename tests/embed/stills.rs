@@ -70,6 +70,7 @@ fn mistakes_appear_in_place_and_in_the_console() {
         ("contorls='full'", "did you mean"),
         ("speed='fast'", "a factor from"),
         ("scenario='sandbox' controls='lesson'", "needs a scenario with a [lesson]"),
+        ("src='preview.png'", "preview.png:1:1: this line has bytes that are not UTF-8"),
     ];
     let host = Host::with_script(
         &mistakes.map(|(wrong, _)| format!("<ringside-player {wrong}></ringside-player>")).concat(),

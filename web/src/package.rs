@@ -8,7 +8,8 @@ use ringside_player::Animation;
 use ringside_scene::figure::Request;
 use ringside_sim::Recording;
 use ringside_sim::challenge::Trial;
-use ringside_sim::check::expect::expect;
+use ringside_sim::check::expect::expect_of;
+use ringside_sim::tuning::{Cases, Tuner};
 use ringside_sim::warnings::refusal::explained;
 use ringside_sim::warnings::warnings;
 use wasm_bindgen::JsError;
@@ -62,16 +63,42 @@ impl ScenarioFile {
         file.challenge().and_then(|_| Trial::new(file).and_then(|trial| trial.check()).err())
     }
 
-    /// Describes the first expectation that does not hold. A scenario without expectations is not run.
+    /// Describes the first expectation that does not hold. With `cases`, they are about the first, on which the figure opens. A
+    /// scenario without expectations is not run.
+    ///
+    /// # Errors
+    /// Why a player could not offer the cases.
     #[wasm_bindgen(js_name = failedExpectation)]
-    pub fn failed_expectation(&mut self) -> Option<String> {
+    pub fn failed_expectation(&mut self, cases: Option<String>) -> Result<Option<String>, JsError> {
         if self.0.scenario().expectations.is_empty() {
-            return None;
+            return Ok(None);
         }
         self.0.run_to_end();
-        let failed = expect(&self.0).into_iter().find(|result| !result.holds)?;
-        Some(format!("{}. {}", failed.what, failed.why))
+        let Some(cases) = cases else { return Ok(first_failure(&self.0, &self.0)) };
+        let tuner =
+            Cases::parse(&cases).and_then(|cases| Tuner::new(self.0.clone())?.with_cases(cases, None));
+        let tuner = tuner.map_err(thrown)?;
+        let opening = tuner.tell(&tuner.opening()).map_err(thrown)?;
+        let failure = first_failure(&self.0, opening.run()).zip(tuner.cases().labels().next());
+        Ok(failure
+            .map(|(failure, label)| format!("in the case \"{label}\", on which the figure opens, {failure}")))
     }
+}
+
+/// The first expectation of `authored` that does not hold in `run`, which may repeat its steps.
+fn first_failure(authored: &Recording, run: &Recording) -> Option<String> {
+    let failed =
+        expect_of(&authored.scenario().expectations, run).into_iter().find(|result| !result.holds)?;
+    Some(format!("{}. {}", failed.what, failed.why))
+}
+
+/// The text of a document.
+///
+/// # Errors
+/// The bytes are no text: `LINE:COLUMN: ` and how to save the file.
+#[wasm_bindgen]
+pub fn decode(bytes: &[u8]) -> Result<String, JsError> {
+    ringside_sim::scenario::decode(bytes).map_err(|error| thrown(error.to_string()))
 }
 
 /// What `render` draws: a scenario, and the options of its `#:player` lines and of the command.

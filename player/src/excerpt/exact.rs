@@ -74,8 +74,12 @@ fn bookmark(page: &Session, picture: &Picture) -> Bookmark {
     let mut bookmark = page.bookmark();
     bookmark.link = FileLink::to_run(bookmark.link.name, page.recording(), bookmark.link.place);
     bookmark.tune = None;
-    if page.comparison().is_some() {
-        drop_last_settings(page, &mut bookmark.link);
+    if let Some(comparison) = page.comparison() {
+        let end = drop_last_settings(page, &mut bookmark.link).unwrap_or(u64::MAX);
+        if page.is_preloaded() {
+            let title = title::of_comparison(page.recording(), visitors_acts_before(page, end), comparison);
+            name(&mut bookmark.link, title);
+        }
     }
     if !has_own_story(page) {
         return bookmark;
@@ -115,13 +119,22 @@ fn end_at_moment(page: &Session, link: &mut FileLink) {
     let end = Performed::latest(recording, begun).map_or(begun, |experiment| experiment.ends().max(begun));
     link.acts.retain(|placed| placed.after < end);
     link.file = without_idle_joiners(&link.file, &link.acts);
-    let own = page.run().visitors_acts();
-    if let Some(title) = title::of(recording, &own[..own.partition_point(|placed| placed.after < end)]) {
-        link.file = link.file.edited(|scenario| {
-            scenario.title = title;
-            scenario.about.clear();
-        });
+    if let Some(title) = title::of(recording, visitors_acts_before(page, end)) {
+        name(link, title);
     }
+}
+
+fn visitors_acts_before(page: &Session, position: u64) -> &[Placed] {
+    let own = page.run().visitors_acts();
+    &own[..own.partition_point(|placed| placed.after < position)]
+}
+
+/// Replaces the playground's own title and description.
+fn name(link: &mut FileLink, title: String) {
+    link.file = link.file.edited(|scenario| {
+        scenario.title = title;
+        scenario.about.clear();
+    });
 }
 
 /// Whether the page has played past the end of the link's story, where a player would not follow.

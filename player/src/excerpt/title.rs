@@ -2,6 +2,7 @@
 
 use crate::run::label;
 use ringside_core::NodeId;
+use ringside_scene::compare::Comparison;
 use ringside_scene::{Experiment, Performed, text};
 use ringside_sim::vocabulary::SETTINGS;
 use ringside_sim::{Act, Placed, Recording};
@@ -21,6 +22,15 @@ pub(super) fn of(recording: &Recording, acts: &[Placed]) -> Option<String> {
         names.push(format!("and {others} more actions"));
     }
     Some(escaped(&text::capital(&names.join(", "))))
+}
+
+/// The title of a comparison of these actions. It names the settings of the right side.
+pub(super) fn of_comparison(recording: &Recording, acts: &[Placed], comparison: &Comparison) -> String {
+    let settings = escaped(&comparison.right_side());
+    match of(recording, acts) {
+        Some(story) => format!("{story}, compared with {settings}"),
+        None => format!("A comparison with {settings}"),
+    }
 }
 
 /// The title of a figure that only shows where a key lives.

@@ -26,7 +26,9 @@ pub(crate) enum Advance {
 impl Playback {
     /// Starts the clock. Past the end of the run, gossip and anti-entropy go on for as long as it runs. A scripted run starts over instead.
     pub(crate) fn play(&mut self, run: &mut Run) {
-        if run.is_scripted() && run.at_end() {
+        let is_over =
+            |run: &Run| run.at_end() || run.is_complete() && run.story().has_final_count(run.position());
+        if run.is_scripted() && is_over(run) {
             self.go_to(run, 0);
         }
         let passes_end = run.at_end() && !run.is_scripted();

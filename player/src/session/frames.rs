@@ -34,12 +34,13 @@ impl Session {
 
     /// The notch of the current position on a scrubber, and the number of notches. See [`ringside_scene::Story::notch`].
     pub fn notches(&self) -> [u64; 2] {
-        [self.position(), self.recording().len()].map(|position| self.deck.run.story().notch(position))
+        let story = self.deck.run.story();
+        [story.notch(self.recording(), self.deck.run.spot()), story.last_notch(self.recording())]
     }
 
-    /// The position of one of the [`Session::notches`].
-    pub fn position_of_notch(&self, notch: u64) -> u64 {
-        self.deck.run.story().position_of_notch(notch)
+    /// The moment of one of the [`Session::notches`].
+    pub fn spot_of_notch(&self, notch: u64) -> Spot {
+        self.deck.run.story().spot_of_notch(self.recording(), notch)
     }
 
     /// While [`Seek::NextStop`](crate::Seek::NextStop) plays outside a lesson, pauses at the first step with a text that the clock has passed since position `before`.

@@ -266,7 +266,8 @@ fn a_key_of_the_story_can_be_renamed() {
     excerpt.text = excerpt.text.replace("price:7", "price:sku-77");
     assert_eq!(caption(&player_of_block(&excerpt)), told);
     let exact = Excerpt::of(&after_opening(&[Type("dog"), Put("tea"), Compare]));
-    assert!(is_exact(&exact) && !exact.text.contains("dog ="), "{}", exact.text);
+    let places_key = exact.text.lines().any(|line| !line.starts_with("title") && line.contains("dog ="));
+    assert!(is_exact(&exact) && !places_key, "{}", exact.text);
 }
 
 #[test]
@@ -342,6 +343,34 @@ fn two_durations_become_a_comparison() {
             );
         }
     }
+}
+
+#[test]
+fn a_comparison_is_named_after_its_story_and_its_other_settings() {
+    let page = after_opening(&[Slide(R, 1), Miss, Get, Compare]);
+    let Excerpt { bookmark, text, .. } = Excerpt::of(&page);
+    let title = "R = 1, miss a write, get cart, compared with R = 2";
+    assert_eq!(bookmark.link.file.scenario().title, title);
+    assert!(text.contains(title), "{text}");
+}
+
+#[test]
+fn a_player_of_traffic_that_has_ended_plays_from_the_start() {
+    let mut late = 0;
+    for seed in 0..6 {
+        let text =
+            format!("ringside = 2\nseed = {seed}\nstep = [{{ workload = {{ rate = 20, for = '1s' }} }}]");
+        let mut player = Session::open_scripted(ScenarioFile::parse(&text).unwrap(), Vec::new());
+        while player.run_on(1_000) {}
+        let end = player.recording().load_period(u64::MAX).and_then(|period| period.ends).unwrap();
+        late += player.recording().len() - end;
+        for (position, restarts) in [(end, true), (end / 2, false)] {
+            player.handle(Seek::Position(position)).unwrap();
+            player.handle(Seek::Play).unwrap();
+            assert_eq!(player.position() < position, restarts, "seed {seed}, from {position}");
+        }
+    }
+    assert!(late > 0, "no reply came after the last answer");
 }
 
 #[test]

@@ -177,6 +177,11 @@ impl Canvas {
         self.needs.below = self.needs.below.with(part);
     }
 
+    /// Says that the drawing has no room for the timeline of a workload.
+    pub(crate) const fn lack_timeline(&mut self) {
+        self.needs.lacks_timeline = true;
+    }
+
     pub(crate) const fn needs(&self) -> Needs {
         self.needs
     }

@@ -27,6 +27,8 @@ pub(crate) struct Needs {
     /// The least height for the drawing, in pixels; 0 if any will do.
     pub(crate) height: f64,
     pub(crate) below: Parts,
+    /// Whether the timeline of a workload has found no room.
+    pub(crate) lacks_timeline: bool,
 }
 
 impl Part {
@@ -56,10 +58,14 @@ impl Parts {
 }
 
 impl Needs {
-    pub(crate) const NONE: Self = Self { height: 0.0, below: Parts::NONE };
+    pub(crate) const NONE: Self = Self { height: 0.0, below: Parts::NONE, lacks_timeline: false };
 
     pub(crate) const fn and(self, other: Self) -> Self {
-        Self { height: self.height.max(other.height), below: self.below.and(other.below) }
+        Self {
+            height: self.height.max(other.height),
+            below: self.below.and(other.below),
+            lacks_timeline: self.lacks_timeline || other.lacks_timeline,
+        }
     }
 
     /// Whether a drawing of this height, without a table below it, meets the needs.

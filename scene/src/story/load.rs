@@ -55,6 +55,14 @@ impl Beat {
 }
 
 impl Story {
+    /// Whether the last beat is the end of a workload, and lies at or before `position`. Only late replies can follow it.
+    #[must_use]
+    pub fn has_final_count(&self, position: u64) -> bool {
+        self.beats
+            .last()
+            .is_some_and(|last| last.position <= position && last.is_workload() && last.load == Load::Ended)
+    }
+
     /// Searches a story with a workload once it is simulated, so that the frames of its playback know the result.
     pub(super) fn seek_resurrection(&mut self, recording: &Recording) {
         if !self.has_sought_resurrection

@@ -290,7 +290,7 @@ impl Story {
     }
 
     /// The position that shows what a step of the scenario has led to: the last beat before the next action, or the end of the
-    /// step's request if that is later. `None` if the step has not happened.
+    /// step's request if that is later. For a workload, it is the end of its last request. `None` if the step has not happened.
     #[must_use]
     pub fn outcome_of(&self, recording: &Recording, step: usize) -> Option<u64> {
         let trace = recording.trace();
@@ -299,6 +299,11 @@ impl Story {
             let What::Act { step: Some(its), request, .. } = event.what else { return None };
             (its as usize == step).then_some((position, request))
         })?;
+        if matches!(recording.scenario().steps[step].act, Act::Workload(_)) {
+            return Some(
+                recording.load_period(begin).and_then(|period| period.ends).unwrap_or(recording.len()),
+            );
+        }
         let (beats, _) = self.around(acts.next().map_or(recording.len(), |(next, _)| next - 1));
         let is_own = |beat: &&Beat| request.is_none() || !beat.is_workload() && !beat.is_outshone;
         let last = beats.iter().rfind(is_own)?.position;

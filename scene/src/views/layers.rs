@@ -145,6 +145,14 @@ impl StageView {
         (self.0.omitted_requests)(scene, self.inner(scene, size))
     }
 
+    /// The name of a workload's timeline, if the view has no room for it at this size.
+    #[must_use]
+    pub fn omitted_timeline(self, scene: &Scene<'_>, size: Size) -> Option<&'static str> {
+        let is_omitted =
+            traffic::is_drawn(self, scene) && self.draw_still(scene, size).needs().lacks_timeline;
+        is_omitted.then_some("the workload's timeline")
+    }
+
     /// What the view's picture leaves out at this size: parts of the story, and callouts that found no place.
     pub(crate) fn omitted(self, scene: &Scene<'_>, size: Size) -> Vec<String> {
         let drawn = self.callouts(scene, size).drawn;
@@ -152,6 +160,11 @@ impl StageView {
         let named = |(_, callout)| {
             format!("the callout “{}”", text::clipped(&callouts::describe(&scene.view, callout), 32))
         };
-        (self.0.omitted)(scene, self.inner(scene, size)).into_iter().chain(missing.map(named)).collect()
+        let timeline = self.omitted_timeline(scene, size).map(str::to_owned);
+        (self.0.omitted)(scene, self.inner(scene, size))
+            .into_iter()
+            .chain(timeline)
+            .chain(missing.map(named))
+            .collect()
     }
 }

@@ -44,7 +44,7 @@ impl StageView {
             _ if lacks_callout => size.height + HEIGHT_FOR_CALLOUT,
             _ => 0.0,
         };
-        Needs { height, below }.and(of_panel)
+        Needs { height, below, ..Needs::NONE }.and(of_panel)
     }
 
     /// The marks of the table below a `picture` of this size, and the table's height. A panel adapts to the height that

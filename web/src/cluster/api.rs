@@ -14,6 +14,8 @@ use js_sys::{Error, JSON};
 use ringside_player::Seek;
 use ringside_scene::markdown::Styled;
 use ringside_scene::{Hues, Palette, Size, Theme};
+use ringside_sim::lesson::Spot;
+use ringside_sim::scenario::file_text;
 use serde::Serialize;
 use serde_json::{Map, Value as Json, json};
 use std::fmt::Display;
@@ -49,6 +51,15 @@ impl Class {
     pub fn open(given: JsValue, seed: JsValue) -> Thrown<Self> {
         let given = word(&given)?.unwrap_or_else(|| "{}".to_owned());
         Cluster::open(&given, word(&seed)?.as_deref()).map(Self).map_err(thrown)
+    }
+
+    /// The text of a scenario file, for `open`.
+    ///
+    /// # Errors
+    /// The file is too long, or is no text.
+    #[wasm_bindgen(js_name = fileText)]
+    pub fn file_text(bytes: &[u8]) -> Thrown<String> {
+        file_text(bytes).map_err(thrown)
     }
 
     /// Sends a client's write. `options` are the other keys of such a step: `via`, `client`, `context`, `id`. Returns
@@ -246,11 +257,16 @@ impl Class {
         self.0.session.notches().map(|notch| notch as f64).into()
     }
 
-    /// The position for a value of the scrubber.
-    #[wasm_bindgen(js_name = positionOfNotch)]
+    /// The argument of `seek` for a value of the scrubber: a number of events, or a time between two events.
+    #[wasm_bindgen(js_name = momentOfNotch)]
     #[must_use]
-    pub fn position_of_notch(&self, notch: u32) -> f64 {
-        self.0.session.position_of_notch(notch.into()) as f64
+    pub fn moment_of_notch(&self, notch: u32) -> String {
+        let Spot { position, at } = self.0.session.spot_of_notch(notch.into());
+        if self.0.session.recording().trace().time_of(position) == at {
+            position.to_string()
+        } else {
+            milliseconds(at)
+        }
     }
 
     /// Simulates a little more of the run. Returns whether all of it is simulated.

@@ -230,13 +230,15 @@ impl Cluster {
         )
     }
 
-    /// What the picture of this moment lacks in this room, as phrases: the requests that it leaves out, and the texts that it cuts.
+    /// What the picture of this moment lacks in this room, as phrases: the requests or the timeline that it leaves out, and the
+    /// texts that it cuts.
     ///
     /// # Errors
     /// There is no such view.
     pub(crate) fn lacks(&self, room: Size, view: Option<&str>) -> Result<Vec<String>, String> {
         let shown = self.shown(view)?;
         let mut requests = 0;
+        let mut timeline = None;
         let mut cuts = Cuts::default();
         if let Some(marks) =
             self.pair(|pair| pair.marks(shown, room)).filter(|_| self.pair_extent().is_none())
@@ -254,12 +256,14 @@ impl Cluster {
                 let (scene, (size, _)) = (&pane.presented(scene, shown), pane.fit(shown));
                 if shown.empty(scene).is_none() {
                     requests += shown.omitted_requests(scene, size);
+                    timeline = timeline.or(shown.omitted_timeline(scene, size));
                 }
                 cuts.add_view(scene, shown, size);
             });
         }
         let plural = if requests == 1 { "" } else { "s" };
         let left_out = (requests > 0).then(|| format!("leaves out {requests} request{plural}"));
-        Ok(left_out.into_iter().chain(cuts.phrase()).collect())
+        let timeline = timeline.map(|timeline| format!("leaves out {timeline}"));
+        Ok(left_out.into_iter().chain(timeline).chain(cuts.phrase()).collect())
     }
 }

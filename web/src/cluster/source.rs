@@ -117,10 +117,10 @@ fn linked(fragment: &str) -> Result<Opened, String> {
 fn document(mut settings: Map<String, Json>) -> String {
     let mut cluster = match settings.remove("cluster") {
         Some(Json::Object(cluster)) => cluster,
-        Some(other) => return format!("ringside = 1\ncluster = {}", value(&other)),
+        Some(other) => return format!("ringside = 2\ncluster = {}", value(&other)),
         None => Map::new(),
     };
-    settings.entry("ringside").or_insert(Json::from(1));
+    settings.entry("ringside").or_insert(Json::from(2));
     let inside: Vec<String> =
         settings.keys().filter(|key| !OUTSIDE.contains(&key.as_str())).cloned().collect();
     for key in inside {

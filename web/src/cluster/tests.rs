@@ -35,6 +35,14 @@ fn a_put_is_read_back() {
 }
 
 #[test]
+fn settings_without_a_format_have_the_defaults_of_format_2() {
+    let repair = |settings: &str| open(settings).config()["read_repair"].clone();
+    assert_eq!(repair(r#"{"preset": "cassandra"}"#), "blocking");
+    assert_eq!(repair(r#"{"preset": "cassandra", "ringside": 1}"#), "async");
+    assert_eq!(open("{}").config(), open("ringside = 2").config());
+}
+
+#[test]
 fn a_request_goes_to_a_replica_that_is_up() {
     let mut cluster = open("{}");
     let first =

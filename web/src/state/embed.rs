@@ -66,6 +66,10 @@ impl Embedded {
         let height = match self.controls {
             Some(CHALLENGE) => 860,
             Some("lesson") => 680,
+            // On a phone, the sides of a comparison are legible only one above the other.
+            Some("full") if self.is_compared() => 800,
+            _ if self.is_compared() && self.tune.is_some() => 800,
+            _ if self.is_compared() => 660,
             _ if self.has_workload => 620,
             Some("full") => 540,
             _ if self.tune.is_some() => 540,
@@ -114,14 +118,14 @@ impl Embedded {
         self.view.is_some() || !matches!(self.named(), Some((_, None)))
     }
 
+    fn is_compared(&self) -> bool {
+        self.fragment.contains("&versus=")
+    }
+
     /// The built-in scenario and the moment, if the fragment holds nothing else.
     fn named(&self) -> Option<(&str, Option<&str>)> {
-        let (name, rest) = self
-            .fragment
-            .strip_prefix("#s=")
-            .filter(|rest| !rest.contains("&versus="))?
-            .split_once('&')
-            .unzip();
+        let (name, rest) =
+            self.fragment.strip_prefix("#s=").filter(|_| !self.is_compared())?.split_once('&').unzip();
         let name = name.or_else(|| self.fragment.strip_prefix("#s="))?;
         Some((name, rest.and_then(|rest: &str| rest.strip_prefix("at="))))
     }
@@ -216,6 +220,11 @@ mod tests {
         let element = "src=\"https://example.org/ringside/#v1.a.bcd\" view=\"both\" controls=\"full\">";
         assert!(run.element().contains(element), "{}", run.element());
         assert!(run.needs_file());
+    }
+
+    #[test]
+    fn the_frame_of_a_comparison_has_room_to_stack_its_sides() {
+        assert!(embedded("#v1.a.bcd&versus=r=2").frame().contains(" height=\"660\" "));
     }
 
     #[test]

@@ -1,6 +1,7 @@
 //! No figure of a workload looks safer than its run.
 
 use super::Request;
+use crate::story::Story;
 use ringside_sim::{Recording, ScenarioFile};
 
 fn open(story: &str) -> Recording {
@@ -166,4 +167,44 @@ fn an_author_is_warned_of_roaming_clients_and_can_compare_them_with_local_ones()
     for wanted in ["Client routing = any", "0 failed", "10 of 40 failed"] {
         assert_draws(story, &[("versus", "client_routing=local")], wanted);
     }
+}
+
+const OUTAGE: &str = "cluster.quorum = 'strict'
+    step = [{ workload = { rate = 50, for = '4s', keys = 5 } }, { at = '1s', crash = 'C' }, { at = '2s', crash = 'D' }]";
+
+#[test]
+fn a_figure_that_has_no_room_for_the_timeline_gets_a_warning() {
+    let mut warned = 0;
+    for size in ["400x200", "400x300", "400x400", "400x600", "400", "600x150", "760x440"] {
+        for (name, value) in [("view", "ring"), ("view", "charts"), ("tune", "r")] {
+            let options = [("size", size), (name, value)];
+            let warnings = request(&options).warnings(&mut open(OUTAGE)).unwrap().concat();
+            let has_lane = drawn(OUTAGE, &options).contains("C down");
+            assert_eq!(
+                warnings.contains("leaves out the workload's timeline"),
+                !has_lane,
+                "{options:?}: {warnings}"
+            );
+            warned += usize::from(!has_lane);
+        }
+    }
+    assert!(warned > 0);
+    assert_eq!(request(&[("hide", "tally")]).warnings(&mut open(OUTAGE)).unwrap(), [""; 0]);
+}
+
+#[test]
+fn the_overlap_has_the_latest_request_of_a_workload_whatever_its_key() {
+    for millis in (500..4_000).step_by(370) {
+        let at = format!("{millis}ms");
+        let svg = request(&[("view", "overlap"), ("at", &at)]).svg(&mut open(OUTAGE));
+        assert!(svg.as_ref().is_ok_and(|svg| !svg.contains("no put or get yet")), "{at}: {svg:?}");
+    }
+}
+
+#[test]
+fn the_outcome_of_a_workload_is_its_end_although_other_steps_come_first() {
+    let mut run = open(OUTAGE);
+    run.run_to_end();
+    let outcome = Story::of(&run).outcome_of(&run, 0).unwrap();
+    assert_eq!(run.traffic(outcome).counts().ended(), 200);
 }

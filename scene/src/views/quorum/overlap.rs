@@ -32,12 +32,13 @@ pub(in crate::views) const ROW: Row = Row {
     has_low_layout: true,
     size: Size { width: 720.0, height: 400.0 },
     empty: |scene| {
-        requests(&scene.view).iter().all(Option::is_none).then_some("there has been no put or get yet")
+        let is_empty = with_key_of_request(scene, |scene| requests(&scene.view).iter().all(Option::is_none));
+        is_empty.then_some("there has been no put or get yet")
     },
     offer: |scene| scene.view.op().is_none().then_some(Experiment::Put),
-    still: draw,
-    describe,
-    below,
+    still: |scene, canvas| with_key_of_request(scene, |scene| draw(scene, canvas)),
+    describe: |scene| with_key_of_request(scene, describe),
+    below: |scene, width| with_key_of_request(scene, |scene| below(scene, width)),
     ..Row::BLANK
 };
 
@@ -45,6 +46,13 @@ pub(in crate::views) const ROW: Row = Row {
 struct Tracked<'a> {
     op: &'a Op,
     progress: Option<Progress>,
+}
+
+/// Calls `look` with a scene that is about the key of a workload's latest request, and not about the one that stands in for all keys.
+fn with_key_of_request<T>(scene: &Scene<'_>, look: impl FnOnce(&Scene<'_>) -> T) -> T {
+    let Some(op) = scene.view.op().filter(|op| op.is_of_workload()) else { return look(scene) };
+    let selection = &Selection { key: Some(op.key.clone()), ..scene.view.selection.clone() };
+    look(&Scene { view: View { selection, ..scene.view }, ..*scene })
 }
 
 /// The put and the get to draw. One is the scene's current request. If that request is a get, the put is the write that its

@@ -26,6 +26,7 @@ use crate::facts::rows::Survey;
 use crate::facts::series::Series;
 use crate::narration::traffic::{of_rows, of_toll};
 use crate::story::Scene;
+use crate::story::detail::Detail;
 use crate::story::rows::is_lesson;
 use bars::Axes;
 use count::{Count, Summary};
@@ -96,6 +97,8 @@ pub(crate) fn draw_beside(scene: &Scene<'_>, room: Rect, beside: Beside, canvas:
     let mut panel = Panel { scene, count, plots, form, room, top: room.top() + summary.heading };
     if let Some((grid, bars)) = grid.zip(form.bars) {
         panel.draw_timeline(grid, bars, curves_since, canvas);
+    } else if panel.plots.is_some() && !scene.presentation.hidden.has(Detail::Tally) {
+        canvas.lack_timeline();
     }
     if form.has_plots() {
         panel.draw_numbers(canvas);

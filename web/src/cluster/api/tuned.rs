@@ -47,6 +47,16 @@ impl Class {
         given(&self.0.choices())
     }
 
+    /// Whether an interactive figure has the choices with which it opened, and no action of its reader.
+    #[wasm_bindgen(js_name = hasOwnChoices)]
+    #[must_use]
+    pub fn has_own_choices(&self) -> bool {
+        let session = &self.0.session;
+        session.tuning().is_some_and(|tuning| {
+            *tuning.choices() == tuning.tuner().opening() && tuning.further_actions(session.recording()) == 0
+        })
+    }
+
     /// The controls of an interactive figure, for a picture of this size; null unless `tune` or `cases` was called.
     ///
     /// # Errors

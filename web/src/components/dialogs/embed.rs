@@ -255,6 +255,9 @@ struct SnippetProps {
 fn Snippet(props: &SnippetProps) -> Html {
     let field = use_node_ref();
     let said = use_state_eq(|| "");
+    // The status is about the text that was copied.
+    let clear = said.setter();
+    use_effect_with(props.text.clone(), move |_| clear.set(""));
     let copy = {
         let (text, said, field) = (props.text.clone(), said.setter(), field.clone());
         Callback::from(move |_: MouseEvent| {
