@@ -2,12 +2,13 @@
 
 import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
-import { cpSync, existsSync, lstatSync, mkdirSync, readdirSync, readFileSync, renameSync, symlinkSync } from "node:fs";
+import { appendFileSync, cpSync, existsSync, lstatSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, symlinkSync } from "node:fs";
 import { basename, resolve } from "node:path";
 import { test } from "node:test";
 import { SCENARIO, TYPO, fence, indent, run, write } from "./support.js";
 
 const PACKAGE = "node_modules/ringside-player";
+const LIST = "checksums.txt";
 
 /** Runs `copy` of a package, and lists the files that it changes. It is killed in the change with the number `stopAt`. */
 function watched(from, args, stopAt = 0) {
@@ -36,6 +37,9 @@ for (const [file, content] of contentOf(OTHER)) {
   if (/\.(js|json|html)$/.test(file)) write(`${OTHER}/${file}`, Buffer.from(rehashed(content), "latin1"));
   renameSync(`${OTHER}/${file}`, `${OTHER}/${rehashed(file)}`);
 }
+/** Files whose content differs in that release. */
+const CHANGED = ["embed.html", "scenarios/gossip.toml", "embed/live.js"];
+for (const file of CHANGED) appendFileSync(`${OTHER}/site/${file}`, "\n\n");
 
 test("a run writes each file once, and with nothing new it writes nothing", () => {
   const args = ["quiet/ringside", "--stills", write("quiet/page.md", fence(SCENARIO))];
@@ -47,7 +51,7 @@ test("a run writes each file once, and with nothing new it writes nothing", () =
   const before = stillsIn("quiet/ringside");
   write("quiet/page.md", fence(SCENARIO.replace("milk", "tea")));
   assert.deepEqual(watched(PACKAGE, args).changed, [...stillsIn("quiet/ringside"), "ringside.js", ...before]);
-  assert.equal(watched(OTHER, args).changed.at(-1), "release.json");
+  assert.equal(watched(OTHER, args).changed.filter((file) => file !== LIST).at(-1), "release.json");
 });
 
 test("an author's index.html stays, with a warning", () => {
@@ -56,6 +60,50 @@ test("an author's index.html stays, with a warning", () => {
   const { status, stderr } = run("copy", "talk");
   assert.match(stderr, /^warning: kept your talk.index.html, .*\n$/);
   assert.deepEqual([status, readFileSync("talk/index.html", "utf8")], [0, "<h1>My talk</h1>"]);
+});
+
+test("an edited page or scenario stays, and an edited script is set aside", () => {
+  for (const from of [PACKAGE, OTHER]) {
+    const folder = `owned/${basename(from)}`;
+    run("copy", folder);
+    const sheet = readdirSync(folder).find((name) => /^page-.*css$/.test(name));
+    const [kept, scripts] = [["embed.html", "index.html", "scenarios/gossip.toml", "figure.css", sheet], ["embed/live.js", "ringside.js"]];
+    const original = contentOf(folder);
+    for (const aside of [".edited", ".edited-2"]) {
+      for (const file of [...kept, ...scripts]) appendFileSync(`${folder}/${file}`, `\n/* mine${aside} */`);
+      const edited = contentOf(folder);
+      const { status, stderr } = watched(from, [folder]);
+      const after = contentOf(folder);
+      assert.equal(status, 0, stderr);
+      for (const file of kept) assert.equal(after.get(file), edited.get(file), file);
+      for (const file of scripts) assert.deepEqual([after.get(file + aside), after.get(file).includes("/* mine")], [edited.get(file), false], file);
+      for (const file of [...kept.filter((name) => name !== sheet), ...scripts]) assert.ok(stderr.includes(basename(file)), `${file}: ${stderr}`);
+    }
+    // A file whose edit is undone is updated again.
+    write(`${folder}/embed.html`, Buffer.from(original.get("embed.html"), "latin1"));
+    assert.doesNotMatch(watched(from, [folder]).stderr, /embed.html/);
+    assert.deepEqual(readFileSync(`${folder}/embed.html`), readFileSync(`${from}/site/embed.html`));
+  }
+});
+
+test("a copy of 0.1.3, which has no list, is updated and keeps its edits", () => {
+  // The other release stands in for 0.1.3.
+  watched(OTHER, ["unlisted"]);
+  const upgraded = "node_modules/upgraded";
+  cpSync(PACKAGE, upgraded, { recursive: true });
+  renameSync(`unlisted/${LIST}`, `${upgraded}/cli/checksums-0.1.3.txt`);
+  write("unlisted/scenarios/siblings.toml", "# mine");
+  assert.match(watched(upgraded, ["unlisted"]).stderr, /^warning: kept your unlisted.scenarios.siblings.toml, .*\n$/);
+  run("copy", "listed");
+  assert.deepEqual(differing(contentOf("unlisted"), contentOf("listed")), ["scenarios/siblings.toml"]);
+});
+
+test("check reads an edited scenario of a copy", () => {
+  run("copy", "checked");
+  write("checked/scenarios/gossip.toml", TYPO);
+  assert.match(run("check", "checked").stderr, /^error: checked.scenarios.gossip.toml:3:1: /);
+  rmSync("checked/scenarios/gossip.toml");
+  assert.match(run("check", "checked").stdout, /Checked 0 scenarios/);
 });
 
 test("another tool's release.json marks no copy", () => {
@@ -103,7 +151,7 @@ test("copies, upgrades, interruptions and converted line ends leave the author's
       }
       const { status, stderr } = watched(from, [folder, ...stills]);
       assert.equal(status, 0, `seed ${seed}: ${stderr}`);
-      assert.deepEqual(differing(contentOf(folder), new Map([...fresh, ...added])), [], `seed ${seed}, round ${round}`);
+      assert.deepEqual(differing(contentOf(folder), new Map([...fresh, ...added])), [], `seed ${seed}, round ${round}: ${stderr}`);
 
       for (const [file, content] of below(2) ? contentOf(folder) : []) {
         if (!/\.(wasm|png)$/.test(file)) write(`${folder}/${file}`, Buffer.from(content.replaceAll("\n", "\r\n"), "latin1"));

@@ -1,10 +1,11 @@
 // Runs in a project that has installed the tarball: see tests/hosts/package.rs.
 
 import assert from "node:assert/strict";
-import { readFileSync } from "node:fs";
+import { spawnSync } from "node:child_process";
+import { linkSync, openSync, readFileSync } from "node:fs";
 import { test } from "node:test";
 import init, { Cluster } from "ringside-player";
-import { SCENARIO, TYPO, fence, indent, run, write } from "./support.js";
+import { MAIN, SCENARIO, TYPO, fence, indent, run, write } from "./support.js";
 
 test("importing the element without a DOM defines nothing", async () => {
   const before = Object.keys(globalThis);
@@ -61,6 +62,12 @@ test("check warns of what a figure leaves out, with a remedy, and still passes",
   assert.equal(given.status, 0);
   assert.match(run("check", write("fixed.md", figure("figure=a.svg"))).stderr, /`figure` fixes its height.*--stills/);
   assert.equal(run("check", write("grown.md", figure(""))).stderr, "");
+});
+
+test("check warns of a height without room for the timeline", () => {
+  const figure = (options) => fence(`#:player view=ring ${options}\nringside = 2\nstep = [{ workload = { rate = 20, for = "2s" } }]\n`);
+  assert.match(run("check", write("low.md", figure("height=420"))).stderr, /358 pixels, this figure leaves out the workload's timeline; remove `height`/);
+  assert.equal(run("check", write("free.md", figure(""))).stderr, "");
 });
 
 test("check warns of an at past the end of the story, and still passes", () => {
@@ -130,6 +137,34 @@ test("check fails when an expectation does not hold", () => {
   assert.equal(status, 1);
 });
 
+test("check tests the case on which a figure opens", () => {
+  const story = `ringside = 2
+data = { cart = "milk" }
+cluster = { quorum = "strict", hinted_handoff = false }
+ring = { tokens = { A = 10, B = 40, C = 70 }, keys = { cart = 99 } }
+step = [{ drop = { kind = "write", to = "C" } }, { put = { key = "cart", value = "eggs" } }, { get = { id = "g", key = "cart", via = "C" } }]
+`;
+  const checked = (cases, value) => run("check", write("cases.toml", `#:player cases="${cases}"\n${story}expect = [{ op = "g", values = ["${value}"] }]`));
+  const { status, stderr } = checked("ONE: r=1; ALL: r=3", "eggs");
+  assert.match(stderr, /does not hold: in the case "ONE", on which the figure opens, .*milk/);
+  assert.deepEqual([status, checked("ONE: r=1; ALL: r=3", "milk").status, checked("ALL: r=3; ONE: r=1", "eggs").status], [1, 0, 0]);
+});
+
+test("a file that is neither UTF-8 nor marked as UTF-16 is an error, unless it has no scenario", () => {
+  const encodings = { latin1: (text) => Buffer.from(text, "latin1"), unmarked: (text) => Buffer.from(text, "utf16le") };
+  for (const [name, encoded] of Object.entries(encodings)) {
+    write(`${name}/prose.md`, encoded("Käse\n"));
+    write(`${name}/book.toml`, encoded("title = 'Käse'\n"));
+    const quiet = run("check", name);
+    assert.deepEqual([quiet.status, quiet.stderr], [0, ""]);
+    const texts = { "a.toml": `# Käse\n${SCENARIO}`, "b.toml": `#:player caption=Käse\n${SCENARIO}`, "c.md": `Käse\n\n${fence(SCENARIO)}` };
+    const [scenario] = Object.entries(texts).map(([file, text]) => write(`${name}/${file}`, encoded(text)));
+    const { status, stderr } = run("check", name);
+    assert.match(stderr, /^(error: \S+:1:\d+: this line has .*; save the file as UTF-8\n){3}$/);
+    assert.deepEqual([status, run("render", scenario).stderr], [2, `${stderr.split("\n")[0]}\n`]);
+  }
+});
+
 test("check fails when a run is incomplete, with or without expectations", () => {
   const huge = 'ringside = 1\n[[step]]\nat = "0ms"\nworkload = { rate = 1000, for = "300s", keys = 100000 }\n';
   const { status, stderr } = run("check", write("huge.toml", `${huge}[[expect]]\nhints = 0\n`), write("huge.md", fence(huge)));
@@ -152,6 +187,25 @@ test("render reads #:player lines, and its options win", () => {
   assert.equal(svg(lined), svg("--bare", plain, "--at", "1h", "--view", "spacetime"));
   assert.notEqual(svg(lined, "--from=1h"), svg(lined));
   assert.equal(svg(lined, "--bare=false", "--at=2ms", "--view=ring"), svg(plain, "--at=2ms"));
+});
+
+test("render joins a repeated list", () => {
+  const [plain, lined] = [write("once.toml", SCENARIO), write("twice.toml", `#:player versus=r=1\n#:player versus=w=3\n${SCENARIO}`)];
+  const joined = run("render", plain, "--versus", "r=1 w=3", "--at=end").stdout;
+  assert.match(joined, /^<svg /);
+  assert.equal(run("render", plain, "--at=1ms", "--versus", "r=1", "--versus", "w=3", "--at=end").stdout, joined);
+  assert.equal(run("render", lined, "--out=twice.html").status, 0);
+  assert.ok(readFileSync("twice.html", "utf8").includes('<ringside-player versus="r=1,w=3">'));
+});
+
+test("render does not write over its input", () => {
+  const file = write("story", SCENARIO);
+  linkSync(file, "linked-story.svg");
+  const piped = spawnSync(process.execPath, [MAIN, "render", "-", "--out", file], { encoding: "utf8", stdio: [openSync(file, "r")] });
+  for (const { status, stderr } of [piped, ...[file, "./story", "linked-story.svg"].map((out) => run("render", file, "--out", out))]) {
+    assert.match(stderr, /^error: --out \S+ is the scenario itself/);
+    assert.deepEqual([status, readFileSync(file, "utf8")], [2, SCENARIO]);
+  }
 });
 
 test("render writes a player whose attributes are the #:player lines and the options", () => {

@@ -8,7 +8,7 @@ export const SCENARIO = 'ringside = 1\n[[step]]\nat = "1ms"\nput = { key = "cart
 export const TYPO = "ringside = 1\n[cluster]\nnodse = 5\n";
 
 // On Windows, the shim in `.bin` needs a shell. package.rs runs the shim.
-const MAIN = "node_modules/ringside-player/cli/main.js";
+export const MAIN = "node_modules/ringside-player/cli/main.js";
 
 export const run = (...args) => spawnSync(process.execPath, [MAIN, ...args], { encoding: "utf8" });
 export const fence = (text) => `\`\`\`ringside\n${text}\`\`\`\n`;

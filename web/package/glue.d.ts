@@ -11,12 +11,14 @@ export function wasmUrl(): URL;
 export const Cluster: Code["Cluster"] & (new (scenario?: Scenario | string) => object);
 
 /** See web/src/package.rs. */
+export function decode(bytes: Uint8Array): string;
+
 export class ScenarioFile {
   constructor(bytes: Uint8Array);
   static isLink(text: string): boolean;
   incomplete(): string | undefined;
   challengeMistake(): string | undefined;
-  failedExpectation(): string | undefined;
+  failedExpectation(cases?: string): string | undefined;
   free(): void;
 }
 

@@ -4,9 +4,10 @@ import { pastTheEnd } from "../embed/ending.js";
 import { fenceOptions } from "../embed/fences.js";
 import { Figure, ScenarioFile } from "../glue.js";
 import init from "../node.js";
+import { readArguments } from "./arguments.js";
 import { isBuiltInTag } from "./blocks.js";
 import { count, visitScenarios } from "./documents.js";
-import { locate, readArguments } from "./input.js";
+import { locate } from "./input.js";
 import { lacking } from "./lacking.js";
 import { checkBlock, checkScenario } from "./trial.js";
 
@@ -15,9 +16,9 @@ export async function check(args) {
   const { paths } = readArguments(args);
   if (paths.length === 0) throw new Error("check needs a FILE: a scenario, a document, or a directory of them");
   await init();
-  const { scenarios, files, errors } = await visitScenarios(paths, async ({ file, text, bytes, block }) => {
+  const { scenarios, files, errors } = await visitScenarios(paths, async ({ file, text, block }) => {
     if (isBuiltInTag(block)) return;
-    if (!block && fenceOptions(text).length === 0) return checkScenario(bytes);
+    if (!block && fenceOptions(text).length === 0) return checkScenario(text);
     const warnings = await checkBlock(text, (cluster, attribute) => [...lacking(cluster, attribute), ...pastTheEnd({ Figure, ScenarioFile }, text, attribute)]);
     for (const warning of warnings) console.error(`warning: ${locate(warning, file, block)}`);
   });

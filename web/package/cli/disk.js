@@ -26,6 +26,21 @@ export function update(path, bytes) {
 }
 
 /**
+ * Copies a file to a name beside it that is free or has the same content, and returns that name.
+ *
+ * @param {string} path
+ */
+export function setAside(path) {
+  const bytes = readFileSync(path);
+  for (let number = 1; ; number += 1) {
+    const aside = `${path}.edited${number > 1 ? `-${number}` : ""}`;
+    if (existsSync(aside) && !readFileSync(aside).equals(bytes)) continue;
+    update(aside, bytes);
+    return aside;
+  }
+}
+
+/**
  * Renames a file. On Windows that fails while a virus scanner has it open, so it is tried for about a second.
  *
  * @param {string} from

@@ -2,8 +2,9 @@
 
 import { accessSync, constants, existsSync, readdirSync, readFileSync, realpathSync, statSync } from "node:fs";
 import { join, sep } from "node:path";
-import { codeOf, decode } from "./input.js";
-import { isCopy, ownPaths } from "./site.js";
+import { asciiOf, codeOf } from "./input.js";
+import { isCopy } from "./site.js";
+import { ownPaths } from "./written.js";
 
 /** HTML is among them because reveal.js has its Markdown there. */
 export const DOCUMENT = /\.(md|mdx|markdown|mdown|mkdn?|qmd|html?|rst)$/i;
@@ -77,4 +78,4 @@ function isForbidden(path, mode) {
  * @param {string} path
  */
 const isScenario = (path) =>
-  /\.toml$/i.test(path) && !isForbidden(path, constants.R_OK) && /^[ \t]*(ringside\s*=\s*\d|\[\[step\]\])/m.test(decode(readFileSync(path)));
+  /\.toml$/i.test(path) && !isForbidden(path, constants.R_OK) && /^[ \t]*(ringside\s*=\s*\d|\[\[step\]\])/m.test(asciiOf(readFileSync(path)));

@@ -1,8 +1,7 @@
-// Reads arguments and files, and says where a mistake is.
+// Reads files, and says where a mistake is.
 
 import { createReadStream, statSync } from "node:fs";
 import { buffer } from "node:stream/consumers";
-import { parseArgs } from "node:util";
 
 const MAX_MIB = 64;
 
@@ -11,29 +10,6 @@ export const messageOf = (error) => (error instanceof Error ? error.message : St
 
 /** @param {unknown} error Of a system call. */
 export const codeOf = (error) => (error instanceof Error && "code" in error ? error.code : undefined);
-
-/**
- * @param {string[]} args
- * @param {string[]} [names] The options of the command that take a value.
- * @param {string[]} [flags] Those that need none.
- */
-export function readArguments(args, names = [], flags = []) {
-  const known = Object.fromEntries(names.map((name) => [name, /** @type {const} */ ({ type: "string" })]));
-  const { tokens, positionals } = parseArgs({ args, options: known, strict: false, tokens: true });
-  /** @type {Partial<Record<string, string>>} */
-  const options = {};
-  /** @type {Partial<Record<string, string[]>>} All values of each option, of which `options` has the last. */
-  const repeated = {};
-  for (const token of tokens) {
-    if (token.kind !== "option") continue;
-    const isFlag = flags.includes(token.name);
-    if (!isFlag && !names.includes(token.name)) throw new Error(`unknown option ${token.rawName}; see: ringside-player --help`);
-    if (!isFlag && !token.value) throw new Error(`${token.rawName} needs a value; see: ringside-player --help`);
-    options[token.name] = token.value ?? "";
-    repeated[token.name] = [...(repeated[token.name] ?? []), token.value ?? ""];
-  }
-  return { options, repeated, paths: positionals };
-}
 
 /** @param {string} file `-` is standard input. */
 export async function readBytes(file) {
@@ -47,15 +23,11 @@ export async function readBytes(file) {
 }
 
 /**
- * Decodes UTF-8, or UTF-16 as Windows tools write it.
+ * The ASCII characters of a file in any encoding. They tell whether it concerns Ringside at all, and only then is it decoded.
  *
  * @param {Uint8Array} bytes
  */
-export function decode(bytes) {
-  const [first, second] = bytes;
-  if (first === 0xff || second === 0) return new TextDecoder("utf-16le").decode(bytes);
-  return new TextDecoder(first === 0xfe || first === 0 ? "utf-16be" : "utf-8").decode(bytes);
-}
+export const asciiOf = (bytes) => Buffer.from(bytes.filter((byte) => byte > 0 && byte < 0x80)).toString();
 
 /**
  * Puts the file before a message. A leading `LINE:COLUMN: ` within a block becomes the position in the file.

@@ -11,7 +11,7 @@ const HELP = `Ringside's figures for documentation builds.
 
 Usage: ringside-player COMMAND
 
-  copy DIR       copies the site into DIR: ringside.js, embed.html, the page and the simulator
+  copy DIR       copies the site into DIR: ringside.js, embed.html, the page and the simulator; keeps your edits
     --stills PATH  also draws the ringside blocks of a document or directory, so that they show at once; may be repeated
   check FILE...  checks scenario files, and ringside blocks in Markdown and reStructuredText; searches directories
   render FILE    draws a moment of a scenario as an SVG; its #:player lines give the defaults

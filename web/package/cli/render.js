@@ -1,17 +1,19 @@
 // `ringside-player render`: the SVG figures of `ringside render`, and players as HTML files.
 
-import { existsSync, readFileSync, writeFileSync } from "node:fs";
+import { existsSync, fstatSync, readFileSync, statSync, writeFileSync } from "node:fs";
 import { extname } from "node:path";
 import { html } from "../export/html.js";
-import { Figure } from "../glue.js";
+import { Cluster, Figure } from "../glue.js";
 import init from "../node.js";
-import { decode, locate, messageOf, readArguments, readBytes } from "./input.js";
+import { readArguments } from "./arguments.js";
+import { locate, messageOf, readBytes } from "./input.js";
 
 /** @param {string[]} args */
 export async function render(args) {
   const { options, paths } = readArguments(args, ["at", "from", "view", "versus", "case", "hide", "node", "duration", "caption", "theme", "size", "out"], ["bare", "heading", "words"]);
   const { out = "-", words, ...drawing } = options;
   if (paths.length !== 1) throw new Error("render needs one FILE: a scenario, or - for standard input");
+  if (out !== "-" && isInput(out, paths[0])) throw new Error(`--out ${out} is the scenario itself; give another file`);
   const format = extname(out).toLowerCase();
   if (!["", ".svg", ".html", ".htm"].includes(format)) {
     throw new Error(`--out ${out} must end in .svg or .html; for PNG and GIF, use the native command line: ringside render`);
@@ -28,9 +30,24 @@ export async function render(args) {
   // For an HTML file, drawing it finds the mistakes that a reader would meet.
   const svg = figure.svg();
   if (!format.startsWith(".htm")) for (const warning of figure.warnings()) console.error(`warning: ${warning}`);
-  const player = () => html(site(), { fence: decode(bytes), title: figure.title(), lang: figure.lang(), options: drawing });
+  const player = () => html(site(), { fence: Cluster.fileText(bytes), title: figure.title(), lang: figure.lang(), options: drawing });
   if (out === "-") process.stdout.write(svg);
   else writeFileSync(out, format.startsWith(".htm") ? await located(paths[0], player) : svg);
+}
+
+/**
+ * Whether `out` is the input: by any path, through a link, or redirected to standard input.
+ * @param {string} out
+ * @param {string} input
+ */
+function isInput(out, input) {
+  // On Windows, the number of a file has more bits than a float keeps.
+  const how = /** @type {const} */ ({ bigint: true, throwIfNoEntry: false });
+  const written = statSync(out, how);
+  // A terminal may be both input and output.
+  if (!written?.isFile()) return false;
+  const read = input === "-" ? fstatSync(0, how) : statSync(input, how);
+  return read?.dev === written.dev && read.ino === written.ino;
 }
 
 /** @returns {import("../export/html.js").Site} */

@@ -3,7 +3,7 @@
 import { readdirSync, readFileSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
-import { decode } from "./input.js";
+import { asciiOf } from "./input.js";
 
 /** It may lie in one of Yarn's zip files, where `cpSync` does not work. */
 export const SITE = fileURLToPath(new URL("../site", import.meta.url));
@@ -22,7 +22,7 @@ export function siteFiles(folder = "") {
 }
 
 /** @param {string} path */
-const textAt = (path) => (statSync(path, { throwIfNoEntry: false })?.isFile() ? decode(readFileSync(path)) : undefined);
+export const textAt = (path) => (statSync(path, { throwIfNoEntry: false })?.isFile() ? asciiOf(readFileSync(path)) : undefined);
 
 /**
  * Other tools have a release.json too, but only Ringside's names its glue code.
@@ -46,18 +46,6 @@ export const namedByRelease = (directory) => textAt(join(directory, RELEASE))?.m
 export function hasAuthorsPage(directory) {
   const page = textAt(join(directory, PAGE));
   return page !== undefined && !/ringside-web-[0-9a-f]+(_bg\.wasm|\.js)/.test(page);
-}
-
-/**
- * The paths in a copy that are not the author's, relative to it.
- *
- * @param {string} directory
- */
-export function ownPaths(directory) {
-  const files = hasAuthorsPage(directory) ? siteFiles().filter((file) => file !== PAGE) : siteFiles();
-  // Unlike the package, the site's archive includes the manual.
-  const hasManual = textAt(join(directory, "manual", PAGE))?.includes("Ringside manual</title>");
-  return hasManual ? [...files, "manual"] : files;
 }
 
 /** @type {(site: string) => string} */

@@ -14,11 +14,14 @@ import { Cluster, ScenarioFile } from "../glue.js";
 /** A valid scenario whose run is incomplete or misses an expectation. */
 export class FailedRun extends Error {}
 
-/** @param {Uint8Array} bytes */
-export function checkScenario(bytes) {
-  const scenario = new ScenarioFile(bytes);
+/**
+ * @param {string} text
+ * @param {string} [cases] Those of its figure.
+ */
+export function checkScenario(text, cases) {
+  const scenario = new ScenarioFile(new TextEncoder().encode(text));
   const incomplete = scenario.incomplete();
-  const failed = incomplete ? undefined : scenario.failedExpectation();
+  const failed = incomplete ? undefined : scenario.failedExpectation(cases);
   const mistake = incomplete ? undefined : scenario.challengeMistake();
   scenario.free();
   if (incomplete) throw new FailedRun(incomplete);
@@ -46,7 +49,7 @@ export async function checkBlock(text, look) {
     const option = error instanceof AttributeError && named(error.attribute);
     throw option ? errorAt(option, error.message) : error;
   });
-  if (!ScenarioFile.isLink(source)) checkScenario(new TextEncoder().encode(text));
+  if (!ScenarioFile.isLink(source)) checkScenario(text, named("cases")?.value);
   return seen;
 }
 

@@ -229,7 +229,7 @@ export interface Colours {
 
 /** Settings can be at the top level or in `cluster`. */
 export interface Scenario extends ClusterSetup {
-  /** The format, which decides some defaults. Absent means 1. */
+  /** The format, which decides some defaults. The default is 2. */
   ringside?: 1 | 2;
   title?: string;
   about?: string;
