@@ -133,8 +133,10 @@ export class Height {
    */
   #growth(view) {
     const { player } = this.#parts;
-    if (player.offsetWidth < LEAST_WIDTH) return 0;
-    const [width, height] = usualPicture(player.offsetWidth, player.matches(".tuned"), player.matches(".compared"));
+    const isCompared = player.matches(".compared");
+    // Two grown rings are higher than most windows, and the controls of a frame cannot stick to the window's edge.
+    if (player.offsetWidth < LEAST_WIDTH || (isCompared && this.#moment.isSmall())) return 0;
+    const [width, height] = usualPicture(player.offsetWidth, player.matches(".tuned"), isCompared);
     const needed = this.#moment.chooseHeight(width, height, width, view);
     this.#release();
     if (needed === undefined) return 0;

@@ -31,6 +31,7 @@ function momentOf(still) {
     // A board has been laid out already, so only its choice is left.
     giveHeight: () => {},
     chooseHeight: () => undefined,
+    isSmall: () => true,
     keepSize: (width) => {
       board = still.boards.find(({ usual }) => usual[0] === width) ?? board;
     },

@@ -193,6 +193,7 @@ export interface Cluster extends Record<Moving | Changing | Reading, Call> {
   moveTo(index: number, x: number, y: number, width: number, height: number, view?: string): boolean | undefined;
   chooseHeight(width: number, height: number, widest: number, view?: string): number | undefined;
   giveHeight(): void;
+  isSmall(): boolean;
   keepSize(width: number, height: number, view?: string): void;
   longestCaption(view?: string): [lead: string, rest: string];
   lacks(width: number, height: number, view?: string): string[];
@@ -230,7 +231,7 @@ export interface Cluster extends Record<Moving | Changing | Reading, Call> {
 export type Moment = Pick<
   Cluster,
   | "state" | "link" | "look" | "names" | "words" | "controls" | "longestCaption" | "styled"
-  | "picture" | "buttons" | "nodes" | "tuned" | "giveHeight" | "chooseHeight" | "keepSize"
+  | "picture" | "buttons" | "nodes" | "tuned" | "giveHeight" | "chooseHeight" | "keepSize" | "isSmall"
 >;
 
 /** In pixels. */

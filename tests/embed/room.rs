@@ -182,6 +182,16 @@ fn a_frame_asks_for_the_height_that_an_element_takes() {
 
 #[test]
 #[ignore = "needs dist/ and Chromium: cargo xtask test"]
+fn the_frame_of_a_small_comparison_keeps_its_sides_beside_each_other() {
+    let host = Host::open(
+        "<iframe title='Two' width='640' height='660' src='RINGSIDE/embed.html#s=quorum-overlap&versus=r=2&view=ring'></iframe>",
+    );
+    host.page.wait_until("the frame has asked", "heard(0, 'resize').length");
+    assert_eq!(host.value("heard(0, 'resize').every(({ detail }) => detail.height < 640)"), true);
+}
+
+#[test]
+#[ignore = "needs dist/ and Chromium: cargo xtask test"]
 fn a_download_that_breaks_off_is_named() {
     let host = Host::uncached(&scripted("<main style='width: 640px'></main>"));
     host.value("void (window.fetch = ((real) => (url, ...rest) => /wasm$/.test(url) ? Promise.reject(new TypeError('Failed to fetch')) : real(url, ...rest))(fetch))");

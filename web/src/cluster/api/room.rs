@@ -2,6 +2,7 @@
 
 use super::{Class, Thrown, given, thrown, word};
 use ringside_scene::Size;
+use ringside_scene::figure::Extent;
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
 
@@ -21,6 +22,13 @@ impl Class {
         view: JsValue,
     ) -> Thrown<Option<f64>> {
         self.0.choose_height(Size { width, height }, widest, word(&view)?.as_deref()).map_err(thrown)
+    }
+
+    /// Whether the story has few nodes and requests, and no workload.
+    #[wasm_bindgen(js_name = isSmall)]
+    #[must_use]
+    pub fn is_small(&self) -> bool {
+        Extent::suits(self.0.session.recording())
     }
 
     /// The longest caption of a small story as `[lead, rest]`, so that the player can reserve space for it.
