@@ -226,7 +226,7 @@ fn an_option_replaces_the_list_of_the_file() {
 fn every_command_reads_utf_16_by_its_mark_and_refuses_other_encodings() {
     let status = include_str!("../../../docs/nodetool-status.txt");
     for (command, text) in [("digest", "ringside = 2\n"), ("import", status), ("unlink", "#s=siblings\n")] {
-        let read = |bytes: &[u8]| crate::piped(&[command, "-"], bytes);
+        let read = |bytes: &[u8]| piped(&[command, "-"], bytes);
         let utf16: Vec<u8> = format!("\u{feff}{text}").encode_utf16().flat_map(u16::to_le_bytes).collect();
         assert!(read(&utf16).status.success() && read(&utf16) == read(text.as_bytes()), "{command}");
         for bytes in [&utf16[2..], &[b"\xe4\n", text.as_bytes()].concat()] {

@@ -312,7 +312,7 @@ impl Class {
     /// The moment that shows the outcome of a step of the scenario's text, counted from 0; none if it never happens.
     #[wasm_bindgen(js_name = stepMoment)]
     pub fn step_moment(&mut self, source: JsValue, step: JsValue) -> Option<String> {
-        self.0.step_moment(&source.as_string()?, step.as_f64()? as usize).map(milliseconds)
+        self.0.step_moment(&source.as_string()?, step.as_f64()? as usize)
     }
 
     /// Whether the run has many tokens, or many events so far.

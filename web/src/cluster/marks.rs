@@ -1,7 +1,7 @@
 //! The moments of a run that an embed reports: markers and violations.
 
 use super::Cluster;
-use ringside_core::Time;
+use crate::state::embed::milliseconds;
 use ringside_core::order::by_number;
 use ringside_player::Seek;
 use ringside_scene::{Story, figure, markdown};
@@ -29,12 +29,16 @@ impl Cluster {
         })
     }
 
-    /// The moment that shows the outcome of a step in the scenario's text, counted from 0.
-    pub(crate) fn step_moment(&mut self, text: &str, step: usize) -> Option<Time> {
+    /// The `at` that shows the outcome of a step in the scenario's text, counted from 0. It is a time, or the number of an event
+    /// if a later step has the same time.
+    pub(crate) fn step_moment(&mut self, text: &str, step: usize) -> Option<String> {
         let step = *ScenarioFile::parse_numbered(text).ok()?.1.get(step)?;
         while !self.look_ahead() {}
         let recording = self.session.recording();
-        Story::of(recording).outcome_of(recording, step).map(|position| recording.trace().time_of(position))
+        let position = Story::of(recording).outcome_of(recording, step)?;
+        let at = recording.trace().time_of(position);
+        let shares_time = recording.trace().acts().any(|(later, event)| later > position && event.at == at);
+        Some(if shares_time { position.to_string() } else { milliseconds(at) })
     }
 
     /// Does one slice of the search for violations. Returns them once the search is complete.

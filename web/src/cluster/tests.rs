@@ -342,7 +342,8 @@ fn a_step_of_the_text_has_the_moment_of_its_outcome() {
     let text = "ringside = 1\ncluster.racks = { left = ['A', 'B'], right = ['C', 'D', 'E'] }\n\
                 step = [{ crash = 'left' }, { put = { key = 'k', value = 'v', via = 'C' } }, { restart = 'A', say = 'A is *back*.' }]";
     let mut cluster = Cluster::open(text, None).unwrap();
-    let [crash, put, restart] = [0, 1, 2].map(|step| cluster.step_moment(text, step).unwrap());
+    let [crash, put, restart] =
+        [0, 1, 2].map(|step| figure::time_named(&cluster.step_moment(text, step).unwrap()).unwrap());
     let op = &cluster.session.recording().trace().ops[0];
     assert!(crash < op.start && op.end.as_ref().unwrap().at <= put && put < restart);
     assert_eq!(cluster.step_moment(text, 3), None);
@@ -351,6 +352,16 @@ fn a_step_of_the_text_has_the_moment_of_its_outcome() {
     while !cluster.head_on() {}
     let words = cluster.words(None);
     assert!(format!("{} {}", words["lead"], words["rest"]).contains("A is back."), "{words}");
+}
+
+#[test]
+fn steps_of_one_time_have_moments_of_their_own() {
+    let text = "ringside = 2\nstep = [{ at = '1s', crash = 'C' }, { at = '1s', crash = 'D' }]";
+    let mut cluster = Cluster::open(text, None).unwrap();
+    let at = cluster.step_moment(text, 0).unwrap();
+    cluster.begin_at(&at).unwrap();
+    while !cluster.head_on() {}
+    assert_eq!(cluster.words(None)["lead"], "C crashes.");
 }
 
 #[test]
