@@ -150,7 +150,7 @@ fn the_table_starts_from_the_states_that_a_run_has_at_its_first_request() {
     let mut degraded = 0;
     for seed in 0..300 {
         let mut rng = Rng::new(seed, Purpose::Scenario);
-        let mut below = |bound: usize| rng.below(bound as u64) as usize;
+        let mut below = |bound: usize| usize::try_from(rng.below(bound as u64)).unwrap();
         let step = |index: usize| {
             // Times differ, since the table also counts a step that follows the request at the same instant.
             let when =
