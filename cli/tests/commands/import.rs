@@ -21,7 +21,8 @@ fn the_printed_scenario_runs() {
 #[test]
 #[ignore = "slow: cargo xtask test --only native"]
 fn results_name_an_assumed_factor_and_the_nodes_that_are_down() {
-    let status = ["UN a", "DN b", "DN c"].map(|node| format!("{node} 1 GiB 8 ? 0a0a0a0a-01 r1\n")).concat();
+    let rows = ["UN a", "DN b", "DN c"].map(|node| format!("{node} 1 GiB 8 ? 0a0a0a0a-01 r1\n")).concat();
+    let status = format!("Datacenter: datacenter1\n{rows}");
     let (assumed, stated) =
         (stdout(&["import", "-"], &status), stdout(&["import", "-", "--rf", "3"], &status));
     for command in [
