@@ -165,7 +165,7 @@ fn a_chosen_example_and_an_opened_file_outlast_a_reload() {
     assert_eq!(settled(page), example);
 
     let open =
-        "const files = new DataTransfer(), chooser = document.querySelector('.editor input[type=file]');
+        "const files = new DataTransfer(), chooser = document.querySelector('.desk input[type=file]');
         files.items.add(new File([new Uint8Array(arguments[0])], 'mine.toml'));
         chooser.files = files.files;
         chooser.dispatchEvent(new Event('change'));";
