@@ -14,8 +14,14 @@ export const LIST = "checksums.txt";
 const LIST_OF_0_1_3 = fileURLToPath(new URL("checksums-0.1.3.txt", import.meta.url));
 const HEADING = "# What `ringside-player copy` has written here. With this list, it recognises the files that you edit.";
 
-/** The hashes in names and URLs, the size of the wasm, and the list of stills. */
-const OF_ONE_BUILD = /[0-9a-f]{16}|(?<=bytes(": |="))\d+|(?<=^const STILLS = ).*/gm;
+/** A hash in a name or a URL. */
+const HASH = /[0-9a-f]{16}/g;
+
+/**
+ * A text without what differs between builds: the hashes, the size of the wasm, and the list of stills.
+ * @param {string} text
+ */
+const ofAnyBuild = (text) => text.replace(HASH, "*").replace(/(bytes": |bytes=")\d+/g, "$1*").replace(/(\nconst STILLS = ).*/, "$1*");
 
 /**
  * The line of the list for a file with this content. Nobody edits a wasm, and no two builds of one are equal, so only its name counts.
@@ -24,12 +30,12 @@ const OF_ONE_BUILD = /[0-9a-f]{16}|(?<=bytes(": |="))\d+|(?<=^const STILLS = ).*
  * @param {Buffer} bytes
  */
 export function entryOf(file, bytes) {
-  const content = file.endsWith(".wasm") ? "" : bytes.toString("latin1").replace(/\r+\n/g, "\n").replace(OF_ONE_BUILD, "*");
+  const content = file.endsWith(".wasm") ? "" : ofAnyBuild(bytes.toString("latin1").replace(/\r+\n/g, "\n"));
   return `${createHash("sha256").update(content, "latin1").digest("hex").slice(0, 16)} ${nameOf(file)}`;
 }
 
 /** @param {string} file */
-const nameOf = (file) => file.replaceAll(sep, "/").replace(OF_ONE_BUILD, "*");
+const nameOf = (file) => file.replaceAll(sep, "/").replace(HASH, "*");
 
 /**
  * The entries of a list. Other lines are skipped, such as the marks of a merge conflict.
