@@ -164,8 +164,7 @@ fn a_chosen_example_and_an_opened_file_outlast_a_reload() {
     page.reload();
     assert_eq!(settled(page), example);
 
-    let open =
-        "const files = new DataTransfer(), chooser = document.querySelector('.desk input[type=file]');
+    let open = "const files = new DataTransfer(), chooser = document.querySelector('.desk input[type=file]');
         files.items.add(new File([new Uint8Array(arguments[0])], 'mine.toml'));
         chooser.files = files.files;
         chooser.dispatchEvent(new Event('change'));";
