@@ -98,6 +98,13 @@ test("a copy of 0.1.3, which has no list, is updated and keeps its edits", () =>
   assert.deepEqual(differing(contentOf("unlisted"), contentOf("listed")), ["scenarios/siblings.toml"]);
 });
 
+test("an author's file with the name of the list is set aside", () => {
+  run("copy", "summed");
+  write(`summed/${LIST}`, "mine");
+  assert.match(run("copy", "summed").stderr, /^warning: .*checksums.txt.edited\n$/);
+  assert.deepEqual([readFileSync(`summed/${LIST}.edited`, "utf8"), run("copy", "summed").stderr], ["mine", ""]);
+});
+
 test("check reads an edited scenario of a copy", () => {
   run("copy", "checked");
   write("checked/scenarios/gossip.toml", TYPO);

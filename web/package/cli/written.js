@@ -6,7 +6,7 @@ import { createHash } from "node:crypto";
 import { existsSync, readFileSync } from "node:fs";
 import { join, sep } from "node:path";
 import { fileURLToPath } from "node:url";
-import { update } from "./disk.js";
+import { setAside, update } from "./disk.js";
 import { PAGE, SITE, siteFiles, textAt } from "./site.js";
 
 export const LIST = "checksums.txt";
@@ -24,7 +24,7 @@ const HASH = /[0-9a-f]{16}/g;
 const ofAnyBuild = (text) => text.replace(HASH, "*").replace(/(bytes": |bytes=")\d+/g, "$1*").replace(/(\nconst STILLS = ).*/, "$1*");
 
 /**
- * The line of the list for a file with this content. Nobody edits a wasm, and no two builds of one are equal, so only its name counts.
+ * The line of the list for a file with this content. Nobody edits a wasm, and its builds may differ, so only its name counts.
  *
  * @param {string} file Relative to the copy.
  * @param {Buffer} bytes
@@ -71,6 +71,9 @@ export class Written {
 
   /** Adds this release to the list before any of its files is written, so that an interruption leaves none that seems edited. */
   begin() {
+    const path = join(this.#directory, LIST);
+    // A copy of 0.1.3 may have a file of its owner under this name.
+    if (textAt(path)?.includes(HEADING) === false) console.error(`warning: ${path} lists the files of this copy; your file is now ${setAside(path)}`);
     this.#save([...this.#current, ...this.#listed]);
   }
 
