@@ -11,6 +11,7 @@ use crate::model::assumed::{DIVIDED_REPLICAS, has_assumed_tokens};
 use crate::model::scenario::{Scenario, ScenarioFile};
 use crate::model::setup::Setup;
 use crate::model::vocabulary::level_name;
+use crate::support::lists::list;
 use model::Model;
 use ringside_core::{Config, Detector, Level, NodeId, ReadRepair, Ring};
 use start::Start;
@@ -76,6 +77,8 @@ pub struct Row {
     pub now: Option<Outage>,
     /// The worst further failure of each of [`Availability::scopes`].
     pub worst: Vec<Outage>,
+    /// The datacenters that a local level's row is about, if another one with replicas is down as a whole; otherwise empty.
+    datacenters: Vec<String>,
 }
 
 /// The worst failure of one scope.
@@ -158,11 +161,19 @@ impl Availability {
         let degraded = !ring.members().iter().all(|node| is_up(*node));
         let model = Model::new(setup, ring, config, &is_up, known);
         let scopes = model.scopes();
+        let surviving = model.surviving_datacenters(setup);
         let mut rows = Vec::new();
         for level in levels(setup, config) {
+            let datacenters = if level.is_local() { surviving.clone() } else { Vec::new() };
             let row = |blocking_gets| {
                 let (now, worst) = model.outages(level, blocking_gets);
-                Row { level, blocking_gets, now: degraded.then_some(now), worst }
+                Row {
+                    level,
+                    blocking_gets,
+                    now: degraded.then_some(now),
+                    worst,
+                    datacenters: datacenters.clone(),
+                }
             };
             let puts = row(false);
             // A get that asks only the replicas that it needs waits for no others.
@@ -194,6 +205,9 @@ impl Availability {
         if !setup.centres.is_empty() {
             assumptions
                 .push("Local levels are those of the worst datacenter that has replicas and a node left.");
+        }
+        if !surviving.is_empty() {
+            assumptions.push("A datacenter is down. Requests that are sent there fail, and are not counted.");
         }
         if model.sloppy {
             assumptions.push("Quorums are sloppy: fallbacks count, so a get that succeeds may miss data.");
@@ -260,7 +274,12 @@ impl Row {
     /// Its heading in a table.
     #[must_use]
     pub fn title(&self) -> String {
-        level_name(self.level) + if self.blocking_gets { ", blocking gets" } else { "" }
+        let place = if self.datacenters.is_empty() {
+            String::new()
+        } else {
+            format!(" in {}", list(&self.datacenters))
+        };
+        level_name(self.level) + &place + if self.blocking_gets { ", blocking gets" } else { "" }
     }
 }
 

@@ -118,6 +118,15 @@ impl Model {
         scopes
     }
 
+    /// The names of the datacenters that have replicas and a node up; empty unless some other one with replicas has no node up.
+    pub(super) fn surviving_datacenters(&self, setup: &Setup) -> Vec<String> {
+        if self.datacenters.iter().all(|datacenter| datacenter.up > 0) {
+            return Vec::new();
+        }
+        let surviving = self.datacenters.iter().filter(|datacenter| datacenter.up > 0);
+        surviving.filter_map(|it| Some(setup.centres.get(it.id? as usize)?.name.clone())).collect()
+    }
+
     /// What is available now, and after the worst failure of each scope.
     pub(super) fn outages(&self, level: Level, blocking: bool) -> (Outage, Vec<Outage>) {
         let homes =

@@ -203,3 +203,26 @@ fn rounding_hides_no_outage() {
     let shown = [0, 1, Ring::WHOLE / 2, Ring::WHOLE - 1, Ring::WHOLE].map(|keys| exact(keys).to_string());
     assert_eq!(shown, ["0 %", "0.1 %", "50.0 %", "99.9 %", "100 %"]);
 }
+
+#[test]
+fn a_local_level_names_its_datacenters_exactly_while_another_is_down() {
+    let mut named = 0;
+    for seed in 0..200 {
+        let scenario = Scenario::parse(&random_cluster(seed, true)).unwrap();
+        let table = Availability::at_start(&scenario);
+        let is_crashed = |node: &NodeId| scenario.steps.iter().any(|step| step.act.stops() == Some(*node));
+        let with_replicas = scenario.setup.centres.iter().filter(|it| it.copies > 0);
+        let (down, up): (Vec<_>, Vec<_>) = with_replicas.partition(|it| it.nodes.iter().all(is_crashed));
+        for row in &table.rows {
+            let is_named = row.level.is_local() && !down.is_empty();
+            assert!(
+                up.iter().all(|it| row.title().contains(&it.name) == is_named),
+                "{seed}: {}",
+                row.title()
+            );
+            assert!(down.iter().all(|it| !row.title().contains(&it.name)), "{seed}: {}", row.title());
+            named += usize::from(is_named && !up.is_empty());
+        }
+    }
+    assert!(named > 0);
+}

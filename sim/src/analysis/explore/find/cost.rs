@@ -52,8 +52,10 @@ pub(super) fn first_new_failure(outages: &[Outage], lab: &Lab) -> Option<(usize,
                 .setup
                 .centre(down[0])
                 .filter(|name| down.iter().all(|node| lab.setup.centre(*node) == Some(name)));
+            let is_there = |node: &&NodeId| place.is_none() || lab.setup.centre(**node) == place;
+            let all = lab.replicas.iter().filter(is_there).count();
+            let count = down.len();
             let place = place.map(|name| format!(" in {name}")).unwrap_or_default();
-            let (count, all) = (down.len(), lab.replicas.len());
             let until = if *detected { "" } else { " until that is detected" };
             Some((
                 count,
