@@ -1,5 +1,6 @@
 //! Lecture mode: ring and narration alone, driven by a presenter's remote control.
 
+use super::lessons_on_a_phone::NAMES;
 use super::visit::{Visit, text};
 use ringside_tests::browser::hand::{Hand, between, middle};
 use ringside_tests::browser::{Browser, keys};
@@ -182,5 +183,34 @@ fn a_deeper_lesson_has_its_introduction_its_result_and_its_conclusion_in_view() 
         }
         assert!(wanted.iter().all(|text| slides.concat().contains(text)), "{slides:#?}");
         page.assert_no_errors();
+    }
+}
+
+#[test]
+#[ignore = "needs dist/ and Chromium: cargo xtask test"]
+fn each_slide_of_the_course_fits_a_projector_and_its_sliders_can_be_moved() {
+    const FAULTS: &str = "const text = document.querySelector('#app .narration');
+        const sliders = [...document.querySelectorAll('#app .knobs [type=range]')].filter((it) => it.offsetWidth < 60);
+        return [Math.max(0, text.scrollHeight - text.clientHeight), sliders.length]";
+    for name in NAMES {
+        let visit = Visit::to(&format!("#s={name}&stage=story"));
+        let page = &visit.page;
+        page.button("More").click();
+        page.button("Lecture mode").click();
+        for number in 0.. {
+            for (width, height) in [(1024, 768), (1280, 720)] {
+                page.resize(width, height);
+                page.poll(|| match page.execute(FAULTS, &[]) {
+                    faults if faults == json!([0, 0]) => Ok(()),
+                    faults => Err(format!("{name}, slide {number}, {width} × {height}: {faults}")),
+                });
+            }
+            if page.status().text().contains("This is the end") {
+                break;
+            }
+            assert!(number < 40, "{name} ends");
+            page.press(keys::PAGE_DOWN);
+            page.next_frame();
+        }
     }
 }

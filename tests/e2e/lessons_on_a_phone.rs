@@ -7,7 +7,7 @@ use ringside_tests::browser::hand::{Hand, Place};
 use ringside_tests::browser::{Browser, keys};
 use serde_json::json;
 
-const NAMES: [&str; 10] = [
+pub(super) const NAMES: [&str; 10] = [
     "hash-ring",
     "load-balance",
     "write-path",

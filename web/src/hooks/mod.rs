@@ -2,6 +2,7 @@
 
 mod listening;
 mod use_checks;
+mod use_fitted_text;
 mod use_page;
 mod use_picture;
 mod use_saved_visit;
@@ -11,6 +12,7 @@ mod use_window_keys;
 mod use_zoomed;
 
 pub(crate) use use_checks::use_checks;
+pub(crate) use use_fitted_text::use_fitted_text;
 pub(crate) use use_page::{Page, use_page};
 pub(crate) use use_picture::use_picture;
 pub(crate) use use_saved_visit::{is_revisited, saved_visit, use_saved_visit};

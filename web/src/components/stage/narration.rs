@@ -7,7 +7,7 @@ use crate::components::dialogs::help;
 use crate::components::layout::{Width, use_width};
 use crate::components::lessons::slide::slide;
 use crate::components::widgets::markdown;
-use crate::hooks::use_page;
+use crate::hooks::{use_fitted_text, use_page};
 use crate::state::Mode;
 use ringside_player::{Action, Session, StatusKind};
 use ringside_scene::{Opening, StageView, absence};
@@ -23,6 +23,8 @@ const VERY_LONG: usize = 150;
 pub(crate) fn Narration() -> Html {
     let page = use_page();
     let width = use_width();
+    let section = use_node_ref();
+    use_fitted_text(&section, page.ui.lecture);
     let session = page.session();
     let (mode, view) = (page.mode(), page.view());
     let at_stop = !session.playing() && session.stop_here().is_some();
@@ -119,7 +121,7 @@ pub(crate) fn Narration() -> Html {
     let is_at_rest = !playing && !yields;
     let offer = close_up::offer(&page);
     html! {
-        <section {class} aria-label="Narration" tabindex="0">
+        <section ref={section} {class} aria-label="Narration" tabindex="0">
             if page.ui.lecture { { slide(&page) } }
             if !is_spoken { <p class={classes!("sentence", long)}>{ sentence.clone() }</p> }
             <p class="status" data-spoken={(!yields).then_some("")}>
