@@ -22,12 +22,14 @@ new MutationObserver(() => {
   const isOfStage = path[left].closest(".narration, .ring > .stage, .story .theatre, .playground");
   if (isOfStage) places.push(...document.querySelectorAll(isOfStage.matches(".narration") ? ".narration" : ".ring"));
   places.push(...path.slice(left));
+  // A dialog that has opened a run leads to its ring.
+  if (gone.localName === "dialog") places.unshift(...document.querySelectorAll(".ring"));
   // Where a whole screen is replaced, the new one may name the control with which it goes on.
   if (gone.localName === "main") places.unshift(...path[left].querySelectorAll("[data-leads-on]"));
   const within = (place) => [place, ...place.querySelectorAll(TAKES_FOCUS)];
   // Safari has `checkVisibility` from 17.4 on.
   const visible = (element) => element.checkVisibility?.() ?? element.getClientRects().length > 0;
-  // On a slider, the next arrow key would change the run.
-  const takes = (element) => element.matches(TAKES_FOCUS) && !element.matches("[type=range], [role=slider]") && visible(element);
+  // On a slider, the next arrow key would change the run. The skip link would appear over the header.
+  const takes = (element) => element.matches(TAKES_FOCUS) && !element.matches("[type=range], [role=slider], .skip") && visible(element);
   places.flatMap(within).find(takes)?.focus({ preventScroll: true });
 }).observe(document.body, { childList: true, subtree: true });

@@ -61,11 +61,11 @@ fn paste_cluster(visit: &Visit, datacenters: u32, nodes_in_each: u32) {
 
 #[test]
 #[ignore = "needs dist/ and Chromium: cargo xtask test"]
-fn a_pasted_cluster_is_in_the_url_and_survives_a_visit_to_the_playground() {
+fn a_pasted_cluster_has_a_url_of_its_own_and_survives_a_visit_to_the_playground() {
     let visit = Visit::to("#s=five-nodes&stage=explore");
     let page = &visit.page;
     paste_cluster(&visit, 1, 9);
-    page.wait_until("the URL has the cluster", "location.hash.startsWith('#v1.')");
+    page.wait_until("the URL names the cluster", "location.hash.startsWith('#file=')");
     let url = page.url();
     page.combobox("W, puts wait for").choose("all");
     for _ in 0..2 {
@@ -84,6 +84,55 @@ fn a_pasted_cluster_is_in_the_url_and_survives_a_visit_to_the_playground() {
     page.open(&url);
     page.button("Node 192.0.2.19, up").wait();
     page.assert_no_errors();
+}
+
+/// The URLs and titles of the tab's history that have a link or an address.
+fn revealing_entries(visit: &Visit) -> Vec<String> {
+    let history = visit.page.cdp("Page.getNavigationHistory", &json!({}));
+    let entries =
+        history["entries"].as_array().expect("a history has entries").iter().map(ToString::to_string);
+    entries.filter(|entry| entry.contains("#v1.") || entry.contains("192.0.2")).collect()
+}
+
+#[test]
+#[ignore = "needs dist/ and Chromium: cargo xtask test"]
+fn only_share_puts_a_pasted_cluster_into_a_url() {
+    let visit = Visit::to("");
+    let page = &visit.page;
+    paste_cluster(&visit, 2, 3);
+    assert_ne!(page.focused().1, "Skip to Put");
+    let moves: [&dyn Fn(); 7] = [
+        &|| page.button("Crash dc2").click(),
+        &|| page.reload(),
+        &|| page.button("Workbench").click(),
+        &|| page.button("Lessons").click(),
+        &|| page.back(),
+        &|| page.button("Playground").click(),
+        &|| page.back(),
+    ];
+    for (number, make) in moves.into_iter().enumerate() {
+        make();
+        page.next_frame();
+        assert_eq!(revealing_entries(&visit), [""; 0], "after move {number}");
+    }
+    page.button("Node 192.0.2.21, down").wait();
+    assert!(visit.link().contains("#v1."));
+    assert_eq!(revealing_entries(&visit), [""; 0]);
+    page.assert_no_errors();
+
+    let url = page.url();
+    let other_tab = Visit::to(&url[url.find('#').expect("it has a fragment")..]);
+    other_tab.page.status().wait_text("This URL is of a file that only its own tab has.");
+}
+
+#[test]
+#[ignore = "needs dist/ and Chromium: cargo xtask test"]
+fn an_empty_paste_says_what_it_needs() {
+    let visit = Visit::to("");
+    visit.page.button("More").click();
+    visit.page.button("Paste a cluster").click();
+    visit.page.button("Run this cluster").click();
+    visit.page.get("dialog", "Paste a cluster").all("alert").wait_text("nodetool status");
 }
 
 #[test]

@@ -5,7 +5,7 @@ use crate::hooks::{Page, STILL, is_revisited, media};
 use crate::state::navigation::{Arrival, Entry, Navigation, is_aside};
 use crate::state::route::{Look, Route};
 use crate::state::visit::Visit;
-use crate::state::{Depth, Mode, Screen, Ui, UiAction, share, topic};
+use crate::state::{Depth, Mode, Screen, Ui, UiAction, alias, share, topic};
 use ringside_player::{Bookmark, Intent, Past, Seek, Session};
 use ringside_scene::markdown::plain;
 use ringside_sim::ScenarioFile;
@@ -68,7 +68,9 @@ pub(super) fn follow(
     if is_aside(&now) {
         let old = change.dyn_ref::<HashChangeEvent>().map(HashChangeEvent::old_url);
         if let Some(old) = old {
-            navigation.borrow_mut().step_aside(old.find('#').map_or("", |hash| &old[hash..]));
+            navigation
+                .borrow_mut()
+                .step_aside(&alias::resolved(old.find('#').map_or("", |hash| &old[hash..])));
         }
         handle.send(Seek::Pause);
         return open_topic(handle, &now);
@@ -192,7 +194,7 @@ pub(super) fn go_to_fragment(to: &str) {
     let Some(window) = web_sys::window() else { return };
     // Neither call fails for our own fragment. Setting the current fragment fires no `hashchange`, so dispatch one.
     if fragment() != to {
-        let _ = window.location().set_hash(to);
+        let _ = window.location().set_hash(&alias::concealed(to));
     } else if let Ok(event) = Event::new("hashchange") {
         let _ = window.dispatch_event(&event);
     }
@@ -215,6 +217,7 @@ pub(super) fn remember(navigation: &mut Navigation, session: &Session) {
     let is_other = !is_of(session, &named.link);
     if is_other {
         fragment = share::unsolved(session);
+        alias::assign(&fragment);
     }
     if has_returned || is_other || Look::of_bookmark(&named) != look {
         fragment = look.written(&fragment, session.name());
@@ -231,14 +234,16 @@ pub(super) fn remember(navigation: &mut Navigation, session: &Session) {
 
 /// Writes a fragment into the URL, without opening anything or adding a history entry.
 pub(super) fn replace_fragment(fragment: &str) {
+    let url = alias::concealed(fragment);
     if let Some(history) = web_sys::window().and_then(|window| window.history().ok()) {
         // Where a page may not do this, such as in a sandboxed frame, the URL stays as it is.
-        let _ = history.replace_state_with_url(&history.state().unwrap_or_default(), "", Some(fragment));
+        let _ = history.replace_state_with_url(&history.state().unwrap_or_default(), "", Some(&url));
     }
 }
 
+/// The fragment of the page's URL, with the link of its alias.
 fn fragment() -> String {
-    web_sys::window().and_then(|window| window.location().hash().ok()).unwrap_or_default()
+    alias::resolved(&web_sys::window().and_then(|window| window.location().hash().ok()).unwrap_or_default())
 }
 
 /// What the page's URL asks for, and a notice about what of that cannot be opened.

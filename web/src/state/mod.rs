@@ -1,5 +1,6 @@
 //! The page's own state: the selection, the open tab, the theme, typed text. Never the simulation.
 
+pub(crate) mod alias;
 pub(crate) mod embed;
 pub(crate) mod file_name;
 mod mode;

@@ -1,6 +1,6 @@
 //! The contents of a link's fragment: `#s=<name>` or a share link, `#v1.…`, and parts such as `&at=120ms`. docs/guides/page.md lists them.
 
-use super::Depth;
+use super::{Depth, alias};
 use crate::scenarios;
 use ringside_core::Time;
 use ringside_player::{Bookmark, Session};
@@ -9,6 +9,9 @@ use ringside_sim::explore::find::Search;
 use ringside_sim::scenario::PLAYGROUND;
 use ringside_sim::share::copied;
 use ringside_sim::share::link::{FileLink, Place};
+
+const UNKNOWN_ALIAS: &str =
+    "This URL is of a file that only its own tab has. Open the file again, or use Share there for a link.";
 
 /// The scenario, moment and stage to open.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -60,6 +63,7 @@ impl Route {
         for part in copied::fragment(&without_keys(fragment)).split('&').filter(|part| !part.is_empty()) {
             match part.split_once('=') {
                 Some(("s", name)) => route.scenario = Some(name.to_owned()),
+                Some((alias::PART, _)) => route.notice = Some(UNKNOWN_ALIAS.to_owned()),
                 Some((name, value)) if route.read_number(name, value) => {}
                 Some(("on", "ring")) => route.on_ring = true,
                 Some(("stage", "story")) => depth = Some(Depth::Story),

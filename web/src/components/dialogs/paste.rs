@@ -21,8 +21,11 @@ const SIMULATED_AHEAD: usize = 100;
 pub(crate) fn Paste() -> Html {
     let page = use_page();
     let (text, area) = (use_state_eq(String::new), use_node_ref());
-    let read = use_memo((*text).clone(), |text| {
-        (!text.trim().is_empty()).then(|| Import::read(text.as_bytes(), None).and_then(Import::upgraded))
+    // An empty field is a mistake only once it has been run.
+    let was_run = use_state_eq(|| false);
+    let read = use_memo(((*text).clone(), *was_run), |(text, was_run)| {
+        (*was_run || !text.trim().is_empty())
+            .then(|| Import::read(text.as_bytes(), None).and_then(Import::upgraded))
     });
     {
         let area = area.clone();
@@ -43,6 +46,7 @@ pub(crate) fn Paste() -> Html {
         Callback::from(move |_: MouseEvent| {
             // Read the field itself: it may have changed since the last render.
             let text = area.cast::<HtmlTextAreaElement>().map(|area| area.value()).unwrap_or_default();
+            was_run.set(true);
             // An error is shown below the field.
             let Ok(import) = Import::read(text.as_bytes(), None).and_then(Import::upgraded) else {
                 return focus(&area);

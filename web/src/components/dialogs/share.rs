@@ -4,6 +4,7 @@ use crate::components::widgets::clipboard::copied;
 use crate::components::widgets::dialog::Dialog;
 use crate::hooks::{Page, use_page};
 use crate::state::{OpenDialog, UiAction, share, topic};
+use ringside_sim::import::has_assumed_tokens;
 use ringside_sim::share::link::Link;
 use web_sys::HtmlInputElement;
 use yew::platform::spawn_local;
@@ -63,6 +64,9 @@ pub(crate) fn Share() -> Html {
                     { "It opens this topic at this stop, with your choices." }
                 } else {
                     { "It opens what you see: the scenario, your manual actions and the current time. All of that is in the link itself; nothing is sent anywhere." }
+                    if has_assumed_tokens(page.session().recording().scenario()) {
+                        { " Whoever has the link can read the addresses of your nodes." }
+                    }
                 }
             </p>
             if page.session().challenge().is_some() {
