@@ -31,7 +31,7 @@ pub use draw::{board, hit, mark, palette, runs, scale};
 pub use facts::balance::instructive_salt;
 pub use facts::faults::fault_spans;
 pub use facts::latency::Latencies;
-pub use facts::load::{load_duration, scripted_playing_time};
+pub use facts::load::{counted_since, load_duration, scripted_playing_time};
 pub use facts::progress as quorum;
 pub use facts::timing::settling_time;
 pub use layout::Layout;

@@ -46,6 +46,21 @@ fn a_challenge_is_solved_by_keyboard_and_survives_a_reload() {
 
 #[test]
 #[ignore = "needs dist/ and Chromium: cargo xtask test"]
+fn a_solution_that_was_shown_does_not_mark_a_challenge_as_done() {
+    let visit = Visit::to("#s=design-cart");
+    let page = &visit.page;
+    page.button("Show a solution").click();
+    wait_met(page, &[true; 3]);
+    page.reload();
+    wait_met(page, &[true; 3]);
+    page.button("Lessons").click();
+    let challenges = page.get("list", "Design challenges");
+    challenges.wait_text("A shopping cart");
+    assert!(!challenges.text().contains("done"), "{}", challenges.text());
+}
+
+#[test]
+#[ignore = "needs dist/ and Chromium: cargo xtask test"]
 fn a_challenge_is_solved_on_a_phone_and_its_sliders_stay_in_place() {
     let visit = Visit::to("#s=design-catalogue");
     let page = &visit.page;

@@ -39,6 +39,7 @@ mod pending_messages;
 mod pictures;
 mod playing;
 mod quorum;
+mod rack_buttons;
 mod racks;
 mod readers;
 mod reload;

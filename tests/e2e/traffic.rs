@@ -228,3 +228,49 @@ fn during_a_close_up_the_networks_controls_and_the_figures_name_are_of_the_prese
     assert_eq!((loss.as_str(), moment.map(|it| it > Span::from_secs(1))), ("10 %", Some(true)), "{said}");
     page.assert_no_errors();
 }
+
+#[test]
+#[ignore = "needs dist/ and Chromium: cargo xtask test"]
+fn a_close_up_has_no_control_that_shows_its_past_and_changes_the_present() {
+    const ENABLED: &str = "return [...document.querySelectorAll('#app main :is(input, select):enabled')]
+        .filter((it) => it.checkVisibility() && !it.closest('form, .transport')).length";
+    let visit = outage();
+    let page = &visit.page;
+    page.button("Step through").click();
+    page.button("Back to traffic").wait();
+    assert_eq!(page.execute(ENABLED, &[]), 0);
+    page.button("Node C, down").press(keys::ENTER);
+    let card = page.get("group", "Actions of C");
+    card.wait_text("This is the past.");
+    assert!(!page.button("Restart C").exists());
+    page.button("Node C, down").press(keys::ESCAPE);
+    card.wait_gone();
+    page.button("Stop").press(keys::ESCAPE);
+    page.button("Step through").wait();
+    assert_eq!(page.execute(ENABLED, &[]), 4);
+    page.assert_no_errors();
+}
+
+#[test]
+#[ignore = "needs dist/ and Chromium: cargo xtask test"]
+fn the_edge_of_the_charts_cuts_no_table() {
+    const CUT: &str = "const edge = document.querySelector('.stage').getBoundingClientRect().bottom;
+        const parts = [...document.querySelectorAll('.charts :is(tr, caption, p)')];
+        const isCut = ({ top, bottom }) => top < edge - 1 && bottom > edge + 1;
+        return parts.filter((it) => isCut(it.getBoundingClientRect())).map((it) => it.textContent)";
+    let visit = Visit::moving("");
+    let page = &visit.page;
+    page.button("Run traffic").click();
+    play_on(&visit, 2_000);
+    page.button("Stop").click();
+    visit.pick("Charts");
+    page.get("group", "Latency and staleness").wait_text("No prediction");
+    for (width, height) in [LAPTOP, (1280, 720), (1280, 800), (1440, 900), (1920, 1080)] {
+        page.resize(width, height);
+        page.poll(|| match page.execute(CUT, &[]) {
+            cut if cut.as_array().is_some_and(Vec::is_empty) => Ok(()),
+            cut => Err(format!("{width} × {height}: {cut}")),
+        });
+    }
+    page.assert_no_errors();
+}

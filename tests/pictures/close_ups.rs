@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 
-use ringside_core::{Kind, NodeId, RequestId, Span, Time};
+use ringside_core::{Kind, NodeId, Quorum, RequestId, Span, Time};
 use ringside_scene::text::rounded;
 use ringside_scene::{
     Point, Presentation, Scene, Selection, Size, StageView, Story, Thing, View, Waypoint, close_up, messages,
@@ -16,6 +16,7 @@ use super::drawn::texts;
 use super::reading::{Reading, replies, succeeded};
 use super::statement::{Rule, Subject};
 use super::traffic::{run, story};
+use super::verdicts::fails;
 use super::{Findings, chosen_seeds};
 
 const WIDE: Size = Size { width: 960.0, height: 540.0 };
@@ -55,6 +56,23 @@ pub(super) const RULES: &[Rule] = &[
     ("But {} were down during the put of {}.", was_absent),
     ("{} was down, and did not answer.", did_not_answer),
     ("{} were down, and did not answer.", did_not_answer),
+    ("{} was down, and the quorum was strict, so no fallback counted.", |s, said| {
+        Some(did_not_answer(s, said)? && lacked_fallbacks(s)?)
+    }),
+    ("{} were down, and the quorum was strict, so no fallback counted.", |s, said| {
+        Some(did_not_answer(s, said)? && lacked_fallbacks(s)?)
+    }),
+    ("The quorum was strict, so no fallback counted.", |s, _| lacked_fallbacks(s)),
+    ("The coordinator’s own copy was enough.", |s, _| {
+        let op = subject(s)?;
+        Some(latency(op) == Span::ZERO && replies(op) == [op.coordinator?.0])
+    }),
+    ("A later write has superseded {}.", |s, said| {
+        let (write, reading) = (s.write(said[0])?, s.reading);
+        let nodes = || reading.run.setup().nodes();
+        let mut kept = nodes().flat_map(|node| reading.kept(node, &write.key));
+        Some(kept.any(|later| reading.beats(later, write)))
+    }),
     ("Most siblings of {} are puts that timed out, but took effect.", |s, said| {
         let (key, reading) = (s.key?, s.reading);
         let mut kept: Vec<&Op> =
@@ -116,6 +134,18 @@ fn did_not_answer(s: &Subject<'_>, said: &[&str]) -> Option<bool> {
         outcome(op) != OpOutcome::Ok
             && s.all(said[0], |node| was_down(node) && !replies(op).contains(&node))?,
     )
+}
+
+/// Whether a request has failed under a strict quorum, with too few replicas within its coordinator's reach and enough other nodes.
+fn lacked_fallbacks(s: &Subject<'_>) -> Option<bool> {
+    let (op, run) = (subject(s)?, s.reading.run);
+    let (handler, since) = op.coordinator.unwrap_or((op.via, op.start_at));
+    let (config, last) = (run.snapshot(since).config, run.snapshot(op.end.as_ref()?.position));
+    let need = if op.kind.is_write() { config.w } else { config.r } as usize;
+    let reached: Vec<NodeId> = run.setup().nodes().filter(|node| last.reachable(handler, *node)).collect();
+    let replicas = s.reading.preference(op).into_iter().filter(|node| reached.contains(node)).count();
+    let is_strict = config.quorum == Quorum::Strict;
+    Some(outcome(op) != OpOutcome::Ok && is_strict && replicas < need && reached.len() >= need)
 }
 
 fn outcome(op: &Op) -> OpOutcome {
@@ -246,6 +276,9 @@ fn check_close_up(whole: &Recording, request: RequestId, file: &str, findings: &
                     findings.place
                 );
             }
+            if op.end.as_ref().is_some_and(|end| end.position == view.position) && scene.step() == Some(4) {
+                check_cause_of_failure(&scene.caption().whole(), &reading, op, &findings.place);
+            }
             if scene.step() == Some(0) {
                 let subject = Subject { reading: &reading, op: None, key: view.key(), other: None };
                 findings.check(&scene.caption().lead, &subject);
@@ -253,6 +286,18 @@ fn check_close_up(whole: &Recording, request: RequestId, file: &str, findings: &
         });
     }
     findings.count_unchecked(run);
+}
+
+/// Checks that the caption of an answer names a crash of the coordinator, or a strict quorum, wherever that has failed the request.
+fn check_cause_of_failure(caption: &str, reading: &Reading<'_>, op: &Op, place: &str) {
+    let subject = Subject { reading, op: Some(op), key: Some(&op.key), other: None };
+    let has_crashed = fails(&subject, "the coordinator crashed before it answered") == Some(true);
+    let is_short = op.coordinator.is_some() && fails(&subject, "the client got no answer") != Some(true);
+    if has_crashed {
+        assert!(caption.ends_with("crashed before it could answer."), "{caption} {place}");
+    } else if is_short && lacked_fallbacks(&subject) == Some(true) {
+        assert!(caption.contains("quorum was strict"), "{caption} {place}");
+    }
 }
 
 fn generated(seeds: Range<u64>) -> impl Iterator<Item = String> {

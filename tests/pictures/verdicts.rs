@@ -74,7 +74,7 @@ pub(crate) const RULES: &[Rule] = &[
         let missed = s.reading.missed(s.op?);
         Some(s.writes(said[0]).iter().any(|write| missed.contains(write)))
     }),
-    ("It supersedes the {} siblings, which resolves the conflict.", |s, said| {
+    ("It supersedes the {} siblings.", |s, said| {
         let (put, writes) = (s.op?, s.reading.writes(s.key?));
         let superseded = writes.iter().filter(|write| s.reading.supersedes(put, write)).count();
         Some(s.reading.returned(put) == [put] && superseded >= said[0].parse().ok()?)
@@ -88,6 +88,9 @@ pub(crate) const RULES: &[Rule] = &[
         let is_told = last.kind.name() == said[2] && seen.len().to_string() == said[0];
         Some(s.reading.returned(put) == [put] && is_resolved && is_told)
     }),
+    ("Their values are gone unless this put has them: merging is the application’s job.", |s, _| {
+        Some(value(s.op?).is_some() && s.reading.returned(s.op?) == [s.op?])
+    }),
     ("The {} succeeded", |s, _| Some(succeeded(s.op?, s.reading.now.position))),
     ("The delete succeeded.", |s, _| Some(succeeded(s.op?, s.reading.now.position))),
     ("The {} failed", |s, _| Some(outcome(s.op?)? == OpOutcome::Failed)),
@@ -95,6 +98,9 @@ pub(crate) const RULES: &[Rule] = &[
     ("The {} failed: {}.", |s, said| Some(outcome(s.op?)? == OpOutcome::Failed && fails(s, said[1])?)),
     ("The {} timed out: {}.", |s, said| Some(outcome(s.op?)? == OpOutcome::Unknown && fails(s, said[1])?)),
     ("The client got no answer.", |s, _| fails(s, "the client got no answer")),
+    ("Node {} crashed before it could answer.", |s, said| {
+        fails(s, &format!("node {} crashed before it could answer", said[0]))
+    }),
     ("Read repair reached {}.", |s, said| fails(s, &format!("read repair reached {}", said[0]))),
     ("Only {} required replicas {}.", |s, said| {
         fails(s, &format!("{} required replicas {}", said[0], said[1]))
@@ -354,11 +360,17 @@ pub(crate) fn fails(s: &Subject<'_>, clause: &str) -> Option<bool> {
     if clause == "the client got no answer" {
         return Some(reading.events().any(|(_, event)| event.what == What::GaveUp(op.request)));
     }
-    if clause == "the coordinator crashed before it answered" {
-        let (coordinator, since) = op.coordinator?;
-        let stops = |what: &What| matches!(what, What::Act { act, .. } if act.stops() == Some(coordinator));
+    let has_crashed = |(node, since): (NodeId, u64)| {
+        let stops = |what: &What| matches!(what, What::Act { act, .. } if act.stops() == Some(node));
         let mut during = reading.events().filter(|(position, _)| (since..end.position).contains(position));
-        return Some(during.any(|(_, event)| stops(&event.what)) && fails(s, "the client got no answer")?);
+        Some(during.any(|(_, event)| stops(&event.what)) && fails(s, "the client got no answer")?)
+    };
+    if clause == "the coordinator crashed before it answered" {
+        return has_crashed(op.coordinator?);
+    }
+    if let Some(said) = parts("node {} crashed before it could answer", clause) {
+        let handler = op.coordinator.unwrap_or((op.via, op.start_at));
+        return Some(handler.0 == s.node(said[0])? && has_crashed(handler)?);
     }
     if clause == "no replica replied in time" {
         return Some(super::coordinators::nobody_replied(reading, op));

@@ -28,7 +28,7 @@ pub(super) const DURATIONS: &[Rule] = &[
     ("It took {}: {} waited for {}.", |s, said| {
         Some(took(s, said[0])? && coordinates(s, said[1])? && last_sender(s)? == s.node(said[2])?)
     }),
-    ("It took {}: {} did not have to wait for another node.", |s, said| {
+    ("It took {}: the copy of the coordinator {} was enough.", |s, said| {
         Some(took(s, said[0])? && coordinates(s, said[1])? && replies(s.op?) == [s.node(said[1])?])
     }),
     ("It took {}: {} did not have to wait for {}.", |s, said| {

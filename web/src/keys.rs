@@ -62,7 +62,9 @@ pub(crate) fn use_transport_keys(page: &Page) {
 fn is_for_transport(event: &KeyboardEvent, is_close_up: bool) -> bool {
     let free = match event.key().as_str() {
         " " => "body, h2, .narration",
-        "Escape" if is_close_up => "body, .narration, :is(.narration, .transport, .trail) button",
+        "Escape" if is_close_up => {
+            "body, .narration, :is(.narration, .transport, .trail, .request, .moves) button"
+        }
         "ArrowLeft" | "ArrowRight" => "body, h2, .narration, :is(button, a, summary):not(dialog *, .menu *)",
         _ => return false,
     };

@@ -1,7 +1,7 @@
 //! The controls of branches: start over, choose, rename, copy and remove.
 
 use super::seek::{self, Seek};
-use super::{challenge, guide};
+use super::{challenge, guide, restarts};
 use crate::activity::Activity;
 use crate::activity::answers::Answer;
 use crate::deck::Deck;
@@ -43,6 +43,7 @@ pub(super) fn reset(deck: &mut Deck, activity: &mut Activity) -> Result<(), Refu
     } else if let Some(challenge) = activity.challenge().filter(|_| !activity.is_workbench()) {
         challenge::show_attempt(deck, challenge);
     }
+    restarts::pass_imported_crashes(deck);
     Ok(())
 }
 

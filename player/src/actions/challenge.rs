@@ -69,6 +69,12 @@ pub(crate) fn tune_all(deck: &mut Deck, activity: &mut Activity, settings: &str)
     Ok(())
 }
 
+/// Takes up the reader's settings from before a reload, and leaves the run on the stage as it is.
+pub(crate) fn restore(deck: &Deck, activity: &mut Activity, settings: &str) -> Result<(), String> {
+    let challenge = current(activity)?;
+    challenge.try_design(&challenge.parse_design(settings, deck.run.file())?)
+}
+
 /// Takes the author's solution, or says that there is none.
 pub(crate) fn show_solution(deck: &mut Deck, activity: &mut Activity) -> Result<(), String> {
     let challenge = current(activity)?;

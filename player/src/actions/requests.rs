@@ -58,6 +58,11 @@ impl Request {
         format!("{} {}", self.kind.name(), text::typed(&text::clipped(object, LETTERS)))
     }
 
+    /// The value, if the request is a put.
+    pub(super) fn value(&self) -> Option<&Value> {
+        self.kind.value()
+    }
+
     /// The key, if the request is a get and the key is valid.
     pub(super) fn read_key(&self) -> Option<Key> {
         checked_key(&self.key).ok().filter(|_| !self.kind.is_write())

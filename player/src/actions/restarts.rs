@@ -4,7 +4,8 @@ use super::{rescale, sites};
 use crate::deck::Deck;
 use crate::playback::To;
 use crate::run::Run;
-use ringside_core::NodeId;
+use ringside_core::{NodeId, Time};
+use ringside_sim::import::has_assumed_tokens;
 use ringside_sim::preset::Store;
 use ringside_sim::{ClientRouting, Recording, Scenario, ScenarioFile, Setup, plural};
 
@@ -48,6 +49,15 @@ pub(super) fn restart(deck: &mut Deck, restart: Restart) {
     }
     if shows_keys {
         deck.playback.head_for(&mut deck.run, To::End);
+    }
+    pass_imported_crashes(deck);
+}
+
+/// Moves from the start of an imported cluster's run past the crashes of the nodes that were down. Before them, the picture and the
+/// tables of availability would show a healthy cluster.
+pub(super) fn pass_imported_crashes(deck: &mut Deck) {
+    if deck.run.position() == 0 && has_assumed_tokens(deck.run.recording().scenario()) {
+        deck.playback.head_for(&mut deck.run, To::Time(Time::ZERO));
     }
 }
 
@@ -151,14 +161,17 @@ fn recording_of(run: &Run, scenario: Scenario) -> Recording {
     Recording::open(run.recording().file().with_scenario(scenario), Vec::new())
 }
 
-/// The scenario for a new run. It takes over the current settings and network, unless it has steps, which rely on the scenario's own
-/// settings.
+/// The scenario for a new run. It takes over the current settings and network, unless it has steps, which rely on the scenario's own.
+/// Then it takes over only what the visitor has changed.
 fn next_scenario(run: &Run) -> Scenario {
     let mut scenario = run.file_with_opening().scenario().clone();
     if scenario.steps.is_empty() {
         let now = run.snapshot();
         scenario.setup.config = now.config.clone();
         scenario.setup.network = now.network.clone();
+    } else {
+        scenario.setup.config = run.with_manual_settings(&scenario.setup.config, run.position());
+        scenario.setup.network = run.with_manual_network(scenario.setup.network);
     }
     scenario
 }

@@ -32,6 +32,7 @@ const STOPPED_FIRST: &str = "First, the traffic was stopped.";
 pub(super) fn start(deck: &mut Deck, activity: &mut Activity, workload: Workload) -> Result<(), Refusal> {
     add_to_story(deck, activity, &Turn::Next, Motion::Plays, |deck, _| {
         deck.change_run(Run::drop_opening_ahead);
+        deck.change_run(Run::keep_clients_local);
         deck.act(Act::Workload(workload))
     })?;
     let has_timeline = |view| [StageView::RING, StageView::DATACENTERS, StageView::CHARTS].contains(&view);
@@ -39,6 +40,9 @@ pub(super) fn start(deck: &mut Deck, activity: &mut Activity, workload: Workload
         deck.stage.pick_tab(None);
     }
     play(deck);
+    if activity.sender().level.is_some() {
+        deck.playback.notify("Traffic uses R and W. Level is for single requests.");
+    }
     Ok(())
 }
 

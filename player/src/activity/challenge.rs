@@ -41,6 +41,8 @@ pub struct ChallengeState<'a> {
     pub verdict: Option<[&'a str; 2]>,
     /// Whether the reader has solved it, or knows that nobody can.
     pub is_done: bool,
+    /// Whether the reader has asked for the solution, and has changed nothing since.
+    pub has_given_up: bool,
 }
 
 impl Challenge {
@@ -57,9 +59,14 @@ impl Challenge {
         &self.attempt.design
     }
 
-    /// The reader's settings, if `run` is the story under them and they are not the file's own.
+    /// The reader's settings, unless they are the file's own.
+    pub(crate) fn own_design(&self) -> Option<&Design> {
+        Some(self.design()).filter(|design| **design != self.trial.start())
+    }
+
+    /// As [`Challenge::own_design`], if `run` is the story under them.
     pub(crate) fn changed_design(&self, run: &Run) -> Option<&Design> {
-        Some(self.design()).filter(|design| self.is_attempt(run) && **design != self.trial.start())
+        self.own_design().filter(|_| self.is_attempt(run))
     }
 
     /// Reads changes to the file's own settings as a link has them: `r=2 w=2`. The error is a clause.
@@ -142,7 +149,9 @@ impl Challenge {
             None => None,
         };
         let is_done = self.attempt.is_solved() || self.reply.is_some() && !is_possible;
-        ChallengeState { requirements, controls: Control::all(self.design(), run.file()), verdict, is_done }
+        let controls = Control::all(self.design(), run.file());
+        let has_given_up = self.reply == Some(Reply::GaveUp);
+        ChallengeState { requirements, controls, verdict, is_done, has_given_up }
     }
 
     /// The status line after an attempt or a reply.

@@ -92,7 +92,8 @@ impl Activity {
     /// Whether the next action would happen under a visitor's [traffic](crate::actions::traffic). The workload of a lesson's task
     /// is played as the lesson says.
     pub(crate) fn has_traffic(&self, deck: &Deck) -> bool {
-        self.is_free() && deck.run.traffic_at(deck.stage.own_spot(&deck.run).position).is_some()
+        let begins = deck.run.traffic_at(deck.stage.own_spot(&deck.run).position);
+        begins.is_some_and(|begins| self.is_free() || self.is_workbench() && deck.run.is_own_traffic(begins))
     }
 
     /// Whether the stage keeps its tab instead of following the story. The ring's panel then shows what the cluster does. The

@@ -8,7 +8,7 @@ use crate::history::bookmark::Bookmark;
 use crate::session::Session;
 use ringside_core::{Span, Time};
 use ringside_scene::figure::END;
-use ringside_scene::{Performed, Selection, StageView};
+use ringside_scene::{Performed, Selection, StageView, counted_since};
 use ringside_sim::share::link::{FileLink, Place};
 use ringside_sim::{Act, Placed, Recording, ScenarioFile};
 
@@ -26,7 +26,9 @@ pub(super) fn excerpt(page: &Session, picture: &Picture) -> Excerpt {
             Remark::IncludesOpening
         });
     }
-    if has_own_story(page)
+    if page.comparison().is_none() && counted_since(page.recording(), page.position()) > 0 {
+        remarks.push(Remark::TextHasEarlierTraffic);
+    } else if has_own_story(page)
         && let Some(mut player) = picture.player_of_text(&text, None)
     {
         at = best_moment(&mut player, picture, page, at);

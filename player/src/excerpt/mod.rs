@@ -60,7 +60,7 @@ pub enum Remark {
     LacksCloseUp,
     /// The text's comparison has other numbers than the page's, or is too long to check.
     TextHasOtherNumbers,
-    /// The page compares the latest of several runs of traffic, and the text all of them.
+    /// The page counts the latest of several runs of traffic, and the text all of them.
     TextHasEarlierTraffic,
     /// The text has the key of a lookup and its replicas, and only the link has the walk from one to the next.
     TextLacksWalk,
@@ -84,7 +84,7 @@ impl Remark {
                  The link has the page’s numbers."
             }
             Self::TextHasEarlierTraffic => {
-                "A code block and the saved figure compare all your traffic. The link has only the latest, as the page does."
+                "A code block and the saved figure count all your traffic. The link has only the latest, as the page does."
             }
             Self::HasOtherDurations => {
                 "The figure repeats your steps with other random delays, so its durations are not those of the page."

@@ -4,6 +4,7 @@ use super::{Entry, History};
 use crate::actions::{challenge, clock, guide, lesson, views};
 use crate::activity::Activity;
 use crate::activity::answers::Answers;
+use crate::activity::challenge::Challenge;
 use crate::activity::guide::Course;
 use crate::deck::Deck;
 use crate::playback::{Motion, To};
@@ -62,6 +63,8 @@ pub struct Past {
     pub actions: Vec<(String, Bookmark)>,
     /// The answers in a lesson.
     pub answers: Answers,
+    /// The reader's settings in a challenge. The bookmark has them only while its run is the challenge's own story.
+    pub design: Option<String>,
 }
 
 impl Bookmark {
@@ -131,12 +134,13 @@ impl History {
     }
 
     /// What a reload keeps besides the bookmark, with at most this many actions.
-    pub(crate) fn past(&self, opened: &ScenarioFile, answers: &Answers, actions: usize) -> Past {
+    pub(crate) fn past(&self, opened: &ScenarioFile, activity: &Activity, actions: usize) -> Past {
         let last = &self.entries[self.entries.len().saturating_sub(actions)..];
         Past {
             opened: Some(opened.clone()),
             actions: last.iter().map(|entry| (entry.label.clone(), entry.bookmark.clone())).collect(),
-            answers: answers.clone(),
+            answers: activity.answers().clone(),
+            design: activity.challenge().and_then(Challenge::own_design).map(ToString::to_string),
         }
     }
 

@@ -1,7 +1,7 @@
 //! Undo, and the rule that a refusal changes nothing. Both return to what was noted before an action.
 
 pub(crate) mod bookmark;
-mod replaced;
+pub(crate) mod replaced;
 mod skipped;
 
 use crate::actions::checkpoint::Checkpoint;
@@ -267,7 +267,8 @@ fn undo_from_link(deck: &mut Deck, activity: &mut Activity) -> Result<(), Refusa
 /// Whether the run's manual actions are the visitor's. Those of the opening and of a challenge are not.
 fn has_visitors_actions(deck: &Deck, activity: &Activity) -> bool {
     let is_attempt = activity.challenge().is_some_and(|challenge| challenge.is_attempt(&deck.run));
-    !activity.is_opening(deck) && !is_attempt
+    let has_only_opening = !deck.run.recording().acts().is_empty() && deck.run.visitors_acts().is_empty();
+    !activity.is_opening(deck) && !has_only_opening && !is_attempt
 }
 
 /// Shows what the stage showed before an action. A tab that was picked since then stays. So does a typed key, except in the

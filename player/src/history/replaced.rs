@@ -74,6 +74,7 @@ pub(super) fn restored(before: &Config, after: &Config) -> String {
     format!("In force again: {}.", listed(&ConfigChange::between(before, after)))
 }
 
-fn listed(change: &ConfigChange) -> String {
+/// The new values of a change, as part of a sentence.
+pub(crate) fn listed(change: &ConfigChange) -> String {
     text::list(SETTINGS.iter().filter_map(|setting| setting.said(change)).collect())
 }

@@ -219,7 +219,7 @@ impl Playback {
             }
             pace = self.plan(run, from, &pace);
         }
-        let longest = if run.stop_on_the_way(f64::INFINITY).is_some() { TO_STOP } else { LONGEST };
+        let longest = if self.stop_on_the_way(run, f64::INFINITY).is_some() { TO_STOP } else { LONGEST };
         let left = (longest - self.pace.spent).max(longest / 4.0);
         let rest = run.story().around(from.position).1.partition_point(|beat| beat.position() <= goal);
         let [total, essential] = [total, essential].map(|time| time * (1.0 + rest as f64 / PLANNED as f64));
@@ -236,7 +236,7 @@ impl Playback {
 
     /// Where playback will pause: at the outcome of an action, or at the next stop of a lesson.
     fn goal(&self, run: &Run) -> Option<Spot> {
-        let stop = run.stop_on_the_way(f64::INFINITY).map(|(_, spot)| spot);
+        let stop = self.stop_on_the_way(run, f64::INFINITY).map(|(_, spot)| spot);
         stop.into_iter().chain(self.outcome_ahead(run)).min_by_key(|spot| (spot.position, spot.at))
     }
 

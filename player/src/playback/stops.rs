@@ -1,7 +1,7 @@
 //! Going to the stops of a lesson, and to the result of a task between two stops.
 
 use super::Playback;
-use super::outcome::settled;
+use super::outcome::{Outcome, settled};
 use super::transport::answer_between;
 use crate::run::Run;
 use crate::status::{Status, StatusKind};
@@ -11,6 +11,12 @@ use ringside_sim::{Op, Recording};
 use std::ops::Range;
 
 impl Playback {
+    /// The first stop at which the clock pauses on its way to `now`, in simulated µs. A visitor's own traffic plays through stops.
+    pub(super) fn stop_on_the_way(&self, run: &Run, now: f64) -> Option<(usize, Spot)> {
+        let plays_traffic = matches!(self.aim(), Some(Outcome::Served { from }) if run.is_own_traffic(*from));
+        if plays_traffic { None } else { run.stop_on_the_way(now) }
+    }
+
     /// Goes to a stop and pauses there.
     pub(crate) fn go_to_stop(&mut self, run: &mut Run, number: usize) {
         run.run_to_stop(number);

@@ -73,7 +73,7 @@ impl Playback {
         let (reached, now) = self.place_after(run, frame_ms);
         let at_end =
             reached == run.recording().len() && (self.options.speed.is_some() || self.pace.is_over());
-        let stop = run.stop_on_the_way(now).filter(|(_, spot)| spot.position <= reached);
+        let stop = self.stop_on_the_way(run, now).filter(|(_, spot)| spot.position <= reached);
         // Events beyond a stop have not happened yet, even if the frame would pass them.
         let reached = stop.map_or(reached, |(_, spot)| reached.min(spot.position));
         let outcome = self.outcome_ahead(run);

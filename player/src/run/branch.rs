@@ -3,6 +3,7 @@
 use ringside_core::{NodeId, Time};
 use ringside_scene::text;
 use ringside_sim::share::link::Place;
+use ringside_sim::vocabulary::SETTINGS;
 use ringside_sim::{Act, Deed, MessageId, Recording};
 
 /// A run, with the clock's place in it.
@@ -99,16 +100,15 @@ pub fn label(recording: &Recording, act: &Act) -> String {
     // An action gets its label before it is checked, so it may name a node that does not exist.
     let name = |node: NodeId| recording.setup().names.get(node.index()).map_or("?", String::as_str);
     match act {
-        Act::Operation(operation) => format!("{} {} {}", operation.id, operation.kind.name(), operation.key),
+        Act::Operation(operation) => format!("{} {}", operation.kind.name(), operation.key),
         Act::Crash(node) | Act::Restart(node) | Act::Wipe(node) | Act::Pause(node) | Act::Repair(node) => {
             format!("{} {}", act.name(), name(*node))
         }
         Act::RestartOld(node) => format!("restart {} from an old snapshot", name(*node)),
         Act::Set(change) => {
-            let settings = [("N", change.n), ("R", change.r), ("W", change.w)];
-            let words: Vec<String> =
-                settings.iter().filter_map(|(name, to)| to.map(|to| format!("{name} = {to}"))).collect();
-            if words.is_empty() { "other settings".to_owned() } else { words.join(", ") }
+            let words =
+                SETTINGS.iter().filter_map(|it| Some(format!("{} = {}", it.label, it.value(change)?)));
+            words.collect::<Vec<_>>().join(", ")
         }
         Act::Partition(_)
         | Act::Heal

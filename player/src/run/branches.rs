@@ -3,7 +3,7 @@
 use super::branch::{Branch, Parent, label};
 use super::{AT_ONCE, Run};
 use ringside_scene::Performed;
-use ringside_sim::{Recording, Scenario, ScenarioFile, Setup};
+use ringside_sim::{Act, ClientRouting, Recording, Scenario, ScenarioFile, Setup};
 
 /// The name of a new run of the scenario as it was opened.
 const STARTED_OVER: &str = "started over";
@@ -38,6 +38,24 @@ impl Run {
         recording.run_on(position);
         debug_assert_eq!(recording.digest_at(position), self.recording().digest_at(position));
         recording
+    }
+
+    /// Lets the clients of a first workload stay in their datacenters, as real drivers do. A file without a workload has had no
+    /// reason to say so, and the page has no control for it.
+    pub(crate) fn keep_clients_local(&mut self) {
+        let recording = self.recording();
+        let steps = recording.scenario().steps.iter().map(|step| &step.act);
+        let mut acts = steps.chain(recording.acts().iter().map(|placed| &placed.act));
+        if recording.setup().centres.len() < 2
+            || recording.file().client_routing() == ClientRouting::Local
+            || acts.any(|act| matches!(act, Act::Workload(_)))
+        {
+            return;
+        }
+        let spot = self.spot();
+        let local = self.with_file(recording.file().with_client_routing(ClientRouting::Local));
+        self.restart("with local clients".to_owned(), local);
+        self.move_to_spot(spot);
     }
 
     /// Switches to `recording`, which is this run with more actions, and moves the clock past the first `done` of them.

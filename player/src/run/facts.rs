@@ -1,11 +1,12 @@
 //! What the controls need to know about a run and the clock's place in it.
 
 use super::Run;
-use ringside_core::{Config, Detector, NodeId, RequestId};
+use ringside_core::{Config, Detector, NodeId, RequestId, Value};
 use ringside_scene::{Performed, Selection, Thing};
+use ringside_sim::lesson::Stop;
 use ringside_sim::names::node_name;
 use ringside_sim::share::link::Place;
-use ringside_sim::{Act, Deed, MessageId, NodeSnapshot, NodeState, Snapshot, What};
+use ringside_sim::{Act, Deed, MessageId, Network, NodeSnapshot, NodeState, Snapshot, What};
 
 /// Simulating more events than this takes noticeably long.
 const NOTICED: u64 = 2_000;
@@ -45,6 +46,37 @@ impl Run {
         let period = self.recording().load_period(position).filter(|period| period.covers(position))?;
         let is_manual = self.recording().own_acts().iter().any(|placed| placed.after + 1 == period.begins);
         (is_manual && !self.is_scripted()).then_some(period.begins)
+    }
+
+    /// Whether the workload that begins at a position is a visitor's own, and not that of a lesson's task.
+    pub(crate) fn is_own_traffic(&self, begins: u64) -> bool {
+        let stops = self.lesson().into_iter().flat_map(|lesson| &lesson.stops);
+        let mut asked_for = stops.flat_map(Stop::deeds);
+        self.traffic_at(begins).is_some() && !asked_for.any(|deed| Some(&deed.act) == self.action_at(begins))
+    }
+
+    /// The value of the last manual request, if that is a put.
+    pub(crate) fn last_manual_value(&self) -> Option<&Value> {
+        let mut latest = self.recording().acts().iter().rev();
+        let request =
+            latest.find_map(|it| if let Act::Operation(request) = &it.act { Some(request) } else { None });
+        request?.kind.value()
+    }
+
+    /// `config` after the manual changes of settings before a position. An experiment that is midway there has restored its own.
+    pub(crate) fn with_manual_settings(&self, config: &Config, position: u64) -> Config {
+        let end = Performed::restores_at(self.recording(), position).unwrap_or(position);
+        let done = self.recording().own_acts().iter().filter(|placed| placed.after < end);
+        let changes = done.filter_map(|it| if let Act::Set(change) = &it.act { Some(change) } else { None });
+        changes.fold(config.clone(), |config, change| change.apply(&config))
+    }
+
+    /// `network` after the manual changes of the network up to the clock's position.
+    pub(crate) fn with_manual_network(&self, network: Network) -> Network {
+        let done = self.recording().own_acts().iter().filter(|placed| placed.after < self.position());
+        let changes =
+            done.filter_map(|it| if let Act::Network(change) = &it.act { Some(change) } else { None });
+        changes.fold(network, |network, change| network.changed(change))
     }
 
     /// Whether the action that leads to a position is a request.

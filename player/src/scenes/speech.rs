@@ -15,7 +15,9 @@ impl Scenes<'_> {
         let Deck { run, playback, stage, .. } = self.deck;
         // The opening's get and the repeated steps of a figure are manual actions too.
         let acts = if run.is_preloaded() { run.visitors_acts() } else { run.recording().own_acts() };
-        let done = &acts[..acts.partition_point(|placed| placed.after < run.position())];
+        // The first steps of a request come before its event.
+        let begun = playback.waypoint(run).begun();
+        let done = &acts[..acts.partition_point(|placed| placed.after < begun)];
         let is_request = |placed: &&Placed| matches!(placed.act, Act::Operation(_));
         let Act::Operation(request) = &done.iter().rfind(is_request)?.act else { return None };
         let is_last_action = done.last().as_ref().is_some_and(is_request);

@@ -1,13 +1,16 @@
 //! A counterexample and a topic are sessions of their own. The visitor's session is set aside meanwhile, whole, and returns unchanged.
+//! Only the settings that the visitor has changed in a counterexample come back with it.
 
 use super::Session;
 use crate::actions::seek::Seek;
-use crate::actions::{choices, clock, seek, views};
+use crate::actions::settings::Setting;
+use crate::actions::{Action, choices, clock, seek, views};
 use crate::activity::Mode;
 use crate::activity::topic::Topic;
+use crate::history::replaced::listed;
 use crate::refusal::Refusal;
 use crate::stage::tuning::LastStop;
-use ringside_sim::ScenarioFile;
+use ringside_sim::{ConfigChange, ScenarioFile};
 
 impl Session {
     /// The visitor's own session, while a counterexample stands in for it.
@@ -49,8 +52,32 @@ impl Session {
             && let Some(mut own) = self.aside.take()
         {
             own.match_workbench_of(self);
-            self.replace_by(*own);
+            let counterexample = self.replace_by(*own);
+            self.keep_settings_of(&counterexample);
         }
+    }
+
+    /// Takes over the settings that the visitor has changed in a counterexample, as one action.
+    fn keep_settings_of(&mut self, counterexample: &Self) {
+        let own = self.tuned_config();
+        let wanted = counterexample.deck.run.with_manual_settings(&own, u64::MAX);
+        let change = ConfigChange::between(&own, &wanted);
+        let setting = Setting::Named("Settings".to_owned(), listed(&change), change);
+        let kept = if wanted == own { Ok(()) } else { self.carry_out(Action::Set(setting)) };
+        if let Err(refusal) = kept {
+            let why = refusal.reason().to_owned();
+            self.deck
+                .playback
+                .warn(Refusal::because("The counterexample’s settings were not kept", why).to_string());
+        } else if counterexample.has_other_cluster() {
+            self.deck.playback.warn("Your changes to the cluster applied only to the counterexample.");
+        }
+    }
+
+    /// Whether the visitor has started a run with other fixed settings than the file's. A node that joins is no such change.
+    fn has_other_cluster(&self) -> bool {
+        let [now, opened] = [self.own_recording().setup(), self.opened_file().setup()];
+        now != opened && now.joiners <= opened.joiners
     }
 
     /// Opens the Guarantees view. That view is about the visitor's own run, so a counterexample is left first.

@@ -81,6 +81,11 @@ impl Session {
         let mut session = Self::of(run).with_challenge().named(name).with_picked(&bookmark.picked);
         session.history = History::of_saved(past.actions);
         past.answers.all().for_each(|answer| session.activity.record(answer));
+        if let Some(design) = past.design
+            && let Err(why) = challenge::restore(&session.deck, &mut session.activity, &design)
+        {
+            session.deck.playback.warn(format!("Your settings cannot be restored: {why}."));
+        }
         session
     }
 
@@ -111,7 +116,7 @@ impl Session {
 
     /// What a reload keeps besides the bookmark, with at most this many actions.
     pub fn past(&self, actions: usize) -> Past {
-        self.history.past(self.opened_file(), self.answers(), actions)
+        self.history.past(self.opened_file(), &self.activity, actions)
     }
 
     /// Sets whether the visitor prefers reduced motion. Intents then jump to their outcome.

@@ -101,7 +101,7 @@ impl Session {
         Ok(())
     }
 
-    fn carry_out(&mut self, action: Action) -> Result<(), Refusal> {
+    pub(super) fn carry_out(&mut self, action: Action) -> Result<(), Refusal> {
         let Self { deck, activity, history, motion, .. } = self;
         // In a figure, a move is a choice, which Undo does not take back.
         if let Action::Ring(RingChange::Move(what, position)) = &action

@@ -6,7 +6,7 @@ use crate::activity::workbench::Via;
 use crate::playback::clock::Speed;
 use crate::run::{Branch, Run};
 use crate::status::StatusKind;
-use ringside_core::{Key, NodeId, Span, Time};
+use ringside_core::{Key, NodeId, Span, Time, Value};
 use ringside_scene::{Experiment, Selection, Waypoint};
 use ringside_sim::share::link::Place;
 use ringside_sim::{Deed, MessageId, Recording, Scenario, ScenarioFile, Setup, Snapshot};
@@ -70,6 +70,11 @@ impl Session {
     /// The position of the scenario's last step. A playground begins there.
     pub fn last_step(&self) -> Option<u64> {
         self.deck.run.last_step()
+    }
+
+    /// The value of the last manual request, if that is a put. [`Action::MissWrite`](crate::Action::MissWrite) may have chosen it.
+    pub fn last_manual_value(&self) -> Option<&str> {
+        self.deck.run.last_manual_value().map(Value::as_str)
     }
 
     /// Whether the run has a manual action or a second branch.

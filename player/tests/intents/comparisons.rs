@@ -1,7 +1,8 @@
 //! The settings with which *Compare* opens.
 
-use crate::moves::Move::{self, Compare, Crash, Cut, Get, Go, Put, PutVia, Slide, Slow};
+use crate::moves::Move::{self, Compare, Crash, Cut, Get, Go, Miss, Put, PutVia, Slide, Sloppy, Slow};
 use crate::moves::caption;
+use crate::reading::value;
 use crate::rules::Visitor;
 use crate::sequences::from_first_picture;
 use crate::{bookmark, for_any};
@@ -10,6 +11,8 @@ use proptest::prelude::*;
 use proptest::sample::select;
 use ringside_player::Quorum::{R, W};
 use ringside_player::{Action, Seek, Session};
+use ringside_scene::StageView;
+use ringside_sim::Recording;
 use ringside_sim::import::{Import, has_assumed_tokens};
 
 fn after_opening(moves: &[Move]) -> Session {
@@ -80,4 +83,36 @@ fn the_right_side_does_not_pass_off_made_up_tokens_as_real_ones() {
             session.pair(|pair| pair.scenes().map(|it| has_assumed_tokens(it.view().recording.scenario())));
         assert_eq!(sides, Some([true; 2]), "{versus}");
     }
+}
+
+#[test]
+fn both_sides_borrow_the_settings_of_a_missed_write_and_no_heading_names_them() {
+    let other = || vec(select(vec![Get, Put("jam"), Slide(R, 1), Slide(R, 3), Slide(W, 1)]), 0..3);
+    let chosen = select(vec![None, Some("r=1"), Some("w=1"), Some("quorum=strict")]);
+    for_any(&(other(), other(), chosen), 40, |(before, later, chosen)| {
+        let mut session = after_opening(&[&[Sloppy(true)], &before[..], &[Miss], &later].concat());
+        session.handle(Action::Compare(chosen.map(str::to_owned))).unwrap();
+        let headings = session.pair(|pair| pair.describe(StageView::RING)).unwrap();
+        let headings: String = headings.iter().filter_map(|side| side.split(':').next()).collect();
+        let names_quorum = versus(&session).contains("quorum=");
+        prop_assert!(!headings.contains("hint") && !headings.contains("then"), "{headings}");
+        prop_assert!(names_quorum || !headings.contains("strict"), "{headings}");
+        let settings = |run: &Recording| {
+            let put = run.trace().requests().iter().find(|op| value(op) == Some("honey"));
+            put.map(|put| run.snapshot(put.start_at).config).map(|it| (it.hinted_handoff, it.quorum))
+        };
+        let sides = session.pair(|pair| pair.scenes().map(|it| settings(it.view().recording))).unwrap();
+        prop_assert_eq!(sides, [Some((false, ringside_core::Quorum::Strict)); 2], "{}", headings);
+        let right = session.pair(|pair| {
+            pair.scenes().map(|it| it.view().recording.snapshot(it.view().recording.len()).config)
+        });
+        prop_assert!(right.unwrap()[1].hinted_handoff, "the right side has its own settings again");
+        Ok(())
+    });
+}
+
+#[test]
+fn a_missed_write_that_fails_on_one_side_does_not_seem_to_fail_under_a_sloppy_quorum() {
+    let said = caption(&after_opening(&[Miss, Compare]));
+    assert!(said.ends_with("it times out. A missed write has a strict quorum."), "{said}");
 }

@@ -1,14 +1,17 @@
-//! A counterexample follows the rules of any session, and leaves the visitor's own as it was.
+//! A counterexample follows the rules of any session, and leaves the visitor's own as it was, except for the settings
+//! that the visitor has changed.
 
 use crate::moves::{self, Move};
 use crate::rules::{Visitor, Whole};
-use crate::{for_any, short_playground};
+use crate::{bookmark, for_any, short_playground};
 use proptest::collection::vec;
 use proptest::prelude::*;
-use ringside_player::{Intent, Seek};
+use proptest::sample::select;
+use proptest::test_runner::TestCaseResult;
+use ringside_player::{Intent, Quorum, Seek, Session};
 use ringside_sim::check::Claim;
 use ringside_sim::explore::find::Search;
-use ringside_sim::{Scenario, ScenarioFile};
+use ringside_sim::{Act, Scenario, ScenarioFile};
 
 /// A stale read that the search finds, and its remedy.
 fn stale_read() -> (ScenarioFile, String) {
@@ -17,6 +20,45 @@ fn stale_read() -> (ScenarioFile, String) {
     let found = search.find(Claim::FreshReads, &mut |_| ()).counterexample.expect("R + W ≤ N");
     let remedy = search.remedy(&found).expect("larger quorums help");
     (found.scenario.into(), remedy.setting)
+}
+
+fn has_other_settings(session: &Session, file: &ScenarioFile) -> bool {
+    let run = session.recording();
+    run.setup() != file.setup() || run.acts().iter().any(|placed| matches!(placed.act, Act::Set(_)))
+}
+
+/// Leaves a counterexample whose settings were changed. At most one action then distinguishes the run from the `stayer`'s.
+fn check_that_undo_takes_them_back(session: &mut Session, stayer: &Session) -> TestCaseResult {
+    session.handle(Intent::Guarantees).expect("it is never refused");
+    if session.tuned_config() != stayer.tuned_config() {
+        session.handle(Intent::Undo).expect("the settings are an action");
+    }
+    prop_assert!(session.set_aside().is_none());
+    prop_assert_eq!(session.bookmark().link, stayer.bookmark().link);
+    Ok(())
+}
+
+#[test]
+fn the_settings_that_were_changed_in_a_counterexample_return_with_the_visitor() {
+    let cluster = "ringside = 2\ncluster = { r = 1, w = 1, quorum = 'sloppy' }";
+    let mut start = bookmark("", cluster);
+    start.link.name = None;
+    let (file, remedy) = stale_read();
+    let setting = prop_oneof![
+        (select(vec![Quorum::R, Quorum::W]), 1..4_u32).prop_map(|(which, to)| Move::Slide(which, to)),
+        proptest::bool::ANY.prop_map(Move::Sloppy),
+    ];
+    for_any(&(proptest::bool::ANY, vec(setting, 1..4)), 30, |(is_workbench, settings)| {
+        let mut visitor = Visitor::new(&start, true);
+        [Move::Workbench(is_workbench), Move::Guarantees].iter().try_for_each(|next| visitor.make(next))?;
+        visitor.watch(&file, Some(remedy.clone()));
+        settings.iter().try_for_each(|next| visitor.make(next))?;
+        let wanted = visitor.session.tuned_config();
+        visitor.session.handle(Intent::Guarantees).expect("it is never refused");
+        let kept = visitor.session.tuned_config();
+        prop_assert_eq!((kept.r, kept.w, kept.quorum), (wanted.r, wanted.w, wanted.quorum));
+        Ok(())
+    });
 }
 
 #[test]
@@ -43,6 +85,9 @@ fn the_rules_hold_in_a_counterexample_and_leaving_it_restores_the_visitors_sessi
             }
             // Only the choice of the workbench comes back with the visitor.
             stayer.make(&Move::Workbench(visitor.session.is_workbench()))?;
+        }
+        if has_other_settings(&visitor.session, &file) {
+            return check_that_undo_takes_them_back(&mut visitor.session, &stayer.session);
         }
         // The history of Undo is the visitor's own again.
         for intent in [Intent::Guarantees, Intent::View(None), Intent::Undo, Intent::Undo] {

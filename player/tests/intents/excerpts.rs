@@ -306,6 +306,11 @@ fn a_compared_block_has_the_pages_numbers_or_says_that_it_may_not() {
         &[Move::Slow(2), Put("tea"), Get, Slide(R, 3)],
         &[Crash(1), Crash(2), Put("tea")],
         &[Slide(R, 1), Miss, GetVia(1)],
+        &[Move::Slow(2), Miss, Slide(W, 3), Put("tea")],
+        &[Crash(2), Put("tea"), Restart(2), Slide(R, 1), GetVia(2)],
+        &[Slide(W, 1), Miss, Repair(1), Slide(R, 3), Get],
+        &[Move::Sloppy(false), Miss, Get],
+        &[Slide(W, 1), Put("tea")],
     ] {
         let page = after_opening(&[moves, &[Compare]].concat());
         let excerpt = Excerpt::of(&page);

@@ -8,6 +8,7 @@ mod ends;
 mod excerpts;
 mod experiments;
 mod first_click;
+mod kept_settings;
 mod moves;
 mod node_menu;
 mod notices;

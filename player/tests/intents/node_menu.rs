@@ -49,7 +49,7 @@ fn the_caption_and_the_card_tell_a_wait_and_its_cause() {
         (&[Slide(W, 3), Slow(2), PUT][..], "A waited for C."),
         (&[Slide(R, 3), Slow(2), Get], "A waited for C."),
         (&[Slow(2), PUT], "A did not have to wait for C."),
-        (&[Slide(W, 1), Slow(2), PUT], "A did not have to wait for another node."),
+        (&[Slide(W, 1), Slow(2), PUT], "the copy of the coordinator A was enough."),
         (&[Slide(W, 3), Slow(0), PUT], "the coordinator A is slow."),
         (&[Slow(4), PutVia(4, "rice")], "E, which forwarded it, is slow."),
         (&[Crash(2), Slide(W, 3), PUT], "A waited for C before it asked D."),

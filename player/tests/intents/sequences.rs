@@ -431,5 +431,7 @@ fn a_put_that_resolves_siblings_says_where_its_client_saw_them() {
     let siblings = [Sloppy(false), Slide(W, 1), Cut(1), PutVia(1, "rice"), Move::Heal, PutVia(1, "tea")];
     let seen = "It supersedes the 2 siblings, which the client saw in the ack of the last put.";
     assert_says(&[&siblings[..], &[PutVia(1, "jam")]].concat(), seen);
-    assert_says(&[&siblings[..], &[GetVia(1), PutVia(1, "jam")]].concat(), "which resolves the conflict.");
+    let gone =
+        "2 siblings. Their values are gone unless this put has them: merging is the application’s job.";
+    assert_says(&[&siblings[..], &[GetVia(1), PutVia(1, "jam")]].concat(), gone);
 }

@@ -183,7 +183,7 @@ fn a_setting_that_changed_during_the_story_is_named_and_constant_on_the_right() 
         let (versus, point) = compare(&mut session, versus);
         assert_eq!(versus, "w=2");
         assert!(
-            point.ends_with("With W = 1, then 2, the put succeeds; with W = 2, it times out."),
+            point.ends_with("With W = 2 (1 at first), the put succeeds; with W = 2, it times out."),
             "{point}"
         );
     }

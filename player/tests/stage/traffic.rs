@@ -86,7 +86,7 @@ fn a_setting_that_changes_during_a_workload_does_not_end_its_comparison() {
     session.send(Action::Compare(None));
     assert_eq!(counts_of_sides(&session).map(|it| it.ended()), [1_201; 2]);
     let sides = session.pair(|pair| pair.describe(StageView::RING)).unwrap();
-    assert!(sides[0].starts_with("R = 2, then 1:") && sides[1].starts_with("R = 2:"), "{sides:?}");
+    assert!(sides[0].starts_with("R = 1 (2 at first):") && sides[1].starts_with("R = 2:"), "{sides:?}");
 }
 
 #[test]

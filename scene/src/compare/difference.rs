@@ -10,7 +10,7 @@ use crate::facts::timing::{self, TooSoon};
 use crate::narration::narrate::Sentence;
 use crate::narration::traffic::LATE_RETRY;
 use crate::narration::{text, wording};
-use crate::story::violation;
+use crate::story::{Performed, violation};
 use crate::{Selection, View};
 use ringside_core::{Quorum, Span};
 use ringside_sim::check::Staleness;
@@ -212,7 +212,15 @@ pub(super) fn on_both_sides(run: &Recording, op: &Op) -> String {
 
 pub(super) fn contrast(runs: Runs<'_>, ops: [&Op; 2], [left, right]: &[Side; 2]) -> String {
     let [first, second] = [0, 1].map(|side| outcome(runs[side], ops[side]));
-    format!("With {left}, the {} {first}; with {right}, it {second}.", ops[0].kind.name())
+    let contrast = format!("With {left}, the {} {first}; with {right}, it {second}.", ops[0].kind.name());
+    // The headings leave out borrowed settings, but a sloppy quorum would seem to have failed.
+    let has_failed = (0..2).any(|side| Flaw::of(runs[side], ops[side]).is_some_and(Flaw::is_failure));
+    let is_borrower = Performed::missed_writes(runs[0]).iter().any(|it| it.contains(&ops[0].start_at));
+    if has_failed && is_borrower {
+        format!("{contrast} A missed write has a strict quorum.")
+    } else {
+        contrast
+    }
 }
 
 pub(super) fn latency(op: &Op) -> Span {

@@ -193,10 +193,11 @@ pub(super) fn last_harm(run: &Recording, from: u64, to: u64) -> u64 {
 }
 
 /// The settings under which the requests between two positions began, and then those at the second position. An R under which no get
-/// began is left out, and so is a W without a write.
+/// began is left out, and so are a W without a write and the settings that an experiment has borrowed.
 fn configs(run: &Recording, from: u64, to: u64) -> Vec<Config> {
     let mut config = run.setup().config.clone();
     let mut uses = Vec::new();
+    let borrowers = Performed::missed_writes(run);
     for (position, event) in run.trace().acts().take_while(|(position, _)| *position <= to) {
         let What::Act { act, .. } = &event.what else { continue };
         let used = if run.is_under_load(position - 1) || matches!(act, Act::Workload(_)) {
@@ -207,7 +208,9 @@ fn configs(run: &Recording, from: u64, to: u64) -> Vec<Config> {
             None
         };
         uses.extend(used.filter(|_| position >= from).map(|used| (used, config.clone())));
-        if let Act::Set(change) = act {
+        if let Act::Set(change) = act
+            && !borrowers.iter().any(|borrower| borrower.contains(&position))
+        {
             config = change.apply(&config);
         }
     }

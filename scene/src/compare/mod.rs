@@ -27,12 +27,14 @@ pub use picture::Pair;
 pub use so_far::StepsSoFar;
 
 use crate::facts::answer::Flaw;
-use crate::facts::load::{compared_since, has_workload};
+use crate::facts::load::{counted_since, has_workload};
 use crate::facts::rows::Rows;
 use crate::facts::timing::{self, Period};
 use crate::facts::{actions, is_uneventful};
 use crate::narration::narrate::Sentence;
-use crate::story::{Chapter, Scene, Story, Subject, Timeline, chapters, requests, rows};
+use crate::story::{
+    Chapter, Experiment, Performed, Scene, Story, Subject, Timeline, chapters, requests, rows,
+};
 use crate::views::StageView;
 use crate::{Selection, View};
 use extent::Extent;
@@ -154,7 +156,9 @@ impl Comparison {
     }
 
     fn of(left: &Recording, extent: Extent, versus: &Versus) -> Result<Self, String> {
-        let versus = versus.constant(&extent.configs, extent.is_manual);
+        let versus = versus
+            .constant(&extent.configs, extent.is_manual)
+            .except_during(&Performed::missed_writes(left), &Experiment::settings_of_missed_write());
         let most = extent::most_events(left);
         // Only this right side may need a shorter story, so the comparison keeps the whole one for other settings.
         let whole = extent;
@@ -210,7 +214,7 @@ impl Comparison {
     /// Whether the counts leave out traffic that a visitor has run before the compared one.
     #[must_use]
     pub fn lacks_earlier_traffic(&self, left: &Recording) -> bool {
-        compared_since(left, self.extent.ends) > 0
+        counted_since(left, self.extent.ends) > 0
     }
 
     /// The settings in which the right-hand side differs.

@@ -23,7 +23,7 @@ impl Side {
             return ["these settings", "the same settings"].map(|words| Self(vec![Setting::named(words)]));
         }
         [
-            Self(values.iter().map(|(key, _)| original(left, extent, key)).collect()),
+            Self(values.iter().map(|(key, other)| original(left, extent, key, other)).collect()),
             Self(values.iter().map(|(key, value)| Setting::of(key, value)).collect()),
         ]
     }
@@ -48,6 +48,11 @@ impl Setting {
         Self { words: words.to_owned(), has_article: false }
     }
 
+    /// The same setting, for a side on which it has changed from the value `first`.
+    fn after(self, first: &str) -> Self {
+        Self { words: format!("{} ({} at first)", self.words, first.replace('"', "")), ..self }
+    }
+
     /// Formats a setting from its key and value as written in a scenario file.
     fn of(key: &str, value: &str) -> Self {
         let value = value.replace('"', "");
@@ -59,8 +64,9 @@ impl Setting {
     }
 }
 
-/// The left side's value of a setting.
-fn original(left: &Recording, Extent { config, configs, .. }: &Extent, key: &str) -> Setting {
+/// The left side's value of a setting that is `other` on the right side.
+fn original(left: &Recording, extent: &Extent, key: &str, other: &str) -> Setting {
+    let Extent { config, configs, .. } = extent;
     let setup = left.setup();
     let ring = left.file().ring_options();
     let value = match key {
@@ -89,7 +95,12 @@ fn original(left: &Recording, Extent { config, configs, .. }: &Extent, key: &str
             values.dedup();
             match &values[..] {
                 [] => "as before".to_owned(),
-                [_] | [_, _] => values.join(", then "),
+                [only] => only.clone(),
+                // The earlier requests are the same on both sides. A workload's counts include them, so those name both values.
+                [first, last] if first.replace('"', "") == other && extent.load(left).is_none() => {
+                    last.clone()
+                }
+                [first, last] => return Setting::of(key, last).after(first),
                 _ => "varying".to_owned(),
             }
         }

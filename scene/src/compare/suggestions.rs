@@ -2,6 +2,7 @@
 
 use super::extent::Extent;
 use super::governed::affects;
+use crate::story::Performed;
 use ringside_core::{Config, Level, Quorum, Versions};
 use ringside_sim::faults::Fault;
 use ringside_sim::guarantee::quorums_overlap;
@@ -19,7 +20,7 @@ pub(super) fn of_visitor(run: &Recording, extent: &Extent) -> Option<Versus> {
         return Some(under(later));
     }
     let last = requests(run, extent).next_back().filter(|_| extent.is_manual)?;
-    let own = run.snapshot(last.start_at).config;
+    let own = Performed::own_settings(run, last.start_at);
     let mut others = extent.configs.iter().rev().chain([&run.setup().config]);
     // A change that does not affect the last request is tried on the earlier requests instead.
     let other =

@@ -3,7 +3,7 @@
 use super::Extent;
 use super::gaps::{Gap, LatencyGap, Measure, Promises, exceeds_chance};
 use super::sides::Side;
-use crate::facts::load::compared_since;
+use crate::facts::load::counted_since;
 use crate::facts::toll::{MEDIAN, Toll};
 use crate::narration::narrate::Sentence;
 use crate::narration::text::{self, counted, grouped};
@@ -28,7 +28,7 @@ impl Counted {
     /// The counts at these positions; `None` unless the compared story has a workload.
     pub(super) fn of(runs: [&Recording; 2], positions: [u64; 2], extent: &Extent) -> Option<Self> {
         extent.load(runs[0])?;
-        let since = [0, 1].map(|side| compared_since(runs[side], positions[side]));
+        let since = [0, 1].map(|side| counted_since(runs[side], positions[side]));
         let tolls =
             [0, 1].map(|side| Toll::since(runs[side], since[side], &runs[side].snapshot(positions[side])));
         let of_workloads = [0, 1].map(|side| {

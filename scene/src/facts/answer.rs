@@ -5,7 +5,7 @@ use super::writes::includes;
 use super::{before, succeeded};
 use crate::View;
 use ringside_core::node::outbox::{Outcome, Refusal};
-use ringside_core::{Content, Siblings, Value, Version};
+use ringside_core::{Content, Kind, NodeId, Siblings, Value, Version};
 use ringside_sim::trace::{OpEnd, OpKind};
 use ringside_sim::{Op, OpOutcome, Recording, Trace, What};
 use std::sync::Arc;
@@ -42,7 +42,7 @@ pub(crate) enum Flaw {
 pub(crate) enum Failure {
     /// The node that the client asked was down.
     NodeDown,
-    /// No answer reached the client.
+    /// No answer reached the client. See [`crashed_handler`].
     Unanswered,
     /// The node that the client asked probed the replicas for a live one. None replied, so the write was never forwarded.
     NobodyReplied,
@@ -137,6 +137,18 @@ impl Failure {
             Outcome::Stored(_) | Outcome::Found(_) => None,
         }
     }
+}
+
+/// The node that crashed while it had an [unanswered](Failure::Unanswered) request: its coordinator, or else the node that had yet
+/// to forward it.
+pub(crate) fn crashed_handler(trace: &Trace, op: &Op) -> Option<NodeId> {
+    let end = op.end.as_ref().filter(|_| Failure::of(trace, op) == Some(Failure::Unanswered))?;
+    let is_forwarded = op.sent.iter().any(|id| trace.message(*id).envelope.message.kind() == Kind::Forward);
+    let (node, since) = op.coordinator.or((!is_forwarded).then_some((op.via, op.start_at)))?;
+    let mut during = trace.acts().filter(|(position, _)| (since..end.position).contains(position));
+    during
+        .any(|(_, event)| matches!(&event.what, What::Act { act, .. } if act.stops() == Some(node)))
+        .then_some(node)
 }
 
 fn versions(end: &OpEnd) -> &[Arc<Version>] {

@@ -16,7 +16,7 @@ const RECENT: Span = Span::from_secs(3);
 
 #[derive(Clone, Copy)]
 pub(crate) struct Grid {
-    /// The beginning of the first workload.
+    /// The beginning of the first workload that is counted.
     pub(crate) start: Time,
     /// The length of one bar.
     pub(crate) step: Span,
@@ -30,14 +30,13 @@ pub(crate) struct Grid {
 impl Grid {
     /// The grid at a view's moment. The `opposite` side of a comparison gets the same bars. `None` if no workload has begun.
     pub(crate) fn of(view: &View<'_>, opposite: Option<&View<'_>>) -> Option<Self> {
-        let schedule = |view: &View<'_>| Schedule::shown(view, opposite);
-        let own = schedule(view)?;
-        let other = opposite.and_then(schedule);
+        let own = Schedule::shown(view)?;
+        let other = opposite.and_then(Schedule::shown);
         let both = || [&own].into_iter().chain(&other);
         let length =
             both().map(Schedule::times).map(|times| times.end.since(times.start).as_micros()).max()?;
         let elapsed =
-            |view: &View<'_>| Some(view.snapshot.at.since(schedule(view)?.times().start).as_micros());
+            |view: &View<'_>| Some(view.snapshot.at.since(Schedule::shown(view)?.times().start).as_micros());
         let elapsed = elapsed(view).max(opposite.and_then(elapsed))?;
         let length = length.min(FIRST_AXIS * elapsed.div_ceil(FIRST_AXIS).next_power_of_two());
         let rate = both().map(|it| it.rates()[1]).max()?;

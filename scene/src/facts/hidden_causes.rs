@@ -1,10 +1,11 @@
 //! The causes of a request's outcome that its close-up does not show, since they lie before it or among the hidden requests.
 
-use super::answer::missed;
+use super::answer::{Failure, missed};
+use super::cause::Reach;
 use super::delivery::receivers;
-use super::writes::{made, newest};
+use super::writes::{has, includes, made, newest};
 use crate::View;
-use ringside_core::{Key, Kind, NodeId};
+use ringside_core::{Key, Kind, NodeId, Quorum, Refusal};
 use ringside_sim::faults::Fault;
 use ringside_sim::{Fate, Loss, Op, OpEnd, OpOutcome, Recording, Trace};
 
@@ -27,6 +28,30 @@ pub(crate) fn found_down(trace: &Trace, op: &Op) -> Vec<NodeId> {
     let sent = op.sent.iter().map(|id| trace.message(*id));
     let asks = if op.kind.is_write() { Kind::Write } else { Kind::Read };
     receivers(sent.filter(|it| it.envelope.message.kind() == asks && it.fate.is_some_and(is_lost)))
+}
+
+/// Whether a request has lacked a quorum that a sloppy one would have made up: when it failed, its coordinator could reach too few
+/// replicas, but enough other nodes.
+pub(crate) fn lacked_fallbacks(view: &View<'_>, op: &Op) -> bool {
+    let lacks_quorum = matches!(
+        Failure::of(view.trace(), op),
+        Some(Failure::TooFew { .. } | Failure::Refused(Refusal::TooFewNodes { .. }))
+    );
+    let Some(end) = op.end.as_ref().filter(|_| lacks_quorum) else { return false };
+    let level = view.trace().level(view.setup(), op);
+    let (handler, since) = op.coordinator.unwrap_or((op.via, op.start_at));
+    let [first, last] = [since, end.position].map(|position| view.recording.snapshot(position));
+    let reached = last.plan.members().iter().filter(|node| last.reachable(handler, **node)).count();
+    first.config.quorum == Quorum::Strict
+        && view.setup().centres.is_empty()
+        && Reach::of(&last, op, level).is_some_and(|reach| reach != Reach::Enough)
+        && reached >= level.of(last.replicas()) as usize
+}
+
+/// Whether the nodes have a later write that has superseded this one.
+pub(crate) fn is_superseded(view: &View<'_>, write: &Op) -> bool {
+    let current = newest(view.snapshot, &write.key);
+    write.dot.is_some() && !has(&current, write) && includes(view.recording, &current, write)
 }
 
 /// Whether a key has several siblings, most of which are puts that have timed out. Their clients got no context from them, so no

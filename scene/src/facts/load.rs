@@ -26,9 +26,9 @@ impl Schedule {
         Self::between(trace, 0, position)
     }
 
-    /// The workloads that a view's timeline has. With an `opposite` side, those are the [compared](compared_since) ones.
-    pub(crate) fn shown(view: &View<'_>, opposite: Option<&View<'_>>) -> Option<Self> {
-        Self::between(view.trace(), shown_since(view, opposite), view.position)
+    /// The workloads that a view's timeline has, which are the [counted](counted_since) ones.
+    pub(crate) fn shown(view: &View<'_>) -> Option<Self> {
+        Self::between(view.trace(), shown_since(view), view.position)
     }
 
     fn between(trace: &Trace, since: u64, position: u64) -> Option<Self> {
@@ -119,16 +119,17 @@ pub(crate) fn latest_press(recording: &Recording, position: u64) -> Option<u64> 
         .map(|placed| placed.after + 1)
 }
 
-/// The position after which a comparison counts requests. A visitor's earlier workloads ran under the same settings on both sides,
-/// and would hide the difference in the latest.
-pub(crate) fn compared_since(recording: &Recording, position: u64) -> u64 {
+/// The position after which pictures and comparisons count requests; 0 unless a visitor has started traffic after an earlier workload.
+/// The failures of that workload would hide what the visitor has changed since.
+#[must_use]
+pub fn counted_since(recording: &Recording, position: u64) -> u64 {
     let before = latest_press(recording, position).map(|press| press - 1);
     before.filter(|before| recording.load_period(*before).is_some()).unwrap_or(0)
 }
 
-/// The position after which a view's picture counts requests, beside an `opposite` one or alone.
-pub(crate) fn shown_since(view: &View<'_>, opposite: Option<&View<'_>>) -> u64 {
-    opposite.map_or(0, |_| compared_since(view.recording, view.position))
+/// The position after which a view's picture counts requests.
+pub(crate) fn shown_since(view: &View<'_>) -> u64 {
+    counted_since(view.recording, view.position)
 }
 
 /// Whether a workload has yet to send requests at a position, so that a count there is not the whole story's.

@@ -77,7 +77,7 @@ impl Series {
         Some(Self {
             grid,
             buckets: run.latency_buckets(grid.start, grid.step, view.position),
-            traffic: run.traffic_between(shown_since(view, opposite), view.position),
+            traffic: run.traffic_between(shown_since(view), view.position),
             recent: grid.recent(view),
             copies: edges.into_iter().zip(run.copy_samples(&times)).collect(),
         })

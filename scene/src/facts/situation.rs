@@ -39,6 +39,8 @@ pub(crate) enum Trouble {
 pub(crate) enum Harm<'a> {
     /// Requests of this kind, or else of both, fail because fewer than `need` of the nodes that would count can be reached.
     NoQuorum { kind: Option<RequestKind>, need: u32, has_fallbacks: bool },
+    /// Requests fail because no member runs.
+    NoNode,
     /// Gets time out at replicas that their coordinators do not suspect yet, although fallbacks could answer.
     Undetected,
     /// Requests time out that a paused node has received or coordinates.
@@ -140,6 +142,9 @@ impl<'a> Requests<'_, 'a> {
     fn failure(&self, trouble: Option<&Trouble>) -> Option<Harm<'a>> {
         let failed = || self.all().filter(|op| self.has_failed(op));
         let latest = failed().next_back()?;
+        if !self.view.snapshot.plan.members().iter().any(|node| self.view.runs(*node)) {
+            return Some(Harm::NoNode);
+        }
         if !matches!(trouble, Some(Trouble::Partition | Trouble::Stopped(_))) || !has_plain_quorums(self.view)
         {
             return Some(Harm::Failures);

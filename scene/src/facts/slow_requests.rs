@@ -2,6 +2,7 @@
 //! request gets around its coordinator.
 
 use super::grid::round_time;
+use super::load::counted_since;
 use super::series::RequestKind;
 use super::toll::{MEDIAN, TAIL};
 use ringside_core::order::sort;
@@ -105,7 +106,7 @@ impl SlowRequests {
     }
 }
 
-/// The requests of a kind, or else of both, that have ended by a position.
+/// The [counted](counted_since) requests of a kind, or else of both, that have ended by a position.
 fn ended(
     recording: &Recording,
     position: u64,
@@ -113,10 +114,7 @@ fn ended(
 ) -> impl Iterator<Item = (&Op, &OpEnd)> {
     let is_of_kind =
         move |op: &&Op| kind.is_none_or(|kind| op.kind.is_write() == (kind == RequestKind::Puts));
-    recording
-        .trace()
-        .requests()
-        .iter()
-        .filter(is_of_kind)
-        .filter_map(move |op| Some((op, op.end_by(position)?)))
+    let since = counted_since(recording, position);
+    let counted = recording.trace().requests().iter().filter(move |op| op.start_at > since);
+    counted.filter(is_of_kind).filter_map(move |op| Some((op, op.end_by(position)?)))
 }

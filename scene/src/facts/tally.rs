@@ -10,7 +10,7 @@ use ringside_sim::{MessageRecord, Op, What};
 /// The state of a node's response to a request, as the coordinator sees it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Response {
-    /// The response can still arrive.
+    /// The response can still arrive, or a message to or from the node is still in flight after the coordinator has crashed.
     Awaited,
     Counted,
     /// The response arrived after the quorum was met, or after the timeout.
@@ -78,8 +78,8 @@ struct Notes {
     decided_at: Option<u64>,
     /// Whether the coordinator has finished the request, or has crashed.
     is_over: bool,
-    /// Whether it ended because each replica or its fallback had responded, and not by a timeout.
-    is_complete: bool,
+    /// Whether a timeout has ended it while a replica or its fallback was silent.
+    has_timed_out: bool,
 }
 
 impl Tally {
@@ -194,7 +194,7 @@ impl Notes {
         let arrival = traffic.arrival();
         if arrival.is_none() && !self.uncounted.contains(&node) {
             traffic.asks.first()?;
-            let is_given_up = self.is_over && !(self.is_complete && traffic.is_in_flight());
+            let is_given_up = self.has_timed_out || self.is_over && !traffic.is_in_flight();
             return Some(if is_given_up || traffic.cannot_respond() {
                 Response::Missing
             } else {
@@ -231,7 +231,7 @@ impl Notes {
             }
             Note::Finished { request, ref silent } if request == op.request => {
                 self.is_over = true;
-                self.is_complete = silent.is_empty();
+                self.has_timed_out = !silent.is_empty();
             }
             _ => {}
         }

@@ -155,13 +155,18 @@ impl Resolution<'_> {
     /// has to be told that the answer to a write brings a context too.
     pub(crate) fn sentence(&self, write: &Op) -> String {
         let Self { siblings, seen_in } = self;
-        if seen_in.kind.is_write() && seen_in.client == write.client {
+        let superseded = format!("It supersedes the {siblings} siblings");
+        let sentence = if seen_in.kind.is_write() && seen_in.client == write.client {
             let (client, kind) = (text::client(&write.client), seen_in.kind.name());
-            format!(
-                "It supersedes the {siblings} siblings, which {client} saw in the ack of the last {kind}."
-            )
+            format!("{superseded}, which {client} saw in the ack of the last {kind}.")
         } else {
-            format!("It supersedes the {siblings} siblings, which resolves the conflict.")
+            format!("{superseded}.")
+        };
+        if write.kind == OpKind::Delete {
+            return sentence;
         }
+        format!(
+            "{sentence} Their values are gone unless this put has them: merging is the application’s job."
+        )
     }
 }

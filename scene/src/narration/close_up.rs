@@ -3,8 +3,11 @@
 use super::narrate::Sentence;
 use super::{text, wording};
 use crate::View;
-use crate::facts::answer::Flaw;
-use crate::facts::hidden_causes::{forwarded_in_vain, found_down, has_piled_up};
+use crate::facts::answer::{Flaw, crashed_handler};
+use crate::facts::hidden_causes::{
+    forwarded_in_vain, found_down, has_piled_up, is_superseded, lacked_fallbacks,
+};
+use crate::facts::succeeded;
 use ringside_core::{Key, NodeId, Time};
 use ringside_sim::trace::OpKind;
 use ringside_sim::{Op, Recording};
@@ -19,7 +22,9 @@ pub(crate) fn of_subject(run: &Recording, op: &Op, missed: Option<&Op>) -> Sente
         Some(Flaw::Older) | None => format!("took {}", took.unwrap_or_default()),
     };
     let back = missed.map(|write| format!("Step back for the {} that it missed.", write.kind.name()));
+    let is_local = succeeded(op, op.start_at);
     Sentence::new(format!("This {} at {} {outcome}.", op.kind.name(), start(op)), back.unwrap_or_default())
+        .and(if is_local && missed.is_none() { "The coordinator’s own copy was enough." } else { "" })
 }
 
 /// Why a close-up has a write before its get.
@@ -39,15 +44,29 @@ pub(crate) fn of_absence(view: &View<'_>, nodes: &[NodeId], write: &Op) -> Strin
     format!("But {} down during {of}{}.", were(view, nodes), text::written(view.trace(), write))
 }
 
-/// The nodes that a failed request was sent to although they were down; `None` without any.
-pub(crate) fn of_down_nodes(view: &View<'_>, op: &Op) -> Option<String> {
-    let sentence = if let Some(to) = forwarded_in_vain(view.trace(), op) {
-        format!("{} had forwarded it to {}, which was down.", view.name(op.via), view.name(to))
-    } else {
-        let down = Some(found_down(view.trace(), op)).filter(|down| !down.is_empty())?;
-        format!("{} down, and did not answer.", were(view, &down))
+/// The causes of a failure that precede a close-up: nodes that were down, and a strict quorum. `None` without any.
+pub(crate) fn of_failure(view: &View<'_>, op: &Op) -> Option<String> {
+    const STRICT: &str = "quorum was strict, so no fallback counted.";
+    if crashed_handler(view.trace(), op).is_some() {
+        return None;
+    }
+    let down = found_down(view.trace(), op);
+    let sentence = match (forwarded_in_vain(view.trace(), op), lacked_fallbacks(view, op)) {
+        (Some(to), _) => {
+            format!("{} had forwarded it to {}, which was down.", view.name(op.via), view.name(to))
+        }
+        (None, true) if down.is_empty() => return Some(format!("The {STRICT}")),
+        (None, true) => format!("{} down, and the {STRICT}", were(view, &down)),
+        (None, false) if down.is_empty() => return None,
+        (None, false) => format!("{} down, and did not answer.", were(view, &down)),
     };
     Some(text::of_node(sentence))
+}
+
+/// Why the nodes no longer have the value of a close-up's write; `None` while they do.
+pub(crate) fn of_superseded(view: &View<'_>, write: &Op) -> Option<String> {
+    is_superseded(view, write)
+        .then(|| format!("A later write has superseded {}.", text::written(view.trace(), write)))
 }
 
 /// Why a key has so many siblings; `None` unless they have [piled up](has_piled_up).

@@ -15,7 +15,7 @@ impl Lag {
         }
         let cause = match &self.awaited {
             None => return format!("It took {took}."),
-            Some(Awaited::Nobody) => format!("{coordinator} did not have to wait for another node"),
+            Some(Awaited::Nobody) => format!("the copy of the coordinator {coordinator} was enough"),
             Some(Awaited::NotSlow(nodes)) => {
                 format!("{coordinator} did not have to wait for {}", text::few(view, nodes))
             }

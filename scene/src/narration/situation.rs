@@ -23,6 +23,7 @@ pub(crate) fn of_harm(view: &View<'_>, trouble: Option<&Trouble>, harm: &Harm<'_
         Harm::NoQuorum { kind, need, has_fallbacks } => {
             Sentence::new(lead(""), no_quorum(view, trouble, kind, need, has_fallbacks))
         }
+        Harm::NoNode => Sentence::new(lead(""), "No node is left to answer, so all requests fail."),
         Harm::Undetected => Sentence::new(
             lead(""),
             "Some gets time out, since their coordinators still wait for silent replicas instead of asking fallbacks.",

@@ -2,7 +2,7 @@
 //! share them.
 
 use crate::View;
-use crate::facts::answer::{Failure, Flaw};
+use crate::facts::answer::{Failure, Flaw, crashed_handler};
 use crate::facts::cause::Freshness;
 use crate::facts::delivery;
 use crate::facts::harm::{Effect, Harm, Mechanism};
@@ -64,12 +64,13 @@ impl Failure {
         };
         match self {
             Self::NodeDown => format!("node {} is down", view.name(op.via)),
-            Self::Unanswered
-                if Progress::outline(view, op).is_some_and(|progress| progress.crashed) && !verb =>
-            {
-                "the coordinator crashed before it answered".to_owned()
-            }
-            Self::Unanswered => "the client got no answer".to_owned(),
+            Self::Unanswered => match crashed_handler(view.trace(), op) {
+                Some(node) if verb => format!("node {} crashed before it could answer", view.name(node)),
+                Some(_) if op.coordinator.is_some() => {
+                    "the coordinator crashed before it answered".to_owned()
+                }
+                Some(_) | None => "the client got no answer".to_owned(),
+            },
             Self::NobodyReplied => "no replica replied in time".to_owned(),
             Self::TooFew { have, need } => {
                 let datacenters =

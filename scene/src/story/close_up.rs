@@ -4,12 +4,13 @@ use super::path::Phase;
 use super::requests::quorum_met;
 use super::{Scene, Subject, Waypoint};
 use crate::View;
-use crate::facts::hidden_causes::{has_heard_only_absent, missed_write};
+use crate::facts::hidden_causes::{has_heard_only_absent, is_superseded, missed_write};
+use crate::facts::load::shown_since;
+use crate::facts::sample;
 use crate::facts::siblings::SiblingCause;
 use crate::facts::situation::latest_action;
-use crate::facts::{sample, succeeded};
 use crate::narration::close_up::{
-    of_absence, of_down_nodes, of_missed_write, of_piled_up_siblings, of_staleness, of_subject,
+    of_absence, of_missed_write, of_piled_up_siblings, of_staleness, of_subject, of_superseded,
 };
 use crate::narration::narrate::Sentence;
 use ringside_core::RequestId;
@@ -37,7 +38,8 @@ impl Scene<'_> {
     #[must_use]
     pub fn has_sample(&self) -> bool {
         let view = &self.view;
-        let mut latest = view.begun().iter().rev();
+        let counted = shown_since(view);
+        let mut latest = view.begun().iter().rev().take_while(|op| op.start_at > counted);
         self.is_about_traffic() && latest.any(|op| op.is_of_workload() && op.end_by(view.position).is_some())
     }
 
@@ -60,16 +62,25 @@ impl Scene<'_> {
             return usual;
         };
         let missed = Some(first).filter(|first| first.request != last.request);
-        let is_answered =
-            self.beat.subject == Subject::Request(last.request) && last.end_by(self.beat.position).is_some();
+        let is_answered = self.answered_request().is_some_and(|op| op.request == last.request);
         match self.phase {
             Some((request, Phase::Asks)) if request == last.request => {
                 of_subject(view.recording, last, missed).and(&usual.whole())
             }
             Some((_, Phase::Asks)) => of_missed_write(first, last).and(&usual.whole()),
-            None | Some((_, Phase::Answer)) if is_answered => self.with_hidden_causes(last, usual),
-            None | Some(_) => usual,
+            None | Some((_, Phase::Answer)) => {
+                let write = self.answered_request().filter(|op| op.kind.is_write());
+                let caption = usual.and(&write.and_then(|it| of_superseded(view, it)).unwrap_or_default());
+                if is_answered { self.with_hidden_causes(last, caption) } else { caption }
+            }
+            Some(_) => usual,
         }
+    }
+
+    /// The beat's request, if it has ended by then.
+    fn answered_request(&self) -> Option<&Op> {
+        let Subject::Request(request) = self.beat.subject else { return None };
+        self.view.trace().op(request).filter(|op| op.end_by(self.beat.position).is_some())
     }
 
     fn with_hidden_causes(&self, op: &Op, usual: Sentence) -> Sentence {
@@ -82,19 +93,24 @@ impl Scene<'_> {
             };
             return Sentence::new(usual.lead, cause.unwrap_or(usual.rest));
         }
-        let down = of_down_nodes(view, op).filter(|_| !succeeded(op, view.position));
-        usual.and(&down.unwrap_or_default()).and(&of_piled_up_siblings(view, &op.key).unwrap_or_default())
+        usual.and(&of_piled_up_siblings(view, &op.key).unwrap_or_default())
     }
 
     /// Whether the beat's request has siblings in its answer, or has missed a sibling of the value that it returned. A workload's keys
-    /// have siblings most of the time, so a close-up explains only these.
+    /// have siblings most of the time, so a close-up explains only these. A write's card has no siblings, so they must still be stored.
     pub(crate) fn is_answer_about_siblings(&self) -> bool {
-        let Subject::Request(request) = self.beat.subject else { return false };
         let then = View { position: self.beat.position, ..self.view };
-        then.trace().op(request).is_some_and(|op| {
-            let answer = op.end_by(then.position).and_then(|end| end.returned.as_ref());
-            answer.is_some_and(|it| it.versions().len() > 1)
-                || SiblingCause::of_stale_get(&then, op).is_some()
+        let are_stored = |cause: SiblingCause<'_>| {
+            [cause.write, cause.kept].iter().all(|write| !is_superseded(&self.view, write))
+        };
+        self.answered_request().is_some_and(|op| {
+            let answer = op.end.as_ref().and_then(|end| end.returned.as_ref());
+            let has_siblings = answer.is_some_and(|it| it.versions().len() > 1);
+            if op.kind.is_write() {
+                has_siblings && self.sibling_cause().is_some_and(are_stored)
+            } else {
+                has_siblings || SiblingCause::of_stale_get(&then, op).is_some()
+            }
         })
     }
 }

@@ -1,7 +1,9 @@
 //! Experiments, and where they lie in a run. The player records a manual `Act::Note` before and after each experiment's actions,
 //! so that the experiment can be recognised in a run that is loaded from a URL.
 
-use ringside_sim::{Act, Op, Placed, Recording};
+use ringside_core::{Config, Quorum};
+use ringside_sim::{Act, ConfigChange, Op, Placed, Recording};
+use std::ops::RangeInclusive;
 
 /// A prepared sequence of actions that demonstrates a mechanism at the press of a button. The player carries it out.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -36,6 +38,12 @@ pub enum Experiment {
 }
 
 impl Experiment {
+    /// The settings that [`Experiment::MissWrite`] borrows for its put. A hint would mend the replica, and a sloppy quorum needs hints.
+    #[must_use]
+    pub fn settings_of_missed_write() -> ConfigChange {
+        ConfigChange { hinted_handoff: Some(false), quorum: Some(Quorum::Strict), ..ConfigChange::default() }
+    }
+
     /// The label of the experiment's button.
     #[must_use]
     pub const fn label(self) -> &'static str {
@@ -142,6 +150,19 @@ impl Performed {
     pub fn restores_at(recording: &Recording, position: u64) -> Option<u64> {
         let restores = |latest: &Self| matches!(latest.kind, Experiment::Race | Experiment::MissWrite);
         Self::latest(recording, position).filter(restores).map(|it| it.ends).filter(|end| position < *end)
+    }
+
+    /// The positions of each [`Experiment::MissWrite`] of a run, from its opening note to its closing one.
+    pub(crate) fn missed_writes(recording: &Recording) -> Vec<RangeInclusive<u64>> {
+        let earlier = |later: &Self| Self::latest(recording, later.begins - 1);
+        let all = std::iter::successors(Self::latest(recording, u64::MAX), earlier);
+        all.filter(|it| it.kind == Experiment::MissWrite).map(|it| it.begins..=it.ends).collect()
+    }
+
+    /// The settings at a position, without those that an experiment has borrowed there.
+    pub(crate) fn own_settings(recording: &Recording, position: u64) -> Config {
+        let borrower = Self::missed_writes(recording).into_iter().find(|it| it.contains(&position));
+        recording.snapshot(borrower.map_or(position, |it| *it.start())).config
     }
 
     /// The requests that were sent during the experiment, without those of workloads.

@@ -92,7 +92,7 @@ impl Scene<'_> {
     /// What the requests of this scene's run, or of the opposite one, have come to.
     pub(crate) fn toll(&self, view: &View<'_>) -> Toll {
         let count = if self.is_in_motion { Toll::of_frame } else { Toll::since };
-        count(view.recording, shown_since(view, self.opposite), view.snapshot)
+        count(view.recording, shown_since(view), view.snapshot)
     }
 
     /// The slow requests so far, if they are those of a slow node.

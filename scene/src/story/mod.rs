@@ -12,6 +12,7 @@ pub(crate) mod conclusions;
 mod cures;
 pub(crate) mod detail;
 mod experiment;
+mod failures;
 mod gesture;
 pub(crate) mod handoffs;
 mod holdings;

@@ -1,7 +1,8 @@
 //! The caption of a request: its progress, and its effect on the replicas.
 
+use super::failures::{self, beliefs_behind_outcome, cause_of_failure};
 use crate::View;
-use crate::facts::answer::{self, Failure, Flaw, Reply};
+use crate::facts::answer::{self, Flaw, Reply};
 use crate::facts::belief::Beliefs;
 use crate::facts::cause::Freshness;
 use crate::facts::client::standing_failures;
@@ -83,41 +84,19 @@ pub(crate) fn is_plain_success(view: &View<'_>, op: &Op) -> bool {
     succeeded(op, view.position) && is_harmless(view, op) && standing_failures(view, op).is_empty()
 }
 
-/// Why a request has failed, as a clause.
-fn cause_of_failure(view: &View<'_>, op: &Op) -> Option<String> {
-    let failure = Failure::of(view.trace(), op)?;
-    Some(if matches!(failure, Failure::NodeDown) {
-        // Enough replicas may be up, so the caption says why they were not asked.
-        format!("it was sent only to {}, which is down", view.name(op.via))
-    } else {
-        failure.clause(view, op, true)
-    })
-}
-
 /// The caption for the state of a request: pending, failed, timed out or successful. `after` is empty, or gives the latency of a
 /// success: ` after 84 ms`.
 fn progress(view: &View<'_>, op: &Op, after: &str) -> Sentence {
     let Some((end, reply)) = op.end_by(view.position).zip(Reply::of(op)) else { return pending(view, op) };
-    let kind = op.kind.name();
-    let why =
-        cause_of_failure(view, op).map(|why| format!("{}.", text::opening(view, &why))).unwrap_or_default();
     match reply {
-        Reply::Failed => Sentence::new(format!("The {kind} failed."), why)
-            .and(&beliefs_behind_outcome(view, op).unwrap_or_default())
-            .and(&wording::no_fallback(view, op).unwrap_or_default().join(" ")),
-        Reply::TimedOut => Sentence::new(format!("The {kind} timed out."), why)
+        Reply::Failed => failures::failed(view, op),
+        Reply::TimedOut => failures::timed_out(view, op)
             .and(&discarded(view, op).unwrap_or_else(|| "It may still take effect.".to_owned()))
             .and(&hints(view, op))
             .and(&missed(view, op)),
         Reply::Written(_) => written(view, op, end, after),
         Reply::Found(values) => read(view, op, end, &values, after),
     }
-}
-
-/// A sentence on the beliefs for which a request was refused, or its coordinator left out replicas; `None` if there were none.
-fn beliefs_behind_outcome(view: &View<'_>, op: &Op) -> Option<String> {
-    let beliefs = Beliefs::of(view, op, op.coordinator.map_or(op.via, |(node, _)| node))?;
-    Some(if beliefs.has_refused { beliefs.sentence(view) } else { beliefs.in_retrospect(view) })
 }
 
 /// What a client asks for, without a full stop: `Alice puts cart = milk with W = one`.

@@ -1,5 +1,6 @@
 //! One moment of a story: the run, and the subject that every picture and caption of that moment is about.
 
+use super::load::Load;
 use super::path::Phase;
 use super::{
     Beat, Gesture, Performed, Presentation, Story, Subject, Waypoint, action_at, message_of, requests,
@@ -92,7 +93,11 @@ impl Story {
         let shows_latest = is_lesson_stop
             && (matches!(beat.subject, Subject::Request(_))
                 || view.selection.quiz && beat.subject == Subject::Cluster && !cuts_off);
-        let latest = view.op().filter(|op| shows_latest || view.selection.request == Some(op.request));
+        // No stop's text is about a visitor's traffic.
+        let is_of_lesson = |op: &Op| beat.load != Load::Live || !op.is_of_workload();
+        let latest = view
+            .op()
+            .filter(|op| shows_latest && is_of_lesson(op) || view.selection.request == Some(op.request));
         if let Some(op) = latest.map(|op| result_of_task(view, op).unwrap_or(op))
             && beat.subject != Subject::Request(op.request)
         {

@@ -27,5 +27,6 @@ mod versus;
 mod write;
 
 pub(crate) use manual::{Context, read_acts};
+pub(crate) use versus::Exception;
 pub use versus::Versus;
 pub(crate) use {action::MAX_COUNT, expect::MAX_EXPECTATIONS, fault::MAX_FACTOR, step::MAX_STEPS};

@@ -11,6 +11,7 @@ use crate::support::spelling::text::{listed, quoted};
 use ringside_core::Config;
 use ringside_core::ring::RingOptions;
 use std::fmt;
+use std::ops::RangeInclusive;
 use toml::de::DeTable;
 
 /// The keys that only `[cluster]` can set and in which the sides of a comparison may differ. Its other such keys must be equal on
@@ -53,6 +54,15 @@ pub struct Versus {
     ring: Option<RingOptions>,
     /// The client routing of the other side, if `fixed` changes it.
     client_routing: Option<ClientRouting>,
+    exceptions: Vec<Exception>,
+}
+
+/// A part of a story in which both sides have certain settings, whatever is compared.
+#[derive(Clone, Debug)]
+pub(crate) struct Exception {
+    /// The positions of the actions that open and close the part, in the original run.
+    pub(crate) positions: RangeInclusive<u64>,
+    pub(crate) settings: ConfigChange,
 }
 
 impl Versus {
@@ -84,6 +94,7 @@ impl Versus {
             setup,
             ring: None,
             client_routing: None,
+            exceptions: Vec::new(),
         }
         .with(change)
     }
@@ -113,6 +124,21 @@ impl Versus {
             .filter(varies)
             .fold(self.change.clone(), |change, setting| change.then(&setting.only(&values)));
         Self { change, ..self.clone() }
+    }
+
+    /// A copy whose other side has `settings` between the actions at the two ends of each of these `parts` of the original run,
+    /// and its own settings again afterwards. The original's changes of settings within such a part are not repeated.
+    #[must_use]
+    pub fn except_during(&self, parts: &[RangeInclusive<u64>], settings: &ConfigChange) -> Self {
+        let exception = |positions: &RangeInclusive<u64>| Exception {
+            positions: positions.clone(),
+            settings: settings.clone(),
+        };
+        Self { exceptions: parts.iter().map(exception).collect(), ..self.clone() }
+    }
+
+    pub(crate) fn exception_at(&self, position: u64) -> Option<&Exception> {
+        self.exceptions.iter().find(|exception| exception.positions.contains(&position))
     }
 
     /// The settings of the other side.
@@ -158,6 +184,7 @@ impl Versus {
             setup: later.setup,
             ring: later.ring.or_else(|| self.ring.clone()),
             client_routing: later.client_routing.or(self.client_routing),
+            exceptions: self.exceptions.clone(),
         })
     }
 

@@ -3,8 +3,12 @@
 use super::factors::{self, Factor};
 use super::status::Row;
 use super::{Group, groups};
+use crate::model::scenario::Scenario;
 use crate::support::plural;
 use crate::support::spelling::text::quoted;
+
+/// The words before and after the replication factor in a datacenter's summary. Saved files contain them.
+const AROUND_FACTOR: [&str; 2] = [", replication factor ", ". Nodes by rack: "];
 
 pub(super) struct Findings {
     pub(super) summary: Vec<String>,
@@ -40,11 +44,22 @@ fn summary(datacenter: &Group<'_>, factor: Factor) -> String {
     let down = rows.iter().filter(|row| !row.is_up()).count();
     let down = if down == 0 { String::new() } else { format!(" ({down} down)") };
     let assumed = if factor.assumed { " (assumed)" } else { "" };
-    format!(
-        "{name}: {nodes}{down} in {racks}, replication factor {}{assumed}. Nodes by rack: {}.",
-        factor.copies,
-        sizes.join(", ")
-    )
+    let [before, after] = AROUND_FACTOR;
+    format!("{name}: {nodes}{down} in {racks}{before}{}{assumed}{after}{}.", factor.copies, sizes.join(", "))
+}
+
+/// A scenario's `about`. If that is an import's, it also gives each replication factor that has been changed since.
+#[must_use]
+pub fn current_about(Scenario { about, setup, .. }: &Scenario) -> String {
+    let [before, after] = AROUND_FACTOR;
+    let updated = |line: &str| {
+        let (head, racks) = line.split_once(after)?;
+        let imported: u32 = head.rsplit_once(before)?.1.split(' ').next()?.parse().ok()?;
+        let datacenter = setup.centres.iter().find(|it| head.starts_with(&format!("{}: ", it.name)))?;
+        let now = datacenter.copies;
+        (now != imported).then(|| format!("{head}, changed to {now}{after}{racks}"))
+    };
+    about.split_inclusive('\n').map(|line| updated(line).unwrap_or_else(|| line.to_owned())).collect()
 }
 
 fn ownership(rows: &[Row], Group { name, rows: own }: &Group<'_>, factor: Factor) -> Option<String> {

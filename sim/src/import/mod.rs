@@ -20,6 +20,7 @@ mod tables;
 mod tests;
 
 pub use crate::model::assumed::{assumed_replication, has_assumed_tokens, inherit_assumed_replication};
+pub use findings::current_about;
 pub use keyspace::Replication;
 pub use placement::ownership_error;
 

@@ -3,6 +3,7 @@
 //!
 //! Comparisons, challenges, a figure's choices and dragged rings all repeat their stories here.
 
+mod exceptions;
 mod retell;
 #[cfg(test)]
 mod tests;
@@ -103,7 +104,10 @@ impl Recording {
         let mut is_in_script = true;
         for (position, event) in self.trace.acts().filter(repeats) {
             let What::Act { act, .. } = &event.what else { continue };
-            twin.repeat(self, position, versus.overriding(act), &mut pending)?;
+            match versus.exception_at(position) {
+                Some(exception) => twin.repeat_within(exception, self, position, act, &mut pending)?,
+                None => twin.repeat(self, position, versus.overriding(act), &mut pending)?,
+            }
             is_in_script &= !is_manual(position, event);
             if is_in_script {
                 twin.run.scripted = twin.run.acts.len();

@@ -127,6 +127,23 @@ pub(super) fn is_asked(reading: &Reading<'_>, op: &Op, node: NodeId) -> bool {
     asks.iter().any(|sent| sent.envelope.to == node && sent.sent_at <= reading.now.position)
 }
 
+/// Whether a write or a read of a request is on its way to a node, and will arrive.
+fn is_in_flight(reading: &Reading<'_>, op: &Op, node: NodeId) -> bool {
+    let now = reading.now.position;
+    let asks = reading.messages(op, if op.kind.is_write() { Kind::Write } else { Kind::Read });
+    let mut sent = asks.iter().filter(|sent| sent.envelope.to == node && sent.sent_at <= now);
+    sent.any(|sent| sent.fate.is_some_and(|fate| fate.lost.is_none() && fate.position > now))
+}
+
+/// Whether the coordinator has stopped waiting for some node, because of a timeout.
+fn has_timed_out(reading: &Reading<'_>, op: &Op) -> bool {
+    reading.events().flat_map(|(_, event)| &event.notes).any(|note| match note {
+        Note::Finished { request, silent } => *request == op.request && !silent.is_empty(),
+        Note::StandsIn { request, .. } => *request == op.request,
+        _ => false,
+    })
+}
+
 fn fits(reading: &Reading<'_>, op: &Op, node: NodeId, sign: Sign) -> bool {
     let now = reading.now.position;
     let kind = if op.kind.is_write() { Kind::WriteAck } else { Kind::ReadReply };
@@ -142,7 +159,14 @@ fn fits(reading: &Reading<'_>, op: &Op, node: NodeId, sign: Sign) -> bool {
         Sign::Counted => has_counted,
         Sign::Late | Sign::Tick => !has_counted && (has_arrived || is_coordinator),
         Sign::Hint => !has_counted && !is_replica && op.kind.is_write() && (has_arrived || is_coordinator),
-        Sign::Cross => is_asked && !has_counted && !has_arrived && !counts_later,
+        Sign::Cross => {
+            let is_ruled_out = fate(reading, op, node).is_some() || !is_in_flight(reading, op, node);
+            is_asked
+                && !has_counted
+                && !has_arrived
+                && !counts_later
+                && (is_ruled_out || has_timed_out(reading, op))
+        }
         Sign::Awaited => is_asked && !has_counted && !has_arrived,
         // A joining node gets a write without being a replica or a fallback.
         Sign::Blank => !has_counted && !(is_asked && (is_replica || !op.kind.is_write())),

@@ -368,8 +368,13 @@ fn an_authors_words_for_a_changed_link_or_network_still_apply() {
 }
 
 #[test]
-fn two_faults_that_share_the_last_lane_are_both_named() {
-    let file = with_steps(&["set = { w = 1 }", "crash = 'C'", "crash = 'G'"]);
-    let texts = drawn("", &file, "390x340");
-    assert!(texts.contains("W = 1") && texts.contains("C down or G down"), "{texts}");
+fn faults_come_before_settings_and_two_that_share_the_last_lane_are_both_named() {
+    for (steps, lanes) in [
+        (&["crash = 'A'", "crash = 'C'", "crash = 'G'"][..], "A down C down or G down"),
+        (&["set = { w = 1 }", "crash = 'C'", "crash = 'G'"], "C down G down or W = 1"),
+        (&["set = { w = 1 }", "crash = 'C'", "crash = 'G'", "set = { w = 2 }"], "C down G down and 2 more"),
+    ] {
+        let texts = drawn("", &with_steps(steps), "390x340");
+        assert!(texts.contains(lanes), "{texts}");
+    }
 }

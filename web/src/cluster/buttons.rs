@@ -28,9 +28,11 @@ impl Cluster {
         let room = self.laid_out(room);
         let (size, fit) = self.placement(StageView::DATACENTERS, room, view);
         let buttons: String = self.scene(|scene| {
-            let (view, size) = (scene.view(), StageView::DATACENTERS.inner(scene, size));
-            let handles =
-                if without_nodes { sites::handles(view, &Floor::new(view, size)) } else { all(view, size) };
+            let view = scene.view();
+            let has_nodes = !without_nodes && !StageView::DATACENTERS.discs(scene, size).is_empty();
+            let floor = has_nodes.then(|| Floor::new(view, StageView::DATACENTERS.inner(scene, size)));
+            let mut handles = floor.map(|floor| of_nodes(view, &floor)).unwrap_or_default();
+            handles.extend(sites::on_picture(scene, size));
             handles.iter().map(|handle| button(view.words(), handle)).collect()
         });
         // The buttons are in layout coordinates, so the `viewBox` gives them the same scale and offset as the picture.
@@ -104,8 +106,11 @@ impl Cluster {
 /// All buttons, those of single nodes first.
 fn all(view: &View<'_>, size: Size) -> Vec<Handle> {
     let floor = Floor::new(view, size);
-    let nodes = view.setup().nodes().filter_map(|node| sites::of_node(view, &floor, node));
-    nodes.chain(sites::handles(view, &floor)).collect()
+    [of_nodes(view, &floor), sites::handles(view, &floor)].concat()
+}
+
+fn of_nodes(view: &View<'_>, floor: &Floor<'_>) -> Vec<Handle> {
+    view.setup().nodes().filter_map(|node| sites::of_node(view, floor, node)).collect()
 }
 
 /// A button as SVG, with the author's label override; empty if the author hides it. Its English name stays its identifier.

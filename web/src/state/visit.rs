@@ -36,6 +36,8 @@ pub(crate) struct Visit {
     view: Option<StageView>,
     sender: Sender,
     answers: Answers,
+    /// See [`Past::design`].
+    design: Option<String>,
     /// The visitor's preferences, panels and selection.
     pub(crate) ui: Ui,
 }
@@ -50,6 +52,7 @@ impl Visit {
                 "run" => value.clone_into(&mut visit.run),
                 "speed" => visit.speed = value.parse().ok().map(Speed::new),
                 "opened" => visit.opened = Some(value.to_owned()),
+                "design" => visit.design = Some(value.to_owned()),
                 "undo" => visit
                     .actions
                     .extend(value.split_once(' ').map(|(run, label)| (label.to_owned(), run.to_owned()))),
@@ -82,6 +85,7 @@ impl Visit {
             self.actions.iter().rev().map_while(|(label, run)| Some((label.clone(), open(run)?))).collect();
         past.actions.reverse();
         past.answers = self.answers.clone();
+        past.design = self.design.clone();
         let session = Session::of_bookmark(&bookmark, past);
         let sender = bookmark.is_workbench.then(|| Intent::Sender(self.sender.clone()));
         Some((
@@ -112,7 +116,8 @@ pub(crate) fn write(session: &Session, ui: &Ui, address: &str) -> String {
     line("address", address);
     line("run", &share::fragment(&session.bookmark()));
     line("opened", &share::unsolved(session));
-    for (label, before) in session.past(UNDONE).actions {
+    let past = session.past(UNDONE);
+    for (label, before) in past.actions {
         line("undo", &format!("{} {label}", share::fragment(&before)));
     }
     let sender = session.sender();
@@ -130,6 +135,7 @@ pub(crate) fn write(session: &Session, ui: &Ui, address: &str) -> String {
     line("value", &ui.value);
     let selection = &ui.selection;
     let chosen = [
+        ("design", past.design),
         ("panel", ui.panel.map(|panel| panel.name().to_owned())),
         ("key", (session.key_text() != session.key()).then(|| session.key_text().to_owned())),
         ("client", sender.client),

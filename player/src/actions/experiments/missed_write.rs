@@ -10,8 +10,8 @@ use crate::deck::Deck;
 use crate::playback::Motion;
 use crate::refusal::Refusal;
 use crate::run::{CLIENT, Run};
-use ringside_core::{Config, Key, Kind, NodeId, Quorum, Span, Value};
-use ringside_scene::Experiment;
+use ringside_core::{Config, Key, Kind, NodeId, Span, Value};
+use ringside_scene::{Experiment, Performed};
 use ringside_sim::{
     Act, ConfigChange, Matcher, NodeState, OpOutcome, Operation, OperationKind, Snapshot, plural,
 };
@@ -28,7 +28,16 @@ pub(in crate::actions) fn run(
             return Err(Refusal::new("A replica can miss a put or a delete, but not a get."));
         }
         perform(rehearsal, put).map_err(Refusal::new)
-    })
+    })?;
+    if deck.run.last_manual_value() != request.value() {
+        let begins = Performed::latest(deck.run.recording(), u64::MAX).map_or(0, |it| it.begins());
+        activity.set_prelude(
+            deck,
+            begins..=u64::MAX,
+            "The replica has that value already, so another is put.",
+        );
+    }
+    Ok(())
 }
 
 /// Why no replica can miss a write of the typed key now; `None` if one can.
@@ -83,8 +92,7 @@ fn perform(rehearsal: &mut Rehearsal, mut put: Operation) -> Result<(), String> 
     let now = rehearsal.snapshot();
     let victim = victim(&now, &put.key, put.via)?;
     make_value_new(&mut put, &now, victim);
-    // A sloppy quorum needs hints.
-    let without_hints = Config { hinted_handoff: false, quorum: Quorum::Strict, ..now.config.clone() };
+    let without_hints = Experiment::settings_of_missed_write().apply(&now.config);
     let switch = |rehearsal: &mut Rehearsal, from: &Config, to: &Config| {
         if from == to { Ok(()) } else { rehearsal.act(Act::Set(ConfigChange::between(from, to))) }
     };

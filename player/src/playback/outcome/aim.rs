@@ -160,7 +160,7 @@ impl Playback {
     /// Goes to the awaited outcome and pauses. Returns false if there is none, or if a stop of a lesson comes first, where the clock
     /// then pauses instead.
     pub(in crate::playback) fn jump_to_aim(&mut self, run: &mut Run) -> bool {
-        let Some(Aim { outcome, said, .. }) = self.aim.take() else { return false };
+        let Some(outcome) = self.aim().cloned() else { return false };
         while outcome.position(run.recording()).is_none()
             && run.recording().len() < run.position() + FARTHEST
             && self.run_on(run, AT_ONCE)
@@ -170,7 +170,8 @@ impl Playback {
         let partly = matches!(outcome, Outcome::Served { .. }).then(|| run.recording().len());
         let to = outcome.position(run.recording()).or(partly).map_or(here, |to| to.max(here));
         let at = outcome.time(run.recording(), to);
-        let stop = run.stop_on_the_way(at.as_micros() as f64).filter(|_| at > run.time());
+        let stop = self.stop_on_the_way(run, at.as_micros() as f64).filter(|_| at > run.time());
+        let said = self.aim.take().map(|aim| aim.said).unwrap_or_default();
         if let Some((number, spot)) = stop {
             self.pause_at(run, number, spot);
             self.status = self.take_status().followed_by(said);

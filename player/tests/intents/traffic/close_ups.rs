@@ -6,6 +6,7 @@ use crate::{built_in, for_any, open};
 use proptest::collection::vec;
 use proptest::prelude::*;
 use ringside_core::{NodeId, RequestId, Span};
+use ringside_player::units::Unit;
 use ringside_player::{
     Action, Bookmark, Excerpt, Intent, Past, Quorum, Remark, Request, Seek, Session, Setting,
 };
@@ -14,7 +15,7 @@ use ringside_scene::{Selection, StageView, narrate, why};
 use ringside_sim::{Act, Judged, Op, OpOutcome, Workload};
 
 /// Follows the caption's link.
-fn step_through(session: &mut Session) -> RequestId {
+pub(super) fn step_through(session: &mut Session) -> RequestId {
     assert!(session.offers_close_up(&Selection::default()));
     let request = session.scene(&Selection::default(), |scene| scene.sample()).expect("it is offered");
     send(session, Intent::CloseUp(Some(request)));
@@ -22,7 +23,7 @@ fn step_through(session: &mut Session) -> RequestId {
 }
 
 /// The captions from here to the last step.
-fn steps(session: &mut Session) -> Vec<String> {
+pub(super) fn steps(session: &mut Session) -> Vec<String> {
     let mut captions = vec![caption(session)];
     while session.has_next() {
         send(session, Seek::Next);
@@ -36,12 +37,12 @@ fn reasons(session: &Session) -> String {
     session.scene(&Selection::default(), |scene| why::event(scene.view())).join(" ")
 }
 
-fn op(session: &Session, request: RequestId) -> Op {
+pub(super) fn op(session: &Session, request: RequestId) -> Op {
     session.recording().trace().op(request).expect("it exists").clone()
 }
 
 /// Three seconds into an outage of C and D under a strict quorum.
-fn outage(seed: u64) -> Session {
+pub(super) fn outage(seed: u64) -> Session {
     let mut session = running(seed);
     send(&mut session, choose(ringside_core::Quorum::Strict));
     [C, D].into_iter().for_each(|node| send(&mut session, Action::Act(Act::Crash(node))));
@@ -81,6 +82,46 @@ fn an_outage_leads_to_a_failed_request_whose_reasons_name_both_crashes() {
         assert!(reasons.contains("C crashes") && reasons.contains("D crashes"), "{reasons}");
         assert!(["manual", "load1", "stood in"].iter().all(|words| !reasons.contains(words)), "{reasons}");
     }
+}
+
+#[test]
+fn a_request_whose_coordinator_has_crashed_blames_that_crash_and_no_other_node() {
+    let mut blamed = 0;
+    for seed in 1..=12 {
+        let mut session = running(seed);
+        send(&mut session, Action::Act(Act::Crash(C)));
+        play(&mut session, 2_000);
+        let is_coordinating = |session: &Session, op: &Op| {
+            op.end_by(session.position()).is_none()
+                && op.coordinator.is_some_and(|(node, since)| node == D && since <= session.position())
+        };
+        let pending = |session: &Session| {
+            let mut ops = session.recording().trace().requests().iter();
+            ops.find(|op| is_coordinating(session, op)).map(|op| op.request)
+        };
+        send(&mut session, Seek::Pause);
+        while pending(&session).is_none() {
+            send(&mut session, Seek::Forward(Some(Unit::Event)));
+        }
+        let request = pending(&session);
+        send(&mut session, Action::Act(Act::Crash(D)));
+        send(&mut session, Seek::Play);
+        play(&mut session, 4_000);
+        send(&mut session, Intent::CloseUp(request));
+        let captions = steps(&mut session);
+        let failures: Vec<&String> = captions
+            .iter()
+            .filter(|it| it.starts_with("The get failed") || it.starts_with("The put timed out"))
+            .collect();
+        assert!(
+            failures
+                .iter()
+                .all(|it| it.contains(". Node D crashed before it could answer.") && !it.contains("skipped")),
+            "{captions:#?}"
+        );
+        blamed += failures.len();
+    }
+    assert!(blamed >= 12, "only {blamed} captions are about such a failure");
 }
 
 #[test]

@@ -5,6 +5,7 @@ mod close_ups;
 mod generated;
 mod moves;
 mod rules;
+mod scope;
 
 use crate::built_in;
 use ringside_core::{NodeId, Quorum, Time};

@@ -24,7 +24,7 @@ fn short(seconds: u64) -> Action {
 }
 
 #[test]
-fn a_press_plays_thirty_seconds_in_real_time_and_another_continues() {
+fn a_press_plays_thirty_seconds_in_real_time_and_another_has_a_count_of_its_own() {
     let mut session = fresh(1);
     session.reduce_motion(true);
     send(&mut session, Action::RunTraffic(Session::TRAFFIC));
@@ -43,7 +43,7 @@ fn a_press_plays_thirty_seconds_in_real_time_and_another_continues() {
     play(&mut session, 2_000);
     send(&mut session, Action::Act(Act::StopWorkloads));
     play(&mut session, 500);
-    assert!(!session.playing() && caption(&session).starts_with("The workload has ended. 4,80"));
+    assert!(!session.playing() && caption(&session).starts_with("The workload has ended. 30"));
 }
 
 #[test]
@@ -367,5 +367,5 @@ fn a_comparison_and_its_figure_say_which_of_two_presses_they_count() {
     assert!(caption(&session).ends_with("Only the latest traffic is compared."), "{}", caption(&session));
     let remarks: Vec<&str> = Excerpt::of(&session).remarks.into_iter().map(Remark::sentence).collect();
     let remarks = remarks.join(" ");
-    assert!(remarks.contains("compare all your traffic") && !remarks.contains("random delays"), "{remarks}");
+    assert!(remarks.contains("count all your traffic") && !remarks.contains("random delays"), "{remarks}");
 }

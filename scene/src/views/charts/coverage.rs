@@ -1,11 +1,12 @@
-//! The part of a run that the curves cover: the requests since N, R, W or the delays last changed. The prediction assumes the
-//! settings in force.
+//! The part of a run that the curves cover: the counted requests since N, R, W or the delays last changed. The prediction assumes
+//! the settings in force.
 
 use crate::View;
+use crate::facts::load::shown_since;
 use crate::narration::{label, text};
 use ringside_core::{Config, Time};
 use ringside_sim::traffic::Traffic;
-use ringside_sim::{Act, What};
+use ringside_sim::{Act, Op, What};
 use std::sync::Arc;
 
 /// Covers the requests that began after this position.
@@ -15,10 +16,14 @@ pub(super) struct Coverage(u64);
 impl Coverage {
     /// The sides of a comparison repeat the same requests, and both leave out those that either must.
     pub(super) fn of(view: &View<'_>, opposite: Option<&View<'_>>) -> Self {
-        let own = last_change_of_settings(view);
+        let own = last_change_of_settings(view).max(shown_since(view));
         let earlier = opposite.map_or(0, |other| begun_by(other, last_change_of_settings(other)));
         let last_earlier = view.trace().requests()[..earlier.min(begun_by(view, view.position))].last();
         Self(own.max(last_earlier.map_or(0, |op| op.start_at)))
+    }
+
+    pub(super) const fn has(self, op: &Op) -> bool {
+        op.start_at > self.0
     }
 
     pub(super) fn traffic(self, view: &View<'_>) -> Arc<Traffic> {

@@ -16,7 +16,7 @@ use crate::{Size, View};
 use ringside_core::{RequestId, Span};
 use ringside_sim::predict::{Coordinator, Latency, Model, Prediction, Waits};
 use ringside_sim::traffic::Traffic;
-use ringside_sim::{Delays, Recording, Scenario, Setup};
+use ringside_sim::{Delays, Op, Recording, Scenario, Setup};
 use std::cell::RefCell;
 use std::sync::Arc;
 
@@ -147,6 +147,21 @@ pub fn unpredictable_run(recording: &Recording) -> Option<&'static str> {
     unpredictable(recording.setup()).or(asks_fewer)
 }
 
+/// Why the model does not apply to the [measured] requests: a reason of [`unpredictable_run`], or that some were sent to a node that is
+/// no replica. Such a node has no copy of its own to count, and forwards a write, so those requests take longer.
+#[must_use]
+pub fn unpredictable_requests(view: &View<'_>) -> Option<&'static str> {
+    /// The number of latest requests that are examined. A frame must not read them all.
+    const EXAMINED: usize = 200;
+    let coverage = Coverage::of(view, None);
+    let mut latest = view.begun().iter().rev().take(EXAMINED).take_while(|op| coverage.has(op));
+    let is_sent_elsewhere = |op: &Op| {
+        view.trace().preference(op, view.position).is_some_and(|replicas| !replicas.contains(&op.via))
+    };
+    unpredictable_run(view.recording)
+        .or_else(|| latest.any(is_sent_elsewhere).then_some("the model’s clients ask only replicas"))
+}
+
 /// The WARS model of these delays, in which a replica coordinates.
 ///
 /// # Errors
@@ -207,7 +222,7 @@ pub fn predicted_percentile(steps: &[f64], thousandths: u32) -> Option<Span> {
 /// The prediction for the settings and delays at a view's position. The error says why the model does not apply.
 pub(super) fn prediction(view: &View<'_>) -> Result<Predicted, String> {
     let config = &view.snapshot.config;
-    match unpredictable_run(view.recording) {
+    match unpredictable_requests(view) {
         Some(why) => Err(why.to_owned()),
         None if view.snapshot.plan.ring().replicas(view.snapshot.replicas()) < config.n => {
             Err("a key has fewer than N replicas".to_owned())

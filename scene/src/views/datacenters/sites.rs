@@ -18,7 +18,7 @@ mod tally;
 pub(super) use flight::draw as draw_moving;
 pub(super) use floor::MOST_NODES;
 pub use floor::{Floor, Frame, Rack, Site};
-pub use handles::{Does, Handle, handles, of_node};
+pub use handles::{Does, Handle, handles, of_node, on_picture};
 pub(super) use outcomes::{describe as describe_outcomes, draw as draw_outcomes};
 
 use crate::draw::canvas::{Canvas, Layer};
@@ -69,9 +69,7 @@ pub(super) fn draw_still<'a>(
 /// Reserves the space of what is later drawn over the still layer, so that callouts avoid it: the player's buttons
 /// and the lines of messages.
 pub(super) fn reserve<'a>(view: &View<'a>, floor: &Floor<'a>, staging: &Staging<'a>, canvas: &mut Canvas) {
-    for handle in handles(view, floor).iter().filter(|handle| handle.has_word) {
-        canvas.placer().take(handle.frame.rect());
-    }
+    handles::reserve(view, floor, canvas);
     for line in lines::all(view, floor, &lines::followed(view, floor, staging)) {
         canvas.placer().take_mark(&line.course.mark());
     }

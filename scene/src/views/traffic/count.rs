@@ -63,7 +63,7 @@ impl<'v, 'a> Count<'v, 'a> {
         let is_cut = !run.is_of_lesson() && has_more_to_send(run, view.position, view.snapshot.at);
         let is_open = is_cut || !run.is_of_lesson() && run.is_under_load(view.position);
         let failing = |side: &View<'_>| {
-            let traffic = side.recording.traffic_between(shown_since(side, scene.opposite), side.position);
+            let traffic = side.recording.traffic_between(shown_since(side), side.position);
             (traffic.counts().failed > 0).then(|| Among::of(&traffic))
         };
         let kinds = scene.opposite.and_then(|opposite| failing(&scene.view).zip(failing(opposite)));
@@ -82,7 +82,7 @@ impl<'v, 'a> Count<'v, 'a> {
         const FIRST: &str = "the first {n} requests, at {rate} a second";
         const RATE: &str = "{n} requests a second";
         let view = self.view;
-        let Some(schedule) = Schedule::shown(view, scene.opposite) else { return };
+        let Some(schedule) = Schedule::shown(view) else { return };
         let [low, high] = schedule.rates().map(|rate| text::grouped(rate as usize));
         let rate = if low == high { high } else { view.say("{low} to {high}", &[&low, &high]) };
         let older = if rate == "1" { "1 request a second" } else { RATE };

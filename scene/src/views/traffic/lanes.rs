@@ -10,10 +10,11 @@ use crate::draw::geometry::Rect;
 use crate::draw::label::Label;
 use crate::draw::mark::{Ink, Point};
 use crate::draw::parts::left;
-use crate::facts::incidents;
+use crate::facts::incidents::{self, Kind};
 use crate::facts::load::Schedule;
 use crate::narration::text;
 use ringside_core::Time;
+use ringside_core::order::by_number;
 use titles::Title;
 
 /// The height of a stripe, and the width of one that marks an instant.
@@ -28,17 +29,23 @@ struct Lane {
     title: Title,
     /// The start and the end of each stripe. One that still lasts has no end.
     times: Vec<(Time, Option<Time>)>,
+    is_setting: bool,
 }
 
 impl Lanes {
-    pub(super) fn of(view: &View<'_>, opposite: Option<&View<'_>>) -> Self {
-        let schedule = Schedule::shown(view, opposite);
+    pub(super) fn of(view: &View<'_>) -> Self {
+        let schedule = Schedule::shown(view);
         let mut single: Vec<Lane> = Vec::new();
         for incident in schedule.iter().flat_map(|it| incidents::within(view, &it.times())) {
+            let is_setting = matches!(incident.kind, Kind::Setting(..));
             for title in Title::all(view, &incident).into_iter().filter(|title| !title.words.is_empty()) {
                 match single.iter_mut().find(|lane| lane.title == title) {
                     Some(lane) => lane.add(incident.from.at, incident.end()),
-                    None => single.push(Lane { title, times: vec![(incident.from.at, incident.end())] }),
+                    None => single.push(Lane {
+                        title,
+                        times: vec![(incident.from.at, incident.end())],
+                        is_setting,
+                    }),
                 }
             }
         }
@@ -61,21 +68,24 @@ impl Lanes {
 
     /// One lane that is about no incident, from a time on.
     pub(super) fn since(words: String, from: Time) -> Self {
-        Self(vec![Lane { title: Title::plain(words), times: vec![(from, None)] }])
+        Self(vec![Lane { title: Title::plain(words), times: vec![(from, None)], is_setting: false }])
     }
 
     pub(super) const fn len(&self) -> usize {
         self.0.len()
     }
 
-    /// Draws at most this many `rows`. If there are more lanes, the last row has the stripes of all the rest.
+    /// Draws at most this many `rows`. If there are more lanes, faults come before settings, and the last row has the stripes of all
+    /// the rest.
     pub(super) fn draw(mut self, view: &View<'_>, axes: &Axes, top: f64, rows: usize, canvas: &mut Canvas) {
         if self.len() > rows {
+            by_number(&mut self.0, |lane| lane.is_setting.into());
             let rest = self.0.split_off(rows.saturating_sub(1));
             let words = shared_title(view, &rest, axes.right - axes.left);
             self.0.push(Lane {
                 title: Title::plain(words),
                 times: rest.into_iter().flat_map(|it| it.times).collect(),
+                is_setting: false,
             });
         }
         for (row, lane) in (0..).zip(&self.0) {
@@ -97,14 +107,18 @@ impl Lanes {
     }
 }
 
-/// The title of the last row, which has the stripes of the `rest`. It names two lanes if it can: below `A down`, a mere number would
-/// read as one of further nodes.
+/// The title of the last row, which has the stripes of the `rest`. It names as many lanes as it can, up to two: below `A down`, a mere
+/// number would read as one of further nodes.
 fn shared_title(view: &View<'_>, rest: &[Lane], width: f64) -> String {
     const EITHER: &str = "{one} or {other}";
     const MORE: &str = "and {n} more";
     let named = match rest {
         [one, other] if view.has_word_like(EITHER, MORE) => {
             Some(view.say(EITHER, &[&one.title.text(view), &other.title.text(view)]))
+        }
+        [first, _, _, ..] => {
+            let more = Some(view.say_number(MORE, rest.len() - 1)).filter(|more| !more.is_empty());
+            more.map(|more| format!("{} {more}", first.title.text(view)))
         }
         _ => None,
     };

@@ -86,7 +86,7 @@ pub(crate) fn draw_beside(scene: &Scene<'_>, room: Rect, beside: Beside, canvas:
     let plots = Plots::of(scene, beside);
     let sides = [view].into_iter().chain(scene.opposite);
     let wanted = Wanted {
-        lanes: grid.map(|_| sides.map(|side| Lanes::of(side, scene.opposite).len()).fold(0, usize::max)),
+        lanes: grid.map(|_| sides.map(|side| Lanes::of(side).len()).fold(0, usize::max)),
         marks_curves: curves_since.is_some(),
         rows: plots.as_ref().map(Plots::wanted).unwrap_or_default(),
         has_table: plots.is_none() && !beside.has_percentiles,
@@ -130,7 +130,7 @@ pub(crate) fn describe(scene: &Scene<'_>) -> Vec<String> {
     let cut = count.is_cut.then(|| "More requests are to come.".to_owned());
     let series = Series::of(view, scene.opposite).filter(|_| !is_lesson(view.recording));
     let rows = series.map(|series| of_rows(&series, &Survey::of(view, &series))).unwrap_or_default();
-    [of_toll(&count.toll), rows, Vec::from_iter(cut), Lanes::of(view, scene.opposite).describe(view)].concat()
+    [of_toll(&count.toll), rows, Vec::from_iter(cut), Lanes::of(view).describe(view)].concat()
 }
 
 impl Panel<'_, '_> {
@@ -160,13 +160,7 @@ impl Panel<'_, '_> {
             let corner = Point::new(self.room.left(), self.top);
             self.top += plots.draw_plots(&self.form, &axes, corner, canvas);
         }
-        Lanes::of(view, self.scene.opposite).draw(
-            view,
-            &axes,
-            self.take(bars.lanes as f64 * LINE).y,
-            bars.lanes,
-            canvas,
-        );
+        Lanes::of(view).draw(view, &axes, self.take(bars.lanes as f64 * LINE).y, bars.lanes, canvas);
         if let Some(since) = curves_since {
             Lanes::since(view.word("curves"), since).draw(view, &axes, self.take(LINE).y, 1, canvas);
         }

@@ -35,10 +35,11 @@ pub(crate) fn WhatNext() -> Html {
     let open = use_state_eq(|| false);
     let list = use_node_ref();
     let title = html! { <h2>{ "What can happen next" }</h2> };
-    if page.session().playing() {
+    if page.session().playing() || page.session().is_close_up() {
+        let advice = if page.session().is_close_up() { "not in the past" } else { "pause to choose" };
         return html! {
             <section class="next" aria-label="What can happen next">
-                <div class="next-title">{ title }<span class="quiet">{ "pause to choose" }</span></div>
+                <div class="next-title">{ title }<span class="quiet">{ advice }</span></div>
             </section>
         };
     }

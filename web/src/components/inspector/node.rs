@@ -25,7 +25,7 @@ pub(super) fn NodeTab() -> Html {
             <>
                 <h3>{ format!("Node {}, {}", node.name, view.condition(node.id)) }</h3>
                 <dl class="facts">
-                    <dt>{ "owns" }</dt><dd>{ share(ring, selected) }</dd>
+                    <dt>{ "first replica" }</dt><dd>{ share(ring, selected) }</dd>
                     if let Some(zone) = view.setup().zone(selected) {
                         <dt>{ "zone" }</dt><dd>{ zone.to_owned() }</dd>
                     }
@@ -164,7 +164,7 @@ fn share(ring: &Ring, node: NodeId) -> String {
     let (count, length) = owned.fold((0, 0), |(count, length), range| (count + 1, length + range.len()));
     let hundredths = length * 10_000 / Ring::WHOLE;
     let ranges = plural::count(count, "range");
-    format!("{}.{:02} % of the ring, in {ranges}", hundredths / 100, hundredths % 100)
+    format!("of {}.{:02} % of the ring, in {ranges}", hundredths / 100, hundredths % 100)
 }
 
 fn starts(node: &NodeSnapshot) -> String {

@@ -33,6 +33,9 @@ pub(super) fn RequestTab() -> Html {
     };
     page.with_view(|view| {
         let Some(op) = view.op() else {
+            if view.recording.close_up().is_some() {
+                return html! { <p class="quiet">{ "The request is about to begin. Step forward." }</p> };
+            }
             return html! {
                 <>
                     <p class="quiet">{ "No request yet. Type a key and a value, then put." }</p>
@@ -75,8 +78,10 @@ fn facts(view: &View<'_>, op: &Op) -> Html {
         || html! { "in flight" },
         |end| {
             let took = format!(" after {}", end.at.since(op.start));
-            let failed = matches!(end.outcome, ringside_sim::OpOutcome::Failed).then_some("alarm");
-            html! { <><b class={classes!(failed)}>{ end.outcome.name() }</b>{ took }</> }
+            let is_stale = view.recording.is_stale(op);
+            let alarm = (is_stale || end.outcome == ringside_sim::OpOutcome::Failed).then_some("alarm");
+            let word = if is_stale { "stale" } else { end.outcome.name() };
+            html! { <><b class={classes!(alarm)}>{ word }</b>{ took }</> }
         },
     );
     let value = match &op.kind {

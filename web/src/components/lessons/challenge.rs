@@ -23,11 +23,7 @@ pub(crate) fn Challenge() -> Html {
     let session = page.session();
     let (state, scenario) = (session.challenge(), session.opened());
     let number = CHALLENGES.iter().position(|name| session.name() == Some(name));
-    use_effect_with((number, state.as_ref().is_some_and(|state| state.is_done)), |(number, is_done)| {
-        if let Some(number) = number {
-            store::note(CHALLENGES[*number], if *is_done { Reached::Done } else { Reached::Step(1) });
-        }
-    });
+    use_progress(number, state.as_ref());
     let Some(ChallengeState { requirements, controls, verdict, is_done, .. }) = state else {
         return Html::default();
     };
@@ -68,6 +64,22 @@ pub(crate) fn Challenge() -> Html {
             </div>
         </section>
     }
+}
+
+/// Notes the reader's progress in the course's challenge with this index. It is done once the reader has solved it: neither a solution
+/// that was shown counts, nor one with which it has opened.
+#[hook]
+fn use_progress(number: Option<usize>, state: Option<&ChallengeState<'_>>) {
+    let is_done = state.is_some_and(|state| state.is_done);
+    let has_given_up = state.is_some_and(|state| state.has_given_up);
+    let last = use_mut_ref(|| None);
+    use_effect_with((number, is_done), move |&(number, is_done)| {
+        let was_open = last.replace(Some((number, is_done))) == Some((number, false));
+        let is_solved = is_done && was_open && !has_given_up;
+        if let Some(number) = number {
+            store::note(CHALLENGES[number], if is_solved { Reached::Done } else { Reached::Step(1) });
+        }
+    });
 }
 
 /// A callback that clears the selection and sends an intent for the challenge. A refusal is shown as a warning.

@@ -23,7 +23,7 @@ pub(crate) fn Experiments() -> Html {
         };
         // The style sheet shows the title after the label.
         html! {
-            <button type="button" {class} aria-label={label} title={experiment.mechanisms()} onclick={start(&page, Until::FirstStop, experiment)}>
+            <button type="button" {class} disabled={page.session().is_close_up()} aria-label={label} title={experiment.mechanisms()} onclick={start(&page, Until::FirstStop, experiment)}>
                 { label }
             </button>
         }

@@ -1,5 +1,6 @@
 //! The card beside the selected node or message in the playground: its actions, and what a node holds.
 
+use super::close_up;
 use super::handles::message_areas;
 use super::holdings::holdings;
 use super::node_menu::{self, closing};
@@ -122,7 +123,9 @@ fn subject(page: &Page, room: Size) -> Option<Subject> {
         radius: radius * fit.scale,
         buttons,
     };
-    if let Some(id) = selection.message.filter(|_| view == StageView::RING && !page.session().playing()) {
+    let is_past = page.session().is_close_up();
+    let has_messages = view == StageView::RING && !page.session().playing() && !is_past;
+    if let Some(id) = selection.message.filter(|_| has_messages) {
         let (_, area) = message_areas(page, size).into_iter().find(|(known, _)| *known == id)?;
         return Some(on_stage("the message".to_owned(), area.from, area.reach, of_message(page, id)?));
     }
@@ -132,7 +135,12 @@ fn subject(page: &Page, room: Size) -> Option<Subject> {
     let name = page.session().recording().setup().name(node).to_owned();
     // A workload's values change too quickly to be read, and their list would reach over the timeline.
     let holdings = if has_timeline(page) { Html::default() } else { holdings(page, node) };
-    let buttons = html! { <>{ holdings }{ node_menu::buttons(page, node, &name) }</> };
+    let menu = if is_past {
+        html! { <p class="asker">{ close_up::IS_PAST }</p> }
+    } else {
+        node_menu::buttons(page, node, &name)
+    };
+    let buttons = html! { <>{ holdings }{ menu }</> };
     Some(on_stage(name, at, radius, buttons))
 }
 

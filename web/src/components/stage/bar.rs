@@ -97,11 +97,27 @@ fn miss_write(page: &Page) -> Html {
     let onclick = Callback::from(move |_: MouseEvent| {
         page.dispatch(UiAction::Clear);
         let put = if is_off { Request::put(&page.key(), &page.ui.value) } else { request::put(&page) };
-        page.send(Action::MissWrite(put));
+        let typed = page.ui.value.clone();
+        let shown = page.clone();
+        page.handle.send_then(
+            Action::MissWrite(put).into(),
+            Box::new(move |result| match result {
+                Ok(()) => show_value_put(&shown, &typed),
+                Err(refusal) => shown.send(Intent::Warn(refusal.to_string())),
+            }),
+        );
         scrolling::show_picture();
     });
     html! {
         <button type="button" class="miss" aria-disabled={is_off.then_some("true")} title={obstacle} {onclick}>{ Experiment::MissWrite.label() }</button>
+    }
+}
+
+/// Lets the field have the value of a missed write, if that had to be another than the `typed` one.
+fn show_value_put(page: &Page, typed: &str) {
+    let other = page.session().last_manual_value().filter(|value| *value != typed).map(str::to_owned);
+    if let Some(value) = other {
+        page.dispatch(UiAction::Value(value));
     }
 }
 

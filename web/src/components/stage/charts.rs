@@ -7,17 +7,21 @@ use crate::judges;
 use ringside_core::{Config, Level, Span};
 use ringside_scene::charts::{
     self, Chart, Fresh, PERCENTILES, Predicted, RequestKind, SINCE, in_force, predicted_percentile,
-    unpredictable_run,
+    unpredictable_requests,
 };
 use ringside_scene::{Size, text};
 use ringside_sim::traffic::Traffic;
 use yew::platform::spawn_local;
 use yew::prelude::*;
 
-/// The least and the greatest height of the first row of charts.
+/// The least height of the first row of charts, and the greatest above the tables.
 const BARS: [f64; 2] = [230.0, 360.0];
 /// The height of the stage that they leave to its padding and their legend.
 const MARGINS: f64 = 44.0;
+/// The padding above them.
+const PADDING: f64 = 8.0;
+/// The height of the row of tables.
+const TABLES: f64 = 190.0;
 /// The height of the line above the curves that names N, R and W.
 const CONDITIONS: f64 = 20.0;
 
@@ -48,14 +52,15 @@ pub(super) fn ChartsTab(&ChartsProps { height }: &ChartsProps) -> Html {
         });
     }
     let measured = page.with_view(charts::measured);
-    let (predicted, note) = match unpredictable_run(session.recording()) {
+    let (predicted, note) = match page.with_view(unpredictable_requests) {
         Some(why) => (&Predicted::default(), format!("No prediction: {why}.")),
         None => (&*predicted, assumptions(&config)),
     };
     let conditions = page.with_view(charts::conditions);
     let has_bars = session.recording().load_period(session.position()).is_some();
-    let bars = Size { width, height: (height - MARGINS).clamp(BARS[0], BARS[1]) };
-    let size = Size { width, height: ((bars.height - CONDITIONS) / 2.0).floor() };
+    let row = FirstRow::on(height);
+    let bars = Size { width, height: row.bars };
+    let size = Size { width, height: ((row.curves - CONDITIONS) / 2.0).floor() };
     let curve = |(kind, title): (RequestKind, &'static str)| {
         let marks = page.with_view(|view| Chart::of(view, None, kind))?.marks(predicted, size);
         Some(html! { <Drawing key={title} {marks} {size} {title}/> })
@@ -80,6 +85,26 @@ pub(super) fn ChartsTab(&ChartsProps { height }: &ChartsProps) -> Html {
     }
 }
 
+/// The heights of the first row's charts. The curves have a legend below them.
+struct FirstRow {
+    bars: f64,
+    curves: f64,
+}
+
+impl FirstRow {
+    /// The row leaves room for all of the tables or for none, so that the edge of a stage of this height cuts no line.
+    fn on(stage: f64) -> Self {
+        let [least, most] = BARS;
+        let free = stage - MARGINS;
+        if free - TABLES >= least {
+            let height = (free - TABLES).min(most);
+            Self { bars: height, curves: height }
+        } else {
+            Self { bars: (stage - PADDING).max(least), curves: free.max(least) }
+        }
+    }
+}
+
 fn selectable_bars(page: &Page, element: &NodeRef, size: Size) -> Html {
     let marks = page.with_scene(|scene| charts::counts_beside_table(scene, size));
     let find: close_up::Finder = |_, scene, size, at| charts::request_of_bar(scene, size, at);
@@ -92,7 +117,7 @@ fn legend(measured: &Traffic, predicted: &Predicted) -> &'static str {
     } else if predicted.puts.is_empty() {
         "Measured since N, R, W or the delays last changed."
     } else {
-        "Solid: measured since N, R, W or the delays last changed. Dashed: predicted, for requests that need no forwarding."
+        "Solid: measured since N, R, W or the delays last changed. Dashed: predicted."
     }
 }
 

@@ -11,6 +11,9 @@ use ringside_scene::{Point, Scene, Size, Thing};
 use web_sys::HtmlElement;
 use yew::prelude::*;
 
+/// Stands in for the controls that would show the moment of a close-up, and act on the present.
+pub(crate) const IS_PAST: &str = "This is the past. Go back to the traffic to act.";
+
 /// The request of the bar at a point of a drawing of some size.
 pub(super) type Finder = fn(&Page, &Scene<'_>, Size, Point) -> Option<RequestId>;
 

@@ -5,18 +5,14 @@ use crate::hooks::Page;
 use ringside_core::NodeId;
 use ringside_player::Action;
 use ringside_scene::Size;
-use ringside_scene::sites::{self, Does, Floor, Frame, Handle};
+use ringside_scene::sites::{self, Does, Frame, Handle};
 use ringside_sim::Act;
 use yew::prelude::*;
 
-/// The buttons of racks, datacenters and clients.
+/// The buttons of racks, datacenters and clients. One without room for its word is left out: it would look like a mere name.
 pub(super) fn buttons(page: &Page, board: Size) -> Html {
-    let handles = page.with_scene(|scene| {
-        sites::handles(
-            scene.view(),
-            &Floor::new(scene.view(), ringside_scene::StageView::DATACENTERS.inner(scene, board)),
-        )
-    });
+    let mut handles = page.with_staged_scene(|scene| sites::on_picture(scene, board));
+    handles.retain(|handle| handle.has_word);
     let button = |(index, handle): (usize, Handle)| {
         let label = handle.label();
         let press = {
@@ -41,11 +37,8 @@ pub(super) fn buttons(page: &Page, board: Size) -> Html {
         html! {
             <g key={index} role="button" class="whole" aria-label={label.clone()} tabindex="0" {onclick} {onkeydown}>
                 <title>{ label }</title>
-                <rect class={(!handle.has_word).then_some("clear")} x={left.to_string()} y={top.to_string()}
-                    width={wide.to_string()} height={(bottom - top).to_string()} rx="5"/>
-                if handle.has_word {
-                    <text x={middle.x.to_string()} y={middle.y.to_string()}>{ handle.word() }</text>
-                }
+                <rect x={left.to_string()} y={top.to_string()} width={wide.to_string()} height={(bottom - top).to_string()} rx="5"/>
+                <text x={middle.x.to_string()} y={middle.y.to_string()}>{ handle.word() }</text>
             </g>
         }
     };

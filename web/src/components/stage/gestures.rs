@@ -34,7 +34,8 @@ pub(super) fn grips(page: &Page, room: Size) -> Option<Grips> {
         let among = || page.with_staged_scene(|scene| Grips::among(scene, view, size, &movable));
         return (!movable.is_empty()).then(among)?;
     }
-    let is_touchable = page.mode() == Mode::Playground && view == StageView::RING;
+    let is_touchable =
+        page.mode() == Mode::Playground && view == StageView::RING && !page.session().is_close_up();
     is_touchable.then(|| page.with_staged_scene(|scene| Grips::of(scene, size)))
 }
 

@@ -168,6 +168,7 @@ fn Canvases(props: &CanvasesProps) -> Html {
     let (class, title) = close_up::hint(&page);
     // A lesson's texts would not be true of a run with other faults or requests.
     let follows_lesson = page.session().lesson().is_some() && page.mode() != Mode::Workbench;
+    let has_buttons = view == StageView::DATACENTERS && !follows_lesson && !page.session().is_close_up();
     html! {
         <>
             <canvas ref={base} aria-hidden="true"/>
@@ -176,7 +177,7 @@ fn Canvases(props: &CanvasesProps) -> Html {
             <Handles room={props.size} line={props.line} selected={props.selected.clone()}/>
             <Nodes size={props.size}/>
             <Actions room={props.size} panel={props.panel}/>
-            if view == StageView::DATACENTERS && !follows_lesson { { datacenters::buttons(&page, size) } }
+            if has_buttons { { datacenters::buttons(&page, size) } }
         </>
     }
 }

@@ -2,13 +2,14 @@
 
 use super::markdown::authored;
 use crate::hooks::{Page, use_page};
+use ringside_sim::import::current_about;
 use yew::prelude::*;
 
 #[function_component]
 pub(crate) fn About() -> Html {
     let page = use_page();
     let session = page.session();
-    paragraphs(&page, &session.recording().scenario().about)
+    paragraphs(&page, &current_about(session.recording().scenario()))
 }
 
 pub(crate) fn paragraphs(page: &Page, text: &str) -> Html {

@@ -3,10 +3,11 @@
 use super::links::Links;
 use super::members::Replace;
 use super::partition::Partition;
+use crate::components::stage::close_up::IS_PAST;
 use crate::components::widgets::popover::Popover;
 use crate::hooks::{Page, use_page};
 use ringside_core::{NodeId, Want};
-use ringside_player::Action;
+use ringside_player::{Action, Intent};
 use ringside_sim::{Act, NodeSnapshot, NodeState, Snapshot};
 use yew::prelude::*;
 
@@ -22,6 +23,9 @@ pub(crate) fn NodeActions() -> Html {
     let page = use_page();
 
     let session = page.session();
+    if session.is_close_up() {
+        return html! { <p class="quiet hint">{ IS_PAST }</p> };
+    }
     let snapshot = session.own_snapshot();
     let node = page.selection().node.and_then(|node| snapshot.nodes.get(node.index()));
     acts(&page, &snapshot, node)
@@ -140,6 +144,9 @@ fn more(snapshot: &Snapshot, node: &NodeSnapshot) -> Vec<(&'static str, Act)> {
 
 /// Crashes a running node, restarts one that is down, resumes a paused one, lets one that has left join.
 pub(crate) fn crash_or_restart(page: &Page, node: NodeId) {
+    if page.session().is_close_up() {
+        return page.send(Intent::Warn(IS_PAST.to_owned()));
+    }
     let state = page.session().own_snapshot().nodes.get(node.index()).map(|node| node.state);
     if let Some((_, act)) = state.and_then(|state| deeds(state).first()) {
         page.send(Action::Act(act(node)));

@@ -27,9 +27,16 @@ pub(crate) fn QuorumSliders() -> Html {
     let config = &session.tuned_config();
     // The R and W sliders only count answers, from any datacenter, so levels need lists instead.
     let levels = levels::are_in_use(&page);
+    let title = if page.compares() {
+        "Quorum of the right side"
+    } else if session.is_close_up() {
+        "Quorum at that time"
+    } else {
+        "Quorum"
+    };
     html! {
-        <>
-            <h2>{ if page.compares() { "Quorum of the right side" } else { "Quorum" } }</h2>
+        <fieldset class="of-present" disabled={session.is_close_up()} role="none">
+            <h2>{ title }</h2>
             <div class={if levels { "levels" } else { "quorum" }}>
                 if setup.centres.is_empty() {
                     { slider(&page, Quorum::N, "replicas", config) }
@@ -45,7 +52,7 @@ pub(crate) fn QuorumSliders() -> Html {
                 }
             </div>
             if has_had_traffic(&page) { { sloppy(&page, config) } }
-        </>
+        </fieldset>
     }
 }
 

@@ -72,8 +72,11 @@ pub(crate) fn RequestForm(props: &RequestFormProps) -> Html {
         <>
             <button type="submit" form={FORM} class={full.then_some("primary")}>{ "Put" }</button>
             <button type="button" onclick={sends(get)}>{ "Get" }</button>
-            if full { <button type="button" onclick={sends(delete)}>{ "Delete" }</button> }
-            { workload::button(&page) }
+            if full {
+                <button type="button" onclick={sends(delete)}>{ "Delete" }</button>
+            } else {
+                { workload::button(&page) }
+            }
         </>
     };
     html! {
@@ -90,7 +93,10 @@ pub(crate) fn RequestForm(props: &RequestFormProps) -> Html {
                 </div>
                 if full { <Coordinator/> }
                 if props.apart.is_none() { <div class="buttons">{ buttons }</div> }
-                if full { <Disclosure title="Client and context" class="asking"><Client/></Disclosure> }
+                if full {
+                    <Disclosure title="For a single request" class="asking"><Client/></Disclosure>
+                    <div class="buttons of-traffic">{ workload::button(&page) }</div>
+                }
             </form>
         </>
     }

@@ -41,19 +41,21 @@ pub(crate) fn Settings() -> Html {
         <section class="settings panel" aria-label="Settings">
             <QuorumSliders/>
             <QuorumMeaning/>
-            <h2>{ "Cluster" }</h2>
-            <p id={RING_MEANING} class="off-screen">{ "Changing this starts a new run on a new ring; this run is kept." }</p>
-            { slider("Nodes", [nodes, NODES, Setup::MAX_NODES], Restart::Nodes) }
-            { slider("Virtual nodes", [vnodes, VNODES, Setup::MAX_VNODES], Restart::Tokens) }
-            <Staggered turn=5>
-                <Disclosure title="Cluster setup" class="mechanisms"><ClusterSetup/></Disclosure>
-                <Disclosure title="Mechanisms" class="mechanisms"><Mechanisms/></Disclosure>
-                <Disclosure title="Network" class="mechanisms"><Network/></Disclosure>
-                <Disclosure title="Messages" class="mechanisms"><Messages/></Disclosure>
-                <Disclosure title="Workload" class="mechanisms"><WorkloadForm/></Disclosure>
-                <Disclosure title="Experiments" class="mechanisms"><Experiments/></Disclosure>
-                <Join/>
-            </Staggered>
+            <fieldset class="of-present" disabled={session.is_close_up()} role="none">
+                <h2>{ "Cluster" }</h2>
+                <p id={RING_MEANING} class="off-screen">{ "Changing this starts a new run on a new ring; this run is kept." }</p>
+                { slider("Nodes", [nodes, NODES, Setup::MAX_NODES], Restart::Nodes) }
+                { slider("Virtual nodes", [vnodes, VNODES, Setup::MAX_VNODES], Restart::Tokens) }
+                <Staggered turn=5>
+                    <Disclosure title="Cluster setup" class="mechanisms"><ClusterSetup/></Disclosure>
+                    <Disclosure title="Mechanisms" class="mechanisms"><Mechanisms/></Disclosure>
+                    <Disclosure title="Network" class="mechanisms"><Network/></Disclosure>
+                    <Disclosure title="Messages" class="mechanisms"><Messages/></Disclosure>
+                    <Disclosure title="Workload" class="mechanisms"><WorkloadForm/></Disclosure>
+                    <Disclosure title="Experiments" class="mechanisms"><Experiments/></Disclosure>
+                    <Join/>
+                </Staggered>
+            </fieldset>
         </section>
     }
 }

@@ -30,7 +30,12 @@ const TYPED: [Parameter; 4] = [
 pub(super) fn button(page: &Page) -> Html {
     let label = if page.session().runs_traffic() { "Stop" } else { "Run traffic" };
     let page = page.clone();
-    let onclick = Callback::from(move |_: MouseEvent| run_or_stop(&page));
+    let onclick = Callback::from(move |event: MouseEvent| {
+        // The second click of a double click would take back the first.
+        if event.detail() != 2 {
+            run_or_stop(&page);
+        }
+    });
     html! { <button type="button" class="run-traffic" {onclick}>{ label }</button> }
 }
 

@@ -138,7 +138,9 @@ impl<'a> Floor<'a> {
         let to_draw =
             if setup.names.len() > MOST_NODES { involved_nodes(view) } else { setup.nodes().collect() };
         let heading = Lettering::plain(self.small + 1.0).bold();
-        let name_width = setup.centres.iter().map(|centre| heading.width(&centre.name)).fold(0.0, f64::max);
+        let names = setup.centres.iter().map(|centre| heading.width(&centre.name));
+        // In a low box, the datacenter's button stands below its name, and needs less of a margin.
+        let name_width = names.fold(Lettering::plain(self.small).width("Restart") - 5.0, f64::max);
         for (at, site) in (0_u32..).zip(&mut self.sites) {
             let top = first + f64::from(at) * (tall + gap + self.above) + self.above;
             site.frame =

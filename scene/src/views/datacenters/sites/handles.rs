@@ -2,8 +2,12 @@
 
 use super::floor::{Floor, Frame, Rack, Site};
 use super::slots::Slot;
-use crate::View;
+use crate::draw::canvas::Canvas;
 use crate::draw::mark::Lettering;
+use crate::story::Scene;
+use crate::views::StageView;
+use crate::views::traffic::Placement;
+use crate::{Size, View};
 use ringside_core::NodeId;
 use ringside_sim::NodeState;
 
@@ -79,6 +83,24 @@ pub fn handles(view: &View<'_>, floor: &Floor<'_>) -> Vec<Handle> {
     handles
 }
 
+/// The [`handles`] that belong over a scene's picture of this size. The scene must have the presentation with which it is drawn.
+#[must_use]
+pub fn on_picture(scene: &Scene<'_>, size: Size) -> Vec<Handle> {
+    let shown = StageView::DATACENTERS;
+    if Placement::within(shown, scene, size) == Placement::Alone {
+        return Vec::new();
+    }
+    let view = &shown.own_scene(scene).view;
+    handles(view, &Floor::new(view, shown.inner(scene, size)))
+}
+
+/// Keeps labels away from the buttons that a host lays over the picture.
+pub(super) fn reserve(view: &View<'_>, floor: &Floor<'_>, canvas: &mut Canvas) {
+    for handle in handles(view, floor).iter().filter(|handle| handle.has_word) {
+        canvas.placer().take(handle.frame.rect());
+    }
+}
+
 /// The Put and Get buttons of a client; none if they do not fit.
 fn of_client(floor: &Floor<'_>, slot: &Slot<'_>) -> Vec<Handle> {
     /// The space between the two buttons.
@@ -95,8 +117,8 @@ fn of_client(floor: &Floor<'_>, slot: &Slot<'_>) -> Vec<Handle> {
     vec![handle(Does::Put(nodes.clone()), room.left()), handle(Does::Get(nodes.clone()), room.right() - each)]
 }
 
-/// A datacenter's Crash or Restart button: at the right end of its heading row or, if it has no such row, an
-/// invisible button over its name.
+/// A datacenter's Crash or Restart button: at the right end of its heading row or, if it has no such row, below its name and the
+/// line of its state. Without room there, it is an invisible button over its name.
 pub(super) fn of_site(floor: &Floor<'_>, site: &Site<'_>) -> Button {
     let Frame { left, top, right, bottom } = site.frame;
     if site.has_heading() {
@@ -110,7 +132,11 @@ pub(super) fn of_site(floor: &Floor<'_>, site: &Site<'_>) -> Button {
         return Button { frame, has_word: true };
     }
     let right = site.racks.first().map_or(right, |rack| rack.frame.left - 2.0);
-    Button { frame: Frame { left: left + 2.0, top: top + 2.0, right, bottom: bottom - 2.0 }, has_word: false }
+    let column = Frame { left: left + 2.0, top: top + 2.0, right, bottom: bottom - 2.0 };
+    let below = Frame { top: (top + floor.small * 2.9).max(column.bottom - floor.button), ..column };
+    let has_word = below.height() >= floor.small * 1.3
+        && below.width() >= Lettering::plain(floor.small).width("Restart");
+    Button { frame: if has_word { below } else { column }, has_word }
 }
 
 /// The button over a node's disc, which crashes or restarts the node. `None` if the node is not drawn, or has left the cluster.

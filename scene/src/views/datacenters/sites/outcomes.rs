@@ -66,6 +66,7 @@ pub(in crate::views::datacenters) fn draw(
 /// Says in a corner of the picture, or else of a datacenter, that uneven loads cost nothing.
 fn draw_caveat(view: &View<'_>, floor: &Floor<'_>, canvas: &mut Canvas) {
     let words = view.word(label::LOAD_SLOWS_NONE);
+    handles::reserve(view, floor, canvas);
     let frames = floor.sites.iter().map(|site| site.frame.rect());
     let rooms: Vec<Rect> =
         [Rect::new(floor.size.centre(), floor.size)].into_iter().chain(frames.rev()).collect();
