@@ -50,7 +50,8 @@ const MISPLACED: &str = "const controls = [...root.querySelectorAll('[aria-label
       const fits = ([name, disc]) => has(disc.x + disc.width / 2, disc.y + disc.height / 2) === name.startsWith(letter + (rack ?? ''));
       return !(has(button.left, button.top) && has(button.right, button.bottom) && discs.every(fits));
     });
-    return buttons.length && discs.length ? faults.map(([found]) => found[0]) : ['no buttons'];";
+    const [mayLackRoom] = arguments;
+    return discs.length && (buttons.length || mayLackRoom) ? faults.map(([found]) => found[0]) : ['no buttons'];";
 
 fn link(cluster: &[&[u32]], steps: &str) -> String {
     let [mut nodes, mut zones, mut datacenters, mut copies] = [const { Vec::<String>::new() }; 4];
@@ -74,13 +75,16 @@ fn link(cluster: &[&[u32]], steps: &str) -> String {
     Link::to(Scenario::parse(&file).expect("it is valid")).to_text()
 }
 
-fn check_all_windows(page: &Browser, frames: &str, what: &str) {
+/// If the picture `is_crowded`, a low window may leave a datacenter's box no room for a button with a word.
+fn check_all_windows(page: &Browser, frames: &str, is_crowded: bool, what: &str) {
     for (width, height) in WINDOWS {
         page.resize(width, height);
         page.next_frame();
-        page.poll(|| match page.execute(&format!("{frames}{MISPLACED}"), &[]) {
-            faults if faults == json!([]) => Ok(()),
-            faults => Err(format!("{what}, {width} × {height}: {faults}")),
+        page.poll(|| {
+            match page.execute(&format!("{frames}{MISPLACED}"), &[json!(is_crowded && height < 1000)]) {
+                faults if faults == json!([]) => Ok(()),
+                faults => Err(format!("{what}, {width} × {height}: {faults}")),
+            }
         });
     }
 }
@@ -89,12 +93,19 @@ fn check_all_windows(page: &Browser, frames: &str, what: &str) {
 #[ignore = "needs dist/ and Chromium: cargo xtask test"]
 fn the_buttons_of_the_page_stay_in_their_frames_with_and_without_traffic() {
     for (cluster, stage) in CLUSTERS.into_iter().flat_map(|it| [(it, "story"), (it, "explore")]) {
-        let visit = Visit::to(&format!("{}&stage={stage}&view=datacenters", link(cluster, "")));
+        let visit = Visit::moving(&format!("{}&stage={stage}&view=datacenters", link(cluster, "")));
         let page = &visit.page;
-        check_all_windows(page, PAINTED_FRAMES, &format!("{cluster:?} in {stage}"));
+        check_all_windows(page, PAINTED_FRAMES, false, &format!("{cluster:?} in {stage}"));
         page.button("Run traffic").click();
+        visit.wait_moment("the traffic has begun", |now| now.event > 500);
+        page.button("Pause").click();
         visit.picture("Datacenters").wait_text("requests");
-        check_all_windows(page, PAINTED_FRAMES, &format!("{cluster:?} in {stage}, under traffic"));
+        check_all_windows(
+            page,
+            PAINTED_FRAMES,
+            cluster.len() > 2,
+            &format!("{cluster:?} in {stage}, under traffic"),
+        );
         page.assert_no_errors();
     }
 }
@@ -114,6 +125,6 @@ fn the_buttons_of_a_player_stay_in_their_frames_with_and_without_traffic() {
             "the player is drawn",
             "document.querySelector('ringside-player')?.shadowRoot?.querySelector('svg.figure')",
         );
-        check_all_windows(&page, DRAWN_FRAMES, &format!("{cluster:?} with {steps}"));
+        check_all_windows(&page, DRAWN_FRAMES, false, &format!("{cluster:?} with {steps}"));
     }
 }
