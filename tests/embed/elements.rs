@@ -65,7 +65,10 @@ fn the_live_picture_takes_the_place_of_the_figure_unseen() {
     let seen = "[...players].map((player, of) => {
         const boards = [...part(of, 'drawing').querySelectorAll('.board')];
         const board = boards.find((board) => getComputedStyle(board).display !== 'none');
-        const marks = [...board.children].map((mark) => [box(mark).map(Math.round), mark.textContent, getComputedStyle(mark).fill].join());
+        // A browser measures a scaled text a fraction of a pixel wider or narrower, which may round either way. Its font decides instead.
+        const extent = (mark) => (mark.localName === 'text' ? box(mark).with(2, 0) : box(mark)).map(Math.round);
+        const look = ({ fill, font }) => [fill, font];
+        const marks = [...board.children].map((mark) => [extent(mark), mark.textContent, look(getComputedStyle(mark))].join());
         return [[...new Set(marks)], box(board), part(of, 'words').textContent, part(of, 'timeline').outerHTML];
     })";
     for width in [1300, 700, 360] {
