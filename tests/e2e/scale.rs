@@ -80,7 +80,8 @@ fn a_large_ring_is_laid_out_after_the_page_has_said_so() {
 #[test]
 #[ignore = "needs dist/ and Chromium: cargo xtask test"]
 fn charts_say_what_the_run_measured_and_what_is_predicted() {
-    let scenario = under_load("nodes = 5\nr = 2\nw = 2");
+    // Only requests that are sent to replicas have a prediction.
+    let scenario = under_load("nodes = 3\nr = 2\nw = 2");
     let mut recording = Recording::new(scenario.clone());
     recording.run_to_end();
     let visit = visit(&scenario);

@@ -14,7 +14,7 @@ use ringside_sim::{NodeState, Op, OpOutcome, Recording};
 
 use super::drawn::texts;
 use super::reading::{Reading, replies, succeeded};
-use super::statement::{Rule, Subject};
+use super::statement::{Rule, Subject, items};
 use super::traffic::{run, story};
 use super::verdicts::fails;
 use super::{Findings, chosen_seeds};
@@ -67,11 +67,14 @@ pub(super) const RULES: &[Rule] = &[
         let op = subject(s)?;
         Some(latency(op) == Span::ZERO && replies(op) == [op.coordinator?.0])
     }),
-    ("A later write has superseded {}.", |s, said| {
-        let (write, reading) = (s.write(said[0])?, s.reading);
-        let nodes = || reading.run.setup().nodes();
-        let mut kept = nodes().flat_map(|node| reading.kept(node, &write.key));
-        Some(kept.any(|later| reading.beats(later, write)))
+    // The rules of the ring check the moment of the picture.
+    ("Later writes have superseded {}.", |s, said| {
+        let end = Reading::at(s.reading.run, s.reading.run.len());
+        let is_beaten = |write: &Op| end.writes(&write.key).iter().any(|later| end.beats(later, write));
+        Some(items(said[0]).iter().all(|value| s.write(value).is_some_and(is_beaten)))
+    }),
+    ("Node {} crashed before it could answer.", |s, said| {
+        fails(s, &format!("node {} crashed before it could answer", said[0]))
     }),
     ("Most siblings of {} are puts that timed out, but took effect.", |s, said| {
         let (key, reading) = (s.key?, s.reading);
@@ -317,6 +320,19 @@ fn restarts(seed: u64) -> String {
     )
 }
 
+/// A coordinator crashes with requests in flight, which generated workloads seldom have.
+fn crashed_coordinator(seed: u64) -> String {
+    format!(
+        "ringside = 2\nseed = {seed}\ncluster = {{ nodes = 5 }}\nnetwork.delay = 'exponential 20ms'
+         step = [{{ at = '1ms', workload = {{ rate = 150, for = '3s', keys = 40, clients = 3 }} }},
+           {{ at = '900ms', crash = 'C' }}, {{ at = '2000ms', crash = 'D' }}]"
+    )
+}
+
+/// Every node is a replica and needs no other, so even the slowest request takes no time.
+const OWN_COPIES: &str = "ringside = 2\ncluster = { nodes = 3, r = 1, w = 1 }
+    step = [{ at = '1ms', workload = { rate = 20, for = '3s', keys = 40, clients = 3 } }]";
+
 fn check(files: impl Iterator<Item = String>) -> Findings {
     let mut findings = Findings::default();
     for file in files {
@@ -376,7 +392,8 @@ fn no_node_is_said_to_have_a_put_that_it_has_never_stored() {
 #[test]
 #[ignore = "slow: cargo xtask test --only native"]
 fn each_bar_leads_to_a_request_with_its_outcome_which_is_drawn_truthfully_and_legibly() {
-    let findings = check(generated(chosen_seeds().unwrap_or(0..24)).chain((0..12).map(restarts)));
+    let rare = (0..12).map(restarts).chain((0..3).map(crashed_coordinator)).chain([OWN_COPIES.to_owned()]);
+    let findings = check(generated(chosen_seeds().unwrap_or(0..24)).chain(rare));
     // As for generated stories with seeds that have no list of their faults.
     assert!(findings.illegible.len() * 100 <= findings.figures);
     let unused: Vec<_> =

@@ -98,9 +98,6 @@ pub(crate) const RULES: &[Rule] = &[
     ("The {} failed: {}.", |s, said| Some(outcome(s.op?)? == OpOutcome::Failed && fails(s, said[1])?)),
     ("The {} timed out: {}.", |s, said| Some(outcome(s.op?)? == OpOutcome::Unknown && fails(s, said[1])?)),
     ("The client got no answer.", |s, _| fails(s, "the client got no answer")),
-    ("Node {} crashed before it could answer.", |s, said| {
-        fails(s, &format!("node {} crashed before it could answer", said[0]))
-    }),
     ("Read repair reached {}.", |s, said| fails(s, &format!("read repair reached {}", said[0]))),
     ("Only {} required replicas {}.", |s, said| {
         fails(s, &format!("{} required replicas {}", said[0], said[1]))

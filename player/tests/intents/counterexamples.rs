@@ -83,11 +83,11 @@ fn the_rules_hold_in_a_counterexample_and_leaving_it_restores_the_visitors_sessi
                 visitor.make(next)?;
                 prop_assert_eq!(visitor.session.set_aside().map(Whole::of), Some(Whole::of(&stayer.session)));
             }
-            // Only the choice of the workbench comes back with the visitor.
+            // The choice of the workbench comes back with the visitor, and so do changed settings.
             stayer.make(&Move::Workbench(visitor.session.is_workbench()))?;
-        }
-        if has_other_settings(&visitor.session, &file) {
-            return check_that_undo_takes_them_back(&mut visitor.session, &stayer.session);
+            if has_other_settings(&visitor.session, &file) {
+                return check_that_undo_takes_them_back(&mut visitor.session, &stayer.session);
+            }
         }
         // The history of Undo is the visitor's own again.
         for intent in [Intent::Guarantees, Intent::View(None), Intent::Undo, Intent::Undo] {

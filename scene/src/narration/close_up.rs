@@ -63,10 +63,11 @@ pub(crate) fn of_failure(view: &View<'_>, op: &Op) -> Option<String> {
     Some(text::of_node(sentence))
 }
 
-/// Why the nodes no longer have the value of a close-up's write; `None` while they do.
-pub(crate) fn of_superseded(view: &View<'_>, write: &Op) -> Option<String> {
-    is_superseded(view, write)
-        .then(|| format!("A later write has superseded {}.", text::written(view.trace(), write)))
+/// Why the nodes no longer have the values of some of these writes; `None` while they have all.
+pub(crate) fn of_superseded(view: &View<'_>, writes: &[&Op]) -> Option<String> {
+    let superseded = writes.iter().filter(|write| is_superseded(view, write));
+    let values: Vec<String> = superseded.map(|write| text::written(view.trace(), write)).collect();
+    (!values.is_empty()).then(|| format!("Later writes have superseded {}.", text::list(values)))
 }
 
 /// Why a key has so many siblings; `None` unless they have [piled up](has_piled_up).

@@ -4,7 +4,7 @@ use super::path::Phase;
 use super::requests::quorum_met;
 use super::{Scene, Subject, Waypoint};
 use crate::View;
-use crate::facts::hidden_causes::{has_heard_only_absent, is_superseded, missed_write};
+use crate::facts::hidden_causes::{has_heard_only_absent, missed_write};
 use crate::facts::load::shown_since;
 use crate::facts::sample;
 use crate::facts::siblings::SiblingCause;
@@ -68,13 +68,20 @@ impl Scene<'_> {
                 of_subject(view.recording, last, missed).and(&usual.whole())
             }
             Some((_, Phase::Asks)) => of_missed_write(first, last).and(&usual.whole()),
-            None | Some((_, Phase::Answer)) => {
-                let write = self.answered_request().filter(|op| op.kind.is_write());
-                let caption = usual.and(&write.and_then(|it| of_superseded(view, it)).unwrap_or_default());
-                if is_answered { self.with_hidden_causes(last, caption) } else { caption }
-            }
-            Some(_) => usual,
+            None | Some((_, Phase::Answer)) if is_answered => self.with_hidden_causes(last, usual),
+            None | Some(_) => usual,
         }
+    }
+
+    /// At the answer to a close-up's write, a sentence on those of its values that the nodes no longer have: its own, and those that
+    /// the `cause` of its siblings names. `None` without any.
+    pub(crate) fn superseded_writes(&self, cause: Option<SiblingCause<'_>>) -> Option<String> {
+        self.view.recording.close_up().filter(|_| matches!(self.phase, None | Some((_, Phase::Answer))))?;
+        let write = self.answered_request().filter(|op| op.kind.is_write())?;
+        let mut named = cause.map(|cause| vec![cause.kept, cause.write]).unwrap_or_default();
+        named.retain(|other| other.request != write.request);
+        named.push(write);
+        of_superseded(&self.view, &named)
     }
 
     /// The beat's request, if it has ended by then.
@@ -97,20 +104,13 @@ impl Scene<'_> {
     }
 
     /// Whether the beat's request has siblings in its answer, or has missed a sibling of the value that it returned. A workload's keys
-    /// have siblings most of the time, so a close-up explains only these. A write's card has no siblings, so they must still be stored.
+    /// have siblings most of the time, so a close-up explains only these.
     pub(crate) fn is_answer_about_siblings(&self) -> bool {
         let then = View { position: self.beat.position, ..self.view };
-        let are_stored = |cause: SiblingCause<'_>| {
-            [cause.write, cause.kept].iter().all(|write| !is_superseded(&self.view, write))
-        };
         self.answered_request().is_some_and(|op| {
             let answer = op.end.as_ref().and_then(|end| end.returned.as_ref());
-            let has_siblings = answer.is_some_and(|it| it.versions().len() > 1);
-            if op.kind.is_write() {
-                has_siblings && self.sibling_cause().is_some_and(are_stored)
-            } else {
-                has_siblings || SiblingCause::of_stale_get(&then, op).is_some()
-            }
+            answer.is_some_and(|it| it.versions().len() > 1)
+                || SiblingCause::of_stale_get(&then, op).is_some()
         })
     }
 }

@@ -46,13 +46,10 @@ impl Scene<'_> {
             }
             None => (self.narration(), self.beat.say.is_none() && !self.view.selection.quiz),
         };
-        match self.sibling_cause().filter(|_| explains_siblings) {
-            Some(cause) => {
-                let subject = self.view.op().filter(|op| self.beat.subject == Subject::Request(op.request));
-                caption.and(&cause.sentence(&self.view, subject))
-            }
-            None => caption,
-        }
+        let cause = self.sibling_cause().filter(|_| explains_siblings);
+        let subject = self.view.op().filter(|op| self.beat.subject == Subject::Request(op.request));
+        let explained = cause.as_ref().map(|cause| cause.sentence(&self.view, subject));
+        caption.and(&explained.unwrap_or_default()).and(&self.superseded_writes(cause).unwrap_or_default())
     }
 
     /// The caption of the request's phase, the violation, the experiment's conclusion or the beat.

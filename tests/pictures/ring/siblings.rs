@@ -27,13 +27,20 @@ const REASONS: [(&str, Reason); 5] = [
 /// A request whose answer has siblings has their cause in its caption, and a cause that any caption gives is true.
 pub(super) fn check_caption(scene: &Scene<'_>, reading: &Reading<'_>, checked: &mut Checked) {
     let caption = scene.caption().whole();
+    let (explanation, gone) = caption.split_once(" Later writes have superseded ").unwrap_or((&caption, ""));
     let stated = KEPT
         .iter()
-        .find_map(|end| caption.strip_suffix(end))
+        .find_map(|end| explanation.strip_suffix(end))
         .map(|text| text.rsplit(". ").next().unwrap_or(text));
     if let (Some(clause), Some(key)) = (stated, scene.view().key()) {
         let reason = true_reason(reading, key, clause);
         checked.expect(reason.unwrap_or("a cause of siblings"), reason.is_some(), || caption.clone());
+    }
+    let is_answered_write = |op: &&Op| op.kind.is_write() && succeeded(op, scene.beat().position());
+    let is_answer = matches!(scene.step(), None | Some(4)) && reading.run.close_up().is_some();
+    if let Some(put) = scene.view().op().filter(is_answered_write).filter(|_| is_answer && stated.is_some()) {
+        let is_right = names_superseded_writes(reading, put, stated.unwrap_or_default(), gone);
+        checked.expect("siblings that are gone", is_right, || caption.clone());
     }
     let is_told = scene.path_of_subject().is_some() && scene.said().is_none();
     if let Some(op) = scene.view().op().filter(|op| is_told && succeeded(op, scene.beat().position()))
@@ -41,6 +48,16 @@ pub(super) fn check_caption(scene: &Scene<'_>, reading: &Reading<'_>, checked: &
     {
         checked.expect("siblings in an answer", stated.is_some(), || caption.clone());
     }
+}
+
+/// Whether the list `gone` has exactly those values of a cause's `clause` that some node has a superseding write for.
+fn names_superseded_writes(reading: &Reading<'_>, put: &Op, clause: &str, gone: &str) -> bool {
+    let has = |text: &str, write: &Op| {
+        text.split([' ', ',', '.']).any(|word| value(write).is_some_and(|value| shows(word, value)))
+    };
+    let kept: Vec<&Op> = reading.run.setup().nodes().flat_map(|node| reading.kept(node, &put.key)).collect();
+    let mut named = reading.writes(&put.key).into_iter().filter(|write| has(clause, write));
+    named.all(|write| has(gone, write) == kept.iter().any(|later| reading.beats(later, write)))
 }
 
 /// The words of the reason in a clause such as `Alice had not seen Bob’s rice when putting tea`, if it is true of two writes.
