@@ -284,7 +284,11 @@ fn check_close_up(whole: &Recording, request: RequestId, file: &str, findings: &
             }
             if scene.step() == Some(0) {
                 let subject = Subject { reading: &reading, op: None, key: view.key(), other: None };
-                findings.check(&scene.caption().lead, &subject);
+                let caption = scene.caption();
+                findings.check(&caption.lead, &subject);
+                if let Some(reason) = caption.rest.split_inclusive('.').find(|it| it.contains("own copy")) {
+                    findings.check(reason, &subject);
+                }
             }
         });
     }
