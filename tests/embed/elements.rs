@@ -65,10 +65,15 @@ fn the_live_picture_takes_the_place_of_the_figure_unseen() {
     let seen = "[...players].map((player, of) => {
         const boards = [...part(of, 'drawing').querySelectorAll('.board')];
         const board = boards.find((board) => getComputedStyle(board).display !== 'none');
-        // A browser measures a scaled text a fraction of a pixel wider or narrower, which may round either way. Its font decides instead.
-        const extent = (mark) => (mark.localName === 'text' ? box(mark).with(2, 0) : box(mark)).map(Math.round);
-        const look = ({ fill, font }) => [fill, font];
-        const marks = [...board.children].map((mark) => [extent(mark), mark.textContent, look(getComputedStyle(mark))].join());
+        // A browser measures a scaled text a fraction of a pixel wider or narrower, which could round either way.
+        const known = (globalThis.widths ??= new Map());
+        const extent = (mark) => {
+          const [x, y, width, height] = box(mark);
+          const name = [innerWidth, of, mark.textContent, Math.round(x), Math.round(y)].join();
+          if (mark.localName !== 'text' || !(Math.abs(known.get(name) - width) < 1)) known.set(name, width);
+          return [x, y, known.get(name), height].map(Math.round);
+        };
+        const marks = [...board.children].map((mark) => [extent(mark), mark.textContent, getComputedStyle(mark).fill].join());
         return [[...new Set(marks)], box(board), part(of, 'words').textContent, part(of, 'timeline').outerHTML];
     })";
     for width in [1300, 700, 360] {
