@@ -9,6 +9,7 @@ mod mutants;
 mod pictures;
 mod property;
 mod scenarios;
+mod stored;
 mod tidy;
 
 mod oracle {
