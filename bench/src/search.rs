@@ -1,7 +1,8 @@
 //! The search for counterexamples, natively.
 
 use crate::table::{Table, log, worst};
-use ringside_sim::explore::find::{Fault, Search};
+use ringside_sim::explore::find::Search;
+use ringside_sim::guarantee::Fault;
 use ringside_sim::{Claim, Expected, Scenario};
 use ringside_tests::browser::root;
 use std::time::Instant;
@@ -18,7 +19,7 @@ pub(crate) fn measure(table: &mut Table) {
             panic!("{name} names a property")
         };
         let began = Instant::now();
-        let search = Search::new(&case.setup).expect("it is small").with_jobs(2);
+        let search = Search::of(&case.setup.clone().into()).expect("it is small").with_jobs(2);
         let found = search.find(claim, &mut |_| ()).counterexample.expect("it is found");
         assert!(search.remedy(&found).is_some(), "{name} has a remedy");
         let took = began.elapsed().as_secs_f64() * 1e3;
@@ -28,7 +29,10 @@ pub(crate) fn measure(table: &mut Table) {
     table.add("counterexample and remedy, slowest case", worst(took), Some(5_000.0));
     // A guaranteed property, so that the search does not end early.
     let setup = Scenario::parse("ringside = 1\ncluster = { quorum = 'strict' }").expect("it is valid").setup;
-    let search = Search::new(&setup).expect("it is small").with_faults(&Fault::ALL[..5]).with_tries(10_000);
+    let search = Search::of(&setup.clone().into())
+        .expect("it is small")
+        .with_faults(&Fault::ALL[..5])
+        .with_tries(10_000);
     let [one, two] = [1, 2].map(|jobs| {
         let began = Instant::now();
         search.clone().with_jobs(jobs).find(Claim::FreshReads, &mut |_| ()).runs as f64

@@ -29,9 +29,7 @@ pub(crate) struct Options {
 pub(crate) fn run(Options { file, rf }: Options) -> Result<ExitCode, Failure> {
     let rf = options::joined_by_name(&rf).as_deref().map(replication).transpose()?;
     let bytes = input::bytes(&file, "file with the output of nodetool status")?;
-    let import = Import::read(&bytes, rf)
-        .and_then(Import::upgraded)
-        .map_err(|error| input::invalid(&file, &bytes, &error))?;
+    let import = Import::read(&bytes, rf).map_err(|error| input::invalid(&file, &bytes, &error))?;
     for line in &import.summary {
         eprintln!("{}", escaped(line));
     }

@@ -17,7 +17,7 @@
 //! # Ok::<(), ringside_player::Refusal>(())
 //! ```
 //!
-//! The session's other methods that change it are a host's own work, such as [`Session::frame`], or deprecated.
+//! The session's other methods that change it are a host's own work, such as [`Session::frame`].
 //!
 //! # Terms
 //!
@@ -49,7 +49,7 @@ mod stage;
 mod status;
 
 pub use actions::experiments::Until;
-pub use actions::requests::{Asked, Request};
+pub use actions::requests::Request;
 pub use actions::restarts::Restart;
 pub use actions::rings::RingChange;
 pub use actions::seek::Seek;
@@ -70,7 +70,7 @@ pub use playback::{clock, units};
 pub use press::Press;
 pub use refusal::Refusal;
 pub use run::verdicts::{Moment, Question};
-pub use run::{Branch, Fork, label};
+pub use run::{Branch, Fork};
 pub use session::Session;
 pub use stage::control::Control;
 pub use stage::sketch::Drag;

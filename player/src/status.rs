@@ -4,7 +4,6 @@ use ringside_core::Time;
 
 /// The kind of the first sentence of a status line, which decides how the line is shown.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum StatusKind {
     /// What a control did, or how a request ended. The picture and its caption show the same.
     #[default]

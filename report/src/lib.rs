@@ -5,7 +5,6 @@
 
 #![cfg_attr(not(test), warn(clippy::disallowed_methods))]
 
-mod compat;
 mod events;
 pub mod find;
 mod metrics;
@@ -16,7 +15,7 @@ mod settings;
 pub use events::{lines as trace, write_trace};
 pub use metrics::ms;
 pub use run::{
-    Claimed, Expected, Node, Operation, Property, Refused, Report, Solvable, Stopped, claims, ops, properties,
+    Claimed, Expected, Node, Operation, Property, Refused, Report, Solvable, Stopped, ops, properties,
 };
 pub use schema::schema;
-pub use settings::{file_settings, settings};
+pub use settings::settings;

@@ -10,8 +10,8 @@ use crate::metrics::{Metrics, ms};
 use ringside_core::{Content, Key, NodeId, Siblings, Time};
 use ringside_sim::challenge::Trial;
 use ringside_sim::check::expect::{expect, left};
-use ringside_sim::check::lesson::{Walked, walk_file};
 use ringside_sim::check::words;
+use ringside_sim::lesson::{Walked, walk};
 use ringside_sim::refusal::{Refusal, explained};
 use ringside_sim::trace::OpKind;
 use ringside_sim::warnings::warnings;
@@ -130,7 +130,6 @@ pub struct Stopped {
 
 /// The check of a challenge.
 #[derive(Debug, Serialize)]
-#[non_exhaustive]
 pub struct Solvable {
     /// The settings that its author gives as the solution; null if there is none.
     pub solution: Option<String>,
@@ -143,7 +142,7 @@ pub struct Solvable {
 impl Solvable {
     /// Checks the challenge of a file; `None` without one.
     #[must_use]
-    pub fn of(file: &ScenarioFile) -> Option<Self> {
+    pub(crate) fn of(file: &ScenarioFile) -> Option<Self> {
         let solution = file.challenge()?.solution.as_ref().map(ToString::to_string);
         let (mistake, solutions) = match Trial::new(file).map(|trial| (trial.check().err(), trial)) {
             // The check has tried every choice.
@@ -225,13 +224,6 @@ pub fn ops(recording: &Recording, position: u64) -> Vec<Operation> {
     begun.map(|op| Operation::of(recording, op, position)).collect()
 }
 
-/// Every property, checked after `position` events.
-#[must_use]
-pub fn claims(recording: &Recording, position: u64) -> Vec<Claimed> {
-    let verdicts = recording.judge(position).into_iter();
-    verdicts.map(|judgement| Claimed::of(recording.setup(), judgement)).collect()
-}
-
 impl Report {
     /// The report of the run so far.
     #[must_use]
@@ -261,7 +253,7 @@ impl Report {
             expect: expected
                 .map(|result| Expected { what: result.what, holds: result.holds, why: result.why })
                 .collect(),
-            lesson: walk_file(recording.file()).0.into_iter().enumerate().map(Stopped::of).collect(),
+            lesson: walk(recording.file()).0.into_iter().enumerate().map(Stopped::of).collect(),
             challenge: Solvable::of(recording.file()),
             nodes: nodes(&end),
             keys: BTreeMap::new(),

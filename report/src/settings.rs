@@ -6,15 +6,9 @@ use ringside_core::ring::Placement;
 use ringside_sim::{Centre, ScenarioFile, Setup};
 use serde_json::{Map, Value as Json, json};
 
-/// As [`file_settings`], on a ring without options.
-#[must_use]
-pub fn settings(setup: &Setup, config: &Config) -> Map<String, Json> {
-    file_settings(&ScenarioFile::default().cluster(setup.clone()), config)
-}
-
 /// Every key of a file's `[cluster]`, with the settings of `config`, which may have changed since the run began.
 #[must_use]
-pub fn file_settings(file: &ScenarioFile, config: &Config) -> Map<String, Json> {
+pub fn settings(file: &ScenarioFile, config: &Config) -> Map<String, Json> {
     let file = file.cluster(Setup { config: config.clone(), ..file.setup().clone() });
     let (setup, options) = (file.setup(), file.ring_options());
     let zones = || setup.zones.iter().map(|(node, zone)| (setup.name(*node).to_owned(), json!(zone)));
@@ -57,7 +51,7 @@ mod tests {
         let file = "ringside = 1\n[cluster]\nnodes = [\"a\", \"b\"]\nn = 2\nr = 1\nw = 1\nzones = { b = \"eu\" }\n\
                     partitioning = { partitions = 8 }";
         let setup = Scenario::parse(file).unwrap().setup;
-        let object = settings(&setup, &Config { r: 2, ..setup.config.clone() });
+        let object = settings(&setup.clone().into(), &Config { r: 2, ..setup.config.clone() });
         assert_eq!(
             (&object["nodes"], &object["n"], &object["r"]),
             (&json!(["a", "b"]), &json!(2), &json!(2))

@@ -18,14 +18,12 @@ mod screen;
 mod still;
 mod tuned;
 
-#[expect(deprecated, reason = "released programs use it")]
-pub use crate::compat::documents::document;
 pub use compared::{PairExtent, pair_marks};
 pub use cuts::Cuts;
 pub use extent::{Extent, Space};
 pub use gist::Gist;
 pub use markers::{END, marker, markers, time_named};
-pub use moment::{moment, moment_as_presented, moment_for};
+pub use moment::{moment, moment_for};
 pub use request::Request;
 pub use screen::{Screen, Shot};
 pub use tuned::{moment_to_tune, view_to_tune};
@@ -62,20 +60,8 @@ const LAYOUTS: [(&str, Size); 2] = [
 /// The height of the labels in a player's upper corners.
 const PLAYER_LABELS: f64 = 20.0;
 
-/// Like [`of_view`], but only for the Ring or the Datacenters view. Those always have something to draw, so this cannot fail.
-pub(crate) fn standalone(view: &View<'_>, shown: StageView, title: &str) -> String {
-    Story::of(view.recording).show(view, false, |scene| on_boards(scene, shown, title, None))
-}
-
-/// The figure of the ring or the datacenters for use inside a page, whose style sheet chooses the layout size ([`Board`]) and the
-/// colours. It omits the smallest size, which no page needs.
-#[must_use]
-pub fn inline(view: &View<'_>, title: &str) -> String {
-    Story::of(view.recording)
-        .show(view, false, |scene| inline_scene(scene, title, &Board::ALL[..Board::ALL.len() - 1]))
-}
-
-/// As [`inline`], but for a scene such as a step along a request's path, with one layout for each size in `boards`.
+/// The figure of the ring or the datacenters for use inside a page, whose style sheet chooses the colours, and the layout among
+/// `boards`.
 #[must_use]
 pub fn inline_scene(scene: &Scene<'_>, title: &str, boards: &[Board]) -> String {
     let shown = StageView::home(scene.view.setup());
@@ -173,7 +159,7 @@ fn root_attributes(scene: &Scene<'_>, shown: StageView) -> String {
 /// The `data-` attributes that hold the text which a player shows around the figure before it has loaded the run.
 fn data_attributes(scene: &Scene<'_>, shown: StageView) -> String {
     let is_left_out = shown.shows_levels() || scene.presentation.bare || !has_quorums(scene.view(), shown);
-    let setting = if is_left_out { String::new() } else { setting(scene.view()) };
+    let setting = if is_left_out { String::new() } else { text::setting(scene.view()) };
     attributes(scene, shown, &shown.caption(scene), &setting)
 }
 
@@ -203,39 +189,19 @@ fn language(view: &View<'_>) -> String {
     if lang.is_empty() { String::new() } else { format!(" xml:lang=\"{}\"", svg::escape(lang)) }
 }
 
-/// The marks of all layers of the Ring view, laid out for the size of `board`.
-#[must_use]
-pub fn marks(view: &View<'_>, board: &Board) -> Vec<Mark> {
-    Story::of(view.recording).show(view, false, |scene| StageView::RING.marks(scene, board.size))
-}
-
-/// The quorum settings that are shown beside the ring: `N 3 · R 2 · W 2`, `N 6 · R local-quorum · W 4`.
-#[must_use]
-pub fn setting(view: &View<'_>) -> String {
-    text::setting(view)
-}
-
 /// Whether N, R and W matter to a figure in this view. They do not to gossip in a story without keys.
 #[must_use]
 pub fn has_quorums(view: &View<'_>, shown: StageView) -> bool {
     shown != StageView::GOSSIP || !small::keys(view.recording).is_empty() || !view.trace().ops.is_empty()
 }
 
-/// Any view of a moment as a standalone file for both themes. The ring and the datacenters are 640 × 400 pixels unless shown
+/// Any view of a scene as a standalone file for both themes. The ring and the datacenters are 640 × 400 pixels unless shown
 /// in another size, and `title`, without its Markdown, is their name for screen readers. Without a title, and in any other
 /// view, the name is the text alternative.
 ///
 /// The root element also holds the text below the figure in a document: `data-lead` and `data-rest` are the narration,
 /// `data-setting` is N, R and W unless the picture shows them, `data-at` the moment in ms, `data-view` the view, and
 /// `data-position` and `data-events` its place in the run.
-///
-/// # Errors
-/// Why there is nothing to draw at this moment.
-pub fn of_view(view: &View<'_>, shown: StageView, title: &str) -> Result<String, String> {
-    Story::of(view.recording).show(view, false, |scene| of_scene(scene, shown, title))
-}
-
-/// Like `of_view`, for a scene, which may have a [`Presentation`](crate::Presentation).
 ///
 /// # Errors
 /// Why there is nothing to draw at this moment.

@@ -11,7 +11,6 @@
 #![cfg_attr(not(test), warn(clippy::disallowed_methods))]
 
 pub mod compare;
-mod compat;
 mod draw;
 mod facts;
 pub mod figure;
@@ -24,20 +23,19 @@ mod testing;
 mod views;
 
 pub use board::{Board, Fit};
-pub use compat::{exchange, pictures, spacetime, spells};
 pub use draw::breaks::quantities;
 pub use draw::inks::Inks;
-pub use draw::{board, hit, mark, palette, runs, scale};
+pub use draw::palette::{Hues, Palette, Rgb, Theme};
+pub use draw::{board, hit, mark, runs};
 pub use facts::balance::instructive_salt;
 pub use facts::faults::fault_spans;
 pub use facts::latency::Latencies;
 pub use facts::load::{counted_since, load_duration, scripted_playing_time};
 pub use facts::progress as quorum;
 pub use facts::timing::settling_time;
-pub use layout::Layout;
+pub use facts::versions::Versions;
 pub use mark::{Area, Ink, Mark, Point, Shape, Thing};
 pub use narration::{absence, explain, markdown, narrate, next, sift, survival, text, traffic, why};
-pub use palette::{Hues, Palette, Rgb, Theme};
 pub use story::{
     Answer, Beat, Chapter, Experiment, Gesture, Held, Holdings, Landmark, Opening, Outlook, Path, Performed,
     Presentation, Report, Requirement, Scene, Story, Timeline, Waypoint, close_up,
@@ -45,13 +43,12 @@ pub use story::{
 pub use views::StageView;
 pub use views::charts::{latency as charts, quorum_table, staleness};
 pub use views::common::grips::{Grip, Grips, Movable};
-pub use views::common::{band, layout, part, reach, values, verdict, walk};
+pub use views::common::{reach, values};
 pub use views::datacenters::sites;
 pub use views::gossip::rumour;
 pub use views::ring::{layers as ring, legend, messages, overlap, stretch};
-pub use views::versions::history as versions;
 
-use ringside_core::{Key, NodeId, RequestId, Span, Time};
+use ringside_core::{Key, NodeId, RequestId, Time};
 use ringside_sim::lesson::Spot;
 use ringside_sim::{Act, MessageId, NodeState, Op, Recording, Setup, Snapshot, Trace, What};
 
@@ -144,7 +141,7 @@ impl<'a> View<'a> {
 
     /// Whether the node's process is running at the view's moment, whether or not the node is a member of the cluster.
     #[must_use]
-    pub fn runs(&self, node: NodeId) -> bool {
+    pub(crate) fn runs(&self, node: NodeId) -> bool {
         self.snapshot.nodes.get(node.index()).is_some_and(ringside_sim::NodeSnapshot::runs)
     }
 
@@ -226,13 +223,6 @@ impl<'a> View<'a> {
 
     /// How many of the latest requests are searched for a pending one. A run rarely has more requests in flight at once.
     const RECENT: usize = 256;
-
-    /// The time after which a request has certainly ended. It is several timeouts long, in case the timeout was longer when the
-    /// request began.
-    #[must_use]
-    pub fn patience(&self) -> Span {
-        self.snapshot.config.timeout.times(4)
-    }
 
     /// The operations that have begun, in the order of invocation.
     #[must_use]

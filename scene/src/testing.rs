@@ -1,7 +1,9 @@
 //! Small runs for the tests of this crate.
 
 use crate::draw::mark::{Anchor, Mark, Shape};
-use crate::{Selection, View};
+use crate::story::Story;
+use crate::views::StageView;
+use crate::{Selection, Size, View};
 use ringside_core::{Config, Key, Kind, NodeId, Span, Time, Value};
 use ringside_sim::{
     Act, Carried, Delay, Delays, Network, Operation, OperationKind, Recording, Scenario, Setup, Snapshot,
@@ -52,6 +54,16 @@ impl Run {
     pub(crate) fn end(&self) -> u64 {
         self.recording.len()
     }
+}
+
+/// The still layer of a view, as the page draws it.
+pub(crate) fn still(view: &View<'_>, shown: StageView, size: Size) -> Vec<Mark> {
+    Story::of(view.recording).show(view, false, |scene| shown.still(scene, size).marks)
+}
+
+/// The moving layer of a view, as the page draws it.
+pub(crate) fn moving(view: &View<'_>, shown: StageView, size: Size) -> Vec<Mark> {
+    Story::of(view.recording).show(view, false, |scene| shown.moving(scene, size).marks)
 }
 
 /// Two gets through A that ask only the replicas that they need, of A, B and C. B is down during the second.

@@ -44,7 +44,6 @@
 mod analysis;
 pub mod check;
 mod choices;
-mod compat;
 mod format;
 mod history;
 pub mod import;
@@ -52,7 +51,7 @@ mod model;
 pub mod recording;
 pub mod share;
 mod support;
-pub mod world;
+mod world;
 
 pub use analysis::{availability, explore, predict};
 pub use check::warnings::refusal;
@@ -70,23 +69,26 @@ pub use model::scenario::{Expectation, Expected, Scenario, ScenarioFile, Step, W
 pub use model::setup::{Centre, Network, Setup};
 pub use model::vocabulary::ConfigChange;
 pub use model::workload::{ClientRouting, Workload};
-pub use model::{act, labels, lesson, look, preset, setup, vocabulary, workload};
+pub use model::{labels, look, preset, setup, vocabulary};
 pub use recording::{Cursor, Placed, Recording};
 pub use support::delay::{Delay, Delays, Preset};
 pub use support::ratio::Ratio;
 pub use support::spelling::ScenarioError;
-pub use support::{clock, delay, names, plural, rng};
+pub use support::{delay, names, plural, rng};
 pub use world::{Standstill, World};
 
 /// Scenario files: reading them, writing them, and errors with line and column.
 pub mod scenario {
-    #[expect(deprecated, reason = "released programs use it")]
-    pub use crate::compat::BUILTIN;
     pub use crate::format::builtin::{PLAYGROUND, builtin, builtins};
-    pub use crate::format::{Versus, builtin, schema as format};
-    pub use crate::model::scenario::{Expectation, Expected, Scenario, ScenarioFile, Step, When};
+    pub use crate::format::schema as format;
     pub use crate::support::spelling::source::{decode, file_text};
-    pub use crate::support::spelling::{ScenarioError, delay::delay, player::PlayerOption, value::span};
+    pub use crate::support::spelling::{player::PlayerOption, value::span};
+}
+
+/// Lessons: their stops, questions and tasks, and a walk that completes them.
+pub mod lesson {
+    pub use crate::choices::lesson::*;
+    pub use crate::model::lesson::*;
 }
 
 /// What settings guarantee. One table lists what can break each property; reports, challenges, the search and the page all read it.

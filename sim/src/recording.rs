@@ -144,12 +144,6 @@ impl Recording {
         Self::open(scenario.into(), Vec::new())
     }
 
-    /// As [`Recording::open`], but for a scenario rather than a whole scenario file.
-    #[must_use]
-    pub fn with_acts(scenario: Arc<Scenario>, acts: Vec<Placed>) -> Self {
-        Self::open(scenario.into(), acts)
-    }
-
     /// A run in which nothing has happened yet, with these manual actions scheduled: those of another recording of the
     /// scenario, or those that [`crate::share::acts_from_bytes`] has read.
     ///
@@ -491,7 +485,7 @@ impl Recording {
 
     /// Whether an operation of the run has this name. Operations still to come count, too.
     #[must_use]
-    pub fn is_taken(&self, id: &str) -> bool {
+    pub(crate) fn is_taken(&self, id: &str) -> bool {
         self.operations(u64::MAX).any(|taken| taken.id == id)
     }
 

@@ -25,10 +25,6 @@ mod seeds;
 mod snapshots;
 mod untimed;
 
-pub use crate::history::links::LinkState;
-pub use crate::model::workload;
-pub use crate::support::clock;
-pub use crate::support::{delay, rng};
 pub(crate) use detail::Detail;
 pub use quiet::Standstill;
 pub(crate) use snapshots::SnapshotCache;
@@ -206,20 +202,20 @@ impl World {
 
     /// How many events have happened.
     #[must_use]
-    pub const fn position(&self) -> u64 {
+    pub(crate) const fn position(&self) -> u64 {
         self.position
     }
 
     /// The time of the last event.
     #[must_use]
-    pub const fn now(&self) -> Time {
+    pub(crate) const fn now(&self) -> Time {
         self.now
     }
 
     /// The latest time of a step, among those whose time is known by now. A step that waits for an operation has no
     /// time until the operation has ended.
     #[must_use]
-    pub const fn last_step(&self) -> Time {
+    pub(crate) const fn last_step(&self) -> Time {
         self.last_step
     }
 
@@ -315,19 +311,19 @@ impl World {
 
     /// The ring that all nodes began with.
     #[must_use]
-    pub fn ring(&self) -> &Arc<Ring> {
+    pub(crate) fn ring(&self) -> &Arc<Ring> {
         self.founders.ring()
     }
 
     /// The digest of everything that has happened, the same on every machine.
     #[must_use]
-    pub fn digest(&self) -> u64 {
+    pub(crate) fn digest(&self) -> u64 {
         self.digest.finish()
     }
 
     /// When the next event happens; `None` if nothing is left to happen.
     #[must_use]
-    pub fn next_at(&self) -> Option<Time> {
+    pub(crate) fn next_at(&self) -> Option<Time> {
         self.next().map(|(at, _)| at)
     }
 
@@ -371,7 +367,7 @@ impl World {
     }
 
     /// Performs a manual action at `at`, which lies between now and the next event.
-    pub fn act(&mut self, at: Time, act: Act, log: Option<&mut Trace>) {
+    pub(crate) fn act(&mut self, at: Time, act: Act, log: Option<&mut Trace>) {
         assert!(at >= self.now, "an act by hand is not in the past");
         self.now = at;
         self.perform(act, None, log);

@@ -2,9 +2,9 @@
 
 use super::visit::{Visit, native, seen};
 use ringside_core::NodeId;
+use ringside_scene::Versions;
 use ringside_scene::inspect::matrix;
 use ringside_scene::rumour::Rumour;
-use ringside_scene::versions::Versions;
 use ringside_tests::browser::keys;
 
 #[test]

@@ -26,7 +26,7 @@ fn a_counterexample_is_watched_and_shared_and_the_own_run_comes_back() {
     page.region("Narration").wait_text("✕ Violated: fresh reads.");
     let link = visit.link();
     let shared = Link::parse(link.split('&').next().unwrap()).unwrap().scenario;
-    let native = Search::new(&own.setup).unwrap().find(Claim::FreshReads, &mut |_| ());
+    let native = Search::of(&own.setup.clone().into()).unwrap().find(Claim::FreshReads, &mut |_| ());
     assert_eq!(shared, native.counterexample.unwrap().scenario);
 
     page.button("Back to your run").click();

@@ -4,8 +4,7 @@
 use super::visit::{Visit, native};
 use ringside_scene::markdown::plain;
 use ringside_sim::ScenarioFile;
-use ringside_sim::check::lesson::walk_file;
-use ringside_sim::lesson::{Lesson, Stop};
+use ringside_sim::lesson::{Lesson, Stop, walk};
 use ringside_sim::scenario::builtins;
 use ringside_tests::browser::keys;
 use std::collections::BTreeSet;
@@ -108,7 +107,7 @@ fn every_kind_of_stop_can_be_walked_by_keyboard_alone() {
         }
         page.slider("Timeline").press(keys::END);
         visit.wait_moment("the end of the run", |now| now.event == now.of);
-        let (walked, run) = walk_file(&scenario);
+        let (walked, run) = walk(&scenario);
         let end = visit.moment();
         assert_eq!(end.of, run.len(), "{name}: the walk on the page is the walk of the command line");
         page.wait_until("judged", "document.querySelector('.lesson[data-judged=true]')");

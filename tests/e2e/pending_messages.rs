@@ -3,7 +3,6 @@
 use super::visit::{Visit, native};
 use ringside_sim::{Act, Deed, MessageId, Placed, Recording};
 use ringside_tests::browser::{PHONE, keys};
-use std::sync::Arc;
 
 /// The page's run after these actions at `position`. Each delivery is a separate event.
 fn with_actions(name: &str, position: u64, actions: &[(u32, Deed)]) -> Recording {
@@ -14,7 +13,7 @@ fn with_actions(name: &str, position: u64, actions: &[(u32, Deed)]) -> Recording
         acts.push(Placed { after, at: opened.trace().time_of(position), act });
         after += if *deed == Deed::Deliver { 2 } else { 1 };
     }
-    let mut run = Recording::with_acts(Arc::new(opened.scenario().clone()), acts);
+    let mut run = Recording::open(opened.file().clone(), acts);
     run.run_to_end();
     run
 }

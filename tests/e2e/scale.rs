@@ -1,10 +1,10 @@
 //! Large clusters and heavy traffic: what is drawn, what remains a DOM element, and that the numbers are the run's.
 
 use super::visit::{Visit, native, seen};
-use ringside_scene::charts::percentile;
 use ringside_scene::overlap::Overlap;
 use ringside_scene::text::rounded_up;
 use ringside_sim::share::link::Link;
+use ringside_sim::traffic::percentile;
 use ringside_sim::{Recording, Scenario};
 use ringside_tests::browser::{Browser, PHONE, Site, dist};
 use serde_json::{Value, json};

@@ -2,7 +2,8 @@
 //! cluster's own delays.
 
 use super::{cluster, search};
-use ringside_sim::explore::find::{Fault, Search};
+use ringside_sim::explore::find::Search;
+use ringside_sim::guarantee::Fault;
 use ringside_sim::rng::{Purpose, Rng};
 use ringside_sim::{Claim, Judgement, OpOutcome, Recording, Scenario, Setup, Verdict};
 use std::collections::BTreeSet;

@@ -6,7 +6,8 @@ mod verdicts;
 
 use ringside_core::{Health, Mutant};
 use ringside_sim::explore::draw;
-use ringside_sim::explore::find::{Cell, Counterexample, Fault, Search};
+use ringside_sim::explore::find::{Cell, Counterexample, Search};
+use ringside_sim::guarantee::Fault;
 use ringside_sim::{Claim, Expected, Recording, Scenario, Setup, Verdict, Versus};
 
 /// The cluster with these lines of a file.
@@ -17,7 +18,7 @@ fn cluster(lines: &str) -> Setup {
 }
 
 fn search(setup: &Setup) -> Search {
-    Search::new(setup).expect("it is small")
+    Search::of(&setup.clone().into()).expect("it is small")
 }
 
 fn is_violated(scenario: &Scenario, property: Claim) -> bool {
@@ -137,8 +138,8 @@ fn a_remedy_is_guaranteed_even_if_it_takes_two_settings_and_is_one_that_the_stor
         let setup = cluster(lines);
         let remedy = search(&setup).remedy(&found(&setup, Claim::MonotonicReads)).unwrap();
         assert_eq!((remedy.guaranteed, &*remedy.setting, remedy.advice.as_deref()), (true, setting, advice));
-        let versus =
-            Versus::parse(&remedy.setting, &setup, &setup.config).expect("the page can compare with it");
+        let versus = Versus::parse(&remedy.setting, &setup.clone().into(), &setup.config)
+            .expect("the page can compare with it");
         assert_eq!(versus.config(), remedy.replay.setup.config);
     }
 }
@@ -231,7 +232,7 @@ fn no_guaranteed_property_is_violated_in_100_000_runs() {
     let (mut runs, mut seed) = (0, 0);
     while runs < 100_000 {
         seed += 1;
-        let Ok(search) = Search::new(&draw::scenario(seed).setup) else { continue };
+        let Ok(search) = Search::of(&draw::scenario(seed).setup.into()) else { continue };
         let faults = &Fault::ALL[..=seed as usize % Fault::ALL.len()];
         let search = search
             .with_seed(seed)
@@ -269,8 +270,8 @@ fn mutants_violate_what_is_guaranteed() {
 
 #[test]
 fn what_cannot_be_searched_is_said() {
-    assert!(Search::new(&cluster("nodes = 200")).unwrap_err().contains("200 nodes is too large"));
-    assert!(Search::new(&cluster("timeout = '1h'")).unwrap_err().contains("shorten the timeout"));
+    assert!(Search::of(&cluster("nodes = 200").into()).unwrap_err().contains("200 nodes is too large"));
+    assert!(Search::of(&cluster("timeout = '1h'").into()).unwrap_err().contains("shorten the timeout"));
     let left_out = search(&cluster("tombstones = '10 days'")).blind_spot(Claim::NoResurrection);
     assert!(left_out.unwrap().contains("too long to simulate"));
 }

@@ -5,7 +5,7 @@ use std::process::Command;
 use std::{env, fs};
 
 use ringside_scene::figure;
-use ringside_sim::{Recording, Scenario};
+use ringside_sim::{Recording, ScenarioFile};
 use ringside_tests::browser::{Site, root};
 
 use super::project::{manual, run, snippets};
@@ -61,9 +61,12 @@ fn the_tarball_works_in_node_typescript_and_vite() {
     }
 
     let file = root().join("static/scenarios/superseded/stale-read.toml");
-    let scenario = Scenario::from_bytes(&fs::read(&file).expect("a file")).expect("a scenario");
+    let scenario = ScenarioFile::from_bytes(&fs::read(&file).expect("a file")).expect("a scenario");
     let rendered = run(Command::new(executable).arg("render").arg(file));
-    assert!(rendered == figure::of(&mut Recording::new(scenario)), "wasm and native figures differ");
+    assert!(
+        rendered == figure::of(&mut Recording::open(scenario, Vec::new())),
+        "wasm and native figures differ"
+    );
 
     project.write("results.ts", &project.node("results.js"));
     project.tool("typescript/lib/tsc.js", &["--strict"]);

@@ -39,13 +39,7 @@ fn every_scenario_of_the_project_is_valid() {
     let mut files =
         ["static/scenarios", "tests/scenarios"].map(|folder| scenarios(&root().join(folder))).concat();
     assert!(files.len() > builtins().count());
-    files.push(
-        Import::read(&fs::read(root().join("docs/nodetool-status.txt")).unwrap(), None)
-            .unwrap()
-            .upgraded()
-            .unwrap()
-            .toml,
-    );
+    files.push(Import::read(&fs::read(root().join("docs/nodetool-status.txt")).unwrap(), None).unwrap().toml);
     for (errors, file) in errors("project", &files).iter().zip(&files) {
         assert_eq!(errors[..], [""; 0], "{file}");
     }

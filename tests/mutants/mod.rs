@@ -98,7 +98,7 @@ fn a_strict_run_fails_as_the_swarm_does() {
         ("anti_entropy/in-another-order.toml", Mutant::HashesInOrderOfArrival, "does not come to rest"),
     ] {
         let scenario = with(&read(file), mutant);
-        let found = examine(&scenario, true).broken;
+        let found = examine(&scenario.clone().into(), true).0.broken;
         assert_eq!(found.as_ref().map(Break::name), Some(failure));
         let mut recording = Recording::new(scenario);
         recording.run_to_end();
@@ -123,7 +123,7 @@ fn noticed(mutant: Mutant) -> bool {
                 return false;
             };
             println!("{mutant:?} breaks {} in seed {seed}", claim.name());
-            let sound = examine(&draw::scenario(seed), true).broken;
+            let sound = examine(&draw::scenario(seed).into(), true).0.broken;
             assert_eq!(sound, None, "{mutant:?}: seed {seed} with sound nodes");
             true
         }
@@ -148,7 +148,7 @@ fn noticed(mutant: Mutant) -> bool {
 
 /// The first property that the run of a seed violates, with the seed; `None` if it is not one of these.
 fn breaks(mutant: Mutant, properties: &[Claim], seed: u64) -> Option<(u64, Claim)> {
-    match examine(&with(&draw::scenario(seed), mutant), false).broken {
+    match examine(&with(&draw::scenario(seed), mutant).into(), false).0.broken {
         Some(Break::Claim(claim, _)) if properties.contains(&claim) => Some((seed, claim)),
         Some(_) | None => None,
     }
@@ -157,7 +157,7 @@ fn breaks(mutant: Mutant, properties: &[Claim], seed: u64) -> Option<(u64, Claim
 /// One of these properties that the run violates although its configuration guarantees it, if any.
 fn violated(scenario: &Scenario, properties: &[Claim]) -> Option<Claim> {
     let violated = |checked: &&Judgement| checked.owed && checked.verdict == Verdict::Broken;
-    let judgements = examine(scenario, false).judgements;
+    let judgements = examine(&scenario.clone().into(), false).0.judgements;
     let found = judgements.iter().filter(violated).find(|checked| properties.contains(&checked.claim));
     found.map(|checked| checked.claim)
 }

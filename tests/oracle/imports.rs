@@ -112,13 +112,11 @@ fn shares(file: &ScenarioFile, table: &Availability) -> Vec<Share> {
 
 /// The largest error among the figures for *now*, in percentage points; `None` if no node is down.
 fn error_of_import(real: &ScenarioFile) -> Option<f64> {
-    let truth = Availability::of_file(real);
+    let truth = Availability::of(real);
     let status = status(real, &truth);
-    let import = Import::read(status.as_bytes(), None)
-        .and_then(Import::upgraded)
-        .unwrap_or_else(|error| panic!("{error}\n{status}"));
+    let import = Import::read(status.as_bytes(), None).unwrap_or_else(|error| panic!("{error}\n{status}"));
     let file = ScenarioFile::parse(&import.toml).expect("an import opens");
-    let table = Availability::of_file(&file);
+    let table = Availability::of(&file);
     let [stated, wanted] = [shares(&file, &table), shares(real, &truth)];
     assert_eq!(
         (stated.len(), file.ring().tokens().len()),

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use ringside_sim::check::{Claim, Verdict};
+use ringside_sim::{Claim, Verdict};
 
 use super::dice::Dice;
 use super::outcomes::{SIZES, drawn, run_of};

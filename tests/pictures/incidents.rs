@@ -1,8 +1,7 @@
 //! A sequence diagram that leaves something out still has the first violation, and the write that it concerns.
 
 use ringside_scene::{Selection, Size, StageView, Story, Thing, View};
-use ringside_sim::check::{Claim, Verdict};
-use ringside_sim::{Op, Recording, ScenarioFile};
+use ringside_sim::{Claim, Op, Recording, ScenarioFile, Verdict};
 
 use super::story;
 

@@ -295,7 +295,7 @@ impl Findings {
 
     fn comparison(&mut self, name: &str, run: &mut Recording, story: &Story, versus: &str) {
         // With N = 1, R = 2 is no valid setting.
-        if ringside_sim::Versus::parse_for(versus, run.file(), &run.setup().config).is_err() {
+        if ringside_sim::Versus::parse(versus, run.file(), &run.setup().config).is_err() {
             return;
         }
         let comparison =

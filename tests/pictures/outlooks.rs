@@ -3,8 +3,7 @@
 
 use ringside_core::node::anti_entropy::Comparison;
 use ringside_core::{Key, Level, Message, NodeId};
-use ringside_sim::check::Verdict;
-use ringside_sim::{Op, OpOutcome, Versus};
+use ringside_sim::{Op, OpOutcome, Verdict, Versus};
 
 use super::reading::Reading;
 use super::statement::{Rule, Subject};
@@ -47,7 +46,7 @@ pub(crate) const RULES: &[Rule] = &[
         let is_named = |side: &Reading<'_>| {
             let settings = said[0].replace("read repair", "read_repair");
             // Settings that are named in prose fit either side.
-            Versus::parse_for(&settings, side.run.file(), &side.now.config)
+            Versus::parse(&settings, side.run.file(), &side.now.config)
                 .ok()
                 .is_none_or(|it| it.keys().next().is_none())
         };

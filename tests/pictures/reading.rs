@@ -2,9 +2,10 @@
 //! is simpler.
 
 use ringside_core::{Key, Kind, Message, NodeId, Note, Siblings, Versions};
-use ringside_sim::check::{Claim, Verdict};
 use ringside_sim::trace::OpKind;
-use ringside_sim::{Act, Event, MessageRecord, NodeState, Op, OpOutcome, Recording, Snapshot, What};
+use ringside_sim::{
+    Act, Claim, Event, MessageRecord, NodeState, Op, OpOutcome, Recording, Snapshot, Verdict, What,
+};
 
 /// A run at one position.
 pub(crate) struct Reading<'a> {

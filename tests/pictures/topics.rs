@@ -77,7 +77,6 @@ fn choices(tuning: &Tuning) -> Vec<Vec<Pick>> {
         let pick = match own.filter(|_| round % 2 == 0).unwrap_or(other) {
             Movable::Key(key) => Pick::Key(key, position),
             Movable::Node(node) => Pick::Token(node, position),
-            _ => unreachable!("only keys and nodes move"),
         };
         // No two nodes share a position.
         if tuning.tuner().with(tuning.choices(), [pick.clone()]).is_ok() {

@@ -1,8 +1,7 @@
 //! Rules for the verdict on a request, and for the causes that go with it.
 
 use ringside_core::{Kind, NodeId, Note};
-use ringside_sim::check::Verdict;
-use ringside_sim::{Event, Judgement, Op, OpOutcome, What};
+use ringside_sim::{Event, Judgement, Op, OpOutcome, Verdict, What};
 
 use super::clients;
 use super::reading::{Reading, replies, succeeded, value};

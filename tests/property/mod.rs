@@ -5,7 +5,7 @@ mod quiet_end;
 mod routines;
 
 use ringside_core::{Key, Kind, NodeId, Note, Quorum, Versions};
-use ringside_sim::explore::{draw, examine_file};
+use ringside_sim::explore::{draw, examine};
 use ringside_sim::rng::{Purpose, Rng};
 use ringside_sim::trace::Loss;
 use ringside_sim::{Act, Recording, Step, Verdict};
@@ -26,7 +26,7 @@ type Counts = BTreeMap<&'static str, [u32; 3]>;
 fn count_verdicts(seeds: impl Iterator<Item = u64>) -> Counts {
     let mut verdicts = Counts::new();
     for seed in seeds {
-        let (examined, _) = examine_file(&draw::file(seed), false);
+        let (examined, _) = examine(&draw::file(seed), false);
         assert!(examined.broken.is_none(), "seed {seed}: {:?}", examined.broken);
         for judgement in examined.judgements {
             let counts = verdicts.entry(judgement.claim.name()).or_default();

@@ -2,7 +2,7 @@
 
 use crate::pictures::dice::Dice;
 use ringside_core::{Span, Time};
-use ringside_sim::explore::examine_file;
+use ringside_sim::explore::examine;
 use ringside_sim::warnings::obstacles;
 use ringside_sim::{NodeState, OpOutcome, Recording, ScenarioFile};
 
@@ -113,7 +113,7 @@ fn check(seed: u64) {
     assert!(outcomes.all(|outcome| outcome == Some(OpOutcome::Ok)), "every put succeeds:\n{text}");
     assert!(run.lost_writes(&end).is_empty(), "no write is lost:\n{text}");
     assert_eq!(obstacles(&run, &end), [""; 0], "{text}");
-    let broken = examine_file(&file, false).0.broken;
+    let broken = examine(&file, false).0.broken;
     assert!(broken.is_none(), "{broken:?}\n{text}");
 }
 

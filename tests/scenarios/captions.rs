@@ -4,8 +4,7 @@
 use ringside_core::{Key, NodeId, Time};
 use ringside_scene::values::Values;
 use ringside_scene::{Selection, StageView, Story, View};
-use ringside_sim::check::lesson::walk_file;
-use ringside_sim::lesson::{Stop, Way};
+use ringside_sim::lesson::{Stop, Way, walk};
 use ringside_sim::scenario::builtins;
 use ringside_sim::trace::OpKind;
 use ringside_sim::{Act, Op, OpOutcome, Recording, Scenario, ScenarioFile, What};
@@ -390,7 +389,7 @@ fn no_caption_is_contradicted_by_its_run() {
         steps(&bare).iter().for_each(|caption| verify(&bare, caption));
         let Some(lesson) = &scenario.lesson else { continue };
         // The words of a step stay true whatever a visitor does.
-        let (_, walked) = walk_file(&file);
+        let (_, walked) = walk(&file);
         steps(&walked).iter().for_each(|caption| verify(&walked, caption));
         for (of_bare, caption) in stops(&bare, &walked, &lesson.stops) {
             verify(if of_bare { &bare } else { &walked }, &caption);
@@ -436,7 +435,7 @@ fn every_stop_matches_its_picture_whether_or_not_tasks_are_done() {
         let file = ScenarioFile::parse(file).expect(name);
         let scenario = file.scenario();
         let Some(lesson) = &scenario.lesson else { continue };
-        let (bare, walked) = (super::run(file.clone()), walk_file(&file).1);
+        let (bare, walked) = (super::run(file.clone()), walk(&file).1);
         // A task that changes the ring restarts the run, which the earlier stops do not describe.
         for run in [&bare, &walked].into_iter().filter(|run| run.setup().vnodes == scenario.setup.vnodes) {
             for (stop, spot) in lesson.stops.iter().zip(lesson.spots(run)) {

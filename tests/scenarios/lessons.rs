@@ -2,7 +2,7 @@
 
 use super::run;
 use ringside_core::hash::position;
-use ringside_sim::check::lesson::{done, walk_file};
+use ringside_sim::lesson::{done, walk};
 use ringside_sim::scenario::{builtin, builtins};
 use ringside_sim::{Act, Scenario, ScenarioFile, Setup, What};
 use std::collections::BTreeSet;
@@ -41,7 +41,7 @@ fn every_accepted_number_of_virtual_nodes_balances_keys_within_a_factor_of_two()
 #[test]
 fn no_task_makes_a_later_crash_or_restart_redundant() {
     for (name, file) in builtins() {
-        let (_, run) = walk_file(&ScenarioFile::parse(file).expect(name));
+        let (_, run) = walk(&ScenarioFile::parse(file).expect(name));
         for (before, event) in (0..).zip(&run.trace().events) {
             let What::Act { step: Some(step), .. } = event.what else { continue };
             let act = &run.scenario().steps[step as usize].act;

@@ -8,9 +8,8 @@ mod released_links;
 mod results;
 
 use ringside_sim::check::expect::expect;
-use ringside_sim::check::lesson::{done, walk, walk_file};
 use ringside_sim::explore::audit;
-use ringside_sim::lesson::{Stop, Way};
+use ringside_sim::lesson::{Stop, Way, done, walk};
 use ringside_sim::scenario::builtins;
 use ringside_sim::{Recording, Scenario, ScenarioFile, What, When};
 use std::collections::BTreeSet;
@@ -43,7 +42,7 @@ fn every_lesson_can_be_walked() {
         let file = ScenarioFile::parse(file).unwrap_or_else(|error| panic!("{name}.toml:{error}"));
         let Some(lesson) = &file.scenario().lesson else { continue };
         lessons += 1;
-        let (walked, recording) = walk_file(&file);
+        let (walked, recording) = walk(&file);
         assert_eq!(walked.len(), lesson.stops.len(), "{name}");
         for stop in &walked {
             assert!(stop.at.is_some() && stop.done != Some(false), "{name}, {}: {}", stop.name, stop.why);
@@ -102,7 +101,7 @@ fn a_lesson_that_cannot_be_walked_is_noticed() {
         [[lesson.stop]]\nat = \"2ms\"\nname = \"a\"\nsay = \"a\"\nact = \"Get.\"\n\
         do = [{ get = { id = \"r\", key = \"k\" } }]\ndone = { op = \"r\", values = [\"w\"] }\n\
         [[lesson.stop]]\nat = \"9m\"\nname = \"b\"\nsay = \"b\"\n";
-    let (walked, _) = walk(&Scenario::parse(file).expect("it is right"));
+    let (walked, _) = walk(&ScenarioFile::parse(file).expect("it is right"));
     assert_eq!((walked[0].done, walked[0].at.is_some()), (Some(false), true));
     assert!(walked[0].why.contains("returned \"v\""), "{}", walked[0].why);
     assert_eq!((walked[1].done, walked[1].at), (None, None));

@@ -7,7 +7,7 @@ use ringside_sim::{Op, Recording};
 
 fn replay(link: &str) -> (Link, Recording) {
     let link = Link::parse(link).expect("a released link opens");
-    let mut run = Recording::with_acts(link.scenario.clone().into(), link.acts.clone());
+    let mut run = Recording::open(link.scenario.clone().into(), link.acts.clone());
     run.run_to_end();
     (link, run)
 }

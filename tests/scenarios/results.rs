@@ -6,7 +6,7 @@ use ringside_sim::{Claim, NodeState, Recording, Scenario, ScenarioFile};
 
 fn run(file: &str) -> Recording {
     let bytes = std::fs::read(super::root().join(format!("tests/scenarios/{file}.toml"))).expect("it exists");
-    super::run(Scenario::from_bytes(&bytes).expect("it is valid"))
+    super::run(ScenarioFile::from_bytes(&bytes).expect("it is valid"))
 }
 
 #[test]

@@ -26,7 +26,6 @@ const SIM: Crate = Crate {
         &["analysis"],
         &["share"],
         &["import"],
-        &["compat"],
         &["lib"],
     ],
     of_the_root: &[],
@@ -42,7 +41,6 @@ const SCENE: Crate = Crate {
         &["compare", "svg"],
         &["figure"],
         &["lib", "testing"],
-        &["compat"],
     ],
     of_the_root: &["Selection", "Size", "View"],
 };
@@ -62,7 +60,6 @@ const PLAYER: Crate = Crate {
         &["history"],
         &["intent"],
         &["session"],
-        &["compat"],
         &["press"],
         &["animation", "excerpt"],
         &["lib"],
@@ -145,26 +142,26 @@ impl Crate {
         self.layers.iter().position(|modules| modules.contains(&module))
     }
 
-    /// What is wrong with the imports of these files. A `pub use crate::…` keeps a released path, and may reach into any layer.
+    /// What is wrong with the imports of these files. A `pub use crate::…` offers an item of a lower layer to other crates.
     fn mistakes(&self, sources: &[Source]) -> Vec<String> {
-        let mut released: Vec<Vec<String>> = Vec::new();
+        let mut offered: Vec<Vec<String>> = Vec::new();
         for source in sources {
             let module: Vec<String> = source.module().into_iter().map(str::to_owned).collect();
             let passed_on = source.paths().into_iter().filter(|(_, is_passed_on)| *is_passed_on);
             let from_elsewhere = passed_on.filter(|(path, _)| !path.starts_with(&module));
-            released.extend(from_elsewhere.map(|(path, _)| [&module[..], &path[path.len() - 1..]].concat()));
+            offered.extend(from_elsewhere.map(|(path, _)| [&module[..], &path[path.len() - 1..]].concat()));
         }
         let mut found = Vec::new();
         for source in sources {
             let module = source.module()[0];
             let own =
                 self.layer(module).unwrap_or_else(|| panic!("add `{module}` to the layers of {}", self.name));
-            for (path, _) in source.paths().into_iter().filter(|(_, is_passed_on)| !is_passed_on) {
-                let is_released = released.iter().any(|old| path.starts_with(old));
+            for (path, _) in source.paths() {
+                let is_re_export = module != "lib" && offered.iter().any(|offer| path.starts_with(offer));
                 let mistake = match self.layer(&path[0]) {
                     _ if self.of_the_root.contains(&path[0].as_str()) => continue,
                     Some(layer) if layer > own => "from a higher layer",
-                    Some(_) if !is_released => continue,
+                    Some(_) if !is_re_export => continue,
                     _ => "through a re-export; use its real path",
                 };
                 found.push(format!(
@@ -202,11 +199,11 @@ fn no_view_imports_from_another_and_their_common_parts_from_none() {
 }
 
 #[test]
-fn only_the_session_and_its_deprecated_methods_add_to_it() {
+fn only_the_session_module_adds_methods_to_a_session() {
     let adding = PLAYER.sources().into_iter().filter(|source| source.code.contains("impl Session"));
     let mut modules: Vec<String> = adding.map(|source| source.module()[0].to_owned()).collect();
     modules.dedup();
-    assert_eq!(modules, ["compat", "session"]);
+    assert_eq!(modules, ["session"]);
 }
 
 #[test]
@@ -223,10 +220,10 @@ fn a_higher_layer_and_a_re_export_are_noticed() {
 }
 
 #[test]
-fn a_released_path_is_kept_but_not_used() {
-    let keeps = || Source::new("check/mod.rs", "pub use crate::choices::lesson;");
-    assert_eq!(SIM.mistakes(&[keeps()]), [""; 0]);
-    let user = Source::new("share/link.rs", "use crate::check::lesson::walk;");
-    assert_eq!(SIM.mistakes(&[keeps(), user]).len(), 1);
-    assert_eq!(SCENE.mistakes(&[Source::new("svg.rs", "use crate::compat::documents::svg;")]).len(), 1);
+fn a_re_export_comes_from_a_lower_layer_and_is_only_for_other_crates() {
+    let offers = || Source::new("import/mod.rs", "pub use crate::model::assumed::has_assumed_tokens;");
+    assert_eq!(SIM.mistakes(&[offers()]), [""; 0]);
+    let user = Source::new("import/status.rs", "use crate::import::has_assumed_tokens;");
+    assert_eq!(SIM.mistakes(&[offers(), user]).len(), 1);
+    assert_eq!(SIM.mistakes(&[Source::new("check/mod.rs", "pub use crate::choices::lesson;")]).len(), 1);
 }

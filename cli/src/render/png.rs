@@ -115,10 +115,12 @@ mod tests {
 
     fn default_figure(name: &str, shown: StageView) -> String {
         let mut recording = Recording::new(Scenario::parse(builtin(name).unwrap()).unwrap());
-        let spot = figure::moment_for(&mut recording, shown);
+        let spot = figure::moment_for(&mut recording, shown, ringside_scene::Presentation::default());
         let (snapshot, selection) = (&recording.snapshot(spot.position), &Selection::default());
         let view = View { recording: &recording, snapshot, position: spot.position, now: spot.at, selection };
-        figure::of_view(&view, shown, name).unwrap()
+        ringside_scene::Story::of(&recording)
+            .show(&view, false, |scene| figure::of_scene(scene, shown, name))
+            .unwrap()
     }
 
     #[test]

@@ -8,7 +8,7 @@ use ringside_sim::vocabulary::level_name;
 use serde_json::{Value, json};
 
 pub(super) fn to_json(scenario: &ScenarioFile) -> Value {
-    let (setup, table) = (scenario.setup(), Availability::of_file(scenario));
+    let (setup, table) = (scenario.setup(), Availability::of(scenario));
     let nodes = table.ownership.iter().map(|(node, share)| {
         let (name, datacenter, rack) = (setup.name(*node), setup.centre(*node), setup.zone(*node));
         let state = table.state(*node).name();
@@ -39,7 +39,7 @@ fn marked(mut object: Value, share: Share) -> Value {
 }
 
 pub(super) fn to_text(scenario: &ScenarioFile) -> String {
-    let (setup, table) = (scenario.setup(), Availability::of_file(scenario));
+    let (setup, table) = (scenario.setup(), Availability::of(scenario));
     let (scopes, degraded) = (table.scopes.iter().map(|scope| scope.name()), table.is_degraded());
     let mut nodes =
         vec![scopes.chain(["owns"]).chain(degraded.then_some("state")).map(str::to_owned).collect()];

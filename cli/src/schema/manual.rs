@@ -2,7 +2,7 @@
 //!
 //! `RINGSIDE_WRITE=1 cargo test -p ringside manual` regenerates them.
 
-use ringside_sim::Setup;
+use ringside_sim::ScenarioFile;
 use ringside_sim::scenario::format;
 use ringside_sim::vocabulary::{Key, Shape, aliases};
 
@@ -32,7 +32,7 @@ fn table(name: &str) -> String {
 
 /// Settings of `[cluster]`, with their defaults.
 fn settings(keys: &[Key]) -> String {
-    let defaults = Setup::default().settings();
+    let defaults = ScenarioFile::default().settings();
     let row = |key: &Key| {
         let default = defaults.iter().find(|(name, _)| name == key.name);
         // A setup leaves out the settings that only a whole file has.

@@ -7,7 +7,7 @@ use crate::text::path_name;
 use crate::{output, print, progress};
 use cpu_time::ThreadTime;
 pub(crate) use options::Options;
-use ringside_sim::explore::{Break, Examined, Extent, draw, examine_file, shrink_file};
+use ringside_sim::explore::{Break, Examined, Extent, draw, examine, shrink};
 use ringside_sim::share::link::FileLink;
 use ringside_sim::{ScenarioFile, plural};
 use serde::Serialize;
@@ -98,7 +98,7 @@ fn search(options: &Options) -> Result<(Report, BTreeMap<u64, Break>), Failure> 
     let work = || {
         while let Some(seed) = next(&seeds) {
             let started = ThreadTime::now();
-            let (examined, extent) = examine_file(&draw::file(seed), seed.is_multiple_of(THOROUGH_EVERY));
+            let (examined, extent) = examine(&draw::file(seed), seed.is_multiple_of(THOROUGH_EVERY));
             let cpu = started.elapsed();
             if let Some(failure) = &examined.broken {
                 let notice = save_unshrunk(options, seed, failure)?;
@@ -155,7 +155,7 @@ fn titled(file: &ScenarioFile, seed: u64, failure: &Break) -> ScenarioFile {
 
 /// Shrinks the scenario of a failing seed, and replaces its file.
 fn shrink_and_save(options: &Options, seed: u64, failure: &Break) -> Result<FailedSeed, Failure> {
-    let small = titled(&shrink_file(&draw::file(seed), failure, SHRINK_TRIES), seed, failure);
+    let small = titled(&shrink(&draw::file(seed), failure, SHRINK_TRIES), seed, failure);
     Ok(FailedSeed {
         seed,
         claim: failure.name(),
@@ -215,7 +215,7 @@ mod tests {
 
     #[test]
     fn an_incomplete_run_is_neither_clean_nor_failed() {
-        let (examined, extent) = examine_file(&draw::file(0), false);
+        let (examined, extent) = examine(&draw::file(0), false);
         let mut report = Report::default();
         report.count(0, &examined, extent, Duration::ZERO);
         report.count(1, &examined, Extent::Incomplete, Duration::ZERO);

@@ -79,7 +79,6 @@ pub(crate) fn move_to(
     let pick = match what {
         Movable::Key(key) => Pick::Key(key, position),
         Movable::Node(node) => Pick::Token(node, position),
-        _ => return Err(Refusal::new("a figure cannot move that")),
     };
     choose(deck, activity, vec![pick])
 }

@@ -227,7 +227,7 @@ pub(crate) fn go_to_figure(deck: &mut Deck, view: Option<StageView>) {
     let recording = deck.run.recording_mut();
     let spot = match view.or(tuned_view) {
         Some(view) if tuned_view.is_some() => figure::moment_to_tune(recording, view),
-        Some(view) => figure::moment_as_presented(recording, view, deck.playback.presentation()),
+        Some(view) => figure::moment_for(recording, view, deck.playback.presentation()),
         None => figure::moment(recording),
     };
     deck.run.move_to_spot(spot);

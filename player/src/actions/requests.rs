@@ -25,10 +25,7 @@ pub struct Request {
 impl Request {
     /// A put.
     pub fn put(key: &str, value: &str) -> Self {
-        Self {
-            kind: OperationKind::Put { value: Value::new(value), context: Asked::CONTEXT },
-            ..Self::get(key)
-        }
+        Self { kind: OperationKind::Put { value: Value::new(value), context: CONTEXT }, ..Self::get(key) }
     }
 
     /// A get.
@@ -38,7 +35,7 @@ impl Request {
 
     /// A delete.
     pub fn delete(key: &str) -> Self {
-        Self { kind: OperationKind::Delete { context: Asked::CONTEXT }, ..Self::get(key) }
+        Self { kind: OperationKind::Delete { context: CONTEXT }, ..Self::get(key) }
     }
 
     /// Checks its key and value.
@@ -80,27 +77,8 @@ impl Request {
     }
 }
 
-/// A request with its coordinator, for [`Session::ask_as`](crate::Session::ask_as).
-#[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
-pub struct Asked {
-    /// The key.
-    pub key: Key,
-    /// The node to ask; `None` for the first node of the key's preference list.
-    pub via: Option<NodeId>,
-    /// The operation.
-    pub kind: OperationKind,
-}
-
-impl Asked {
-    /// A request for a key, through a node or the first replica.
-    pub const fn new(key: Key, via: Option<NodeId>, kind: OperationKind) -> Self {
-        Self { key, via, kind }
-    }
-
-    /// The context of a visitor's writes: all that this client has seen of the key.
-    pub const CONTEXT: Carried = Carried::Session;
-}
+/// The context of a visitor's writes: all that this client has seen of the key.
+const CONTEXT: Carried = Carried::Session;
 
 /// A request that is ready to be sent.
 struct Addressed {
@@ -190,7 +168,7 @@ pub(crate) fn operation(
     let client = chosen.map_or_else(|| sender::client_at(run, via), str::to_owned);
     if let Some(context) = kind.context_mut()
         && chosen.is_none()
-        && *context == Asked::CONTEXT
+        && *context == CONTEXT
     {
         *context = sender::context_of(run, &client, &key);
     }

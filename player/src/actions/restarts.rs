@@ -11,7 +11,6 @@ use ringside_sim::{ClientRouting, Recording, Scenario, ScenarioFile, Setup, plur
 
 /// A change that needs a new run.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub enum Restart {
     /// This many nodes.
     Nodes(u32),

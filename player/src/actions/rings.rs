@@ -19,7 +19,6 @@ const KEYS_TO_BALANCE: u32 = 1_000;
 
 /// Another ring for the same steps.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum RingChange {
     /// A key or a node at a whole position.
     Move(Movable, u64),

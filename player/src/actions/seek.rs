@@ -11,7 +11,6 @@ use ringside_scene::{StageView, Waypoint};
 
 /// A move of the clock.
 #[derive(Clone, Copy, Debug, PartialEq)]
-#[non_exhaustive]
 pub enum Seek {
     /// Starts the clock.
     Play,

@@ -8,7 +8,6 @@ use ringside_sim::{Act, ConfigChange};
 
 /// A new value of one control.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Setting {
     /// N, R or W. R and W never exceed N.
     Quorum(Quorum, u32),

@@ -39,7 +39,7 @@ pub fn centres(setup: &mut Setup, count: usize) {
 }
 
 /// Gives each datacenter `each` replicas of a key, limited by its node count and by the maximum N.
-pub fn copies(setup: &mut Setup, each: u32) {
+pub(crate) fn copies(setup: &mut Setup, each: u32) {
     let each = each.min(most_copies(setup));
     setup.centres.iter_mut().for_each(|centre| centre.copies = each);
     fit(setup);

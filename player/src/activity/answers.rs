@@ -13,7 +13,6 @@ pub struct Answers {
 
 /// A reader's answer. The first field is the index of its stop.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Answer {
     /// The stop, and the choice, from 1.
     Choice(usize, u32),
@@ -57,7 +56,7 @@ impl Answers {
     }
 
     /// Replaces the nodes selected at a stop.
-    pub fn select(&mut self, stop: usize, nodes: &[NodeId]) {
+    pub(crate) fn select(&mut self, stop: usize, nodes: &[NodeId]) {
         self.picks.retain(|(known, _)| *known != stop);
         self.picks.push((stop, nodes.to_vec()));
     }
@@ -78,7 +77,7 @@ impl Answers {
     }
 
     /// The nodes selected at a stop.
-    pub fn picked(&self, stop: usize) -> &[NodeId] {
+    pub(crate) fn picked(&self, stop: usize) -> &[NodeId] {
         self.picks.iter().find(|(known, _)| *known == stop).map_or(&[], |(_, nodes)| nodes)
     }
 

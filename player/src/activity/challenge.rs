@@ -31,7 +31,6 @@ pub(crate) enum Reply {
 
 /// What the panel of a challenge shows.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct ChallengeState<'a> {
     /// The requirements, under the reader's settings.
     pub requirements: &'a [Requirement],

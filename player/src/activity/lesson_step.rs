@@ -14,7 +14,6 @@ use ringside_sim::look::Words;
 
 /// The current step of a lesson.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct LessonStep<'a> {
     /// The index of its stop.
     pub number: usize,
@@ -40,7 +39,6 @@ pub struct LessonStep<'a> {
 
 /// A task and the reader's progress on it.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct TaskState<'a> {
     /// How the task is done.
     pub way: &'a Way,

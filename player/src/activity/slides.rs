@@ -8,7 +8,6 @@ use ringside_sim::lesson::Question;
 
 /// The texts beside the picture in a lecture. All are Markdown.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Slide<'a> {
     /// The introduction, a stop's text or a task's result. Blank lines separate its paragraphs.
     pub text: &'a str,

@@ -83,7 +83,7 @@ fn write_pick(file: &ScenarioFile, pick: Pick) -> String {
             let names: Vec<&str> = nodes.iter().map(|node| file.setup().name(*node)).collect();
             format!("down={}", names.join(","))
         }
-        Pick::Case(_) | _ => unreachable!("a topic has no other choices"),
+        Pick::Case(_) => unreachable!("a topic has no other choices"),
     }
 }
 

@@ -20,7 +20,6 @@ pub(crate) type GenerationSpot = (u64, Spot);
 
 /// The node that a client sends its requests to.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Via {
     /// A replica of the key: the client knows the ring.
     #[default]
@@ -33,7 +32,6 @@ pub enum Via {
 
 /// How the next request is sent.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Sender {
     /// The choice of its coordinator.
     pub via: Via,

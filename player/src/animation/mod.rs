@@ -34,7 +34,6 @@ const LARGEST: f64 = 2_000.0;
 
 /// A picture with its caption.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Frame {
     /// An SVG file of the animation's size.
     pub svg: String,
@@ -62,9 +61,6 @@ pub struct Animation {
     /// The next frame, drawn in advance so that equal frames can be merged.
     ahead: Option<Frame>,
 }
-
-// An animation was released with this trait. It would lose it only for the caches that it shares through `Rc`.
-impl std::panic::UnwindSafe for Animation {}
 
 impl Animation {
     /// Plays the story once without drawing it, to find its duration and its longest caption.

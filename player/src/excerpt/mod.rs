@@ -25,7 +25,6 @@ const SLICE: u64 = 10_000;
 
 /// A run, a moment and a view, with which a player shows what a session shows. [`Excerpt::of`] makes one.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct Excerpt {
     /// The run and the moment for a link, with the view and the comparison. Without a view, the picture follows the story.
     pub bookmark: Bookmark,
@@ -42,7 +41,6 @@ pub struct Excerpt {
 
 /// A way in which an [`Excerpt`] has more or less than its author may expect.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Remark {
     /// The playground's run could not be retold, and has the opening.
     IncludesOpening,

@@ -7,8 +7,9 @@ use crate::session::Session;
 use ringside_core::{Key, Span, Time};
 use ringside_scene::{Experiment, Performed, StageView};
 use ringside_sim::recording::Effect;
-use ringside_sim::scenario::{Step, When};
-use ringside_sim::{Act, Carried, ConfigChange, Operation, Placed, Recording, Scenario, ScenarioFile};
+use ringside_sim::{
+    Act, Carried, ConfigChange, Operation, Placed, Recording, Scenario, ScenarioFile, Step, When,
+};
 
 /// A shorter wait is only the tail of the action before it.
 const SHORTEST_WAIT: Span = Span::from_millis(20);

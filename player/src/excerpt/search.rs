@@ -11,8 +11,7 @@ use crate::session::Session;
 use ringside_core::{Note, Span, Time};
 use ringside_scene::figure::END;
 use ringside_scene::{Selection, StageView, Waypoint};
-use ringside_sim::scenario::{Step, When};
-use ringside_sim::{Act, ScenarioFile};
+use ringside_sim::{Act, ScenarioFile, Step, When};
 
 /// The seeds that are tried, for each start of the story.
 const SEEDS: u64 = 32;

@@ -19,7 +19,6 @@ use ringside_sim::{Act, Placed, Recording, ScenarioFile};
 /// A run, and what the stage shows of it. See [`Session::bookmark`](crate::Session::bookmark) and
 /// [`Intent::Resume`](crate::Intent::Resume).
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Bookmark {
     /// The run, and the clock's place in it.
     pub link: FileLink,
@@ -55,7 +54,6 @@ pub struct Bookmark {
 
 /// What a reload keeps besides the bookmark.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Past {
     /// The file that *Start over* returns to; `None` for that of the bookmark.
     pub opened: Option<ScenarioFile>,

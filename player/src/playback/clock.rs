@@ -71,11 +71,11 @@ fn grouped(number: f64) -> String {
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(super) struct Advanced {
     /// Simulated µs since the run began.
-    pub now: f64,
+    pub(crate) now: f64,
     /// Whether a quiet gap was skipped through, faster than the speed setting.
-    pub shortened: bool,
+    pub(crate) shortened: bool,
     /// Whether no event is left to play to.
-    pub at_end: bool,
+    pub(crate) at_end: bool,
 }
 
 /// Whether a gap of this many simulated µs is skipped, regardless of the speed setting.

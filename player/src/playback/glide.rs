@@ -20,7 +20,6 @@ const MOST_EXACT_EVENTS: u64 = 8;
 
 /// The step that a glide has left. A host keeps its words until the picture has arrived, so that they state no result before it is seen.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct Departure {
     /// The step's moment.
     pub spot: Spot,

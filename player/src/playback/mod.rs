@@ -81,13 +81,6 @@ pub(crate) enum Motion {
     Jumps,
 }
 
-/// Converts the `still` that released methods take.
-impl From<bool> for Motion {
-    fn from(still: bool) -> Self {
-        if still { Self::Jumps } else { Self::Plays }
-    }
-}
-
 impl Playback {
     pub(crate) fn new() -> Self {
         Self {

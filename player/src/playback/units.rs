@@ -5,7 +5,6 @@ use ringside_sim::{Trace, What};
 
 /// How far one step goes.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Unit {
     /// One event.
     #[default]

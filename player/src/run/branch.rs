@@ -27,7 +27,6 @@ pub struct Branch {
 
 /// The place where a run was forked from another one.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Fork {
     /// The number of the run it was forked from.
     pub from: u32,
@@ -96,7 +95,7 @@ impl Branch {
 }
 
 /// A short label for a manual action.
-pub fn label(recording: &Recording, act: &Act) -> String {
+pub(crate) fn label(recording: &Recording, act: &Act) -> String {
     // An action gets its label before it is checked, so it may name a node that does not exist.
     let name = |node: NodeId| recording.setup().names.get(node.index()).map_or("?", String::as_str);
     match act {

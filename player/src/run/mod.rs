@@ -12,7 +12,8 @@ mod stop_comparison;
 mod stops;
 pub(crate) mod verdicts;
 
-pub use branch::{Branch, Fork, label};
+pub(crate) use branch::label;
+pub use branch::{Branch, Fork};
 pub(crate) use facts::can_join;
 pub(crate) use mark::Mark;
 

@@ -3,8 +3,8 @@
 use super::Run;
 use ringside_core::Time;
 use ringside_sim::race::Race;
-use ringside_sim::scenario::{Step, When, builtin};
-use ringside_sim::{Act, Operation, Placed, Recording, ScenarioFile};
+use ringside_sim::scenario::builtin;
+use ringside_sim::{Act, Operation, Placed, Recording, ScenarioFile, Step, When};
 
 impl Run {
     /// The built-in file of the playground; `None` for any other run.

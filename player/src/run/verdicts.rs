@@ -21,7 +21,6 @@ pub struct Moment {
 
 /// A request to the checkers, which the host runs.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct Question {
     /// Which state of the run it is about.
     pub moment: Moment,

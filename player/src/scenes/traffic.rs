@@ -26,7 +26,7 @@ impl Scenes<'_> {
             _ if !self.is_playground() => None,
             Outlook::Healthy => untried_move(&self.deck.run).filter(|_| view == StageView::RING),
             Outlook::NeedsFallbacks => Some("Try a sloppy quorum."),
-            Outlook::Unsettled | _ => None,
+            Outlook::Unsettled => None,
         };
         Some(report.sentence.and(suggestion.unwrap_or_default()))
     }

@@ -7,14 +7,12 @@ use crate::activity::answers::Answers;
 use crate::activity::challenge::ChallengeState;
 use crate::activity::lesson_step::{self, LessonStep, Reader};
 use crate::activity::slides::Slide;
-use crate::activity::task_button::task_button;
 use crate::activity::workbench::Sender;
 use crate::playback::transition;
 use crate::scenes::Scenes;
 use ringside_core::{Key, NodeId};
 use ringside_scene::Selection;
 use ringside_scene::narrate::Sentence;
-use ringside_sim::Act;
 use ringside_sim::challenge::Design;
 use ringside_sim::lesson::{Lesson, Question, Spot, Stop};
 
@@ -28,7 +26,8 @@ impl Session {
         self.activity.is_playground(&self.deck.run)
     }
 
-    /// Whether a workload is sending requests where the next action would happen, so that [`Act::StopWorkloads`] would stop it.
+    /// Whether a workload is sending requests where the next action would happen, so that
+    /// [`Act::StopWorkloads`](ringside_sim::Act::StopWorkloads) would stop it.
     pub fn runs_traffic(&self) -> bool {
         self.own_snapshot().loads > 0
     }
@@ -151,11 +150,6 @@ impl Session {
         self.deck.run.key_ahead()
     }
 
-    /// Whether every action that a stop asks for was performed manually, whatever its effect.
-    pub fn has_tried(&self, number: usize) -> bool {
-        self.deck.run.has_tried(number)
-    }
-
     /// The reader's answers; none outside a lesson.
     pub fn answers(&self) -> &Answers {
         self.activity.answers()
@@ -204,17 +198,6 @@ impl Session {
     /// The nodes that the current task asks for, until the reader has selected them.
     pub fn nodes_to_select(&self, answers: &Answers) -> Option<&[NodeId]> {
         lesson_step::nodes_to_select(&self.deck.run, answers)
-    }
-
-    /// The label of the button for one action of a task.
-    pub fn task_button(&self, act: &Act) -> String {
-        task_button(self.recording(), act)
-    }
-
-    /// Adds the current key to a selection, and flags what the picture must hide so as not to reveal an answer. `typed` is the key to show
-    /// before the first request.
-    pub fn complete_selection(&self, selection: Selection, answers: &Answers, typed: &str) -> Selection {
-        lesson_step::complete_selection(&self.deck.run, selection, answers, typed)
     }
 
     /// Whether it shows a topic.

@@ -4,9 +4,6 @@
 mod activity;
 mod aside;
 mod close_up;
-// A child of this module, so that the parts of a session can stay private.
-#[path = "../compat/mod.rs"]
-mod compat;
 mod frames;
 mod routing;
 mod run;
@@ -21,7 +18,7 @@ use crate::playback::Motion;
 use crate::run::verdicts::Verdicts;
 use crate::run::{CLIENT, Driver, Run};
 use ringside_sim::share::link::FileLink;
-use ringside_sim::{Placed, Scenario, ScenarioFile, Workload};
+use ringside_sim::{Placed, ScenarioFile, Workload};
 
 /// A run, what the visitor is doing with it, and what the stage shows. [`Session::handle`] changes it.
 #[derive(Debug)]
@@ -45,24 +42,9 @@ impl Session {
     /// The workload of the playground's *Run traffic*.
     pub const TRAFFIC: Workload = traffic::USUAL;
 
-    /// Opens a scenario at its beginning.
-    pub fn new(scenario: Scenario) -> Self {
-        Self::with_acts(scenario, Vec::new())
-    }
-
-    /// Opens a scenario at its beginning, with these manual actions.
-    pub fn with_acts(scenario: Scenario, acts: Vec<Placed>) -> Self {
-        Self::open(scenario.into(), acts)
-    }
-
     /// Opens a whole file at its beginning, with these manual actions.
     pub fn open(file: ScenarioFile, acts: Vec<Placed>) -> Self {
         Self::of(Run::new(file, acts, Driver::Visitor)).with_challenge()
-    }
-
-    /// Opens a scenario at its beginning, for a program to drive.
-    pub fn scripted(scenario: Scenario, acts: Vec<Placed>) -> Self {
-        Self::open_scripted(scenario.into(), acts)
     }
 
     /// Opens a whole file at its beginning, for a program to drive. Such a session has one branch, does not pause at a lesson's

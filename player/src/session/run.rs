@@ -67,11 +67,6 @@ impl Session {
         self.deck.run.first_key()
     }
 
-    /// The position of the scenario's last step. A playground begins there.
-    pub fn last_step(&self) -> Option<u64> {
-        self.deck.run.last_step()
-    }
-
     /// The value of the last manual request, if that is a put. [`Action::MissWrite`](crate::Action::MissWrite) may have chosen it.
     pub fn last_manual_value(&self) -> Option<&str> {
         self.deck.run.last_manual_value().map(Value::as_str)
@@ -128,7 +123,7 @@ impl Session {
     }
 
     /// The clock's position as a link encodes it: the time or, if only some events of that time have happened, the event count.
-    pub fn place(&self) -> Place {
+    pub(crate) fn place(&self) -> Place {
         self.deck.run.place()
     }
 
@@ -232,11 +227,6 @@ impl Session {
     /// The node that a request for this key goes to; `None` if the ring has no nodes.
     pub fn coordinator(&self, via: Via, key: &Key) -> Option<NodeId> {
         sender::coordinator(&self.deck.run, via, key)
-    }
-
-    /// The coordinator among `nodes` for a request for this key, from a client local to those nodes.
-    pub fn coordinator_among(&self, nodes: &[NodeId], via: Via, key: &Key) -> Option<NodeId> {
-        sender::coordinator_among(&self.deck.run, nodes, via, key)
     }
 
     /// The default coordinator for a key: its first replica that is up or, if none is, the next node that is. Only nodes in the default

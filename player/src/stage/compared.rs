@@ -3,7 +3,6 @@
 
 use crate::playback::Stretch;
 use crate::run::Run;
-use ringside_core::Config;
 use ringside_scene::Selection;
 use ringside_scene::compare::{Comparison, Pair, Progress};
 use ringside_sim::lesson::Spot;
@@ -23,37 +22,6 @@ pub(crate) struct Compared {
     stretch: Option<Stretch>,
     /// Whether the comparison still shows the point at which it opened. Play then starts from the beginning.
     is_untouched: bool,
-    /// The proposal that opened the comparison. Only the deprecated `Session::propose` makes one.
-    proposal: Option<Proposal>,
-}
-
-/// Settings that apply to the right side of a comparison, and to the run only once they are kept.
-#[derive(Clone, Debug)]
-pub(crate) struct Proposal {
-    /// The settings in force, to which the controls go back.
-    old: Config,
-    /// Only what the visitor set. A lower N also lowers R and W, and they must come back with it.
-    chosen: ConfigChange,
-}
-
-impl Proposal {
-    pub(crate) fn new(old: Config) -> Self {
-        Self { old, chosen: ConfigChange::default() }
-    }
-
-    pub(crate) fn add(&mut self, change: &ConfigChange) {
-        self.chosen = self.chosen.then(change);
-    }
-
-    pub(crate) fn config(&self) -> Config {
-        self.chosen.apply(&self.old)
-    }
-
-    /// The change that leads from the old settings to the proposed ones; `None` if they are equal.
-    pub(crate) fn change(&self) -> Option<ConfigChange> {
-        let proposed = self.config();
-        (proposed != self.old).then(|| ConfigChange::between(&self.old, &proposed))
-    }
 }
 
 impl Compared {
@@ -65,29 +33,16 @@ impl Compared {
             progress_spot: return_spot,
             stretch: None,
             is_untouched: true,
-            proposal: None,
         }
-    }
-
-    pub(crate) fn with_proposal(self, proposal: Proposal) -> Self {
-        Self { proposal: Some(proposal), ..self }
     }
 
     /// The same comparison with a further change on its right side. The error is a clause.
     pub(crate) fn with_change(&self, left: &Recording, change: &ConfigChange) -> Result<Self, String> {
-        let mut changed = Self { comparison: Rc::new(self.comparison.with(left, change)?), ..self.clone() };
-        if let Some(proposal) = &mut changed.proposal {
-            proposal.add(change);
-        }
-        Ok(changed)
+        Ok(Self { comparison: Rc::new(self.comparison.with(left, change)?), ..self.clone() })
     }
 
     pub(crate) fn comparison(&self) -> &Comparison {
         &self.comparison
-    }
-
-    pub(crate) const fn proposal(&self) -> Option<&Proposal> {
-        self.proposal.as_ref()
     }
 
     pub(crate) const fn return_spot(&self) -> Spot {

@@ -9,7 +9,6 @@ use ringside_sim::vocabulary::LEVELS;
 
 /// The control for one setting.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct Control {
     /// The setting.
     pub tunable: Tunable,
@@ -61,7 +60,7 @@ fn name(tunable: Tunable, words: &Words) -> &str {
         Tunable::W => words.word("W"),
         Tunable::Quorum => words.word("Sloppy quorum"),
         Tunable::Versions => words.word("Conflicts"),
-        Tunable::ReadRepair | _ => words.word("Read repair"),
+        Tunable::ReadRepair => words.word("Read repair"),
     }
 }
 
@@ -100,7 +99,7 @@ fn label(choice: Choice, words: &Words) -> String {
         {
             word
         }
-        Choice::Number(_) | Choice::Level(_) | Choice::Quorum(_) | Choice::Versions(_) | _ => {
+        Choice::Number(_) | Choice::Level(_) | Choice::Quorum(_) | Choice::Versions(_) => {
             return text::capital(&choice.to_string());
         }
     };

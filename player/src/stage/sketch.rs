@@ -8,7 +8,6 @@ use ringside_sim::{Act, NodeState, Recording, ScenarioFile, Snapshot};
 
 /// What a release would do.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Drag {
     /// Move a key or a node to a whole position.
     Move(Movable, u64),
@@ -35,7 +34,6 @@ impl Sketch {
                 let gesture = match &what {
                     Movable::Key(key) => Some(Gesture::Key(snapshot.plan.ring().position(key))),
                     Movable::Node(node) => Gesture::of_node(snapshot.plan.ring(), *node),
-                    _ => None,
                 };
                 match gesture.zip(with_moved(run.recording().file(), &what, position).ok()) {
                     Some((gesture, file)) => Self::on_ring_of(run, &file, gesture, None).map(Some),
@@ -100,7 +98,6 @@ pub(crate) fn name_of<'a>(file: &'a ScenarioFile, what: &'a Movable) -> Result<&
     let name = match what {
         Movable::Key(key) => Some(key.as_str()),
         Movable::Node(node) => file.setup().names.get(node.index()).map(String::as_str),
-        _ => None,
     };
     name.ok_or_else(|| "only a key or a node of this cluster can move".to_owned())
 }

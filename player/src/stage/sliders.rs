@@ -2,15 +2,13 @@
 
 use super::Stage;
 use crate::run::Run;
-use ringside_core::{Config, Level};
+use ringside_core::Config;
 use ringside_scene::compare::Comparison;
 use ringside_scene::text;
-use ringside_sim::guarantee::quorums_overlap;
 use ringside_sim::{ConfigChange, Setup};
 
 /// One of the three numbers that apply from the next request on.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Quorum {
     /// The number of replicas of a key.
     N,
@@ -52,13 +50,8 @@ impl Quorum {
         }
     }
 
-    /// Whether R + W > N. `None` at the level `any`, where only a hint may hold a write and the sum says nothing.
-    pub fn overlap(config: &Config) -> Option<bool> {
-        (config.writes() != Level::Any).then_some(quorums_overlap(config.n, config.r, config.w))
-    }
-
     /// The change that sets this number to `to`, and names no other.
-    pub fn alone(self, to: u32) -> ConfigChange {
+    pub(crate) fn alone(self, to: u32) -> ConfigChange {
         match self {
             Self::N => ConfigChange { n: Some(to), ..ConfigChange::default() },
             Self::R => ConfigChange { r: Some(to), ..ConfigChange::default() },

@@ -8,7 +8,7 @@ use ringside_player::{
 };
 use ringside_scene::{Experiment, Scene, Selection, Shape, Size, StageView};
 use ringside_sim::recording::Effect;
-use ringside_sim::{Judged, Scenario, ScenarioFile, check, scenario};
+use ringside_sim::{Judged, ScenarioFile, scenario};
 
 /// The milliseconds of a frame.
 pub(crate) const FRAME: u32 = 100;
@@ -90,7 +90,10 @@ pub(crate) fn open(name: &str) -> Session {
 }
 
 pub(crate) fn cluster(settings: &str) -> Session {
-    Session::new(Scenario::parse(&format!("ringside = 1\n[cluster]\n{settings}")).expect("it is valid"))
+    Session::open(
+        ScenarioFile::parse(&format!("ringside = 1\n[cluster]\n{settings}")).expect("it is valid"),
+        Vec::new(),
+    )
 }
 
 pub(crate) fn caption(session: &Session) -> String {
@@ -121,7 +124,7 @@ pub(crate) fn resume_lesson(session: &mut Session, stop: usize) {
 /// Checks the lesson's tasks, as a host does when the clock has paused.
 pub(crate) fn check_tasks(session: &mut Session) {
     if let Some(question) = session.question() {
-        let tasks = check::lesson::done(session.recording(), question.position);
+        let tasks = ringside_sim::lesson::done(session.recording(), question.position);
         session.answer(question.moment, Ok(Judged { tasks, ..Judged::default() }));
     }
 }

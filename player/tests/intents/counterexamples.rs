@@ -9,14 +9,13 @@ use proptest::prelude::*;
 use proptest::sample::select;
 use proptest::test_runner::TestCaseResult;
 use ringside_player::{Intent, Quorum, Seek, Session};
-use ringside_sim::check::Claim;
 use ringside_sim::explore::find::Search;
-use ringside_sim::{Act, Scenario, ScenarioFile};
+use ringside_sim::{Act, Claim, Scenario, ScenarioFile};
 
 /// A stale read that the search finds, and its remedy.
 fn stale_read() -> (ScenarioFile, String) {
     let cluster = Scenario::parse("ringside = 1\ncluster = { r = 1, w = 1 }").expect("it is valid");
-    let search = Search::new(&cluster.setup).expect("it can be searched");
+    let search = Search::of(&cluster.setup.clone().into()).expect("it can be searched");
     let found = search.find(Claim::FreshReads, &mut |_| ()).counterexample.expect("R + W ≤ N");
     let remedy = search.remedy(&found).expect("larger quorums help");
     (found.scenario.into(), remedy.setting)

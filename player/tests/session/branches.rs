@@ -67,7 +67,7 @@ fn what_a_link_carries_opens_as_it_was_left() {
     }
     session.send(Seek::Position(session.recording().len() / 2));
     let (scenario, acts) = (session.recording().scenario().clone(), session.recording().acts().to_vec());
-    let mut opened = Session::with_acts(scenario, acts);
+    let mut opened = Session::open(scenario.into(), acts);
     opened.send(Seek::Position(session.position()));
     assert_eq!(opened.recording().digest(), session.recording().digest());
     assert_eq!((opened.position(), opened.time()), (session.position(), session.time()));

@@ -5,7 +5,7 @@ use crate::{sandbox, still};
 use ringside_core::{NodeId, Span};
 use ringside_player::units::Unit;
 use ringside_player::{Action, Intent, Seek, Session};
-use ringside_sim::{Act, Scenario, Setup};
+use ringside_sim::{Act, Setup};
 
 #[test]
 fn playing_reaches_the_same_place_as_stepping() {
@@ -29,8 +29,7 @@ fn playing_reaches_the_same_place_as_stepping() {
 /// A run that is over, in which nodes still gossip.
 fn gossiping() -> Session {
     let config = ringside_core::Config { gossip: Some(Span::from_millis(100)), ..Setup::bare().config };
-    let mut session =
-        workbench(Session::new(Scenario { setup: Setup { config, ..Setup::bare() }, ..Scenario::default() }));
+    let mut session = workbench(Session::open(Setup { config, ..Setup::bare() }.into(), Vec::new()));
     session.send_paused(put("cart", "milk"));
     session.send(Seek::TowardsEnd);
     assert!(session.at_end());
@@ -57,7 +56,7 @@ fn past_the_end_nodes_go_on_for_as_long_as_the_clock_runs() {
     session.send(Seek::Pause);
     session.send_paused(Action::Act(Act::Crash(NodeId(1))));
     let recording = session.recording();
-    let mut opened = Session::with_acts(recording.scenario().clone(), recording.acts().to_vec());
+    let mut opened = Session::open(recording.scenario().clone().into(), recording.acts().to_vec());
     opened.send(Seek::Position(session.position()));
     while opened.head_on() {
         opened.look_ahead(1_000);

@@ -5,7 +5,7 @@ use crate::common::Visit;
 use ringside_core::{Span, Time};
 use ringside_player::units::Unit;
 use ringside_player::{Action, Intent, Seek, Session};
-use ringside_sim::{Act, Ratio, Scenario, Setup, Step, When, Workload};
+use ringside_sim::{Act, Ratio, Scenario, ScenarioFile, Setup, Step, When, Workload};
 
 /// The most events that a seek simulates before the page is painted again.
 const BEFORE_PAINTING: u64 = 6 * AT_ONCE + 1;
@@ -18,7 +18,10 @@ fn long() -> Session {
     let lasts = Span::from_secs(60);
     let load = Workload { clients: 2, rate: 100, keys: 3, zipf: None, reads, lasts };
     let step = Step { when: When::At(Time::ZERO), act: Act::Workload(load), say: None };
-    Session::new(Scenario { setup: Setup::bare(), steps: vec![step], ..Scenario::default() })
+    Session::open(
+        Scenario { setup: Setup::bare(), steps: vec![step], ..Scenario::default() }.into(),
+        Vec::new(),
+    )
 }
 
 #[test]
@@ -70,7 +73,7 @@ fn a_step_by_request_goes_on_where_the_run_is_not_simulated_yet() {
 fn a_request_far_ahead_is_reached_in_slices_and_none_after_the_last() {
     // Gossip alone for half a minute, then a get.
     let file = "ringside = 1\n[cluster]\ngossip = \"10ms\"\n[[step]]\nat = \"30s\"\nget = { key = \"k\" }\n";
-    let mut session = Session::new(Scenario::parse(file).expect("it is a scenario"));
+    let mut session = Session::open(ScenarioFile::parse(file).expect("it is a scenario"), Vec::new());
     session.send(Seek::Forward(Some(Unit::Request)));
     let busy = "Busy: simulating up to the next request";
     assert!(session.status().starts_with(busy), "{}", session.status());

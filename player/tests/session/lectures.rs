@@ -2,7 +2,7 @@
 
 use crate::common::{Visit, check_tasks, open, watch};
 use ringside_player::{Seek, Session};
-use ringside_sim::Scenario;
+use ringside_sim::ScenarioFile;
 use ringside_sim::scenario::builtins;
 
 /// The texts of the current slide.
@@ -69,7 +69,7 @@ fn a_lecture_goes_from_words_to_words_and_back() {
                 [[step]]\nat = \"2ms\"\nget = { key = \"k\" }\n\
                 [[step]]\nat = \"90ms\"\ncrash = \"A\"\nsay = \"Two.\"\n\
                 [[step]]\nat = \"95ms\"\nget = { key = \"k\" }\n";
-    let mut session = Session::new(Scenario::parse(text).unwrap());
+    let mut session = Session::open(ScenarioFile::parse(text).unwrap(), Vec::new());
     let place = |session: &Session| (session.position(), session.time().as_micros() / 1_000);
     let mut places = Vec::new();
     for forward in [true, true, true, false, false, false] {

@@ -5,8 +5,7 @@ use crate::common::Visit;
 use ringside_core::{Key, Span, Time};
 use ringside_player::units::Unit;
 use ringside_player::{Action, Restart, Seek, Session};
-use ringside_sim::check::lesson::{done, walk, walk_file};
-use ringside_sim::lesson::Way;
+use ringside_sim::lesson::{Way, done, walk};
 use ringside_sim::scenario::builtins;
 use ringside_sim::{Act, Ratio, Recording, Scenario, ScenarioFile, Step, When, Workload};
 
@@ -65,7 +64,7 @@ fn playing_pauses_at_each_stop_and_goes_on_from_there() {
 #[test]
 fn the_walk_on_the_page_is_the_walk_of_the_command_line() {
     for (name, file) in lessons() {
-        let (walked, run) = walk_file(&file);
+        let (walked, run) = walk(&file);
         let mut session = Session::open(file, Vec::new());
         for (number, walked) in walked.iter().enumerate() {
             session.send_still(Seek::NextStop);
@@ -121,7 +120,7 @@ fn a_stop_behind_much_that_is_not_known_yet_is_far() {
     let stops = &mut scenario.lesson.as_mut().expect("it is a lesson").stops;
     let last = stops.len() - 1;
     stops[last].when = When::At(far);
-    let mut session = Session::new(scenario);
+    let mut session = Session::open(scenario.into(), Vec::new());
     session.run_on(1);
     assert!(!session.is_far(None) && !session.is_far(Some(0)) && session.is_far(Some(last)));
     session.send(Seek::Stop(last - 1));
@@ -133,7 +132,7 @@ fn a_stop_behind_much_that_is_not_known_yet_is_far() {
 #[test]
 fn steps_go_back_the_way_they_came() {
     let file = ringside_sim::scenario::builtin("stale-read").expect("it is built in");
-    let mut session = Session::new(Scenario::parse(file).expect("it is right"));
+    let mut session = Session::open(ScenarioFile::parse(file).expect("it is right"), Vec::new());
     session.send(Seek::Stop(1));
     assert_eq!(session.lesson_step(), 2, "at the question");
     session.send_still(Seek::NextStop);
@@ -161,7 +160,7 @@ fn what_is_done_by_hand_one_act_after_the_other_counts_as_what_the_page_does() {
     for (name, text) in builtins() {
         let file = ScenarioFile::parse(text).expect(name);
         let Some(lesson) = file.scenario().lesson.clone() else { continue };
-        let (walked, _) = walk_file(&file);
+        let (walked, _) = walk(&file);
         let mut session = Session::open(file, Vec::new());
         for (number, stop) in lesson.stops.iter().enumerate() {
             session.send_still(Seek::NextStop);
@@ -190,14 +189,14 @@ fn what_is_done_by_hand_one_act_after_the_other_counts_as_what_the_page_does() {
 fn the_acts_of_a_task_are_played_with_the_time_between_them() {
     let file = ringside_sim::scenario::builtin("stale-read").expect("it is built in");
     let scenario = Scenario::parse(file).expect("it is right");
-    let mut session = Session::new(scenario.clone());
+    let mut session = Session::open(scenario.clone().into(), Vec::new());
     session.send(Seek::Stop(2));
     session.send(Action::SolveTask(2));
     assert!(session.playing() && session.recording().acts().len() == 1, "the release is under way");
     while session.playing() {
         session.frame(16.0);
     }
-    assert_eq!(session.recording().acts(), walk(&scenario).1.acts());
+    assert_eq!(session.recording().acts(), walk(&scenario.clone().into()).1.acts());
     assert!(session.status().starts_with("again get cart: ok after"), "{}", session.status());
     session.send(Seek::Stop(2));
     session.send(Action::SolveTask(2));

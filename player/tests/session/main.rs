@@ -19,17 +19,17 @@ mod verdicts;
 
 use common::workbench;
 use ringside_player::Session;
-use ringside_sim::{Scenario, Setup};
+use ringside_sim::{ScenarioFile, Setup};
 
 /// The events that a session simulates in one slice.
 const AT_ONCE: u64 = 2_000;
 
 /// The default cluster, in the workbench.
 fn sandbox() -> Session {
-    workbench(Session::new(Scenario::default()))
+    workbench(Session::open(ScenarioFile::default(), Vec::new()))
 }
 
 /// A cluster without background work, in the workbench: only requests cause events.
 fn still() -> Session {
-    workbench(Session::new(Scenario { setup: Setup::bare(), ..Scenario::default() }))
+    workbench(Session::open(Setup::bare().into(), Vec::new()))
 }

@@ -5,7 +5,6 @@ use crate::sandbox;
 use ringside_core::Kind;
 use ringside_player::{Action, Intent, Seek, Session};
 use ringside_sim::{Deed, MessageId, Recording};
-use std::sync::Arc;
 
 /// The numbers of the writes to the node that the first write goes to.
 fn writes(session: &Session) -> Vec<MessageId> {
@@ -35,7 +34,7 @@ fn the_later_of_two_writes_arrives_first_and_the_judges_see_what_a_replay_sees()
     assert_eq!(session.branches().len(), kept + 1, "the other future is kept");
 
     let acts = session.recording().acts().to_vec();
-    let mut replay = Recording::with_acts(Arc::new(session.recording().scenario().clone()), acts);
+    let mut replay = Recording::open(session.recording().file().clone(), acts);
     replay.run_to_end();
     session.send(Seek::TowardsEnd);
     assert_eq!(replay.digest(), session.recording().digest());

@@ -75,14 +75,16 @@ fn a_new_ring_keeps_what_was_set_by_hand() {
 
 /// The cluster in force after these actions, which must be one that the search's workers can decode.
 fn in_force_after(cluster: &str, acts: &[Act]) -> Setup {
-    let mut session =
-        workbench(Session::new(Scenario::parse(&format!("ringside = 1\n{cluster}")).expect("it is valid")));
+    let mut session = workbench(Session::open(
+        ScenarioFile::parse(&format!("ringside = 1\n{cluster}")).expect("it is valid"),
+        Vec::new(),
+    ));
     for act in acts {
         session.send_paused(Action::Act(act.clone()));
         session.send(Seek::End);
     }
     let scenario = Scenario { setup: session.setup_in_force(), ..Scenario::default() };
-    Scenario::from_encoded(&scenario.to_bytes()).expect("it can be decoded").setup
+    ScenarioFile::from_encoded(&scenario.to_bytes()).expect("it can be decoded").setup().clone()
 }
 
 #[test]

@@ -3,7 +3,7 @@
 use crate::common::{Visit, open, through, workbench};
 use ringside_core::{Key, NodeId};
 use ringside_player::{Action, Request, Seek, Session, Via, sites};
-use ringside_sim::{Act, Scenario};
+use ringside_sim::Act;
 
 /// Sends a request as the page does, and goes to the end of the run.
 fn ask(session: &mut Session, via: Option<NodeId>, value: Option<&str>) {
@@ -67,7 +67,7 @@ fn a_put_on_each_side_of_a_partition_leaves_both_values() {
 fn each_data_centre_has_a_client() {
     let mut setup = open("sandbox").recording().setup().clone();
     sites::centres(&mut setup, 2);
-    let mut session = workbench(Session::new(Scenario { setup, ..Scenario::default() }));
+    let mut session = workbench(Session::open(setup.into(), Vec::new()));
     let (key, west) = (Key::new("cart"), NodeId(4));
     let east = session.coordinator(Via::Replica, &key).expect("all are up");
     assert_eq!(session.recording().setup().centre(east), Some("east"));
@@ -88,7 +88,7 @@ fn each_data_centre_has_a_client() {
 fn puts_on_both_sides_of_a_cut_between_data_centres_leave_both_values() {
     let mut setup = open("sandbox").recording().setup().clone();
     sites::centres(&mut setup, 2);
-    let mut session = workbench(Session::new(Scenario { setup, ..Scenario::default() }));
+    let mut session = workbench(Session::open(setup.into(), Vec::new()));
     ask(&mut session, None, Some("milk"));
     session.send_paused(Action::Act(Act::Partition(vec![vec![NodeId(0), NodeId(1), NodeId(2)]])));
     ask(&mut session, None, Some("eggs"));

@@ -3,7 +3,7 @@
 use crate::common::{Visit, put};
 use crate::sandbox;
 use ringside_player::{Seek, Session};
-use ringside_sim::{Judged, Scenario, check};
+use ringside_sim::{Judged, Scenario, ScenarioFile, check};
 
 /// Answers the session's question as the checkers would.
 fn judge(session: &mut Session) {
@@ -12,7 +12,7 @@ fn judge(session: &mut Session) {
     let judged = Judged {
         judgements: recording.judge(question.position),
         breaches: check::breaches(recording, question.length),
-        tasks: check::lesson::done(recording, question.position),
+        tasks: ringside_sim::lesson::done(recording, question.position),
     };
     session.answer(question.moment, Ok(judged));
 }
@@ -22,7 +22,7 @@ fn a_violation_is_said_while_it_plays() {
     let text = ringside_sim::scenario::builtin("not-linearizable").expect("the story is built in");
     // Played as a plain run, without the pauses of a lesson.
     let scenario = Scenario { lesson: None, ..Scenario::parse(text).expect("it is right") };
-    let mut session = Session::new(scenario);
+    let mut session = Session::open(scenario.into(), Vec::new());
     judge(&mut session);
     session.send(Seek::Play);
     let mut said = Vec::new();
@@ -39,7 +39,7 @@ fn a_violation_is_said_while_it_plays() {
 #[test]
 fn a_stop_says_nothing_of_what_breaks_after_it() {
     let text = ringside_sim::scenario::builtin("near-or-everywhere").expect("the lesson is built in");
-    let mut session = Session::new(Scenario::parse(text).expect("it is right"));
+    let mut session = Session::open(ScenarioFile::parse(text).expect("it is right"), Vec::new());
     session.simulate_all();
     judge(&mut session);
     session.send(Seek::Play);

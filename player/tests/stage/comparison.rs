@@ -4,9 +4,8 @@ use crate::common::{FRAME, Visit, cluster, get, jump, open, playground, set_quor
 use ringside_player::{Action, Intent, Quorum, Seek, Session, Setting};
 use ringside_scene::Experiment::{AddNode, Crash, Fallback, Heal, Race, Repair, Restart, Split};
 use ringside_scene::Size;
-use ringside_sim::check::Claim;
 use ringside_sim::explore::find::Search;
-use ringside_sim::scenario;
+use ringside_sim::{Claim, scenario};
 
 fn said(session: &Session) -> String {
     session.pair(|pair| pair.caption(pair.best_view()).whole()).expect("it compares")
@@ -137,7 +136,7 @@ fn playback_stops_both_sides_at_corresponding_outcomes() {
 
 #[test]
 fn the_remedy_of_a_counterexample_says_that_the_violation_is_gone() {
-    let search = Search::new(cluster("r = 1\nw = 1").recording().setup()).unwrap();
+    let search = Search::of(&cluster("r = 1\nw = 1").recording().setup().clone().into()).unwrap();
     let found = search.find(Claim::FreshReads, &mut |_| ()).counterexample.unwrap();
     let remedy = search.remedy(&found).unwrap();
     let mut session = cluster("r = 1\nw = 1");

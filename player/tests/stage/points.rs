@@ -8,7 +8,7 @@ use ringside_core::Value;
 use ringside_player::{Action, Intent, Quorum, Seek, Session};
 use ringside_scene::Experiment::{AddNode, Crash, Fallback, Heal, Race, Repair, Restart, Split};
 use ringside_scene::StageView;
-use ringside_sim::{Act, Scenario};
+use ringside_sim::{Act, ScenarioFile};
 
 fn holders(session: &Session, value: &str) -> usize {
     let holds = |node: &&ringside_sim::NodeSnapshot| {
@@ -130,7 +130,7 @@ fn playback_of_a_scenario_rests_at_its_stale_answer_and_ends_on_its_violation() 
     let file = "ringside = 1\ncluster = { r = 1, w = 1 }\nexpect = [{ claim = 'fresh-reads', verdict = 'broken' }]\nstep = [\
                 { at = '1ms', put = { key = 'cart', value = 'tea', via = 'cart#1' } },\
                 { at = '1ms', get = { key = 'cart', via = 'cart#3' } }]";
-    let mut session = Session::new(Scenario::parse(file).unwrap());
+    let mut session = Session::open(ScenarioFile::parse(file).unwrap(), Vec::new());
     session.send_still(Seek::AllSteps);
     assert!(caption(&session).starts_with("✕ Violated: fresh reads. Stale read"), "{}", caption(&session));
     let stale = session.position();
@@ -145,7 +145,7 @@ fn playback_of_a_scenario_rests_at_its_stale_answer_and_ends_on_its_violation() 
 fn a_violation_that_no_read_shows_is_marked_too() {
     let file = "ringside = 1\ncluster = { n = 1, r = 1, w = 1 }\nexpect = [{ claim = 'no-lost-writes', verdict = 'broken' }]\n\
                 step = [{ at = '1ms', put = { key = 'cart', value = 'tea' } }, { at = '9ms', wipe = 'cart#1' }]";
-    let mut session = Session::new(Scenario::parse(file).unwrap());
+    let mut session = Session::open(ScenarioFile::parse(file).unwrap(), Vec::new());
     session.send_still(Seek::AllSteps);
     assert!(caption(&session).starts_with("✕ Violated: no lost writes."), "{}", caption(&session));
     assert!(crate::common::texts(&session, StageView::RING).contains(&"✕ Violated".to_owned()));

@@ -4,7 +4,7 @@
 
 use super::{RemedyStatus, Status};
 use ringside_sim::Claim;
-use ringside_sim::explore::find::Fault;
+use ringside_sim::guarantee::Fault;
 use serde_json::Value as Json;
 
 /// The value of a key.
@@ -20,7 +20,6 @@ macro_rules! objects {
     ($($(#[$meta:meta])* pub struct $name:ident { $($(#[$doc:meta])* pub $field:ident: $type:ty,)* })*) => {$(
         $(#[$meta])*
         #[derive(Clone, Debug, PartialEq, Eq)]
-        #[non_exhaustive]
         pub struct $name { $($(#[$doc])* pub $field: $type,)* }
 
         impl Field for $name {

@@ -6,16 +6,13 @@ pub(crate) mod json;
 #[cfg(test)]
 mod tests;
 
-#[allow(deprecated, reason = "they are released")]
-pub use crate::compat::{add_remedies, assumptions, effect, footnotes, one, table};
-
 use json::{Field, objects};
-use ringside_sim::explore::find::{self, Fault, Search};
+use ringside_sim::explore::find::{self, Search};
+use ringside_sim::guarantee::Fault;
 use ringside_sim::preset::Store;
 use ringside_sim::share::link::FileLink;
 use ringside_sim::{Claim, ScenarioFile};
 use serde_json::Value as Json;
-use std::fmt::Display;
 
 /// The version of the JSON format.
 const FORMAT: u64 = 1;
@@ -115,7 +112,6 @@ objects! {
 
 /// What is known about a cell. The order is from worst to best.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-#[non_exhaustive]
 pub enum Status {
     /// The row's counterexample needs no worse fault than this cell allows.
     Violated,
@@ -131,7 +127,6 @@ pub enum Status {
 
 /// The state of the search for a counterexample's remedy.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum RemedyStatus {
     /// It has not been searched yet. JSON omits the key.
     Pending,
@@ -249,7 +244,8 @@ impl Counterexample {
         }
     }
 
-    /// As [`RemedyStatus::effect`]. If the settings resemble a preset, only those of its store were tried, and this says so.
+    /// What the remedy achieves, or why there is none, as sentences. `faults` names the classes that it was checked with.
+    /// If the settings resemble a preset, only those of its store were tried, and this says so.
     #[must_use]
     pub fn remedy_effect(&self, faults: &str) -> String {
         let store = || Store::of(ScenarioFile::parse(&self.scenario).ok()?.setup());
@@ -303,7 +299,7 @@ impl RemedyStatus {
 
     /// What the remedy achieves, or why there is none, as sentences. `faults` names the classes that it was checked with.
     #[must_use]
-    pub fn effect(&self, faults: &str) -> String {
+    pub(crate) fn effect(&self, faults: &str) -> String {
         match self {
             Self::Pending => "The search for a remedy comes last.".to_owned(),
             Self::NoneFound => {
@@ -311,7 +307,14 @@ impl RemedyStatus {
                     .to_owned()
             }
             Self::Found(Remedy { guaranteed, assumptions, runs, advice, .. }) => {
-                effect_in_words(*guaranteed, assumptions, runs, advice.as_deref(), faults)
+                let effect = if !guaranteed {
+                    format!("This is unproved: no violation was found in {runs} runs {faults}.")
+                } else if assumptions.is_empty() {
+                    format!("That makes it guaranteed {faults}.")
+                } else {
+                    format!("That makes it guaranteed {faults}, assuming that {}.", assumptions.join("; "))
+                };
+                if let Some(advice) = advice { format!("{advice} {effect}") } else { effect }
             }
         }
     }
@@ -321,9 +324,13 @@ impl<'a> Footnotes<'a> {
     /// The assumptions in these rows, each once, in order of appearance.
     #[must_use]
     pub fn of(rows: &'a [Row]) -> Self {
-        Self(distinct(
-            rows.iter().flat_map(|row| &row.cells).flat_map(|cell| &cell.assumptions).map(String::as_str),
-        ))
+        let mut distinct = Vec::new();
+        for assumption in rows.iter().flat_map(|row| &row.cells).flat_map(|cell| &cell.assumptions) {
+            if !distinct.contains(&assumption.as_str()) {
+                distinct.push(assumption.as_str());
+            }
+        }
+        Self(distinct)
     }
 
     /// The assumptions, as clauses. The first is footnote 1.
@@ -335,7 +342,9 @@ impl<'a> Footnotes<'a> {
     /// The numbers of the footnotes that any of these cells has: `1,3`.
     #[must_use]
     pub fn numbers(&self, cells: &[Cell]) -> String {
-        footnote_numbers(&self.0, |one| cells.iter().any(|cell| cell.assumptions.iter().any(|it| it == one)))
+        let applies = |one: &str| cells.iter().any(|cell| cell.assumptions.iter().any(|it| it == one));
+        let numbers = (1..).zip(&self.0).filter(|(_, one)| applies(one));
+        numbers.map(|(number, _): (u32, _)| number.to_string()).collect::<Vec<_>>().join(",")
     }
 }
 
@@ -343,36 +352,4 @@ fn with_format(object: Option<Json>) -> Json {
     let mut object = object.unwrap_or_default();
     json::insert(&mut object, "format", FORMAT.write());
     object
-}
-
-pub(crate) fn distinct<'a>(texts: impl Iterator<Item = &'a str>) -> Vec<&'a str> {
-    let mut all = Vec::new();
-    for text in texts {
-        if !all.contains(&text) {
-            all.push(text);
-        }
-    }
-    all
-}
-
-pub(crate) fn footnote_numbers(assumptions: &[&str], applies: impl Fn(&str) -> bool) -> String {
-    let numbers = (1..).zip(assumptions).filter(|(_, one)| applies(one));
-    numbers.map(|(number, _): (u32, _)| number.to_string()).collect::<Vec<_>>().join(",")
-}
-
-pub(crate) fn effect_in_words(
-    guaranteed: bool,
-    assumed: &[String],
-    runs: &dyn Display,
-    advice: Option<&str>,
-    faults: &str,
-) -> String {
-    let effect = if !guaranteed {
-        format!("This is unproved: no violation was found in {runs} runs {faults}.")
-    } else if assumed.is_empty() {
-        format!("That makes it guaranteed {faults}.")
-    } else {
-        format!("That makes it guaranteed {faults}, assuming that {}.", assumed.join("; "))
-    };
-    if let Some(advice) = advice { format!("{advice} {effect}") } else { effect }
 }

@@ -4,7 +4,7 @@ use serde_json::json;
 
 /// The row of `fresh-reads` on the default cluster, which has a counterexample, and a row that has assumptions.
 fn searched() -> (Search, [find::Row; 2]) {
-    let search = Search::new(&Setup::default()).unwrap();
+    let search = Search::of(&Setup::default().into()).unwrap();
     let mut row = search.row(Claim::FreshReads);
     row.counterexample = search.find(Claim::FreshReads, &mut |_| ()).counterexample;
     let rows = [row, search.row(Claim::Convergence)];
@@ -33,24 +33,6 @@ fn a_table_is_read_back_at_each_state_of_its_remedy_unless_it_is_damaged() {
         *damaged.pointer_mut(place).unwrap() = value;
         assert_eq!(Table::from_json(&damaged), None, "{place}");
     }
-}
-
-#[test]
-#[allow(deprecated, reason = "it tests them")]
-fn the_released_functions_agree_with_the_types() {
-    let (search, rows) = searched();
-    let (mut typed, mut json) = (Table::of(&search, &rows), table(&search, &rows));
-    typed.add_remedies(&search, &rows, &mut |_| ());
-    add_remedies(&mut json, &search, &rows, &mut |_| ());
-    assert_eq!(json, typed.to_json());
-
-    let (notes, rows) = (Footnotes::of(&typed.properties), json["properties"].as_array().unwrap());
-    assert_eq!(assumptions(rows), notes.assumptions());
-    let numbers = footnotes(rows[1]["cells"].as_array().unwrap(), notes.assumptions());
-    assert!(!numbers.is_empty() && numbers == notes.numbers(&typed.properties[1].cells), "{numbers}");
-    let remedy = &typed.properties[0].counterexample.as_ref().unwrap().remedy;
-    assert_eq!(effect(&rows[0]["counterexample"]["remedy"], "here"), remedy.effect("here"));
-    assert_eq!(effect(&Json::Null, "here"), RemedyStatus::NoneFound.effect("here"));
 }
 
 #[test]

@@ -7,7 +7,6 @@ use serde::{Serialize, Serializer};
 
 /// An entry of `claims` in `ringside run --json`.
 #[derive(Debug, Serialize)]
-#[non_exhaustive]
 pub struct Property {
     /// Its verdict in this run.
     #[serde(flatten)]

@@ -59,7 +59,8 @@ impl Serialize for Keys<'_> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use ringside_sim::scenario::{Scenario, builtin};
+    use ringside_sim::Scenario;
+    use ringside_sim::scenario::builtin;
 
     #[test]
     fn a_streamed_summary_equals_the_whole_report() {

@@ -14,9 +14,8 @@ use crate::story::{Performed, violation};
 use crate::{Selection, View};
 use ringside_core::{Quorum, Span};
 use ringside_sim::check::Staleness;
-use ringside_sim::check::{Claim, Verdict};
 use ringside_sim::guarantee::quorums_overlap;
-use ringside_sim::{Op, Recording, Versus, What};
+use ringside_sim::{Claim, Op, Recording, Verdict, Versus, What};
 
 pub(super) type Runs<'a> = [&'a Recording; 2];
 

@@ -2,7 +2,6 @@
 //! experiment, or else the scenario.
 
 use super::governed::Governed;
-use crate::facts::faults::fault_spans;
 use crate::facts::load::latest_press;
 use crate::facts::timing;
 use crate::narration::text;
@@ -45,32 +44,6 @@ pub(super) fn most_events(run: &Recording) -> u64 {
 
 pub(super) fn too_long(most: u64) -> String {
     format!("this story takes more than {} events; compare a shorter one", text::grouped(most as usize))
-}
-
-/// Whether the latest story from position `origin` on has requests, and a fault that began by `position`. The fault must still be
-/// in force, or one of the requests must have run during it.
-///
-/// A fault is a node that is down or paused, a partition or a changed link. Links that an experiment slows down to time a race do
-/// not count.
-#[must_use]
-pub fn follows_fault(run: &Recording, origin: u64, position: u64) -> bool {
-    let mut faults = fault_spans(run);
-    faults.retain(|(from, _)| *from <= position && Performed::race_until(run, *from).is_none());
-    if faults.is_empty() {
-        return false;
-    }
-    let begins = latest_beginning(run, origin);
-    let requests = run.trace().requests();
-    let requests = &requests[requests.partition_point(|op| op.start_at < begins)..];
-    faults.into_iter().any(|(from, to)| {
-        let Some(to) = to else { return !requests.is_empty() };
-        requests.iter().any(|op| ran_during(op, from, to))
-    })
-}
-
-/// Whether a request was in flight at some time between the positions `from` and `to`.
-pub(crate) fn ran_during(op: &Op, from: u64, to: u64) -> bool {
-    op.start_at < to && op.end_by(from).is_none()
 }
 
 /// The position at which the latest story from position `origin` on ends. Simulates the run that far.

@@ -144,7 +144,7 @@ impl Repetition {
         let then = run.snapshot(op.start_at).config;
         let now = run.snapshot(position).config;
         let versus = Versus::of(&ConfigChange::between(&then, &now), run.setup(), &then);
-        Some(Self { twin: run.twin(op.start_at..=end.position, &versus, most_events(run))?, versus })
+        Some(Self { twin: run.twin(op.start_at..=end.position, &versus, most_events(run)).ok()?, versus })
     }
 
     /// The sentence that says how `op` would have ended.

@@ -17,10 +17,7 @@ mod stops;
 mod suggestions;
 mod traffic;
 
-#[expect(deprecated, reason = "released programs use it")]
-pub use crate::compat::faults::is_after_fault;
-pub(crate) use extent::ran_during;
-pub use extent::{follows_fault, story_end};
+pub use extent::story_end;
 pub use hindsight::{compared_durations, has_trouble, hindsight};
 pub(crate) use picture::Frames;
 pub use picture::Pair;
@@ -72,7 +69,6 @@ pub struct Comparison {
 
 /// A moment of a comparison.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
-#[non_exhaustive]
 pub struct Progress {
     /// The index of the last stop that both sides have reached. A stop is a pair of corresponding moments, such as the answers to
     /// one request.
@@ -97,7 +93,7 @@ impl Comparison {
     /// A clause that says why: `versus` has a mistake, nothing has happened yet, or the story is too long.
     pub fn new(left: &mut Recording, origin: u64, versus: Option<&str>) -> Result<Self, String> {
         let parse = |text: &str, left: &Recording, config: &Config| {
-            Versus::parse_for(text, left.file(), config).map_err(|why| format!("versus: {why}"))
+            Versus::parse(text, left.file(), config).map_err(|why| format!("versus: {why}"))
         };
         // Rings with different numbers of tokens differ before anything happens.
         if let Some(text) = versus.filter(|_| actions(left).next().is_none())
@@ -137,16 +133,6 @@ impl Comparison {
         best.map_or_else(|| Self::of(left, extent.clone(), &unchanged()), Ok)
     }
 
-    /// As [`Comparison::new`], with `config` as the settings of the right side.
-    ///
-    /// # Errors
-    /// As [`Comparison::new`].
-    pub fn under(left: &mut Recording, origin: u64, config: &Config) -> Result<Self, String> {
-        let extent = Extent::latest(left, origin)?;
-        let versus = Versus::of(&ConfigChange::between(&extent.config, config), left.setup(), &extent.config);
-        Self::of(left, extent, &versus)
-    }
-
     /// A comparison of the same story, with `change` added to the right side's settings.
     ///
     /// # Errors
@@ -164,7 +150,7 @@ impl Comparison {
         let whole = extent;
         let mut extent = whole.clone();
         let twin = loop {
-            match left.try_twin(extent.begins..=extent.ends, &versus, most) {
+            match left.twin(extent.begins..=extent.ends, &versus, most) {
                 Err(TwinError::TooLong) if let Some(shorter) = extent.shortened(left) => extent = shorter,
                 twin => break twin,
             }
@@ -173,7 +159,7 @@ impl Comparison {
             why @ (TwinError::Unanswered(_) | TwinError::OutOfRoom) => {
                 format!("with these settings, {why}")
             }
-            TwinError::TooLong | _ => extent::too_long(most),
+            TwinError::TooLong => extent::too_long(most),
         })?;
         let mut stops = stops(left, &twin, &extent);
         if let Some(last) = stops.last_mut().filter(|_| extent.awaits_harm) {

@@ -82,7 +82,7 @@ fn any_settings(run: &Recording, extent: &Extent) -> Vec<Versus> {
     let counting = live(ConfigChange { quorum: Some(other), ..ConfigChange::default() });
     let quorums = |r, w| live(ConfigChange { r: Some(r), w: Some(w), ..ConfigChange::default() });
     let versions = if config.versions == Versions::Dotted { "last-write-wins" } else { "dotted" };
-    let versions = Versus::parse_for(&format!("versions={versions}"), run.file(), config).ok();
+    let versions = Versus::parse(&format!("versions={versions}"), run.file(), config).ok();
     let candidates = [
         is_stale.then(|| live(overlapping(config))),
         (has_fault && (!is_stale || other == Quorum::Strict)).then_some(counting),

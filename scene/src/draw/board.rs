@@ -63,7 +63,7 @@ impl Board {
 
     /// The layout size for an available space (`room`): the first board in order of preference that fits, else the smallest.
     #[must_use]
-    pub fn for_room(room: Size) -> &'static Self {
+    pub(crate) fn for_room(room: Size) -> &'static Self {
         let fits = |(_, least): &(_, Size)| room.width >= least.width && room.height >= least.height;
         Self::choices().into_iter().find(fits).map_or(&Self::ALL[Self::ALL.len() - 1], |(board, _)| board)
     }
@@ -81,7 +81,7 @@ impl Board {
 
     /// The layout size of the Datacenters view for an available space (`room`).
     #[must_use]
-    pub fn for_sites(room: Size) -> &'static Self {
+    pub(crate) fn for_sites(room: Size) -> &'static Self {
         Self::with_further(&Self::FOR_SITES, room)
     }
 
@@ -100,7 +100,7 @@ impl Board {
 
     /// The least space that this board needs to stay legible when it is scaled down, in whole pixels.
     #[must_use]
-    pub fn least(&self) -> Size {
+    pub(crate) fn least(&self) -> Size {
         let width =
             if *self == Self::TALL { NARROWEST_TALL } else { libm::round(self.size.width * SMALLEST) };
         Size { width, height: libm::round(self.size.height * SMALLEST) }
@@ -115,27 +115,6 @@ impl Board {
         let any = Size { width: 0.0, height: 0.0 };
         [(stamp, any)].into_iter().chain(smaller.into_iter().rev()).chain([tall, wide, high, window, desk])
     }
-
-    /// The rules that make a style sheet choose the same board as [`Board::for_room`]. `query` is `@media` for a file
-    /// by itself and `@container` for a figure inside a document. A board that is not among [`Board::ALL`]
-    /// replaces the others only in a figure that has it.
-    /// The rules are not scoped, so they act on every element with a board's class.
-    #[must_use]
-    pub fn css(query: &str) -> String {
-        let mut css = String::new();
-        // Even the smallest board has a query, so a renderer without queries applies no rule at all.
-        for (board, Size { width, height }) in Self::by_room() {
-            let name = board.name;
-            let others = if Self::ALL.contains(board) {
-                ".board".to_owned()
-            } else {
-                format!(":where(:has(>.{name}))>.board")
-            };
-            let rules = format!("{others}{{display:none}}.{name}{{display:inline}}");
-            css.push_str(&format!("{query}(min-width:{width}px) and (min-height:{height}px){{{rules}}}"));
-        }
-        css
-    }
 }
 
 impl Fit {
@@ -147,7 +126,7 @@ impl Fit {
 
     /// Chooses the board for the available space (`room`), scales it as large as fits, and centres it.
     #[must_use]
-    pub fn new(room: Size) -> Self {
+    pub(crate) fn new(room: Size) -> Self {
         Self::of(Board::for_room(room), room)
     }
 
@@ -197,10 +176,7 @@ mod tests {
     }
 
     #[test]
-    fn the_style_sheet_chooses_as_the_code_does() {
-        let css = Board::css("@media");
-        let last = css.rfind("@media").expect("there are rules");
-        assert!(css[last..].contains("(min-width:883px) and (min-height:662px){.board{display:none}.desk"));
+    fn the_largest_board_needs_its_least_room() {
         assert_eq!(Board::for_room(Size { width: 883.0, height: 662.0 }).name, "desk");
         assert_eq!(Board::for_room(Size { width: 882.0, height: 662.0 }).name, "window");
     }

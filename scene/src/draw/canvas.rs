@@ -68,10 +68,7 @@ pub(crate) struct Canvas {
 
 /// The parts of a picture that move between two events. A view whose layout is expensive stores them in its still layer's canvas,
 /// so that an animation frame needs no new layout.
-///
-/// The trait requires `RefUnwindSafe` because a [`Story`](crate::Story) keeps such a canvas, and `Story` was released as
-/// `UnwindSafe`.
-pub(crate) trait Motion: std::fmt::Debug + std::panic::RefUnwindSafe {
+pub(crate) trait Motion: std::fmt::Debug {
     fn draw(&self, now: Time, canvas: &mut Canvas);
 }
 
@@ -138,19 +135,6 @@ impl Canvas {
     /// The layer that `draw` puts on an empty canvas.
     pub(crate) fn layer_of(size: Size, draw: impl FnOnce(&mut Self)) -> Layer {
         let mut canvas = Self::new(size);
-        draw(&mut canvas);
-        canvas.into_layer()
-    }
-
-    /// The layer that `draw` puts above the one that `below` draws.
-    pub(crate) fn layer_over(
-        size: Size,
-        below: impl FnOnce(&mut Self),
-        draw: impl FnOnce(&mut Self),
-    ) -> Layer {
-        let mut lower = Self::new(size);
-        below(&mut lower);
-        let mut canvas = Self::above(Rc::new(lower));
         draw(&mut canvas);
         canvas.into_layer()
     }

@@ -92,7 +92,7 @@ impl Inks {
 
     /// The same colours on a background.
     #[must_use]
-    pub fn opaque(self) -> Self {
+    pub(crate) fn opaque(self) -> Self {
         Self { is_transparent: false, ..self }
     }
 }

@@ -15,7 +15,7 @@ pub struct Point {
     pub y: f64,
 }
 
-/// The meaning of a colour. [`crate::Palette::rgb`] knows the colour.
+/// The meaning of a colour. `Palette::rgb` knows the colour.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Ink {
     /// The page behind everything.
@@ -218,7 +218,7 @@ impl Stroke {
 
     /// A dashed line.
     #[must_use]
-    pub const fn dashed(ink: Ink, width: f64) -> Self {
+    pub(crate) const fn dashed(ink: Ink, width: f64) -> Self {
         Self { ink, width, dashed: true }
     }
 }
@@ -244,7 +244,7 @@ impl Lettering {
 
     /// This lettering with a halo.
     #[must_use]
-    pub const fn halo(self) -> Self {
+    pub(crate) const fn halo(self) -> Self {
         Self { halo: true, ..self }
     }
 
@@ -294,7 +294,7 @@ impl Lettering {
 impl Mark {
     /// A shape with nothing painted yet.
     #[must_use]
-    pub const fn new(shape: Shape) -> Self {
+    pub(crate) const fn new(shape: Shape) -> Self {
         Self { shape, fill: None, stroke: None, opacity: 1.0 }
     }
 
@@ -306,7 +306,7 @@ impl Mark {
 
     /// A bare arc, to be stroked.
     #[must_use]
-    pub const fn arc(centre: Point, radius: f64, start: f64, sweep: f64) -> Self {
+    pub(crate) const fn arc(centre: Point, radius: f64, start: f64, sweep: f64) -> Self {
         Self::new(Shape::Arc { centre, inner: radius, outer: radius, start, sweep })
     }
 
@@ -324,7 +324,7 @@ impl Mark {
 
     /// A polygon.
     #[must_use]
-    pub fn polygon(points: &[Point]) -> Self {
+    pub(crate) fn polygon(points: &[Point]) -> Self {
         Self::new(Shape::Path { points: points.to_vec(), closed: true })
     }
 
@@ -362,7 +362,7 @@ impl Mark {
 
     /// An opaque background that hides the lines behind a text; `None` for a text with a halo and for other shapes.
     #[must_use]
-    pub fn plate(&self) -> Option<Self> {
+    pub(crate) fn plate(&self) -> Option<Self> {
         let Shape::Text { at, text, lettering } = &self.shape else { return None };
         let plate = lettering.rect(*at, text).padded(1.0, 2.0).polygon().fill(Ink::Ground);
         (!lettering.halo).then_some(plate)
@@ -376,7 +376,7 @@ impl Mark {
 
     /// With this outline.
     #[must_use]
-    pub fn stroke(self, stroke: Stroke) -> Self {
+    pub(crate) fn stroke(self, stroke: Stroke) -> Self {
         Self { stroke: Some(stroke), ..self }
     }
 
@@ -388,14 +388,14 @@ impl Mark {
 
     /// At this opacity, 0 to 1.
     #[must_use]
-    pub fn faded(self, opacity: f64) -> Self {
+    pub(crate) fn faded(self, opacity: f64) -> Self {
         Self { opacity, ..self }
     }
 }
 
 /// A diagonal cross at `at`, extending `reach` pixels each way: the symbol for a loss.
 #[must_use]
-pub fn cross(at: Point, reach: f64, ink: Ink, opacity: f64) -> [Mark; 2] {
+pub(crate) fn cross(at: Point, reach: f64, ink: Ink, opacity: f64) -> [Mark; 2] {
     let line =
         |dx: f64, dy: f64| Mark::line(at.moved(-dx, -dy), at.moved(dx, dy)).line_of(ink, 2.0).faded(opacity);
     [line(reach, reach), line(reach, -reach)]
@@ -403,7 +403,7 @@ pub fn cross(at: Point, reach: f64, ink: Ink, opacity: f64) -> [Mark; 2] {
 
 /// An arrowhead of `size` pixels at `tip`, for a line that comes from `from`.
 #[must_use]
-pub fn arrowhead(from: Point, tip: Point, size: f64, ink: Ink) -> Mark {
+pub(crate) fn arrowhead(from: Point, tip: Point, size: f64, ink: Ink) -> Mark {
     let length = from.distance(tip).max(1e-6);
     let along = Point::new((tip.x - from.x) / length, (tip.y - from.y) / length);
     let back = tip.moved(-along.x * size, -along.y * size);

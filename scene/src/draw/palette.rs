@@ -46,7 +46,7 @@ pub struct Rgb(pub u8, pub u8, pub u8);
 
 /// The pattern over a node's fill. Nodes after the first six have one, so that they can be told apart without colour too.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum Pattern {
+pub(crate) enum Pattern {
     /// Nothing.
     Plain,
     /// Stripes.
@@ -97,7 +97,7 @@ impl Rgb {
 
     /// Relative luminance, 0 to 1, as WCAG 2.2 defines it.
     #[must_use]
-    pub fn luminance(self) -> f64 {
+    pub(crate) fn luminance(self) -> f64 {
         let linear = |part: u8| {
             let part = f64::from(part) / 255.0;
             if part <= 0.040_45 { part / 12.92 } else { libm::pow((part + 0.055) / 1.055, 2.4) }
@@ -107,7 +107,7 @@ impl Rgb {
 
     /// Contrast with `other`, 1 to 21, as WCAG 2.2 defines it.
     #[must_use]
-    pub fn contrast(self, other: Self) -> f64 {
+    pub(crate) fn contrast(self, other: Self) -> f64 {
         let one = self.luminance();
         let two = other.luminance();
         (one.max(two) + 0.05) / (one.min(two) + 0.05)
@@ -117,7 +117,7 @@ impl Rgb {
 /// The pattern over a node's fill: none for the first six nodes, then stripes, dots and a grid for six nodes each, and then the
 /// cycle repeats. Only a node's label is unique.
 #[must_use]
-pub const fn pattern(node: NodeId) -> Pattern {
+pub(crate) const fn pattern(node: NodeId) -> Pattern {
     match node.0 / 6 % 4 {
         0 => Pattern::Plain,
         1 => Pattern::Stripes,
@@ -129,7 +129,7 @@ pub const fn pattern(node: NodeId) -> Pattern {
 impl Palette {
     /// The colour of `ink` in this palette.
     #[must_use]
-    pub fn rgb(&self, ink: Ink) -> Rgb {
+    pub(crate) fn rgb(&self, ink: Ink) -> Rgb {
         let (light, dark) = match ink {
             Ink::Ground => (0xFA_F9_F6, 0x0F_12_14),
             Ink::Shade => (0xEC_EB_E6, 0x20_24_28),

@@ -1,8 +1,7 @@
 //! Styles within the text of one mark, for an author's Markdown.
 //!
-//! [`Shape::Text`](crate::Shape::Text) is a released type that cannot get a field for styles, and one mark per style would leave
-//! gaps, since widths are only estimated. So each *run*, a part of the text in one style, is preceded by a Unicode noncharacter
-//! from U+FDD0 on, whose low bits are the style.
+//! One mark per style would leave gaps, since widths are only estimated. So each *run*, a part of the text in one style, is preceded
+//! by a Unicode noncharacter from U+FDD0 on, whose low bits are the style.
 
 use crate::draw::mark::Lettering;
 use ringside_sim::look::{RIGHT_TO_LEFT, is_right_to_left};
@@ -16,7 +15,6 @@ const SWITCHES: [char; 8] =
 
 /// A part of a text in one style.
 #[derive(Clone, Copy, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct Run<'a> {
     /// Its letters.
     pub text: &'a str,

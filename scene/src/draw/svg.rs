@@ -14,16 +14,6 @@ use crate::draw::palette::Palette;
 use crate::{Size, View};
 use writer::Writer;
 
-/// How a drawing names its colours.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Colours {
-    /// As literal colours from this palette.
-    Of(Palette),
-    /// As CSS variables like `--ink`, which a style sheet sets for each theme; without a style sheet the colours are light. Nodes
-    /// keep their literal hues. Only browsers draw such a file.
-    Variables,
-}
-
 /// The fonts of plain texts, the same as in the page's style sheet.
 pub const PLAIN: &str = "system-ui, sans-serif";
 /// The fonts of keys, values and versions.
@@ -135,26 +125,16 @@ pub(crate) fn root(size: Size, attributes: &str, title: &str, content: &str) -> 
     )
 }
 
-/// The CSS variables of [`Colours::Variables`], by name, with their values in these colours.
+/// The CSS variables of a [`themed_element`], by name, with their values in these colours.
 #[must_use]
 pub fn variables(inks: &Inks) -> Vec<(&'static str, String)> {
     THEMED.iter().map(|(ink, name)| (*name, inks.rgb(*ink).css())).collect()
 }
 
-/// Like [`element`] with [`Colours::Variables`], but with the node colours of `inks`.
+/// A nested `<svg>` element whose colours are CSS variables, so that it follows a page's theme. Nodes have the colours of `inks`.
 #[must_use]
 pub fn themed_element(marks: &[Mark], size: Size, class: &str, inks: Inks) -> String {
     nested(marks, size, class, &Paint::variables(inks), true)
-}
-
-/// These marks as a nested `<svg>` element, which fills its parent as far as its aspect ratio allows.
-#[must_use]
-pub fn element(marks: &[Mark], size: Size, class: &str, colours: Colours) -> String {
-    let paint = match colours {
-        Colours::Of(palette) => Paint::fixed(palette.into()),
-        Colours::Variables => Paint::variables(Inks::default()),
-    };
-    nested(marks, size, class, &paint, true)
 }
 
 /// A nested `<svg>` element with these marks. If `visible` is false, it is hidden until a style sheet shows it.

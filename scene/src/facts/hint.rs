@@ -2,9 +2,8 @@
 
 use crate::View;
 use ringside_core::{Message, NodeId};
-use ringside_sim::MessageRecord;
-use ringside_sim::Op;
-use ringside_sim::trace::{HintFact, Hinted};
+use ringside_sim::trace::HintFact;
+use ringside_sim::{Hinted, MessageRecord, Op};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum HintState {

@@ -16,9 +16,9 @@ pub struct Progress {
     /// The replicas, in the order of the preference list.
     pub slots: Vec<Slot>,
     /// Whether the coordinator has stopped collecting answers.
-    pub finished: bool,
+    pub(crate) finished: bool,
     /// Whether the coordinator crashed before it had finished.
-    pub crashed: bool,
+    pub(crate) crashed: bool,
 }
 
 /// One replica's part in a request, including any fallback that stands in for the replica.
@@ -83,7 +83,7 @@ impl Progress {
 
     /// Like `of`, but without the versions that the coordinator itself held.
     #[must_use]
-    pub fn outline(view: &View<'_>, op: &Op) -> Option<Self> {
+    pub(crate) fn outline(view: &View<'_>, op: &Op) -> Option<Self> {
         let (coordinator, since) = op.coordinator.filter(|(_, since)| *since <= view.position)?;
         let begin = usize::try_from(since.max(1) - 1).ok()?;
         let end = usize::try_from(view.position).ok()?;
@@ -109,7 +109,7 @@ impl Progress {
 
     /// The nodes whose answers counted, in the order of arrival.
     #[must_use]
-    pub fn counted(&self) -> Vec<NodeId> {
+    pub(crate) fn counted(&self) -> Vec<NodeId> {
         let order = |slot: &Slot| match slot.answer {
             Answered::Counted(place, _) => Some((place, slot.answerer())),
             Answered::Waiting | Answered::Late(_) | Answered::Silent => None,

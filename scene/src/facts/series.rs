@@ -14,7 +14,6 @@ const LEAST_FOR_TAIL: usize = 100;
 
 /// The requests that one chart, or one row of a timeline, is about.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum RequestKind {
     /// Puts and deletes.
     Puts,

@@ -27,7 +27,7 @@ const LEAST_FADING: u64 = 1_000;
 impl Stand {
     /// Where `message` is for this view.
     #[must_use]
-    pub fn of(view: &View<'_>, message: &MessageRecord) -> Self {
+    pub(crate) fn of(view: &View<'_>, message: &MessageRecord) -> Self {
         if message.sent_at > view.position {
             return Self::Absent;
         }
@@ -65,7 +65,7 @@ pub(crate) fn is_speck(message: &MessageRecord, stand: Stand) -> bool {
 
 /// The fraction of the time from `from` to `due` that has passed at `now`, 0 to 1.
 #[must_use]
-pub fn part(from: Time, due: Time, now: Time) -> f64 {
+pub(crate) fn part(from: Time, due: Time, now: Time) -> f64 {
     let whole = due.since(from).as_micros();
     if whole == 0 {
         return if now < due { 0.0 } else { 1.0 };

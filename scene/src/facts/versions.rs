@@ -6,51 +6,44 @@ use ringside_core::{Dot, Key, NodeId, Siblings};
 use ringside_sim::causality::Writes;
 use ringside_sim::trace::OpKind;
 use ringside_sim::{Op, Recording};
-use std::collections::BTreeMap;
 
 /// How many of the latest writes are drawn.
-pub const MOST_VERSIONS: usize = 24;
+pub(crate) const MOST_VERSIONS: usize = 24;
 
 /// The versions of one key at the view's position.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Versions {
     /// In the order in which they were written; parents come before their children.
-    pub shown: Vec<Version>,
+    pub(crate) shown: Vec<Version>,
     /// The number of earlier versions that are not shown.
-    pub earlier: usize,
+    pub(crate) earlier: usize,
 }
 
 /// One version.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Version {
+pub(crate) struct Version {
     /// The operation that wrote it.
-    pub op: String,
+    pub(crate) op: String,
     /// The value; `None` for a tombstone.
-    pub value: Option<String>,
+    pub(crate) value: Option<String>,
     /// The dot that identifies the version.
-    pub dot: Dot,
-    /// The context that its client sent, which shows what the client had seen: the highest counter of each node, in node order.
-    pub clock: Vec<(NodeId, u64)>,
+    pub(crate) dot: Dot,
     /// The versions that it directly superseded, as indices into [`Versions::shown`].
-    pub parents: Vec<usize>,
+    pub(crate) parents: Vec<usize>,
     /// The length of the longest path to a version without parents.
-    pub generation: usize,
-    /// The nodes that store this version at the view's position.
-    pub held_by: Vec<NodeId>,
-    /// The nodes that keep this version as a hint for another node.
-    pub hinted_by: Vec<NodeId>,
+    pub(crate) generation: usize,
     /// Whether this version is current, superseded, lost or collected.
-    pub standing: Standing,
+    pub(crate) standing: Standing,
     /// Versions that this version's writer had seen, but that the clocks of the nodes which store it do not record, because those
     /// clocks are truncated or imprecise.
-    pub forgotten: Vec<(NodeId, u64)>,
+    pub(crate) forgotten: Vec<(NodeId, u64)>,
     /// Whether this version is a false sibling: a replica keeps it beside a later version whose writer had seen it.
-    pub is_back: bool,
+    pub(crate) is_back: bool,
 }
 
 /// What has become of a version.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Standing {
+pub(crate) enum Standing {
     /// Replicas drop the version in favour of another write, or have done so, without violating `no-lost-writes`.
     Overtaken,
     /// The version is among those that the replicas converge to.
@@ -116,11 +109,8 @@ impl Versions {
                 op: op.id.clone(),
                 value: if let OpKind::Put(value) = &op.kind { Some(value.as_str().to_owned()) } else { None },
                 dot: op.dot.expect("a write has a dot").0,
-                clock: clock(op),
                 generation: parents.iter().map(|parent| shown[*parent].generation + 1).max().unwrap_or(0),
                 parents,
-                held_by: write.held_by.clone(),
-                hinted_by: write.hinted_by.clone(),
                 standing,
                 forgotten: forgotten(view, op),
                 is_back: write.fate == Fate::FalseSibling,
@@ -131,7 +121,7 @@ impl Versions {
 
     /// Whether the clocks are wrong about any version: it is a false sibling, or they omit a version that its writer had seen.
     #[must_use]
-    pub fn err(&self) -> bool {
+    pub(crate) fn err(&self) -> bool {
         self.shown.iter().any(|version| version.is_back || !version.forgotten.is_empty())
     }
 }
@@ -216,16 +206,6 @@ pub(crate) fn writes<'a>(view: &View<'a>) -> impl DoubleEndedIterator<Item = &'a
     let position = view.position;
     let begun = &ops[..ops.partition_point(|op| op.start_at <= position)];
     begun.iter().filter(move |op| op.dot.is_some_and(|(_, since)| since <= position))
-}
-
-fn clock(op: &Op) -> Vec<(NodeId, u64)> {
-    let mut clock: BTreeMap<NodeId, u64> = BTreeMap::new();
-    let context = op.carried.iter().flat_map(|context| context.vector().iter());
-    for dot in context {
-        let counter = clock.entry(dot.actor.node).or_default();
-        *counter = dot.counter.max(*counter);
-    }
-    clock.into_iter().collect()
 }
 
 /// The versions that the client of the write `op` had seen, but that the nodes storing `op` do not know to be superseded: the

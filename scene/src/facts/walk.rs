@@ -53,7 +53,7 @@ pub(crate) enum Visit {
 
 /// The tokens that decide which nodes hold a key, in the order of its preference list.
 #[must_use]
-pub fn deciding(view: &View<'_>, key: &Key) -> Vec<Token> {
+pub(crate) fn deciding(view: &View<'_>, key: &Key) -> Vec<Token> {
     let n = view.snapshot.replicas() as usize;
     view.snapshot.plan.ring().walk(view.position_of(key)).take(n).collect()
 }

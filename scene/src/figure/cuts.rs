@@ -26,7 +26,7 @@ impl Cuts {
         }
     }
 
-    /// Adds those among the marks of a picture of `scene`. A released [`Mark`] has no field for a cut, so this reads its text.
+    /// Adds those among the marks of a picture of `scene`. A [`Mark`] has no field for a cut, so this reads its text.
     pub fn add_marks(&mut self, scene: &Scene<'_>, marks: Vec<Mark>) {
         let recording = scene.view.recording;
         let callouts = &recording.file().look().callouts;

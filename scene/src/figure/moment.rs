@@ -12,11 +12,10 @@ use crate::views::highlight::Highlight;
 use crate::views::{StageView, sequence};
 use crate::{Selection, View};
 use ringside_core::{Kind, NodeId, Note, Time, Versions};
-use ringside_sim::check::{Claim, Verdict};
 use ringside_sim::lesson::Spot;
 use ringside_sim::trace::OpEnd;
 use ringside_sim::warnings::IncompleteRepair;
-use ringside_sim::{MessageRecord, Op, OpOutcome, Recording};
+use ringside_sim::{Claim, MessageRecord, Op, OpOutcome, Recording, Verdict};
 use std::cell::LazyCell;
 
 /// The most candidate moments of one kind that are examined, since each needs a snapshot.
@@ -37,12 +36,8 @@ pub fn moment(recording: &mut Recording) -> Spot {
 
 /// The moment at which `view` has the most to show. If `view` is the best view at [`moment`], it is that moment, except that the
 /// Versions view advances to the last write of the key shown.
-pub fn moment_for(recording: &mut Recording, view: StageView) -> Spot {
-    moment_as_presented(recording, view, Presentation::default())
-}
-
-/// As [`moment_for`]. In the Gossip view of a story without steps, it is when a heartbeat of the presented node has spread.
-pub fn moment_as_presented(recording: &mut Recording, view: StageView, presentation: Presentation) -> Spot {
+/// In the Gossip view of a story without steps, it is when a heartbeat of the presented node has spread.
+pub fn moment_for(recording: &mut Recording, view: StageView, presentation: Presentation) -> Spot {
     if view == StageView::GOSSIP
         && is_uneventful(recording)
         && let Some(spot) = spread_heartbeat(recording, presentation.member.unwrap_or_default())
@@ -438,7 +433,7 @@ mod tests {
             ("unknown-refused", StageView::GOSSIP, "is now suspected"),
         ] {
             let mut recording = Recording::new(scenario(name));
-            let spot = moment_for(&mut recording, view);
+            let spot = moment_for(&mut recording, view, Presentation::default());
             assert_ne!(spot, moment(&mut recording), "{name}");
             let words = Search::new(&mut recording).look(spot, |scene| view.caption(scene).whole());
             assert!(words.contains(caption), "{name}: {words}");

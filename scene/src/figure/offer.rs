@@ -32,7 +32,7 @@ impl Offer {
         let file = recording.file();
         // A mistake in `versus` is ignored at this point, since building the comparison reports it later.
         let versus =
-            request.versus.as_ref().and_then(|text| Versus::parse_for(text, file, &file.setup().config).ok());
+            request.versus.as_ref().and_then(|text| Versus::parse(text, file, &file.setup().config).ok());
         if !request.cases.is_empty() {
             tuner = tuner
                 .with_cases(request.cases.clone(), versus.as_ref())

@@ -16,23 +16,22 @@ use crate::narration::text;
 use crate::story::Presentation;
 use crate::views::StageView;
 use ringside_core::{Span, Time};
-use ringside_sim::scenario::{PlayerOption, ScenarioError, builtin, builtins, span};
+use ringside_sim::scenario::{PlayerOption, builtin, builtins, span};
 use ringside_sim::tuning::{Cases, Tune};
-use ringside_sim::{ScenarioFile, Setup};
+use ringside_sim::{ScenarioError, ScenarioFile, Setup};
 
 /// The option names that a file's `#:player` lines may use. Some concern only a player, and a figure ignores them.
 const ATTRIBUTES: &str = "scenario, at, from, step, seed, versus, figure, view, controls, theme, palette, caption, speed, autoplay, height, bare, heading, hide, node, duration, tune, cases, loop";
 
 /// The options of a figure. Those that are not set are derived from the run.
 #[derive(Clone, Debug, Default, PartialEq)]
-#[non_exhaustive]
 pub struct Request {
     /// The moment; by default the one that best shows the run, the view or the comparison. A time past the end means the end.
     pub at: Option<Time>,
     /// The view; by default the best one for the moment shown or, if `at` is set, the ring or the datacenters.
     pub view: Option<StageView>,
     /// The colours; by default those of the reader's theme.
-    pub palette: Option<Palette>,
+    pub(crate) palette: Option<Palette>,
     /// The size in pixels. If neither it nor a palette is set, the figure has a layout for every size.
     pub size: Option<Size>,
     /// The settings of a second run to show beside the first, such as `r=2 w=2`.

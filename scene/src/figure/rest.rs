@@ -52,6 +52,7 @@ fn hold_the_same(before: &Snapshot, after: &Snapshot) -> bool {
 mod tests {
     use super::*;
     use crate::figure::{moment, moment_for, moment_to_tune};
+    use crate::story::Presentation;
     use crate::testing::Run;
     use crate::views::StageView;
 
@@ -73,8 +74,8 @@ mod tests {
             let mut run = run(steps);
             for spot in [
                 moment(&mut run),
-                moment_for(&mut run, StageView::RING),
-                moment_for(&mut run, StageView::DATACENTERS),
+                moment_for(&mut run, StageView::RING, Presentation::default()),
+                moment_for(&mut run, StageView::DATACENTERS, Presentation::default()),
             ] {
                 let in_flight = run.snapshot(spot.position).under_way;
                 assert!(!in_flight.iter().any(|id| is_ack(run.trace().message(*id))), "{steps}");

@@ -25,7 +25,6 @@ const MOST_HEIGHT: f64 = 0.25;
 
 /// What a frame shows.
 #[derive(Clone, Copy, Debug)]
-#[non_exhaustive]
 pub enum Shot<'a> {
     /// A run.
     Run(&'a Scene<'a>),
@@ -60,7 +59,7 @@ pub struct Screen {
 impl Screen {
     /// A screen with the options of a still image, and no space reserved for captions yet.
     #[must_use]
-    pub fn new(request: &Request) -> Self {
+    pub(crate) fn new(request: &Request) -> Self {
         Self {
             size: request.size_or(SIZE),
             palette: request.palette.unwrap_or_default(),
@@ -71,7 +70,7 @@ impl Screen {
         }
     }
 
-    /// As [`Screen::new`], but also applies the options that depend on the cluster, such as `node`.
+    /// A screen with the options of a still image, including those that depend on the cluster, such as `node`.
     ///
     /// # Errors
     /// The cluster has no node of the name that the options give.

@@ -31,15 +31,15 @@ pub struct Bitmap {
     /// How many nodes a square covers along each axis.
     pub each: usize,
     /// How many squares a side has.
-    pub side: usize,
+    pub(crate) side: usize,
     /// How many beliefs in each square say that a node is down, row by row; the rows are observers.
-    pub suspected: Vec<u32>,
+    pub(crate) suspected: Vec<u32>,
     /// How many beliefs in each square are wrong, in the same order.
-    pub wrong: Vec<u32>,
+    pub(crate) wrong: Vec<u32>,
     /// How many beliefs are wrong.
-    pub differ: u32,
+    pub(crate) differ: u32,
     /// The nodes with the most wrong beliefs about them, each with that number, highest first.
-    pub about: Vec<(NodeId, u32)>,
+    pub(crate) about: Vec<(NodeId, u32)>,
 }
 
 impl Bitmap {

@@ -8,7 +8,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 /// The maximum number of nodes in the table. In a larger cluster, it prefers the nodes that hold a wrong belief or are the
 /// subject of one.
-pub const MOST_IN_MATRIX: usize = 24;
+pub(crate) const MOST_IN_MATRIX: usize = 24;
 
 /// A table of which nodes each node considers up or down.
 #[derive(Clone, Debug, PartialEq, Eq)]

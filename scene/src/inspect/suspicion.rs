@@ -18,13 +18,13 @@ const ROUNDS: u64 = 25;
 #[derive(Clone, Debug, PartialEq)]
 pub struct Suspicion {
     /// The observing node.
-    pub believer: NodeId,
+    pub(crate) believer: NodeId,
     /// The observed node.
-    pub of: NodeId,
+    pub(crate) of: NodeId,
     /// Phi at each sampled time; `None` where the observer was not up or had no phi for the node.
-    pub line: Vec<(Time, Option<f64>)>,
+    pub(crate) line: Vec<(Time, Option<f64>)>,
     /// The phi threshold at which a node is suspected; `None` unless the phi detector is in use.
-    pub limit: Option<f64>,
+    pub(crate) limit: Option<f64>,
 }
 
 impl Suspicion {

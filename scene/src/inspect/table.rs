@@ -15,16 +15,7 @@ const NAMES_WIDTH: f64 = 92.0;
 const MARGIN: f64 = 8.0;
 const PLAIN: Lettering = Lettering::plain(13.0);
 
-/// The marks of the belief table, and its size. The table is `width` pixels wide, unless its columns would get too narrow or too
-/// wide.
-#[must_use]
-pub fn marks(view: &View<'_>, matrix: &Matrix, width: f64) -> (Vec<Mark>, Size) {
-    let mut canvas = Canvas::new(Size::new(width, 0.0));
-    let size = draw(view, matrix, width, &mut canvas);
-    (canvas.into_layer().marks, size)
-}
-
-/// Draws the belief table on a canvas, and returns its size; see [`marks`].
+/// Draws the belief table on a canvas, and returns its size.
 pub(crate) fn draw(view: &View<'_>, matrix: &Matrix, width: f64, canvas: &mut Canvas) -> Size {
     let columns = matrix.truth.len().max(1) as f64;
     let longest_label = view.recording.labels().longest_label() as f64 * 9.0;

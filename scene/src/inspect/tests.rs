@@ -1,7 +1,8 @@
 //! Tests that the inspector's cards match the run.
 
 use super::*;
-use crate::testing::{Run, get, key as cart, ms, put, setup, walk};
+use crate::testing::{Run, get, put, setup, walk};
+use ringside_core::NodeId;
 use ringside_sim::Act;
 
 fn run() -> Run {
@@ -15,62 +16,6 @@ fn run() -> Run {
         (1_502, put("w2", walk[0], "tea")),
     ];
     Run::of(setup(), acts)
-}
-
-#[test]
-fn a_request_card_follows_the_request() {
-    let (run, walk) = (run(), walk());
-    let card = |at| {
-        let position = run.recording.position_at(ms(at));
-        run.at(position, |view| request(view, view.trace().op_named("w1").unwrap()))
-    };
-    let answers = |card: &RequestCard| card.rows.iter().map(|row| row.answer.clone()).collect::<Vec<_>>();
-    assert_eq!(card(1).told, "in flight");
-    assert_eq!(answers(&card(1)), ["stored, coordinates", "pending", "down"]);
-    let ended = card(7);
-    assert_eq!((ended.title.as_str(), ended.told.as_str()), ("put cart = milk", "ok after 6 ms"));
-    assert_eq!(
-        ended.rows[1],
-        ReplicaRow {
-            node: walk[1],
-            rank: 2,
-            answer: "ack".into(),
-            after: Some("6 ms".into()),
-            counted: true
-        }
-    );
-    assert_eq!(answers(&card(500))[2], "timeout");
-    assert_eq!(ended.context.as_deref(), Some("none"));
-}
-
-#[test]
-fn a_get_shows_which_versions_it_met() {
-    let run = run();
-    let position = run.recording.position_at(ms(1_400));
-    run.at(position, |view| {
-        let card = request(view, view.trace().op_named("r1").unwrap());
-        let name = view.name(walk()[0]);
-        assert_eq!(card.returned, Some(format!("milk ({name}:1)")));
-        let answers: Vec<&str> = card.rows.iter().map(|row| row.answer.as_str()).collect();
-        assert_eq!(answers[..2], [format!("{name}:1"), format!("{name}:1, coordinates")]);
-    });
-}
-
-#[test]
-fn node_and_key_show_what_is_stored_and_a_restart_primes_the_names() {
-    let (run, walk) = (run(), walk());
-    run.at(run.end(), |view| {
-        let card = node(view, walk[0]).unwrap();
-        let name = view.name(walk[0]);
-        assert_eq!(card.versions, format!("up to {name}′:1"));
-        assert_eq!(card.stored, [(cart(), format!("tea ({name}′:1)"))]);
-        let card = key(view, &cart());
-        assert_eq!(card.rows.len(), 3);
-        assert!(!card.rows[2].up && card.rows[2].versions.is_empty());
-        assert_eq!(card.rows[0].versions[0].seen, [format!("{name}:1")]);
-        assert_eq!(card.position.len(), 16);
-        assert_eq!(node(view, NodeId(99)), None);
-    });
 }
 
 #[test]

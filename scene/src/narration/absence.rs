@@ -12,17 +12,17 @@ use ringside_sim::{Act, Event, Recording, Snapshot, What};
 
 /// A node's latest return after a crash, a pause or a partition, when it had missed writes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Return {
+pub(crate) struct Return {
     /// The time at which the node came back.
-    pub at: Time,
+    pub(crate) at: Time,
     /// Whether the node came back because the network was healed, rather than by a restart or resumption.
-    pub healed: bool,
+    pub(crate) healed: bool,
     /// How many of the node's keys were stale when it came back.
-    pub missed: usize,
+    pub(crate) missed: usize,
     /// How many of the `missed` keys are still stale.
-    pub left: usize,
+    pub(crate) left: usize,
     /// The time at which the node caught up; `None` while it has not.
-    pub caught_up: Option<Time>,
+    pub(crate) caught_up: Option<Time>,
 }
 
 /// The nodes that a restart, a resumption or a network heal has brought back, with the versions that each lacked at that moment.
@@ -83,7 +83,7 @@ fn has_all(snapshot: &Snapshot, node: NodeId, missed: &[(Key, Siblings)]) -> boo
 /// The node's latest return up to the view's position: after a crash, a pause or a partition. `None` if it has not returned, or
 /// lacked nothing when it last did.
 #[must_use]
-pub fn last_return(view: &View<'_>, node: NodeId) -> Option<Return> {
+pub(crate) fn last_return(view: &View<'_>, node: NodeId) -> Option<Return> {
     let (back, missed) = came_back(view, node)?;
     let now = view.snapshot.nodes.get(node.index())?;
     let left = missed.iter().filter(|key| still_lacks(view.snapshot, now, key)).count();

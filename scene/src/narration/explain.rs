@@ -4,24 +4,7 @@
 use ringside_core::{Config, Detector, Level, Quorum, ReadRepair, Ring};
 use ringside_sim::guarantee::Settings;
 use ringside_sim::plural::count;
-use ringside_sim::{Claim, Recording, Setup, Snapshot};
-
-/// What N, R and W mean in a cluster of `members` nodes: the sentences of [`failures`], and then that of [`freshness`], which
-/// assumes that every write is synced to disk.
-#[must_use]
-pub fn quorum(config: &Config, members: u32) -> Vec<String> {
-    raised(config, config.n, members)
-}
-
-/// Like `quorum`, but notes that while N is being raised, requests use `in_use` replicas until the new ones are ready.
-#[must_use]
-pub fn raised(config: &Config, in_use: u32, members: u32) -> Vec<String> {
-    let names = (0..members.max(1)).map(|number| number.to_string()).collect();
-    let setup = Setup { names, vnodes: 1, ..Setup::default() };
-    let mut sentences = failures(config, in_use, members);
-    sentences.push(freshness(&Settings::new(&setup, &setup.ring(), config)));
-    sentences
-}
+use ringside_sim::{Claim, Recording, Snapshot};
 
 /// The settings to use when counting the replicas that a get on `ring` waits for.
 ///
@@ -187,18 +170,6 @@ fn sloppy(config: &Config, replicas: u32) -> Vec<String> {
     ]
 }
 
-/// What the mode of read repair means.
-#[must_use]
-pub const fn read_repair(mode: ReadRepair) -> &'static str {
-    match mode {
-        ReadRepair::Async => "After a get, the stale replicas it found are repaired.",
-        ReadRepair::Blocking => {
-            "A get answers only once enough replicas hold its result that any R replicas include one of them."
-        }
-        ReadRepair::Off => "A get does not repair stale replicas.",
-    }
-}
-
 /// The sentence that `spare` of a key's `replicas` can fail while `requests`, such as `gets`, still succeed.
 fn can_fail(replicas: u32, spare: u32, requests: &str) -> String {
     let of = count(replicas, "replica");
@@ -227,6 +198,15 @@ mod tests {
     use crate::testing::{Run, get, key, put, setup};
     use ringside_core::{Detector, Span};
     use ringside_sim::{Act, OpOutcome, Setup};
+
+    /// The sentences under the sliders.
+    fn quorum(config: &Config, members: u32) -> Vec<String> {
+        let names = (0..members).map(|number| number.to_string()).collect();
+        let setup = Setup { names, vnodes: 1, ..Setup::default() };
+        let mut sentences = failures(config, config.n, members);
+        sentences.push(freshness(&Settings::new(&setup, &setup.ring(), config)));
+        sentences
+    }
 
     fn config(n: u32, r: u32, w: u32) -> Config {
         Config { n, r, w, ..Config::bare() }

@@ -153,7 +153,7 @@ impl Styled {
 
     /// Whether the text is written from right to left.
     #[must_use]
-    pub fn is_right_to_left(&self) -> bool {
+    pub(crate) fn is_right_to_left(&self) -> bool {
         is_right_to_left(&self.text())
     }
 

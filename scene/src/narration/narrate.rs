@@ -13,15 +13,15 @@ mod settings;
 mod tombstones;
 
 pub(crate) use actions::links_of_sites;
-pub use lists::{nodes, requests, under_way};
-pub use members::waits;
+pub use lists::under_way;
+pub(crate) use members::waits;
 pub(crate) use ringside_sim::plural::count;
 
 use crate::View;
 use crate::facts::harm::Harm;
 use crate::facts::is_uneventful;
 use crate::narration::text;
-use ringside_core::{Kind, NodeId, Note, Wake};
+use ringside_core::{Kind, NodeId, Wake};
 use ringside_sim::{Act, Event, Op, What};
 
 /// An event in words: a short statement of what happened, and a longer explanation.
@@ -77,25 +77,11 @@ fn latest<'a>(view: &View<'a>) -> Option<&'a Event> {
 
 /// What just happened and why. Never empty.
 #[must_use]
-pub fn sentence(view: &View<'_>) -> Sentence {
+pub(crate) fn sentence(view: &View<'_>) -> Sentence {
     match latest(view) {
         Some(event) => of(view, event).and(&other_request(view, event)),
         None => beginning(view),
     }
-}
-
-/// Like [`sentence`], but describes the latest event that is more than routine gossip. This suits a moment that the user has
-/// picked, where the last event is likely to be gossip.
-#[must_use]
-pub fn lately(view: &View<'_>) -> Sentence {
-    /// The search goes back at most this many events, so that it stays cheap in a long run.
-    const MOST: u64 = 400;
-    let first = view.position.saturating_sub(MOST).max(1);
-    let is_worth_telling = |position: &u64| {
-        latest(&View { position: *position, ..*view }).is_some_and(|event| is_eventful(view, event))
-    };
-    let position = (first..=view.position).rev().find(is_worth_telling).unwrap_or(view.position);
-    sentence(&View { position, ..*view })
 }
 
 /// A sentence that names the event's request, if the drawing shows another request. Otherwise empty.
@@ -209,26 +195,6 @@ fn of(view: &View<'_>, event: &Event) -> Sentence {
 fn having(view: &View<'_>, nodes: &[NodeId]) -> String {
     let verb = if nodes.len() == 1 { " has" } else { " have" };
     format!("{}{verb}", text::nodes(view, nodes))
-}
-
-/// The status line: the simulated time, the number of the current event, and the number of events in the run.
-#[must_use]
-pub fn status(view: &View<'_>) -> String {
-    let events = view.recording.len().to_string();
-    format!("{} · event {} of {events}", view.now, view.position)
-}
-
-/// Whether an event is more than routine gossip. A gossip event is routine if its node only learns updates or ignores the
-/// message.
-fn is_eventful(view: &View<'_>, event: &Event) -> bool {
-    let background = match &event.what {
-        What::Delivered(id) | What::Lost(id, _) => {
-            view.trace().message(*id).envelope.message.kind() == Kind::Gossip
-        }
-        What::Woke(_, wake) => *wake == Wake::Gossip,
-        What::Act { .. } | What::Asked(..) | What::Waits(_) | What::Took(..) | What::GaveUp(_) => false,
-    };
-    !background || event.notes.iter().any(|note| !matches!(note, Note::Learned { .. } | Note::Ignored { .. }))
 }
 
 #[cfg(test)]

@@ -88,7 +88,7 @@ fn step(view: &View<'_>) -> Option<Sure> {
 
 /// What a node's timer is for, in a few words: `gossip round`.
 #[must_use]
-pub fn timer(view: &View<'_>, wake: Wake) -> String {
+pub(crate) fn timer(view: &View<'_>, wake: Wake) -> String {
     let of = |request| view.trace().op(request).map_or("a request", |op| &op.id);
     match wake {
         Wake::HalfTime(request) if view.trace().op(request).is_some_and(|op| !op.kind.is_write()) => {

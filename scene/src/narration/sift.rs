@@ -120,7 +120,7 @@ impl Filter {
 
     /// Whether an event of the run matches the filter.
     #[must_use]
-    pub fn takes(&self, trace: &Trace, event: &Event) -> bool {
+    pub(crate) fn takes(&self, trace: &Trace, event: &Event) -> bool {
         self.topic.is_none_or(|topic| topic.has(trace, event))
             && self.node.is_none_or(|node| concerns(trace, event, node))
             && self.key.as_ref().is_none_or(|key| is_about(trace, event, key))

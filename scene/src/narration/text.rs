@@ -12,13 +12,6 @@ use ringside_sim::trace::OpKind;
 use ringside_sim::vocabulary::level_name;
 use ringside_sim::{Claim, Delay, Op, Preset, Ratio, Recording, Trace, plural};
 
-/// Formats a span as in the settings: `10 s`. This wraps the function of `ringside_sim`, because cargo-semver-checks would report
-/// a re-export as a removal.
-#[must_use]
-pub fn lasting(span: Span) -> String {
-    ringside_sim::vocabulary::lasting(span)
-}
-
 /// Units of time, in microseconds.
 const SECOND: u64 = 1_000_000;
 const MINUTE: u64 = 60 * SECOND;
@@ -32,13 +25,6 @@ pub(crate) const MOST_VERSIONS: usize = 5;
 #[must_use]
 pub fn dot(view: &View<'_>, dot: Dot) -> String {
     words::dot(view.setup(), dot)
-}
-
-/// The names of the versions, as in `A:1, C:2`, or `nothing`.
-#[must_use]
-pub fn dots(view: &View<'_>, siblings: &Siblings) -> String {
-    let names: Vec<String> = siblings.versions().iter().map(|version| dot(view, version.dot)).collect();
-    if names.is_empty() { "nothing".to_owned() } else { names.join(", ") }
 }
 
 /// The content of a version in words: the value, or `deleted`.
@@ -94,7 +80,7 @@ pub(crate) fn of_node(sentence: String) -> String {
 /// Values with the names of their versions, as in `milk (A:1) and eggs (C:1)`, or `nothing`; only their number if they
 /// are many.
 #[must_use]
-pub fn values(view: &View<'_>, siblings: &Siblings) -> String {
+pub(crate) fn values(view: &View<'_>, siblings: &Siblings) -> String {
     let count = siblings.versions().len();
     if count > MOST_VERSIONS {
         return format!("{count} versions");
@@ -111,7 +97,7 @@ pub fn values(view: &View<'_>, siblings: &Siblings) -> String {
 
 /// Names of nodes, as in `A, B and C`.
 #[must_use]
-pub fn nodes(view: &View<'_>, nodes: &[NodeId]) -> String {
+pub(crate) fn nodes(view: &View<'_>, nodes: &[NodeId]) -> String {
     list(nodes.iter().map(|node| view.name(*node).to_owned()).collect())
 }
 
@@ -161,7 +147,7 @@ pub(crate) fn actor_label(view: &View<'_>, actor: ringside_core::Actor) -> Strin
 /// A client inside a sentence: its name as it was typed, or `the client` if it has the default name. A client of a
 /// workload is `a client`.
 #[must_use]
-pub fn client(name: &str) -> &str {
+pub(crate) fn client(name: &str) -> &str {
     match Client::of(name) {
         Client::Usual => "the client",
         Client::OfWorkload => "a client",
@@ -247,7 +233,7 @@ pub(crate) fn message(trace: &Trace, message: &ringside_core::Message) -> &'stat
 
 /// The content of a gossip message: the latest heartbeat known of each node, as in `A:12, B′:3`.
 #[must_use]
-pub fn exchange(view: &View<'_>, exchange: &Exchange) -> String {
+pub(crate) fn exchange(view: &View<'_>, exchange: &Exchange) -> String {
     let known = |lines: &[Known]| list_pulses(view, lines.iter().map(|line| (line.node, line.pulse)));
     let updates = |facts: &[Fact]| list_pulses(view, facts.iter().map(|fact| (fact.node, fact.pulse)));
     match exchange {
@@ -266,7 +252,7 @@ fn list_pulses(view: &View<'_>, pulses: impl Iterator<Item = (NodeId, Pulse)>) -
 
 /// A heartbeat, named like the node's versions: `B:12`, after a restart `B′:3`.
 #[must_use]
-pub fn pulse(view: &View<'_>, node: NodeId, pulse: Pulse) -> String {
+pub(crate) fn pulse(view: &View<'_>, node: NodeId, pulse: Pulse) -> String {
     let actor = ringside_core::Actor { node, boot: pulse.boot };
     dot(view, Dot { actor, counter: u64::from(pulse.heartbeat) })
 }
@@ -343,7 +329,7 @@ const fn to_multiple(span: Span, step: u64) -> Span {
 
 /// A number of thousandths as a decimal, as in `8` or `0.25`.
 #[must_use]
-pub fn thousandths(number: u32) -> String {
+pub(crate) fn thousandths(number: u32) -> String {
     let whole = (number / 1_000).to_string();
     let digits = (number % 1_000 + 1_000).to_string();
     let digits = digits.get(1..).unwrap_or_default().trim_end_matches('0');
@@ -351,7 +337,7 @@ pub fn thousandths(number: u32) -> String {
 }
 
 /// N and the levels that the story's requests use: `N 3 · R 2 · W 2`, or `N 3 · R one/quorum` if it only has gets at those two.
-pub(crate) fn setting(view: &View<'_>) -> String {
+pub fn setting(view: &View<'_>) -> String {
     let Levels { reads, writes } = Levels::of(view);
     let part = |(letter, levels): (&str, Vec<Level>)| {
         let names: Vec<String> = levels.into_iter().map(level_name).collect();
@@ -369,7 +355,7 @@ pub fn cells(text: &str) -> usize {
 /// At most the last `most` characters of a name, beginning with … if some are left out. The end is kept because numbered names
 /// differ only there.
 #[must_use]
-pub fn clipped_before(text: &str, most: usize) -> String {
+pub(crate) fn clipped_before(text: &str, most: usize) -> String {
     let all = text.chars().count();
     if all <= most {
         return text.to_owned();

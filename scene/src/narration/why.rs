@@ -1,4 +1,4 @@
-//! Explains why something happened, in at most [`MOST`] sentences that lead from the first cause to the outcome.
+//! Explains why something happened, in at most eight sentences that lead from the first cause to the outcome.
 
 mod answer;
 mod chain;
@@ -12,7 +12,7 @@ use crate::narration::narrate;
 use ringside_sim::{Act, Judgement, MessageRecord, Op, What};
 
 /// The most sentences in one explanation.
-pub const MOST: usize = 8;
+pub(crate) const MOST: usize = 8;
 
 /// Why the latest event happened. At position 0, the answer is that nothing has happened yet.
 #[must_use]
@@ -42,7 +42,7 @@ pub fn answer(view: &View<'_>, op: &Op) -> Vec<String> {
 }
 
 /// Why a property is violated: an explanation of each operation that the checker names, and then the checker's own sentence. If
-/// that would exceed [`MOST`] sentences, the earliest operations are left out.
+/// that would exceed eight sentences, the earliest operations are left out.
 #[must_use]
 pub fn property(view: &View<'_>, judgement: &Judgement) -> Vec<String> {
     let mut words = vec![judgement.why.clone()];

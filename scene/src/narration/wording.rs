@@ -151,7 +151,6 @@ pub(crate) fn stale_cause(view: &View<'_>, write: &Op, cause: Staleness) -> Opti
         Staleness::Fallback { .. } => "a fallback answered the get",
         Staleness::NoOverlap { .. } => "the quorums did not overlap",
         Staleness::ChangedN { .. } | Staleness::ChangedMembers { .. } => "the replicas had changed",
-        _ => return None,
     };
     Some(fixed.to_owned())
 }

@@ -11,7 +11,6 @@ const LONGEST_CLIENT: usize = 24;
 
 /// A request and its answer.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Answer {
     /// The client's name, capitalised and shortened.
     pub client: String,

@@ -20,7 +20,6 @@ const SEVERAL_SETTINGS: &str = "settings";
 
 /// A part of a timeline.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Chapter {
     /// The chapter's name in a word or two, such as `put milk` or `crash B`.
     pub label: String,
@@ -30,7 +29,6 @@ pub struct Chapter {
 
 /// The chapters of a story, and how far playback has come.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct Timeline {
     /// The number of chapters.
     pub count: usize,

@@ -7,7 +7,6 @@ use std::ops::RangeInclusive;
 
 /// A prepared sequence of actions that demonstrates a mechanism at the press of a button. The player carries it out.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Experiment {
     /// Puts a value for the selected key.
     Put,

@@ -11,7 +11,6 @@ use ringside_core::{Key, NodeId, Ring};
 
 /// A drag on the ring that is still in progress, or the lookup of a key on the ring.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Gesture {
     /// The selected key is dragged away from this position on the 64-bit ring.
     Key(u64),

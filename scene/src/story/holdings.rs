@@ -13,7 +13,6 @@ const MOST: usize = 50;
 
 /// The keys and hints on a node's disk.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Holdings {
     /// A heading such as `B holds 3 of 4 keys`. The total counts the keys that any node holds, in its store or as a hint.
     pub title: String,
@@ -25,7 +24,6 @@ pub struct Holdings {
 
 /// A node's copy of one key, or a hint that it keeps for another node.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Held {
     /// The key.
     pub key: String,

@@ -10,8 +10,7 @@ use crate::facts::{answer, filler, succeeded};
 use crate::narration::first_change;
 use ringside_core::order::inserted;
 use ringside_core::{Key, RequestId};
-use ringside_sim::check::Claim;
-use ringside_sim::{Act, Op, Recording, Snapshot};
+use ringside_sim::{Act, Claim, Op, Recording, Snapshot};
 use std::collections::BTreeSet;
 use std::rc::Rc;
 

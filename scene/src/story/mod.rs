@@ -376,7 +376,7 @@ impl Beat {
 
     /// Whether the beat's event compares one level of two Merkle trees.
     #[must_use]
-    pub fn compares_hashes(&self, trace: &Trace) -> bool {
+    pub(crate) fn compares_hashes(&self, trace: &Trace) -> bool {
         let compares = |note: &Note| matches!(note, Note::HashesCompared { .. });
         matches!(self.subject, Subject::Exchange(_))
             && trace.event(self.position).is_some_and(|event| event.notes.iter().any(compares))

@@ -35,7 +35,6 @@ pub(crate) enum Phase {
 
 /// The phases of the request that a scene is about, as a list to show beside the picture.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Path {
     /// The list's heading: `Write path` or `Read path`.
     pub title: &'static str,

@@ -16,14 +16,13 @@ use ringside_sim::tuning::Tune;
 
 /// An author's options for how a view draws a scene.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Presentation {
     /// No generated headline, counter, legend or caption: only the picture and the author's own text.
     pub bare: bool,
     /// The time at which a sequence diagram begins. By default the diagram shows the whole story, or its most important parts.
-    pub from: Option<Time>,
+    pub(crate) from: Option<Time>,
     /// Whether the scenario's title is drawn above the picture.
-    pub heading: bool,
+    pub(crate) heading: bool,
     pub(crate) hidden: Hidden,
     /// The node that the Gossip view is about, if the author has chosen one. See [`Presentation::about`].
     pub(crate) member: Option<NodeId>,

@@ -12,7 +12,6 @@ use std::ops::RangeInclusive;
 
 /// One requirement of a challenge, and whether the reader's settings meet it.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Requirement {
     /// The author's wording of the requirement, in inline Markdown.
     pub text: String,
@@ -60,7 +59,7 @@ impl Requirement {
                     let (own, positions) = failure(run, expected, *position);
                     (own.unwrap_or_else(|| why.clone()), positions)
                 }
-                Standing::Held | Standing::Guaranteed(..) | _ => (format!("Held in {story}."), None),
+                Standing::Held | Standing::Guaranteed(..) => (format!("Held in {story}."), None),
             };
             let can_be_watched = failure.is_some() || matches!(standing, Standing::NotGuaranteed(_));
             Self { text: need.text.clone(), is_met: standing.is_met(), why, failure, can_be_watched }

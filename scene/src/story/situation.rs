@@ -21,7 +21,6 @@ const READING: Span = Span::from_secs(2);
 
 /// The caption of a running workload.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Report {
     /// What is happening, and why.
     pub sentence: Sentence,
@@ -31,7 +30,6 @@ pub struct Report {
 
 /// How well a cluster serves a workload.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Outlook {
     /// It has no fault and does no harm, and no change is in progress.
     Healthy,

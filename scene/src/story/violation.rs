@@ -6,9 +6,7 @@ use crate::facts::load::workloads;
 use crate::facts::{answer, filler};
 use crate::narration::first_change;
 use ringside_core::{NodeId, RequestId};
-use ringside_sim::check::{Claim, Verdict};
-use ringside_sim::scenario::Expected;
-use ringside_sim::{Act, Judgement, Op, Recording, What};
+use ringside_sim::{Act, Claim, Expected, Judgement, Op, Recording, Verdict, What};
 
 /// The longest run, in events, that is searched for a violation. The search runs the checkers many times.
 const MAX_EVENTS: u64 = 20_000;

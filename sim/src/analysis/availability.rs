@@ -21,7 +21,6 @@ pub use start::omitted_faults;
 
 /// Ownership and availability of one ring, starting from the members that are down now.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Availability {
     /// Each member, with the share of keys that it is a replica of, sorted by datacenter and rack.
     pub ownership: Vec<(NodeId, Share)>,
@@ -55,7 +54,6 @@ enum Known {
 
 /// What fails at once.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-#[non_exhaustive]
 pub enum Scope {
     /// One node.
     Node,
@@ -67,7 +65,6 @@ pub enum Scope {
 
 /// The availability at one level.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Row {
     /// The level.
     pub level: Level,
@@ -83,7 +80,6 @@ pub struct Row {
 
 /// The worst failure of one scope.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Outage {
     /// The keys for which requests still succeed.
     pub available: Share,
@@ -92,47 +88,19 @@ pub struct Outage {
 }
 
 impl Availability {
-    /// The availability of the initial cluster, with all members up.
-    #[must_use]
-    pub fn of(setup: &Setup) -> Self {
-        Self::of_ring(
-            setup,
-            &setup.ring(),
-            &setup.config,
-            vec![NodeState::Up; setup.names.len()],
-            Known::Tokens,
-        )
-    }
-
-    /// As [`Availability::of_file`].
-    #[must_use]
-    pub fn at_start(scenario: &Scenario) -> Self {
-        Self::of_file(&scenario.clone().into())
-    }
-
     /// The availability of the initial cluster, without the nodes that are down or paused at the first request. In a file without
     /// a request, all steps count.
     #[must_use]
-    pub fn of_file(file: &ScenarioFile) -> Self {
+    pub fn of(file: &ScenarioFile) -> Self {
         let setup = file.setup();
         let states = Start::of(file.scenario()).states;
         Self::of_ring(setup, &file.ring(), &setup.config, states, Known::of(file.scenario()))
     }
 
-    /// The availability for the ring, the settings and the node states of a snapshot. A setup does not say that it was imported,
-    /// so only [`Availability::during`] marks estimates.
-    #[must_use]
-    pub fn at(setup: &Setup, snapshot: &Snapshot) -> Self {
-        Self::of_snapshot(setup, snapshot, Known::Tokens)
-    }
-
     /// The availability at a snapshot of a scenario's run.
     #[must_use]
     pub fn during(scenario: &Scenario, snapshot: &Snapshot) -> Self {
-        Self::of_snapshot(&scenario.setup, snapshot, Known::of(scenario))
-    }
-
-    fn of_snapshot(setup: &Setup, snapshot: &Snapshot, known: Known) -> Self {
+        let setup = &scenario.setup;
         let mut config = snapshot.config.clone();
         // While N is being raised, requests use the old N until the new replicas have their data. With datacenters N never
         // changes.
@@ -140,7 +108,7 @@ impl Availability {
             config.n = snapshot.replicas();
         }
         let states = snapshot.nodes.iter().map(|node| node.state).collect();
-        Self::of_ring(setup, snapshot.plan.ring(), &config, states, known)
+        Self::of_ring(setup, snapshot.plan.ring(), &config, states, Known::of(scenario))
     }
 
     /// The state that the table starts from. A node that is down or paused does not answer.

@@ -22,7 +22,7 @@ pub struct Judged {
     /// The known violations of the run, in the order of [`Claim::ALL`].
     pub breaches: Vec<Breach>,
     /// For each stop (pause) of the scenario's lesson, whether the stop's task is done at the position of `judgements`. See
-    /// [`lesson::done`](super::lesson::done).
+    /// [`lesson::done`](crate::lesson::done).
     pub tasks: Vec<Option<bool>>,
 }
 

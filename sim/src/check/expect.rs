@@ -69,7 +69,7 @@ fn check_expectation(
 
 /// Checks whether an expectation is met at a position.
 #[must_use]
-pub fn at(recording: &Recording, what: &Expected, position: u64) -> ExpectationResult {
+pub(crate) fn at(recording: &Recording, what: &Expected, position: u64) -> ExpectationResult {
     check_at(recording, &mut VerdictCache { recording, at: None }, what, position)
 }
 

@@ -42,9 +42,8 @@ mod verdict;
 pub(crate) mod warnings;
 pub mod words;
 
-pub use crate::choices::lesson;
 pub use crate::history::staleness::{Misorder, Removal, Staleness};
-pub use crate::model::claim::{Claim, Verdict};
+use crate::model::claim::{Claim, Verdict};
 pub use breaches::{Breach, BreachSearch, Judged, breaches};
 pub use lineage::{Lineage, WriteOrder};
 pub(crate) use settings::loses_disk;
@@ -83,15 +82,15 @@ pub struct Judgement {
 
 /// The input of the checkers.
 #[derive(Clone, Copy, Debug)]
-pub struct Evidence<'a> {
+pub(crate) struct Evidence<'a> {
     /// The setup of the run.
-    pub setup: &'a Setup,
+    pub(crate) setup: &'a Setup,
     /// The whole trace, also beyond `position`.
-    pub trace: &'a Trace,
+    pub(crate) trace: &'a Trace,
     /// The position (number of events) at which the run is checked. Later events count as not having happened.
-    pub position: u64,
+    pub(crate) position: u64,
     /// The state of the cluster at `position`.
-    pub snapshot: &'a Snapshot,
+    pub(crate) snapshot: &'a Snapshot,
 }
 
 /// A checker's verdict, before it is known whether the property was guaranteed.
@@ -112,7 +111,7 @@ struct Finding {
 
 /// Checks every property, in the order of [`Claim::ALL`].
 #[must_use]
-pub fn judge(evidence: Evidence<'_>) -> Vec<Judgement> {
+pub(crate) fn judge(evidence: Evidence<'_>) -> Vec<Judgement> {
     let history = History::new(evidence);
     let run = Run::new(&history, evidence);
     let check = |claim| {

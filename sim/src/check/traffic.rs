@@ -57,7 +57,6 @@ pub struct Requests {
 
 /// Numbers of requests. Each request counts in exactly one field.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Counts {
     /// The requests that succeeded, other than stale gets.
     pub ok: usize,

@@ -5,12 +5,12 @@ use crate::check::expect::{self, ExpectationResult};
 use crate::choices::tuning::Tuner;
 use crate::model::act::Act;
 use crate::model::lesson::{Deed, Lesson, Spot, Stop, Way};
-use crate::model::scenario::{Expected, Scenario, ScenarioFile, When};
+use crate::model::scenario::{Expected, ScenarioFile, When};
 use crate::recording::{Placed, Recording};
 use ringside_core::Time;
 use std::cmp::Ordering;
 
-/// The result of one stop (pause) of a lesson, after [`walk_file`] has completed the lesson.
+/// The result of one stop (pause) of a lesson, after [`walk`] has completed the lesson.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Walked {
     /// The name of the stop.
@@ -142,16 +142,10 @@ fn alternatives(lesson: &Lesson, what: &Expected, manual: &[&Placed]) -> Vec<Exp
     alternatives
 }
 
-/// Completes the lesson of a scenario automatically; see [`walk_file`].
-#[must_use]
-pub fn walk(scenario: &Scenario) -> (Vec<Walked>, Recording) {
-    walk_file(&scenario.clone().into())
-}
-
 /// Walks through the lesson of a scenario: plays to each stop, performs its task and goes on. Returns the stops in
 /// order and the resulting run. A scenario without a lesson has no stops.
 #[must_use]
-pub fn walk_file(file: &ScenarioFile) -> (Vec<Walked>, Recording) {
+pub fn walk(file: &ScenarioFile) -> (Vec<Walked>, Recording) {
     let mut recording = Recording::open(file.clone(), Vec::new());
     let Some(lesson) = &file.scenario().lesson else { return (Vec::new(), recording) };
     recording.run_to_end();
@@ -238,6 +232,7 @@ fn perform(recording: &Recording, here: Spot, deed: &Deed) -> (Recording, Spot) 
 mod tests {
     use super::*;
     use crate::format::builtin::builtin;
+    use crate::model::scenario::Scenario;
 
     #[test]
     fn a_last_stop_may_look_back_only_with_a_tune_that_works() {
@@ -246,7 +241,7 @@ mod tests {
                 "ringside = 2\nstep = [{{ put = {{ id = 'w', key = 'k', value = 'v' }} }}, {{ at = '1s', note = true }}]\n\
                  lesson = {{ {tune} stop = [{{ at = '1s' }}, {{ after = 'w' }}] }}"
             );
-            walk_file(&ScenarioFile::parse(&text).unwrap()).0.pop().unwrap()
+            walk(&ScenarioFile::parse(&text).unwrap()).0.pop().unwrap()
         };
         assert_eq!(last("").at, None);
         let works = last("tune = ['w'],");

@@ -2,6 +2,6 @@
 //! figure, and a race between a put and a get.
 
 pub mod challenge;
-pub mod lesson;
+pub(crate) mod lesson;
 pub mod race;
 pub mod tuning;

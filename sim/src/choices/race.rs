@@ -42,7 +42,7 @@ impl Race {
     /// Runs the worst-case race on these replicas of `setup` under `config`: it ends in a stale read if one is possible while
     /// nothing fails. The race's get asks all replicas. `None` if `replicas` is empty.
     #[must_use]
-    pub fn worst(setup: &Setup, config: &Config, replicas: &[NodeId]) -> Option<Self> {
+    pub(crate) fn worst(setup: &Setup, config: &Config, replicas: &[NodeId]) -> Option<Self> {
         let mut homes: Vec<Option<&str>> = Vec::new();
         for home in replicas.iter().map(|node| setup.centre(*node)) {
             if !homes.contains(&home) {
@@ -55,8 +55,9 @@ impl Race {
         Some(if first.is_stale() { first } else { races.find(Self::is_stale).unwrap_or(first) })
     }
 
-    /// As [`Race::worst`], for a preference list of `ring`. If gets on that ring ask only as many replicas as they need, the
-    /// write reaches the list in reverse order, so that the replies that count come from the replicas that a get asks first.
+    /// Runs the worst-case race on a preference list of `ring`: it ends in a stale read if one is possible while nothing fails.
+    /// If gets on that ring ask only as many replicas as they need, the write reaches the list in reverse order, so that the
+    /// replies that count come from the replicas that a get asks first.
     ///
     /// With datacenters, the worst case may still count replies of other replicas. A get asks those once the nearer ones are
     /// silent.

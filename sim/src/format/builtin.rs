@@ -1,8 +1,5 @@
 //! The built-in scenarios.
 
-#[expect(deprecated, reason = "released programs use it")]
-pub use crate::compat::BUILTIN;
-
 /// Pairs each scenario name with the text of its file. The build script provides the folder; `in` names a subfolder of it.
 macro_rules! scenarios {
     ($($name:literal $(in $folder:literal)?,)*) => {
@@ -13,8 +10,8 @@ macro_rules! scenarios {
 /// The name of the scenario on which the page opens.
 pub const PLAYGROUND: &str = "five-nodes";
 
-/// The built-in scenarios that may use any key, and so need [`ScenarioFile::parse`](super::ScenarioFile::parse). New ones go here.
-const NEWER: &[(&str, &str)] = scenarios![
+/// The name and the file of each built-in scenario.
+const BUILT_IN: &[(&str, &str)] = scenarios![
     "hash-ring",
     "load-balance",
     "write-path",
@@ -38,10 +35,6 @@ const NEWER: &[(&str, &str)] = scenarios![
     "design-account",
     "design-catalogue",
     "design-partition",
-];
-
-/// The built-in scenarios that must keep to the keys that [`Scenario::parse`](super::Scenario::parse) reads.
-pub(crate) const OLDER: &[(&str, &str)] = scenarios![
     "consistent-hashing" in "superseded",
     "virtual-nodes" in "superseded",
     "one-put-three-copies" in "superseded",
@@ -116,7 +109,7 @@ pub(crate) fn earlier(name: &str) -> impl Iterator<Item = crate::model::scenario
 
 /// The name and the file of every built-in scenario. Read them with [`ScenarioFile::parse`](crate::ScenarioFile::parse).
 pub fn builtins() -> impl Iterator<Item = (&'static str, &'static str)> {
-    NEWER.iter().chain(OLDER).copied()
+    BUILT_IN.iter().copied()
 }
 
 /// The file of the built-in scenario of that name.

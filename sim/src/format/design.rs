@@ -13,7 +13,7 @@ impl Design {
     /// What is wrong, also if a reader could not choose these settings.
     pub fn parse(text: &str, tune: &[Tunable], file: &ScenarioFile) -> Result<Self, String> {
         let setup = file.setup();
-        let given = Versus::parse_for(text, file, &setup.config)?;
+        let given = Versus::parse(text, file, &setup.config)?;
         let config = given.config();
         let design = Self::of(tune, &config, setup);
         // Side effects of an allowed change are allowed: a lower N lowers R and W, and a sloppy quorum switches hinted handoff
@@ -35,6 +35,6 @@ impl Design {
     }
 
     pub(crate) fn versus(&self, file: &ScenarioFile) -> Result<Versus, String> {
-        Versus::parse_for(&self.to_string(), file, &file.setup().config)
+        Versus::parse(&self.to_string(), file, &file.setup().config)
     }
 }

@@ -19,14 +19,6 @@ impl Scenario {
     /// The longest scenario file, in bytes: 1 MiB.
     pub const MAX_BYTES: usize = source::MOST_BYTES;
 
-    /// Reads a scenario file from its bytes: UTF-8, or UTF-16 with a byte order mark.
-    ///
-    /// # Errors
-    /// As [`Scenario::parse`]; also where the bytes are neither UTF-8 nor UTF-16.
-    pub fn from_bytes(bytes: &[u8]) -> Result<Self, ScenarioError> {
-        Self::of(ScenarioFile::from_bytes(bytes)?)
-    }
-
     /// Reads a scenario file as [`ScenarioFile::parse`] does.
     ///
     /// ```
@@ -42,11 +34,7 @@ impl Scenario {
     /// The first mistake found: where it is, what is wrong, and what would be right. Also if the file has settings that
     /// only a [`ScenarioFile`] holds: they are never dropped.
     pub fn parse(text: &str) -> Result<Self, ScenarioError> {
-        Self::of(ScenarioFile::parse(text)?)
-    }
-
-    fn of(file: ScenarioFile) -> Result<Self, ScenarioError> {
-        file.into_scenario().map_err(|what| {
+        ScenarioFile::parse(text)?.into_scenario().map_err(|what| {
             let message = format!(
                 "this file has {what}, which a Scenario cannot hold; read it with ScenarioFile::parse"
             );

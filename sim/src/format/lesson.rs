@@ -129,8 +129,7 @@ impl<'t> Raw<'t> {
             }
             if let Some(item) = table.get("versus") {
                 let versus = text(&item, Lesson::MAX_TEXT)?;
-                Versus::parse_for(&versus, cluster, &cluster.setup().config)
-                    .map_err(|why| item.error(why))?;
+                Versus::parse(&versus, cluster, &cluster.setup().config).map_err(|why| item.error(why))?;
                 extras.versus.push((number, versus));
             }
         }

@@ -1,7 +1,7 @@
 //! A story as text: reading scenario files and writing them, with errors that give a line and a column.
 
 mod action;
-pub mod builtin;
+pub(crate) mod builtin;
 mod challenge;
 mod cluster;
 mod design;

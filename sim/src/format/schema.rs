@@ -218,7 +218,7 @@ fn routing() -> [Key; 4] {
 
 /// The keys of `merkle`.
 #[must_use]
-pub fn merkle() -> Vec<Key> {
+pub(crate) fn merkle() -> Vec<Key> {
     vec![
         Key::new("width", Shape::Number(2, Tree::WIDTH as u64), "2", "The children of a node.").or("16"),
         Key::new("depth", Shape::Number(1, Tree::DEPTH as u64), "2", "The levels below the root.").or("4"),
@@ -270,7 +270,7 @@ pub fn callout() -> Vec<Key> {
 
 /// The keys of `[colours]`.
 #[must_use]
-pub fn colours() -> Vec<Key> {
+pub(crate) fn colours() -> Vec<Key> {
     const COLOUR: Shape = Shape::Form("a hexadecimal colour, such as \"#d62828\"");
     const GROUND: Shape = Shape::Form("a hexadecimal colour, or \"none\" for a transparent figure");
     vec![
@@ -311,7 +311,7 @@ fn between() -> Vec<Key> {
 
 /// The keys of `network` in a step.
 #[must_use]
-pub fn live_network() -> Vec<Key> {
+pub(crate) fn live_network() -> Vec<Key> {
     vec![
         Key::new("delay", DELAY, "\"20ms\"", "How long a message takes.").or("\"1ms\""),
         Key::new("loss", RATIO, "\"1%\"", "The share of messages that are lost.").or("\"0\""),
@@ -327,7 +327,7 @@ pub fn live_network() -> Vec<Key> {
 
 /// The kinds of messages that may have delays of their own.
 #[must_use]
-pub fn legs() -> Vec<Key> {
+pub(crate) fn legs() -> Vec<Key> {
     ["write", "ack", "read", "reply", "other"]
         .map(|leg| Key::new(leg, DELAY, "\"1ms\"", "The delay of these messages.").or("\"1ms\""))
         .to_vec()
@@ -335,7 +335,7 @@ pub fn legs() -> Vec<Key> {
 
 /// The keys of a step: its time, its narration and its action.
 #[must_use]
-pub fn step() -> Vec<Key> {
+pub(crate) fn step() -> Vec<Key> {
     [
         time(),
         vec![Key::new(
@@ -351,7 +351,7 @@ pub fn step() -> Vec<Key> {
 
 /// The time of a step or a stop.
 #[must_use]
-pub fn time() -> Vec<Key> {
+pub(crate) fn time() -> Vec<Key> {
     vec![
         Key::new("at", TIME, "\"10ms\"", "The time, from the beginning of the run."),
         Key::new("after", OP, "\"w1\"", "The operation that must have ended, whatever its outcome."),
@@ -362,13 +362,13 @@ pub fn time() -> Vec<Key> {
 
 /// The keys of an expectation.
 #[must_use]
-pub fn expectation() -> Vec<Key> {
+pub(crate) fn expectation() -> Vec<Key> {
     [vec![Key::new("at", TIME, "\"10ms\"", "When it must be true.").or("at the end")], expected()].concat()
 }
 
 /// The keys of an expectation without a time.
 #[must_use]
-pub fn expected() -> Vec<Key> {
+pub(crate) fn expected() -> Vec<Key> {
     const OUTCOME: Shape = Shape::Words(|| OpOutcome::ALL.map(OpOutcome::name).to_vec());
     const CLAIM: Shape = Shape::Words(|| Claim::ALL.map(Claim::name).to_vec());
     const VERDICT: Shape = Shape::Words(|| Verdict::ALL.map(Verdict::name).to_vec());
@@ -404,7 +404,7 @@ pub fn expected() -> Vec<Key> {
 
 /// The keys of a hint that is expected.
 #[must_use]
-pub fn hinted() -> Vec<Key> {
+pub(crate) fn hinted() -> Vec<Key> {
     vec![
         Key::new("holder", NODE, "\"D\"", "The node that keeps it."),
         Key::new("owner", NODE, "\"B\"", "The replica that it is for."),
@@ -413,7 +413,7 @@ pub fn hinted() -> Vec<Key> {
 
 /// The keys of `[lesson]`.
 #[must_use]
-pub fn lesson() -> Vec<Key> {
+pub(crate) fn lesson() -> Vec<Key> {
     const KNOBS: Shape = Shape::List(&Shape::Words(|| Knob::all().map(Knob::name).collect()));
     vec![
         Key::new(
@@ -452,7 +452,7 @@ pub fn challenge() -> Vec<Key> {
 
 /// The keys of a challenge's need.
 #[must_use]
-pub fn need() -> Vec<Key> {
+pub(crate) fn need() -> Vec<Key> {
     const OPS: Shape = Shape::Any(&[OP, Shape::List(&OP)]);
     let text =
         Key::new("text", Shape::Text, "\"No get is stale\"", "What the reader sees, at most 200 bytes.");
@@ -520,7 +520,7 @@ pub fn stop() -> Vec<Key> {
 
 /// The keys of an action in `do`.
 #[must_use]
-pub fn deed() -> Vec<Key> {
+pub(crate) fn deed() -> Vec<Key> {
     let plus = Key::new("plus", TIME, "\"5ms\"", "How long after the one before.").or("at once");
     let actions = actions().into_iter().filter(|action| action.name != "note");
     [plus].into_iter().chain(actions).collect()

@@ -35,7 +35,7 @@ const FIXED: [&str; 11] = [
 /// ```
 /// use ringside_sim::{Setup, Versus};
 /// let setup = Setup::default();
-/// let versus = Versus::parse("quorum = \"strict\", r=1", &setup, &setup.config).unwrap();
+/// let versus = Versus::parse("quorum = \"strict\", r=1", &setup.clone().into(), &setup.config).unwrap();
 /// assert_eq!(versus.to_string(), "r=1 quorum=strict");
 /// ```
 #[derive(Clone, Debug)]
@@ -66,19 +66,12 @@ pub(crate) struct Exception {
 }
 
 impl Versus {
-    /// Reads `key=value` pairs, separated by spaces, commas or the `+` of a URL, against a run's setup and the settings in force.
+    /// Reads `key=value` pairs, separated by spaces, commas or the `+` of a URL, against a run's file and the settings in force.
+    /// One number of `vnodes`, or a `partitioning`, replaces the file's placed tokens.
     ///
     /// # Errors
     /// What is wrong, and what would be right.
-    pub fn parse(text: &str, setup: &Setup, config: &Config) -> Result<Self, String> {
-        Self::parse_for(text, &ScenarioFile::default().cluster(setup.clone()), config)
-    }
-
-    /// As [`Versus::parse`], against a whole file. One number of `vnodes`, or a `partitioning`, replaces its placed tokens.
-    ///
-    /// # Errors
-    /// What is wrong, and what would be right.
-    pub fn parse_for(text: &str, file: &ScenarioFile, config: &Config) -> Result<Self, String> {
+    pub fn parse(text: &str, file: &ScenarioFile, config: &Config) -> Result<Self, String> {
         Self::read(&pairs(&text.replace('+', " "))?, file, config).map_err(|error| error.message)
     }
 
@@ -175,7 +168,7 @@ impl Versus {
     /// read against.
     pub(crate) fn then(&self, text: &str, file: &ScenarioFile) -> Result<Self, String> {
         let changed = self.with_its_options(file).cluster(self.setup.clone());
-        let later = Self::parse_for(text, &changed, &self.config())?;
+        let later = Self::parse(text, &changed, &self.config())?;
         Ok(Self {
             base: self.base.clone(),
             change: ConfigChange::between(&self.base, &later.config()),
@@ -296,8 +289,8 @@ mod tests {
 
     fn read(cluster: &str, text: &str) -> Result<String, String> {
         let setup = Scenario::parse(&format!("ringside = 1\n[cluster]\n{cluster}")).unwrap().setup;
-        let versus = Versus::parse(text, &setup, &setup.config)?;
-        let again = Versus::parse(&versus.to_string(), &setup, &setup.config)?;
+        let versus = Versus::parse(text, &setup.clone().into(), &setup.config)?;
+        let again = Versus::parse(&versus.to_string(), &setup.clone().into(), &setup.config)?;
         assert_eq!((again.config(), &again.setup), (versus.config(), &versus.setup), "{text}");
         Ok(versus.to_string())
     }

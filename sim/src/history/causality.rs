@@ -14,14 +14,14 @@ use std::sync::Arc;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct WriteId {
     /// The actor that stored it first.
-    pub actor: Actor,
+    pub(crate) actor: Actor,
     /// Its number among this actor's writes of the key, from 1.
-    pub number: u64,
+    pub(crate) number: u64,
 }
 
 impl WriteId {
     /// The lowest identifier: no write sorts before it.
-    pub const FIRST: Self = Self { actor: Actor { node: NodeId(0), boot: 0 }, number: 0 };
+    pub(crate) const FIRST: Self = Self { actor: Actor { node: NodeId(0), boot: 0 }, number: 0 };
 }
 
 /// A set of writes of one key, stored as runs of consecutive numbers. It is small if it holds few gaps.
@@ -39,12 +39,6 @@ impl Writes {
         Self { runs: Vec::new() }
     }
 
-    /// Whether it is empty.
-    #[must_use]
-    pub const fn is_empty(&self) -> bool {
-        self.runs.is_empty()
-    }
-
     /// Whether this write is in it.
     #[must_use]
     pub fn contains(&self, write: WriteId) -> bool {
@@ -55,7 +49,7 @@ impl Writes {
     }
 
     /// Adds a write.
-    pub fn insert(&mut self, write: WriteId) {
+    pub(crate) fn insert(&mut self, write: WriteId) {
         self.add((write.actor, write.number, write.number));
     }
 
@@ -68,7 +62,7 @@ impl Writes {
 
     /// The writes of this set that are not in `other`.
     #[must_use]
-    pub fn minus(&self, other: &Self) -> Self {
+    pub(crate) fn minus(&self, other: &Self) -> Self {
         let mut left = Vec::new();
         for &(actor, from, last) in &self.runs {
             let mut first = from;
@@ -88,12 +82,12 @@ impl Writes {
 
     /// Its first write, by actor and number.
     #[must_use]
-    pub fn first(&self) -> Option<WriteId> {
+    pub(crate) fn first(&self) -> Option<WriteId> {
         self.runs.first().map(|&(actor, number, _)| WriteId { actor, number })
     }
 
     /// The values in `map` of all writes that are not in this set: one iterator for each gap between its runs.
-    pub fn outside<'m, T>(
+    pub(crate) fn outside<'m, T>(
         &self,
         map: &'m BTreeMap<WriteId, T>,
     ) -> impl Iterator<Item = impl Iterator<Item = &'m T>> {

@@ -5,7 +5,6 @@ use std::collections::BTreeMap;
 
 /// The stale copies and the hints of a cluster at one moment.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct CopySample {
     /// The number of replicas of all keys, down or not, that lack one of the newest writes that were acknowledged over a timeout
     /// ago, by the shortest timeout so far. Preloaded data counts as such a write.

@@ -13,7 +13,6 @@ use std::ops::RangeInclusive;
 
 /// A fault, or a membership change that is in progress.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Fault {
     /// The node has crashed.
     Down(NodeId),
@@ -51,7 +50,6 @@ pub enum Fault {
 
 /// How a link differs from the rest of the network, in one direction.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum LinkFault {
     /// It drops all messages.
     Cut,
@@ -63,7 +61,6 @@ pub enum LinkFault {
 
 /// A fault with its beginning and its end.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct FaultPeriod {
     /// The fault.
     pub fault: Fault,

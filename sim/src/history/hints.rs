@@ -44,18 +44,11 @@ impl HintTally {
         }
         tally
     }
-
-    /// Whether every stored hint is accounted for exactly once.
-    #[must_use]
-    pub const fn balances(&self) -> bool {
-        let Self { stored, delivered, superseded, expired, lost, held } = *self;
-        stored == delivered + superseded + expired + lost + held
-    }
 }
 
 /// The total number of hints on all disks.
 #[must_use]
-pub fn held(snapshot: &Snapshot) -> u64 {
+pub(crate) fn held(snapshot: &Snapshot) -> u64 {
     snapshot.nodes.iter().map(|node| u64::try_from(node.hints.len()).unwrap_or(u64::MAX)).sum()
 }
 

@@ -14,7 +14,6 @@ use ringside_core::node::hints::Hints;
 use ringside_core::node::sloppy_quorum::Slot;
 use ringside_core::node::store::Store;
 use ringside_core::node::transfer::{Owed, Transfers};
-use ringside_core::version::Rules;
 use ringside_core::{
     Actor, Config, Disk, FailureDetector, Key, Members, Membership, NodeId, Plan, Pulse, RequestId, Ring,
     Siblings, Span, Status, Time, Wake,
@@ -183,7 +182,7 @@ impl Snapshot {
     /// Whether all nodes know the same members, or will learn of them by gossip. Otherwise they may never agree on
     /// where a key belongs.
     #[must_use]
-    pub fn members_become_known(&self) -> bool {
+    pub(crate) fn members_become_known(&self) -> bool {
         let mut rings = self.nodes.iter().filter_map(|node| node.ring.as_ref());
         let first = rings.next();
         self.config.gossip.is_some() || rings.all(|ring| Some(ring) == first)
@@ -356,14 +355,6 @@ pub enum NodeState {
     Leaving,
     /// Not a member: it has left, was removed or replaced, or has not joined yet. It may still run.
     Left,
-}
-
-impl NodeSnapshot {
-    /// Everything that it holds for `key`, as a replica and in hints, merged by these rules. This is its reply to a read.
-    #[must_use]
-    pub fn held(&self, rules: Rules, key: &Key) -> Siblings {
-        Disk { keys: self.store.clone(), hints: self.hints.clone(), ..Disk::default() }.held(rules, key)
-    }
 }
 
 impl NodeState {

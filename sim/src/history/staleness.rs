@@ -6,10 +6,8 @@ use std::sync::{Mutex, PoisonError};
 
 /// Why a get missed a write. Each `position` is the number of events up to and including the event that it refers to.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Staleness {
     /// Under last-write-wins, the write lost to another one.
-    #[non_exhaustive]
     Outranked {
         /// The write that won.
         winner: RequestId,
@@ -19,7 +17,6 @@ pub enum Staleness {
     /// A reply had the write, and merging the replies dropped it.
     Merged,
     /// The write is a delete. A node that replied had collected its tombstone, and the get returned the deleted data.
-    #[non_exhaustive]
     Resurrected {
         /// The node that replied.
         node: NodeId,
@@ -27,7 +24,6 @@ pub enum Staleness {
         position: u64,
     },
     /// A replica acknowledged the write or received it with a range, but its reply to the get did not contain the write.
-    #[non_exhaustive]
     NotKept {
         /// The replica that had the write.
         node: NodeId,
@@ -35,7 +31,6 @@ pub enum Staleness {
         loss: Option<Removal>,
     },
     /// The write used the consistency level `any`, and was acknowledged because a hint was stored, not because a replica had it.
-    #[non_exhaustive]
     HintAck {
         /// The node that stored the hint.
         holder: NodeId,
@@ -44,7 +39,6 @@ pub enum Staleness {
     },
     /// The quorums of the write and the get had no replica in common, because one of them was a sloppy quorum that counted a
     /// fallback node.
-    #[non_exhaustive]
     Fallback {
         /// The request whose quorum counted the fallback: the write or the get.
         request: RequestId,
@@ -54,7 +48,6 @@ pub enum Staleness {
         owner: NodeId,
     },
     /// R + W ≤ N, and the quorums of the write and the get had no replica in common.
-    #[non_exhaustive]
     NoOverlap {
         /// The number of replicas.
         n: u32,
@@ -64,13 +57,11 @@ pub enum Staleness {
         w: u32,
     },
     /// The write's quorum counted the ack of a pending owner: a node that was still receiving the key's range.
-    #[non_exhaustive]
     PendingOwner {
         /// The pending owner.
         node: NodeId,
     },
     /// N was changed between the write and the get.
-    #[non_exhaustive]
     ChangedN {
         /// The value of N when the write was made.
         from: u32,
@@ -80,7 +71,6 @@ pub enum Staleness {
         position: u64,
     },
     /// The membership changed, so the get asked other replicas than the write had gone to.
-    #[non_exhaustive]
     ChangedMembers {
         /// The membership epoch that the change began.
         epoch: u32,
@@ -91,7 +81,6 @@ pub enum Staleness {
 
 /// How a replica lost a write that it had acknowledged.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Removal {
     /// The replica's disk was wiped at this position.
     Wiped(u64),
@@ -105,7 +94,6 @@ pub enum Removal {
 
 /// Why, under last-write-wins, a write won over another write that it does not supersede.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Misorder {
     /// The given write, which is either the winner or the loser, got its timestamp from a wrong clock.
     WrongClock(RequestId),

@@ -9,7 +9,7 @@ mod op;
 mod until;
 mod write;
 
-pub use crate::model::references::{Hinted, MessageId, OpOutcome};
+use crate::model::references::MessageId;
 pub use hint::{HintFact, HintRecord};
 pub use message::{Fate, Loss, MessageRecord, Travel};
 pub use op::{Op, OpEnd, OpKind};

@@ -4,7 +4,7 @@
 //! use ringside_sim::import::Import;
 //! let status = "Datacenter: east\nUN  192.0.2.1  1.2 GiB  16  ?  7d1c0b52-01  rack1";
 //! let import = Import::read(status.as_bytes(), None)?;
-//! assert_eq!(import.scenario.setup.names, ["192.0.2.1"]);
+//! assert_eq!(import.file.setup().names, ["192.0.2.1"]);
 //! # Ok::<(), ringside_sim::ScenarioError>(())
 //! ```
 
@@ -25,20 +25,20 @@ pub use keyspace::Replication;
 pub use placement::ownership_error;
 
 use crate::model::labels::Labels;
-use crate::model::scenario::{Scenario, ScenarioFile};
+use crate::model::scenario::ScenarioFile;
 use crate::support::names::MAX_NAME;
 use crate::support::spelling::read::Read;
 use crate::support::spelling::text::{self, listed};
 use crate::support::spelling::write::{quoted, text};
 use crate::support::spelling::{ScenarioError, source};
 use findings::Findings;
-use placement::{Cluster, Placed, Placements};
+use placement::{Cluster, Placed};
 use ringside_core::{Key, NodeId};
 use status::{Row, at_line};
 use tables::Tables;
 
-/// The beginning of the settings in an imported file.
-pub(crate) const CLUSTER: &str = "\n[cluster]\npreset = \"cassandra\"\n";
+/// The beginning of the settings in an imported file. Clients stay in their datacenters, as Cassandra's drivers do.
+const CLUSTER: &str = "\n[cluster]\npreset = \"cassandra\"\nclient_routing = \"local\"\n";
 
 /// An imported cluster.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -48,17 +48,12 @@ pub struct Import {
     pub toml: String,
     /// That file, parsed. Its last step is a put, unless all replicas of the key are down.
     pub file: ScenarioFile,
-    /// The scenario of `file`. It lacks the token counts of single nodes, and the routing of requests.
-    pub scenario: Scenario,
     /// A line per datacenter about what was read.
     pub summary: Vec<String>,
     /// The signs that a row is missing or was misread, each with its remedy. The scenario's `about` has them, too.
     pub warnings: Vec<String>,
     /// What the input does not say or Ringside does not model, as sentences. The scenario's `about` has them, too.
     pub assumptions: Vec<String>,
-    /// An alternative import with `[ring]` or a salt, if that comes closer to the real ring. It is
-    /// paired with the original `toml`, so that `upgraded` uses it only while `toml` is unedited.
-    best: Option<Box<(String, Self)>>,
 }
 
 /// The nodes of one datacenter or one rack, with its name.
@@ -82,6 +77,8 @@ impl Import {
 
     /// Reads the text as it was pasted or saved. `replication` overrides a keyspace in it.
     ///
+    /// The tokens are fitted to the ownership in the input, since random tokens can misstate availability.
+    ///
     /// # Errors
     /// The line that cannot be read, and the cause.
     pub fn read(bytes: &[u8], replication: Option<Replication>) -> Result<Self, ScenarioError> {
@@ -100,12 +97,8 @@ impl Import {
         let simple = replication.is_some_and(|replication| replication.simple);
         let tables = Tables::new(&rows, &datacenters, &factors, simple, &mut assumptions);
         let findings = Findings::of(&all, &datacenters, &factors);
-        let Placements { plain, best } =
-            Cluster { tables: &tables, rows: &rows, datacenters: &datacenters }.place()?;
-        let import = Self::of(&plain, &rows, &findings, &assumptions)?;
-        let best = best.filter(|best| best.tables != plain.tables);
-        let best = best.map(|placed| Self::of(&placed, &rows, &findings, &assumptions)).transpose()?;
-        Ok(Self { best: best.map(|best| Box::new((import.toml.clone(), best))), ..import })
+        let placed = Cluster { tables: &tables, rows: &rows, datacenters: &datacenters }.place()?;
+        Self::of(&placed, &rows, &findings, &assumptions)
     }
 
     fn of(placed: &Placed, rows: &[&Row], findings: &Findings, assumptions: &[String]) -> Read<Self> {
@@ -114,37 +107,15 @@ impl Import {
         let found = [&findings.summary[..], &findings.warnings].concat().join("\n");
         let about = text(&format!("{found}\n\n**Assumed:**\n{}\n", assumptions.join("\n")));
         let toml =
-            format!("ringside = 1\ntitle = \"{}\"\nabout = {about}\n{}{steps}", Self::TITLE, placed.tables);
+            format!("ringside = 2\ntitle = \"{}\"\nabout = {about}\n{}{steps}", Self::TITLE, placed.tables);
         let file = parsed(&toml)?;
         Ok(Self {
-            scenario: file.scenario().clone(),
             file,
             toml,
             summary: findings.summary.clone(),
             warnings: findings.warnings.clone(),
             assumptions,
-            best: None,
         })
-    }
-
-    /// Converts the import to file format 2, where the preset also has Cassandra's coordinator, hints and reads. Clients
-    /// stay in their datacenters, as Cassandra's drivers do.
-    ///
-    /// [`Scenario::parse`] refuses that format, which is why [`Import::read`] writes format 1. The conversion also fits the
-    /// tokens to the ownership in the input, with `[ring]` or a salt. Without it, they are only random or evenly spaced, and
-    /// availability can be far from the real one.
-    ///
-    /// # Errors
-    /// Only if [`Import::toml`] has been changed, and is no longer a valid file.
-    pub fn upgraded(mut self) -> Result<Self, ScenarioError> {
-        if let Some(best) = self.best.take().filter(|best| best.0 == self.toml) {
-            return best.1.upgraded();
-        }
-        let Some(rest) = self.toml.strip_prefix("ringside = 1\n") else { return Ok(self) };
-        let rest = rest.replacen(CLUSTER, &format!("{CLUSTER}client_routing = \"local\"\n"), 1);
-        let toml = format!("ringside = 2\n{rest}");
-        let file = parsed(&toml)?;
-        Ok(Self { scenario: file.scenario().clone(), file, toml, ..self })
     }
 }
 

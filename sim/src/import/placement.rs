@@ -45,7 +45,7 @@ pub(super) struct Placed {
 
 impl Placed {
     fn new(tables: String, positions: String, rows: &[&Row]) -> Read<Self> {
-        let file = parsed(&format!("ringside = 1\n{tables}"))?;
+        let file = parsed(&format!("ringside = 2\n{tables}"))?;
         let ring = file.ring();
         let ownership = Ownership::of(file.setup(), &ring);
         let has_owns = rows.iter().any(|row| row.owns.is_some());
@@ -72,16 +72,9 @@ pub(super) struct Cluster<'a> {
     pub(super) datacenters: &'a [Group<'a>],
 }
 
-/// The placements that an import chooses between.
-pub(super) struct Placements {
-    /// The best one without `[ring]` and `salt`, which a [`Scenario`] cannot hold.
-    pub(super) plain: Placed,
-    /// The best of all; `None` if that is `plain`.
-    pub(super) best: Option<Placed>,
-}
-
 impl Cluster<'_> {
-    pub(super) fn place(&self) -> Read<Placements> {
+    /// The placement that comes closest to the `Owns` column.
+    pub(super) fn place(&self) -> Read<Placed> {
         let tables = format!("{CLUSTER}{}", self.tables.toml(self.rows));
         let random = Placed::new(tables, Positions::Random.sentence(""), self.rows)?;
         let even = self.even(&random)?;
@@ -92,7 +85,7 @@ impl Cluster<'_> {
         } else {
             self.spaced(even.as_ref().unwrap_or(&random))?
         };
-        Ok(Placements { plain: even.unwrap_or(random), best })
+        Ok(best.or(even).unwrap_or(random))
     }
 
     /// Tokens that are evenly spaced around the whole ring, if those fit the `Owns` column much better than `random` ones.

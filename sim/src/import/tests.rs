@@ -70,7 +70,7 @@ const EFFECTIVE: &str = "Owns (effective)";
 
 #[test]
 fn the_cluster_runs_with_its_topology_and_its_down_node() {
-    let Import { scenario, summary, .. } = read(&[STATUS, KEYSPACE].concat());
+    let Import { file, summary, .. } = read(&[STATUS, KEYSPACE].concat());
     assert_eq!(
         summary,
         [
@@ -78,14 +78,14 @@ fn the_cluster_runs_with_its_topology_and_its_down_node() {
             "south: 2 nodes in 1 rack, replication factor 1. Nodes by rack: 2 in r1."
         ]
     );
-    let setup = &scenario.setup;
+    let setup = file.setup();
     assert_eq!((setup.vnodes, setup.config.quorum, factors(setup)), (32, Quorum::Strict, vec![3, 1]));
     let last = NodeId(4);
     assert_eq!(
         (setup.name(last), setup.centre(last), setup.zone(last)),
         ("2001:db8::2", Some("south"), Some("r1"))
     );
-    let mut run = Recording::new(scenario);
+    let mut run = Recording::open(file, Vec::new());
     run.run_to_end();
     assert_eq!(run.trace().ops[0].end.as_ref().unwrap().outcome, OpOutcome::Ok);
     let end = run.snapshot(run.len());
@@ -175,8 +175,9 @@ fn a_note_about_a_status_is_no_row() {
 #[test]
 fn two_nodes_that_halve_a_rack_own_about_half_each() {
     // Their 16 random tokens each would give them a third and two thirds.
-    let setup = read(include_str!("../../../docs/nodetool-status.txt")).scenario.setup;
-    let ring = setup.ring();
+    let file = read(include_str!("../../../docs/nodetool-status.txt")).file;
+    let setup = file.setup();
+    let ring = file.ring();
     for node in setup.nodes() {
         let keys = (0..2_000).filter(|key| ring.owns(node, &Key::new(&key.to_string()), 6)).count();
         let expected = if setup.group("eu-west/1a").contains(&node) { 800..=1_200 } else { 2_000..=2_000 };
@@ -187,8 +188,9 @@ fn two_nodes_that_halve_a_rack_own_about_half_each() {
 #[test]
 fn a_cluster_without_vnodes_has_one_token_per_node() {
     let setup = read_rows("UN db1 4 KiB ? 0a0a0a0a-01 -42 Rack 1\nUN db2 ? 50.0% 0a0a0a0a-02 0 Rack 2")
-        .scenario
-        .setup;
+        .file
+        .setup()
+        .clone();
     assert_eq!(
         (setup.vnodes, setup.zone(NodeId(1)), setup.centre(NodeId(1))),
         (1, Some("Rack 2"), Some("datacenter1"))
@@ -199,18 +201,19 @@ fn a_cluster_without_vnodes_has_one_token_per_node() {
 fn balanced_tokens_stay_balanced_and_do_not_hide_an_outage() {
     let mut nodes = ["UN 16 30.0% r1"; 10];
     (nodes[1], nodes[6]) = ("DN 16 30.4% r1", "DN 16 29.6% r1");
-    let table = Availability::at_start(&read(&east(EFFECTIVE, &nodes)).scenario);
+    let table = Availability::of(&read(&east(EFFECTIVE, &nodes)).file);
     assert!(table.ownership.iter().all(|(_, share)| (share.fraction() - 0.3).abs() < 0.02), "{table:?}");
-    // With real vnodes, any two nodes of a rack share some keys.
+    // With real vnodes, any two nodes of a rack share some keys. Of the 120 sets of three nodes, 8 have both that are down.
     let quorum = table.rows.iter().find(|row| row.level == Level::Quorum).unwrap();
-    assert_eq!(quorum.now.as_ref().unwrap().available.to_string(), "80.0 %");
+    let available = quorum.now.as_ref().unwrap().available.fraction();
+    assert!((available - 112.0 / 120.0).abs() < 0.03, "{available}");
 }
 
 #[test]
 fn a_joining_node_does_not_acknowledge_a_put() {
     let import = read(&(east(EFFECTIVE, &["UN 8 100.0% r1", "UJ 8 ? r1"]) + &keyspace("a", "'east': 2")));
-    assert!(import.scenario.about.contains("no replicas yet, and are left out: n1."));
-    let mut run = Recording::new(import.scenario);
+    assert!(import.file.scenario().about.contains("no replicas yet, and are left out: n1."));
+    let mut run = Recording::open(import.file, Vec::new());
     run.run_to_end();
     assert_eq!(run.trace().ops[0].end.as_ref().unwrap().outcome, OpOutcome::Failed);
 }
@@ -218,7 +221,7 @@ fn a_joining_node_does_not_acknowledge_a_put() {
 #[test]
 fn a_node_without_tokens_that_owns_keys_is_a_replica() {
     let status = east(EFFECTIVE, &["UN 0 100.0% r1", "UN 0 100.0% r2", "UN 1 100.0% r3", "UN 0 0.0% r4"]);
-    let setup = read(&status).scenario.setup;
+    let setup = read(&status).file.setup().clone();
     assert_eq!((setup.names.join(" "), setup.vnodes, factors(&setup)), ("n0 n1 n2".to_owned(), 1, vec![3]));
 }
 
@@ -230,7 +233,7 @@ fn long_host_names_keep_what_tells_them_apart() {
         (["store-0.east", "store-0.west"], ["east", "west"]),
     ] {
         let rows = hosts.map(|host| format!("UN {host}.{long} 1 GiB 8 ? 0a0a0a0a-01 r1\n"));
-        assert_eq!(read_rows(&rows.concat()).scenario.setup.names, expected);
+        assert_eq!(read_rows(&rows.concat()).file.setup().names, expected);
     }
 }
 
@@ -250,7 +253,7 @@ fn every_departure_from_the_input_is_stated() {
         ("shop", "shop carts", "names the keyspace \"shop\", whose replication was not pasted."),
         ("Datacenter: north", "", "are in datacenter1: 192.0.2.1, 192.0.2.2, 192.0.2.3."),
     ] {
-        let about = read(&STATUS.replace(from, to)).scenario.about;
+        let about = read(&STATUS.replace(from, to)).file.scenario().about.clone();
         assert!(about.contains(assumed), "{about}");
     }
 }
@@ -356,7 +359,7 @@ fn nodes_own_as_much_as_their_token_counts_suggest() {
     let status = east(EFFECTIVE, &["UN 1 ? r1", "UN 32 ? r1"]);
     let file = Import::read(status.as_bytes(), "1".parse().ok()).unwrap().file;
     assert_eq!([0, 1].map(|node| file.ring().tokens_of(NodeId(node)).count()), [1, 32]);
-    assert!(Availability::of_file(&file).ownership[0].1.fraction() < 0.1);
+    assert!(Availability::of(&file).ownership[0].1.fraction() < 0.1);
 }
 
 #[test]
@@ -377,11 +380,11 @@ fn a_rack_has_the_words_that_single_spaces_separate_up_to_an_annotation() {
             " pod=a",
         ] {
             let setup =
-                read_rows(&format!("UN  db1  4 KiB  16  ?  0a0a0a0a-01  {name}{after}")).scenario.setup;
+                read_rows(&format!("UN  db1  4 KiB  16  ?  0a0a0a0a-01  {name}{after}")).file.setup().clone();
             assert_eq!(setup.zone(NodeId(0)), Some(name), "{name}{after}");
         }
         for host_id in ["", "xxxx ", "<id> ", "redacted  "] {
-            let setup = read_rows(&format!("UN  db1  4 KiB  16  ?  {host_id}{name}")).scenario.setup;
+            let setup = read_rows(&format!("UN  db1  4 KiB  16  ?  {host_id}{name}")).file.setup().clone();
             assert_eq!(setup.zone(NodeId(0)), Some(name), "{host_id}{name}");
         }
     }
@@ -391,7 +394,7 @@ fn a_rack_has_the_words_that_single_spaces_separate_up_to_an_annotation() {
 fn a_note_after_one_row_makes_no_further_rack() {
     for annotated in ["0a0a0a0a-01  r1 DOWN", "0a0a0a0a-01  r1 is the new one", "r1  <-- this one"] {
         let setup =
-            read_rows(&format!("UN db1 4 KiB 16 ?  {annotated}\nUN db2 4 KiB 16 ?  r1")).scenario.setup;
+            read_rows(&format!("UN db1 4 KiB 16 ?  {annotated}\nUN db2 4 KiB 16 ?  r1")).file.setup().clone();
         assert_eq!(setup.zone(NodeId(0)), Some("r1"), "{annotated}");
     }
     let assumed = read_rows("UN db1 4 KiB 16 ?  0a0a0a0a-01  East 2\nUN db2 4 KiB 16 ?  East").assumptions;

@@ -8,7 +8,7 @@ use crate::support::delay::Delay;
 use crate::support::ratio::Ratio;
 use ringside_core::{Key, Kind, Level, NodeId, Value};
 
-pub use crate::model::vocabulary::ConfigChange;
+use crate::model::vocabulary::ConfigChange;
 
 /// An action: a client request, a fault, an admin command or a change of settings.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -52,7 +52,7 @@ pub enum Act {
     Replay {
         /// Which messages.
         matcher: Matcher,
-        /// How many, at most [`Act::MAX_REPLAYED`].
+        /// How many, at most `Act::MAX_REPLAYED`.
         count: u32,
     },
     /// The next `count` messages that match arrive with a wrong checksum: their receiver notices and discards them.
@@ -84,7 +84,7 @@ pub enum Act {
     Drift {
         /// The node.
         node: NodeId,
-        /// How many millionths faster; slower if negative. At most [`crate::clock::MAX_DRIFT`] either way.
+        /// How many millionths faster; slower if negative. At most a million either way.
         millionths: i32,
     },
     /// Starts a workload: clients send requests for a period of time.
@@ -140,7 +140,7 @@ pub enum Deed {
 
 impl Deed {
     /// Every action on a single message.
-    pub const ALL: [Self; 5] = [Self::Deliver, Self::Drop, Self::Hold, Self::Release, Self::Duplicate];
+    pub(crate) const ALL: [Self; 5] = [Self::Deliver, Self::Drop, Self::Hold, Self::Release, Self::Duplicate];
 
     /// Its key in a step of a scenario.
     #[must_use]
@@ -333,7 +333,7 @@ pub struct Matcher {
 
 impl Act {
     /// The most messages that one [`Act::Replay`] sends again.
-    pub const MAX_REPLAYED: u32 = 1_000;
+    pub(crate) const MAX_REPLAYED: u32 = 1_000;
 
     /// Its key in a step of a scenario.
     #[must_use]
@@ -403,7 +403,7 @@ impl Matcher {
 
     /// Whether it matches everything that `other` matches.
     #[must_use]
-    pub fn covers(&self, other: &Self) -> bool {
+    pub(crate) fn covers(&self, other: &Self) -> bool {
         (self.kind.is_none() || self.kind == other.kind)
             && (self.from.is_none() || self.from == other.from)
             && (self.to.is_none() || self.to == other.to)

@@ -54,8 +54,8 @@ pub fn has_assumed_tokens(scenario: &Scenario) -> bool {
 /// ```
 /// use ringside_sim::import::{Import, assumed_replication};
 /// let status = b"Datacenter: east\nUN 192.0.2.1 1 GiB 16 ? 7d1c0b52-01 rack1";
-/// assert!(assumed_replication(&Import::read(status, None)?.scenario).is_some());
-/// assert!(assumed_replication(&Import::read(status, "1".parse().ok())?.scenario).is_none());
+/// assert!(assumed_replication(Import::read(status, None)?.file.scenario()).is_some());
+/// assert!(assumed_replication(Import::read(status, "1".parse().ok())?.file.scenario()).is_none());
 /// # Ok::<(), ringside_sim::ScenarioError>(())
 /// ```
 #[must_use]

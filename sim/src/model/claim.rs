@@ -102,7 +102,7 @@ impl Claim {
 
 impl Verdict {
     /// Every verdict.
-    pub const ALL: [Self; 3] = [Self::Holds, Self::Broken, Self::NotApplicable];
+    pub(crate) const ALL: [Self; 3] = [Self::Holds, Self::Broken, Self::NotApplicable];
 
     /// The word that JSON and the page use.
     #[must_use]

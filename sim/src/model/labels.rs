@@ -20,8 +20,6 @@ const LIKE_DIGITS: [char; 4] = ['l', 'I', 'o', 'O'];
 #[derive(Clone, Debug)]
 pub struct Labels {
     labels: Vec<String>,
-    /// Empty if two characters cannot tell the nodes apart.
-    initials: Vec<String>,
     longest_name: usize,
     longest_label: usize,
 }
@@ -67,12 +65,7 @@ impl Labels {
             })
             .unwrap_or_else(|| names.to_vec());
         let longest = |texts: &[String]| texts.iter().map(|text| text.chars().count()).max().unwrap_or(0);
-        Self {
-            longest_name: longest(names),
-            longest_label: longest(&labels),
-            initials: initials(&labels),
-            labels,
-        }
+        Self { longest_name: longest(names), longest_label: longest(&labels), labels }
     }
 
     /// The label of a node; empty if there is no such node.
@@ -80,12 +73,6 @@ impl Labels {
     pub fn get(&self, node: NodeId) -> &str {
         let unknown = if node == Setup::FILLER { Setup::FILLER_NAME } else { "" };
         self.labels.get(node.index()).map_or(unknown, String::as_str)
-    }
-
-    /// At most two characters that tell a node from the others, such as `c3` for `cass-3`.
-    #[must_use]
-    pub fn initials(&self, node: NodeId) -> Option<&str> {
-        self.initials.get(node.index()).map(String::as_str)
     }
 
     /// The length of the longest full name, in characters.
@@ -125,47 +112,6 @@ fn reads_as_number(label: &str) -> bool {
         && label
             .chars()
             .all(|letter| letter.is_ascii_digit() || letter == '.' || LIKE_DIGITS.contains(&letter))
-}
-
-/// At most two characters for each label, by the first rule that keeps all labels distinct: the first and last character (if the
-/// last is a digit or follows a separator), the first two, or the last two. Empty if no rule does.
-/// Initials never read as another number, as `13` would for `123`, and `l1` for `lima-1`.
-fn initials(labels: &[String]) -> Vec<String> {
-    let letters: Vec<Vec<char>> =
-        labels.iter().map(|label| label.trim_matches(SEPARATORS).chars().collect()).collect();
-    type Choice = fn(&[char]) -> Vec<char>;
-    let choices: [Choice; 3] = [
-        |label| match label {
-            [first, .., before, last] if last.is_ascii_digit() || SEPARATORS.contains(before) => {
-                vec![*first, *last]
-            }
-            _ => label.iter().take(2).copied().collect(),
-        },
-        |label| label.iter().take(2).copied().collect(),
-        |label| match label {
-            [.., before, last] if SEPARATORS.contains(before) => vec![*last],
-            _ => label[label.len().saturating_sub(2)..].to_vec(),
-        },
-    ];
-    let of_all = |choice: Choice| letters.iter().map(|label| String::from_iter(choice(label))).collect();
-    let are_clear = |all: &Vec<String>| {
-        distinct(all.iter()) == all.len()
-            && all.iter().zip(labels).all(|(initials, label)| {
-                let is_misread = reads_as_number(initials) && initials.contains(LIKE_DIGITS);
-                keeps_numbers(initials, label) && (initials == label || !is_misread)
-            })
-    };
-    choices.into_iter().map(of_all).find(are_clear).unwrap_or_default()
-}
-
-/// Whether every number in `short` also occurs uncut in `full`, ignoring leading zeros.
-fn keeps_numbers(short: &str, full: &str) -> bool {
-    numbers(short).all(|number| numbers(full).any(|whole| whole == number))
-}
-
-fn numbers(text: &str) -> impl Iterator<Item = &str> {
-    let runs = text.split(|letter: char| !letter.is_ascii_digit()).filter(|digits| !digits.is_empty());
-    runs.map(|digits| digits.trim_start_matches('0'))
 }
 
 /// The parts of a name, each with the separator that ends it.
@@ -277,22 +223,5 @@ mod tests {
                 assert!(!is_misread, "{label} for {name}");
             }
         }
-    }
-
-    #[test]
-    fn initials_tell_nodes_apart_or_are_left_out() {
-        let of = |names: &[&str]| {
-            let labels = Labels::of(&names.iter().map(|&name| name.to_owned()).collect::<Vec<_>>());
-            [0, 1].map(|node| labels.initials(NodeId(node)).unwrap_or("none").to_owned())
-        };
-        assert_eq!(of(&["cass-1", "cass-2"]), ["c1", "c2"]);
-        assert_eq!(of(&["oslo", "rome"]), ["os", "ro"]);
-        assert_eq!(of(&["db-11", "db-21"]), ["11", "21"]);
-        assert_eq!(of(&["db-a-x", "db-b-x"]), ["none", "none"]);
-        assert_eq!(of(&["123", "234"]), ["none", "none"]);
-        assert_eq!(of(&["cass-1", "cass-12"]), ["1", "12"]);
-        assert_eq!(of(&["cass-11", "cass-12"]), ["11", "12"]);
-        assert_eq!(of(&["node-01", "node-02"]), ["n1", "n2"]);
-        assert_eq!(of(&["lima-1", "lima-2"]), ["1", "2"]);
     }
 }

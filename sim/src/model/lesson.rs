@@ -12,8 +12,8 @@ use ringside_core::{Key, NodeId, Span, Time};
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Lesson {
     /// Its place in the list of lessons, 1 to [`Lesson::MAX_NUMBER`].
-    pub number: u32,
-    /// The 1 to [`Lesson::MAX_STOPS`] points at which playback pauses, in chronological order. If the lesson has `tune`, its last
+    pub(crate) number: u32,
+    /// The 1 to `Lesson::MAX_STOPS` points at which playback pauses, in chronological order. If the lesson has `tune`, its last
     /// stop may go back to an earlier time.
     pub stops: Vec<Stop>,
 }
@@ -38,7 +38,7 @@ pub struct Stop {
 pub struct Question {
     /// The question.
     pub ask: String,
-    /// 2 to [`Lesson::MAX_CHOICES`] answers.
+    /// 2 to `Lesson::MAX_CHOICES` answers.
     pub choices: Vec<String>,
     /// The number of the correct choice, from 1.
     pub answer: u32,
@@ -62,7 +62,7 @@ pub struct Task {
 /// How a task is done.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Way {
-    /// By a sequence of 1 to [`Lesson::MAX_DEEDS`] actions.
+    /// By a sequence of 1 to `Lesson::MAX_DEEDS` actions.
     Deeds(Vec<Deed>),
     /// By selecting these nodes, in any order.
     Select(Vec<NodeId>),
@@ -90,22 +90,22 @@ pub struct Spot {
 
 impl Lesson {
     /// The highest number of a lesson.
-    pub const MAX_NUMBER: u32 = 64;
+    pub(crate) const MAX_NUMBER: u32 = 64;
     /// The most stops.
-    pub const MAX_STOPS: usize = 64;
+    pub(crate) const MAX_STOPS: usize = 64;
     /// The most answers to choose from.
-    pub const MAX_CHOICES: usize = 5;
+    pub(crate) const MAX_CHOICES: usize = 5;
     /// The most actions of one task.
-    pub const MAX_DEEDS: usize = 32;
+    pub(crate) const MAX_DEEDS: usize = 32;
     /// The longest name of a stop, in bytes.
-    pub const MAX_NAME: usize = 60;
+    pub(crate) const MAX_NAME: usize = 60;
     /// The longest answer to choose, in bytes.
-    pub const MAX_CHOICE: usize = 200;
+    pub(crate) const MAX_CHOICE: usize = 200;
     /// The longest of all other texts, in bytes.
-    pub const MAX_TEXT: usize = 1_000;
+    pub(crate) const MAX_TEXT: usize = 1_000;
 
     /// Every action of every task.
-    pub fn deeds(&self) -> impl Iterator<Item = &Deed> {
+    pub(crate) fn deeds(&self) -> impl Iterator<Item = &Deed> {
         self.stops.iter().flat_map(Stop::deeds)
     }
 

@@ -1,12 +1,12 @@
 //! The data model of a scenario: its cluster, its actions, its expectations, and what an author adds to it. Nothing here reads a
 //! file or runs one.
 
-pub mod act;
+pub(crate) mod act;
 pub(crate) mod assumed;
 pub(crate) mod challenge;
 pub(crate) mod claim;
 pub mod labels;
-pub mod lesson;
+pub(crate) mod lesson;
 pub(crate) mod limits;
 pub mod look;
 pub mod preset;
@@ -15,4 +15,4 @@ pub(crate) mod scenario;
 pub mod setup;
 pub(crate) mod tune;
 pub mod vocabulary;
-pub mod workload;
+pub(crate) mod workload;

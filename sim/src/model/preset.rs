@@ -78,7 +78,7 @@ impl Store {
 
     /// Which replicas its reads ask. This is a part of the preset only in format 2.
     #[must_use]
-    pub const fn read_fanout(self) -> ReadFanout {
+    pub(crate) const fn read_fanout(self) -> ReadFanout {
         match self {
             Self::Dynamo | Self::Riak => ReadFanout::All,
             Self::Cassandra => ReadFanout::Needed,

@@ -28,7 +28,7 @@ pub enum OpOutcome {
 
 impl OpOutcome {
     /// Every outcome.
-    pub const ALL: [Self; 3] = [Self::Ok, Self::Failed, Self::Unknown];
+    pub(crate) const ALL: [Self; 3] = [Self::Ok, Self::Failed, Self::Unknown];
 
     /// The word that JSON and the page use.
     #[must_use]

@@ -7,7 +7,7 @@ use ringside_core::ring::{self, Member, Placement, RingOptions};
 use ringside_core::{Config, Founders, Layout, NodeId, Ring, Span};
 use std::sync::Arc;
 
-pub use crate::support::ratio::Ratio;
+use crate::support::ratio::Ratio;
 
 /// Everything that a run depends on besides its steps and manual actions.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -167,7 +167,7 @@ impl Setup {
 
     /// The delay between these two nodes, if they are in different datacenters and [`Setup::between`] is set.
     #[must_use]
-    pub fn delay_between(&self, one: NodeId, other: NodeId) -> Option<Delay> {
+    pub(crate) fn delay_between(&self, one: NodeId, other: NodeId) -> Option<Delay> {
         self.between.filter(|_| self.datacenter_index(one) != self.datacenter_index(other))
     }
 
@@ -198,7 +198,7 @@ impl Setup {
     /// # Panics
     /// When there is no such node: ids come from this setup only.
     #[must_use]
-    pub fn member(&self, node: NodeId) -> Member<'_> {
+    pub(crate) fn member(&self, node: NodeId) -> Member<'_> {
         if let Some(centre) = self.datacenter_index(node).map(|at| &self.centres[at]) {
             let zone = self.zone(node);
             let one = self.config.health.ignores_racks();
@@ -218,12 +218,6 @@ impl Setup {
     /// All nodes, in order, also those that may join later.
     pub fn nodes(&self) -> impl Iterator<Item = NodeId> + use<> {
         (0..u32::try_from(self.names.len()).expect("at most 1,024 nodes")).map(NodeId)
-    }
-
-    /// The initial members on [`Setup::ring`], and the nodes that may join them.
-    #[must_use]
-    pub fn founders(&self) -> Founders {
-        self.founders_on(self.ring())
     }
 
     pub(crate) fn founders_on(&self, ring: Ring) -> Founders {

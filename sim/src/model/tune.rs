@@ -6,7 +6,6 @@ use std::fmt;
 
 /// One thing that a reader may change.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Knob {
     /// A setting, as in a challenge.
     Setting(Tunable),

@@ -9,23 +9,22 @@ use ringside_core::{Key, NodeId, Span};
 /// A description of the requests that clients make over a stretch of time.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Workload {
-    /// How many clients take turns, 1 to [`Workload::MAX_CLIENTS`]. [`ClientRouting::Local`] may add some.
+    /// How many clients take turns, 1 to `Workload::MAX_CLIENTS`. [`ClientRouting::Local`] may add some.
     pub clients: u32,
-    /// Requests per second, of all clients together: 1 to [`Workload::MAX_RATE`].
+    /// Requests per second, of all clients together: 1 to `Workload::MAX_RATE`.
     pub rate: u32,
-    /// How many keys there are, `key1` and on: 1 to [`Workload::MAX_KEYS`].
+    /// How many keys there are, `key1` and on: 1 to `Workload::MAX_KEYS`.
     pub keys: u32,
-    /// The key skew: the exponent of Zipf's law in thousandths, 1 to [`Workload::MAX_ZIPF`]. `None` chooses keys uniformly.
+    /// The key skew: the exponent of Zipf's law in thousandths, 1 to `Workload::MAX_ZIPF`. `None` chooses keys uniformly.
     pub zipf: Option<u32>,
     /// The share of gets among the requests. All others are puts, each of a distinct value.
     pub reads: Ratio,
-    /// Its duration. It may produce at most [`Workload::MAX_OPERATIONS`] requests.
+    /// Its duration. It may produce at most `Workload::MAX_OPERATIONS` requests.
     pub lasts: Span,
 }
 
 /// Which nodes the clients of a workload ask. Within those, each request goes to a random member that has not crashed.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum ClientRouting {
     /// The nodes of all datacenters.
     #[default]
@@ -52,15 +51,15 @@ impl ClientRouting {
 
 impl Workload {
     /// The most clients.
-    pub const MAX_CLIENTS: u32 = 10_000;
+    pub(crate) const MAX_CLIENTS: u32 = 10_000;
     /// The most requests a second.
-    pub const MAX_RATE: u32 = 1_000_000;
+    pub(crate) const MAX_RATE: u32 = 1_000_000;
     /// The most keys.
-    pub const MAX_KEYS: u32 = 1_000_000;
+    pub(crate) const MAX_KEYS: u32 = 1_000_000;
     /// The highest exponent, in thousandths.
-    pub const MAX_ZIPF: u32 = 10_000;
+    pub(crate) const MAX_ZIPF: u32 = 10_000;
     /// The most requests of one workload.
-    pub const MAX_OPERATIONS: u64 = 1_000_000;
+    pub(crate) const MAX_OPERATIONS: u64 = 1_000_000;
 
     /// Whether the name identifies a client of a workload, as `load1-client2` does.
     #[must_use]

@@ -7,7 +7,6 @@ use ringside_core::RequestId;
 
 /// Something that goes on after the action that began it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Effect {
     /// One request, until it has its answer, its messages have arrived and its hints are stored.
     Request(RequestId),

@@ -6,7 +6,6 @@ use crate::model::act::Act;
 
 /// A period in which workloads send requests or wait for answers. Overlapping workloads share one.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct LoadPeriod {
     /// The position at which its first workload has begun.
     pub begins: u64,

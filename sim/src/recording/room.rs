@@ -84,7 +84,7 @@ impl Recording {
     /// The memory limit of a run in a terminal, in bytes.
     pub const ROOM: u64 = 3 << 28;
     /// The memory limit of a run in a browser tab, which also holds other runs and their checkers.
-    pub const ROOM_IN_A_TAB: u64 = 1 << 29;
+    pub(crate) const ROOM_IN_A_TAB: u64 = 1 << 29;
 
     /// The same run with another memory limit, in bytes.
     #[must_use]

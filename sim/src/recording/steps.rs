@@ -3,19 +3,10 @@
 use super::{Placed, Recording};
 use crate::history::trace::What;
 use crate::model::act::{Act, Carried};
-use crate::model::scenario::{Scenario, ScenarioFile, Step, When};
+use crate::model::scenario::{ScenarioFile, Step, When};
 use ringside_core::Span;
 use ringside_core::order::inserted;
 use std::collections::BTreeSet;
-use std::sync::Arc;
-
-impl Scenario {
-    /// As [`ScenarioFile::with_acts`].
-    #[must_use]
-    pub fn with_acts(&self, acts: &[Placed]) -> Self {
-        Arc::unwrap_or_clone(ScenarioFile::from(self.clone()).with_acts(acts).scenario)
-    }
-}
 
 impl ScenarioFile {
     /// The scenario with the manual actions as further steps. A step runs before the messages of the same time, so an action

@@ -46,7 +46,6 @@ pub struct Twin {
 
 /// Why a run's steps could not be repeated.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum TwinError {
     /// Repeating the steps takes more than the allowed number of events.
     TooLong,
@@ -68,18 +67,12 @@ impl fmt::Display for TwinError {
 }
 
 impl Recording {
-    /// As [`Recording::try_twin`], without the reason for a failure.
-    #[must_use]
-    pub fn twin(&self, story: RangeInclusive<u64>, versus: &Versus, max_events: u64) -> Option<Twin> {
-        self.try_twin(story, versus, max_events).ok()
-    }
-
     /// Repeats the actions at the positions in `story` under other settings, up to the point that corresponds to its end. For
     /// manual actions, the rerun branches off this run if the settings allow it; otherwise the whole run is repeated.
     ///
     /// # Errors
     /// The rerun takes more than `max_events` events or too much memory, or a request does not end.
-    pub fn try_twin(
+    pub fn twin(
         &self,
         story: RangeInclusive<u64>,
         versus: &Versus,
@@ -122,7 +115,7 @@ impl Recording {
     }
 
     /// Runs `file`, which must have the same steps as this run, and repeats those manual actions up to `position` that `keeps`
-    /// accepts, given their positions. They are repeated as in [`Recording::try_twin`], and each also waits for the steps and
+    /// accepts, given their positions. They are repeated as in [`Recording::twin`], and each also waits for the steps and
     /// [effects](Effect) that preceded it in this run. The new run is simulated up to the last repeated action.
     ///
     /// # Errors

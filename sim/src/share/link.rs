@@ -1,15 +1,12 @@
 //! Share links: `#v1.<codec>.<base64url>`. A link is a URL fragment, so no server sees it.
 //!
-//! A link carries a scenario, the manual actions, the viewer's place in the run, and the view. A built-in scenario is carried
+//! A link carries a scenario, the manual actions, and the viewer's place in the run. A built-in scenario is carried
 //! as its name and its changes, provided that only settings differ, or steps or expectations are removed.
 //!
 //! The bytes are `LinkBytes` and a checksum of four bytes, which reveals damage. Codec `p` holds them as they are, `d`
 //! holds them deflated (RFC 1951); a writer takes the shorter one.
 
 mod changed;
-
-#[expect(deprecated, reason = "released programs use it")]
-pub use crate::compat::View;
 
 use super::code::{Code, Reader, fields, variants};
 use super::{Damaged, MAX_BYTES, base64, copied, limits, read};
@@ -35,8 +32,6 @@ pub struct FileLink {
     pub acts: Vec<Placed>,
     /// The viewer's place in the run; `None` for the place at which a page opens a scenario.
     pub place: Option<Place>,
-    /// The view, which is stored only so that a [`Link`] keeps its view when it is read or written through this type.
-    view: OptionalView,
 }
 
 /// The content of a link whose file fits in a [`Scenario`]. [`FileLink`] reads and writes every link.
@@ -50,8 +45,6 @@ pub struct Link {
     pub acts: Vec<Placed>,
     /// The viewer's place in the run; `None` for the place at which a page opens a scenario.
     pub place: Option<Place>,
-    /// The view; `None` for the one that a page shows first.
-    pub view: OptionalView,
 }
 
 /// A place in a run.
@@ -62,10 +55,6 @@ pub enum Place {
     /// At this moment.
     Moment(Time),
 }
-
-/// The type of the fields that hold a view. An `#[expect]` on a field would not cover the derived impls.
-#[expect(deprecated, reason = "version 1 of links encodes a view")]
-type OptionalView = Option<View>;
 
 /// Why a text is not a valid link, as a clause that also says what would be right.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -93,7 +82,8 @@ struct LinkBytes {
     what: What,
     acts: Vec<Placed>,
     place: Option<Place>,
-    view: OptionalView,
+    /// The number of a view. Stored links may have one, but it is ignored: a URL names its view in `&view=`.
+    view: Option<u32>,
     extras: Extras,
 }
 
@@ -112,8 +102,6 @@ fields! {
 variants! {
     What { 0 => Whole(name, scenario), 1 => Changed(changed), 2 => Taught(name, scenario, lesson) }
     Place { 0 => Event(event), 1 => Moment(time) }
-#[expect(deprecated, reason = "version 1 of links encodes a view")]
-    View { 0 => Ring, 1 => Spacetime, 2 => Merkle, 3 => Members, 4 => Versions, 5 => Both }
 }
 
 impl FileLink {
@@ -132,26 +120,13 @@ impl FileLink {
     /// A link to a run with its manual actions. `name` is that of the built-in scenario that it began as, if any.
     #[must_use]
     pub fn to_run(name: Option<String>, run: &Recording, place: Option<Place>) -> Self {
-        Self { name, file: run.file().clone(), acts: run.acts().to_vec(), place, view: None }
+        Self { name, file: run.file().clone(), acts: run.acts().to_vec(), place }
     }
 
     /// The link, `#v1.…`: characters that a URL may have after its `#`.
     #[must_use]
     pub fn to_text(&self) -> String {
-        self.write(self.name.as_deref().and_then(built_in))
-    }
-
-    /// Reads a link, `#v1.…`. The `#` may be missing, a URL may stand before it, and characters that chats and mails add
-    /// are ignored.
-    ///
-    /// # Errors
-    /// The link is damaged, of another version, too long, or past a limit of scenario files; or its built-in scenario
-    /// does not exist or has changed.
-    pub fn parse(text: &str) -> Result<Self, LinkError> {
-        Self::read(text, &mut built_in)
-    }
-
-    fn write(&self, base: Option<ScenarioFile>) -> String {
+        let base = self.name.as_deref().and_then(built_in);
         let (name, scenario) = (self.name.clone(), self.file.scenario());
         let changed = name
             .as_deref()
@@ -170,8 +145,7 @@ impl FileLink {
             // when the link is read, so they can be reworded there.
             (extras.lesson, extras.challenge) = (LessonExtras::default(), None);
         }
-        LinkBytes { what, acts: self.acts.clone(), place: self.place, view: self.view, extras }
-            .write(&mut bytes);
+        LinkBytes { what, acts: self.acts.clone(), place: self.place, view: None, extras }.write(&mut bytes);
         let sum = check_sum(&bytes);
         bytes.extend(sum);
         let packed = miniz_oxide::deflate::compress_to_vec(&bytes, LEVEL);
@@ -179,7 +153,13 @@ impl FileLink {
         format!("#{VERSION}.{codec}.{}", base64::encode(&bytes))
     }
 
-    fn read(text: &str, known: &mut dyn FnMut(&str) -> Option<ScenarioFile>) -> Result<Self, LinkError> {
+    /// Reads a link, `#v1.…`. The `#` may be missing, a URL may stand before it, and characters that chats and mails add
+    /// are ignored.
+    ///
+    /// # Errors
+    /// The link is damaged, of another version, too long, or past a limit of scenario files; or its built-in scenario
+    /// does not exist or has changed.
+    pub fn parse(text: &str) -> Result<Self, LinkError> {
         let bytes = unpack(text)?;
         let sum = bytes.len().checked_sub(SUM).ok_or_else(damaged)?;
         let (bytes, sum) = bytes.split_at(sum);
@@ -187,7 +167,7 @@ impl FileLink {
             return Err(damaged());
         }
         let invalid = |error: Damaged| LinkError(format!("it holds no scenario that can be run: {error}"));
-        let LinkBytes { what, acts, place, view, mut extras } = read(bytes).map_err(invalid)?;
+        let LinkBytes { what, acts, place, view: _, mut extras } = read(bytes).map_err(invalid)?;
         let (name, scenario) = match what {
             What::Whole(name, scenario) => (name, scenario),
             What::Taught(name, scenario, lesson) => (name, Scenario { lesson: Some(lesson), ..scenario }),
@@ -199,7 +179,7 @@ impl FileLink {
                     Extras { lesson: LessonExtras::default(), challenge: None, ..Extras::clone(&file.extras) }
                         == extras
                 };
-                let base = known(&changed.name).map(|current| {
+                let base = built_in(&changed.name).map(|current| {
                     if is_its(&current) && has_its_extras(&current) {
                         return current;
                     }
@@ -222,7 +202,7 @@ impl FileLink {
         if extras.preloads() && !scenario.setup.has_replicas() {
             return Err(invalid(Damaged("no node can hold its data".to_owned())));
         }
-        Ok(Self { name, file: ScenarioFile::new(scenario, extras), acts, place, view })
+        Ok(Self { name, file: ScenarioFile::new(scenario, extras), acts, place })
     }
 }
 
@@ -231,8 +211,8 @@ fn built_in(name: &str) -> Option<ScenarioFile> {
 }
 
 impl From<Link> for FileLink {
-    fn from(Link { name, scenario, acts, place, view }: Link) -> Self {
-        Self { name, file: scenario.into(), acts, place, view }
+    fn from(Link { name, scenario, acts, place }: Link) -> Self {
+        Self { name, file: scenario.into(), acts, place }
     }
 }
 
@@ -252,12 +232,6 @@ impl Link {
         FileLink::from(self.clone()).to_text()
     }
 
-    /// As [`Link::to_text`], for callers that have already parsed the built-in scenarios: `known` returns them by name.
-    #[must_use]
-    pub fn to_text_with(&self, known: impl FnOnce(&str) -> Option<Scenario>) -> String {
-        FileLink::from(self.clone()).write(self.name.as_deref().and_then(known).map(Into::into))
-    }
-
     /// Reads a link as [`FileLink::parse`] does.
     ///
     /// # Errors
@@ -266,20 +240,11 @@ impl Link {
         Self::of(FileLink::parse(text)?)
     }
 
-    /// As [`Link::parse`], for callers that have already parsed the built-in scenarios: `known` returns them by name.
-    ///
-    /// # Errors
-    /// As [`Link::parse`].
-    pub fn parse_with(text: &str, known: impl FnOnce(&str) -> Option<Scenario>) -> Result<Self, LinkError> {
-        let mut known = Some(known);
-        Self::of(FileLink::read(text, &mut |name| known.take()?(name).map(Into::into))?)
-    }
-
-    fn of(FileLink { name, file, acts, place, view }: FileLink) -> Result<Self, LinkError> {
+    fn of(FileLink { name, file, acts, place }: FileLink) -> Result<Self, LinkError> {
         let scenario = file.into_scenario().map_err(|what| {
             LinkError(format!("it has {what}, which a Link cannot hold; read it with FileLink::parse"))
         })?;
-        Ok(Self { name, scenario, acts, place, view })
+        Ok(Self { name, scenario, acts, place })
     }
 }
 

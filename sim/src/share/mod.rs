@@ -33,7 +33,7 @@ impl fmt::Display for Damaged {
 impl std::error::Error for Damaged {}
 
 /// The longest input in bytes, the same as for a scenario file.
-pub const MAX_BYTES: usize = Scenario::MAX_BYTES;
+pub(crate) const MAX_BYTES: usize = Scenario::MAX_BYTES;
 
 impl Scenario {
     /// The scenario as bytes.
@@ -43,19 +43,6 @@ impl Scenario {
         self.write(&mut out);
         self.lesson.write(&mut out);
         out
-    }
-
-    /// Reads a scenario from the bytes of [`Scenario::to_bytes`].
-    ///
-    /// # Errors
-    /// The bytes are cut short, longer than [`MAX_BYTES`], not in this format, or past a limit of scenario files; or they
-    /// have settings that only a [`ScenarioFile`] holds.
-    pub fn from_encoded(bytes: &[u8]) -> Result<Self, Damaged> {
-        ScenarioFile::from_encoded(bytes)?.into_scenario().map_err(|what| {
-            Damaged(format!(
-                "it has {what}, which a Scenario cannot hold; read it with ScenarioFile::from_encoded"
-            ))
-        })
     }
 }
 
@@ -71,7 +58,7 @@ impl ScenarioFile {
     /// Reads a file from the bytes of [`ScenarioFile::to_bytes`].
     ///
     /// # Errors
-    /// The bytes are cut short, longer than [`MAX_BYTES`], not in this format, or past a limit of scenario files.
+    /// The bytes are cut short, longer than [`Scenario::MAX_BYTES`], not in this format, or past a limit of scenario files.
     pub fn from_encoded(bytes: &[u8]) -> Result<Self, Damaged> {
         let ((scenario, lesson), extras) = read::<((Scenario, Option<Lesson>), Extras)>(bytes)?;
         let scenario = Scenario { lesson, ..scenario };
@@ -93,7 +80,7 @@ impl Judged {
     /// Reads verdicts from the bytes of [`Judged::to_bytes`].
     ///
     /// # Errors
-    /// The bytes are cut short, longer than [`MAX_BYTES`], or not in this format.
+    /// The bytes are cut short, longer than [`Scenario::MAX_BYTES`], or not in this format.
     pub fn from_bytes(bytes: &[u8]) -> Result<Self, Damaged> {
         read(bytes)
     }
@@ -110,7 +97,7 @@ pub fn acts_to_bytes(acts: &[Placed]) -> Vec<u8> {
 /// Reads the manual actions of a run of `scenario`.
 ///
 /// # Errors
-/// As [`Scenario::from_encoded`]; also actions out of order, and actions on nodes that the scenario does not have.
+/// As [`ScenarioFile::from_encoded`]; also actions out of order, and actions on nodes that the scenario does not have.
 pub fn acts_from_bytes(bytes: &[u8], scenario: &Scenario) -> Result<Vec<Placed>, Damaged> {
     let acts = read::<Vec<Placed>>(bytes)?;
     limits::check_acts(&acts, scenario)?;

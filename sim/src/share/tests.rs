@@ -34,12 +34,14 @@ fn every_scenario_comes_back_and_runs_the_same() {
 fn bytes_that_are_cut_or_longer_are_refused() {
     let bytes = story().to_bytes();
     for end in 0..bytes.len() {
-        assert!(Scenario::from_encoded(&bytes[..end]).is_err(), "cut at {end}");
+        assert!(ScenarioFile::from_encoded(&bytes[..end]).is_err(), "cut at {end}");
     }
     let longer = [&bytes[..], &[99]].concat();
-    let error = Scenario::from_encoded(&longer).unwrap_err().to_string();
+    let error = ScenarioFile::from_encoded(&longer).unwrap_err().to_string();
     assert_eq!(error, format!("byte {}: no such Setting", longer.len()));
-    assert!(Scenario::from_encoded(&vec![0; MAX_BYTES + 1]).unwrap_err().to_string().contains("too many"));
+    assert!(
+        ScenarioFile::from_encoded(&vec![0; MAX_BYTES + 1]).unwrap_err().to_string().contains("too many")
+    );
 }
 
 #[test]
@@ -92,8 +94,8 @@ fn a_number_of_more_than_64_bits_is_refused() {
 proptest! {
     #[test]
     fn any_bytes_are_read_or_refused(bytes in proptest::collection::vec(any::<u8>(), 0..400)) {
-        if let Ok(scenario) = Scenario::from_encoded(&bytes) {
-            prop_assert!(!scenario.setup.names.is_empty());
+        if let Ok(scenario) = ScenarioFile::from_encoded(&bytes) {
+            prop_assert!(!scenario.setup().names.is_empty());
         }
     }
 
@@ -102,8 +104,8 @@ proptest! {
         let mut bytes = story().to_bytes();
         let at = at % bytes.len();
         bytes[at] = byte;
-        if let Ok(scenario) = Scenario::from_encoded(&bytes) {
-            prop_assert_eq!(Scenario::from_encoded(&scenario.to_bytes()).unwrap(), scenario);
+        if let Ok(scenario) = ScenarioFile::from_encoded(&bytes) {
+            prop_assert_eq!(ScenarioFile::from_encoded(&scenario.to_bytes()).unwrap(), scenario);
         }
     }
 

@@ -3,7 +3,7 @@
 use ringside_core::Time;
 
 /// The most that a clock's rate may be off, in millionths: at the limits it stands still, or runs twice as fast.
-pub const MAX_DRIFT: i32 = 1_000_000;
+pub(crate) const MAX_DRIFT: i32 = 1_000_000;
 
 /// A wall clock. It belongs to the machine, so restarting the node does not correct it.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]

@@ -86,17 +86,17 @@ impl Preset {
 
 impl Delay {
     /// The longest delay: one hour. Longer draws are cut to it.
-    pub const LONGEST: Span = Span::from_secs(3_600);
+    pub(crate) const LONGEST: Span = Span::from_secs(3_600);
 
     /// Whether some draws, however rare, are cut at [`Delay::LONGEST`].
     #[must_use]
-    pub const fn has_tail(&self) -> bool {
+    pub(crate) const fn has_tail(&self) -> bool {
         !matches!(self, Self::Fixed(_) | Self::Uniform { .. })
     }
 
     /// Draws how long one message takes, at most one hour. `write` says whether it is a write: some presets have a slower leg
     /// for it.
-    pub fn sample(&self, write: bool, rng: &mut Rng) -> Span {
+    pub(crate) fn sample(&self, write: bool, rng: &mut Rng) -> Span {
         match *self {
             Self::Fixed(span) => span.min(Self::LONGEST),
             Self::Uniform { low, high } => {
@@ -121,7 +121,7 @@ impl Delay {
 
     /// The median delay, rounded for presets. Playback uses it to choose a speed at which a hop is visible.
     #[must_use]
-    pub fn median(&self) -> Span {
+    pub(crate) fn median(&self) -> Span {
         match *self {
             Self::Fixed(span) => span,
             Self::Uniform { low, high } => {

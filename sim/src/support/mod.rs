@@ -1,7 +1,7 @@
 //! Small types and helpers that know nothing of scenarios or runs: containers, English wording, the syntax of values, a wall
 //! clock, and randomness.
 
-pub mod clock;
+pub(crate) mod clock;
 pub mod delay;
 pub(crate) mod derived;
 pub(crate) mod growing;

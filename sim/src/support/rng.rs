@@ -81,14 +81,14 @@ impl Rng {
 
     /// The seed of a node's own randomness. It differs for each boot.
     #[must_use]
-    pub fn of_node(seed: u64, node: NodeId, boot: u32) -> u64 {
+    pub(crate) fn of_node(seed: u64, node: NodeId, boot: u32) -> u64 {
         let mut mixed = Fingerprint::default();
         (seed, node, boot).hash(&mut mixed);
         mixed.finish()
     }
 
     /// 64 random bits.
-    pub const fn bits(&mut self) -> u64 {
+    pub(crate) const fn bits(&mut self) -> u64 {
         self.random.bits()
     }
 
@@ -98,7 +98,7 @@ impl Rng {
     }
 
     /// True with this chance. Always draws exactly once, so that changing the chance shifts no later draw.
-    pub const fn chance(&mut self, ratio: Ratio) -> bool {
+    pub(crate) const fn chance(&mut self, ratio: Ratio) -> bool {
         self.below(ratio.denominator as u64) < ratio.numerator as u64
     }
 

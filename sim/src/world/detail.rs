@@ -57,7 +57,7 @@ impl Detail {
 }
 
 impl World {
-    /// As [`World::new`], but faster for a run without a trace: it computes no [`World::digest`], and its events are not
+    /// As [`World::new`], but faster for a run without a trace: it computes no `World::digest`, and its events are not
     /// suitable for a log.
     #[must_use]
     pub fn untraced(scenario: Arc<Scenario>) -> Self {

@@ -55,7 +55,7 @@ impl World {
     /// that can reach each other must also know the same members, and no range may be moving. With anti-entropy on, they must
     /// hold the same data.
     #[must_use]
-    pub fn quiet(&self) -> bool {
+    pub(crate) fn quiet(&self) -> bool {
         self.nothing_waits()
             && !self.coordinating()
             && !self.hints_wait()
@@ -255,7 +255,7 @@ impl World {
 
     /// Whether messages can pass between these two, both ways: both are up, and nothing cuts them off from each other.
     #[must_use]
-    pub fn reachable(&self, one: NodeId, other: NodeId) -> bool {
+    pub(crate) fn reachable(&self, one: NodeId, other: NodeId) -> bool {
         let up = |id: NodeId| self.node(id).is_some();
         up(one) && up(other) && !self.cut(one, other) && !self.cut(other, one)
     }

@@ -24,7 +24,7 @@ impl SnapshotCache {
 impl World {
     /// A snapshot of the current state.
     #[must_use]
-    pub fn snapshot(&self) -> Snapshot {
+    pub(crate) fn snapshot(&self) -> Snapshot {
         self.snapshot_after(&mut SnapshotCache::default())
     }
 

@@ -18,7 +18,7 @@ libfuzzer_sys::fuzz_target!(init: seed("import", seeds()), |bytes: &[u8]| check(
 fn check(bytes: &[u8]) {
     std::hint::black_box(Import::recognises(bytes));
     if let Ok(import) = Import::read(bytes, None) {
-        run(import.scenario.into(), Vec::new());
+        run(import.file, Vec::new());
     }
 }
 

@@ -1,8 +1,8 @@
 //! For each cause that a report or a picture can name, a condition without which it made no difference.
 
 use ringside_core::{Level, NodeId, Note};
-use ringside_sim::check::{Claim, Removal, Staleness, Verdict};
-use ringside_sim::{Act, Op};
+use ringside_sim::check::{Removal, Staleness};
+use ringside_sim::{Act, Claim, Op, Verdict};
 
 use super::facts::{Facts, is_delete};
 
@@ -141,7 +141,6 @@ fn of_stale_read(facts: &Facts<'_>, write: &Op, get: &Op, cause: Staleness) -> (
         }
         Staleness::ChangedN { .. } => ("a new N", has_moved && written.replicas.len() != read.replicas.len()),
         Staleness::ChangedMembers { .. } => ("a ring change", has_moved),
-        _ => ("a cause without a condition", false),
     }
 }
 

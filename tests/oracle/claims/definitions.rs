@@ -1,8 +1,7 @@
 //! Six properties as `docs/reference/claims.md` defines them. Each function says whether its property is violated.
 
 use ringside_core::Note;
-use ringside_sim::check::Claim;
-use ringside_sim::{Cursor, NodeState, Op, Snapshot, What};
+use ringside_sim::{Claim, Cursor, NodeState, Op, Snapshot, What};
 
 use super::facts::{Facts, is_delete, succeeded, succeeded_before};
 use super::stores;

@@ -1,9 +1,9 @@
 //! What happened in a finished run, from its public requests, notes and snapshots. Only the key of the last request counts.
 
 use ringside_core::{Key, NodeId, Note, Siblings, Versions};
-use ringside_sim::check::{Claim, Judgement, Staleness};
+use ringside_sim::check::{Judgement, Staleness};
 use ringside_sim::trace::OpKind;
-use ringside_sim::{Act, Op, OpOutcome, Recording, Snapshot, What};
+use ringside_sim::{Act, Claim, Op, OpOutcome, Recording, Snapshot, What};
 
 pub(super) struct Facts<'a> {
     pub(super) run: &'a Recording,

@@ -11,8 +11,8 @@ mod facts;
 mod stores;
 mod stories;
 
-use ringside_sim::check::{Claim, Staleness, Verdict};
-use ringside_sim::{Recording, ScenarioFile};
+use ringside_sim::check::Staleness;
+use ringside_sim::{Claim, Recording, ScenarioFile, Verdict};
 use std::collections::BTreeMap;
 use std::ops::Range;
 

@@ -154,7 +154,7 @@ fn the_header_names_the_levels_that_requests_use() {
         ),
     ] {
         at_end(&format!("step = [{steps}]"), |scene| {
-            assert_eq!(ringside_scene::figure::setting(scene.view()), header);
+            assert_eq!(ringside_scene::text::setting(scene.view()), header);
         });
     }
 }

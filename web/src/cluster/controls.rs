@@ -26,7 +26,7 @@ impl Cluster {
         let level = match which {
             Quorum::R => config.read_level,
             Quorum::W => config.write_level,
-            Quorum::N | _ => None,
+            Quorum::N => None,
         };
         let fixed = (which == Quorum::N && !setup.centres.is_empty())
             .then_some("The scenario sets the replicas per datacenter");

@@ -4,7 +4,7 @@ use super::Cluster;
 use ringside_player::{Action, Intent, LessonStep, Quorum, Restart, Seek, TaskState};
 use ringside_scene::Selection;
 use ringside_sim::lesson::{Question, Way};
-use ringside_sim::{Act, ConfigChange, Judged, check};
+use ringside_sim::{Act, ConfigChange, Judged};
 use serde_json::{Value as Json, json};
 
 /// The name of the slider for tokens per node, which appears only in a lesson's task.
@@ -63,7 +63,7 @@ impl Cluster {
         if !self.session.playing()
             && let Some(question) = self.session.question()
         {
-            let tasks = check::lesson::done(self.session.recording(), question.position);
+            let tasks = ringside_sim::lesson::done(self.session.recording(), question.position);
             self.session.answer(question.moment, Ok(Judged { tasks, ..Judged::default() }));
         }
     }

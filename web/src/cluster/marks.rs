@@ -5,9 +5,9 @@ use crate::state::embed::milliseconds;
 use ringside_core::order::by_number;
 use ringside_player::Seek;
 use ringside_scene::{Story, figure, markdown};
-use ringside_sim::ScenarioFile;
-use ringside_sim::check::{Breach, BreachSearch, Verdict};
+use ringside_sim::check::{Breach, BreachSearch};
 use ringside_sim::lesson::Spot;
+use ringside_sim::{ScenarioFile, Verdict};
 use serde_json::{Value as Json, json};
 
 impl Cluster {

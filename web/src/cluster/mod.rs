@@ -296,7 +296,7 @@ impl Cluster {
 
     /// The settings in force, by the keys of `[cluster]`.
     pub(crate) fn config(&self) -> Map<String, Json> {
-        ringside_report::file_settings(self.session.recording().file(), &self.session.snapshot().config)
+        ringside_report::settings(self.session.recording().file(), &self.session.snapshot().config)
     }
 
     /// Changes settings from here on. Settings that are in force already are ignored.

@@ -132,7 +132,7 @@ impl Cluster {
         let is_framed = shown == StageView::WHAT_IF;
         let has_setting = !self.presentation.bare && compared.is_none() && !is_framed;
         let is_skipping = has_setting && skips.is_some();
-        let quorums = self.view(|moment| figure::has_quorums(moment, shown).then(|| figure::setting(moment)));
+        let quorums = self.view(|moment| figure::has_quorums(moment, shown).then(|| text::setting(moment)));
         let parts: Vec<String> = quorums.into_iter().chain(skips).filter(|_| has_setting).collect();
         let setting = parts.join(" · ");
         let caption = compared.unwrap_or_else(|| self.caption(view));

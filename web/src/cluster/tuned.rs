@@ -185,7 +185,6 @@ fn name_of<'a>(run: &'a Recording, what: &'a Movable) -> &'a str {
     match what {
         Movable::Key(key) => key.as_str(),
         Movable::Node(node) => run.setup().name(*node),
-        _ => "",
     }
 }
 
@@ -193,7 +192,6 @@ fn placed(what: Movable, position: u64) -> Option<Pick> {
     match what {
         Movable::Key(key) => Some(Pick::Key(key, position)),
         Movable::Node(node) => Some(Pick::Token(node, position)),
-        _ => None,
     }
 }
 
@@ -223,7 +221,6 @@ fn value_of(tuner: &Tuner, choices: &Choices, knob: Knob) -> Option<Json> {
         )),
         Knob::Down => tuner.down(choices).into_iter().map(name).collect(),
         Knob::Case => json!(tuner.cases().labels().nth(choices.case()?)?),
-        _ => return None,
     })
 }
 

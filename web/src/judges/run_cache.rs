@@ -43,7 +43,7 @@ impl RunCache {
         let breaches = run.breaches.take().filter(|(of, _)| *of == length);
         let (_, breaches) =
             run.breaches.insert(breaches.unwrap_or_else(|| (length, check::breaches(recording, length))));
-        let tasks = check::lesson::done(recording, position);
+        let tasks = ringside_sim::lesson::done(recording, position);
         Ok(Judged { judgements: recording.judge(position), breaches: breaches.clone(), tasks })
     }
 }
@@ -88,7 +88,11 @@ mod tests {
                 let judged = judged(&mut cache, &recording, position);
                 assert_eq!(judged.judgements, recording.judge(position), "{name} at {position}");
                 assert_eq!(judged.breaches, check::breaches(&recording, recording.len()), "{name}");
-                assert_eq!(judged.tasks, check::lesson::done(&recording, position), "{name} at {position}");
+                assert_eq!(
+                    judged.tasks,
+                    ringside_sim::lesson::done(&recording, position),
+                    "{name} at {position}"
+                );
             }
         }
     }
@@ -108,7 +112,9 @@ mod tests {
             let answer =
                 RunCache::default().check(&asked.scenario, &asked.acts, asked.length, asked.position);
             session.answer(asked.moment, Ok(answer.unwrap()));
-            for (number, done) in check::lesson::done(&recording, recording.len()).into_iter().enumerate() {
+            for (number, done) in
+                ringside_sim::lesson::done(&recording, recording.len()).into_iter().enumerate()
+            {
                 assert_eq!(session.task_done(number), done, "{name}, stop {number}");
                 let marked = session.is_task_done(number, &Answers::default());
                 assert_eq!(marked == Some(true), done == Some(true), "{name}, stop {number}");
@@ -145,7 +151,7 @@ mod tests {
         let judged = judged(&mut RunCache::default(), &recording, recording.len());
         assert_eq!(judged.judgements, recording.judge(recording.len()));
         let of = |claim| judged.judgements.iter().find(|judged| judged.claim == claim).unwrap();
-        assert_eq!(of(check::Claim::Convergence).verdict, check::Verdict::Broken);
+        assert_eq!(of(ringside_sim::Claim::Convergence).verdict, ringside_sim::Verdict::Broken);
     }
 
     #[test]

@@ -31,7 +31,7 @@ mod tests {
         let text = write(&run.scenario().to_bytes(), &share::acts_to_bytes(run.acts())).unwrap();
         let last = Scenario::parse(&text).unwrap().steps.pop().unwrap();
         assert_eq!(last.act, Act::Crash(NodeId(1)));
-        assert_eq!(last.when, ringside_sim::scenario::When::At(end.0 + Span::from_micros(1)));
+        assert_eq!(last.when, ringside_sim::When::At(end.0 + Span::from_micros(1)));
         let own = write(&run.scenario().to_bytes(), &share::acts_to_bytes(&[])).unwrap();
         assert_eq!(Scenario::parse(&own).unwrap(), *run.scenario());
     }

@@ -5,7 +5,8 @@
 
 use super::reply::Reply;
 use ringside_report::find::{RemedyStatus, Row, Status, Table};
-use ringside_sim::explore::find::{Fault, Search};
+use ringside_sim::explore::find::Search;
+use ringside_sim::guarantee::Fault;
 use std::collections::BTreeMap;
 
 /// The number of rows, from the top, whose properties a client can observe. They are searched first.
@@ -112,7 +113,7 @@ mod tests {
 
     fn search() -> Search {
         let scenario = Scenario::parse("ringside = 1\ncluster = { anti_entropy = 'off' }").unwrap();
-        Search::new(&scenario.setup).unwrap().with_tries(150)
+        Search::of(&scenario.setup.clone().into()).unwrap().with_tries(150)
     }
 
     #[test]

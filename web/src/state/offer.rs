@@ -124,7 +124,7 @@ impl Offer {
 /// The values of `tune` that work with a text, and those that work with its comparison too. `None` if the story is too long for any.
 fn tunes(text: &str, versus: Option<&str>) -> Option<[String; 2]> {
     let file = ScenarioFile::parse(text).ok()?;
-    let versus = versus.and_then(|versus| Versus::parse_for(versus, &file, &file.setup().config).ok());
+    let versus = versus.and_then(|versus| Versus::parse(versus, &file, &file.setup().config).ok());
     let tuner = Tuner::new(Recording::open(file, Vec::new())).ok()?;
     Some([None, versus.as_ref()].map(|versus| {
         let works = |list: &&str| {

@@ -155,7 +155,7 @@ pub(crate) fn write(session: &Session, ui: &Ui, address: &str) -> String {
         match answer {
             Answer::Choice(stop, choice) => line("answer", &format!("{stop} {choice}")),
             Answer::Pick(stop, node, count) => line("pick", &format!("{stop} {} {count}", node.0)),
-            Answer::Reset | _ => {}
+            Answer::Reset => {}
         }
     }
     text

@@ -30,7 +30,6 @@ const MOST_SLICES: u64 = 20;
 
 /// How far an experiment plays by itself.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Until {
     /// To its first stop, in the playground. Elsewhere there is no *Next* button, so the experiment plays to its outcome, and does not
     /// first end the fault of the previous experiment.

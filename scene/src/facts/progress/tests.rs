@@ -64,7 +64,8 @@ fn a_get_knows_what_each_replica_answered() {
         let dots: Vec<String> = progress
             .slots
             .iter()
-            .map(|slot| crate::narration::text::dots(view, slot.versions.as_ref().unwrap()))
+            .flat_map(|slot| slot.versions.as_ref().unwrap().versions())
+            .map(|version| crate::narration::text::dot(view, version.dot))
             .collect();
         assert_eq!(dots, vec![format!("{}:1", view.name(walk[0])); 3]);
     });

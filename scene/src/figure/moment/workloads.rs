@@ -6,9 +6,8 @@ use crate::story::loss::last_loss;
 use crate::story::violation::{counted_events, end_of_search, expected};
 use crate::story::{Beat, Subject};
 use crate::views::StageView;
-use ringside_sim::check::{Claim, Verdict};
 use ringside_sim::lesson::Spot;
-use ringside_sim::{Op, OpOutcome, Recording};
+use ringside_sim::{Claim, Op, OpOutcome, Recording, Verdict};
 
 /// Simulates a story as far as it is searched, and returns that position.
 pub(super) fn run_to_end_of_search(recording: &mut Recording) -> u64 {

@@ -6,7 +6,7 @@ use crate::figure::PairExtent;
 use crate::figure::offer::Offer;
 use crate::figure::still::Framed;
 use crate::figure::{
-    captioned, captioned_pair, for_any_size, marker, markers, moment, moment_as_presented, moment_to_tune,
+    captioned, captioned_pair, for_any_size, marker, markers, moment, moment_for, moment_to_tune,
     view_to_tune,
 };
 use crate::story::{Scene, Story};
@@ -134,7 +134,7 @@ impl Request {
         let spot = match (asked, view) {
             (Some(spot), _) => spot,
             (None, Some(view)) if !self.presentation.tune.is_empty() => moment_to_tune(recording, view),
-            (None, Some(view)) => moment_as_presented(recording, view, presentation),
+            (None, Some(view)) => moment_for(recording, view, presentation),
             (None, None) => moment(recording),
         };
         look(recording, spot, |story, view| {

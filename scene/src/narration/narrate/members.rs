@@ -111,7 +111,7 @@ fn news_of_note(view: &View<'_>, note: &Note, me: &str) -> Option<String> {
 
 /// What a joining or leaving node waits for, as a sentence that begins with "It". `None` for any other node.
 #[must_use]
-pub fn waits(view: &View<'_>, node: &NodeSnapshot) -> Option<String> {
+pub(crate) fn waits(view: &View<'_>, node: &NodeSnapshot) -> Option<String> {
     Waits { setup: view.setup(), snapshot: view.snapshot }.of(node)
 }
 

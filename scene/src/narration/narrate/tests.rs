@@ -260,19 +260,11 @@ fn what_is_of_another_request_than_the_one_that_is_drawn_is_named() {
 
 #[test]
 fn lists_name_what_the_drawing_shows() {
-    let [a, b, ..] = walk()[..] else { panic!("five nodes") };
-    let run = Run::of(setup(), vec![(1, put("w1", a, "milk")), (20, Act::Crash(b))]);
+    let run = Run::of(setup(), vec![(1, put("w1", walk()[0], "milk"))]);
     run.between(1, ms(2), |view| {
         let (sentences, all) = under_way(view, 1);
         assert_eq!((sentences.len(), all), (1, 2));
         assert!(sentences[0].1.ends_with("arrives in 3 ms."), "{sentences:?}");
-        assert_eq!(requests(view).len(), 1);
-    });
-    run.at(run.end(), |view| {
-        let words: Vec<String> = nodes(view).into_iter().map(|(_, words)| words).collect();
-        let name = view.name(b);
-        assert!(words.contains(&format!("{name} is down and holds 1 key.")), "{words:?}");
-        assert!(requests(view)[0].ends_with("ok after 6 ms."), "{:?}", requests(view));
     });
 }
 

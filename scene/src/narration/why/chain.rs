@@ -100,7 +100,9 @@ fn woke(view: &View<'_>, node: NodeId, wake: Wake, sentences: &mut Vec<String>) 
             let owner = view.name(owner);
             (format!("{name} keeps a hint for {owner}, and considers {owner} up."), None)
         }
-        Wake::HintExpiry => (format!("A hint expires after {}.", text::lasting(config.hint_window)), None),
+        Wake::HintExpiry => {
+            (format!("A hint expires after {}.", ringside_sim::vocabulary::lasting(config.hint_window)), None)
+        }
         Wake::Silence => (format!("The failure detector: {}.", config.failure_detector), None),
         Wake::Unanswered(by) => {
             let by = view.name(by);

@@ -18,9 +18,8 @@ use crate::narration::markdown::Styled;
 use crate::story::Scene;
 use crate::{Size, View};
 use ringside_core::Time;
-use ringside_sim::Op;
 use ringside_sim::look::{Callout, Side, Target};
-use ringside_sim::scenario::When;
+use ringside_sim::{Op, When};
 
 /// The line height of a callout's text, as a multiple of the font size.
 const LINE: f64 = 1.28;
@@ -155,7 +154,6 @@ pub(super) fn describe(view: &View<'_>, callout: &Callout) -> String {
         }
         Target::Key(key) => key.to_string(),
         Target::Token(at) => view.recording.file().ring_options().number(*at),
-        _ => String::new(),
     };
     format!("{subject}: {}", crate::narration::markdown::plain(&callout.text).replace('\n', " "))
 }

@@ -2,7 +2,7 @@
 //! curve ends at the share that succeeded.
 
 use super::coverage::Coverage;
-use super::latency::{Predicted, percentile, predicted_percentile};
+use super::latency::{Predicted, predicted_percentile};
 use crate::draw::label::Label;
 use crate::draw::mark::{Ink, Lettering, Mark, Point, Stroke};
 use crate::draw::parts::{left, right};
@@ -12,6 +12,7 @@ use crate::narration::{label, text};
 use crate::{Size, View};
 use ringside_core::{Span, Time};
 use ringside_sim::traffic::Traffic;
+use ringside_sim::traffic::percentile;
 use std::sync::Arc;
 
 const SMALL: Lettering = Lettering::plain(11.5);
@@ -96,13 +97,6 @@ fn left_out(view: &View<'_>, covered: &Traffic, kind: RequestKind) -> Vec<String
         .filter(|_| all > 0)
         .map(|requests| view.say("leaves out {requests}", &[requests]))
         .collect()
-}
-
-/// Draws a latency chart: the share of requests answered within each time, as a solid line for `measured` and a dashed line for
-/// `predicted`.
-#[must_use]
-pub fn latencies(title: &str, measured: &[u64], predicted: &[f64], size: Size) -> Vec<Mark> {
-    Plot::new(size, axis(measured, predicted), LINE).marks(title, measured, measured.len(), predicted)
 }
 
 /// The longest time, in µs, that a chart's axis must have.

@@ -1,9 +1,7 @@
 //! Latency and staleness: measured over the run so far, beside the predictions of the WARS model, which samples the delays of a
 //! write, its ack, a read and its response.
 
-pub use super::curve::{Chart, latencies};
-#[expect(deprecated, reason = "released programs use it")]
-pub use crate::compat::measured::Measured;
+pub use super::curve::Chart;
 pub use crate::facts::series::RequestKind;
 
 use super::coverage::Coverage;
@@ -99,11 +97,7 @@ impl Fresh {
     /// How many gets were fresh, for each group of [`SINCE`].
     #[must_use]
     pub fn groups(traffic: &Traffic, predicted: Option<&Predicted>) -> [Self; SINCE.len()] {
-        Self::of_gaps([traffic.fresh_gaps(), traffic.stale_gaps()], predicted)
-    }
-
-    /// As [`Fresh::groups`], from the sorted gaps of the fresh and of the stale gets.
-    pub(crate) fn of_gaps(gaps: [&[u64]; 2], predicted: Option<&Predicted>) -> [Self; SINCE.len()] {
+        let gaps = [traffic.fresh_gaps(), traffic.stale_gaps()];
         let mut from = 0;
         SINCE.map(|to| {
             let within = gaps.map(|gaps| {
@@ -135,19 +129,19 @@ pub fn in_force(view: &View<'_>) -> Scenario {
 /// Why the model does not apply to a run; `None` if it does. The model would count a local quorum among the replicas of all
 /// datacenters and ignore the delay between them, and so predict fresher gets than the run can have.
 #[must_use]
-pub fn unpredictable(setup: &Setup) -> Option<&'static str> {
+pub(crate) fn unpredictable(setup: &Setup) -> Option<&'static str> {
     (setup.centres.len() > 1).then_some("the model has only one datacenter")
 }
 
 /// Why the model does not apply to a run: a reason of [`unpredictable`], or that the run's gets ask only as many replicas as
 /// they need. In the model a get asks all replicas and counts the fastest replies, which is quicker.
 #[must_use]
-pub fn unpredictable_run(recording: &Recording) -> Option<&'static str> {
+pub(crate) fn unpredictable_run(recording: &Recording) -> Option<&'static str> {
     let asks_fewer = recording.ring().reads_only_needed().then_some("the model’s gets ask all replicas");
     unpredictable(recording.setup()).or(asks_fewer)
 }
 
-/// Why the model does not apply to the [measured] requests: a reason of [`unpredictable_run`], or that some were sent to a node that is
+/// Why the model does not apply to the [measured] requests: a reason of `unpredictable_run`, or that some were sent to a node that is
 /// no replica. Such a node has no copy of its own to count, and forwards a write, so those requests take longer.
 #[must_use]
 pub fn unpredictable_requests(view: &View<'_>) -> Option<&'static str> {
@@ -195,19 +189,6 @@ impl Predicted {
         let mut next = || lists.next().unwrap_or_default();
         Self { puts: next(), gets: next(), waits: next() }
     }
-
-    /// The probability that a get is fresh if it begins `micros` µs after a put was acknowledged.
-    #[must_use]
-    pub fn fresh_after(&self, micros: u64) -> f64 {
-        let within = self.waits.partition_point(|wait| *wait <= micros as f64);
-        within as f64 / self.waits.len().max(1) as f64
-    }
-}
-
-/// The percentile of a sorted list by nearest rank; `None` if the list is empty.
-#[must_use]
-pub fn percentile(sorted: &[u64], thousandths: u32) -> Option<Span> {
-    ringside_sim::traffic::percentile(sorted, thousandths)
 }
 
 /// A percentile from a list of quantiles at even steps of probability, as in [`Predicted`]; `None` if the percentile is
@@ -253,27 +234,23 @@ mod tests {
     use crate::testing::{Run, extent, get, put, stale_read, walk};
     use crate::views::StageView;
     use ringside_core::{Level, NodeId, Time};
+    use ringside_sim::traffic::percentile;
     use ringside_sim::{Act, ConfigChange, Delay, Delays, NetworkChange};
 
     #[test]
-    #[expect(deprecated, reason = "the released type forwards to the count")]
     fn a_stale_get_is_measured_as_one() {
         let run = stale_read(vec![(600, get("r2", walk()[0]))]);
         run.at(run.end(), |view| {
-            let measured = Measured::of(view);
-            assert_eq!((measured.puts.len(), measured.gets.len()), (1, 2));
-            let knew: Vec<bool> = measured.gaps.iter().map(|(_, fresh)| *fresh).collect();
-            assert_eq!(knew, [false, true]);
+            let measured = measured(view);
+            let gets = measured.gets().latencies();
+            assert_eq!((measured.puts().latencies().len(), gets.len()), (1, 2));
+            assert_eq!((measured.stale_gaps().len(), measured.fresh_gaps().len()), (1, 1));
             let predicted =
                 Predicted { waits: vec![0.0, 1_000.0, f64::INFINITY, f64::INFINITY], ..Predicted::default() };
-            let fresh = measured.fresh(Some(&predicted))[3];
+            let fresh = Fresh::groups(&measured, Some(&predicted))[3];
             assert_eq!((fresh.gets, fresh.fresh, fresh.predicted), (2, 1, Some(0.5)));
-            assert!(
-                !latencies("Gets", &measured.gets, &[0.0, 5.0], Size { width: 300.0, height: 120.0 })
-                    .is_empty()
-            );
         });
-        run.at(1, |view| assert_eq!(Measured::of(view), Measured::default(), "nothing has ended"));
+        run.at(1, |view| assert_eq!(measured(view).puts().latencies(), [], "nothing has ended"));
     }
 
     #[test]
@@ -283,8 +260,8 @@ mod tests {
         let run = stale_read(vec![(600, Act::Network(slower)), (700, put("w2", walk()[0], "eggs"))]);
         run.at(run.end(), |view| {
             assert_eq!(measured(view).puts().latencies().len(), 1, "the first put had other delays");
-            let sent = Scenario::from_encoded(&in_force(view).to_bytes()).unwrap();
-            assert_eq!(sent.setup.network.delay, Delays::all(delay));
+            let sent = ringside_sim::ScenarioFile::from_encoded(&in_force(view).to_bytes()).unwrap();
+            assert_eq!(sent.setup().network.delay, Delays::all(delay));
         });
         run.at(1, |view| assert_eq!(in_force(view).setup.network, view.setup().network));
     }

@@ -170,40 +170,6 @@ impl<'a> QuorumTable<'a> {
         };
         format!("R = {r}, W = {w}: {words}")
     }
-
-    /// For each replica of a key, whether it acked the put and whether it answered the get, in the worst case: the two quorums
-    /// share as few replicas as possible.
-    pub fn parts(&self, r: u32, w: u32) -> impl Iterator<Item = (bool, bool)> + use<> {
-        let replicas = self.replicas();
-        (0..replicas).map(move |at| (at < w, at + r >= replicas))
-    }
-
-    /// The latency and the staleness for the current R and W, as a sentence to follow `R = 1, W = 2: `. `None` if a key has
-    /// fewer replicas than R or W.
-    #[must_use]
-    pub fn sentence(&self) -> Option<String> {
-        let r = self.config.r;
-        let w = self.config.w;
-        if r.max(w) > self.replicas() {
-            return None;
-        }
-        let missed = match self.missed(r, w) {
-            _ if !self.may_miss(r, w) => "clients read their own writes while nothing fails".to_owned(),
-            _ if self.overlaps(r, w) => STALE_BY_FALLBACK.to_owned(),
-            None => "a get may be stale".to_owned(),
-            Some(0) => "fewer than 1 in 1,000 gets are stale".to_owned(),
-            Some(share @ 1..10) => format!("{share} in 1,000 gets are stale"),
-            Some(share) => format!("{} in 100 gets are stale", (share + 5) / 10),
-        };
-        if self.figures.is_none() {
-            return Some(format!("{missed}."));
-        }
-        let after =
-            |takes: String| if takes == AT_ONCE || takes == FAILS { takes } else { format!("after {takes}") };
-        let get = after(self.get_takes(r));
-        let put = after(self.put_takes(w));
-        Some(format!("a get answers {get}, a put {put}, and {missed}."))
-    }
 }
 
 /// The most nodes that can count for a request of `key` under the faults of a snapshot, fallbacks included.
@@ -295,23 +261,6 @@ mod tests {
         assert_eq!(each(&|w| table.misses(2, w)), ["< 0.1 %", "never", "never"]);
         assert_eq!(table.name(1, 2), "R = 1, W = 2: 3 % of gets are stale");
         assert_eq!(table.name(2, 2), "R = 2, W = 2: gets are never stale");
-        assert_eq!(
-            table.sentence().as_deref(),
-            Some("a get answers at once, a put after 4.3 ms, and 3 in 100 gets are stale.")
-        );
-    }
-
-    #[test]
-    fn the_signs_of_a_cell_overlap_where_no_get_can_miss() {
-        for (n, r, w) in (1..=4).flat_map(|n| (1..=n).flat_map(move |r| (1..=n).map(move |w| (n, r, w)))) {
-            let config = config(n, r, w);
-            let table = QuorumTable::new(&config, 5, None);
-            let parts: Vec<_> = table.parts(r, w).collect();
-            let count =
-                |took: fn(&(bool, bool)) -> bool| parts.iter().filter(|part| took(part)).count() as u32;
-            assert_eq!((count(|part| part.0), count(|part| part.1)), (w, r));
-            assert_eq!(count(|part| part.0 && part.1) == 0, table.may_miss(r, w), "N {n} R {r} W {w}");
-        }
     }
 
     #[test]
@@ -321,7 +270,6 @@ mod tests {
         assert_eq!([table.get_takes(1), table.misses(1, 1), table.misses(2, 2)], ["…", "…", "never"]);
         assert_eq!(table.get_spares(2), "1 may be down");
         assert_eq!(table.name(1, 1), "R = 1, W = 1: a get may be stale");
-        assert_eq!(table.sentence().as_deref(), Some("a get may be stale."));
         assert_eq!(Figures::from_numbers(3, &[]), None);
         assert_eq!(Figures::from_numbers(3, &[0.0; 14]), None);
     }
@@ -332,7 +280,7 @@ mod tests {
             for read_repair in [ReadRepair::Async, ReadRepair::Blocking] {
                 let config = Config { read_repair, ..config(n, need, need) };
                 let table = QuorumTable::new(&config, 6, None);
-                let words = explain::quorum(&config, 6).join(" ");
+                let words = explain::failures(&config, n, 6).join(" ");
                 for spares in [table.get_spares(need), table.put_spares(need)] {
                     let said = match spares.strip_suffix(" may be down") {
                         Some(spare) => format!("Any {spare} of a key’s {n} replicas can fail"),
@@ -374,7 +322,7 @@ mod tests {
     fn a_key_has_no_more_replicas_than_there_are_members() {
         let config = config(3, 3, 1);
         let table = QuorumTable::new(&config, 2, None);
-        assert_eq!((table.replicas(), table.sentence()), (2, None));
+        assert_eq!(table.replicas(), 2);
     }
 
     #[test]

@@ -11,13 +11,13 @@ use std::f64::consts::TAU;
 
 /// An arc of the ownership band that belongs to one node. Angles are in radians.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Piece {
+pub(crate) struct Piece {
     /// The primary owner.
-    pub node: NodeId,
+    pub(crate) node: NodeId,
     /// The angle at which the arc begins.
-    pub start: f64,
+    pub(crate) start: f64,
     /// The angle that the arc covers, clockwise.
-    pub sweep: f64,
+    pub(crate) sweep: f64,
 }
 
 /// The gap between two pieces, in pixels.
@@ -25,7 +25,7 @@ const GAP: f64 = 2.0;
 
 /// The pieces of the band on a circle of `pixels` pixels, clockwise. Adjacent ranges of one node are one piece.
 #[must_use]
-pub fn pieces(ring: &Ring, pixels: u32) -> Vec<Piece> {
+pub(crate) fn pieces(ring: &Ring, pixels: u32) -> Vec<Piece> {
     let mut pieces: Vec<Piece> = Vec::new();
     let mut add = |piece: Piece| match pieces.last_mut() {
         Some(last) if last.node == piece.node => last.sweep += piece.sweep,
@@ -65,7 +65,7 @@ fn merge_last_into_first(pieces: &mut Vec<Piece>) {
 
 /// The marks that draw the ownership band. They need redrawing only when the ring, the size or the palette changes.
 #[must_use]
-pub fn marks(plan: &Plan, _setup: &Setup, layout: &Layout) -> Vec<Mark> {
+pub(crate) fn marks(plan: &Plan, _setup: &Setup, layout: &Layout) -> Vec<Mark> {
     let ring = plan.ring();
     let moves = plan.moves();
     let pixels = (layout.band_outer * TAU) as u32;

@@ -3,7 +3,6 @@
 use crate::draw::geometry::Segment;
 use crate::draw::mark::{Mark, Point, Shape};
 use crate::views::common::dial::Dial;
-use crate::views::common::layout::Layout;
 use ringside_core::NodeId;
 
 /// An unordered pair of nodes: the link between them, in both directions.
@@ -18,23 +17,17 @@ impl Link {
 
 /// The path of a message: a quadratic Bézier curve.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Course {
+pub(crate) struct Course {
     /// The start of the curve, at the edge of the sender's disc.
-    pub from: Point,
+    pub(crate) from: Point,
     /// The control point, towards which the curve bends.
-    pub control: Point,
+    pub(crate) control: Point,
     /// The end of the curve, at the edge of the receiver's disc.
-    pub to: Point,
+    pub(crate) to: Point,
 }
 
 impl Course {
     /// The curve from one node to another. The two directions take different curves, and both avoid the text in the middle of the ring.
-    #[must_use]
-    pub fn new(layout: &Layout, from: NodeId, to: NodeId, coordinator: Option<NodeId>) -> Self {
-        Self::on(&Dial::even(*layout), from, to, coordinator)
-    }
-
-    /// Like [`new`](Self::new), for a layout whose nodes may be drawn at their tokens.
     pub(crate) fn on(dial: &Dial, from: NodeId, to: NodeId, coordinator: Option<NodeId>) -> Self {
         let start = dial.node(from);
         let end = dial.node(to);
@@ -81,13 +74,13 @@ impl Course {
 
     /// The point at this fraction of the curve, from 0 to 1.
     #[must_use]
-    pub fn at(&self, part: f64) -> Point {
+    pub(crate) fn at(&self, part: f64) -> Point {
         self.from.towards(self.control, part).towards(self.control.towards(self.to, part), part)
     }
 
     /// The section of the curve from its start to the fraction `part`.
     #[must_use]
-    pub fn until(&self, part: f64) -> Self {
+    pub(crate) fn until(&self, part: f64) -> Self {
         Self { from: self.from, control: self.from.towards(self.control, part), to: self.at(part) }
     }
 
@@ -120,7 +113,7 @@ impl Course {
 
     /// The whole curve, to be stroked.
     #[must_use]
-    pub const fn mark(&self) -> Mark {
+    pub(crate) const fn mark(&self) -> Mark {
         Mark::new(Shape::Curve { from: self.from, control: self.control, to: self.to })
     }
 }

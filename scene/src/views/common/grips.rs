@@ -49,7 +49,6 @@ enum Track {
 
 /// Something that can be dragged along the ring.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct Grip {
     /// The key or node that is dragged.
     pub of: Movable,
@@ -68,7 +67,6 @@ pub struct Grip {
 
 /// A key, or a node with its one token.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Movable {
     /// A key.
     Key(Key),

@@ -1,9 +1,6 @@
 //! The geometry of the ring's drawing. Nodes are spaced evenly round the circle, whatever their tokens; the outer band shows
 //! ownership.
 
-#[expect(deprecated, reason = "released programs use it")]
-pub use crate::compat::layout::GaugePlace;
-
 use crate::Size;
 use crate::draw::mark::Point;
 use ringside_core::NodeId;
@@ -11,25 +8,25 @@ use std::f64::consts::TAU;
 
 /// The ring's geometry for a size and a number of nodes. Pixels.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Layout {
+pub(crate) struct Layout {
     /// The size of the drawing.
-    pub size: Size,
+    pub(crate) size: Size,
     /// The centre of the ring.
-    pub centre: Point,
+    pub(crate) centre: Point,
     /// Outer radius of the ownership band.
-    pub band_outer: f64,
+    pub(crate) band_outer: f64,
     /// Inner radius of the ownership band.
-    pub band_inner: f64,
+    pub(crate) band_inner: f64,
     /// Radius of the circle through the centres of the nodes.
-    pub orbit: f64,
+    pub(crate) orbit: f64,
     /// Radius of a node's disc.
-    pub disc: f64,
+    pub(crate) disc: f64,
     /// Whether each node has space beside its disc for its number in the preference list and for its stored value.
-    pub around: bool,
+    pub(crate) around: bool,
     /// How many nodes there are, at least 1.
-    pub nodes: u32,
+    pub(crate) nodes: u32,
     /// The font size of labels and other small text.
-    pub small: f64,
+    pub(crate) small: f64,
 }
 
 /// With more nodes than this, nodes are drawn as dots, and only the currently relevant ones get discs.
@@ -40,15 +37,15 @@ pub(crate) const LETTERED: f64 = 9.0;
 
 impl Layout {
     /// The largest number of nodes for which a stored value fits beside each node.
-    pub const WITH_VALUES: u32 = 24;
+    pub(crate) const WITH_VALUES: u32 = 24;
 
     /// The smallest outer radius of the band, in pixels, that leaves space for a note beside a node's value and for a value on a
     /// message's line.
-    pub const ROOMY: f64 = 200.0;
+    pub(crate) const ROOMY: f64 = 200.0;
 
     /// The geometry for this size and number of nodes (0 counts as 1). It needs at least 180 × 180 pixels.
     #[must_use]
-    pub fn new(size: Size, nodes: u32) -> Self {
+    pub(crate) fn new(size: Size, nodes: u32) -> Self {
         let nodes = nodes.max(1);
         let room = size.width.min(size.height).max(180.0) / 2.0;
         let margin = (room * 0.1).clamp(10.0, 34.0);
@@ -72,57 +69,38 @@ impl Layout {
 
     /// The direction of a node: the first is at the top, the others follow clockwise.
     #[must_use]
-    pub fn direction(&self, node: NodeId) -> f64 {
+    pub(crate) fn direction(&self, node: NodeId) -> f64 {
         TAU * f64::from(node.0) / f64::from(self.nodes)
     }
 
     /// The centre of a node's disc.
     #[must_use]
-    pub fn node(&self, node: NodeId) -> Point {
+    pub(crate) fn node(&self, node: NodeId) -> Point {
         self.centre.polar(self.orbit, self.direction(node))
     }
 
     /// Whether the discs have room for letters.
     #[must_use]
-    pub fn lettered(&self) -> bool {
+    pub(crate) fn lettered(&self) -> bool {
         self.disc >= LETTERED
     }
 
     /// The radius of a node's disc, plus its margin if the layout has space around the nodes.
     #[must_use]
-    pub fn edge(&self) -> f64 {
+    pub(crate) fn edge(&self) -> f64 {
         if self.around { edge(self.disc) } else { self.disc }
     }
 
     /// The distance from a node's centre at which message lines begin and end. It is the same for every node and coordinator.
     #[must_use]
-    pub fn rim(&self, _node: NodeId, _coordinator: Option<NodeId>) -> f64 {
+    pub(crate) fn rim(&self, _node: NodeId, _coordinator: Option<NodeId>) -> f64 {
         self.edge() + 2.0
-    }
-
-    /// The vertical direction from a node away from the ring's centre, for placing text: -1 is up, 1 is down.
-    #[must_use]
-    pub fn away(&self, node: NodeId) -> f64 {
-        if self.node(node).y < self.centre.y - 1.0 { -1.0 } else { 1.0 }
     }
 
     /// The height of a chip, the small box that shows a value.
     #[must_use]
-    pub fn chip(&self) -> f64 {
+    pub(crate) fn chip(&self) -> f64 {
         chip(self.small)
-    }
-
-    /// Whether a box round `at`, with this half width and half height, would cover a disc.
-    #[must_use]
-    pub fn hides_a_node(&self, at: Point, half: (f64, f64)) -> bool {
-        (0..self.nodes).any(|node| self.covers_disc(self.node(NodeId(node)), at, half))
-    }
-
-    /// Whether a box around `at`, with this half width and half height, would cover the disc centred on `disc`.
-    pub(crate) fn covers_disc(&self, disc: Point, at: Point, (half, tall): (f64, f64)) -> bool {
-        let x = (disc.x - at.x).abs() - half;
-        let y = (disc.y - at.y).abs() - tall;
-        libm::hypot(x.max(0.0), y.max(0.0)) < self.disc + 2.0
     }
 }
 
@@ -138,13 +116,13 @@ fn chip(small: f64) -> f64 {
 
 /// The direction of a position on the ring: position 0 is at the top.
 #[must_use]
-pub fn direction(position: u64) -> f64 {
+pub(crate) fn direction(position: u64) -> f64 {
     position as f64 / 18_446_744_073_709_551_616.0 * TAU
 }
 
 /// The angle from `from` clockwise to `to`, 0 to a whole turn.
 #[must_use]
-pub fn clockwise(from: f64, to: f64) -> f64 {
+pub(crate) fn clockwise(from: f64, to: f64) -> f64 {
     let turn = libm::fmod(to - from, TAU);
     if turn < 0.0 { turn + TAU } else { turn }
 }

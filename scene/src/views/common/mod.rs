@@ -1,7 +1,7 @@
 //! The parts that several views draw: a ring's geometry, nodes, values, clients and the paths of messages.
 
 pub(crate) mod alarms;
-pub mod band;
+pub(crate) mod band;
 pub(crate) mod beliefs;
 pub(crate) mod cards;
 pub(crate) mod chips;
@@ -12,11 +12,11 @@ pub(crate) mod flights;
 pub(crate) mod grips;
 pub(crate) mod hashes;
 pub(crate) mod labels;
-pub mod layout;
+pub(crate) mod layout;
 pub(crate) mod lesson;
 pub(crate) mod node;
 pub(crate) mod panel;
-pub mod part;
+pub(crate) mod part;
 pub(crate) mod partition;
 pub(crate) mod places;
 pub mod reach;
@@ -28,6 +28,6 @@ pub(crate) mod symbols;
 pub(crate) mod tally;
 pub mod values;
 pub(crate) mod vector;
-pub mod verdict;
-pub mod walk;
+pub(crate) mod verdict;
+pub(crate) mod walk;
 pub(super) mod worst_case;

@@ -14,27 +14,27 @@ use std::collections::BTreeMap;
 
 /// A put, or a get and the put before it, with the nodes that answered each.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct Part<'a> {
+pub(crate) struct Part<'a> {
     /// The put or delete.
-    pub put: Option<&'a Op>,
+    pub(crate) put: Option<&'a Op>,
     /// The get.
-    pub get: Option<&'a Op>,
+    pub(crate) get: Option<&'a Op>,
     /// The nodes whose acks counted for the put. If a get began after the put had ended, all nodes that had acked by then.
-    pub acked: Vec<NodeId>,
+    pub(crate) acked: Vec<NodeId>,
     /// The nodes whose answers counted for the get.
-    pub answered: Vec<NodeId>,
+    pub(crate) answered: Vec<NodeId>,
     /// The nodes whose acks came too late to be in `acked`, and those whose answers came too late to be in `answered`.
-    pub late: (Vec<NodeId>, Vec<NodeId>),
+    pub(crate) late: (Vec<NodeId>, Vec<NodeId>),
     /// The replicas that the view's request is sent to, without those that a get has not needed to ask. A fallback is listed instead
     /// of the replica that it replaces.
-    pub asked: Vec<NodeId>,
+    pub(crate) asked: Vec<NodeId>,
 }
 
 impl<'a> Part<'a> {
     /// The nodes that took part in the view's request, and in the put before it where that is a get. `None` if the
     /// selected key is not that of the request.
     #[must_use]
-    pub fn of(view: &View<'a>) -> Option<Self> {
+    pub(crate) fn of(view: &View<'a>) -> Option<Self> {
         let op = view.op().filter(|op| view.key() == Some(&op.key))?;
         let progress = Progress::outline(view, op);
         let slots = progress.iter().flat_map(|progress| &progress.slots);

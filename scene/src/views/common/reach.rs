@@ -92,12 +92,6 @@ impl FaultyLink<'_> {
     }
 }
 
-/// The faults of a link, in a few words: `cut`, `1/2 lost`, `slow`.
-#[must_use]
-pub fn state_words(state: &LinkState) -> String {
-    state_label(&Words::default(), state)
-}
-
 fn state_label(words: &Words, state: &LinkState) -> String {
     if state.cut {
         return "cut".to_owned();
@@ -110,7 +104,7 @@ fn state_label(words: &Words, state: &LinkState) -> String {
 
 /// Whether the other node runs, and the network blocks messages between the two in at least one direction.
 #[must_use]
-pub fn is_cut_off(view: &View<'_>, node: NodeId, other: NodeId) -> bool {
+pub(crate) fn is_cut_off(view: &View<'_>, node: NodeId, other: NodeId) -> bool {
     let snapshot = view.snapshot;
     let runs = || snapshot.nodes.get(other.index()).is_some_and(NodeSnapshot::runs);
     (!snapshot.passes(node, other) || !snapshot.passes(other, node)) && runs()
@@ -118,7 +112,7 @@ pub fn is_cut_off(view: &View<'_>, node: NodeId, other: NodeId) -> bool {
 
 /// The nodes that run and that `node` cannot reach, or cannot be reached from, because of the network.
 #[must_use]
-pub fn cut_off(view: &View<'_>, node: NodeId) -> Vec<NodeId> {
+pub(crate) fn cut_off(view: &View<'_>, node: NodeId) -> Vec<NodeId> {
     view.setup().nodes().filter(|other| is_cut_off(view, node, *other)).collect()
 }
 

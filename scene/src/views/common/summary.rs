@@ -73,10 +73,10 @@ pub(in crate::views) fn describe(scene: &Scene<'_>) -> Vec<String> {
         lines.push(format!("{heading}."));
         lines.extend(scene.harm().map(|harm| format!("{}.", harm.line(view))));
     } else {
-        if let Some(verdict) = verdict::Verdict::of(view) {
+        if let Some(headings) = verdict::headings(view) {
             let cause = verdict::cause(view);
             let cause = if cause.is_empty() { cause } else { format!(": {cause}") };
-            lines.extend(verdict.heading.first().map(|heading| format!("{heading}{cause}.")));
+            lines.extend(headings.first().map(|heading| format!("{heading}{cause}.")));
         }
     }
     let staging = Staging::of(scene);

@@ -23,9 +23,9 @@ pub struct Values {
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Holding {
     /// The text of each version on the node, and whether that version is among the newest.
-    pub versions: Vec<(String, bool)>,
+    pub(crate) versions: Vec<(String, bool)>,
     /// The owners for which the node keeps these versions as a hint; empty if they are its own copy.
-    pub hint_for: Vec<NodeId>,
+    pub(crate) hint_for: Vec<NodeId>,
     /// Whether the node lacks one of the key's newest versions.
     pub behind: bool,
 }

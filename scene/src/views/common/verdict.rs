@@ -11,46 +11,14 @@ use crate::facts::succeeded;
 use crate::narration::{text, wording};
 use crate::story::requests::discards;
 use crate::views::common::part::Part;
-use ringside_core::NodeId;
 use ringside_sim::check::Staleness;
 use ringside_sim::vocabulary::level_name;
 use ringside_sim::{Op, OpEnd};
 
-/// The verdict of the ring's panel: the progress or the outcome of a request.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Verdict {
-    /// The heading, followed by shorter alternatives for narrow spaces.
-    pub heading: Vec<String>,
-    /// Whether the request failed or timed out.
-    pub failed: bool,
-    /// The nodes that acked the put, as a sentence; empty where no put is shown.
-    pub acked: String,
-    /// The nodes that answered the get, as a sentence; empty if no get is shown.
-    pub answered: String,
-}
-
-impl Verdict {
-    /// The progress or outcome of the view's request; `None` if there is no request for the selected key.
-    #[must_use]
-    pub fn of(view: &View<'_>) -> Option<Self> {
-        /// The most nodes that a sentence names. More are only counted.
-        const MOST_NAMED: usize = 4;
-        let op = view.op()?;
-        let part = Part::of(view)?;
-        let names = |nodes: &[NodeId]| match nodes.len() {
-            0 => "nobody".to_owned(),
-            1..=MOST_NAMED => text::nodes(view, nodes),
-            more => format!("{more} nodes"),
-        };
-        let words = |op: Option<&Op>, nodes: &[NodeId], did: &str| {
-            op.map(|op| format!("{} {did} the {}", names(nodes), op.kind.name())).unwrap_or_default()
-        };
-        let heading = heading(view, op, &part);
-        let failed = flaw(view, op).is_some_and(Flaw::is_failure);
-        let acked = words(part.put, &part.acked, "acked");
-        let answered = words(part.get, &part.answered, "answered");
-        Some(Self { heading, failed, acked, answered })
-    }
+/// The verdict of the ring's panel: the progress or the outcome of the view's request, followed by shorter alternatives for narrow
+/// spaces. `None` if there is no request for the selected key.
+pub(crate) fn headings(view: &View<'_>) -> Option<Vec<String>> {
+    Some(heading(view, view.op()?, &Part::of(view)?))
 }
 
 /// What is wrong with the answer to a request; `None` if nothing is, while the request is pending, and during a quiz question.

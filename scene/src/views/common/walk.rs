@@ -1,6 +1,6 @@
 //! The key's walk: clockwise from its position to its Nth distinct node. The tokens that select replicas are numbered 1 … N.
 
-pub use crate::facts::walk::deciding;
+use crate::facts::walk::deciding;
 
 use super::dial::Dial;
 use super::{node, places};
@@ -269,8 +269,8 @@ pub(crate) fn spokes(view: &View<'_>, dial: &Dial, canvas: &mut Canvas) {
 mod tests {
     use super::*;
     use crate::Size;
-    use crate::testing::{Run, key, setup};
-    use crate::views::ring::layers;
+    use crate::testing::{Run, key, setup, still};
+    use crate::views::StageView;
 
     #[test]
     fn badges_keep_their_distance_and_their_order() {
@@ -288,15 +288,19 @@ mod tests {
         let size = Size { width: 600.0, height: 600.0 };
         let badges = |run: &Run| {
             run.at(0, |view| {
-                let marks = layers::still(view, &layers::layout(view, size)).marks;
+                let marks = still(view, StageView::RING, size);
                 let texts = marks.iter().filter_map(|mark| {
                     if let Shape::Text { text, .. } = &mark.shape { Some(text.clone()) } else { None }
                 });
-                texts.skip(5).collect::<Vec<_>>()
+                texts.skip(7).collect::<Vec<_>>()
             })
         };
         let found = ["1", "2", "3", "D", "B", "C", "cart"];
-        assert_eq!(badges(&run), found, "after the five names, the nodes that the walk finds");
+        assert_eq!(
+            badges(&run),
+            found,
+            "after the five names and the two lines in the middle, the nodes that the walk finds"
+        );
         run.selection.asked = true;
         assert_eq!(badges(&run), ["cart"], "neither numbers nor badges tell the replicas");
     }

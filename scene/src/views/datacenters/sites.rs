@@ -17,38 +17,17 @@ mod tally;
 
 pub(super) use flight::draw as draw_moving;
 pub(super) use floor::MOST_NODES;
-pub use floor::{Floor, Frame, Rack, Site};
+pub use floor::{Floor, Frame};
 pub use handles::{Does, Handle, handles, of_node, on_picture};
 pub(super) use outcomes::{describe as describe_outcomes, draw as draw_outcomes};
 
-use crate::draw::canvas::{Canvas, Layer};
-use crate::draw::mark::{Mark, Point};
+use crate::View;
+use crate::draw::canvas::Canvas;
+use crate::draw::mark::Point;
 use crate::views::common::staging::Staging;
-use crate::{Size, View};
 use ringside_core::NodeId;
 
-/// The marks of the whole picture: the [`still`] layer, and the [`moving`] layer over it.
-#[must_use]
-pub fn marks(view: &View<'_>, size: Size) -> Vec<Mark> {
-    let floor = Floor::new(view, size);
-    [still(view, &floor), moving(view, &floor)].into_iter().flat_map(|layer| layer.marks).collect()
-}
-
-/// Datacenters, racks, nodes with their data, and clients. This layer changes with the position and the selection.
-#[must_use]
-pub fn still(view: &View<'_>, floor: &Floor<'_>) -> Layer {
-    Canvas::layer_of(floor.size, |canvas| draw_still(view, floor, &Staging::of_view(view), &[], canvas))
-}
-
-/// The messages in flight. This layer changes with every moment.
-#[must_use]
-pub fn moving(view: &View<'_>, floor: &Floor<'_>) -> Layer {
-    let staging = Staging::of_view(view);
-    let still = |canvas: &mut Canvas| draw_still(view, floor, &staging, &[], canvas);
-    Canvas::layer_over(floor.size, still, |canvas| draw_moving(view, floor, &staging, canvas))
-}
-
-/// Draws the [`still`] layer. Each node listed in `shares` gets a note with the first of those wordings that fits.
+/// Draws the datacenters, racks, nodes and clients. Each node listed in `shares` gets a note with the first of those wordings that fits.
 pub(super) fn draw_still<'a>(
     view: &View<'a>,
     floor: &Floor<'a>,

@@ -14,7 +14,7 @@ pub struct Rumour {
     /// The node whose heartbeat this is.
     pub of: NodeId,
     /// The heartbeat's counter, with the boot of the node in which it was counted.
-    pub pulse: Pulse,
+    pub(crate) pulse: Pulse,
     /// The first message that carried the heartbeat.
     first: MessageId,
 }
@@ -25,11 +25,11 @@ const SEARCHED_MESSAGES: usize = 50_000;
 
 /// A node that has received the heartbeat.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Heard {
+pub(crate) struct Heard {
     /// The node.
-    pub node: NodeId,
+    pub(crate) node: NodeId,
     /// When the node first received this heartbeat or a newer one.
-    pub at: Time,
+    pub(crate) at: Time,
     /// The position of the event that delivered the heartbeat.
     position: u64,
 }
@@ -50,7 +50,7 @@ impl Rumour {
     /// The nodes that have received the heartbeat by the view's position, the earliest first, without the node that sent it
     /// out.
     #[must_use]
-    pub fn heard(&self, view: &View<'_>) -> Vec<Heard> {
+    pub(crate) fn heard(&self, view: &View<'_>) -> Vec<Heard> {
         let mut heard: Vec<Heard> = Vec::new();
         let first = usize::try_from(self.first.0).unwrap_or(usize::MAX);
         let later = sent(view).iter().skip(first).take(SEARCHED_MESSAGES);
@@ -78,7 +78,7 @@ impl Rumour {
 
     /// A label for each node that has received the heartbeat, such as `received after 2 s`.
     #[must_use]
-    pub fn beside(&self, view: &View<'_>) -> Vec<(NodeId, String)> {
+    pub(crate) fn beside(&self, view: &View<'_>) -> Vec<(NodeId, String)> {
         let Some(began) = self.began(view) else { return Vec::new() };
         let words = |one: Heard| (one.node, format!("received after {}", text::rounded(one.at.since(began))));
         self.heard(view).into_iter().map(words).collect()

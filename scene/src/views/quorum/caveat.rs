@@ -87,6 +87,10 @@ impl Caveat {
     }
 
     /// The caveat's short name, for a picture that has only one line for all caveats; `None` if that line omits it.
+    #[expect(
+        clippy::wildcard_enum_match_arm,
+        reason = "the other threats need a fault, or quorums that do not overlap"
+    )]
     pub(super) fn noun(&self) -> Option<&'static str> {
         match self {
             Self::Obstacle(risk) => Some(match risk.threat {
@@ -95,7 +99,8 @@ impl Caveat {
                 Threat::PlainVectors => "concurrent writes",
                 Threat::CollectedTombstone => "collected tombstones",
                 Threat::LateWrite => "late writes",
-                Threat::PrunedCounter | _ => "reused counters",
+                Threat::PrunedCounter => "reused counters",
+                _ => "other risks",
             }),
             // The caption already says that no node fails, so wrong clocks are the only exception worth naming.
             Self::Exceptions(guarantee) => {

@@ -16,7 +16,7 @@ use crate::views::below::{Entry, entries};
 use crate::views::common::chips::Chips;
 use crate::views::common::clients::Answered;
 use crate::views::common::part::Part;
-use crate::views::common::verdict::{self, Verdict};
+use crate::views::common::verdict;
 use crate::views::highlight::Highlight;
 use crate::{Selection, Size, View};
 use ringside_core::{Key, NodeId, Rules, Siblings};
@@ -74,7 +74,7 @@ fn slots<'p>(tracked: Option<&'p Tracked<'_>>) -> &'p [Slot] {
 
 /// The heading that the Ring view gives the current request, in its preferred wording.
 fn heading(view: &View<'_>) -> Option<String> {
-    Verdict::of(view)?.heading.into_iter().next()
+    verdict::headings(view)?.into_iter().next()
 }
 
 fn draw(scene: &Scene<'_>, canvas: &mut Canvas) {

@@ -5,7 +5,7 @@
 mod bundle;
 mod strong;
 
-pub use crate::views::common::course::Course;
+use crate::views::common::course::Course;
 
 use super::lines::{self, Lines};
 use super::routes::{Lane, Routes};
@@ -25,10 +25,10 @@ use bundle::bundle;
 use ringside_sim::{MessageId, MessageRecord};
 use strong::Flight;
 
-pub use crate::facts::transit::{Stand, part, under_way};
+pub use crate::facts::transit::{Stand, under_way};
 
 /// With more messages in flight than this, they are bundled by link.
-pub const MOST: usize = 200;
+pub(crate) const MOST: usize = 200;
 
 /// Draws the messages in flight.
 pub(super) fn draw<'a>(view: &View<'a>, dial: &Dial, staging: &Staging<'a>, canvas: &mut Canvas) {

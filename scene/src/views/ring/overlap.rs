@@ -17,7 +17,7 @@ pub struct Overlap<'a> {
     /// and that the get missed, the unacknowledged write whose value the get returned, or the last write that had succeeded. A write
     /// that failed just before the get is used instead if there is no such write, if the get failed, or if the get returned older
     /// data than an earlier get.
-    pub put: &'a Op,
+    pub(crate) put: &'a Op,
     /// The get.
     pub get: &'a Op,
     /// The replicas in the order of the preference list.
@@ -28,11 +28,11 @@ pub struct Overlap<'a> {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Cell {
     /// The replica.
-    pub node: NodeId,
+    pub(crate) node: NodeId,
     /// Whether the replica had acknowledged the put when the get began.
-    pub acked: bool,
+    pub(crate) acked: bool,
     /// Whether the replica's answer counted towards the get's quorum.
-    pub answered: bool,
+    pub(crate) answered: bool,
 }
 
 impl<'a> Overlap<'a> {
@@ -59,7 +59,7 @@ impl<'a> Overlap<'a> {
     }
 
     /// The replicas that both acknowledged the put and answered the get.
-    pub fn shared(&self) -> impl Iterator<Item = NodeId> + '_ {
+    pub(crate) fn shared(&self) -> impl Iterator<Item = NodeId> + '_ {
         self.cells.iter().filter(|cell| cell.acked && cell.answered).map(|cell| cell.node)
     }
 

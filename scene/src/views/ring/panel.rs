@@ -21,7 +21,7 @@ use crate::views::common::staging::Staging;
 use crate::views::common::tally::siblings::Listed;
 use crate::views::common::tally::{Said, Table};
 use crate::views::common::values::Values;
-use crate::views::common::verdict::{self, Verdict};
+use crate::views::common::verdict;
 use crate::views::common::{node, worst_case};
 use crate::{Selection, Size, View};
 use ringside_core::{Siblings, Value};
@@ -168,7 +168,7 @@ pub(super) fn heading(view: &View<'_>, staging: &Staging<'_>) -> Option<Heading>
     }
     let is_alarm = verdict::flaw(view, view.op()?).is_some_and(Flaw::is_alarm);
     let marked = |words: String| if is_alarm { format!("✕ {words}") } else { words };
-    let wordings = Verdict::of(view)?.heading.into_iter().map(marked).collect();
+    let wordings = verdict::headings(view)?.into_iter().map(marked).collect();
     Some(Heading { wordings, is_alarm, cause: verdict::cause(view) })
 }
 

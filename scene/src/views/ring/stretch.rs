@@ -2,7 +2,7 @@
 //! range is smaller than a pixel, so the ring itself cannot show which tokens select the replicas.
 
 use crate::draw::mark::{Ink, Lettering, Mark, Point};
-use crate::views::common::walk;
+use crate::facts::walk;
 use crate::{Size, View};
 use ringside_core::Key;
 use ringside_core::ring::Token;

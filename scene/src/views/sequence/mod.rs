@@ -26,7 +26,6 @@ mod replies;
 mod score;
 #[cfg(test)]
 mod tests;
-pub(crate) mod windowed;
 
 use super::below::entries;
 use super::{Experiment, Row};

@@ -8,12 +8,9 @@ pub(super) mod card;
 pub(super) mod graph;
 pub(super) mod tree;
 
-pub use crate::facts::versions::{MOST_VERSIONS, Standing, Version, Versions};
-pub use graph::graph;
-
 use crate::View;
 use crate::facts::client::Client;
-use crate::facts::versions::writes;
+use crate::facts::versions::{MOST_VERSIONS, Versions, writes};
 use crate::facts::writes as fates;
 use crate::facts::writes::{Defeat, Fate, Write};
 use crate::narration::{label, text};
@@ -150,8 +147,14 @@ impl Write<'_> {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::Size;
+    use crate::draw::canvas::Canvas;
     use crate::draw::mark::{Mark, Shape};
+    use crate::facts::versions::Standing;
+    use crate::story::detail::Hidden;
     use crate::testing::{Run, get, key, put, setup, walk};
+    use card::Card;
+    use graph::{Graph, USUAL_SPACING};
     use ringside_core::config::Versions as Rules;
     use ringside_core::{Config, Key};
     use ringside_sim::{Act, Setup};
@@ -162,6 +165,15 @@ mod tests {
         };
         operation.client = "bob".into();
         Act::Operation(operation)
+    }
+
+    /// The compact graph of these versions.
+    fn graph(view: &View<'_>, versions: &Versions) -> Vec<Mark> {
+        const WIDTH: f64 = 320.0;
+        let cards = Card::all(view, versions, &versions.writes(view), WIDTH, Hidden::NONE);
+        let graph = Graph::new(&versions.shown, &cards, WIDTH);
+        let size = Size::new(WIDTH, graph.height(USUAL_SPACING));
+        Canvas::layer_of(size, |canvas| graph.draw(USUAL_SPACING, canvas)).marks
     }
 
     #[test]
@@ -184,9 +196,9 @@ mod tests {
             let versions = Versions::of(view, &key());
             assert_eq!(versions.shown[2].parents, [0, 1], "the get showed both, and the put carries that");
             assert_eq!((versions.shown[2].generation, versions.shown[2].standing), (1, Standing::Tip));
-            assert_eq!(versions.shown[2].held_by.len(), 3);
+            assert_eq!(versions.writes(view)[2].held_by.len(), 3);
             assert_eq!(versions.shown[0].standing, Standing::Overtaken);
-            let (marks, _) = graph(view, &versions, 320.0);
+            let marks = graph(view, &versions);
             // A line of two points underlines a counter.
             let is_arrow = |mark: &&Mark| matches!(&mark.shape, Shape::Path { points, closed: false } if points.len() > 2);
             assert_eq!(marks.iter().filter(is_arrow).count(), 2);
@@ -210,7 +222,7 @@ mod tests {
             let standing: Vec<_> = versions.shown.iter().map(|version| version.standing).collect();
             assert_eq!(standing, [Standing::Tip, Standing::Lost]);
             assert!(!versions.err());
-            let (marks, _) = graph(view, &versions, 320.0);
+            let marks = graph(view, &versions);
             let says = |mark: &Mark| matches!(&mark.shape, Shape::Text { text, .. } if text == "discarded: older timestamp");
             assert!(marks.iter().any(says));
         });

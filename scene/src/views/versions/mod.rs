@@ -7,7 +7,7 @@
 //! fit as a tree becomes a compact graph of boxes, which leaves out the oldest superseded versions if it must.
 
 mod comparison;
-pub mod history;
+pub(crate) mod history;
 mod notes;
 mod picture;
 mod replicas;
@@ -17,6 +17,7 @@ mod waiting;
 
 use super::{Experiment, Row};
 use crate::facts::versions::{Conflict, Loss, Summary};
+use crate::facts::versions::{MOST_VERSIONS, Versions};
 use crate::facts::writes::{self, Write};
 use crate::narration::narrate::Sentence;
 use crate::narration::text;
@@ -25,7 +26,6 @@ use crate::views::highlight::Highlight;
 use comparison::Comparison;
 use history::card::Card;
 use history::tree::Tree;
-use history::{MOST_VERSIONS, Versions};
 
 pub(super) const ROW: Row = Row {
     name: "versions",

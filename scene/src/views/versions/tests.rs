@@ -2,6 +2,7 @@
 
 use crate::draw::mark::{Mark, Shape};
 use crate::figure::moment_for;
+use crate::story::Presentation;
 use crate::story::Story;
 use crate::testing::{Run, builtin, extent, ms, overlap, random};
 use crate::views::StageView;
@@ -23,7 +24,7 @@ fn draw(puts: &[(&str, &str)], room: Size) -> Vec<Mark> {
         file += &format!("[[step]]\nat = '{n}50ms'\nput = {{ {put} }}\n");
     }
     let mut recording = Recording::new(Scenario::parse(&file).unwrap());
-    let position = moment_for(&mut recording, StageView::VERSIONS).position;
+    let position = moment_for(&mut recording, StageView::VERSIONS, Presentation::default()).position;
     marks(&Run { recording, selection: Selection::default() }, position, room).unwrap()
 }
 

@@ -48,7 +48,7 @@ impl Start {
     }
 }
 
-/// Sentences that name the faults and changes of a file that [`Availability::of_file`](super::Availability::of_file) leaves out;
+/// Sentences that name the faults and changes of a file that [`Availability::of`](super::Availability::of) leaves out;
 /// `None` if there are none.
 #[must_use]
 pub fn omitted_faults(file: &ScenarioFile) -> Option<String> {

@@ -104,7 +104,7 @@ fn the_table_equals_simulated_requests_on_random_topologies() {
     for seed in 0..64 {
         let cluster = random_cluster(seed, seed >= 32);
         let scenario = Scenario::parse(&cluster).unwrap();
-        let (table, setup) = (Availability::at_start(&scenario), scenario.setup);
+        let (table, setup) = (Availability::of(&scenario.clone().into()), scenario.setup);
         let levels = levels(&setup, &setup.config);
         // The rows of a level for puts and for gets.
         let rows = |level: &Level| {
@@ -163,11 +163,11 @@ fn the_table_starts_from_the_states_that_a_run_has_at_its_first_request() {
         };
         let text = format!("ringside = 2\nstep = [{}]", (1..7).map(step).collect::<Vec<_>>().join(", "));
         let file = ScenarioFile::parse(&text).unwrap();
-        let table = Availability::of_file(&file);
+        let table = Availability::of(&file);
         let mut run = Recording::open(file, Vec::new());
         run.run_to_end();
         let first = run.trace().requests().first().map_or(run.len(), |op| op.start_at);
-        assert_eq!(Availability::at(run.setup(), &run.snapshot(first)), table, "{text}");
+        assert_eq!(Availability::during(run.scenario(), &run.snapshot(first)), table, "{text}");
         degraded += usize::from(table.is_degraded());
     }
     assert!(degraded > 100, "{degraded}");
@@ -182,19 +182,20 @@ fn steps_at_the_time_of_the_first_request_count_in_their_order() {
     let get = "[[step]]\nat = '0ms'\nget = { key = 'k' }\n";
     let scenario =
         Scenario::parse(&format!("ringside = 1\n{get}{steps}[[step]]\nat = '1s'\ncrash = 'B'")).unwrap();
-    let table = Availability::at_start(&scenario);
+    let table = Availability::of(&scenario.clone().into());
     let states: Vec<&str> = scenario.setup.nodes().map(|node| table.state(node).name()).collect();
     assert_eq!(states, ["down", "up", "paused", "up", "up"]);
     let mut run = Recording::new(scenario);
     run.run_to_end();
     let snapshot = run.snapshot(run.position_at(Time::from_micros(1)));
-    assert_eq!(Availability::at(run.setup(), &snapshot), table);
+    assert_eq!(Availability::during(run.scenario(), &snapshot), table);
 }
 
 #[test]
 fn the_largest_cluster_owns_each_key_n_times() {
     let setup = Scenario::parse("ringside = 1\n[cluster]\nnodes = 1024\nvnodes = 16").unwrap().setup;
-    let owned: u128 = Availability::of(&setup).ownership.iter().map(|(_, share)| share.positions).sum();
+    let owned: u128 =
+        Availability::of(&setup.clone().into()).ownership.iter().map(|(_, share)| share.positions).sum();
     assert_eq!(owned, 3 * Ring::WHOLE);
 }
 
@@ -209,7 +210,7 @@ fn a_local_level_names_its_datacenters_exactly_while_another_is_down() {
     let mut named = 0;
     for seed in 0..200 {
         let scenario = Scenario::parse(&random_cluster(seed, true)).unwrap();
-        let table = Availability::at_start(&scenario);
+        let table = Availability::of(&scenario.clone().into());
         let is_crashed = |node: &NodeId| scenario.steps.iter().any(|step| step.act.stops() == Some(*node));
         let with_replicas = scenario.setup.centres.iter().filter(|it| it.copies > 0);
         let (down, up): (Vec<_>, Vec<_>) = with_replicas.partition(|it| it.nodes.iter().all(is_crashed));

@@ -7,7 +7,7 @@ use super::rest::unrest;
 use crate::check::Judgement;
 use crate::history::trace::{Loss, What};
 use crate::model::claim::{Claim, Verdict};
-use crate::model::scenario::{Scenario, ScenarioFile};
+use crate::model::scenario::ScenarioFile;
 use crate::recording::Recording;
 use crate::support::rng::{Purpose, Rng};
 use crate::world::World;
@@ -17,18 +17,15 @@ use std::collections::BTreeMap;
 use std::fmt;
 use std::panic::{AssertUnwindSafe, catch_unwind};
 
-/// The prefix of the text of a [`Break::Unrest`] that reports a needlessly failed request. `Break` is part of the released API,
-/// and so cannot get a variant for that.
-const NEEDLESS: &str = "a request failed needlessly: ";
-
 /// A failure of a run.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Break {
     /// A guaranteed property is violated.
     Claim(Claim, String),
-    /// A failure of liveness. The run was still not quiet long after the last fault, and ended only at its maximum duration; or
-    /// a request failed needlessly.
+    /// The run was still not quiet long after the last fault, and ended only at its maximum duration.
     Unrest(String),
+    /// A request failed needlessly.
+    Needless(String),
     /// A panic, such as a failed assertion of an invariant, stopped the run.
     Panic(String),
     /// The same scenario ran differently a second time.
@@ -45,7 +42,7 @@ pub struct Examined {
     /// How long it took, in simulated time.
     pub simulated: Span,
     /// How many events it had.
-    pub events: u64,
+    pub(crate) events: u64,
     /// Counts of actions, lost messages and some other events, by name.
     pub hits: BTreeMap<&'static str, u64>,
     /// The verdict on every property at the end.
@@ -54,7 +51,6 @@ pub struct Examined {
 
 /// How much of a scenario was run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Extent {
     /// All of it.
     Complete,
@@ -65,13 +61,11 @@ pub enum Extent {
 impl Break {
     /// Whether it is the same kind of failure, whatever the details.
     #[must_use]
-    pub fn is_like(&self, other: &Self) -> bool {
+    pub(crate) fn is_like(&self, other: &Self) -> bool {
         match (self, other) {
             (Self::Claim(one, _), Self::Claim(another, _)) => one == another,
             (Self::Panic(one), Self::Panic(another)) => one == another,
-            (Self::Unrest(one), Self::Unrest(another)) => is_needless(one) == is_needless(another),
-            (Self::Repeat, Self::Repeat) | (Self::Seek(_), Self::Seek(_)) => true,
-            (Self::Claim(..) | Self::Panic(_) | Self::Repeat | Self::Seek(_) | Self::Unrest(_), _) => false,
+            _ => std::mem::discriminant(self) == std::mem::discriminant(other),
         }
     }
 
@@ -80,7 +74,7 @@ impl Break {
     pub const fn name(&self) -> &'static str {
         match self {
             Self::Claim(claim, _) => claim.name(),
-            Self::Unrest(why) if is_needless(why.as_str()) => "needless failure",
+            Self::Needless(_) => "needless failure",
             Self::Unrest(_) => "does not come to rest",
             Self::Panic(_) => "panic",
             Self::Repeat => "repeat",
@@ -93,7 +87,7 @@ impl fmt::Display for Break {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::Claim(claim, why) => write!(f, "{} is violated: {why}", claim.name()),
-            Self::Unrest(why) if is_needless(why) => f.write_str(why),
+            Self::Needless(why) => write!(f, "a request failed needlessly: {why}"),
             Self::Unrest(why) => write!(f, "the run does not come to rest: {why}"),
             Self::Panic(message) => write!(f, "the run stopped: {message}"),
             Self::Repeat => f.write_str("a second run of the same scenario went another way"),
@@ -102,33 +96,11 @@ impl fmt::Display for Break {
     }
 }
 
-/// Whether the text of a [`Break::Unrest`] reports a needlessly failed request. It compares bytes in a loop because
-/// [`Break::name`] is `const`, and `starts_with` is not.
-const fn is_needless(why: &str) -> bool {
-    let (why, prefix) = (why.as_bytes(), NEEDLESS.as_bytes());
-    let mut at = 0;
-    while at < prefix.len() && at < why.len() && why[at] == prefix[at] {
-        at += 1;
-    }
-    at == prefix.len()
-}
-
-/// Runs a scenario to its end and checks it. If `thorough`, also checks that a second run and a seek give the same results.
+/// Runs a file to its end and checks it. If `thorough`, also checks that a second run and a seek give the same results.
+///
+/// The run has the same memory limit as any other, so that [`audit`] gives the same result for a run of the same file.
 #[must_use]
-pub fn examine(scenario: &Scenario, thorough: bool) -> Examined {
-    examine_with_extent(scenario, thorough).0
-}
-
-/// As [`examine_file`].
-#[must_use]
-pub fn examine_with_extent(scenario: &Scenario, thorough: bool) -> (Examined, Extent) {
-    examine_file(&scenario.clone().into(), thorough)
-}
-
-/// As [`examine`], for a whole file, and also says whether the run reached its end. The run has the same memory limit as any
-/// other, so that [`audit`] gives the same result for a run of the same file.
-#[must_use]
-pub fn examine_file(file: &ScenarioFile, thorough: bool) -> (Examined, Extent) {
+pub fn examine(file: &ScenarioFile, thorough: bool) -> (Examined, Extent) {
     let run = || {
         let mut recording = Recording::open(file.clone(), Vec::new());
         recording.run_to_end();
@@ -173,7 +145,7 @@ fn first_failure(recording: &Recording, judgements: &[Judgement], thorough: bool
                 recording.trace(),
                 recording.ring().any_node_coordinates(),
             )?;
-            Some(Break::Unrest(format!("{NEEDLESS}{why}")))
+            Some(Break::Needless(why))
         })
         .or_else(|| contradiction(recording, judgements).map(|why| Break::Claim(Claim::NoLostWrites, why)))
         .or_else(|| left_unequal(recording).map(|why| Break::Claim(Claim::Convergence, why)))

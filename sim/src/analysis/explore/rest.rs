@@ -31,7 +31,7 @@ const MOST_UNTRACED: u64 = 8_000_000;
 /// A run that was cut short proves nothing by itself. If it got past its last step, the rest of its hour is simulated
 /// without a trace, which takes no memory.
 #[must_use]
-pub fn unrest(recording: &Recording) -> Option<String> {
+pub(crate) fn unrest(recording: &Recording) -> Option<String> {
     let head = recording.head();
     let stopped_early = !recording.finished() || recording.is_cut_short();
     if recording.scenario().until.is_some() || head.quiet() || (stopped_early && !head.nothing_waits()) {

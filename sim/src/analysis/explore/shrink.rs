@@ -1,6 +1,6 @@
 //! Shrinks a failing scenario by removing everything that it does not need to fail in the same way.
 
-use super::examine::{Break, examine_file};
+use super::examine::{Break, examine};
 use crate::model::act::{Act, Carried};
 use crate::model::scenario::{Extras, Scenario, ScenarioFile, Step, When};
 use crate::model::setup::Network;
@@ -22,16 +22,10 @@ const EVENTS: u64 = 3_000_000;
 /// otherwise run for a simulated hour.
 const SPARE_EVENTS: u64 = 2_000;
 
-/// As [`shrink_file`].
-#[must_use]
-pub fn shrink(scenario: &Scenario, broken: &Break, tries: u32) -> Scenario {
-    shrink_file(&scenario.clone().into(), broken, tries).scenario().clone()
-}
-
 /// The smallest file found that fails in the same way as `file`, after at most `tries` runs. The search also ends after
 /// three million events, and gives up a candidate that runs much longer than `file`.
 #[must_use]
-pub fn shrink_file(file: &ScenarioFile, broken: &Break, tries: u32) -> ScenarioFile {
+pub fn shrink(file: &ScenarioFile, broken: &Break, tries: u32) -> ScenarioFile {
     let thorough = matches!(broken, Break::Repeat | Break::Seek(_));
     let left = Cell::new(EVENTS);
     let longest = events_of(file, EVENTS) * 2 + SPARE_EVENTS;
@@ -39,7 +33,7 @@ pub fn shrink_file(file: &ScenarioFile, broken: &Break, tries: u32) -> ScenarioF
         let most = longest.min(left.get());
         let events = events_of(candidate, most);
         left.set(left.get().saturating_sub(events));
-        events < most && examine_file(candidate, thorough).0.broken.is_some_and(|found| found.is_like(broken))
+        events < most && examine(candidate, thorough).0.broken.is_some_and(|found| found.is_like(broken))
     };
     smallest(file, tries, &same)
 }
@@ -56,19 +50,9 @@ fn events_of(file: &ScenarioFile, most: u64) -> u64 {
             events = recording.len();
         }
     });
-    // A panic is one of the failures that are shrunk, and `examine_file` reports it.
+    // A panic is one of the failures that are shrunk, and `examine` reports it.
     drop(catch_unwind(count));
     events
-}
-
-/// The smallest scenario found for which `fails` is true, as it is for `scenario`. `fails` is called at most `tries`
-/// times.
-///
-/// Removes steps first, in halves, then quarters, down to single ones (delta debugging; Zeller and Hildebrandt, 2002). Then
-/// resets settings to their defaults, simplifies the network and rounds times.
-#[must_use]
-pub fn shrink_while(scenario: &Scenario, tries: u32, fails: impl Fn(&Scenario) -> bool) -> Scenario {
-    smallest(&scenario.clone().into(), tries, &|file| fails(file.scenario())).scenario().clone()
 }
 
 fn smallest(file: &ScenarioFile, tries: u32, fails: &dyn Fn(&ScenarioFile) -> bool) -> ScenarioFile {
@@ -274,9 +258,13 @@ mod tests {
     use crate::analysis::explore::{draw, examine};
     use crate::model::claim::{Claim, Verdict};
 
+    fn shrink_while(scenario: &Scenario, tries: u32, fails: impl Fn(&Scenario) -> bool) -> Scenario {
+        smallest(&scenario.clone().into(), tries, &|file| fails(file.scenario())).scenario().clone()
+    }
+
     /// Whether a get is stale in this run.
     fn stale(scenario: &Scenario) -> bool {
-        let judgements = examine(scenario, false).judgements;
+        let judgements = examine(&scenario.clone().into(), false).0.judgements;
         judgements
             .iter()
             .any(|checked| checked.claim == Claim::FreshReads && checked.verdict == Verdict::Broken)
@@ -311,7 +299,7 @@ mod tests {
     fn a_candidate_is_run_for_no_more_than_its_share_of_events() {
         let file = |until: &str| ScenarioFile::parse(&format!("ringside = 2\nuntil = '{until}'")).unwrap();
         assert_eq!(events_of(&file("1h"), 500), 500);
-        assert_eq!(events_of(&file("3s"), 500), examine_file(&file("3s"), false).0.events);
+        assert_eq!(events_of(&file("3s"), 500), examine(&file("3s"), false).0.events);
     }
 
     #[test]

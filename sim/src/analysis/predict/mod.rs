@@ -177,7 +177,7 @@ impl Waits {
     }
 
     /// A quantile of the waiting times, by nearest rank: 999 stands for 99.9 %. `None` without any trial, or if it lies
-    /// beyond [`crate::Delay::LONGEST`], at which delays are cut.
+    /// beyond `Delay::LONGEST`, at which delays are cut.
     #[must_use]
     pub fn quantile(&self, thousandths: u32) -> Option<Span> {
         let rank = (self.0.len() * thousandths as usize).div_ceil(1_000).max(1);

@@ -8,7 +8,6 @@ pub(crate) const DAY: Span = Span::from_secs(86_400);
 
 /// A class of faults. The order is from mild to severe.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-#[non_exhaustive]
 pub enum Fault {
     /// Messages are slow, but no request times out.
     Timing,

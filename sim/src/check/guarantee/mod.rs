@@ -29,7 +29,6 @@ pub struct Guarantee {
 
 /// A threat to which the settings expose a property.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Risk {
     /// The way in which the property can be violated.
     pub threat: Threat,
@@ -64,7 +63,7 @@ impl Guarantee {
 
     /// Why the property holds as long as none of its risks occurs, as a clause.
     #[must_use]
-    pub fn basis(&self) -> &str {
+    pub(crate) fn basis(&self) -> &str {
         &self.basis
     }
 
@@ -80,7 +79,7 @@ impl Guarantee {
 
     /// The reasons of all obstacles, as one clause; empty if the guarantee is given.
     #[must_use]
-    pub fn why_not(&self) -> String {
+    pub(crate) fn why_not(&self) -> String {
         self.obstacles().map(|risk| risk.reason).collect::<Vec<_>>().join("; ")
     }
 

@@ -209,7 +209,7 @@ impl<'a> Settings<'a> {
 
     /// Whether a get asks only the replicas that it needs, and so repairs no others.
     #[must_use]
-    pub fn reads_only_needed(&self) -> bool {
+    pub(crate) fn reads_only_needed(&self) -> bool {
         self.ring.reads_only_needed()
     }
 

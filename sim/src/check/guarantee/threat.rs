@@ -2,7 +2,6 @@
 
 /// A way in which a property can break.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Threat {
     /// A put and a get count no replica in common.
     NoOverlap,

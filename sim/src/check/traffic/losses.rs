@@ -14,7 +14,6 @@ use std::collections::{BTreeMap, BTreeSet};
 
 /// The numbers of acknowledged writes that violate `no-lost-writes`. Each counts in exactly one field.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Losses {
     /// The writes that last-write-wins discarded for a concurrent write, as it does without any fault.
     pub discarded: usize,

@@ -17,7 +17,6 @@ use std::collections::{BTreeMap, BTreeSet};
 /// The numbers of keys with writes that began and were acknowledged while their coordinators were cut off from each other. A key
 /// counts once, however often that happened.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct SplitBrain {
     /// All such keys.
     pub keys: usize,

@@ -21,7 +21,6 @@ pub struct Usage {
 
 /// How many requests have ended, and how many of those have failed.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Outcomes {
     /// The requests that have ended.
     pub ended: usize,

@@ -21,7 +21,8 @@ pub use differences::{compared_store, differences};
 pub use repairs::IncompleteRepair;
 pub use routing::routing;
 pub(crate) use step_names::named_steps;
-pub use unreached::{not_begun, unreached_steps, unreached_summary};
+pub(crate) use unreached::not_begun;
+pub use unreached::{unreached_steps, unreached_summary};
 pub use unsuspected::unsuspected;
 
 use crate::history::snapshot::Snapshot;

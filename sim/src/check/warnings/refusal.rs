@@ -18,12 +18,6 @@ pub struct Refusal {
     pub why: Unwilling,
 }
 
-/// All refusals of a run, in order.
-#[must_use]
-pub fn refusals(setup: &Setup, trace: &Trace) -> Vec<Refusal> {
-    with_positions(setup, trace).map(|(_, refusal)| refusal).collect()
-}
-
 /// All refusals of a run, in order, each with its [`reason`].
 #[must_use]
 pub fn explained(recording: &Recording) -> Vec<(Refusal, &'static str)> {
@@ -96,8 +90,8 @@ mod tests {
         let text = format!("ringside = 1\n[cluster]\nnodes = 3\ngossip = \"100ms\"\n{steps}");
         let mut recording = Recording::new(Scenario::parse(&text).unwrap());
         recording.run_to_end();
-        let refusals = refusals(recording.setup(), recording.trace());
-        let refusals = refusals.into_iter().map(|refusal| (refusal.act, refusal.why)).collect();
+        let refusals =
+            explained(&recording).into_iter().map(|(refusal, _)| (refusal.act, refusal.why)).collect();
         (recording, refusals)
     }
 

@@ -72,7 +72,7 @@ pub(super) fn warnings(recording: &Recording, snapshot: &Snapshot) -> Vec<String
 
 /// Why an operation of the scenario never began, as a clause; `None` while the run still goes on.
 #[must_use]
-pub fn not_begun(recording: &Recording, position: u64, id: &str) -> Option<String> {
+pub(crate) fn not_begun(recording: &Recording, position: u64, id: &str) -> Option<String> {
     if !is_over(recording, position) {
         return None;
     }

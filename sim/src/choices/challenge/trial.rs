@@ -23,7 +23,6 @@ pub struct Trial {
 
 /// The steps of a challenge under one choice of settings.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct Attempt {
     /// The settings.
     pub design: Design,
@@ -38,7 +37,6 @@ pub struct Attempt {
 
 /// Whether a run meets a need.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Standing {
     /// Met: the property holds, the settings guarantee it, and none of the guarantee's exceptions has occurred in the run. The
     /// text is a clause that says why the property is guaranteed.

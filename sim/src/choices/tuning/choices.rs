@@ -8,7 +8,6 @@ use std::collections::BTreeMap;
 /// One change that the reader of a figure makes. Positions are integers on the scenario's own ring size ("whole positions"), as
 /// in [`RingOptions`](ringside_core::ring::RingOptions).
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Pick {
     /// A setting, with its value as a file writes it.
     Setting(Tunable, String),

@@ -35,7 +35,7 @@ impl Tuner {
     /// What the chosen case alone changes.
     pub(super) fn of_case(&self, choices: &Choices, file: &ScenarioFile) -> Result<Versus, String> {
         let case = choices.case.and_then(|index| self.cases().all().get(index));
-        Versus::parse_for(case.map_or("", |case| &case.settings), file, &file.setup().config)
+        Versus::parse(case.map_or("", |case| &case.settings), file, &file.setup().config)
     }
 
     /// Adds a setting to the choices. If the control for R or W is numeric, a consistency level such as `quorum` is taken as its

@@ -135,7 +135,7 @@ fn a_choice_that_cannot_work_says_what_to_write() {
     }
     let plain = tuner("");
     let setup = plain.original().run().setup();
-    let versus = Versus::parse("r=1", setup, &setup.config).unwrap();
+    let versus = Versus::parse("r=1", &setup.clone().into(), &setup.config).unwrap();
     assert!(
         plain.check(Knob::Setting(Tunable::R), Some(&versus)).unwrap_err().contains("remove it from versus")
     );

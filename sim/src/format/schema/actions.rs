@@ -9,7 +9,7 @@ use ringside_core::Kind;
 
 /// All actions.
 #[must_use]
-pub fn actions() -> Vec<Key> {
+pub(crate) fn actions() -> Vec<Key> {
     [requests(), node_faults(), members(), network_faults(), messages(), others()].concat()
 }
 
@@ -58,7 +58,7 @@ pub fn of_requests() -> Vec<Key> {
 
 /// The keys of a put.
 #[must_use]
-pub fn put() -> Vec<Key> {
+pub(crate) fn put() -> Vec<Key> {
     [delete(), vec![Key::new("value", super::CONTENT, "\"milk\"", "The value.")]].concat()
 }
 
@@ -295,7 +295,7 @@ fn message() -> Vec<Key> {
 
 /// Actions of other kinds.
 #[must_use]
-pub fn others() -> Vec<Key> {
+pub(crate) fn others() -> Vec<Key> {
     const LOAD: Shape = Shape::Any(&[Shape::Table(workload), Shape::Words(|| vec!["stop"])]);
     vec![
         Key::new("workload", LOAD, "{ rate = 100, for = \"2s\" }", "Starts many requests, or stops them."),

@@ -1,6 +1,7 @@
 //! Any input is read as a valid scenario, or refused with an error at a place within the file.
 
 use crate::model::scenario::Scenario;
+use crate::model::scenario::ScenarioFile;
 use proptest::prelude::*;
 
 /// A valid file to damage, with every section of the format.
@@ -82,8 +83,8 @@ proptest! {
 }
 
 fn sound(bytes: &[u8]) -> Result<(), TestCaseError> {
-    match Scenario::from_bytes(bytes) {
-        Ok(scenario) => prop_assert_eq!(scenario.setup.config.validate(), Ok(())),
+    match ScenarioFile::from_bytes(bytes) {
+        Ok(scenario) => prop_assert_eq!(scenario.setup().config.validate(), Ok(())),
         Err(error) => {
             let lines = bytes.iter().filter(|&&byte| matches!(byte, b'\n' | b'\r')).count() + 1;
             let (line, column) = error.place.unwrap_or((1, 1));

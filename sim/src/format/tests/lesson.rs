@@ -76,7 +76,7 @@ fn a_lesson_is_read_as_it_is_written() {
     );
     assert_eq!(read(&scenario.to_toml()), scenario, "and written as it is read");
     let bytes = scenario.to_bytes();
-    assert_eq!(Scenario::from_encoded(&bytes), Ok(scenario));
+    assert_eq!(ScenarioFile::from_encoded(&bytes), Ok(scenario.into()));
 }
 
 #[test]
@@ -160,6 +160,6 @@ fn number_name_and_say_are_optional_and_survive_files_and_links() {
     assert_eq!((lesson.number, names), (1, vec!["Stop 1", "Question 1", "Task 1", "Question 2"]));
     assert!(lesson.stops.iter().all(|stop| stop.say.is_empty()));
     assert_eq!(Scenario::parse(&scenario.to_toml()).as_ref(), Ok(&scenario));
-    let link = Link { name: None, scenario, acts: Vec::new(), place: None, view: None };
+    let link = Link { name: None, scenario, acts: Vec::new(), place: None };
     assert_eq!(Link::parse(&link.to_text()), Ok(link));
 }

@@ -2,6 +2,7 @@
 
 use super::meaning::{acts, good};
 use crate::model::scenario::Scenario;
+use crate::model::scenario::ScenarioFile;
 
 /// A file that is wrong at the place marked ‸, and a part of what must be said about it.
 pub(super) fn wrong(marked: &str, part: &str) {
@@ -36,11 +37,12 @@ fn what_is_no_scenario_at_all_is_said_so() {
 
 #[test]
 fn binary_and_oversized_files_are_refused() {
-    let error = Scenario::from_bytes(b"ringside = 1\ntitle = \"\xff\"").unwrap_err();
+    let error = ScenarioFile::from_bytes(b"ringside = 1\ntitle = \"\xff\"").unwrap_err();
     assert_eq!(error.place, Some((2, 10)));
     assert!(error.message.contains("not UTF-8"), "{error}");
     let long = "#".repeat(Scenario::MAX_BYTES + 1);
-    for error in [Scenario::parse(&long).unwrap_err(), Scenario::from_bytes(long.as_bytes()).unwrap_err()] {
+    for error in [Scenario::parse(&long).unwrap_err(), ScenarioFile::from_bytes(long.as_bytes()).unwrap_err()]
+    {
         assert_eq!(error.place, None);
         assert!(
             error.message.contains("too long: a scenario has at most 1,048,576 bytes (1 MiB)"),
@@ -49,7 +51,7 @@ fn binary_and_oversized_files_are_refused() {
     }
     let fits = format!("ringside = 1\n#{}", "x".repeat(Scenario::MAX_BYTES - 14));
     assert_eq!(fits.len(), Scenario::MAX_BYTES);
-    assert_eq!(Scenario::from_bytes(fits.as_bytes()), Ok(Scenario::default()));
+    assert_eq!(ScenarioFile::from_bytes(fits.as_bytes()), Ok(ScenarioFile::default()));
 }
 
 #[test]

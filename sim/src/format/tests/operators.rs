@@ -4,6 +4,7 @@ use super::meaning::good;
 use super::mistakes::wrong;
 use crate::model::references::OpOutcome;
 use crate::model::scenario::Scenario;
+use crate::model::scenario::ScenarioFile;
 use crate::recording::Recording;
 
 const TWO: &str = "datacenters = { east = ['A', 'B', 'C'], west = ['D', 'E', 'F'] }";
@@ -103,7 +104,7 @@ fn settings_of_a_year_are_written_linked_and_run() {
             "{year}failure_detector = '{detector}'\n[[step]]\nat = '1s'\ndelete = {{ key = 'k' }}"
         ));
         assert_eq!(Scenario::parse(&scenario.to_toml()).as_ref(), Ok(&scenario));
-        assert_eq!(Scenario::from_encoded(&scenario.to_bytes()).as_ref(), Ok(&scenario));
+        assert_eq!(ScenarioFile::from_encoded(&scenario.to_bytes()), Ok(scenario.clone().into()));
         assert_eq!(outcomes(scenario), [OpOutcome::Ok]);
     }
 }

@@ -3,12 +3,13 @@
 use super::meaning::{acts, good};
 use super::mistakes::wrong;
 use crate::model::scenario::Scenario;
+use crate::model::scenario::ScenarioFile;
 use crate::support::spelling::ScenarioError;
 
 const FILE: &str = "ringside = 1\ntitle = \"Ä 🛒\"\nabout = \"\"\"\nTwo\nlines\"\"\"\n[[step]]\nat = \"10ms\"\nget = { key = \"k\" }\n";
 
 fn read(bytes: &[u8]) -> Result<Scenario, ScenarioError> {
-    Scenario::from_bytes(bytes)
+    ScenarioFile::from_bytes(bytes).map(|file| file.scenario().clone())
 }
 
 fn utf16(text: &str, order: fn(u16) -> [u8; 2]) -> Vec<u8> {
@@ -136,13 +137,9 @@ fn a_place_without_a_key_is_on_the_walk_of_the_operation_s_own() {
 fn a_top_level_key_below_a_table_is_told_where_it_belongs() {
     for line in ["until = '60s'", "title = 'A crash'", "filler = 9", "data = { k = 'v' }"] {
         let table = "[ring]\ntokens = { A = 10, B = 50, C = 90 }";
-        let error = crate::model::scenario::ScenarioFile::parse(&format!("ringside = 2\n{table}\n{line}"))
-            .unwrap_err();
+        let error = ScenarioFile::parse(&format!("ringside = 2\n{table}\n{line}")).unwrap_err();
         assert!(error.message.contains("above the first [table]"), "{error}");
-        assert!(
-            crate::model::scenario::ScenarioFile::parse(&format!("ringside = 2\n{line}\n{table}")).is_ok(),
-            "{line}"
-        );
+        assert!(ScenarioFile::parse(&format!("ringside = 2\n{line}\n{table}")).is_ok(), "{line}");
     }
 }
 
@@ -156,8 +153,7 @@ fn a_top_level_key_inside_an_action_is_taken_for_the_key_that_it_means_there() {
         ("[[step]]\ncrash = 'A'\nuntil = '9s'", "at the top of the file"),
         ("cluster = { until = '9s' }", "at the top of the file"),
     ] {
-        let error =
-            crate::model::scenario::ScenarioFile::parse(&format!("ringside = 2\n{text}")).unwrap_err();
+        let error = ScenarioFile::parse(&format!("ringside = 2\n{text}")).unwrap_err();
         assert!(error.message.contains(hint), "{text}: {error}");
     }
 }

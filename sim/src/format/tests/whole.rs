@@ -50,11 +50,10 @@ fn files_bytes_and_links_keep_everything() {
 }
 
 #[test]
-fn the_released_readers_refuse_what_they_would_drop_and_name_their_successor() {
+fn the_readers_of_a_scenario_refuse_what_they_would_drop_and_name_their_successor() {
     for file in NEWER.map(file) {
         let refusals = [
             (Scenario::parse(&file.to_toml()).unwrap_err().to_string(), "ScenarioFile::parse"),
-            (Scenario::from_encoded(&file.to_bytes()).unwrap_err().to_string(), "ScenarioFile::from_encoded"),
             (Link::parse(&FileLink::to(file).to_text()).unwrap_err().to_string(), "FileLink::parse"),
         ];
         for (said, successor) in refusals {
@@ -200,7 +199,7 @@ fn nodes_exchange_a_tree_of_the_chosen_shape() {
 fn the_other_side_of_a_comparison_keeps_data_and_ring_unless_it_changes_them() {
     let run = run("data.k = 'a'\nring.tokens = { A = 10, B = 50, C = 90 }\nstep = [{ get.key = 'k' }]");
     let other = |text| {
-        let versus = Versus::parse_for(text, run.file(), &run.setup().config).unwrap();
+        let versus = Versus::parse(text, run.file(), &run.setup().config).unwrap();
         let twin = run.twin(0..=run.len(), &versus, 1_000).unwrap();
         (
             twin.run().ring().tokens().len(),

@@ -10,17 +10,9 @@ use crate::support::spelling::write::{Fields, key, list, quoted, span};
 use ringside_core::ring::Placement;
 use ringside_core::{Config, Coordination, HintHolder, ReadFanout};
 
-impl Setup {
-    /// Every key of `[cluster]` with its value, as a scenario file writes it, defaults included.
-    #[must_use]
-    pub fn settings(&self) -> Vec<(String, String)> {
-        ScenarioFile::default().cluster(self.clone()).settings()
-    }
-}
-
 impl ScenarioFile {
-    /// As [`Setup::settings`], with the ring's options, such as `coordinator` or the `vnodes` of single nodes, if they
-    /// differ from the defaults of format 1.
+    /// Every key of `[cluster]` with its value, as a scenario file writes it, defaults included. The ring's options, such as
+    /// `coordinator` or the `vnodes` of single nodes, are listed only if they differ from the defaults of format 1.
     #[must_use]
     pub fn settings(&self) -> Vec<(String, String)> {
         write(self, Fields::whole()).into_list()

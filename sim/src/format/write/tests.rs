@@ -158,7 +158,7 @@ proptest! {
 #[test]
 fn every_setting_is_written_and_read_again() {
     let setup = Setup { vnodes: 3, ..Setup::default() };
-    let settings = setup.settings();
+    let settings = ScenarioFile::from(setup.clone()).settings();
     // A preset is written as its settings, and the others only where they are set.
     let optional = [
         "preset",

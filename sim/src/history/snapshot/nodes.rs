@@ -17,7 +17,7 @@ impl Nodes {
 
     /// The first node, if there is one.
     #[must_use]
-    pub fn first(&self) -> Option<&NodeSnapshot> {
+    pub(crate) fn first(&self) -> Option<&NodeSnapshot> {
         self.get(0)
     }
 

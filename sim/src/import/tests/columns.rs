@@ -63,9 +63,9 @@ fn an_odd_paste_gets_a_warning() {
         (["UN 8 50.0% r1", "DN 8 50.0% r1!!"], "\"r1\" and \"r1!!\" count as two racks"),
         (["UN 8 50.0% ****", "UN 8 50.0% ****"], "no rack names were found"),
     ] {
-        let Import { warnings, scenario, .. } = read(&east(EFFECTIVE, &rows));
+        let Import { warnings, file, .. } = read(&east(EFFECTIVE, &rows));
         assert!(matches!(&warnings[..], [only] if only.contains(warning)), "{warnings:?}");
-        assert!(scenario.about.contains(warning));
+        assert!(file.scenario().about.contains(warning));
     }
     let planned = east(EFFECTIVE, &["UN 8 50.0% r1", "UN 8 50.0% r2"]) + &super::keyspace("a", "'east': 2");
     assert!(read(&planned).warnings.concat().contains("factor 1, but 2 is used"));

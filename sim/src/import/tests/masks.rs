@@ -32,7 +32,7 @@ fn other_repeats_of_host_ids_are_imported() {
         (twice.replace("-aaaaaaaaaaaa", ""), 4),
         (twice.lines().map(log_prefix).collect(), 4),
     ] {
-        assert_eq!(read_rows(&text).scenario.setup.names.len(), nodes, "{text}");
+        assert_eq!(read_rows(&text).file.setup().names.len(), nodes, "{text}");
     }
 }
 

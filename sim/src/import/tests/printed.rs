@@ -81,10 +81,11 @@ proptest! {
             prop_assert!(import.unwrap_err().message.contains("add up to 0"));
             return Ok(());
         }
-        let Import { scenario, warnings, .. } = import.unwrap();
+        let Import { file, warnings, .. } = import.unwrap();
+        let scenario = file.scenario();
         prop_assert!(warnings.is_empty(), "{:?} for\n{}", warnings, status);
-        let (setup, table) = (&scenario.setup, Availability::at_start(&scenario));
-        prop_assert_eq!((super::factors(setup), assumed_replication(&scenario)), (factors, None), "{}", status);
+        let (setup, table) = (&scenario.setup, Availability::of(&file));
+        prop_assert_eq!((super::factors(setup), assumed_replication(scenario)), (factors, None), "{}", status);
         let joining = scenario.about.lines().find(|line| line.starts_with("Joining")).unwrap_or_default();
         for (dc, name, code, rack) in nodes(&cluster) {
             let found = setup.node(&name).map(|node| (table.state(node), setup.centre(node), setup.zone(node)));

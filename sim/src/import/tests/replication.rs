@@ -4,12 +4,13 @@ use super::{EFFECTIVE, KEYSPACE, STATUS, east, factors, keyspace, read, read_row
 use crate::analysis::availability::Availability;
 use crate::import::Import;
 use crate::model::assumed::assumed_replication;
-use crate::model::scenario::Scenario;
+use crate::model::scenario::ScenarioFile;
 use crate::recording::Recording;
-use crate::share::link::Link;
+use crate::share::link::FileLink;
 
 /// The factors, such as `3 1`, and then in parentheses those that were assumed.
-fn factors_of(scenario: &Scenario) -> String {
+fn factors_of(file: &ScenarioFile) -> String {
+    let scenario = file.scenario();
     let factors: Vec<String> = factors(&scenario.setup).iter().map(u32::to_string).collect();
     let sentence = assumed_replication(scenario).unwrap_or_default();
     let assumed = sentence.split(['(', ')']).nth(1).map(|assumed| format!(" ({assumed})"));
@@ -34,7 +35,7 @@ fn replication_comes_from_the_option_the_keyspace_or_the_default() {
     ] {
         let text = STATUS.replace(" shop", "") + &statements;
         let import = Import::read(text.as_bytes(), option.map(|text| text.parse().unwrap()));
-        assert_eq!(factors_of(&import.unwrap().scenario), expected, "{statements} {option:?}");
+        assert_eq!(factors_of(&import.unwrap().file), expected, "{statements} {option:?}");
     }
 }
 
@@ -50,7 +51,7 @@ fn only_the_keyspace_that_the_command_names_is_used() {
         ("Our nodetool status output:", "4 (4 in east)"),
         ("I ran nodetool status twice this morning", "4 (4 in east)"),
     ] {
-        assert_eq!(factors_of(&read(&format!("{command}\n{rest}")).scenario), expected, "{command}");
+        assert_eq!(factors_of(&read(&format!("{command}\n{rest}")).file), expected, "{command}");
     }
 }
 
@@ -68,45 +69,45 @@ fn effective_ownership_gives_the_replication_factor() {
     ] {
         let nodes: Vec<String> = shares.split(' ').map(|share| format!("UN ? {share} r1")).collect();
         let status = east(heading, &nodes.iter().map(String::as_str).collect::<Vec<_>>());
-        assert_eq!(factors_of(&read(&status).scenario), expected, "{status}");
+        assert_eq!(factors_of(&read(&status).file), expected, "{status}");
     }
     let without_header = "UN a 1 GiB 8 50.0% 0a0a0a0a-01 r1\nUN b 1 GiB 8 50.0% 0a0a0a0a-02 r1";
-    assert_eq!(factors_of(&read_rows(without_header).scenario), "1 (1 in datacenter1)");
+    assert_eq!(factors_of(&read_rows(without_header).file), "1 (1 in datacenter1)");
     let simple = STATUS.replace("100.0%", "20.0%").replace("32      ? ", "32 20.0% ");
-    assert_eq!(factors_of(&read(&simple).scenario), "1 0 (1 in north, 0 in south)");
+    assert_eq!(factors_of(&read(&simple).file), "1 0 (1 in north, 0 in south)");
 }
 
 #[test]
 fn a_datacenter_that_owns_nothing_saves_no_key() {
-    let table = Availability::of(&read(&STATUS.replace("32      ? ", "32 0.0% ")).scenario.setup);
+    let table = Availability::of(&read(&STATUS.replace("32      ? ", "32 0.0% ")).file);
     assert!(table.rows.iter().all(|row| row.worst[2].available.fraction() == 0.0), "{table:?}");
 }
 
 #[test]
 fn a_list_of_racks_keeps_replicas_out_of_the_others() {
     let status = east("Owns", &["UN 8 ? a", "UN 8 ? b", "UN 8 ? c", "UN 8 ? c"]);
-    let scenario = read(&(status + &keyspace("k", "'east': ['a', 'c']"))).scenario;
-    assert_eq!(
-        (factors_of(&scenario), scenario.setup.names.join(" ")),
-        ("2".to_owned(), "n0 n2 n3".to_owned())
-    );
+    let file = read(&(status + &keyspace("k", "'east': ['a', 'c']"))).file;
+    assert_eq!((factors_of(&file), file.setup().names.join(" ")), ("2".to_owned(), "n0 n2 n3".to_owned()));
 }
 
 #[test]
 fn an_assumed_factor_stays_marked_until_the_user_states_it() {
-    let Import { scenario, toml, .. } = read(&STATUS.replace("100.0%", "?"));
+    let Import { file, toml, .. } = read(&STATUS.replace("100.0%", "?"));
     let assumed = "3 2 (3 in north, 2 in south)";
-    let shared = Link::parse(&Link::to(scenario.clone()).to_text()).unwrap().scenario;
-    assert_eq!([factors_of(&shared), factors_of(&Scenario::parse(&shared.to_toml()).unwrap())], [assumed; 2]);
+    let shared = FileLink::parse(&FileLink::to(file.clone()).to_text()).unwrap().file;
+    assert_eq!(
+        [factors_of(&shared), factors_of(&ScenarioFile::parse(&shared.to_toml()).unwrap())],
+        [assumed; 2]
+    );
     for (from, to, expected) in [
         ("north = 3", "north = 1", "1 2 (2 in south)"),
         ("north = 3, south = 2", "north = 2, south = 1", "2 1"),
         ("The replication factor of south is assumed to be 2.", "", "3 2 (3 in north)"),
         ("south =", "west =", "3 2 (3 in north, 2 in west)"),
     ] {
-        assert_eq!(factors_of(&Scenario::parse(&toml.replace(from, to)).unwrap()), expected, "{to}");
+        assert_eq!(factors_of(&ScenarioFile::parse(&toml.replace(from, to)).unwrap()), expected, "{to}");
     }
-    let run = Recording::new(scenario);
+    let run = Recording::open(file, Vec::new());
     assert_eq!(
         crate::check::warnings::obstacles(&run, &run.snapshot(0)),
         [assumed_replication(run.scenario()).unwrap()]
@@ -114,19 +115,11 @@ fn an_assumed_factor_stays_marked_until_the_user_states_it() {
 }
 
 #[test]
-fn an_imported_cluster_reads_only_the_replicas_that_it_needs() {
-    #[expect(deprecated, reason = "released programs use it")]
-    let import = read(STATUS).with_needed_reads().with_needed_reads();
-    assert!(import.file.ring().reads_only_needed());
-    assert_eq!(crate::model::scenario::ScenarioFile::parse(&import.toml).unwrap(), import.file);
-}
-
-#[test]
-fn an_upgraded_import_has_all_of_the_preset() {
-    let import = read(STATUS).upgraded().unwrap().upgraded().unwrap();
+fn an_import_has_all_of_the_preset() {
+    let import = read(STATUS);
     let ring = import.file.ring();
     assert!(ring.any_node_coordinates() && ring.coordinator_holds_hints() && ring.reads_only_needed());
-    assert_eq!(import.scenario.setup.config.read_repair, ringside_core::ReadRepair::Blocking);
+    assert_eq!(import.file.setup().config.read_repair, ringside_core::ReadRepair::Blocking);
     assert_eq!(import.file.client_routing(), crate::model::workload::ClientRouting::Local);
 }
 
@@ -134,7 +127,7 @@ fn an_upgraded_import_has_all_of_the_preset() {
 fn the_placeholder_for_an_unknown_datacenter_gets_no_replica() {
     let ghost = "Datacenter: UNKNOWN_DC\nDN 192.0.2.9 ? 16 ? null UNKNOWN_RACK\n";
     let import = read(&format!("{ghost}Datacenter: north\nUN 192.0.2.1 1 GiB 16 ? 7d1c0b52-01 a"));
-    assert!(import.scenario.setup.centres.iter().map(|centre| centre.copies).eq([0, 1]));
+    assert!(import.file.setup().centres.iter().map(|centre| centre.copies).eq([0, 1]));
     assert!(import.assumptions.iter().any(|sentence| sentence.starts_with("UNKNOWN_DC is a placeholder")));
-    assert_eq!(read(ghost).scenario.setup.config.n, 1, "alone, it holds the data");
+    assert_eq!(read(ghost).file.setup().config.n, 1, "alone, it holds the data");
 }

@@ -7,7 +7,6 @@ use std::fmt;
 
 /// A value of a [`Tunable`]. It is displayed as links and scenario files write it: `2`, `local-quorum`, `sloppy`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Choice {
     /// N, or R or W as a number of replicas.
     Number(u32),

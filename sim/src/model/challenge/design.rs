@@ -11,7 +11,6 @@ use std::fmt;
 
 /// A setting that a challenge may leave to its reader.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-#[non_exhaustive]
 pub enum Tunable {
     /// `n`
     N,
@@ -125,7 +124,7 @@ impl Design {
     }
 
     /// [`Design::settings`], with the values as text.
-    pub fn values(&self) -> impl Iterator<Item = (Tunable, &str)> {
+    pub(crate) fn values(&self) -> impl Iterator<Item = (Tunable, &str)> {
         self.entries.iter().map(|entry| (entry.tunable, entry.text.as_str()))
     }
 
@@ -183,7 +182,7 @@ impl Design {
 
     /// Every combination of values for the settings of this design.
     #[must_use]
-    pub fn all(&self, setup: &Setup) -> Vec<Self> {
+    pub(crate) fn all(&self, setup: &Setup) -> Vec<Self> {
         self.settings().fold(vec![Self::new([])], |begun, (tunable, _)| {
             let longer = |design: Self| {
                 let options = design.options(tunable, setup).into_iter();

@@ -12,7 +12,6 @@ use crate::model::workload;
 
 /// The `[challenge]` of a scenario file.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Challenge {
     /// The settings that the reader may change, each once, in the order of [`Tunable::ALL`].
     pub tune: Vec<Tunable>,
@@ -26,19 +25,18 @@ pub struct Challenge {
 
 /// A requirement.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Need {
     /// What the reader sees, in inline Markdown.
     pub text: String,
     /// What must be true. A need has several expectations only if it expects the same of several requests.
-    pub expectations: Vec<Expectation>,
+    pub(crate) expectations: Vec<Expectation>,
 }
 
 impl Challenge {
     /// The most needs in a challenge, and also the most requests that one need may name.
-    pub const MAX_NEEDS: usize = 12;
+    pub(crate) const MAX_NEEDS: usize = 12;
     /// The longest text of a need, in bytes.
-    pub const MAX_NEED: usize = 200;
+    pub(crate) const MAX_NEED: usize = 200;
 
     /// Whether this challenge is valid for the scenario, so that one file could contain both.
     pub(crate) fn fits(&self, scenario: &Scenario) -> bool {

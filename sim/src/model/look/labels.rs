@@ -21,7 +21,7 @@ const LABELS: &[&str] = &[
     "clock {offset}", "{share} lost",
     // A node's part in a request.
     "coordinator", "fallback", "fallback for {node}", "does not count", "late", "acked late", "repaired",
-    "acked", "stored", "answered", "not asked", "no copy", "{actor} is {node} after a restart",
+    "acked", "stored", "not asked", "no copy", "{actor} is {node} after a restart",
     // What a node believes.
     "no response from {nodes} last time", "avoids {nodes}", "after a timeout", "suspects {node}: its heartbeat stopped",
     "suspects {nodes}: their heartbeats stopped", "suspected {nodes} at the time", "avoided {nodes}",
@@ -121,6 +121,7 @@ const LABELS: &[&str] = &[
 
 /// Labels that no picture shows. They are still accepted in `[words]`, since existing scenario files may replace them.
 pub(super) const UNUSED: &[&str] = &[
+    "answered",
     "acked the {request}",
     "stored the {request}",
     "stored late",

@@ -13,7 +13,6 @@ use ringside_core::Key;
 
 /// The keys `lang`, `[[callout]]`, `[words]` and `[colours]` of a scenario file.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Look {
     /// The language of the author's texts, such as `de` or `zh-Hant`; empty if none is given.
     pub lang: String,
@@ -31,7 +30,6 @@ pub struct Look {
 
 /// An author's background.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Ground {
     /// None: whatever lies behind the figure shows through.
     Transparent,
@@ -41,11 +39,10 @@ pub enum Ground {
 
 /// An author's text that points at something in a picture.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Callout {
     /// What it points at.
     pub target: Target,
-    /// Inline Markdown, of at most [`Callout::MAX_TEXT`] bytes.
+    /// Inline Markdown, of at most `Callout::MAX_TEXT` bytes.
     pub text: String,
     /// When it appears: at a time, or when a request ends. `None` for the beginning.
     pub from: Option<When>,
@@ -57,7 +54,6 @@ pub struct Callout {
 
 /// The sides of a comparison. A single picture counts as the left side.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Side {
     /// The file's own settings.
     #[default]
@@ -76,7 +72,6 @@ impl Side {
 
 /// What a callout points at.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Target {
     /// A node, by name.
     Node(String),
@@ -94,9 +89,9 @@ pub enum Target {
 
 impl Callout {
     /// The most callouts of a file.
-    pub const MAX: usize = 64;
+    pub(crate) const MAX: usize = 64;
     /// The longest text, in bytes.
-    pub const MAX_TEXT: usize = 200;
+    pub(crate) const MAX_TEXT: usize = 200;
 }
 
 impl Look {

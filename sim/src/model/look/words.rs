@@ -28,7 +28,7 @@ pub struct Words {
 
 impl Words {
     /// The longest replacement, in bytes.
-    pub const MAX_TEXT: usize = 200;
+    pub(crate) const MAX_TEXT: usize = 200;
 
     /// The text of a label. Its placeholders, if it has any, are left as they are.
     #[must_use]

@@ -1,4 +1,4 @@
-//! [`ScenarioFile`]: a [`Scenario`], whose public fields cannot grow, plus all settings that it has no field for.
+//! [`ScenarioFile`]: a [`Scenario`] plus all settings that it has no field for.
 
 use super::{Scenario, When};
 use crate::model::challenge::Challenge;
@@ -82,9 +82,9 @@ impl LessonExtras {
 
 impl ScenarioFile {
     /// The most keys of `data`.
-    pub const MAX_DATA: usize = 1_024;
+    pub(crate) const MAX_DATA: usize = 1_024;
     /// The largest `filler`.
-    pub const MAX_FILLER: u32 = 10_000;
+    pub(crate) const MAX_FILLER: u32 = 10_000;
 
     pub(crate) fn new(mut scenario: Scenario, mut extras: Extras) -> Self {
         extras.ring = fitted(extras.ring, &mut scenario.setup);
@@ -248,7 +248,7 @@ impl ScenarioFile {
         })
     }
 
-    /// A copy with this many further preloaded keys, but at most [`ScenarioFile::MAX_FILLER`].
+    /// A copy with this many further preloaded keys, but at most `ScenarioFile::MAX_FILLER`.
     #[must_use]
     pub fn with_filler(&self, keys: u32) -> Self {
         let filler = keys.min(Self::MAX_FILLER);
@@ -333,6 +333,12 @@ impl From<Scenario> for ScenarioFile {
     }
 }
 
+impl From<Setup> for ScenarioFile {
+    fn from(setup: Setup) -> Self {
+        Scenario { setup, ..Scenario::default() }.into()
+    }
+}
+
 impl From<Arc<Scenario>> for ScenarioFile {
     fn from(scenario: Arc<Scenario>) -> Self {
         Self { scenario, extras: Arc::default() }
@@ -362,7 +368,7 @@ impl When {
 
     /// The pause of [`When::after_previous`]; `None` for any other time.
     #[must_use]
-    pub fn pause(&self) -> Option<Span> {
+    pub(crate) fn pause(&self) -> Option<Span> {
         match self {
             Self::After { op, plus } if op.is_empty() => Some(*plus),
             Self::After { .. } | Self::At(_) => None,

@@ -1,11 +1,11 @@
 //! The keys of scenario files, each declared once with its meaning, values and default.
 //!
-//! A setting that may change while a cluster runs is one row in [`settings`]: files, links, the page, its sentences and the
+//! A setting that may change while a cluster runs is one row in `settings`: files, links, the page, its sentences and the
 //! search for small scenarios follow from it. [`scenario::format`](crate::scenario::format) has the keys of all tables.
 
 mod forms;
 mod level;
-pub mod settings;
+pub(crate) mod settings;
 mod words;
 
 pub use crate::support::spelling::aliases::aliases;
@@ -79,7 +79,7 @@ impl Key {
 impl Shape {
     /// The keys of the table that this shape accepts; empty if it accepts no table with fixed keys.
     #[must_use]
-    pub fn keys(&self) -> Vec<Key> {
+    pub(crate) fn keys(&self) -> Vec<Key> {
         match self {
             Self::Table(keys) => keys(),
             Self::Any(shapes) => {
@@ -99,6 +99,6 @@ impl Shape {
 
 /// The names of these keys.
 #[must_use]
-pub fn names(keys: &[Key]) -> Vec<&'static str> {
+pub(crate) fn names(keys: &[Key]) -> Vec<&'static str> {
     keys.iter().map(|key| key.name).collect()
 }

@@ -1,7 +1,6 @@
 //! The settings that may change while a cluster runs, one row each.
 //!
-//! Each row is a field of [`Config`]. That struct is released and cannot gain a field, so this table cannot gain a row before a major
-//! version. A new setting is fixed for a whole run instead; see "Adding a setting" in `CONTRIBUTING.md`.
+//! Each row is a field of [`Config`]. For a setting that is fixed for a whole run, see "Adding a setting" in `CONTRIBUTING.md`.
 
 use super::forms::{
     ACKS, DETECTOR, ENTRIES, FANOUT, Form, INTERVAL, REPLICAS, REPLIES, SWITCH, TIME, TOMBSTONES, word,
@@ -75,7 +74,7 @@ macro_rules! settings {
 
             /// This change followed by another one.
             #[must_use]
-            pub fn then(&self, later: &Self) -> Self {
+            pub(crate) fn then(&self, later: &Self) -> Self {
                 let mut both = Self { $($field: later.$field.or(self.$field),)+ ..self.clone() };
                 $($(if later.$field.is_some() || later.$level.is_some() {
                     (both.$field, both.$level) = (later.$field, later.$level);
@@ -352,7 +351,7 @@ impl ConfigChange {
 
     /// The change as the table of a `set`: `{ r = 1 }`.
     #[must_use]
-    pub fn to_toml(&self) -> String {
+    pub(crate) fn to_toml(&self) -> String {
         let mut fields = Fields::default();
         for setting in SETTINGS {
             fields.add_some(setting.key.name, setting.written(self), |value| value);
@@ -364,7 +363,7 @@ impl ConfigChange {
     ///
     /// # Errors
     /// The text is no such table, or a value in it is out of bounds.
-    pub fn from_toml(set: &str) -> Result<Self, ScenarioError> {
+    pub(crate) fn from_toml(set: &str) -> Result<Self, ScenarioError> {
         let text = format!("set = {set}");
         let document = DeTable::parse(&text).map_err(|error| mistake(&text, 0, error.message()))?;
         let set = Table::document(&text, document.get_ref()).need("set", "{ r = 1 }")?;

@@ -24,11 +24,11 @@ pub struct Word<T> {
     /// The word in files.
     pub name: &'static str,
     /// The value that it stands for.
-    pub value: T,
+    pub(crate) value: T,
     /// The effect of a change to it, as a phrase: "The settings change: …".
-    pub said: &'static str,
+    pub(crate) said: &'static str,
     /// Whether it gives up a guarantee, and exists only for demonstration.
-    pub is_unsafe: bool,
+    pub(crate) is_unsafe: bool,
 }
 
 const fn word<T>(name: &'static str, value: T, said: &'static str) -> Word<T> {
@@ -42,7 +42,7 @@ const fn risk<T>(name: &'static str, value: T, said: &'static str) -> Word<T> {
 impl<T> Word<T> {
     /// The word on the page.
     #[must_use]
-    pub fn label(&self) -> String {
+    pub(crate) fn label(&self) -> String {
         let plain = self.name.replace('-', " ");
         if self.is_unsafe { format!("{plain} (unsafe)") } else { plain }
     }

@@ -13,7 +13,7 @@ fn outcomes(recording: &Recording) -> Vec<(String, String)> {
 
 #[track_caller]
 fn comes_to_the_same(run: &Recording, what: &str) {
-    let file = run.scenario().with_acts(run.acts()).to_toml();
+    let file = run.file().with_acts(run.acts()).to_toml();
     let scenario = Scenario::parse(&file).unwrap_or_else(|error| panic!("{what}: {error}\n{file}"));
     let mut again = Recording::new(scenario);
     again.run_to_end();
@@ -38,7 +38,7 @@ fn an_action_stays_after_the_messages_that_preceded_it() {
 #[test]
 fn a_lesson_whose_tasks_were_done_can_still_be_read() {
     for (name, file) in builtins() {
-        let (_, walked) = crate::choices::lesson::walk_file(&ScenarioFile::parse(file).unwrap());
+        let (_, walked) = crate::choices::lesson::walk(&ScenarioFile::parse(file).unwrap());
         let file = walked.file().with_acts(walked.acts()).to_toml();
         if let Err(error) = ScenarioFile::parse(&file) {
             panic!("{name}: {error}\n{file}");
@@ -49,11 +49,11 @@ fn a_lesson_whose_tasks_were_done_can_still_be_read() {
 #[test]
 fn without_actions_it_is_the_scenario_with_its_expectations() {
     let scenario = Scenario::parse(builtin("siblings").unwrap()).unwrap();
-    assert_eq!(scenario.with_acts(&[]), scenario);
+    assert_eq!(ScenarioFile::from(scenario.clone()).with_acts(&[]).scenario(), &scenario);
     assert!(!scenario.expectations.is_empty());
     let until = Scenario { until: Some(Span::from_secs(1)), ..Scenario::default() };
     let acts = [Placed { after: 0, at: Time::from_micros(1_250), act: Act::Crash(NodeId(2)) }];
-    let file = until.with_acts(&acts).to_toml();
+    let file = ScenarioFile::from(until).with_acts(&acts).to_toml();
     assert_eq!(file, "ringside = 1\n\n[[step]]\nat = \"1.25ms\"\ncrash = \"C\"\n");
 }
 
@@ -72,7 +72,7 @@ fn actions_from_a_different_run_keep_their_times() {
     };
     for [one, other] in [[0, 1], [0, 100_000], [99_999, 100_000], [3, 5]] {
         let acts = vec![placed(one, crash, Act::Crash(NodeId(1))), placed(other, heal, Act::Heal)];
-        let mut run = Recording::with_acts(Arc::new(first.scenario().clone()), acts);
+        let mut run = Recording::open(first.file().clone(), acts);
         run.run_to_end();
         assert_eq!((run.acts(), run.digest()), (exact.acts(), exact.digest()), "after {one} and {other}");
         let middle = run.len() / 2;

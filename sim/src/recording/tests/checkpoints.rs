@@ -6,7 +6,7 @@ use crate::history::trace::Trace;
 
 /// A run from its beginning, after `position` events.
 fn from_the_beginning(scenario: &Scenario, acts: Vec<Placed>, position: u64) -> Recording {
-    let mut recording = Recording::with_acts(Arc::new(scenario.clone()), acts);
+    let mut recording = Recording::open(scenario.clone().into(), acts);
     recording.run_on(position);
     recording
 }
@@ -73,7 +73,7 @@ fn undoing_an_action_beyond_the_end_of_a_scenario_restores_that_end() {
     let end = Span::from_millis(100);
     let scenario = Scenario { until: Some(end), ..busy(0) };
     let late = Placed { after: 0, at: Time::ZERO + Span::from_secs(60), act: Act::Heal };
-    let mut opened = Recording::with_acts(Arc::new(scenario.clone()), vec![late]);
+    let mut opened = Recording::open(scenario.clone().into(), vec![late]);
     opened.run_to_end();
     let last = &opened.checkpoints[opened.checkpoints_until(opened.acts()[0].after) - 1].world;
     let kept = opened.trace().until(last.position()).is_some();

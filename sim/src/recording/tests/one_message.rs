@@ -108,7 +108,7 @@ fn a_message_that_is_not_there_is_refused_and_in_a_link_left_alone() {
 
     let act = Act::ToMessage { message: MessageId(99), deed: Deed::Deliver };
     let placed = Placed { after: here, at: Time::ZERO + MILLI, act };
-    let mut read = Recording::with_acts(Arc::new(run.scenario().clone()), vec![placed]);
+    let mut read = Recording::open(run.file().clone(), vec![placed]);
     read.run_to_end();
     assert_eq!(
         read.trace().messages,

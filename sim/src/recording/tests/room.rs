@@ -35,7 +35,7 @@ fn a_branch_counts_the_same_memory_as_a_run_from_the_beginning() {
     let mut branch = first.branch(200, at, Act::Crash(NodeId(1))).unwrap();
     branch.run_to_end();
     let acts = branch.acts().to_vec();
-    let mut again = Recording::with_acts(Arc::new(first.scenario().clone()), acts).with_room(1_000_000);
+    let mut again = Recording::open(first.file().clone(), acts).with_room(1_000_000);
     again.run_to_end();
     assert!(branch.is_cut_short());
     assert_eq!((branch.len(), branch.digest()), (again.len(), again.digest()));

@@ -9,7 +9,6 @@ use crate::support::rng::{Purpose, Rng};
 use proptest::prelude::*;
 use ringside_core::Span;
 use ringside_core::{Key, NodeId, Value};
-use std::sync::Arc;
 
 fn lesson(name: &str) -> Link {
     let scenario = Scenario::parse(builtin(name).unwrap()).unwrap();
@@ -17,7 +16,6 @@ fn lesson(name: &str) -> Link {
 }
 
 /// A link from a lesson in which a visitor has done some puts and gets and a crash, and looks at some event.
-#[expect(deprecated, reason = "version 1 of links encodes a view")]
 fn visited_file(name: &str) -> FileLink {
     let mut link = FileLink::to(built_in(name).unwrap());
     let mut recording = Recording::open(link.file.clone(), Vec::new());
@@ -39,7 +37,6 @@ fn visited_file(name: &str) -> FileLink {
     }
     link.acts = recording.acts().to_vec();
     link.place = Some(Place::Event(recording.len()));
-    link.view = Some(View::Both);
     link
 }
 
@@ -301,10 +298,10 @@ fn changed_bytes_with_a_right_sum_are_refused_in_a_sentence_or_run() {
             continue;
         };
         assert_eq!(Link::parse(&link.to_text()).as_ref(), Ok(&link), "{text}");
-        let file = link.scenario.with_acts(&link.acts).to_toml();
+        let file = ScenarioFile::from(link.scenario.clone()).with_acts(&link.acts).to_toml();
         // A file has more rules than a link, such as gossip for membership changes. Their errors have a place.
         assert!(Scenario::parse(&file).err().is_none_or(|error| error.place.is_some()), "{text}");
-        let mut recording = Recording::with_acts(Arc::new(link.scenario), link.acts);
+        let mut recording = Recording::open(link.scenario.into(), link.acts);
         recording.run(100);
         ran += 1;
     }
@@ -313,12 +310,10 @@ fn changed_bytes_with_a_right_sum_are_refused_in_a_sentence_or_run() {
 
 proptest! {
     #[test]
-    fn any_scenario_comes_back(seed in any::<u64>(), event in any::<u64>(), micros in any::<u64>(), view in 0..6_usize) {
+    fn any_scenario_comes_back(seed in any::<u64>(), event in any::<u64>(), micros in any::<u64>()) {
         let scenario = draw::scenario(seed % 100_000);
         let place = if seed % 2 == 0 { Place::Event(event) } else { Place::Moment(Time::from_micros(micros)) };
-        #[expect(deprecated, reason = "version 1 of links encodes a view")]
-        let view = Some(View::ALL[view]);
-        comes_back(&Link { scenario, place: Some(place), view, ..Link::default() });
+        comes_back(&Link { scenario, place: Some(place), ..Link::default() });
     }
 
     #[test]

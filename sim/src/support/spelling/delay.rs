@@ -20,7 +20,7 @@ const ALPHA: std::ops::RangeInclusive<u128> = 100..=1_000_000;
 ///
 /// # Errors
 /// The text is no valid delay. The error says what would be right.
-pub fn delay(text: &str) -> Result<Delay, String> {
+pub(crate) fn delay(text: &str) -> Result<Delay, String> {
     let words = words(text);
     let words: Vec<&str> = words.iter().map(String::as_str).collect();
     match words[..] {

@@ -7,7 +7,6 @@ use crate::support::spelling::source;
 
 /// One option of a line such as `#:player view=merkle caption="Two trees" autoplay`.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct PlayerOption {
     /// Its name, which may be unknown.
     pub name: String,

@@ -24,8 +24,7 @@ pub(crate) fn Paste() -> Html {
     // An empty field is a mistake only once it has been run.
     let was_run = use_state_eq(|| false);
     let read = use_memo(((*text).clone(), *was_run), |(text, was_run)| {
-        (*was_run || !text.trim().is_empty())
-            .then(|| Import::read(text.as_bytes(), None).and_then(Import::upgraded))
+        (*was_run || !text.trim().is_empty()).then(|| Import::read(text.as_bytes(), None))
     });
     {
         let area = area.clone();
@@ -48,7 +47,7 @@ pub(crate) fn Paste() -> Html {
             let text = area.cast::<HtmlTextAreaElement>().map(|area| area.value()).unwrap_or_default();
             was_run.set(true);
             // An error is shown below the field.
-            let Ok(import) = Import::read(text.as_bytes(), None).and_then(Import::upgraded) else {
+            let Ok(import) = Import::read(text.as_bytes(), None) else {
                 return focus(&area);
             };
             closed.emit(());

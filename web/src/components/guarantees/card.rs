@@ -4,7 +4,7 @@ use super::table::first_violated;
 use super::{Watched, property};
 use ringside_report::find::{Counterexample, Row, Status};
 use ringside_scene::text::grouped;
-use ringside_sim::explore::find::Fault;
+use ringside_sim::guarantee::Fault;
 use yew::prelude::*;
 
 pub(super) fn card(row: &Row, column: usize, watch: &Callback<Watched>) -> Html {

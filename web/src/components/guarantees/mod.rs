@@ -15,8 +15,8 @@ use crate::state::UiAction;
 use ringside_player::{Action, Intent, Seek};
 use ringside_report::find::{Row, Status};
 use ringside_scene::text;
-use ringside_sim::explore::find::{Fault, Search};
-use ringside_sim::guarantee::{Settings, Threat};
+use ringside_sim::explore::find::Search;
+use ringside_sim::guarantee::{Fault, Settings, Threat};
 use ringside_sim::import::{assumed_replication, inherit_assumed_replication};
 use ringside_sim::share::link::FileLink;
 use ringside_sim::vocabulary::level_name;
@@ -242,7 +242,7 @@ mod tests {
     fn the_sloppy_quorum_is_blamed_only_where_it_breaks_an_overlap() {
         let blamed = |cluster: &str| {
             let setup = Scenario::parse(&format!("ringside = 1\ncluster = {{ {cluster} }}")).unwrap().setup;
-            let search = Search::new(&setup).unwrap().with_tries(300);
+            let search = Search::of(&setup.clone().into()).unwrap().with_tries(300);
             let mut row = search.row(Claim::FreshReads);
             row.counterexample = search.find(Claim::FreshReads, &mut |_| ()).counterexample;
             assert!(row.counterexample.is_some(), "{cluster}");

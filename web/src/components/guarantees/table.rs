@@ -3,7 +3,7 @@
 use super::property;
 use crate::search::OBSERVABLE;
 use ringside_report::find::{Footnotes, Row, Status};
-use ringside_sim::explore::find::Fault;
+use ringside_sim::guarantee::Fault;
 use std::ops::RangeInclusive;
 use yew::prelude::*;
 
@@ -14,7 +14,7 @@ const fn look(status: Status) -> (&'static str, &'static str, &'static str) {
         Status::NotSearched => ("unproved", "?", "not searched"),
         Status::NoneFound => ("unproved", "?", "no violation found"),
         Status::Guaranteed => ("proved", "✓", "guaranteed"),
-        Status::Pending | _ => ("pending", "…", "not searched yet"),
+        Status::Pending => ("pending", "…", "not searched yet"),
     }
 }
 
@@ -152,7 +152,7 @@ mod tests {
 
     /// Rows from the first letters of their results.
     fn rows(letters: &str) -> Vec<Row> {
-        let search = Search::new(&Setup::default()).unwrap();
+        let search = Search::of(&Setup::default().into()).unwrap();
         let results = [Status::Guaranteed, Status::Violated, Status::NoneFound, Status::Pending];
         let row = |letters: &str| {
             let mut row = Table::of(&search, &[search.row(Claim::FreshReads)]).properties.remove(0);

@@ -64,7 +64,7 @@ async fn open(page: &Page, file: &js_sys::Uint8Array) -> Result<(), String> {
     let bytes = file.subarray(0, Scenario::MAX_BYTES as u32 + 1).to_vec();
     let is_status = Import::recognises(&bytes);
     let scenario = if is_status {
-        Import::read(&bytes, None).and_then(Import::upgraded).map_err(|error| error.to_string())?.file
+        Import::read(&bytes, None).map_err(|error| error.to_string())?.file
     } else {
         judges::read(file).await?
     };

@@ -60,7 +60,7 @@ mod tests {
                 assert!(row.contains("no setting can"), "{row}");
                 continue;
             }
-            let solved = Versus::parse_for(solution.trim_matches('"'), &file, &file.setup().config);
+            let solved = Versus::parse(solution.trim_matches('"'), &file, &file.setup().config);
             let config = solved.expect("it is valid").config();
             let quorum = if config.quorum == Quorum::Strict { "strict" } else { "sloppy" };
             assert!(

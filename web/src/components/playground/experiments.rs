@@ -81,7 +81,7 @@ mod tests {
     #[test]
     fn every_experiment_that_the_imported_sample_offers_runs() {
         let sample = include_bytes!("../../../../docs/nodetool-status.txt");
-        let file = Import::read(sample, None).and_then(Import::upgraded).unwrap().file;
+        let file = Import::read(sample, None).unwrap().file;
         let open = || {
             let mut session = Session::open(file.clone(), Vec::new());
             session.reduce_motion(true);

@@ -207,7 +207,7 @@ fn Coordinator() -> Html {
     let chosen = match session.sender().via {
         Via::Any => ANY.to_owned(),
         Via::Node(_) => via.map(|node| setup.name(node).to_owned()).unwrap_or_default(),
-        Via::Replica | _ => String::new(),
+        Via::Replica => String::new(),
     };
     let any = session.coordinator(Via::Any, &Key::new(&key)).map(|node| setup.name(node).to_owned());
     let silent = |node: &&NodeSnapshot| matches!(node.state, NodeState::Down | NodeState::Paused);

@@ -10,8 +10,9 @@ use ringside_sim::{Act, Claim, Recording, Setup, explore};
 
 fn headings(run: &Run, at: u64) -> (String, bool) {
     run.at(run.recording.position_at(ms(at)), |view| {
-        let verdict = Verdict::of(view).expect("something was asked");
-        (verdict.heading[0].clone(), verdict.failed)
+        let wordings = super::headings(view).expect("something was asked");
+        let flaw = view.op().and_then(|op| flaw(view, op));
+        (wordings[0].clone(), flaw.is_some_and(Flaw::is_failure))
     })
 }
 
@@ -30,7 +31,7 @@ fn acks_are_counted_and_a_get_says_whether_it_saw_the_put() {
 #[test]
 fn a_value_that_an_older_tombstone_killed_was_not_seen() {
     let (_, run) = builtin().find(|(name, _)| *name == "stale-tombstone").expect("it is built in");
-    let wording = run.at(run.end(), |view| Verdict::of(view).expect("something was asked").heading);
+    let wording = run.at(run.end(), |view| super::headings(view).expect("something was asked"));
     assert_eq!(wording[0], "Stale read");
 }
 

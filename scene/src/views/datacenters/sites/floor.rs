@@ -2,7 +2,8 @@
 
 mod groups;
 
-pub use groups::{Frame, Rack, Site};
+pub use groups::Frame;
+pub(crate) use groups::{Rack, Site};
 
 use super::roster;
 use super::slots::{self, Slot};
@@ -20,19 +21,19 @@ use std::collections::BTreeMap;
 #[derive(Clone, Debug, PartialEq)]
 pub struct Floor<'a> {
     /// The size of the picture.
-    pub size: Size,
+    pub(crate) size: Size,
     /// The width for clients to the left of the datacenters; 0 on a narrow picture, where clients are above the datacenters.
-    pub edge: f64,
+    pub(crate) edge: f64,
     /// The height for clients above each datacenter on a narrow picture; 0 on a wide one.
-    pub above: f64,
+    pub(crate) above: f64,
     /// The height of a button.
-    pub button: f64,
+    pub(crate) button: f64,
     /// The radius of a node's disc.
-    pub disc: f64,
+    pub(crate) disc: f64,
     /// The font size of small text.
-    pub small: f64,
+    pub(crate) small: f64,
     /// The datacenters, from the top down.
-    pub sites: Vec<Site<'a>>,
+    pub(crate) sites: Vec<Site<'a>>,
     /// The centre of each node that is drawn.
     places: BTreeMap<NodeId, Point>,
     /// The clients that fit, with their rectangles.
@@ -325,7 +326,7 @@ impl<'a> Floor<'a> {
 
     /// The width of a client's two buttons with the space around them; 0 on a picture that is too low for them.
     #[must_use]
-    pub fn buttons(&self) -> f64 {
+    pub(crate) fn buttons(&self) -> f64 {
         let offered = self.is_wide() || self.above > self.button;
         let wide = if self.is_wide() { self.small * 5.0 } else { 74.0 };
         if offered { wide + 9.0 } else { 0.0 }
@@ -333,19 +334,19 @@ impl<'a> Floor<'a> {
 
     /// The centre of a node; `None` if the node is not drawn because its rack is summarised.
     #[must_use]
-    pub fn node(&self, node: NodeId) -> Option<Point> {
+    pub(crate) fn node(&self, node: NodeId) -> Option<Point> {
         self.places.get(&node).copied()
     }
 
     /// The datacenter of a node.
     #[must_use]
-    pub fn site(&self, node: NodeId) -> Option<&Site<'a>> {
+    pub(crate) fn site(&self, node: NodeId) -> Option<&Site<'a>> {
         self.sites.iter().find(|site| site.nodes.contains(&node))
     }
 
     /// The width available for a node and the value below it.
     #[must_use]
-    pub fn room(&self, node: NodeId) -> f64 {
+    pub(crate) fn room(&self, node: NodeId) -> f64 {
         self.rack(node).map_or(0.0, |rack| rack.grid(self.small, self.least_cell).cell.width - 6.0)
     }
 

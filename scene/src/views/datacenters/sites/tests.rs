@@ -1,5 +1,9 @@
 use super::*;
+use crate::Size;
+use crate::draw::mark::Mark;
+use crate::story::Story;
 use crate::testing::{Run, extent, get, overlap, put, setup};
+use crate::views::StageView;
 use crate::views::common::flights::is_returning_ack;
 use ringside_core::Config;
 use ringside_sim::{Act, Centre, Setup};
@@ -74,6 +78,10 @@ fn fifty() -> Setup {
 fn no_words_lie_on_others() {
     legible(&run(six()), &SIZES);
     legible(&run(fifty()), &SIZES[..2]);
+}
+
+fn marks(view: &View<'_>, size: Size) -> Vec<Mark> {
+    Story::of(view.recording).show(view, false, |scene| StageView::DATACENTERS.marks(scene, size))
 }
 
 fn legible(run: &Run, sizes: &[(f64, f64)]) {
@@ -164,7 +172,7 @@ fn a_large_cluster_is_summed_up_by_rack() {
         let floor = Floor::new(view, Size { width: 640.0, height: 300.0 });
         let drawn: usize = floor.sites[0].racks.iter().map(|rack| rack.drawn.len()).sum();
         assert!((3..=6).contains(&drawn), "the replicas and the node that was asked: {drawn}");
-        let marks = still(view, &floor).marks;
+        let marks = marks(view, floor.size);
         let said = |wording: &str| marks.iter().filter_map(extent).any(|(text, _)| text.starts_with(wording));
         assert!(said("15 nodes"));
     });
@@ -177,7 +185,7 @@ fn a_line_follows_the_data_while_its_ack_returns_and_afterwards() {
         cluster = { datacenters = { home = ['A', 'B'], away = ['C', 'D'] }, n = { home = 2, away = 1 }, quorum = 'strict' }
         step = [{ partition = [['home'], ['away']] }, { put = { key = 'k', value = 'v', via = 'A', w = 'local-quorum' } }, { heal = true }]",
     );
-    let story = crate::story::Story::of(&run.recording);
+    let story = Story::of(&run.recording);
     let mut kinds = Vec::new();
     let mut acks = 0;
     for position in 0..=run.end() {
@@ -189,7 +197,7 @@ fn a_line_follows_the_data_while_its_ack_returns_and_afterwards() {
                 if view.snapshot.under_way.iter().any(|id| is_returning_ack(view, *id)) {
                     let to_replica =
                         lines.iter().find(|line| !line.is_blocked).expect("B is written to").course;
-                    let marks = crate::views::StageView::DATACENTERS.marks(scene, floor.size);
+                    let marks = StageView::DATACENTERS.marks(scene, floor.size);
                     let [bold, _] = routes::arrow(to_replica, crate::Ink::Text, lines::BOLD);
                     let is_ack = |mark: &Mark| {
                         matches!(mark.shape, crate::Shape::Curve { from, .. } if from == to_replica.to)

@@ -1,10 +1,13 @@
 //! Tests that the drawing is legible on every board, whatever the run does.
 
 use super::*;
+use crate::Size;
 use crate::draw::board::Board;
+use crate::draw::canvas::Canvas;
 use crate::draw::geometry::Circle;
 use crate::draw::mark::{Point, Shape};
-use crate::testing::{Run, builtin, extent, overlap, setup};
+use crate::testing::{Run, builtin, extent, overlap, setup, still};
+use crate::views::StageView;
 use crate::views::common::node;
 use ringside_core::NodeId;
 use ringside_sim::Setup;
@@ -19,7 +22,7 @@ fn no_words_lie_on_one_another_or_outside_of_any_board() {
         for position in (0..=run.end()).step_by(usize::try_from(every).expect("it is small")) {
             run.at(position, |view| {
                 for board in &Board::ALL {
-                    let marks = still(view, &layout(view, board.size)).marks;
+                    let marks = still(view, StageView::RING, board.size);
                     let words: Vec<_> = marks.iter().filter_map(extent).collect();
                     for (at, (text, one)) in words.iter().enumerate() {
                         let inside = one[0] >= -1.0 && one[1] <= board.size.width + 1.0;

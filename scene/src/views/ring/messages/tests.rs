@@ -2,9 +2,11 @@
 
 use super::*;
 use crate::draw::mark::Shape;
+use crate::testing::moving;
 use crate::testing::{Run, any, builtin, ms, put, setup, walk};
+use crate::views::StageView;
+use crate::views::common::dial::Dial;
 use crate::views::common::layout::Layout;
-use crate::views::ring::layers;
 use crate::{Selection, Size};
 use ringside_core::NodeId;
 use ringside_core::{Kind, Span, Time};
@@ -23,13 +25,11 @@ fn a_message_is_at_its_ends_exactly_when_it_leaves_and_when_it_arrives() {
     assert_eq!(stand(ms(3)), Stand::Moving(0.5));
     assert_eq!(stand(micros(4_999)), Stand::Moving(3_999.0 / 4_000.0));
     assert_eq!(stand(ms(5)), Stand::Moving(1.0));
-    run.at(1, |view| {
-        let layout = layers::layout(view, Size { width: 760.0, height: 560.0 });
-        let course = Course::new(&layout, walk[0], walk[1], Some(walk[0]));
-        assert_eq!((course.at(0.0), course.at(1.0)), (course.from, course.to));
-        assert!(course.from.distance(layout.node(walk[0])) >= layout.edge(), "it leaves outside of the node");
-        assert!((course.to.distance(layout.node(walk[1])) - layout.edge() - 2.0).abs() < 1e-9);
-    });
+    let layout = Layout::new(Size { width: 760.0, height: 560.0 }, 5);
+    let course = Course::on(&Dial::even(layout), walk[0], walk[1], Some(walk[0]));
+    assert_eq!((course.at(0.0), course.at(1.0)), (course.from, course.to));
+    assert!(course.from.distance(layout.node(walk[0])) >= layout.edge(), "it leaves outside of the node");
+    assert!((course.to.distance(layout.node(walk[1])) - layout.edge() - 2.0).abs() < 1e-9);
     run.at(0, |view| assert!(under_way(view).is_empty(), "nothing is sent yet"));
     run.at(run.end(), |view| assert!(under_way(view).is_empty(), "everything has arrived"));
 }
@@ -54,8 +54,10 @@ fn there_and_back_are_two_lines_and_both_keep_clear_of_the_words() {
         let layout = Layout::new(Size { width: 760.0, height: 560.0 }, nodes);
         for other in 1..nodes {
             let (forth, back) = (NodeId(0), NodeId(other));
-            let (forth, back) =
-                (Course::new(&layout, forth, back, None), Course::new(&layout, back, forth, None));
+            let (forth, back) = (
+                Course::on(&Dial::even(layout), forth, back, None),
+                Course::on(&Dial::even(layout), back, forth, None),
+            );
             assert!(forth.at(0.5).distance(back.at(0.5)) > 9.0, "{nodes} nodes, to {other}");
             for course in [forth, back] {
                 let nearest = (0..=20).map(|at| course.at(f64::from(at) / 20.0).distance(layout.centre));
@@ -74,16 +76,15 @@ fn a_crowd_is_bundled_and_counted() {
     let acts = (0..150).map(|at| (1, put(&format!("w{at}"), via, "x"))).collect();
     let run = Run::of(setup, acts);
     run.between(150, micros(1_500), |view| {
-        let layer = layers::moving(view, &layers::layout(view, Size { width: 760.0, height: 560.0 }));
-        let words: Vec<&str> = layer
-            .marks
+        let marks = moving(view, StageView::RING, Size { width: 760.0, height: 560.0 });
+        let words: Vec<&str> = marks
             .iter()
             .filter_map(
                 |mark| if let Shape::Text { text, .. } = &mark.shape { Some(text.as_str()) } else { None },
             )
             .collect();
         assert!(words.contains(&"300 messages in flight,"), "{words:?}");
-        assert!(layer.marks.len() < 60, "{} marks", layer.marks.len());
+        assert!(marks.len() < 60, "{} marks", marks.len());
     });
 }
 
@@ -126,7 +127,7 @@ fn a_value_shows_on_its_way_whatever_brings_it() {
                 let now =
                     travel.from + Span::from_micros(travel.due.since(travel.from).as_micros() * part / 10);
                 let marks = run.between(run.recording.position_at(now), now, |view| {
-                    layers::moving(view, &layers::layout(view, Size { width: 960.0, height: 720.0 })).marks
+                    moving(view, StageView::RING, Size { width: 960.0, height: 720.0 })
                 });
                 marks.iter().any(|mark| matches!(&mark.shape, Shape::Text { text, .. } if text == value))
             })

@@ -87,7 +87,6 @@ fn of_links(view: &View<'_>, bundle: &Bundle, [from, to]: &[String; 2], fault: L
         LinkFault::Cut => ("{from} to {to} cut", None),
         LinkFault::Loss(share) => ("{from} to {to}: {share} lost", Some(text::percentage(share))),
         LinkFault::Delay(delay) => ("{from} to {to}: delay {delay}", Some(label::delay(view, &delay))),
-        _ => return view.word("link changed"),
     };
     if !view.has_word_like(label, "link changed") {
         return view.word("link changed");

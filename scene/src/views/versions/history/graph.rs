@@ -1,14 +1,13 @@
 //! The compact graph, for a history that is too large for a tree: a row or more for each generation, and a box for each version.
 
 use super::card::{BoxStyle, Card, GAP, HOLDERS, LINE};
+use crate::Size;
 use crate::draw::canvas::Canvas;
 use crate::draw::geometry::Rect;
 use crate::draw::label::Label;
 use crate::draw::mark::{Ink, Mark, Point, arrowhead};
 use crate::draw::parts::left;
-use crate::facts::versions::{Version, Versions};
-use crate::story::detail::Hidden;
-use crate::{Size, View};
+use crate::facts::versions::Version;
 use ringside_core::order::by_number;
 
 // The minimum, usual and maximum space between rows.
@@ -49,17 +48,6 @@ struct Cell {
 struct Place {
     row: usize,
     rect: Rect,
-}
-
-/// Draws the graph of a key's versions, `width` pixels wide and as high as necessary. Returns the marks and their size.
-#[must_use]
-pub fn graph(view: &View<'_>, versions: &Versions, width: f64) -> (Vec<Mark>, Size) {
-    let writes = versions.writes(view);
-    let versions = &Versions::by_descent(view, &writes, versions.earlier);
-    let cards = Card::all(view, versions, &writes, width, Hidden::NONE);
-    let graph = Graph::new(&versions.shown, &cards, width);
-    let size = Size::new(width, graph.height(USUAL_SPACING));
-    (Canvas::layer_of(size, |canvas| graph.draw(USUAL_SPACING, canvas)).marks, size)
 }
 
 impl Row {

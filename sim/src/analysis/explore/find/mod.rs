@@ -4,7 +4,7 @@
 //! use ringside_sim::explore::find::Search;
 //! use ringside_sim::{Claim, Setup};
 //!
-//! let search = Search::new(&Setup::default())?;
+//! let search = Search::of(&Setup::default().into())?;
 //! let found = search.find(Claim::FreshReads, &mut |_runs| ()).counterexample.expect("quorums are sloppy");
 //! assert_eq!(search.remedy(&found).expect("one change helps").setting, "quorum = \"strict\"");
 //! # Ok::<(), String>(())
@@ -28,7 +28,7 @@ mod table;
 #[cfg(test)]
 mod tests;
 
-pub use crate::check::guarantee::Fault;
+use crate::check::guarantee::Fault;
 pub use refutation::Refutation;
 pub use remedy::Remedy;
 pub use table::{Cell, Row};
@@ -63,7 +63,6 @@ pub struct Search {
 
 /// The result of a search for one property.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Found {
     /// How many runs were searched, without those for shrinking.
     pub runs: u64,
@@ -75,7 +74,7 @@ pub struct Found {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Counterexample {
     /// The property.
-    pub property: Claim,
+    pub(crate) property: Claim,
     /// The most severe fault class that it needs.
     pub fault: Fault,
     /// The run, narrated, on the configuration that was searched. To replay it, take the whole [`Counterexample::file`].
@@ -127,14 +126,6 @@ impl Search {
     /// The most clients that write.
     pub const MAX_WRITERS: u32 = 3;
     const MAX_NODES: usize = 32;
-
-    /// As [`Search::of`], on a ring where nothing is placed.
-    ///
-    /// # Errors
-    /// The cluster is too large or too busy to search.
-    pub fn new(setup: &Setup) -> Result<Self, String> {
-        Self::of(&ScenarioFile::default().cluster(setup.clone()))
-    }
 
     /// A search of the founding members of this file's cluster with all fault classes, one writer, seed 0 and one thread.
     /// Its steps and its data play no part.

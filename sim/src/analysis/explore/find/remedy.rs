@@ -14,7 +14,6 @@ use std::mem::discriminant;
 
 /// Settings under which the property is guaranteed or, failing that, the search finds no violation.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Remedy {
     /// One or two lines of `[cluster]`, separated by ", ".
     pub setting: String,

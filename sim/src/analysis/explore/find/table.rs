@@ -21,7 +21,6 @@ const ROWS: [Claim; Claim::ALL.len()] = [
 
 /// One property under each fault class.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Row {
     /// The property.
     pub property: Claim,
@@ -33,7 +32,6 @@ pub struct Row {
 
 /// One property under one fault class and all milder ones.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Cell {
     /// The most severe fault class that this cell allows.
     pub fault: Fault,

@@ -10,7 +10,9 @@ use crate::support::rng::Rng;
 fn both_paths_give_the_same_verdicts_on_random_clusters_and_plans() {
     let mut violated = std::collections::BTreeSet::new();
     for seed in 0..660 {
-        let Ok(search) = Search::new(&crate::analysis::explore::draw::scenario(seed).setup) else { continue };
+        let Ok(search) = Search::of(&crate::analysis::explore::draw::scenario(seed).setup.into()) else {
+            continue;
+        };
         let search = search.with_writers(if seed % 3 == 0 { 2 } else { 1 });
         let goal = search.goal(
             Claim::ALL[usize::try_from(seed).unwrap() % Claim::ALL.len()],

@@ -18,38 +18,35 @@ pub struct Frame {
     /// Upper edge.
     pub top: f64,
     /// Right edge.
-    pub right: f64,
+    pub(crate) right: f64,
     /// Lower edge.
     pub bottom: f64,
 }
 
 /// A datacenter. A cluster without datacenters is drawn as a single unnamed one.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Site<'a> {
+pub(crate) struct Site<'a> {
     /// The datacenter's name; `None` in a cluster without datacenters.
-    pub name: Option<&'a str>,
+    pub(crate) name: Option<&'a str>,
     /// The datacenter's nodes.
-    pub nodes: Vec<NodeId>,
+    pub(crate) nodes: Vec<NodeId>,
     /// The datacenter's box in the picture.
-    pub frame: Frame,
+    pub(crate) frame: Frame,
     /// The datacenter's racks, sorted by name. Nodes without a rack form an unnamed last one.
-    pub racks: Vec<Rack<'a>>,
-    /// The side of a node's disc on which the node's value is drawn: -1 is above, 1 is below. It is always 1,
-    /// since message lines run above the discs.
-    pub away: f64,
+    pub(crate) racks: Vec<Rack<'a>>,
 }
 
 /// A rack: the nodes of a zone in a datacenter.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Rack<'a> {
+pub(crate) struct Rack<'a> {
     /// The rack's name; `None` for the nodes that belong to no rack.
-    pub name: Option<&'a str>,
+    pub(crate) name: Option<&'a str>,
     /// The rack's nodes.
-    pub nodes: Vec<NodeId>,
+    pub(crate) nodes: Vec<NodeId>,
     /// The rack's box in the picture.
-    pub frame: Frame,
+    pub(crate) frame: Frame,
     /// The nodes that are drawn: all of them or, in a large cluster, only those involved in the current key, request or selection.
-    pub drawn: Vec<NodeId>,
+    pub(crate) drawn: Vec<NodeId>,
 }
 
 /// The grid in which a rack's nodes are arranged, one node per cell.
@@ -134,7 +131,7 @@ pub(super) fn datacenters(setup: &Setup) -> Vec<Site<'_>> {
         }
         let racks = racks.into_iter();
         let rack = |((_, name), nodes)| Rack { name, nodes, frame: nowhere, drawn: Vec::new() };
-        Site { name, nodes, frame: nowhere, racks: racks.map(rack).collect(), away: 1.0 }
+        Site { name, nodes, frame: nowhere, racks: racks.map(rack).collect() }
     };
     if setup.centres.is_empty() {
         return vec![site(None, setup.nodes().collect())];
