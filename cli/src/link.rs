@@ -6,7 +6,7 @@ use crate::{input, options, print};
 use ringside_sim::ScenarioFile;
 use ringside_sim::scenario::{builtin, decode};
 use ringside_sim::share::copied;
-use ringside_sim::share::link::{FileLink, Link};
+use ringside_sim::share::link::FileLink;
 use std::ffi::OsString;
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
@@ -41,11 +41,11 @@ pub(crate) fn link(LinkOptions { file, base }: LinkOptions) -> Result<ExitCode, 
     }
     let link = base + &FileLink::to(input::scenario(&file)?).to_text();
     let printed = print(&format!("{link}\n"))?;
-    if link.len() > Link::LONG {
+    if link.len() > FileLink::LONG {
         eprintln!(
             "warning: this link has {} characters; some chats and mail programs cut links of more than {}, so send the file instead",
             link.len(),
-            Link::LONG
+            FileLink::LONG
         );
     }
     Ok(printed)

@@ -12,8 +12,8 @@ use ringside_sim::challenge::Trial;
 use ringside_sim::check::expect::{expect, left};
 use ringside_sim::check::words;
 use ringside_sim::lesson::{Walked, walk};
-use ringside_sim::refusal::{Refusal, explained};
 use ringside_sim::trace::OpKind;
+use ringside_sim::warnings::refusal::{Refusal, explained};
 use ringside_sim::warnings::warnings;
 use ringside_sim::{Hinted, Judgement, Op, OpOutcome, Recording, ScenarioFile, Setup, Snapshot, Verdict};
 use serde::Serialize;
@@ -37,10 +37,7 @@ pub struct Report {
     /// Whether it stopped at its memory limit, before its end.
     pub incomplete: bool,
     ops: Vec<Operation>,
-    /// Every property, checked at the end.
-    #[serde(skip)]
-    pub claims: Vec<Claimed>,
-    /// The same, each with what the settings guarantee of it.
+    /// Every property, checked at the end, with what the settings guarantee of it.
     #[serde(rename = "claims")]
     pub properties: Vec<Property>,
     /// The expectations of the scenario, in file order.
@@ -239,7 +236,6 @@ impl Report {
         let setup = recording.setup();
         let end = recording.snapshot(recording.len());
         let expected = expect(recording).into_iter();
-        let properties = properties(recording, recording.len());
         Self {
             format: FORMAT,
             seed: setup.seed,
@@ -248,8 +244,7 @@ impl Report {
             digest: format!("{:016x}", recording.digest()),
             incomplete: recording.is_cut_short(),
             ops: Vec::new(),
-            claims: properties.iter().map(|property| property.checked.clone()).collect(),
-            properties,
+            properties: properties(recording, recording.len()),
             expect: expected
                 .map(|result| Expected { what: result.what, holds: result.holds, why: result.why })
                 .collect(),
@@ -290,7 +285,8 @@ impl Report {
                 .iter()
                 .any(|property| property.checked.claim == claim && property.guarantee.is_intact())
         };
-        let violated = self.claims.iter().filter(|property| property.verdict == Verdict::Broken.name());
+        let checked = self.properties.iter().map(|property| &property.checked);
+        let violated = checked.filter(|property| property.verdict == Verdict::Broken.name());
         violated.filter(move |property| property.owed || is_intact(property.claim))
     }
 

@@ -54,7 +54,6 @@ mod support;
 mod world;
 
 pub use analysis::{availability, explore, predict};
-pub use check::warnings::refusal;
 pub use check::{Breach, Judged, Judgement};
 pub use choices::{challenge, race, tuning};
 pub use format::Versus;

@@ -6,7 +6,8 @@ use ringside_scene::{
     Story, View, figure,
 };
 use ringside_sim::lesson::Spot;
-use ringside_sim::tuning::{Cases, Knob, Pick, Telling, Tune, Tuner};
+use ringside_sim::recording::Telling;
+use ringside_sim::tuning::{Cases, Knob, Pick, Tune, Tuner};
 use ringside_sim::{Op, OpOutcome, Recording, ScenarioFile};
 use std::collections::BTreeSet;
 

@@ -7,7 +7,8 @@ use ringside_scene::{
 };
 use ringside_sim::challenge::Choice;
 use ringside_sim::lesson::Spot;
-use ringside_sim::tuning::{Choices, Knob, Pick, Telling, Tune, Tuner};
+use ringside_sim::recording::Telling;
+use ringside_sim::tuning::{Choices, Knob, Pick, Tune, Tuner};
 use ringside_sim::{Recording, ScenarioFile};
 
 use super::dice::Dice;

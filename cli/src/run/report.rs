@@ -216,8 +216,9 @@ fn operations(out: &mut String, Checked { recording, report, .. }: &Checked, lim
         return;
     }
     let outcome = |op: &Op| op.end.as_ref().map_or("pending", |end| end.outcome.name());
-    let is_witness =
-        |op: &Op| report.claims.iter().flat_map(|property| &property.witness).any(|id| **id == *op.id);
+    let is_witness = |op: &Op| {
+        report.properties.iter().flat_map(|property| &property.checked.witness).any(|id| **id == *op.id)
+    };
     // A shortened table keeps what explains a violation, then the scenario's own steps, then what did not succeed.
     let mut listed: Vec<(usize, &Op)> = ops.iter().enumerate().collect();
     listed.sort_by_cached_key(|(_, op)| {
@@ -319,10 +320,10 @@ mod tests {
     #[test]
     fn a_passing_expectation_does_not_hide_a_violated_guarantee() {
         let mut checked = passing();
-        checked.report.claims[0].verdict = "broken";
+        checked.report.properties[0].checked.verdict = "broken";
         let alarm = "The expectation holds.\n\nGUARANTEE VIOLATED: fresh-reads\n";
         for guaranteed in [false, true] {
-            checked.report.claims[0].owed = guaranteed;
+            checked.report.properties[0].checked.owed = guaranteed;
             assert_eq!(reports(&checked).map(|text| text.contains(alarm)), [guaranteed; 2]);
         }
     }
@@ -333,9 +334,9 @@ mod tests {
         checked.report.expect.clear();
         let at =
             checked.report.properties.iter().position(|property| property.guarantee.is_intact()).unwrap();
-        for property in [&mut checked.report.claims[at], &mut checked.report.properties[at].checked] {
-            (property.verdict, property.owed) = ("broken", false);
-        }
+        let property = &mut checked.report.properties[at].checked;
+        property.verdict = "broken";
+        property.owed = false;
         for text in reports(&checked) {
             assert!(text.starts_with("FAILED") && text.contains("GUARANTEE VIOLATED"), "{text}");
             assert!(!text.contains("exception"), "{text}");

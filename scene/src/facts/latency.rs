@@ -3,7 +3,8 @@
 use super::timing::duration;
 use ringside_core::Span;
 use ringside_sim::challenge::Tunable;
-use ringside_sim::tuning::{Knob, Pick, Telling, Tune, Tuner};
+use ringside_sim::recording::Telling;
+use ringside_sim::tuning::{Knob, Pick, Tune, Tuner};
 use ringside_sim::{Op, OpOutcome, Recording};
 
 /// A latency differs markedly from another if it is at least this many times as long, and longer by at least `LEAST_DIFFERENCE`.

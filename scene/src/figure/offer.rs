@@ -5,7 +5,8 @@ use crate::facts::latency::Latencies;
 use crate::story::{Landmark, Presentation};
 use crate::views::StageView;
 use ringside_sim::lesson::Spot;
-use ringside_sim::tuning::{Choices, Pick, Telling, Tune, Tuner};
+use ringside_sim::recording::Telling;
+use ringside_sim::tuning::{Choices, Pick, Tune, Tuner};
 use ringside_sim::{Recording, Versus};
 
 /// The settings and cases that a figure's reader can choose, validated against the figure's story.

@@ -4,7 +4,7 @@ use super::{Beat, Story, Subject};
 use crate::facts::timing;
 use ringside_core::Span;
 use ringside_sim::lesson::Spot;
-use ringside_sim::tuning::Telling;
+use ringside_sim::recording::Telling;
 use ringside_sim::{Op, Recording};
 use std::mem::{Discriminant, discriminant};
 

@@ -105,6 +105,9 @@ variants! {
 }
 
 impl FileLink {
+    /// Some chats and mail programs truncate URLs of more characters than this.
+    pub const LONG: usize = 2_000;
+
     /// A link to a file alone, without actions or a place. A built-in scenario is linked by its name.
     #[must_use]
     pub fn to(file: ScenarioFile) -> Self {
@@ -217,9 +220,6 @@ impl From<Link> for FileLink {
 }
 
 impl Link {
-    /// Some chats and mail programs truncate URLs of more characters than this.
-    pub const LONG: usize = 2_000;
-
     /// As [`FileLink::to`].
     #[must_use]
     pub fn to(scenario: Scenario) -> Self {

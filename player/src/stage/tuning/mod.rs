@@ -16,7 +16,8 @@ use ringside_core::NodeId;
 use ringside_scene::{Landmark, Latencies, Movable, Presentation, StageView};
 use ringside_sim::Versus;
 use ringside_sim::lesson::Spot;
-use ringside_sim::tuning::{Choices, Knob, Pick, Telling, Tune, Tuner};
+use ringside_sim::recording::Telling;
+use ringside_sim::tuning::{Choices, Knob, Pick, Tune, Tuner};
 use std::rc::Rc;
 
 /// A story, and what its reader has chosen.

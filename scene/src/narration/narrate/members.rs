@@ -6,8 +6,9 @@ use crate::facts::movement::ranges_in;
 use crate::narration::text;
 use ringside_core::{Change, Message, Move, NodeId, Note, Transfer};
 use ringside_sim::check::words::unwilling;
+use ringside_sim::warnings::refusal;
 use ringside_sim::warnings::waits::Waits;
-use ringside_sim::{Act, Event, MessageRecord, NodeSnapshot, refusal};
+use ringside_sim::{Act, Event, MessageRecord, NodeSnapshot};
 use std::collections::BTreeSet;
 
 /// Narrates an operator's membership action: a join, leave, replacement, removal or abort.

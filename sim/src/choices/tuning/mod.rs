@@ -27,7 +27,6 @@ mod tests;
 mod tuner;
 
 pub use crate::model::tune::{Knob, Tune};
-pub use crate::recording::Telling;
 pub use cases::Cases;
 pub use choices::{Choices, Pick};
 pub use tuner::Tuner;

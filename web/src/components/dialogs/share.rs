@@ -5,7 +5,7 @@ use crate::components::widgets::dialog::Dialog;
 use crate::hooks::{Page, use_page};
 use crate::state::{OpenDialog, UiAction, share, topic};
 use ringside_sim::import::has_assumed_tokens;
-use ringside_sim::share::link::Link;
+use ringside_sim::share::link::FileLink;
 use web_sys::HtmlInputElement;
 use yew::platform::spawn_local;
 use yew::prelude::*;
@@ -80,7 +80,7 @@ pub(crate) fn Share() -> Html {
                 <button type="button" class="primary" onclick={copy}>{ "Copy link" }</button>
             </div>
             <p><button type="button" onclick={picture}>{ "Save as a picture" }</button></p>
-            if link.len() > Link::LONG {
+            if link.len() > FileLink::LONG {
                 <p>{ format!("It has {} characters, and some programs truncate long links. The Editor exports the run as a file.", link.len()) }</p>
             }
             <p role="alert">{ *said }</p>
