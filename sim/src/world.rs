@@ -202,13 +202,13 @@ impl World {
 
     /// How many events have happened.
     #[must_use]
-    pub(crate) const fn position(&self) -> u64 {
+    pub const fn position(&self) -> u64 {
         self.position
     }
 
     /// The time of the last event.
     #[must_use]
-    pub(crate) const fn now(&self) -> Time {
+    pub const fn now(&self) -> Time {
         self.now
     }
 
@@ -323,7 +323,7 @@ impl World {
 
     /// When the next event happens; `None` if nothing is left to happen.
     #[must_use]
-    pub(crate) fn next_at(&self) -> Option<Time> {
+    pub fn next_at(&self) -> Option<Time> {
         self.next().map(|(at, _)| at)
     }
 

@@ -21,7 +21,7 @@ mod history {
     pub(crate) use ringside_sim::trace;
 }
 mod model {
-    pub(crate) use ringside_sim::trace as references;
+    pub(crate) use ringside_sim as references;
 }
 use table::{Row, Unit};
 
