@@ -6,12 +6,26 @@ use crate::draw::board::Board;
 use crate::draw::canvas::Canvas;
 use crate::draw::geometry::Circle;
 use crate::draw::mark::{Point, Shape};
-use crate::testing::{Run, builtin, extent, overlap, setup, still};
-use crate::views::StageView;
+use crate::testing::{Run, builtin, extent, overlap, setup};
+use crate::views::common::dial::Dial;
 use crate::views::common::node;
+use crate::views::common::staging::Staging;
+use crate::views::ring::panel;
+use crate::views::ring::still::Painter;
 use ringside_core::NodeId;
 use ringside_sim::Setup;
 use std::collections::BTreeMap;
+
+/// The still layer of a ring that has a whole board to itself.
+fn without_panel(view: &View<'_>, size: Size) -> Vec<Mark> {
+    let dial = Dial::even(Layout::new(size, view.setup().names.len() as u32));
+    let staging = Staging::of_view(view);
+    let heading = panel::heading(view, &staging);
+    let draw = |canvas: &mut Canvas| {
+        Painter::new(view, &dial, &staging, None).draw(heading.as_ref(), canvas);
+    };
+    Canvas::layer_of(size, draw).marks
+}
 
 #[test]
 #[ignore = "slow: cargo xtask test --only native"]
@@ -22,7 +36,7 @@ fn no_words_lie_on_one_another_or_outside_of_any_board() {
         for position in (0..=run.end()).step_by(usize::try_from(every).expect("it is small")) {
             run.at(position, |view| {
                 for board in &Board::ALL {
-                    let marks = still(view, StageView::RING, board.size);
+                    let marks = without_panel(view, board.size);
                     let words: Vec<_> = marks.iter().filter_map(extent).collect();
                     for (at, (text, one)) in words.iter().enumerate() {
                         let inside = one[0] >= -1.0 && one[1] <= board.size.width + 1.0;
