@@ -1,6 +1,6 @@
 //! The runs that are measured.
 
-use ringside_sim::share::link::{FileLink, Link};
+use ringside_sim::share::link::FileLink;
 use ringside_sim::{Scenario, ScenarioFile};
 
 /// Five nodes with every mechanism that the defaults switch on, and 200 requests a second: more than 100,000 events.
@@ -44,7 +44,7 @@ fn workload_file(nodes: u32, vnodes: u32, duration: &str) -> String {
 
 /// The URL fragment that opens a scenario.
 pub(crate) fn fragment(scenario: &Scenario) -> String {
-    with_hash(Link::to(scenario.clone()).to_text())
+    with_hash(FileLink::to(scenario.clone().into()).to_text())
 }
 
 fn with_hash(text: String) -> String {

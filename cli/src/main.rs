@@ -1,7 +1,5 @@
 //! The command line of Ringside: one module per command, and this list of them.
 
-#![cfg_attr(not(test), warn(clippy::disallowed_methods))]
-
 mod digest;
 mod excerpt;
 mod failure;

@@ -30,8 +30,6 @@
 //! - The *point* of a story or a comparison is the moment that it is meant to show, such as a stale answer.
 //! - An error that is *a clause* has no capital and no full stop, so that a caller can put it into a sentence.
 
-#![cfg_attr(not(test), warn(clippy::disallowed_methods))]
-
 mod actions;
 mod activity;
 mod animation;

@@ -3,8 +3,6 @@
 //! [`Report`] is the object that `ringside run --json` prints. [`ops`] and [`properties`] give two of its parts at any position of a
 //! run, without later events. [`trace`] lists the run event by event, and [`find`] has the results of `ringside find`.
 
-#![cfg_attr(not(test), warn(clippy::disallowed_methods))]
-
 mod events;
 pub mod find;
 mod metrics;

@@ -9,7 +9,7 @@ use serde_json::{Map, Value as Json, json};
 /// Every key of a file's `[cluster]`, with the settings of `config`, which may have changed since the run began.
 #[must_use]
 pub fn settings(file: &ScenarioFile, config: &Config) -> Map<String, Json> {
-    let file = file.cluster(Setup { config: config.clone(), ..file.setup().clone() });
+    let file = ScenarioFile::from(Setup { config: config.clone(), ..file.setup().clone() });
     let (setup, options) = (file.setup(), file.ring_options());
     let zones = || setup.zones.iter().map(|(node, zone)| (setup.name(*node).to_owned(), json!(zone)));
     let nodes = |datacenter: &Centre| {

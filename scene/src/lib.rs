@@ -8,8 +8,6 @@
 //! run that is narrated, and a *beat* is an event at which its caption changes. A [`Board`] is one of the fixed sizes at which
 //! the ring is laid out, and a *room* is the space that is available for a picture.
 
-#![cfg_attr(not(test), warn(clippy::disallowed_methods))]
-
 pub mod compare;
 mod draw;
 mod facts;

@@ -32,11 +32,10 @@
 //! # Ok::<(), ringside_sim::ScenarioError>(())
 //! ```
 //!
-//! A [`ScenarioFile`] is a parsed scenario file; its [`Scenario`] exposes most of it in public fields. A [`Recording`] is a
+//! A [`Scenario`] holds everything that a file says, in public fields. A [`ScenarioFile`] is a cheap handle to a valid one. A [`Recording`] is a
 //! scenario plus manual actions, and determines a run completely: same recording, same trace, natively and in wasm. A [`Trace`]
 //! is the history of the run. The checkers read only the trace and a [`Snapshot`].
 
-#![cfg_attr(not(test), warn(clippy::disallowed_methods))]
 #![deny(clippy::cast_possible_truncation, clippy::cast_sign_loss, clippy::cast_possible_wrap)]
 
 // The layers, from the bottom up: support, model, format, history, world, recording, check, choices, analysis, share, import. None

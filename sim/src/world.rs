@@ -36,7 +36,6 @@ use crate::model::act::Act;
 use crate::model::references::MessageId;
 use crate::model::scenario::{Scenario, ScenarioFile, When};
 use crate::model::setup::Network;
-use crate::model::workload::ClientRouting;
 use crate::support::rng::{Purpose, Rng};
 use client::Clients;
 use data::Filler;
@@ -94,7 +93,6 @@ pub struct World {
     manual_loads: u32,
     /// Caches the nodes that a workload may send requests to; `None` if an action or a new membership plan may have changed them.
     targets: Option<Arc<Targets>>,
-    client_routing: ClientRouting,
     /// The buffer for a node's output. It is empty between events, and kept to reuse its allocation.
     outbox: Outbox,
     sequence: u64,
@@ -120,11 +118,11 @@ struct Held {
 impl World {
     /// The world as a scenario sets it up, before anything has happened.
     #[must_use]
-    pub fn new(scenario: Arc<Scenario>) -> Self {
-        Self::open(&scenario.into()).0
+    pub fn new(file: &ScenarioFile) -> Self {
+        Self::open(file).0
     }
 
-    /// The world of a whole file, and the trace that its run begins with.
+    /// As [`World::new`], with the trace that its run begins with.
     pub(crate) fn open(file: &ScenarioFile) -> (Self, Trace) {
         let (scenario, setup) = (Arc::clone(&file.scenario), file.setup());
         let founders = setup.founders_on(file.ring());
@@ -167,7 +165,6 @@ impl World {
             loads: Vec::new(),
             manual_loads: 0,
             targets: None,
-            client_routing: file.client_routing(),
             outbox: Outbox::new(),
             sequence: 0,
             requests: 0,
@@ -190,7 +187,7 @@ impl World {
                     self.queue.insert(*at, Rank::Step, u64::from(index), Due::Step(index));
                     self.last_step = self.last_step.max(*at);
                 }
-                When::After { .. } if step.when.awaited().is_none() => {}
+                When::AfterPrevious(_) => {}
                 When::After { op, plus } => followers.entry(op.clone()).or_default().push((index, *plus)),
             }
         }

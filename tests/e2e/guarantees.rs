@@ -2,12 +2,12 @@
 
 use super::visit::Visit;
 use ringside_sim::explore::find::Search;
-use ringside_sim::share::link::Link;
+use ringside_sim::share::link::FileLink;
 use ringside_sim::{Claim, Scenario};
 
 fn with(cluster: &str) -> (Visit, Scenario) {
     let scenario = Scenario::parse(&format!("ringside = 1\ncluster = {{ {cluster} }}")).expect("it is valid");
-    (Visit::to(&format!("{}&stage=story", Link::to(scenario.clone()).to_text())), scenario)
+    (Visit::to(&format!("{}&stage=story", FileLink::to(scenario.clone().into()).to_text())), scenario)
 }
 
 #[test]
@@ -25,7 +25,7 @@ fn a_counterexample_is_watched_and_shared_and_the_own_run_comes_back() {
     page.button("Watch it").click();
     page.region("Narration").wait_text("✕ Violated: fresh reads.");
     let link = visit.link();
-    let shared = Link::parse(link.split('&').next().unwrap()).unwrap().scenario;
+    let shared = FileLink::parse(link.split('&').next().unwrap()).unwrap().file.scenario().clone();
     let native = Search::of(&own.setup.clone().into()).unwrap().find(Claim::FreshReads, &mut |_| ());
     assert_eq!(shared, native.counterexample.unwrap().scenario);
 

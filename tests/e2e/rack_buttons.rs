@@ -2,7 +2,7 @@
 
 use super::visit::Visit;
 use ringside_sim::Scenario;
-use ringside_sim::share::link::Link;
+use ringside_sim::share::link::FileLink;
 use ringside_tests::browser::{Browser, Site, dist};
 use serde_json::json;
 
@@ -72,7 +72,7 @@ fn link(cluster: &[&[u32]], steps: &str) -> String {
          centres = {{ {datacenters} }}\nn = {{ {copies} }}\nr = 1\nw = 1\n[network.between]\ndelay = '40ms'"
     );
     let file = if cluster.len() == 1 { file.replace("[network.between]", "[network]") } else { file };
-    Link::to(Scenario::parse(&file).expect("it is valid")).to_text()
+    FileLink::to(Scenario::parse(&file).expect("it is valid").into()).to_text()
 }
 
 /// If the picture `is_crowded`, a low window may leave a datacenter's box no room for a button with a word.

@@ -2,7 +2,7 @@
 
 use super::visit::Visit;
 use ringside_sim::Scenario;
-use ringside_sim::share::link::Link;
+use ringside_sim::share::link::FileLink;
 
 const RACKS: &str = r#"
 ringside = 1
@@ -16,7 +16,7 @@ gossip = "off"
 #[ignore = "needs dist/ and Chromium: cargo xtask test"]
 fn a_rack_is_taken_down_and_back() {
     let scenario = Scenario::parse(RACKS).expect("it is right");
-    let visit = Visit::to(&Link::to(scenario).to_text());
+    let visit = Visit::to(&FileLink::to(scenario.into()).to_text());
     let page = &visit.page;
     visit.pick("Datacenters");
     let racks = page.get("group", "Datacenters, racks and clients");
@@ -74,7 +74,7 @@ fn datacenters_and_levels_are_set_manually() {
 #[test]
 #[ignore = "needs dist/ and Chromium: cargo xtask test"]
 fn the_datacenters_view_says_what_the_cluster_survives() {
-    let visit = Visit::to(&Link::to(Scenario::parse(RACKS).expect("it is right")).to_text());
+    let visit = Visit::to(&FileLink::to(Scenario::parse(RACKS).expect("it is right").into()).to_text());
     let page = &visit.page;
     visit.pick("Datacenters");
     page.button("What does it survive?").click();

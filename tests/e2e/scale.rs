@@ -3,7 +3,7 @@
 use super::visit::{Visit, native, seen};
 use ringside_scene::overlap::Overlap;
 use ringside_scene::text::rounded_up;
-use ringside_sim::share::link::Link;
+use ringside_sim::share::link::FileLink;
 use ringside_sim::traffic::percentile;
 use ringside_sim::{Recording, Scenario};
 use ringside_tests::browser::{Browser, PHONE, Site, dist};
@@ -18,7 +18,7 @@ fn under_load(cluster: &str) -> Scenario {
 }
 
 fn visit(scenario: &Scenario) -> Visit {
-    Visit::to(&Link::to(scenario.clone()).to_text())
+    Visit::to(&FileLink::to(scenario.clone().into()).to_text())
 }
 
 #[test]

@@ -2,7 +2,7 @@
 
 use ringside_sim::Scenario;
 use ringside_sim::scenario::PLAYGROUND;
-use ringside_sim::share::link::Link;
+use ringside_sim::share::link::FileLink;
 use ringside_tests::own_cluster;
 
 /// What is done before a picture.
@@ -99,7 +99,7 @@ fn stage() -> Vec<View> {
 fn views() -> Vec<View> {
     let own = |name: &'static str, text: &str, acts: Vec<Act>| {
         let scenario = Scenario::parse(text).unwrap_or_else(|error| panic!("{name}: {error}"));
-        View { name, fragment: Link::to(scenario).to_text(), acts }
+        View { name, fragment: FileLink::to(scenario.into()).to_text(), acts }
     };
     let load = |nodes: &str| {
         format!(

@@ -13,7 +13,6 @@ use ringside_sim::rng::{Purpose, Rng};
 use ringside_sim::{
     Act, Carried, Delays, Network, Operation, OperationKind, Scenario, Setup, Step, Trace, When, World,
 };
-use std::sync::Arc;
 
 /// Keys, each put once.
 const KEYS: u32 = 4_000;
@@ -62,7 +61,7 @@ fn scenario((r, w): (u32, u32), latency: &Latency) -> Scenario {
 }
 
 fn run(scenario: Scenario) -> Trace {
-    let (mut world, mut trace) = (World::new(Arc::new(scenario)), Trace::default());
+    let (mut world, mut trace) = (World::new(&scenario.into()), Trace::default());
     while world.step(Some(&mut trace)) {}
     trace
 }

@@ -2,12 +2,12 @@
 //! Users hold such links: never regenerate these.
 
 use ringside_sim::check::words;
-use ringside_sim::share::link::{FileLink, Link, Place};
+use ringside_sim::share::link::{FileLink, Place};
 use ringside_sim::{Op, Recording};
 
-fn replay(link: &str) -> (Link, Recording) {
-    let link = Link::parse(link).expect("a released link opens");
-    let mut run = Recording::open(link.scenario.clone().into(), link.acts.clone());
+fn replay(link: &str) -> (FileLink, Recording) {
+    let link = FileLink::parse(link).expect("a released link opens");
+    let mut run = Recording::open(link.file.clone(), link.acts.clone());
     run.run_to_end();
     (link, run)
 }

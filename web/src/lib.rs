@@ -6,8 +6,6 @@
 //!
 //! The wasm does nothing by itself: its host calls what it exports.
 
-#![cfg_attr(not(test), warn(clippy::disallowed_methods))]
-
 pub mod cluster;
 mod components;
 mod editor;

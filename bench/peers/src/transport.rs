@@ -10,7 +10,6 @@ use std::cmp::Reverse;
 use std::collections::BinaryHeap;
 use std::hash::{DefaultHasher, Hasher};
 use std::hint::black_box;
-use std::sync::Arc;
 
 const ROUNDS: u64 = 20_000;
 const MESSAGES: u64 = 10 * ROUNDS;
@@ -23,7 +22,7 @@ fn world() -> World {
     );
     let mut scenario = Scenario::parse(&text).unwrap_or_else(|error| panic!("the scenario: {error}"));
     scenario.setup.config = Config { n: 6, r: 6, ..Config::bare() };
-    World::new(Arc::new(scenario))
+    World::new(&scenario.into())
 }
 
 /// The baseline: a heap of messages, a check of the link and of loss for each, and a hash of all.

@@ -4,12 +4,11 @@ use crate::ours;
 use crate::table::{Row, Unit, each, seconds};
 use ringside_sim::{Recording, World};
 use std::collections::BTreeMap;
-use std::sync::Arc;
 
 pub(crate) fn measure(rows: &mut Vec<Row>) {
     let scenario = ours::scenario(100, 100);
     let alone = seconds(
-        || World::new(Arc::new(scenario.clone())),
+        || World::new(&scenario.clone().into()),
         |mut world| {
             while world.next_at().is_some_and(|at| at.as_micros() <= 100_000_000) {
                 world.step(None);
@@ -36,7 +35,7 @@ pub(crate) fn measure(rows: &mut Vec<Row>) {
                 [[step]]\nat = \"1ms\"\nworkload = { clients = 10, rate = 400, keys = 4000, reads = \"0%\", for = \"50s\" }\n";
     let scenario =
         ringside_sim::Scenario::parse(text).unwrap_or_else(|error| panic!("the scenario: {error}"));
-    let mut world = World::new(Arc::new(scenario));
+    let mut world = World::new(&scenario.into());
     while world.next_at().is_some_and(|at| at.as_micros() <= 60_000_000) {
         world.step(None);
     }

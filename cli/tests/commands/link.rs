@@ -3,7 +3,7 @@
 use crate::ringside;
 use ringside_core::Time;
 use ringside_sim::scenario::{builtin, builtins};
-use ringside_sim::share::link::Link;
+use ringside_sim::share::link::FileLink;
 use ringside_sim::{OpOutcome, Recording, Scenario, ScenarioFile};
 use std::path::PathBuf;
 use std::process::Output;
@@ -103,8 +103,7 @@ fn an_action_right_after_an_answer_stays_after_it() {
     run.run_to_end();
     assert_eq!(heard(&run), (end.at, OpOutcome::Ok));
 
-    let (scenario, acts) = (run.scenario().clone(), run.acts().to_vec());
-    let shared = Link { name: Some("sandbox".to_owned()), scenario, acts, ..Link::default() }.to_text();
+    let shared = FileLink::to_run(Some("sandbox".to_owned()), &run, None).to_text();
     let mut file = Recording::new(Scenario::parse(&printed(&["unlink", &shared])).expect("it was printed"));
     file.run_to_end();
     assert_eq!(heard(&file), heard(&run));

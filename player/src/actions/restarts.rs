@@ -71,7 +71,7 @@ pub(crate) fn set_nodes(deck: &mut Deck, nodes: u32) {
     let (scenario, lost_steps) = rescale::nodes(&before, nodes);
     let n = scenario.setup.config.n;
     let nodes = plural::count(nodes, "node");
-    let kept = deck.restart(nodes.clone(), recording_of(&deck.run, scenario));
+    let kept = deck.restart(nodes.clone(), Recording::new(scenario));
     let mut said = format!("A new run on a ring of {nodes}{kept}.");
     if n < before.setup.config.n {
         said.push_str(&format!(" N was lowered to {n}, since there are no more nodes."));
@@ -91,7 +91,7 @@ pub(crate) fn set_vnodes(deck: &mut Deck, vnodes: u32) {
     if file.with_vnodes(vnodes) == *file {
         return;
     }
-    let file = file.with_scenario(next_scenario(&deck.run)).with_vnodes(vnodes);
+    let file = ScenarioFile::from(next_scenario(&deck.run)).with_vnodes(vnodes);
     let kept = deck.restart(plural::count(vnodes, "virtual node"), Recording::open(file, Vec::new()));
     deck.playback.notify(format!("A new run with {} per node{kept}.", plural::count(vnodes, "token")));
 }
@@ -107,7 +107,7 @@ pub(crate) fn set_vnodes_at_stop(deck: &mut Deck, number: usize, vnodes: u32) {
 pub(crate) fn set_seed(deck: &mut Deck, seed: u64) {
     let mut scenario = next_scenario(&deck.run);
     scenario.setup.seed = seed;
-    let kept = deck.restart(format!("seed {seed}"), recording_of(&deck.run, scenario));
+    let kept = deck.restart(format!("seed {seed}"), Recording::new(scenario));
     deck.playback.notify(format!("A new run with seed {seed}{kept}."));
 }
 
@@ -115,19 +115,18 @@ pub(crate) fn set_seed(deck: &mut Deck, seed: u64) {
 pub(crate) fn change_setup(deck: &mut Deck, name: &str, word: &str, change: impl FnOnce(&mut Setup)) {
     let mut scenario = next_scenario(&deck.run);
     change(&mut scenario.setup);
-    let before = deck.run.recording().file();
     // New datacenters get clients that stay in them. Any other change keeps the routing of the file or link that was opened.
-    let routing = match scenario.setup.centres.len() {
-        count if count == before.setup().centres.len() => before.client_routing(),
-        0 => ClientRouting::Any,
-        _ => ClientRouting::Local,
-    };
-    restart_from(deck, name, word, before.with_scenario(scenario).with_client_routing(routing));
+    let datacenters = scenario.setup.centres.len();
+    if datacenters != deck.run.recording().setup().centres.len() {
+        scenario.setup.client_routing =
+            if datacenters == 0 { ClientRouting::Any } else { ClientRouting::Local };
+    }
+    restart_from(deck, name, word, scenario.into());
 }
 
 /// Applies the [preset](Store::applied_to) of a store that is called `word`.
 pub(crate) fn use_preset(deck: &mut Deck, store: Store, word: &str) {
-    let file = deck.run.recording().file().with_scenario(next_scenario(&deck.run));
+    let file = ScenarioFile::from(next_scenario(&deck.run));
     let preset = store.applied_to(&file);
     // Placed tokens would stay in force in place of the preset's own number.
     let vnodes = preset.setup().vnodes;
@@ -147,17 +146,10 @@ fn restart_from(deck: &mut Deck, name: &str, word: &str, file: ScenarioFile) {
             .playback
             .notify(format!("Each node needs a partition: {most} are too few for {nodes} nodes."));
     }
-    let is_unchanged = *file.setup() == next_scenario(&deck.run).setup
-        && file.ring_options() == deck.run.recording().file().ring_options();
-    if !is_unchanged {
+    if *file.setup() != next_scenario(&deck.run).setup {
         let kept = deck.restart(word.to_owned(), Recording::open(file, Vec::new()));
         deck.playback.notify(format!("A new run with {name}: {word}{kept}."));
     }
-}
-
-/// A new recording of a changed scenario, with the run's ring options and data.
-fn recording_of(run: &Run, scenario: Scenario) -> Recording {
-    Recording::open(run.recording().file().with_scenario(scenario), Vec::new())
 }
 
 /// The scenario for a new run. It takes over the current settings and network, unless it has steps, which rely on the scenario's own.

@@ -47,14 +47,9 @@ impl Retelling {
         if needs_place {
             keys.push(picture.key.as_ref()?);
         }
-        let mut setup = file.setup().clone();
+        let Scenario { mut setup, data, filler, look, .. } = without_keys(&file, &unused).scenario().clone();
         setup.config = settings.iter().fold(setup.config, |config, change| change.apply(&config));
-        let file = without_keys(&file, &unused).with_scenario(Scenario {
-            title,
-            setup,
-            steps,
-            ..Scenario::default()
-        });
+        let file = Scenario { title, setup, data, filler, steps, look, ..Scenario::default() }.into();
         let file = without_idle_joiners(&file, acts);
         let start = told.first().map_or(0, |first| first.at.as_micros() / 1_000_000);
         Some(Self {
@@ -207,7 +202,7 @@ fn steps(recording: &Recording, told: &[&Placed]) -> Option<Vec<Step>> {
         } else {
             rounded_up(wait, Span::from_secs(1))
         };
-        steps.push(Step { when: When::after_previous(pause), act: renumbered(&placed.act, &ids), say: None });
+        steps.push(Step { when: When::AfterPrevious(pause), act: renumbered(&placed.act, &ids), say: None });
         previous = Some(placed);
     }
     Some(steps)

@@ -124,7 +124,7 @@ impl Attempt<'_> {
 /// A file that goes on for a while after its last step. With `until` instead, it would cut off the steps that an author adds.
 fn with_wait(file: &ScenarioFile, wait: Span) -> ScenarioFile {
     file.edited(|scenario| {
-        scenario.steps.push(Step { when: When::after_previous(wait), act: Act::Note, say: None });
+        scenario.steps.push(Step { when: When::AfterPrevious(wait), act: Act::Note, say: None });
     })
 }
 

@@ -24,7 +24,7 @@ impl Run {
         })
     }
 
-    /// Replays the run up to here with `setup`, which adds a machine that has done nothing yet.
+    /// Replays the run up to here with `setup`, whose differences have had no effect yet, such as a further machine.
     pub(crate) fn with_setup(&self, setup: Setup) -> Recording {
         self.with_file(self.recording().file().edited(|scenario| scenario.setup = setup))
     }
@@ -47,13 +47,14 @@ impl Run {
         let steps = recording.scenario().steps.iter().map(|step| &step.act);
         let mut acts = steps.chain(recording.acts().iter().map(|placed| &placed.act));
         if recording.setup().centres.len() < 2
-            || recording.file().client_routing() == ClientRouting::Local
+            || recording.setup().client_routing == ClientRouting::Local
             || acts.any(|act| matches!(act, Act::Workload(_)))
         {
             return;
         }
         let spot = self.spot();
-        let local = self.with_file(recording.file().with_client_routing(ClientRouting::Local));
+        let local =
+            self.with_setup(Setup { client_routing: ClientRouting::Local, ..recording.setup().clone() });
         self.restart("with local clients".to_owned(), local);
         self.move_to_spot(spot);
     }
@@ -249,8 +250,6 @@ impl Run {
                 spare
                     && new.acts().starts_with(old.acts())
                     && !old.acts().is_empty()
-                    && old.file().ring_options() == new.file().ring_options()
-                    && old.file().client_routing() == new.file().client_routing()
                     && grows_into(old.scenario(), new.scenario())
             };
             let Some(at) = self.branches.iter().position(continued) else { return };

@@ -57,7 +57,7 @@ impl Sketch {
         let mut setup = file.setup().clone();
         setup.joiners = 0;
         setup.config = now.config.clone();
-        let mut recording = Recording::open(file.cluster(setup), Vec::new());
+        let mut recording = Recording::open(setup.into(), Vec::new());
         let position = u64::from(act.is_some());
         if let Some(act) = act {
             recording = recording.branch(0, Time::ZERO, act)?;

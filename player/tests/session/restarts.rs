@@ -4,7 +4,7 @@ use crate::common::{Visit, put, workbench};
 use crate::sandbox;
 use ringside_core::NodeId;
 use ringside_player::{Action, Intent, Restart, Seek, Session, Setting, sites};
-use ringside_sim::{Act, ClientRouting, NetworkChange, Ratio, Scenario, ScenarioFile, Setup};
+use ringside_sim::{Act, ClientRouting, NetworkChange, Ratio, ScenarioFile, Setup};
 
 #[test]
 fn other_nodes_start_another_run_and_keep_the_old_one() {
@@ -83,8 +83,8 @@ fn in_force_after(cluster: &str, acts: &[Act]) -> Setup {
         session.send_paused(Action::Act(act.clone()));
         session.send(Seek::End);
     }
-    let scenario = Scenario { setup: session.setup_in_force(), ..Scenario::default() };
-    ScenarioFile::from_encoded(&scenario.to_bytes()).expect("it can be decoded").setup().clone()
+    let file = ScenarioFile::from(session.setup_in_force());
+    ScenarioFile::from_encoded(&file.to_bytes()).expect("it can be decoded").setup().clone()
 }
 
 #[test]
@@ -110,7 +110,7 @@ fn the_members_keep_their_datacenters_and_racks() {
 fn only_new_datacenters_make_clients_stay_in_them() {
     let restart = |session: &mut Session, restart| {
         session.send(Action::Restart(restart));
-        session.recording().file().client_routing()
+        session.recording().setup().client_routing
     };
     let datacenters = |change| Restart::Setup("Datacenters", "some".into(), change);
     let mut session = sandbox();

@@ -78,7 +78,7 @@ fn original(left: &Recording, extent: &Extent, key: &str, other: &str) -> Settin
         "read_fanout" => ring.read_fanout().word().name.to_owned(),
         "coordinator" => ring.coordinator().word().name.to_owned(),
         "hint_holder" => ring.hint_holder().word().name.to_owned(),
-        "client_routing" => left.file().client_routing().word().name.to_owned(),
+        "client_routing" => left.setup().client_routing.word().name.to_owned(),
         "salt" => ring.salt().unwrap_or(0).to_string(),
         // The default trees divide keys in another way than chosen ones of the same shape, so their shape would not identify them.
         "merkle" if ring.merkle().is_none() => return Setting::named("default Merkle trees"),

@@ -80,7 +80,7 @@ fn step(view: &View<'_>) -> Option<Sure> {
     let to_come = |at: Time, index: u32| at > now || (at == now && last.is_none_or(|last| index > last));
     let steps = (0..).zip(&view.recording.scenario().steps).filter_map(|(index, step)| match step.when {
         When::At(at) if to_come(at, index) => Some((at, step)),
-        When::At(_) | When::After { .. } => None,
+        When::At(_) | When::After { .. } | When::AfterPrevious(_) => None,
     });
     let (at, step) = steps.min_by_key(|(at, _)| *at)?;
     Some(Sure { at, told: format!("the scenario: {}", step.act.name()) })

@@ -3,7 +3,6 @@
 use super::edition::Edition;
 use super::{schema, topology};
 use crate::model::preset::Store;
-use crate::model::scenario::Extras;
 use crate::model::setup::Setup;
 use crate::model::vocabulary::{self, ConfigChange, names, read_word};
 use crate::model::workload::ClientRouting;
@@ -16,13 +15,13 @@ use ringside_core::Span;
 use ringside_core::config::{Config, ConfigError};
 use ringside_core::ring::{self, Placement};
 
-/// Reads `[cluster]` and `[ring]` of a document into a setup, and returns the settings that a setup has no field for.
+/// Reads `[cluster]` and `[ring]` of a document into a setup.
 pub(super) fn cluster(
     document: &Table<'_>,
     edition: Edition,
     setup: &mut Setup,
     joiners: &[Item<'_>],
-) -> Read<Extras> {
+) -> Read<()> {
     let keys = names(&schema::cluster());
     let table =
         document.get("cluster").map(|item| item.table(&keys, "a table: write [cluster]")).transpose()?;
@@ -44,8 +43,9 @@ pub(super) fn cluster(
             setup.config.read_repair = store.read_repair(options.read_fanout());
         }
     }
-    let client_routing = table.as_ref().map(client_routing).transpose()?.flatten().unwrap_or_default();
-    Ok(Extras { ring: options, client_routing, ..Extras::default() })
+    setup.ring_options = options;
+    setup.client_routing = table.as_ref().map(client_routing).transpose()?.flatten().unwrap_or_default();
+    Ok(())
 }
 
 /// Reads `client_routing`, if the table has it.

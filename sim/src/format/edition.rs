@@ -53,7 +53,7 @@ impl Edition {
 #[cfg(test)]
 mod tests {
     use crate::model::preset::Store;
-    use crate::model::scenario::{Scenario, ScenarioFile};
+    use crate::model::scenario::ScenarioFile;
 
     fn file(format: u8, cluster: &str) -> ScenarioFile {
         ScenarioFile::parse(&format!("ringside = {format}\ncluster = {{ {cluster} }}")).unwrap()
@@ -89,7 +89,6 @@ mod tests {
         for text in ["ringside = 1\n", "ringside = 2\n"] {
             assert_eq!(ScenarioFile::parse(text).unwrap().to_toml(), text);
         }
-        assert!(Scenario::parse("ringside = 2").unwrap_err().message.contains("ScenarioFile::parse"));
     }
 
     #[test]

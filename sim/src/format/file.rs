@@ -13,6 +13,7 @@ use crate::support::spelling::read::{Item, Read, Table, grouped, mistake};
 use crate::support::spelling::text::quoted;
 use crate::support::spelling::{ScenarioError, source};
 use ringside_core::{Key, Value};
+use std::sync::Arc;
 use toml::de::DeTable;
 
 impl Scenario {
@@ -31,15 +32,9 @@ impl Scenario {
     /// ```
     ///
     /// # Errors
-    /// The first mistake found: where it is, what is wrong, and what would be right. Also if the file has settings that
-    /// only a [`ScenarioFile`] holds: they are never dropped.
+    /// The first mistake found: where it is, what is wrong, and what would be right.
     pub fn parse(text: &str) -> Result<Self, ScenarioError> {
-        ScenarioFile::parse(text)?.into_scenario().map_err(|what| {
-            let message = format!(
-                "this file has {what}, which a Scenario cannot hold; read it with ScenarioFile::parse"
-            );
-            ScenarioError { place: None, message }
-        })
+        ScenarioFile::parse(text).map(|file| Arc::unwrap_or_clone(file.scenario))
     }
 }
 
@@ -90,16 +85,16 @@ fn scenario(document: &Table<'_>, edition: Edition) -> Read<(ScenarioFile, Vec<u
     if let Some(item) = document.get("seed") {
         setup.seed = item.number(0..=i64::MAX.unsigned_abs())?;
     }
-    let mut extras = cluster::cluster(document, edition, &mut setup, &joiners)?;
-    extras.data = data(document, &setup)?;
-    extras.filler = filler(document, &setup)?;
+    cluster::cluster(document, edition, &mut setup, &joiners)?;
+    let data = data(document, &setup)?;
+    let filler = filler(document, &setup)?;
     if let Some(item) = document.get("network") {
         (setup.network, setup.between) = network::network(&item, &setup)?;
     }
     let until = document.get("until").map(|item| item.span()).transpose()?;
     let (title, about) = (string("title")?, string("about")?);
     let (steps, written, expectations, needs, lesson) = {
-        let nodes = Nodes::new(&setup, &extras.ring);
+        let nodes = Nodes::new(&setup);
         let Steps { all, written, mut ops } =
             step::steps(&tables(document, "step", MAX_STEPS)?, &setup, &nodes)?;
         let known = Scope { nodes: &nodes, ops: &ops };
@@ -107,26 +102,32 @@ fn scenario(document: &Table<'_>, edition: Edition) -> Read<(ScenarioFile, Vec<u
         let expectations = items.iter().map(|item| expect::expectation(item, &known));
         let expectations = expectations.collect::<Read<Vec<Expectation>>>()?;
         let needs = document.get("challenge").map(|item| challenge::needs(&item, &known)).transpose()?;
-        let lesson = raw_lesson.as_ref().map(|raw| raw.read(&nodes, &mut ops)).transpose()?;
+        let lesson = raw_lesson.as_ref().map(|raw| raw.read(&setup, &nodes, &mut ops)).transpose()?;
         (all, written, expectations, needs, lesson)
     };
-    if let Some(raw) = &raw_lesson {
-        let cluster = Scenario { setup: setup.clone(), ..Scenario::default() };
-        extras.lesson = raw.extras(&ScenarioFile::new(cluster, extras.clone()))?;
-    }
-    let scenario = Scenario { title, about, setup, until, steps, expectations, lesson };
-    extras.look = look::read(document, &scenario, &extras)?;
+    let mut scenario = Scenario {
+        title,
+        about,
+        setup,
+        data,
+        filler,
+        until,
+        steps,
+        expectations,
+        lesson,
+        ..Scenario::default()
+    };
+    scenario.look = look::read(document, &scenario)?;
     if let Some((item, needs)) = document.get("challenge").zip(needs) {
-        extras.challenge =
-            Some(challenge::read(&item, needs, &ScenarioFile::new(scenario.clone(), extras.clone()))?);
+        scenario.challenge = Some(challenge::read(&item, needs, &scenario.clone().into())?);
     }
-    Ok((ScenarioFile::new(scenario, extras), written))
+    Ok((scenario.into(), written))
 }
 
 fn data(document: &Table<'_>, setup: &Setup) -> Read<Vec<(Key, Value)>> {
     let Some(item) = document.get("data") else { return Ok(Vec::new()) };
     let entries = item.entries("a table such as { cart = \"milk\" }")?;
-    if let Some((start, past)) = entries.get(ScenarioFile::MAX_DATA) {
+    if let Some((start, past)) = entries.get(Scenario::MAX_DATA) {
         return Err(past.key_error(*start, "\"data\" has at most 1,024 keys; \"filler\" adds more"));
     }
     if !entries.is_empty() {
@@ -142,7 +143,7 @@ fn data(document: &Table<'_>, setup: &Setup) -> Read<Vec<(Key, Value)>> {
 
 fn filler(document: &Table<'_>, setup: &Setup) -> Read<u32> {
     let Some(item) = document.get("filler") else { return Ok(0) };
-    let keys = item.number(0..=ScenarioFile::MAX_FILLER.into())?;
+    let keys = item.number(0..=Scenario::MAX_FILLER.into())?;
     if keys > 0 {
         check_room(&item, setup)?;
     }

@@ -5,7 +5,7 @@ use super::nodes::Nodes;
 use super::ops::Ops;
 use super::{Versus, expect, schema, step};
 use crate::model::lesson::{Deed, Lesson, Question, Stop, Task, Way};
-use crate::model::scenario::{LessonExtras, ScenarioFile, When};
+use crate::model::scenario::When;
 use crate::model::setup::Setup;
 use crate::model::tune::{Knob, Tune};
 use crate::model::vocabulary::names;
@@ -84,7 +84,7 @@ impl<'t> Raw<'t> {
     }
 
     /// Reads the lesson and adds the operations of its tasks to `ops`. Only the lesson itself can refer to them.
-    pub(super) fn read(&self, nodes: &Nodes<'_>, ops: &mut Ops) -> Read<Lesson> {
+    pub(super) fn read(&self, setup: &Setup, nodes: &Nodes<'_>, ops: &mut Ops) -> Read<Lesson> {
         let actions: Vec<Item<'_>> = self.deeds().map(|deed| deed.action).collect();
         let names = ops.extend(&actions)?;
         let known = Scope { nodes, ops };
@@ -105,35 +105,12 @@ impl<'t> Raw<'t> {
             }
             let may_look_back = self.tune.is_some() && stops.len() + 1 == self.stops.len();
             let after = last_time(&stops).filter(|_| !may_look_back);
-            stops.push(stop(raw, deeds, &known, &stops, after)?);
+            let stop = stop(raw, deeds, &known, &stops, after)?;
+            stops.push(Stop { versus: versus(&raw.table, setup)?, ..stop });
         }
-        Ok(Lesson { number: self.number, stops })
-    }
-
-    /// Reads the takeaways, the `tune`, and what the stops show. A `versus` must suit `cluster`.
-    pub(super) fn extras(&self, cluster: &ScenarioFile) -> Read<LessonExtras> {
-        let mut extras = LessonExtras::default();
-        if let Some(list) = &self.takeaways {
-            let items = list.list("a list of sentences, such as [\"Quorums overlap if R + W > N.\"]")?;
-            within(list, &items, 1..=LessonExtras::MAX_TAKEAWAYS, "a lesson has 1 to 5 takeaways")?;
-            for item in &items {
-                extras.takeaways.push(text(item, Lesson::MAX_TEXT)?);
-            }
-        }
-        if let Some(list) = &self.tune {
-            extras.tune = self.tune(list)?;
-        }
-        for (number, RawStop { table, .. }) in (0..).zip(&self.stops) {
-            if let Some(item) = table.get("view") {
-                extras.views.push((number, item.choice(&schema::VIEWS.map(|name| (name, name)))?));
-            }
-            if let Some(item) = table.get("versus") {
-                let versus = text(&item, Lesson::MAX_TEXT)?;
-                Versus::parse(&versus, cluster, &cluster.setup().config).map_err(|why| item.error(why))?;
-                extras.versus.push((number, versus));
-            }
-        }
-        Ok(extras)
+        let takeaways = self.takeaways.as_ref().map(takeaways).transpose()?.unwrap_or_default();
+        let tune = self.tune.as_ref().map(|list| self.tune(list)).transpose()?.unwrap_or_default();
+        Ok(Lesson { number: self.number, stops, takeaways, tune })
     }
 
     fn tune(&self, list: &Item<'_>) -> Read<Tune> {
@@ -157,12 +134,26 @@ impl<'t> Raw<'t> {
     }
 }
 
+fn takeaways(list: &Item<'_>) -> Read<Vec<String>> {
+    let items = list.list("a list of sentences, such as [\"Quorums overlap if R + W > N.\"]")?;
+    within(list, &items, 1..=Lesson::MAX_TAKEAWAYS, "a lesson has 1 to 5 takeaways")?;
+    items.iter().map(|item| text(item, Lesson::MAX_TEXT)).collect()
+}
+
+/// Reads a stop's `versus`, which must suit the cluster.
+fn versus(stop: &Table<'_>, setup: &Setup) -> Read<Option<String>> {
+    let Some(item) = stop.get("versus") else { return Ok(None) };
+    let versus = text(&item, Lesson::MAX_TEXT)?;
+    Versus::parse(&versus, &setup.clone().into(), &setup.config).map_err(|why| item.error(why))?;
+    Ok(Some(versus))
+}
+
 /// The time of the last stop so far that has a fixed one.
 fn last_time(stops: &[Stop]) -> Option<Time> {
     stops.iter().rev().find_map(|stop| if let When::At(at) = stop.when { Some(at) } else { None })
 }
 
-/// Reads one stop. If the stop has an `at`, that time must be later than `after`.
+/// Reads one stop, except its `versus`. If the stop has an `at`, that time must be later than `after`.
 fn stop(
     raw: &RawStop<'_>,
     deeds: Vec<Deed>,
@@ -180,7 +171,9 @@ fn stop(
     }
     let say = table.get("say").map_or(Ok(String::new()), |item| text(&item, Lesson::MAX_TEXT))?;
     let (question, task) = (question(table)?, task(table, deeds, known)?);
-    let mut stop = Stop { when, name: String::new(), say, question, task };
+    let view =
+        table.get("view").map(|item| item.choice(&schema::VIEWS.map(|name| (name, name)))).transpose()?;
+    let mut stop = Stop { when, name: String::new(), say, view, versus: None, question, task };
     let number = 1 + earlier.iter().filter(|other| kind(other) == kind(&stop)).count();
     let numbered = || Ok(format!("{} {number}", kind(&stop)));
     stop.name = table.get("name").map_or_else(numbered, |item| text(&item, Lesson::MAX_NAME))?;

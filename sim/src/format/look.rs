@@ -4,7 +4,7 @@ use super::file::tables;
 use super::nodes::Nodes;
 use super::{ring, schema, topology};
 use crate::model::look::{self, Callout, Ground, Look, Side, Target, Words};
-use crate::model::scenario::{Extras, Scenario, When};
+use crate::model::scenario::{Scenario, When};
 use crate::model::vocabulary::names;
 use crate::support::spelling::read::{Item, Read, Table};
 use crate::support::spelling::text::{listed, meant, quoted};
@@ -15,14 +15,14 @@ use ringside_core::{Key, Time};
 const TARGETS: [&str; 6] = ["node", "token", "key", "op", "client", "datacenter"];
 const COLOUR: &str = "a hexadecimal colour, such as \"#d62828\"";
 
-pub(super) fn read(document: &Table<'_>, scenario: &Scenario, extras: &Extras) -> Read<Look> {
+pub(super) fn read(document: &Table<'_>, scenario: &Scenario) -> Read<Look> {
     let mut look = Look::default();
     if let Some(item) = document.get("lang") {
         look.lang = item.string("a language tag, such as \"de\"")?.replace('_', "-");
         look::check_lang(&look.lang).map_err(|wanted| item.wanted(wanted))?;
     }
     for item in tables(document, "callout", Callout::MAX)? {
-        look.callouts.push(callout(&item, scenario, extras)?);
+        look.callouts.push(callout(&item, scenario)?);
     }
     let words = document.get("words").map(|item| item.entries("a table: write [words]")).transpose()?;
     for (start, entry) in words.unwrap_or_default() {
@@ -64,11 +64,11 @@ fn colour(item: &Item<'_>, wanted: &str) -> Read<u32> {
     }
 }
 
-fn callout(item: &Item<'_>, scenario: &Scenario, extras: &Extras) -> Read<Callout> {
+fn callout(item: &Item<'_>, scenario: &Scenario) -> Read<Callout> {
     let table =
         item.table(&names(&schema::callout()), "a table such as { node = \"A\", text = \"stale\" }")?;
     let target = match &table.present(&TARGETS)[..] {
-        [subject] => target(subject, scenario, extras)?,
+        [subject] => target(subject, scenario)?,
         [] => {
             let keys = TARGETS.join(", ");
             return Err(table.error(format_args!(
@@ -100,20 +100,20 @@ fn callout(item: &Item<'_>, scenario: &Scenario, extras: &Extras) -> Read<Callou
     Ok(Callout { target, text, from, until, side })
 }
 
-fn target(item: &Item<'_>, scenario: &Scenario, extras: &Extras) -> Read<Target> {
+fn target(item: &Item<'_>, scenario: &Scenario) -> Read<Target> {
     let (setup, operations) = (&scenario.setup, look::operations(scenario));
     if item.name() == "node" {
-        return Ok(Target::Node(setup.name(Nodes::new(setup, &extras.ring).resolve(item)?).to_owned()));
+        return Ok(Target::Node(setup.name(Nodes::new(setup).resolve(item)?).to_owned()));
     }
     let given = item.content("a name in quotes")?;
     let (target, what, mut known): (_, _, Vec<String>) = match item.name() {
         "token" => (
-            ring::given_position(item, &extras.ring).map(Target::Token),
+            ring::given_position(item, &setup.ring_options).map(Target::Token),
             "placed token",
-            extras.ring.tokens().map(|(_, at)| extras.ring.number(at)).collect(),
+            setup.ring_options.tokens().map(|(_, at)| setup.ring_options.number(at)).collect(),
         ),
         "key" => {
-            let keys = look::keys(scenario, extras).map(|key| key.as_str().to_owned());
+            let keys = look::keys(scenario).map(|key| key.as_str().to_owned());
             (Some(Target::Key(Key::new(given))), "key", keys.collect())
         }
         "op" => (Some(Target::Op(given.into())), "request", operations.map(|op| op.id.clone()).collect()),
@@ -125,7 +125,7 @@ fn target(item: &Item<'_>, scenario: &Scenario, extras: &Extras) -> Read<Target>
             (Some(Target::Datacenter(given.into())), "datacenter", centres.collect())
         }
     };
-    target.filter(|target| target.is_in(scenario, extras)).ok_or_else(|| {
+    target.filter(|target| target.is_in(scenario)).ok_or_else(|| {
         ringside_core::order::sort(&mut known);
         known.dedup();
         let known = known.iter().map(String::as_str);

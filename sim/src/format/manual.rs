@@ -44,7 +44,7 @@ pub(crate) fn read_acts(text: &str, run: Context<'_>, config: &Config) -> Read<(
         Some(_) if action::table(&action)?.get("id").is_none() => Some(run.next_id),
         given => given,
     };
-    let nodes = Nodes::new(&setup, run.file.ring_options());
+    let nodes = Nodes::new(&setup);
     let acts = action::acts(&action, &Scope { nodes: &nodes, ops: &ops }, id.as_deref())?;
     drop(nodes);
     if let [Act::Set(change)] = &acts[..] {

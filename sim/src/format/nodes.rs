@@ -4,7 +4,6 @@ use crate::model::setup::Setup;
 use crate::support::spelling::read::{Item, Read};
 use crate::support::spelling::text::{listed, meant, quoted};
 use ringside_core::order::inserted;
-use ringside_core::ring::RingOptions;
 use ringside_core::{Key, NodeId, Ring};
 use std::cell::OnceCell;
 use std::collections::BTreeMap;
@@ -12,16 +11,15 @@ use std::collections::BTreeMap;
 /// Finds nodes in a cluster.
 pub(super) struct Nodes<'s> {
     setup: &'s Setup,
-    options: &'s RingOptions,
     by_name: BTreeMap<&'s str, NodeId>,
     /// Built on first use, since a big ring takes a while.
     ring: OnceCell<Ring>,
 }
 
 impl<'s> Nodes<'s> {
-    pub(super) fn new(setup: &'s Setup, options: &'s RingOptions) -> Self {
+    pub(super) fn new(setup: &'s Setup) -> Self {
         let by_name = inserted(setup.nodes().map(|node| (setup.name(node), node)));
-        Self { setup, options, by_name, ring: OnceCell::new() }
+        Self { setup, by_name, ring: OnceCell::new() }
     }
 
     /// The number of nodes.
@@ -94,7 +92,7 @@ impl<'s> Nodes<'s> {
     }
 
     fn nth_of(&self, key: &Key, nth: usize) -> Option<NodeId> {
-        let ring = self.ring.get_or_init(|| self.setup.ring_with(self.options));
+        let ring = self.ring.get_or_init(|| self.setup.ring());
         ring.walk(ring.position(key)).nth(nth.checked_sub(1)?).map(|token| token.node)
     }
 

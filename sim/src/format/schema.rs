@@ -10,6 +10,7 @@ use crate::model::lesson::Lesson;
 use crate::model::look::Side;
 use crate::model::preset::Store;
 use crate::model::references::OpOutcome;
+use crate::model::scenario::Scenario;
 use crate::model::setup::Setup;
 use crate::model::tune::Knob;
 use crate::model::vocabulary::{Key, SETTINGS, Shape, word_shape};
@@ -68,7 +69,7 @@ pub fn file() -> Vec<Key> {
         .see("preloaded-data"),
         Key::new(
             "filler",
-            Shape::Number(0, crate::model::scenario::ScenarioFile::MAX_FILLER as u64),
+            Shape::Number(0, Scenario::MAX_FILLER as u64),
             "1000",
             "This many further keys, stored before the first step.",
         )

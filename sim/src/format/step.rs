@@ -43,11 +43,11 @@ pub(super) fn steps(items: &[Item<'_>], setup: &Setup, nodes: &Nodes<'_>) -> Rea
     let mut count = raws.len();
     for (number, raw) in raws.iter().enumerate() {
         let when = if raw.table.present(&["at", "after"]).is_empty() {
-            When::after_previous(raw.table.get("plus").map_or(Ok(When::PAUSE), |item| item.span())?)
+            When::AfterPrevious(raw.table.get("plus").map_or(Ok(When::PAUSE), |item| item.span())?)
         } else {
             when(&raw.table, &ops)?
         };
-        if let When::After { .. } = &when {
+        if !matches!(when, When::At(_)) {
             waits.push((
                 number,
                 when.awaited().map(str::to_owned),
@@ -75,7 +75,7 @@ pub(super) fn steps(items: &[Item<'_>], setup: &Setup, nodes: &Nodes<'_>) -> Rea
             all.push(Step { when: step.when.clone(), act, say: None });
             // All nodes of a datacenter or a rack are affected at the same moment, so only the first action keeps the pause.
             if step.when.pause().is_some() {
-                step.when = When::after_previous(Span::ZERO);
+                step.when = When::AfterPrevious(Span::ZERO);
             }
         }
         written.push(all.len());

@@ -5,11 +5,9 @@ use crate::model::act::Act;
 use crate::model::scenario::ScenarioFile;
 use crate::model::setup::Setup;
 use crate::model::vocabulary::{ConfigChange, SETTINGS, Setting, names};
-use crate::model::workload::ClientRouting;
 use crate::support::spelling::read::{Read, Table, mistake};
 use crate::support::spelling::text::{listed, quoted};
 use ringside_core::Config;
-use ringside_core::ring::RingOptions;
 use std::fmt;
 use std::ops::RangeInclusive;
 use toml::de::DeTable;
@@ -50,10 +48,6 @@ pub struct Versus {
     fixed: Vec<(&'static str, String)>,
     /// The setup of the other side: the original one with the keys of `fixed` applied.
     setup: Setup,
-    /// The ring options of the other side, if `fixed` changes them.
-    ring: Option<RingOptions>,
-    /// The client routing of the other side, if `fixed` changes it.
-    client_routing: Option<ClientRouting>,
     exceptions: Vec<Exception>,
 }
 
@@ -85,8 +79,6 @@ impl Versus {
             given: ConfigChange::default(),
             fixed: Vec::new(),
             setup,
-            ring: None,
-            client_routing: None,
             exceptions: Vec::new(),
         }
         .with(change)
@@ -164,19 +156,15 @@ impl Versus {
         live.map(|setting| setting.key.name).chain(self.fixed.iter().map(|(key, _)| *key)).collect()
     }
 
-    /// A copy with the further settings in `text`, which are read on top of those of `self`. `file` is the one that `self` was
-    /// read against.
-    pub(crate) fn then(&self, text: &str, file: &ScenarioFile) -> Result<Self, String> {
-        let changed = self.with_its_options(file).cluster(self.setup.clone());
-        let later = Self::parse(text, &changed, &self.config())?;
+    /// A copy with the further settings in `text`, which are read on top of those of `self`.
+    pub(crate) fn then(&self, text: &str) -> Result<Self, String> {
+        let later = Self::parse(text, &self.setup.clone().into(), &self.config())?;
         Ok(Self {
             base: self.base.clone(),
             change: ConfigChange::between(&self.base, &later.config()),
             given: self.given.then(&later.given),
             fixed: [self.fixed.as_slice(), &later.fixed].concat(),
             setup: later.setup,
-            ring: later.ring.or_else(|| self.ring.clone()),
-            client_routing: later.client_routing.or(self.client_routing),
             exceptions: self.exceptions.clone(),
         })
     }
@@ -193,12 +181,6 @@ impl Versus {
     /// The setup from which the other side must begin; `None` if it can branch off a running cluster.
     pub(crate) fn restarts_from(&self) -> Option<&Setup> {
         Some(&self.setup).filter(|_| !self.fixed.is_empty())
-    }
-
-    /// A copy of `file` with those of the other side's settings that a [`Setup`] has no field for.
-    pub(crate) fn with_its_options(&self, file: &ScenarioFile) -> ScenarioFile {
-        let file = file.with_client_routing(self.client_routing.unwrap_or(file.client_routing()));
-        self.ring.clone().map_or_else(|| file.clone(), |ring| file.with_ring_options(ring))
     }
 
     fn read(pairs: &[(&str, String)], file: &ScenarioFile, config: &Config) -> Read<Self> {
@@ -226,8 +208,8 @@ impl Versus {
         let options =
             ring::of_cluster(&table, &setup, file.ring_options().clone().for_nodes(&|_| !is_hashed))?;
         ring::check_placement(&table, &mut setup, &options)?;
-        let ring = Some(options).filter(|options| options != file.ring_options());
-        let client_routing = cluster::client_routing(&table)?.filter(|it| *it != file.client_routing());
+        setup.ring_options = options;
+        setup.client_routing = cluster::client_routing(&table)?.unwrap_or(setup.client_routing);
         // With datacenters, N cannot change while a cluster runs, so `n` counts among the fixed keys.
         let copies = table.get("n").filter(|item| item.is_table() || !setup.centres.is_empty()).map(|_| "n");
         if copies.is_some() {
@@ -235,12 +217,11 @@ impl Versus {
             cluster::copies(&table, &mut setup)?;
         }
         let written = |key: &'static str| {
-            let item =
-                table.get(key).filter(|_| setup != *base || ring.is_some() || client_routing.is_some())?;
+            let item = table.get(key).filter(|_| setup != *base)?;
             pairs.iter().find(|(spelt, _)| *spelt == item.spelt()).map(|(_, value)| (key, value.clone()))
         };
         let fixed = copies.into_iter().chain(FIXED).filter_map(written).collect();
-        Ok(Self { fixed, ring, client_routing, ..Self::of(&change, &setup, config) })
+        Ok(Self { fixed, ..Self::of(&change, &setup, config) })
     }
 }
 

@@ -6,6 +6,7 @@ use super::status::Row;
 use super::{CLUSTER, Group, Tables, parsed};
 use crate::model::assumed::Positions;
 use crate::model::scenario::{Scenario, ScenarioFile};
+use crate::model::setup::Setup;
 use crate::support::plural;
 use crate::support::spelling::read::Read;
 use crate::support::spelling::write::{Fields, key, list, quoted};
@@ -189,7 +190,7 @@ fn best_salt(random: &Placed, rows: &[&Row]) -> u64 {
         if least_error <= PRINTED {
             break;
         }
-        let ring = setup.ring_with(&random.file.ring_options().clone().with_salt(salt));
+        let ring = Setup { ring_options: setup.ring_options.clone().with_salt(salt), ..setup.clone() }.ring();
         let error = Ownership::of(setup, &ring).error(rows);
         if error < least_error {
             best = salt;

@@ -5,6 +5,7 @@
 
 use crate::model::act::{Act, Deed as ToMessage, LinkChange, Operation};
 use crate::model::scenario::{Expected, Step, When};
+use crate::model::tune::Tune;
 use crate::model::vocabulary::SETTINGS;
 use ringside_core::{Key, NodeId, Span, Time};
 
@@ -16,6 +17,10 @@ pub struct Lesson {
     /// The 1 to `Lesson::MAX_STOPS` points at which playback pauses, in chronological order. If the lesson has `tune`, its last
     /// stop may go back to an earlier time.
     pub stops: Vec<Stop>,
+    /// Up to `Lesson::MAX_TAKEAWAYS` sentences on which it ends.
+    pub takeaways: Vec<String>,
+    /// What the reader may change at the last stop.
+    pub tune: Tune,
 }
 
 /// A point at which playback pauses.
@@ -27,6 +32,10 @@ pub struct Stop {
     pub name: String,
     /// The text shown at the stop; may be empty.
     pub say: String,
+    /// The name of the view that it shows; `None` for that of the story.
+    pub view: Option<&'static str>,
+    /// The settings that it compares the run so far with, if any; see [`Versus`](crate::Versus).
+    pub versus: Option<String>,
     /// The question, if any.
     pub question: Option<Question>,
     /// The task for the visitor, if any.
@@ -93,6 +102,8 @@ impl Lesson {
     pub(crate) const MAX_NUMBER: u32 = 64;
     /// The most stops.
     pub(crate) const MAX_STOPS: usize = 64;
+    /// The most takeaways.
+    pub(crate) const MAX_TAKEAWAYS: usize = 5;
     /// The most answers to choose from.
     pub(crate) const MAX_CHOICES: usize = 5;
     /// The most actions of one task.

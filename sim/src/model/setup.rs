@@ -1,6 +1,7 @@
 //! The initial state of a run: nodes, ring, settings and network.
 
 use crate::model::act::NetworkChange;
+use crate::model::workload::ClientRouting;
 use crate::support::delay::{Delay, Delays};
 use crate::support::names::MAX_NAME;
 use ringside_core::ring::{self, Member, Placement, RingOptions};
@@ -9,7 +10,7 @@ use std::sync::Arc;
 
 use crate::support::ratio::Ratio;
 
-/// Everything that a run depends on besides its steps and manual actions.
+/// Everything that a run depends on besides its preloaded data, its steps and manual actions.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Setup {
     /// Where all randomness of the run comes from.
@@ -22,6 +23,8 @@ pub struct Setup {
     pub placement: Placement,
     /// Tokens per node, 1 to [`Setup::MAX_VNODES`]; ignored for fixed partitions.
     pub vnodes: u32,
+    /// The placed tokens and keys, the token counts of single nodes, the salt, and the shape of Merkle trees.
+    pub ring_options: RingOptions,
     /// The nodes that are in a named zone, with its name: sorted, each node once. All other nodes share one more zone,
     /// which has no name.
     pub zones: Vec<(NodeId, String)>,
@@ -36,6 +39,8 @@ pub struct Setup {
     /// How often a node syncs its writes to disk. A crash loses those that are not synced yet. `None`, the default, syncs
     /// every write at once.
     pub sync: Option<Span>,
+    /// Which nodes the clients of workloads ask.
+    pub client_routing: ClientRouting,
 }
 
 /// A datacenter. The zones of its nodes are racks in it.
@@ -225,13 +230,6 @@ impl Setup {
         Founders::new(Arc::new(ring), &members, self.config.n)
     }
 
-    /// The initial ring without placed tokens or keys. [`ScenarioFile::ring`](crate::ScenarioFile::ring) returns that of a
-    /// file.
-    #[must_use]
-    pub fn ring(&self) -> Ring {
-        self.ring_with(&RingOptions::default())
-    }
-
     /// Whether keys have any replica at the start. They have none if no initial member is in a datacenter whose replication
     /// factor is above 0.
     pub(crate) fn has_replicas(&self) -> bool {
@@ -240,7 +238,9 @@ impl Setup {
         self.centres.is_empty() || self.founding().any(keeps_copies)
     }
 
-    pub(crate) fn ring_with(&self, options: &RingOptions) -> Ring {
+    /// The ring of the initial members.
+    #[must_use]
+    pub fn ring(&self) -> Ring {
         let members: Vec<Member<'_>> = self.founding().map(|node| self.member(node)).collect();
         let centre = |centre: &Centre| {
             let mut zones: Vec<u32> = centre.nodes.iter().map(|node| self.member(*node).zone).collect();
@@ -249,7 +249,8 @@ impl Setup {
             ring::Centre { copies: centre.copies, zones }
         };
         let centres: Vec<ring::Centre> = self.centres.iter().map(centre).collect();
-        options.ring(Layout { placement: self.placement, vnodes: self.vnodes, salt: 0 }, &members, &centres)
+        let layout = Layout { placement: self.placement, vnodes: self.vnodes, salt: 0 };
+        self.ring_options.ring(layout, &members, &centres)
     }
 }
 
@@ -262,12 +263,14 @@ impl Default for Setup {
             joiners: 0,
             placement: Placement::Random,
             vnodes: 8,
+            ring_options: RingOptions::default(),
             zones: Vec::new(),
             centres: Vec::new(),
             config: Config::default(),
             network: Network::default(),
             between: None,
             sync: None,
+            client_routing: ClientRouting::Any,
         }
     }
 }

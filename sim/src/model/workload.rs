@@ -24,7 +24,7 @@ pub struct Workload {
 }
 
 /// Which nodes the clients of a workload ask. Within those, each request goes to a random member that has not crashed.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub enum ClientRouting {
     /// The nodes of all datacenters.
     #[default]

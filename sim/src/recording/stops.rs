@@ -58,6 +58,7 @@ impl Lesson {
         match &stop.when {
             When::At(at) => Some(*at),
             When::After { op, plus } => Some(self.op(recording, op)?.end.as_ref()?.at + *plus),
+            When::AfterPrevious(_) => None,
         }
     }
 

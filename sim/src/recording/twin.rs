@@ -154,7 +154,7 @@ impl Recording {
             return true;
         };
         let follows = match step.and_then(|step| self.scenario().steps.get(step as usize)) {
-            Some(step) => matches!(step.when, When::After { .. }),
+            Some(step) => !matches!(step.when, When::At(_)),
             None => matches!(act, Act::Operation(_)),
         };
         follows || !self.is_under_load(position - 1)
@@ -246,13 +246,19 @@ impl Twin {
     }
 
     fn restarted(original: &Recording, file: &ScenarioFile, versus: &Versus, max_events: u64) -> Self {
-        let setup = versus.restarts_from().unwrap_or(original.setup());
+        let setup = versus.restarts_from().unwrap_or(file.setup());
         let setup = Setup { config: versus.change().apply(&setup.config), ..setup.clone() };
         // `about` says what an import has assumed, which holds for this run too.
-        let Scenario { title, about, expectations, .. } = original.scenario().clone();
-        let file = versus.with_its_options(file);
-        let stepless =
-            file.with_scenario(Scenario { title, about, setup, expectations, ..Scenario::default() });
+        let Scenario { title, about, data, filler, expectations, .. } = file.scenario().clone();
+        let stepless = ScenarioFile::from(Scenario {
+            title,
+            about,
+            setup,
+            data,
+            filler,
+            expectations,
+            ..Scenario::default()
+        });
         Self::opened(original, stepless.with_look(file.look().clone()), max_events)
     }
 

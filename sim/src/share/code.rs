@@ -184,16 +184,16 @@ impl<A: Code, B: Code> Code for (A, B) {
     }
 }
 
-/// Writes a struct as its fields, one after the other.
+/// Writes a struct as its fields, one after the other. Fields after a `;` are not written, and are read as their defaults.
 macro_rules! fields {
-    ($($name:ty { $($field:ident),* $(,)? })*) => {$(
+    ($($name:ty { $($field:ident),* $(; $($extra:ident),*)? })*) => {$(
         impl Code for $name {
             fn write(&self, out: &mut Vec<u8>) {
-                let Self { $($field),* } = self;
+                let Self { $($field,)* $($($extra: _,)*)? } = self;
                 $($field.write(out);)*
             }
             fn read(from: &mut Reader<'_>) -> Result<Self, Damaged> {
-                Ok(Self { $($field: Code::read(from)?),* })
+                Ok(Self { $($field: Code::read(from)?,)* $($($extra: Default::default(),)*)? })
             }
         }
     )*};

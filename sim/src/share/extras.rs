@@ -1,25 +1,33 @@
-//! The binary form of the settings that a [`Scenario`](crate::Scenario) has no field for.
+//! The tail of a scenario's binary form: the parts that version 1 of links had no place for.
 //!
-//! These settings follow the scenario's bytes, each with a tag, up to the end of the input. So a file without them is encoded
-//! exactly like its scenario, and a new kind of setting only needs a new tag.
+//! Each part has a tag, and they follow one another up to the end of the input. A part at its default is left out. So a scenario
+//! without them keeps the bytes of version 1, and a new kind of part only needs a new tag.
 
 use super::Damaged;
 use super::code::{Code, Reader, fields, variants};
 use super::limits::UNFIT_CHALLENGE;
 use crate::format::schema::VIEWS;
 use crate::model::challenge::{Challenge, Choice, Design, Need, Tunable};
-use crate::model::lesson::Lesson;
+use crate::model::lesson::{Lesson, Stop};
 use crate::model::limits::{check_key, check_value};
 use crate::model::look::{Callout, Ground, Look, Side, Target, Words, check_lang};
-use crate::model::scenario::{Extras, LessonExtras, ScenarioFile};
+use crate::model::scenario::Scenario;
 use crate::model::setup::Setup;
 use crate::model::tune::Tune;
 use crate::model::workload::ClientRouting;
 use ringside_core::merkle::Shape;
 use ringside_core::ring::{OptionError, RingOptions};
 use ringside_core::{Coordination, HintHolder, Key, ReadFanout, Value};
+use std::mem::take;
 
-enum Setting {
+const NO_LESSON: &str = "it has a part of a lesson, but no lesson";
+
+/// The tail of an encoded scenario.
+#[derive(Clone, Default)]
+pub(super) struct Extras(Vec<Extra>);
+
+#[derive(Clone)]
+enum Extra {
     Size(u64),
     Token(String, u64),
     Vnodes(String, u32),
@@ -42,6 +50,7 @@ enum Setting {
 }
 
 /// A part of a [`Look`].
+#[derive(Clone)]
 enum Addition {
     Lang(String),
     Callout(Callout),
@@ -53,7 +62,7 @@ enum Addition {
 }
 
 variants! {
-    Setting {
+    Extra {
         0 => Size(size),
         1 => Token(node, position),
         2 => Vnodes(node, count),
@@ -129,106 +138,128 @@ impl Code for Design {
 
 impl Code for Extras {
     fn write(&self, out: &mut Vec<u8>) {
-        let Self { ring, client_routing, data, filler, lesson, look, challenge } = self;
-        let mut add = |setting: Setting| setting.write(out);
-        ring.size().into_iter().for_each(|size| add(Setting::Size(size)));
-        ring.tokens().for_each(|(node, position)| add(Setting::Token(node.to_owned(), position)));
-        ring.vnodes().for_each(|(node, count)| add(Setting::Vnodes(node.to_owned(), count)));
-        ring.keys().for_each(|(key, position)| add(Setting::Placed(key.clone(), position)));
-        ring.merkle().into_iter().for_each(|shape| add(Setting::Merkle(shape.width(), shape.depth())));
-        data.iter().for_each(|(key, value)| add(Setting::Data(key.clone(), value.clone())));
-        (*filler > 0).then_some(Setting::Filler(*filler)).into_iter().for_each(&mut add);
-        ring.salt().into_iter().for_each(|salt| add(Setting::Salt(salt)));
-        lesson.takeaways.iter().for_each(|text| add(Setting::Takeaway(text.clone())));
-        lesson.views.iter().for_each(|(stop, name)| add(Setting::View(*stop, (*name).to_owned())));
-        lesson.versus.iter().for_each(|(stop, settings)| add(Setting::Versus(*stop, settings.clone())));
-        (ring.unit() > 1).then_some(Setting::Thousandths).into_iter().for_each(&mut add);
-        look.additions().into_iter().map(Setting::Look).for_each(&mut add);
-        challenge.iter().cloned().map(Setting::Challenge).for_each(&mut add);
-        if ring.read_fanout() == ReadFanout::Needed {
-            add(Setting::ReadsOnlyNeeded);
-        }
-        if ring.coordinator() == Coordination::Any {
-            add(Setting::AnyNodeCoordinates);
-        }
-        if ring.hint_holder() == HintHolder::Coordinator {
-            add(Setting::CoordinatorHoldsHints);
-        }
-        if !lesson.tune.is_empty() {
-            add(Setting::LessonTune(lesson.tune.to_string()));
-        }
-        if *client_routing == ClientRouting::Local {
-            add(Setting::LocalClients);
-        }
+        self.0.iter().for_each(|extra| extra.write(out));
     }
 
     fn read(from: &mut Reader<'_>) -> Result<Self, Damaged> {
-        let mut extras = Self::default();
+        let mut extras = Vec::new();
         while from.end().is_err() {
-            extras = extras.with(Setting::read(from)?).map_err(|why| from.wrong(&why))?;
+            extras.push(Extra::read(from)?);
         }
-        Ok(extras)
+        Ok(Self(extras))
     }
 }
 
 impl Extras {
-    /// Adds a setting, within the limits of scenario files.
-    fn with(mut self, setting: Setting) -> Result<Self, String> {
-        let ring = |changed: Result<RingOptions, OptionError>| changed.map_err(|error| error.to_string());
-        match setting {
-            Setting::Size(size) => self.ring = ring(self.ring.with_size(size))?,
-            Setting::Token(node, position) => self.ring = ring(self.ring.with_token(&node, position))?,
-            Setting::Vnodes(node, count) => self.ring = ring(self.ring.with_vnodes(&node, count))?,
-            Setting::Placed(key, position) => {
+    /// The extras of a scenario, in the order in which released links have them.
+    pub(super) fn of(scenario: &Scenario) -> Self {
+        let Scenario { setup, data, filler, lesson, challenge, look, .. } = scenario;
+        let ring = &setup.ring_options;
+        let stops = || (0..).zip(lesson.iter().flat_map(|lesson| &lesson.stops));
+        let tune = lesson.as_ref().map(|lesson| lesson.tune).filter(|tune| !tune.is_empty());
+        let mut all = Vec::from_iter(ring.size().map(Extra::Size));
+        all.extend(ring.tokens().map(|(node, position)| Extra::Token(node.to_owned(), position)));
+        all.extend(ring.vnodes().map(|(node, count)| Extra::Vnodes(node.to_owned(), count)));
+        all.extend(ring.keys().map(|(key, position)| Extra::Placed(key.clone(), position)));
+        all.extend(ring.merkle().map(|shape| Extra::Merkle(shape.width(), shape.depth())));
+        all.extend(data.iter().map(|(key, value)| Extra::Data(key.clone(), value.clone())));
+        all.extend((*filler > 0).then_some(Extra::Filler(*filler)));
+        all.extend(ring.salt().map(Extra::Salt));
+        all.extend(lesson.iter().flat_map(|lesson| &lesson.takeaways).cloned().map(Extra::Takeaway));
+        all.extend(stops().filter_map(|(index, stop)| Some(Extra::View(index, stop.view?.to_owned()))));
+        all.extend(stops().filter_map(|(index, stop)| Some(Extra::Versus(index, stop.versus.clone()?))));
+        all.extend((ring.unit() > 1).then_some(Extra::Thousandths));
+        all.extend(look.additions().into_iter().map(Extra::Look));
+        all.extend(challenge.clone().map(Extra::Challenge));
+        all.extend((ring.read_fanout() == ReadFanout::Needed).then_some(Extra::ReadsOnlyNeeded));
+        all.extend((ring.coordinator() == Coordination::Any).then_some(Extra::AnyNodeCoordinates));
+        all.extend((ring.hint_holder() == HintHolder::Coordinator).then_some(Extra::CoordinatorHoldsHints));
+        all.extend(tune.map(|tune| Extra::LessonTune(tune.to_string())));
+        all.extend((setup.client_routing == ClientRouting::Local).then_some(Extra::LocalClients));
+        Self(all)
+    }
+
+    /// The extras of a short link. That takes its lesson and its challenge from the built-in scenario, so they can be reworded there.
+    pub(super) fn of_short_link(mut self) -> Self {
+        self.0.retain(|extra| {
+            !matches!(
+                extra,
+                Extra::Takeaway(_)
+                    | Extra::View(..)
+                    | Extra::Versus(..)
+                    | Extra::LessonTune(_)
+                    | Extra::Challenge(_)
+            )
+        });
+        self
+    }
+
+    /// Adds the extras to a scenario that has none of them, within the limits of scenario files.
+    pub(super) fn added_to(self, mut scenario: Scenario) -> Result<Scenario, Damaged> {
+        self.0.into_iter().try_for_each(|extra| extra.add_to(&mut scenario)).map_err(Damaged)?;
+        Ok(scenario)
+    }
+}
+
+/// A scenario without the [extras that a short link has](Extras::of_short_link).
+pub(super) fn without_those_of_short_link(scenario: &Scenario) -> Scenario {
+    let setup = Setup {
+        ring_options: RingOptions::default(),
+        client_routing: ClientRouting::Any,
+        ..scenario.setup.clone()
+    };
+    Scenario { setup, data: Vec::new(), filler: 0, look: Look::default(), ..scenario.clone() }
+}
+
+impl Extra {
+    fn add_to(self, scenario: &mut Scenario) -> Result<(), String> {
+        let Scenario { setup, data, lesson, .. } = scenario;
+        let ring = &mut setup.ring_options;
+        match self {
+            Self::Size(size) => change(ring, |ring| ring.with_size(size))?,
+            Self::Token(node, position) => change(ring, |ring| ring.with_token(&node, position))?,
+            Self::Vnodes(node, count) => change(ring, |ring| ring.with_vnodes(&node, count))?,
+            Self::Placed(key, position) => {
                 check_key(key.as_str())?;
-                self.ring = ring(self.ring.with_key(key, position))?;
+                change(ring, |ring| ring.with_key(key, position))?;
             }
-            Setting::Merkle(width, depth) => {
-                self.ring =
-                    self.ring.with_merkle(Shape::new(width, depth).ok_or("no Merkle tree has this shape")?);
+            Self::Merkle(width, depth) => {
+                let shape = Shape::new(width, depth).ok_or("no Merkle tree has this shape")?;
+                *ring = take(ring).with_merkle(shape);
             }
-            Setting::Data(key, value) => {
+            Self::Data(key, value) => {
                 check_key(key.as_str())?;
                 check_value(value.as_str())?;
-                if self.data.len() >= ScenarioFile::MAX_DATA
-                    || self.data.iter().any(|(known, _)| *known == key)
-                {
+                if data.len() >= Scenario::MAX_DATA || data.iter().any(|(known, _)| *known == key) {
                     return Err("\"data\" has at most 1,024 keys, each once".to_owned());
                 }
-                self.data.push((key, value));
+                data.push((key, value));
             }
-            Setting::Filler(keys) if keys > ScenarioFile::MAX_FILLER => {
+            Self::Filler(keys) if keys > Scenario::MAX_FILLER => {
                 return Err("\"filler\" is at most 10,000".to_owned());
             }
-            Setting::Filler(keys) => self.filler = keys,
-            Setting::Salt(salt) if salt > u32::MAX.into() => return Err("\"salt\" is too large".to_owned()),
-            Setting::Salt(salt) => self.ring = self.ring.with_salt(salt),
-            Setting::Thousandths if self.ring.size().is_none_or(|size| size % 1_000 > 0 || size < 2_000) => {
+            Self::Filler(keys) => scenario.filler = keys,
+            Self::Salt(salt) if salt > u32::MAX.into() => return Err("\"salt\" is too large".to_owned()),
+            Self::Salt(salt) => *ring = take(ring).with_salt(salt),
+            Self::Thousandths if ring.size().is_none_or(|size| size % 1_000 > 0 || size < 2_000) => {
                 return Err("a ring with decimals has a whole size".to_owned());
             }
-            Setting::Thousandths => self.ring = self.ring.in_thousandths(),
-            Setting::ReadsOnlyNeeded => self.ring = self.ring.with_read_fanout(ReadFanout::Needed),
-            Setting::AnyNodeCoordinates => self.ring = self.ring.with_coordinator(Coordination::Any),
-            Setting::CoordinatorHoldsHints => self.ring = self.ring.with_hint_holder(HintHolder::Coordinator),
-            Setting::LocalClients => self.client_routing = ClientRouting::Local,
-            Setting::Look(addition) => self.look.add(addition)?,
-            Setting::Challenge(given) => self.challenge = Some(given),
-            Setting::Takeaway(text) => {
-                if self.lesson.takeaways.len() >= LessonExtras::MAX_TAKEAWAYS {
-                    return Err("a lesson has at most 5 takeaways".to_owned());
-                }
-                self.lesson.takeaways.push(bounded(text)?);
-            }
-            Setting::LessonTune(list) => self.lesson.tune = Tune::parse(&list)?,
-            Setting::View(stop, name) => {
+            Self::Thousandths => *ring = take(ring).in_thousandths(),
+            Self::ReadsOnlyNeeded => *ring = take(ring).with_read_fanout(ReadFanout::Needed),
+            Self::AnyNodeCoordinates => *ring = take(ring).with_coordinator(Coordination::Any),
+            Self::CoordinatorHoldsHints => *ring = take(ring).with_hint_holder(HintHolder::Coordinator),
+            Self::LocalClients => setup.client_routing = ClientRouting::Local,
+            Self::Look(addition) => scenario.look.add(addition)?,
+            Self::Challenge(challenge) => scenario.challenge = Some(challenge),
+            Self::Takeaway(text) => lesson.as_mut().ok_or(NO_LESSON)?.takeaways.push(text),
+            Self::LessonTune(list) => lesson.as_mut().ok_or(NO_LESSON)?.tune = Tune::parse(&list)?,
+            Self::View(index, name) => {
                 let name = VIEWS.into_iter().find(|known| *known == name).ok_or("no view has this name")?;
-                push_for_stop(&mut self.lesson.views, stop, name)?;
+                stop(lesson.as_mut(), index)?.view = Some(name);
             }
-            Setting::Versus(stop, settings) => {
-                push_for_stop(&mut self.lesson.versus, stop, bounded(settings)?)?;
-            }
+            Self::Versus(index, settings) => stop(lesson.as_mut(), index)?.versus = Some(settings),
         }
-        Ok(self)
+        Ok(())
     }
 }
 
@@ -279,14 +310,14 @@ impl Look {
     }
 }
 
-fn bounded(text: String) -> Result<String, &'static str> {
-    if text.len() > Lesson::MAX_TEXT { Err("a text of the lesson is too long") } else { Ok(text) }
+fn change(
+    ring: &mut RingOptions,
+    change: impl FnOnce(RingOptions) -> Result<RingOptions, OptionError>,
+) -> Result<(), String> {
+    *ring = change(take(ring)).map_err(|error| error.to_string())?;
+    Ok(())
 }
 
-fn push_for_stop<T>(list: &mut Vec<(u32, T)>, stop: u32, value: T) -> Result<(), &'static str> {
-    if stop as usize >= Lesson::MAX_STOPS || list.last().is_some_and(|(last, _)| *last >= stop) {
-        return Err("a lesson has at most 64 stops, each once and in order");
-    }
-    list.push((stop, value));
-    Ok(())
+fn stop(lesson: Option<&mut Lesson>, index: u32) -> Result<&mut Stop, &'static str> {
+    lesson.ok_or(NO_LESSON)?.stops.get_mut(index as usize).ok_or("the lesson has no such stop")
 }

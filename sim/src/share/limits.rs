@@ -5,7 +5,7 @@ use crate::format::{MAX_COUNT, MAX_EXPECTATIONS, MAX_FACTOR, MAX_STEPS};
 use crate::model::act::{Act, Carried, Operation};
 use crate::model::lesson::{Lesson, Question, Stop, Task, Way};
 use crate::model::limits::{check_key, check_value};
-use crate::model::scenario::{Expected, Extras, Scenario, Step, When};
+use crate::model::scenario::{Expected, Scenario, Step, When};
 use crate::model::setup::Setup;
 use crate::model::vocabulary::ConfigChange;
 use crate::model::{limits, workload};
@@ -54,7 +54,7 @@ pub(super) fn check(scenario: &Scenario) -> Result<(), Damaged> {
     for step in &scenario.steps {
         match &step.when {
             When::At(at) => within(*at <= Time::ZERO + MAX_TIME, "a step is later than 365d")?,
-            When::After { plus, .. } => {
+            When::After { plus, .. } | When::AfterPrevious(plus) => {
                 within(*plus <= MAX_TIME, "a step waits for longer than 365d")?;
                 within(
                     step.when.awaited().is_none_or(known),
@@ -68,26 +68,28 @@ pub(super) fn check(scenario: &Scenario) -> Result<(), Damaged> {
     }
     let mut expected = scenario.expectations.iter();
     expected.try_for_each(|expectation| check_expected(&expectation.what, &scenario.setup, &known))?;
+    within(scenario.setup.has_replicas() || !scenario.preloads(), "no node can hold its data")?;
+    within(scenario.challenge.iter().all(|challenge| challenge.fits(scenario)), UNFIT_CHALLENGE)?;
     scenario.lesson.as_ref().map_or(Ok(()), |lesson| check_lesson(lesson, &scenario.setup, &known))
-}
-
-pub(super) fn check_challenge(extras: &Extras, scenario: &Scenario) -> Result<(), Damaged> {
-    within(extras.challenge.iter().all(|challenge| challenge.fits(scenario)), UNFIT_CHALLENGE)
 }
 
 fn check_lesson(lesson: &Lesson, setup: &Setup, known: &dyn Fn(&str) -> bool) -> Result<(), Damaged> {
     let bounded = |text: &str, most: usize| within(text.len() <= most, "a text of the lesson is too long");
     within((1..=Lesson::MAX_NUMBER).contains(&lesson.number), "a lesson's number is not from 1 to 64")?;
     within((1..=Lesson::MAX_STOPS).contains(&lesson.stops.len()), "a lesson has 1 to 64 stops")?;
-    for Stop { when, name, say, question, task } in &lesson.stops {
+    within(lesson.takeaways.len() <= Lesson::MAX_TAKEAWAYS, "a lesson has at most 5 takeaways")?;
+    lesson.takeaways.iter().try_for_each(|text| bounded(text, Lesson::MAX_TEXT))?;
+    for Stop { when, name, say, view: _, versus, question, task } in &lesson.stops {
         let (known_op, longest) = match when {
             When::At(at) => (true, at.since(Time::ZERO)),
             When::After { op, plus } => (known(op), *plus),
+            When::AfterPrevious(plus) => (false, *plus),
         };
         within(known_op, "a stop waits for an operation that does not exist")?;
         within(longest <= MAX_TIME, "a stop is later than 365d")?;
         bounded(name, Lesson::MAX_NAME)?;
         bounded(say, Lesson::MAX_TEXT)?;
+        versus.iter().try_for_each(|settings| bounded(settings, Lesson::MAX_TEXT))?;
         if let Some(Question { ask, choices, answer, because }) = question {
             let count = u32::try_from(choices.len()).unwrap_or(u32::MAX);
             within((2..=Lesson::MAX_CHOICES).contains(&choices.len()), "a question has 2 to 5 choices")?;

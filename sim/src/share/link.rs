@@ -9,10 +9,11 @@
 mod changed;
 
 use super::code::{Code, Reader, fields, variants};
+use super::extras::{Extras, without_those_of_short_link};
 use super::{Damaged, MAX_BYTES, base64, copied, limits, read};
 use crate::format::builtin::{builtin, builtins, earlier};
 use crate::model::lesson::Lesson;
-use crate::model::scenario::{Extras, LessonExtras, Scenario, ScenarioFile};
+use crate::model::scenario::{Scenario, ScenarioFile};
 use crate::recording::{Placed, Recording};
 use changed::Changed;
 use ringside_core::Time;
@@ -20,7 +21,7 @@ use ringside_core::hash::Fingerprint;
 use std::fmt;
 use std::hash::Hasher;
 
-/// The content of a link, with a whole scenario file.
+/// The content of a link.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct FileLink {
@@ -28,19 +29,6 @@ pub struct FileLink {
     pub name: Option<String>,
     /// The file.
     pub file: ScenarioFile,
-    /// The manual actions, in order.
-    pub acts: Vec<Placed>,
-    /// The viewer's place in the run; `None` for the place at which a page opens a scenario.
-    pub place: Option<Place>,
-}
-
-/// The content of a link whose file fits in a [`Scenario`]. [`FileLink`] reads and writes every link.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Link {
-    /// The name of the built-in scenario that this one began as, if any.
-    pub name: Option<String>,
-    /// The scenario.
-    pub scenario: Scenario,
     /// The manual actions, in order.
     pub acts: Vec<Placed>,
     /// The viewer's place in the run; `None` for the place at which a page opens a scenario.
@@ -129,25 +117,16 @@ impl FileLink {
     /// The link, `#v1.…`: characters that a URL may have after its `#`.
     #[must_use]
     pub fn to_text(&self) -> String {
-        let base = self.name.as_deref().and_then(built_in);
         let (name, scenario) = (self.name.clone(), self.file.scenario());
-        let changed = name
-            .as_deref()
-            .zip(base.filter(|base| {
-                base.extras.lesson == self.file.extras.lesson && base.challenge() == self.file.challenge()
-            }))
-            .and_then(|(name, base)| Changed::between(name, base.scenario(), scenario));
-        let what = match (changed, &scenario.lesson) {
-            (Some(changed), _) => What::Changed(changed),
-            (None, Some(lesson)) => What::Taught(name, scenario.clone(), lesson.clone()),
-            (None, None) => What::Whole(name, scenario.clone()),
+        let changed =
+            name.as_deref().and_then(|name| Changed::between(name, built_in(name)?.scenario(), scenario));
+        let extras = Extras::of(scenario);
+        let (what, extras) = match (changed, &scenario.lesson) {
+            (Some(changed), _) => (What::Changed(changed), extras.of_short_link()),
+            (None, Some(lesson)) => (What::Taught(name, scenario.clone(), lesson.clone()), extras),
+            (None, None) => (What::Whole(name, scenario.clone()), extras),
         };
-        let (mut bytes, mut extras) = (Vec::new(), Extras::clone(&self.file.extras));
-        if matches!(what, What::Changed(_)) {
-            // The link omits the lesson's extras and the challenge. Like the lesson itself, they are taken from the built-in file
-            // when the link is read, so they can be reworded there.
-            (extras.lesson, extras.challenge) = (LessonExtras::default(), None);
-        }
+        let mut bytes = Vec::new();
         LinkBytes { what, acts: self.acts.clone(), place: self.place, view: None, extras }.write(&mut bytes);
         let sum = check_sum(&bytes);
         bytes.extend(sum);
@@ -170,42 +149,24 @@ impl FileLink {
             return Err(damaged());
         }
         let invalid = |error: Damaged| LinkError(format!("it holds no scenario that can be run: {error}"));
-        let LinkBytes { what, acts, place, view: _, mut extras } = read(bytes).map_err(invalid)?;
-        let (name, scenario) = match what {
-            What::Whole(name, scenario) => (name, scenario),
-            What::Taught(name, scenario, lesson) => (name, Scenario { lesson: Some(lesson), ..scenario }),
+        let LinkBytes { what, acts, place, view: _, extras } = read(bytes).map_err(invalid)?;
+        let (name, scenario, extras) = match what {
+            What::Whole(name, scenario) => (name, scenario, extras),
+            What::Taught(name, scenario, lesson) => {
+                (name, Scenario { lesson: Some(lesson), ..scenario }, extras)
+            }
             What::Changed(changed) => {
-                let is_its = |file: &ScenarioFile| changed::version_of(file.scenario()) == changed.version;
-                // Editions of a built-in scenario that differ only in their extras have the same `version` but different texts,
-                // so the extras in the link decide which edition is meant.
-                let has_its_extras = |file: &ScenarioFile| {
-                    Extras { lesson: LessonExtras::default(), challenge: None, ..Extras::clone(&file.extras) }
-                        == extras
-                };
-                let base = built_in(&changed.name).map(|current| {
-                    if is_its(&current) && has_its_extras(&current) {
-                        return current;
-                    }
-                    let mut editions = earlier(&changed.name).filter(is_its);
-                    let edition =
-                        if is_its(&current) { editions.find(has_its_extras) } else { editions.next() };
-                    edition.unwrap_or(current)
-                });
-                extras.lesson = base.as_ref().map(|file| file.extras.lesson.clone()).unwrap_or_default();
-                extras.challenge = base.as_ref().and_then(|file| file.challenge().cloned());
-                let base = base.map(|file| file.scenario().clone());
-                (Some(changed.name.clone()), changed.apply(base)?)
+                let extras = extras.of_short_link();
+                let base =
+                    edition(&changed, &extras).map(|file| without_those_of_short_link(file.scenario()));
+                (Some(changed.name.clone()), changed.apply(base)?, extras)
             }
         };
-        limits::check(&scenario)
-            .and_then(|()| limits::check_challenge(&extras, &scenario))
-            .map_err(invalid)?;
+        let scenario = extras.added_to(scenario).map_err(invalid)?;
+        limits::check(&scenario).map_err(invalid)?;
         limits::check_acts(&acts, &scenario)
             .map_err(|error| LinkError(format!("it is damaged, or not made by Ringside ({error})")))?;
-        if extras.preloads() && !scenario.setup.has_replicas() {
-            return Err(invalid(Damaged("no node can hold its data".to_owned())));
-        }
-        Ok(Self { name, file: ScenarioFile::new(scenario, extras), acts, place })
+        Ok(Self { name, file: scenario.into(), acts, place })
     }
 }
 
@@ -213,39 +174,24 @@ fn built_in(name: &str) -> Option<ScenarioFile> {
     ScenarioFile::parse(builtin(name)?).ok()
 }
 
-impl From<Link> for FileLink {
-    fn from(Link { name, scenario, acts, place }: Link) -> Self {
-        Self { name, file: scenario.into(), acts, place }
-    }
-}
-
-impl Link {
-    /// As [`FileLink::to`].
-    #[must_use]
-    pub fn to(scenario: Scenario) -> Self {
-        Self { name: FileLink::to(scenario.clone().into()).name, scenario, ..Self::default() }
-    }
-
-    /// As [`FileLink::to_text`].
-    #[must_use]
-    pub fn to_text(&self) -> String {
-        FileLink::from(self.clone()).to_text()
-    }
-
-    /// Reads a link as [`FileLink::parse`] does.
-    ///
-    /// # Errors
-    /// As [`FileLink::parse`]; also if its file has settings that a [`Scenario`] cannot hold.
-    pub fn parse(text: &str) -> Result<Self, LinkError> {
-        Self::of(FileLink::parse(text)?)
-    }
-
-    fn of(FileLink { name, file, acts, place }: FileLink) -> Result<Self, LinkError> {
-        let scenario = file.into_scenario().map_err(|what| {
-            LinkError(format!("it has {what}, which a Link cannot hold; read it with FileLink::parse"))
-        })?;
-        Ok(Self { name, scenario, acts, place })
-    }
+/// The edition of a built-in scenario that a short link begins with. Editions that differ only in their extras have the same
+/// `version` but different texts, so the link's extras decide between them.
+fn edition(changed: &Changed, extras: &Extras) -> Option<ScenarioFile> {
+    let has_its_version = |file: &ScenarioFile| changed::version_of(file.scenario()) == changed.version;
+    let has_its_extras = |file: &ScenarioFile| {
+        let with_them = extras.clone().added_to(without_those_of_short_link(file.scenario()));
+        with_them.is_ok_and(|scenario| scenario == *file.scenario())
+    };
+    let current = built_in(&changed.name)?;
+    let mut editions = earlier(&changed.name).filter(has_its_version);
+    let edition = if !has_its_version(&current) {
+        editions.next()
+    } else if has_its_extras(&current) {
+        None
+    } else {
+        editions.find(has_its_extras)
+    };
+    Some(edition.unwrap_or(current))
 }
 
 /// The bytes of a link, decoded and, where necessary, inflated.

@@ -15,9 +15,10 @@ mod types;
 
 use crate::check::Judged;
 use crate::model::lesson::Lesson;
-use crate::model::scenario::{Extras, Scenario, ScenarioFile};
+use crate::model::scenario::{Scenario, ScenarioFile};
 use crate::recording::Placed;
 use code::{Code, Reader};
+use extras::Extras;
 use std::fmt;
 
 /// The reason why bytes cannot be read.
@@ -35,23 +36,14 @@ impl std::error::Error for Damaged {}
 /// The longest input in bytes, the same as for a scenario file.
 pub(crate) const MAX_BYTES: usize = Scenario::MAX_BYTES;
 
-impl Scenario {
-    /// The scenario as bytes.
+impl ScenarioFile {
+    /// The file as bytes.
     #[must_use]
     pub fn to_bytes(&self) -> Vec<u8> {
         let mut out = Vec::new();
-        self.write(&mut out);
-        self.lesson.write(&mut out);
-        out
-    }
-}
-
-impl ScenarioFile {
-    /// The file as bytes. If the file has no settings beyond its scenario, the bytes equal those of [`Scenario::to_bytes`].
-    #[must_use]
-    pub fn to_bytes(&self) -> Vec<u8> {
-        let mut out = self.scenario.to_bytes();
-        self.extras.write(&mut out);
+        self.scenario().write(&mut out);
+        self.scenario().lesson.write(&mut out);
+        Extras::of(self.scenario()).write(&mut out);
         out
     }
 
@@ -61,10 +53,9 @@ impl ScenarioFile {
     /// The bytes are cut short, longer than [`Scenario::MAX_BYTES`], not in this format, or past a limit of scenario files.
     pub fn from_encoded(bytes: &[u8]) -> Result<Self, Damaged> {
         let ((scenario, lesson), extras) = read::<((Scenario, Option<Lesson>), Extras)>(bytes)?;
-        let scenario = Scenario { lesson, ..scenario };
+        let scenario = extras.added_to(Scenario { lesson, ..scenario })?;
         limits::check(&scenario)?;
-        limits::check_challenge(&extras, &scenario)?;
-        Ok(Self::new(scenario, extras))
+        Ok(scenario.into())
     }
 }
 

@@ -32,13 +32,13 @@ fn every_scenario_comes_back_and_runs_the_same() {
 
 #[test]
 fn bytes_that_are_cut_or_longer_are_refused() {
-    let bytes = story().to_bytes();
+    let bytes = ScenarioFile::from(story()).to_bytes();
     for end in 0..bytes.len() {
         assert!(ScenarioFile::from_encoded(&bytes[..end]).is_err(), "cut at {end}");
     }
     let longer = [&bytes[..], &[99]].concat();
     let error = ScenarioFile::from_encoded(&longer).unwrap_err().to_string();
-    assert_eq!(error, format!("byte {}: no such Setting", longer.len()));
+    assert_eq!(error, format!("byte {}: no such Extra", longer.len()));
     assert!(
         ScenarioFile::from_encoded(&vec![0; MAX_BYTES + 1]).unwrap_err().to_string().contains("too many")
     );
@@ -101,7 +101,7 @@ proptest! {
 
     #[test]
     fn a_damaged_byte_is_read_or_refused(at in 0_usize..600, byte in any::<u8>()) {
-        let mut bytes = story().to_bytes();
+        let mut bytes = ScenarioFile::from(story()).to_bytes();
         let at = at % bytes.len();
         bytes[at] = byte;
         if let Ok(scenario) = ScenarioFile::from_encoded(&bytes) {

@@ -70,10 +70,22 @@ impl Code for Value {
     }
 }
 
-/// The scenario without its lesson, which is stored separately: links from before there were lessons can still be read.
+/// The scenario without its lesson, which is stored separately, and without its [extras](super::extras).
 impl Code for Scenario {
     fn write(&self, out: &mut Vec<u8>) {
-        let Self { title, about, setup, until, steps, expectations, lesson: _ } = self;
+        let Self {
+            title,
+            about,
+            setup,
+            until,
+            steps,
+            expectations,
+            lesson: _,
+            data: _,
+            filler: _,
+            challenge: _,
+            look: _,
+        } = self;
         title.write(out);
         about.write(out);
         setup.write(out);
@@ -89,20 +101,58 @@ impl Code for Scenario {
             until: Code::read(from)?,
             steps: Code::read(from)?,
             expectations: Code::read(from)?,
-            lesson: None,
+            ..Self::default()
         })
     }
+}
+
+/// A step without a time is encoded as one that waits for an operation with an empty name, which no operation has.
+impl Code for When {
+    fn write(&self, out: &mut Vec<u8>) {
+        match self {
+            Self::At(time) => Timing::At(*time),
+            Self::After { op, plus } => Timing::After(op.clone(), *plus),
+            Self::AfterPrevious(pause) => Timing::After(String::new(), *pause),
+        }
+        .write(out);
+    }
+    fn read(from: &mut Reader<'_>) -> Result<Self, Damaged> {
+        Ok(match Timing::read(from)? {
+            Timing::At(time) => Self::At(time),
+            Timing::After(op, pause) if op.is_empty() => Self::AfterPrevious(pause),
+            Timing::After(op, plus) => Self::After { op, plus },
+        })
+    }
+}
+
+/// The encoded form of a [`When`].
+enum Timing {
+    At(Time),
+    After(String, Span),
 }
 
 /// The marker for datacenters: a 0 in two bytes, which is not the encoding of any number.
 const DATACENTERS: [u8; 2] = [0x80, 0];
 
 /// Datacenters are encoded before the names of the nodes, after a marker, and only if there are any. So setups without them
-/// keep the bytes of version 1.
+/// keep the bytes of version 1. The ring's options and the routing of clients are [extras](super::extras).
 impl Code for Setup {
     fn write(&self, out: &mut Vec<u8>) {
-        let Self { seed, names, joiners, placement, vnodes, zones, centres, config, network, between, sync } =
-            self;
+        let Self {
+            seed,
+            names,
+            joiners,
+            placement,
+            vnodes,
+            zones,
+            centres,
+            config,
+            network,
+            between,
+            sync,
+            ring_options: _,
+            client_routing: _,
+        } = self;
         seed.write(out);
         if !centres.is_empty() || between.is_some() {
             out.extend(DATACENTERS);
@@ -133,13 +183,14 @@ impl Code for Setup {
             config: Code::read(from)?,
             network: Code::read(from)?,
             sync: Code::read(from)?,
+            ..Self::default()
         })
     }
 }
 
 fields! {
-    Lesson { number, stops }
-    Stop { when, name, say, question, task }
+    Lesson { number, stops; takeaways, tune }
+    Stop { when, name, say, question, task; view, versus }
     Question { ask, choices, answer, because }
     Task { ask, way, done, then }
     LessonDeed { plus, act }
@@ -171,7 +222,7 @@ variants! {
         0 => Fixed(span), 1 => Uniform { low, high }, 2 => Exponential { mean },
         3 => Pareto { min, alpha_thousandths }, 4 => Preset(preset),
     }
-    When { 0 => At(time), 1 => After { op, plus } }
+    Timing { 0 => At(time), 1 => After(op, plus) }
     Act {
         0 => Operation(operation), 1 => Crash(node), 2 => Restart(node), 3 => Partition(groups), 4 => Link(change),
         5 => Heal, 6 => Hold(matcher), 7 => Release(matcher), 8 => Drop { matcher, count }, 9 => Set(change), 10 => Note,

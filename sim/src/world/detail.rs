@@ -6,7 +6,7 @@
 use super::World;
 use crate::history::trace::{Event, What};
 use crate::model::references::MessageId;
-use crate::model::scenario::Scenario;
+use crate::model::scenario::{Scenario, ScenarioFile};
 use crate::support::rng::{Purpose, Rng};
 use ringside_core::{Disk, Kind, NodeId, Note, Span};
 use std::sync::Arc;
@@ -60,8 +60,8 @@ impl World {
     /// As [`World::new`], but faster for a run without a trace: it computes no `World::digest`, and its events are not
     /// suitable for a log.
     #[must_use]
-    pub fn untraced(scenario: Arc<Scenario>) -> Self {
-        Self { detail: Detail::Nothing, ..Self::new(scenario) }
+    pub fn untraced(file: &ScenarioFile) -> Self {
+        Self { detail: Detail::Nothing, ..Self::new(file) }
     }
 
     /// A copy of a world without steps, in which nothing has happened yet, for a scenario with the same setup. Its steps
@@ -90,11 +90,11 @@ mod tests {
     #[test]
     fn an_untraced_run_leaves_the_same_disks() {
         for seed in 0..40 {
-            let scenario = Arc::new(crate::analysis::explore::draw::scenario(seed));
+            let file = ScenarioFile::from(crate::analysis::explore::draw::scenario(seed));
             let [full, fast] = [World::new, World::untraced].map(|start| {
-                let mut world = start(Arc::clone(&scenario));
+                let mut world = start(&file);
                 while world.position() < 1_000 && world.step(None) {}
-                (world.now(), scenario.setup.nodes().map(|node| world.disk(node).clone()).collect::<Vec<_>>())
+                (world.now(), file.setup().nodes().map(|node| world.disk(node).clone()).collect::<Vec<_>>())
             });
             assert!(full == fast, "seed {seed}");
         }

@@ -62,7 +62,8 @@ impl World {
             self.manual_loads += 1;
         }
         self.last_step = self.last_step.max(self.now + what.lasts);
-        let homes = self.client_routing.homes(&self.scenario.setup, self.plan().ring().members());
+        let homes =
+            self.scenario.setup.client_routing.homes(&self.scenario.setup, self.plan().ring().members());
         self.loads.push(Load::new(what, homes, number, self.now, self.scenario.setup.seed));
         self.plan_next(u32::try_from(self.loads.len() - 1).expect("there are few acts"));
     }

@@ -56,7 +56,7 @@ fn seeds() -> impl Iterator<Item = Vec<u8>> {
 
 /// A link whose manual actions are those of the first steps that are possible at the start of a run.
 fn manual(original: &ScenarioFile) -> FileLink {
-    let mut recording = Recording::open(original.cluster(original.setup().clone()), Vec::new());
+    let mut recording = Recording::open(original.setup().clone().into(), Vec::new());
     for step in original.scenario().steps.iter().take(8) {
         if let Ok(branch) = recording.branch(recording.len(), recording.ended(), step.act.clone()) {
             recording = branch;

@@ -6,7 +6,7 @@ use std::path::Path;
 
 use ringside_sim::check::expect::expect;
 use ringside_sim::warnings::warnings;
-use ringside_sim::{Placed, Recording, Scenario, ScenarioFile};
+use ringside_sim::{Placed, Recording, ScenarioFile};
 
 /// A valid scenario may run for minutes, so only its first events are simulated.
 const MAX_EVENTS: u64 = 500;
@@ -31,9 +31,10 @@ pub fn seed(target: &str, inputs: impl IntoIterator<Item = impl AsRef<[u8]>>) {
 
 /// The scenario without title, description, narration and lesson.
 pub fn without_prose(file: &ScenarioFile) -> ScenarioFile {
-    let Scenario { setup, until, mut steps, expectations, .. } = file.scenario().clone();
-    for step in &mut steps {
-        step.say = None;
-    }
-    file.with_scenario(Scenario { setup, until, steps, expectations, ..Scenario::default() })
+    file.edited(|scenario| {
+        scenario.title.clear();
+        scenario.about.clear();
+        scenario.lesson = None;
+        scenario.steps.iter_mut().for_each(|step| step.say = None);
+    })
 }

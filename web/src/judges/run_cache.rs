@@ -159,7 +159,7 @@ mod tests {
         let recording = run(builtin("sandbox").unwrap());
         let mut cache = RunCache::default();
         assert!(cache.check(&[1, 2, 3], &[0], 10, 10).is_err());
-        assert!(cache.check(&recording.scenario().to_bytes(), &[9], 10, 10).is_err());
+        assert!(cache.check(&recording.file().to_bytes(), &[9], 10, 10).is_err());
         assert_eq!(judged(&mut cache, &recording, 0).judgements, recording.judge(0));
     }
 }

@@ -28,11 +28,11 @@ mod tests {
         run.run_to_end();
         let end = run.trace().ops[0].end.as_ref().map(|end| (end.at, end.position)).unwrap();
         let run = run.branch(end.1, end.0, Act::Crash(NodeId(1))).unwrap();
-        let text = write(&run.scenario().to_bytes(), &share::acts_to_bytes(run.acts())).unwrap();
+        let text = write(&run.file().to_bytes(), &share::acts_to_bytes(run.acts())).unwrap();
         let last = Scenario::parse(&text).unwrap().steps.pop().unwrap();
         assert_eq!(last.act, Act::Crash(NodeId(1)));
         assert_eq!(last.when, ringside_sim::When::At(end.0 + Span::from_micros(1)));
-        let own = write(&run.scenario().to_bytes(), &share::acts_to_bytes(&[])).unwrap();
+        let own = write(&run.file().to_bytes(), &share::acts_to_bytes(&[])).unwrap();
         assert_eq!(Scenario::parse(&own).unwrap(), *run.scenario());
     }
 }

@@ -271,7 +271,7 @@ fn next(view: &View<'_>, matcher: &Matcher, count: u32, fate: &str, rest: &str) 
 
 fn workload(view: &View<'_>, load: &Workload) -> Sentence {
     let homes =
-        view.recording.file().client_routing().homes(view.setup(), view.snapshot.plan.ring().members());
+        view.recording.setup().client_routing.homes(view.setup(), view.snapshot.plan.ring().members());
     let rate = super::count(load.rate, "request");
     let keys = super::count(load.keys, "key");
     let clients = match load.clients_in(&homes) {

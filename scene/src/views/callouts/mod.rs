@@ -68,6 +68,7 @@ fn passed(view: &View<'_>, when: &When) -> Option<Time> {
     match when {
         When::At(at) => Some(*at).filter(|at| *at <= view.now),
         When::After { op, .. } => Some(view.trace().op_named(op)?.end_by(view.position)?.at),
+        When::AfterPrevious(_) => None,
     }
 }
 

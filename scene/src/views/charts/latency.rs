@@ -14,7 +14,7 @@ use crate::{Size, View};
 use ringside_core::{RequestId, Span};
 use ringside_sim::predict::{Coordinator, Latency, Model, Prediction, Waits};
 use ringside_sim::traffic::Traffic;
-use ringside_sim::{Delays, Op, Recording, Scenario, Setup};
+use ringside_sim::{Delays, Op, Recording, ScenarioFile, Setup};
 use std::cell::RefCell;
 use std::sync::Arc;
 
@@ -121,9 +121,8 @@ impl Fresh {
 
 /// The input for the prediction model: a scenario without steps, with the network as it is at the view's position.
 #[must_use]
-pub fn in_force(view: &View<'_>) -> Scenario {
-    let setup = Setup { network: view.snapshot.network.clone(), ..Setup::bare() };
-    Scenario { setup, ..Scenario::default() }
+pub fn in_force(view: &View<'_>) -> ScenarioFile {
+    Setup { network: view.snapshot.network.clone(), ..Setup::bare() }.into()
 }
 
 /// Why the model does not apply to a run; `None` if it does. The model would count a local quorum among the replicas of all
@@ -235,7 +234,7 @@ mod tests {
     use crate::views::StageView;
     use ringside_core::{Level, NodeId, Time};
     use ringside_sim::traffic::percentile;
-    use ringside_sim::{Act, ConfigChange, Delay, Delays, NetworkChange};
+    use ringside_sim::{Act, ConfigChange, Delay, Delays, NetworkChange, Scenario};
 
     #[test]
     fn a_stale_get_is_measured_as_one() {
@@ -260,10 +259,10 @@ mod tests {
         let run = stale_read(vec![(600, Act::Network(slower)), (700, put("w2", walk()[0], "eggs"))]);
         run.at(run.end(), |view| {
             assert_eq!(measured(view).puts().latencies().len(), 1, "the first put had other delays");
-            let sent = ringside_sim::ScenarioFile::from_encoded(&in_force(view).to_bytes()).unwrap();
+            let sent = ScenarioFile::from_encoded(&in_force(view).to_bytes()).unwrap();
             assert_eq!(sent.setup().network.delay, Delays::all(delay));
         });
-        run.at(1, |view| assert_eq!(in_force(view).setup.network, view.setup().network));
+        run.at(1, |view| assert_eq!(in_force(view).setup().network, view.setup().network));
     }
 
     fn picture(view: &View<'_>, size: Size) -> Vec<Mark> {

@@ -6,7 +6,7 @@ use crate::narration::explain::{gets_need, has_fallbacks, notices_failures};
 use crate::narration::text;
 use ringside_core::{Config, Key, Span};
 use ringside_sim::guarantee::quorums_overlap;
-use ringside_sim::{Delay, Delays, Scenario, Setup, Snapshot};
+use ringside_sim::{Delay, Delays, ScenarioFile, Setup, Snapshot};
 
 const STALE_BY_FALLBACK: &str = "a get may be stale if a fallback stands in for a slow replica";
 
@@ -180,10 +180,10 @@ pub fn reachable(snapshot: &Snapshot, config: &Config, key: &Key) -> u32 {
 
 /// The input for the prediction model: a scenario without steps, with these message delays.
 #[must_use]
-pub fn question(delays: Delays) -> Scenario {
+pub fn question(delays: Delays) -> ScenarioFile {
     let mut setup = Setup::bare();
     setup.network.delay = delays;
-    Scenario { setup, ..Scenario::default() }
+    setup.into()
 }
 
 /// The assumptions behind the predictions, such as `Median latency at 1 ms to 4 ms a hop, with no failures.`
@@ -227,7 +227,7 @@ mod tests {
     use super::*;
     use crate::narration::explain;
     use ringside_core::{Detector, Quorum, ReadRepair};
-    use ringside_sim::Preset;
+    use ringside_sim::{Preset, Scenario};
 
     fn config(n: u32, r: u32, w: u32) -> Config {
         Config { n, r, w, ..Config::bare() }

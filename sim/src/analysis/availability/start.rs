@@ -81,7 +81,8 @@ fn before_first_request(steps: &[Step]) -> Vec<usize> {
     for (index, step) in steps.iter().enumerate() {
         let at = match &step.when {
             When::At(at) => Some(*at),
-            When::After { .. } => previous.zip(step.when.pause()).map(|(previous, pause)| previous + pause),
+            When::AfterPrevious(pause) => previous.map(|previous| previous + *pause),
+            When::After { .. } => None,
         };
         timed.extend(at.map(|at| (index, at)));
         previous = at.filter(|_| !is_request(&step.act));

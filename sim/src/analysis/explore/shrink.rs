@@ -2,7 +2,7 @@
 
 use super::examine::{Break, examine};
 use crate::model::act::{Act, Carried};
-use crate::model::scenario::{Extras, Scenario, ScenarioFile, Step, When};
+use crate::model::scenario::{Scenario, ScenarioFile, Step, When};
 use crate::model::setup::Network;
 use crate::model::vocabulary::{ConfigChange, SETTINGS};
 use crate::model::workload::ClientRouting;
@@ -56,11 +56,10 @@ fn events_of(file: &ScenarioFile, most: u64) -> u64 {
 }
 
 fn smallest(file: &ScenarioFile, tries: u32, fails: &dyn Fn(&ScenarioFile) -> bool) -> ScenarioFile {
-    let mut search =
-        Search { best: file.scenario().clone(), extras: Extras::clone(&file.extras), fails, left: tries };
+    let mut search = Search { best: file.scenario().clone(), fails, left: tries };
     loop {
         let before = search.file();
-        search.drop_extras();
+        search.drop_options();
         search.drop_steps();
         search.simplify();
         search.round_moments();
@@ -72,37 +71,37 @@ fn smallest(file: &ScenarioFile, tries: u32, fails: &dyn Fn(&ScenarioFile) -> bo
 
 struct Search<'a> {
     best: Scenario,
-    extras: Extras,
     fails: &'a dyn Fn(&ScenarioFile) -> bool,
     left: u32,
 }
 
 impl Search<'_> {
     fn file(&self) -> ScenarioFile {
-        ScenarioFile::new(self.best.clone(), self.extras.clone())
+        self.best.clone().into()
     }
 
-    fn drop_extras(&mut self) {
-        let simpler: [fn(&mut Extras); 4] = [
-            |extras| extras.data.clear(),
-            |extras| extras.client_routing = ClientRouting::Any,
-            |extras| extras.ring = RingOptions::default(),
-            |extras| extras.ring = extras.ring.clone().for_nodes(&|_| false),
-        ];
-        for simpler in simpler {
-            let mut extras = self.extras.clone();
-            simpler(&mut extras);
-            self.offer_file(&ScenarioFile::new(self.best.clone(), extras));
+    /// Tries to do without the preloaded data, the routing and the ring's options.
+    fn drop_options(&mut self) {
+        self.offer_each(&[
+            |scenario| scenario.data.clear(),
+            |scenario| scenario.setup.client_routing = ClientRouting::Any,
+            |scenario| scenario.setup.ring_options = RingOptions::default(),
+            |Scenario { setup, .. }| setup.ring_options = setup.ring_options.clone().for_nodes(&|_| false),
+        ]);
+    }
+
+    /// Tries each simplification on its own, so that one which hides the failure does not block the others.
+    fn offer_each(&mut self, simplifications: &[fn(&mut Scenario)]) {
+        for simplify in simplifications {
+            let mut candidate = self.best.clone();
+            simplify(&mut candidate);
+            self.offer(&candidate);
         }
-    }
-
-    fn offer(&mut self, candidate: &Scenario) -> bool {
-        self.offer_file(&ScenarioFile::new(candidate.clone(), self.extras.clone()))
     }
 
     /// Keeps the candidate as the best so far if it still fails. It is written as TOML and read back first, since removing a step
     /// that names a joining node may renumber the other joiners.
-    fn offer_file(&mut self, candidate: &ScenarioFile) -> bool {
+    fn offer(&mut self, candidate: &Scenario) -> bool {
         let Ok(candidate) = ScenarioFile::parse(&candidate.to_toml()) else { return false };
         if self.left == 0 || candidate == self.file() {
             return false;
@@ -110,7 +109,7 @@ impl Search<'_> {
         self.left -= 1;
         let fails = (self.fails)(&candidate);
         if fails {
-            (self.best, self.extras) = (candidate.scenario().clone(), Extras::clone(&candidate.extras));
+            self.best = candidate.scenario().clone();
         }
         fails
     }
@@ -138,9 +137,8 @@ impl Search<'_> {
         }
     }
 
-    /// Each simplification is tried on its own, so that one which hides the failure does not block the others.
     fn simplify(&mut self) {
-        let simpler: [fn(&mut Scenario); 12] = [
+        self.offer_each(&[
             |scenario| scenario.setup.network = Network::default(),
             |scenario| scenario.setup.network.loss = Ratio::ZERO,
             |scenario| scenario.setup.network.duplicate = Ratio::ZERO,
@@ -156,12 +154,7 @@ impl Search<'_> {
                 let used = nodes_used(&scenario.steps).max(1);
                 keep_nodes(scenario, used);
             },
-        ];
-        for simpler in simpler {
-            let mut candidate = self.best.clone();
-            simpler(&mut candidate);
-            self.offer(&candidate);
-        }
+        ]);
         self.simplify_settings();
         while self.best.setup.names.len() > nodes_used(&self.best.steps).max(1) {
             let mut candidate = self.best.clone();
@@ -197,7 +190,9 @@ impl Search<'_> {
             for step in &mut candidate.steps {
                 match &mut step.when {
                     When::At(at) => *at = Time::from_micros(at.as_micros() / unit * unit),
-                    When::After { plus, .. } => *plus = Span::from_micros(plus.as_micros() / unit * unit),
+                    When::After { plus, .. } | When::AfterPrevious(plus) => {
+                        *plus = Span::from_micros(plus.as_micros() / unit * unit)
+                    }
                 }
             }
             self.offer(&candidate);

@@ -19,7 +19,7 @@ pub fn routing(recording: &Recording, snapshot: &Snapshot) -> Vec<String> {
 
 fn roaming_client(recording: &Recording, position: u64) -> Option<String> {
     let setup = recording.setup();
-    if setup.centres.len() < 2 || recording.file().client_routing() != ClientRouting::Any {
+    if setup.centres.len() < 2 || recording.setup().client_routing != ClientRouting::Any {
         return None;
     }
     let levels = Levels::of(recording);

@@ -40,7 +40,7 @@ fn group(setup: &Setup, steps: &[Step]) -> Option<(String, usize)> {
     let first = steps.first().filter(|step| !matches!(step.act, Act::Operation(_)))?;
     let [node] = first.act.nodes()[..] else { return None };
     let together =
-        if first.when.pause().is_some() { When::after_previous(Span::ZERO) } else { first.when.clone() };
+        if first.when.pause().is_some() { When::AfterPrevious(Span::ZERO) } else { first.when.clone() };
     let is_repeated = |step: &&Step| step.when == together && step.act.name() == first.act.name();
     let repeats = steps[1..].iter().take_while(is_repeated);
     repeats.clone().next()?;

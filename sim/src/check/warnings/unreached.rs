@@ -81,7 +81,7 @@ pub(crate) fn not_begun(recording: &Recording, position: u64, id: &str) -> Optio
         When::At(at) => {
             Some(format!("the run ended first, at {}, and its step is at {at}", recording.ended()))
         }
-        when if when.awaited().is_none() => Some(UNFINISHED.to_owned()),
+        When::AfterPrevious(_) => Some(UNFINISHED.to_owned()),
         When::After { op, .. } => Some(format!("it waits for {op}, which {}", fate(recording, op))),
     }
 }

@@ -29,7 +29,7 @@ impl Tuner {
     /// All settings of `[cluster]` that these choices change, including those of the chosen case. `file` is the scenario file,
     /// with keys and tokens at the chosen positions.
     pub(super) fn versus(&self, choices: &Choices, file: &ScenarioFile) -> Result<Versus, String> {
-        self.of_case(choices, file)?.then(&choices.versus(), file)
+        self.of_case(choices, file)?.then(&choices.versus())
     }
 
     /// What the chosen case alone changes.

@@ -147,7 +147,10 @@ fn a_file_with_datacenters_is_written_as_it_was_read() {
                  [[step]]\nat = \"2ms\"\nget = { key = \"cart\", via = \"e1\", r = 5 }\n";
     let scenario = two_datacenters(steps);
     assert_eq!(scenario.to_toml(), format!("{TWO_DATACENTERS}{steps}"));
-    assert_eq!(ScenarioFile::from_encoded(&scenario.to_bytes()), Ok(scenario.clone().into()));
+    assert_eq!(
+        ScenarioFile::from_encoded(&ScenarioFile::from(scenario.clone()).to_bytes()),
+        Ok(scenario.clone().into())
+    );
     let Act::Operation(Operation { kind, .. }) = &scenario.steps[1].act else { panic!("it is a get") };
     assert_eq!(kind.level(), Some(Level::Count(5)));
     assert_eq!(scenario.setup.between, Some(crate::support::delay::Delay::Fixed(Span::from_millis(40))));

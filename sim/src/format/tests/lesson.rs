@@ -5,7 +5,7 @@ use crate::format::builtin::builtins;
 use crate::model::lesson::{Lesson, Question, Stop, Task, Way};
 use crate::model::scenario::{Expected, Scenario, ScenarioFile, When};
 use crate::recording::Recording;
-use crate::share::link::Link;
+use crate::share::link::FileLink;
 use ringside_core::{NodeId, Span, Time};
 
 const STORY: &str = r#"ringside = 1
@@ -52,7 +52,7 @@ fn read(file: &str) -> Scenario {
 #[test]
 fn a_lesson_is_read_as_it_is_written() {
     let scenario = read(&format!("{STORY}{LESSON}"));
-    let Lesson { number, stops } = scenario.lesson.as_ref().expect("there is one");
+    let Lesson { number, stops, .. } = scenario.lesson.as_ref().expect("there is one");
     assert_eq!((*number, stops.len()), (3, 3));
     let Stop { when, name, question, task, .. } = &stops[0];
     assert_eq!((when, name.as_str(), task), (&When::At(Time::from_micros(20_000)), "One", &None));
@@ -75,7 +75,7 @@ fn a_lesson_is_read_as_it_is_written() {
         matches!(&stops[2].task, Some(Task { way: Way::Select(nodes), .. }) if nodes.contains(&NodeId(0)))
     );
     assert_eq!(read(&scenario.to_toml()), scenario, "and written as it is read");
-    let bytes = scenario.to_bytes();
+    let bytes = ScenarioFile::from(scenario.clone()).to_bytes();
     assert_eq!(ScenarioFile::from_encoded(&bytes), Ok(scenario.into()));
 }
 
@@ -160,6 +160,6 @@ fn number_name_and_say_are_optional_and_survive_files_and_links() {
     assert_eq!((lesson.number, names), (1, vec!["Stop 1", "Question 1", "Task 1", "Question 2"]));
     assert!(lesson.stops.iter().all(|stop| stop.say.is_empty()));
     assert_eq!(Scenario::parse(&scenario.to_toml()).as_ref(), Ok(&scenario));
-    let link = Link { name: None, scenario, acts: Vec::new(), place: None };
-    assert_eq!(Link::parse(&link.to_text()), Ok(link));
+    let link = FileLink::to(scenario.into());
+    assert_eq!(FileLink::parse(&link.to_text()), Ok(link));
 }

@@ -104,7 +104,10 @@ fn settings_of_a_year_are_written_linked_and_run() {
             "{year}failure_detector = '{detector}'\n[[step]]\nat = '1s'\ndelete = {{ key = 'k' }}"
         ));
         assert_eq!(Scenario::parse(&scenario.to_toml()).as_ref(), Ok(&scenario));
-        assert_eq!(ScenarioFile::from_encoded(&scenario.to_bytes()), Ok(scenario.clone().into()));
+        assert_eq!(
+            ScenarioFile::from_encoded(&ScenarioFile::from(scenario.clone()).to_bytes()),
+            Ok(scenario.clone().into())
+        );
         assert_eq!(outcomes(scenario), [OpOutcome::Ok]);
     }
 }

@@ -1,11 +1,11 @@
-//! The settings that only a [`ScenarioFile`] holds: `[ring]`, `merkle`, `vnodes` per node and `data`.
+//! The keys that a link has as extras, such as `[ring]`, `merkle`, `vnodes` per node and `data`.
 
 use crate::analysis::explore::draw;
 use crate::format::Versus;
 use crate::model::claim::{Claim, Verdict};
 use crate::model::scenario::{Scenario, ScenarioFile};
 use crate::recording::Recording;
-use crate::share::link::{FileLink, Link};
+use crate::share::link::FileLink;
 use ringside_core::{Key, Note};
 
 fn file(keys: &str) -> ScenarioFile {
@@ -50,16 +50,22 @@ fn files_bytes_and_links_keep_everything() {
 }
 
 #[test]
-fn the_readers_of_a_scenario_refuse_what_they_would_drop_and_name_their_successor() {
+fn a_scenario_holds_everything_that_its_file_says() {
     for file in NEWER.map(file) {
-        let refusals = [
-            (Scenario::parse(&file.to_toml()).unwrap_err().to_string(), "ScenarioFile::parse"),
-            (Link::parse(&FileLink::to(file).to_text()).unwrap_err().to_string(), "FileLink::parse"),
-        ];
-        for (said, successor) in refusals {
-            assert!(said.contains(successor), "{said}");
-        }
+        let scenario = Scenario::parse(&file.to_toml()).unwrap();
+        assert_ne!(scenario, Scenario::default());
+        assert_eq!(scenario.to_toml(), file.to_toml());
+        assert_eq!(ScenarioFile::from(scenario), file);
     }
+}
+
+#[test]
+fn a_stop_keeps_its_view_and_its_comparison_when_an_earlier_stop_is_removed() {
+    let file = file(
+        "lesson.stop = [{ at = '1ms', view = 'ring' }, { at = '2ms', view = 'quorum', versus = 'r=1' }]",
+    );
+    let file = file.edited(|scenario| drop(scenario.lesson.as_mut().unwrap().stops.remove(0)));
+    assert_eq!((file.view_at(0), file.versus_at(0)), (Some("quorum"), Some("r=1")));
 }
 
 #[test]

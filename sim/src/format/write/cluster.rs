@@ -1,6 +1,6 @@
 //! `[cluster]`, and the `set` of a step.
 
-use super::extras;
+use super::ring;
 use crate::model::scenario::ScenarioFile;
 use crate::model::setup::Setup;
 use crate::model::vocabulary::{ConfigChange, SETTINGS, Words};
@@ -25,19 +25,21 @@ pub(super) fn fields(file: &ScenarioFile) -> Fields {
 }
 
 fn write(file: &ScenarioFile, mut fields: Fields) -> Fields {
-    let (setup, options) = (file.setup(), file.ring_options());
+    let setup = file.setup();
     let Setup {
         seed: _,
         names,
         joiners,
         placement,
         vnodes,
+        ring_options: options,
         zones,
         centres,
         config,
         network: _,
         between: _,
         sync,
+        client_routing,
     } = setup;
     let usual = Setup::default();
     // Nodes that join later are named in the steps in which they join.
@@ -45,12 +47,12 @@ fn write(file: &ScenarioFile, mut fields: Fields) -> Fields {
     // If tokens are placed, `nodes` is written even for the default names: otherwise only the nodes with tokens would be read
     // back as members.
     fields.add_unless(*names == usual.names && options.tokens().next().is_none(), "nodes", || nodes(names));
-    match extras::vnodes(file) {
+    match ring::vnodes(options) {
         Some(counts) => fields.add("vnodes", counts),
         None => fields.add_unless(*vnodes == usual.vnodes, "vnodes", || vnodes.to_string()),
     }
     fields.add_some("salt", options.salt(), |salt| salt.to_string());
-    fields.add_some("merkle", extras::merkle(options), |shape| shape);
+    fields.add_some("merkle", ring::merkle(options), |shape| shape);
     fields.add_unless(*placement == usual.placement, "partitioning", || match placement {
         Placement::Random => quoted("tokens"),
         Placement::Even => quoted("even"),
@@ -86,8 +88,8 @@ fn write(file: &ScenarioFile, mut fields: Fields) -> Fields {
     if options.hint_holder() != HintHolder::Fallback {
         fields.add("hint_holder", quoted(options.hint_holder().word().name));
     }
-    if file.client_routing() != ClientRouting::Any {
-        fields.add("client_routing", quoted(file.client_routing().word().name));
+    if *client_routing != ClientRouting::Any {
+        fields.add("client_routing", quoted(client_routing.word().name));
     }
     fields.add_unless(*sync == usual.sync, "sync", || sync.map_or_else(|| quoted("every-write"), span));
     fields

@@ -3,7 +3,6 @@
 use super::{Writer, moment, section, texts};
 use crate::model::act::Act;
 use crate::model::lesson::{Deed, Lesson, Question, Stop, Task, Way};
-use crate::model::scenario::ScenarioFile;
 use crate::support::spelling::write::{Fields, list, quoted, span, text};
 use ringside_core::Span;
 
@@ -11,26 +10,27 @@ use ringside_core::Span;
 pub(super) fn write(
     out: &mut String,
     writer: &mut Writer<'_>,
-    Lesson { number, stops }: &Lesson,
-    file: &ScenarioFile,
+    Lesson { number, stops, takeaways, tune }: &Lesson,
 ) {
     let mut head = Fields::default();
     head.add("number", number.to_string());
-    head.add_unless(file.takeaways().is_empty(), "takeaways", || texts(file.takeaways()));
-    let tune = file.lesson_tune();
+    head.add_unless(takeaways.is_empty(), "takeaways", || texts(takeaways));
     head.add_unless(tune.is_empty(), "tune", || list(tune.knobs().map(|knob| quoted(knob.name()))));
     section(out, "[lesson]", &head);
     // Operations of a lesson are written with their names, so that nothing depends on what comes before.
     writer.next_op = None;
-    for (number, stop) in stops.iter().enumerate() {
+    for stop in stops {
         let mut fields = self::stop(writer, stop);
-        fields.add_some("view", file.view_at(number), quoted);
-        fields.add_some("versus", file.versus_at(number), quoted);
+        fields.add_some("view", stop.view, quoted);
+        fields.add_some("versus", stop.versus.as_deref(), quoted);
         section(out, "[[lesson.stop]]", &fields);
     }
 }
 
-fn stop(writer: &mut Writer<'_>, Stop { when, name, say, question, task }: &Stop) -> Fields {
+fn stop(
+    writer: &mut Writer<'_>,
+    Stop { when, name, say, view: _, versus: _, question, task }: &Stop,
+) -> Fields {
     let mut fields = moment(when);
     fields.add("name", quoted(name));
     fields.add_unless(say.is_empty(), "say", || text(say));

@@ -1,6 +1,6 @@
 //! `[[callout]]`, `[words]` and `[colours]`.
 
-use super::{extras, section};
+use super::{section, table};
 use crate::model::look::{Callout, Ground, Look, Side, Target};
 use crate::model::scenario::{ScenarioFile, When};
 use crate::support::spelling::write::{Fields, key, quoted, text, time};
@@ -14,7 +14,7 @@ pub(super) fn write(out: &mut String, file: &ScenarioFile) {
     words.replaced().for_each(|(label, text)| replaced.add(&key(label), quoted(text)));
     section(out, "[words]", &replaced);
     let (mut colours, colour) = (Fields::default(), |code: u32| format!("\"#{code:06x}\""));
-    let nodes = extras::table(nodes.iter().map(|(node, code)| (node.as_str(), colour(*code))));
+    let nodes = table(nodes.iter().map(|(node, code)| (node.as_str(), colour(*code))));
     colours.add_some("nodes", nodes, |nodes| nodes);
     colours.add_some("ground", *ground, |ground| match ground {
         Ground::Transparent => quoted("none"),
@@ -39,6 +39,7 @@ fn callout(Callout { target, text: said, from, until, side }: &Callout, file: &S
         fields.add_some(name, when.as_ref(), |when| match when {
             When::At(at) => time(*at),
             When::After { op, .. } => quoted(op),
+            When::AfterPrevious(_) => unreachable!("a file has no such callout"),
         });
     }
     let other = Side::WORDS.into_iter().find(|(_, known)| known == side && *side != Side::Left);

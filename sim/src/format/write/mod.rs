@@ -6,9 +6,9 @@ mod act;
 mod challenge;
 mod cluster;
 mod compact;
-mod extras;
 mod lesson;
 mod look;
+mod ring;
 
 use super::edition::Edition;
 use super::nodes::Nodes;
@@ -42,21 +42,37 @@ impl ScenarioFile {
     }
 
     fn written(&self, layout: impl FnOnce(Body) -> String) -> String {
-        let Scenario { title, about, setup, until, steps, expectations, lesson } = self.scenario();
+        let Scenario {
+            title,
+            about,
+            setup,
+            data,
+            filler,
+            until,
+            steps,
+            expectations,
+            lesson,
+            challenge,
+            look,
+        } = self.scenario();
         let mut out = format!("ringside = {}\n", Edition::for_writing(self.ring_options()) as u8);
         let mut head = Fields::default();
         head.add_unless(title.is_empty(), "title", || quoted(title));
         head.add_unless(about.is_empty(), "about", || text(about));
-        head.add_unless(self.look().lang.is_empty(), "lang", || quoted(&self.look().lang));
+        head.add_unless(look.lang.is_empty(), "lang", || quoted(&look.lang));
         head.add_unless(setup.seed == 0, "seed", || setup.seed.to_string());
         head.add_some("until", *until, span);
-        head.add_some("data", extras::data(self), |data| data);
-        head.add_unless(self.filler() == 0, "filler", || self.filler().to_string());
+        head.add_some(
+            "data",
+            table(data.iter().map(|(key, value)| (key.as_str(), quoted(value.as_str())))),
+            |data| data,
+        );
+        head.add_unless(*filler == 0, "filler", || filler.to_string());
         out.push_str(&head.lines());
-        let mut writer = Writer { setup, nodes: Nodes::new(setup, self.ring_options()), next_op: Some(1) };
+        let mut writer = Writer { setup, nodes: Nodes::new(setup), next_op: Some(1) };
         out.push_str(&layout(Body {
             cluster: cluster::fields(self),
-            ring: extras::ring(self),
+            ring: ring::fields(setup),
             network: network(setup),
             steps: steps.iter().map(|step| writer.step(step)).collect(),
         }));
@@ -64,9 +80,9 @@ impl ScenarioFile {
             section(&mut out, "[[expect]]", &writer.expectation(expectation));
         }
         if let Some(lesson) = lesson {
-            lesson::write(&mut out, &mut writer, lesson, self);
+            lesson::write(&mut out, &mut writer, lesson);
         }
-        if let Some(challenge) = self.challenge() {
+        if let Some(challenge) = challenge {
             challenge::write(&mut out, &writer, challenge);
         }
         look::write(&mut out, self);
@@ -170,7 +186,7 @@ fn moment(when: &When) -> Fields {
     let mut fields = Fields::default();
     match when {
         When::At(at) => fields.add("at", time(*at)),
-        When::After { plus, .. } if when.awaited().is_none() => {
+        When::AfterPrevious(plus) => {
             fields.add_unless(*plus == When::PAUSE, "plus", || span(*plus));
         }
         When::After { op, plus } => {
@@ -179,6 +195,13 @@ fn moment(when: &When) -> Fields {
         }
     }
     fields
+}
+
+/// An inline table of these keys and values; `None` if there are none.
+fn table<'a>(entries: impl Iterator<Item = (&'a str, String)>) -> Option<String> {
+    let mut fields = Fields::default();
+    entries.for_each(|(name, value)| fields.add(&write::key(name), value));
+    (!fields.is_empty()).then(|| fields.inline())
 }
 
 fn texts(values: &[String]) -> String {

@@ -120,7 +120,7 @@ fn an_import_has_all_of_the_preset() {
     let ring = import.file.ring();
     assert!(ring.any_node_coordinates() && ring.coordinator_holds_hints() && ring.reads_only_needed());
     assert_eq!(import.file.setup().config.read_repair, ringside_core::ReadRepair::Blocking);
-    assert_eq!(import.file.client_routing(), crate::model::workload::ClientRouting::Local);
+    assert_eq!(import.file.setup().client_routing, crate::model::workload::ClientRouting::Local);
 }
 
 #[test]

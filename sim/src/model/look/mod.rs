@@ -8,7 +8,7 @@ pub use words::Words;
 
 use crate::model::act::{Act, Operation};
 use crate::model::lesson::Way;
-use crate::model::scenario::{Extras, Scenario, When};
+use crate::model::scenario::{Scenario, When};
 use ringside_core::Key;
 
 /// The keys `lang`, `[[callout]]`, `[words]` and `[colours]` of a scenario file.
@@ -96,11 +96,14 @@ impl Callout {
 
 impl Look {
     /// Drops the callouts and colours that refer to something that the scenario lacks, since a file with them would not parse.
-    pub(crate) fn fitted(mut self, scenario: &Scenario, extras: &Extras) -> Self {
-        let happens =
-            |when: &When| when.awaited().is_none_or(|id| operations(scenario).any(|op| op.id == id));
+    pub(crate) fn fitted(mut self, scenario: &Scenario) -> Self {
+        let happens = |when: &When| match when {
+            When::At(_) => true,
+            When::After { op: id, .. } => operations(scenario).any(|op| op.id == *id),
+            When::AfterPrevious(_) => false,
+        };
         self.callouts.retain(|Callout { target, from, until, .. }| {
-            target.is_in(scenario, extras) && from.iter().chain(until).all(happens)
+            target.is_in(scenario) && from.iter().chain(until).all(happens)
         });
         self.nodes.retain(|(name, _)| scenario.setup.node(name).is_some());
         self
@@ -109,13 +112,13 @@ impl Look {
 
 impl Target {
     /// Whether this target exists in the scenario. With a workload or `filler`, every key counts as existing.
-    pub(crate) fn is_in(&self, scenario: &Scenario, extras: &Extras) -> bool {
+    pub(crate) fn is_in(&self, scenario: &Scenario) -> bool {
         match self {
             Self::Node(name) => scenario.setup.node(name).is_some(),
-            Self::Token(position) => extras.ring.tokens().any(|(_, at)| at == *position),
+            Self::Token(position) => scenario.setup.ring_options.tokens().any(|(_, at)| at == *position),
             Self::Key(key) => {
                 let has_load = scenario.steps.iter().any(|step| matches!(step.act, Act::Workload(_)));
-                has_load || extras.filler > 0 || keys(scenario, extras).any(|known| known == key)
+                has_load || scenario.filler > 0 || keys(scenario).any(|known| known == key)
             }
             Self::Op(id) => operations(scenario).any(|op| op.id == *id),
             Self::Client(name) => operations(scenario).any(|op| op.client == *name),
@@ -133,8 +136,12 @@ pub(crate) fn operations(scenario: &Scenario) -> impl Iterator<Item = &Operation
 }
 
 /// The keys that a file names, with repetitions.
-pub(crate) fn keys<'a>(scenario: &'a Scenario, extras: &'a Extras) -> impl Iterator<Item = &'a Key> {
-    let given = extras.data.iter().map(|(key, _)| key).chain(extras.ring.keys().map(|(key, _)| key));
+pub(crate) fn keys(scenario: &Scenario) -> impl Iterator<Item = &Key> {
+    let given = scenario
+        .data
+        .iter()
+        .map(|(key, _)| key)
+        .chain(scenario.setup.ring_options.keys().map(|(key, _)| key));
     given.chain(operations(scenario).map(|op| &op.key))
 }
 

@@ -28,11 +28,11 @@ fields! {
 }
 
 impl Changed {
-    /// The changes that turn the built-in scenario `base` into `scenario`. `None` where more differs than settings and
-    /// removed steps or expectations.
+    /// The changes that turn the built-in scenario `base` into `scenario`. `None` where more differs than settings, extras
+    /// and removed steps or expectations.
     pub(super) fn between(name: &str, base: &Scenario, scenario: &Scenario) -> Option<Self> {
-        let Scenario { title, about, setup, until, steps, expectations, lesson } = scenario;
-        if (title, about, lesson) != (&base.title, &base.about, &base.lesson) {
+        let Scenario { title, about, setup, until, steps, expectations, lesson, challenge, .. } = scenario;
+        if (title, about, lesson, challenge) != (&base.title, &base.about, &base.lesson, &base.challenge) {
             return None;
         }
         let kept_expectations = *expectations == base.expectations;
@@ -42,7 +42,7 @@ impl Changed {
         Some(Self {
             name: name.to_owned(),
             version: version_of(base),
-            setup: (*setup != base.setup).then(|| setup.clone()),
+            setup: (encoded(setup) != encoded(&base.setup)).then(|| setup.clone()),
             until: (*until != base.until).then_some(*until),
             steps: if *steps == base.steps { None } else { Some(kept(&base.steps, steps)?) },
             expectations: kept_expectations,
@@ -87,7 +87,7 @@ fn kept(base: &[Step], steps: &[Step]) -> Option<Vec<u32>> {
     steps.iter().map(|step| numbered.find(|(_, known)| *known == step).map(|(at, _)| at)).collect()
 }
 
-/// The digest of everything that a run depends on. Texts, expectations and the lesson are left out.
+/// The digest of the setup and the steps. Texts, expectations, the lesson and the extras are left out.
 pub(super) fn version_of(scenario: &Scenario) -> u32 {
     let silent = |step: &Step| Step { say: None, ..step.clone() };
     let bare = Scenario {
@@ -96,7 +96,12 @@ pub(super) fn version_of(scenario: &Scenario) -> u32 {
         steps: scenario.steps.iter().map(silent).collect(),
         ..Scenario::default()
     };
+    digest(&encoded(&bare))
+}
+
+/// The bytes of a setup or a scenario, without its extras.
+pub(super) fn encoded(value: &impl Code) -> Vec<u8> {
     let mut bytes = Vec::new();
-    bare.write(&mut bytes);
-    digest(&bytes)
+    value.write(&mut bytes);
+    bytes
 }

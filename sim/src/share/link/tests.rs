@@ -1,4 +1,4 @@
-use super::changed::version_of;
+use super::changed::{encoded, version_of};
 use super::*;
 use crate::analysis::explore::draw;
 use crate::model::act::{Act, Carried, Operation, OperationKind};
@@ -10,13 +10,12 @@ use proptest::prelude::*;
 use ringside_core::Span;
 use ringside_core::{Key, NodeId, Value};
 
-fn lesson(name: &str) -> Link {
-    let scenario = Scenario::parse(builtin(name).unwrap()).unwrap();
-    Link { name: Some(name.to_owned()), scenario, ..Link::default() }
+fn lesson(name: &str) -> FileLink {
+    FileLink { name: Some(name.to_owned()), file: built_in(name).unwrap(), ..FileLink::default() }
 }
 
 /// A link from a lesson in which a visitor has done some puts and gets and a crash, and looks at some event.
-fn visited_file(name: &str) -> FileLink {
+fn visited(name: &str) -> FileLink {
     let mut link = FileLink::to(built_in(name).unwrap());
     let mut recording = Recording::open(link.file.clone(), Vec::new());
     recording.run(10);
@@ -40,26 +39,15 @@ fn visited_file(name: &str) -> FileLink {
     link
 }
 
-fn visited(name: &str) -> Link {
-    Link::of(visited_file(name)).unwrap()
-}
-
 #[track_caller]
-fn file_comes_back(link: &FileLink) -> String {
+fn comes_back(link: &FileLink) -> String {
     let text = link.to_text();
     assert_eq!(FileLink::parse(&text).as_ref(), Ok(link), "{text}");
     text
 }
 
-#[track_caller]
-fn comes_back(link: &Link) -> String {
-    let text = link.to_text();
-    assert_eq!(Link::parse(&text).as_ref(), Ok(link), "{text}");
-    text
-}
-
 fn refused(text: &str) -> String {
-    let error = Link::parse(text).unwrap_err().to_string();
+    let error = FileLink::parse(text).unwrap_err().to_string();
     assert!(error.len() < 200 && !error.contains('\n'), "{error}");
     error
 }
@@ -72,11 +60,11 @@ fn bytes_of_data(name: &str) -> usize {
 #[test]
 fn a_lesson_s_state_fits_in_600_characters() {
     for (name, _) in builtins() {
-        let bare = file_comes_back(&FileLink::to(built_in(name).unwrap()));
+        let bare = comes_back(&FileLink::to(built_in(name).unwrap()));
         // The placed tokens and the data of a file are always spelt out.
-        let extras = built_in(name).unwrap().into_scenario().is_err();
+        let extras = !encoded(&Extras::of(built_in(name).unwrap().scenario())).is_empty();
         assert!(bare.len() < if extras { 220 + bytes_of_data(name) } else { 80 }, "{name}: {bare}");
-        let visited = file_comes_back(&visited_file(name));
+        let visited = comes_back(&visited(name));
         assert!(visited.len() <= 600, "{name}: {} characters", visited.len());
         assert!(
             !visited.contains(|letter: char| !letter.is_ascii_alphanumeric() && !"#._-".contains(letter))
@@ -87,7 +75,7 @@ fn a_lesson_s_state_fits_in_600_characters() {
 #[test]
 fn changes_of_a_lesson_are_carried_without_the_lesson() {
     for (name, _) in builtins() {
-        let mut link = visited_file(name);
+        let mut link = visited(name);
         link.file = link.file.edited(|scenario| {
             (scenario.setup.seed, scenario.setup.vnodes, scenario.until) = (77, 16, Some(Span::from_secs(9)));
             if !scenario.steps.is_empty() {
@@ -100,7 +88,7 @@ fn changes_of_a_lesson_are_carried_without_the_lesson() {
         if limits::check(link.file.scenario()).is_ok() {
             // Each kept step is stored as a number.
             let most = 300 + link.file.scenario().steps.len() * 2 + bytes_of_data(name);
-            assert!(file_comes_back(&link).len() < most, "{name}");
+            assert!(comes_back(&link).len() < most, "{name}");
         }
     }
 }
@@ -108,12 +96,12 @@ fn changes_of_a_lesson_are_carried_without_the_lesson() {
 #[test]
 fn a_lesson_with_other_words_is_carried_as_a_whole() {
     let mut link = lesson("siblings");
-    link.scenario.title = "My own".to_owned();
+    link.file = link.file.edited(|scenario| scenario.title = "My own".to_owned());
     let text = comes_back(&link);
     assert!(text.starts_with("#v1.d."), "texts are worth deflating: {text}");
     assert!(text.len() > 300);
-    assert_eq!(Link::to(lesson("siblings").scenario).name.as_deref(), Some("siblings"));
-    assert_eq!(Link::to(link.scenario).name, None);
+    assert_eq!(FileLink::to(lesson("siblings").file).name.as_deref(), Some("siblings"));
+    assert_eq!(FileLink::to(link.file).name, None);
 }
 
 #[test]
@@ -121,19 +109,23 @@ fn links_of_before_there_were_lessons_still_open() {
     // This link was made before there were lessons.
     let whole = "#v1.d.VUw9DoJQGGsfz5846BUcXTmAJqIexJBnQnxCwiNhZfAAXMBEJyfvwDGcmUi4BN9jo-3QtE2BdWRuWW621jiXpQ6Y8ciIJ555AZYIlCIErP\
         79a8fq12o2zz2bg4T1Z4NuMRGFUN6pMpzHNjFpEej4mhfUj8Te5UkKP_K7MhzPBe_6uxoA";
-    let link = Link::parse(whole).unwrap();
-    assert_eq!((link.scenario.title.as_str(), link.scenario.steps.len()), ("Before lessons", 2));
-    assert_eq!((&link.scenario.lesson, link.to_text().as_str()), (&None, whole));
+    let link = FileLink::parse(whole).unwrap();
+    assert_eq!(
+        (link.file.scenario().title.as_str(), link.file.scenario().steps.len()),
+        ("Before lessons", 2)
+    );
+    assert_eq!((&link.file.scenario().lesson, link.to_text().as_str()), (&None, whole));
     // The version of a built-in scenario depends on its run alone, not on its lesson.
     let name = "stale-read";
-    let mut bare = lesson(name).scenario;
+    let mut bare = lesson(name).file.scenario().clone();
     assert!(bare.lesson.take().is_some());
-    assert_eq!(version_of(&bare), version_of(&lesson(name).scenario));
+    assert_eq!(version_of(&bare), version_of(lesson(name).file.scenario()));
     // A scenario of one's own carries its lesson along.
     let mut own = lesson(name);
-    (own.name, own.scenario.title) = (None, "My own".to_owned());
+    own.name = None;
+    own.file = own.file.edited(|scenario| scenario.title = "My own".to_owned());
     comes_back(&own);
-    assert!(own.scenario.lesson.is_some());
+    assert!(own.file.scenario().lesson.is_some());
 }
 
 #[test]
@@ -150,7 +142,7 @@ fn a_link_is_read_with_and_without_what_stands_before_it() {
         format!("{text}&stage=story"),
         broken.join("\r\n> "),
     ] {
-        assert_eq!(Link::parse(&form).as_ref(), Ok(&link), "{form}");
+        assert_eq!(FileLink::parse(&form).as_ref(), Ok(&link), "{form}");
     }
 }
 
@@ -182,7 +174,7 @@ fn raw(what: &LinkBytes) -> String {
 
 #[test]
 fn lessons_that_are_gone_or_have_changed_are_named() {
-    let scenario = lesson("siblings").scenario;
+    let scenario = lesson("siblings").file.scenario().clone();
     let bytes = |name: &str, version: u32, steps: Option<Vec<u32>>| {
         let name = name.to_owned();
         let changed = Changed { name, version, setup: None, until: None, steps, expectations: true };
@@ -195,7 +187,7 @@ fn lessons_that_are_gone_or_have_changed_are_named() {
         })
     };
     let version = version_of(&scenario);
-    assert_eq!(Link::parse(&bytes("siblings", version, None)), Ok(lesson("siblings")));
+    assert_eq!(FileLink::parse(&bytes("siblings", version, None)), Ok(lesson("siblings")));
     assert!(
         refused(&bytes("no-such", version, None)).contains("“no-such”, which this Ringside does not have")
     );
@@ -210,7 +202,7 @@ fn lessons_that_are_gone_or_have_changed_are_named() {
 #[test]
 fn limits_hold_for_links() {
     let mut link = lesson("sandbox");
-    link.scenario.setup.vnodes = 1_025;
+    link.file = link.file.edited(|scenario| scenario.setup.vnodes = 1_025);
     assert!(refused(&link.to_text()).contains("a node has 1 to 1,024 tokens"));
     let mut link = lesson("sandbox");
     link.acts = vec![Placed { after: 0, at: Time::ZERO, act: Act::Crash(NodeId(1_000)) }];
@@ -220,16 +212,15 @@ fn limits_hold_for_links() {
 #[test]
 fn impossible_actions_are_refused() {
     let mut link = lesson("sandbox");
-    link.scenario.setup = Setup::bare();
     let step = |at| Step { when: crate::model::scenario::When::At(at), act: Act::Note, say: None };
     let (early, late) = (Time::from_micros(500), Time::from_micros(1_000));
-    link.scenario.steps = vec![step(late)];
+    link.file = Scenario { setup: Setup::bare(), steps: vec![step(late)], ..Scenario::default() }.into();
     let mut acts = |acts: &[(u64, Time)]| {
         link.acts =
             acts.iter().map(|(after, at)| Placed { after: *after, at: *at, act: Act::Heal }).collect();
         link.to_text()
     };
-    assert!(Link::parse(&acts(&[(0, early), (2, late)])).is_ok());
+    assert!(FileLink::parse(&acts(&[(0, early), (2, late)])).is_ok());
     for wrong in [&[(1, early)][..], &[(1, late), (1, late)], &[(1, late), (2, early)]] {
         assert!(
             refused(&acts(wrong)).contains("damaged, or not made by Ringside (the actions are out of order)")
@@ -252,14 +243,17 @@ fn every_damage_is_refused_or_is_a_link() {
     whole.name = None;
     for text in [visited("siblings").to_text(), whole.to_text()] {
         for end in 0..text.len() {
-            assert!(Link::parse(&text[..end]).is_err(), "cut at {end}");
+            assert!(FileLink::parse(&text[..end]).is_err(), "cut at {end}");
         }
         for at in 0..text.len() {
             for other in ["A", "_", "7", ".", "#", "~"] {
                 let mut spoilt = text.clone();
                 spoilt.replace_range(at..=at, other);
-                if let Ok(link) = Link::parse(&spoilt) {
-                    assert!(spoilt == text || Link::parse(&link.to_text()).as_ref() == Ok(&link), "{spoilt}");
+                if let Ok(link) = FileLink::parse(&spoilt) {
+                    assert!(
+                        spoilt == text || FileLink::parse(&link.to_text()).as_ref() == Ok(&link),
+                        "{spoilt}"
+                    );
                 }
             }
         }
@@ -267,7 +261,7 @@ fn every_damage_is_refused_or_is_a_link() {
 }
 
 /// A link with some changed bytes and a valid checksum.
-fn changed(link: &Link, rng: &mut Rng) -> String {
+fn changed(link: &FileLink, rng: &mut Rng) -> String {
     let mut bytes = unpack(&link.to_text()).unwrap();
     bytes.truncate(bytes.len() - SUM);
     for _ in 0..=rng.below(3) {
@@ -287,21 +281,21 @@ fn changed(link: &Link, rng: &mut Rng) -> String {
 #[test]
 fn changed_bytes_with_a_right_sum_are_refused_in_a_sentence_or_run() {
     let mut rng = Rng::new(1, Purpose::Scenario);
-    let mut links: Vec<Link> = ["stale-read", "sandbox"].map(visited).into();
-    links.extend(links.clone().into_iter().map(|link| Link { name: None, ..link }));
-    links.extend((0..40).map(|seed| Link { scenario: draw::scenario(seed), ..Link::default() }));
+    let mut links: Vec<FileLink> = ["stale-read", "sandbox"].map(visited).into();
+    links.extend(links.clone().into_iter().map(|link| FileLink { name: None, ..link }));
+    links.extend((0..40).map(|seed| FileLink { file: draw::file(seed), ..FileLink::default() }));
     let mut ran = 0;
     for number in 0..3_000 {
         let text = changed(&links[number % links.len()], &mut rng);
-        let Ok(link) = Link::parse(&text) else {
+        let Ok(link) = FileLink::parse(&text) else {
             refused(&text);
             continue;
         };
-        assert_eq!(Link::parse(&link.to_text()).as_ref(), Ok(&link), "{text}");
-        let file = ScenarioFile::from(link.scenario.clone()).with_acts(&link.acts).to_toml();
+        assert_eq!(FileLink::parse(&link.to_text()).as_ref(), Ok(&link), "{text}");
+        let file = link.file.with_acts(&link.acts).to_toml();
         // A file has more rules than a link, such as gossip for membership changes. Their errors have a place.
         assert!(Scenario::parse(&file).err().is_none_or(|error| error.place.is_some()), "{text}");
-        let mut recording = Recording::open(link.scenario.into(), link.acts);
+        let mut recording = Recording::open(link.file, link.acts);
         recording.run(100);
         ran += 1;
     }
@@ -311,9 +305,9 @@ fn changed_bytes_with_a_right_sum_are_refused_in_a_sentence_or_run() {
 proptest! {
     #[test]
     fn any_scenario_comes_back(seed in any::<u64>(), event in any::<u64>(), micros in any::<u64>()) {
-        let scenario = draw::scenario(seed % 100_000);
+        let file = draw::file(seed % 100_000);
         let place = if seed % 2 == 0 { Place::Event(event) } else { Place::Moment(Time::from_micros(micros)) };
-        comes_back(&Link { scenario, place: Some(place), ..Link::default() });
+        comes_back(&FileLink { file, place: Some(place), ..FileLink::default() });
     }
 
     #[test]
@@ -323,14 +317,14 @@ proptest! {
         bytes.extend(sum);
         let bytes = if codec == 0 { bytes } else { miniz_oxide::deflate::compress_to_vec(&bytes, LEVEL) };
         let text = format!("#v1.{}.{}", ["p", "d"][codec], base64::encode(&bytes));
-        if let Ok(link) = Link::parse(&text) {
-            prop_assert_eq!(Link::parse(&link.to_text()), Ok(link));
+        if let Ok(link) = FileLink::parse(&text) {
+            prop_assert_eq!(FileLink::parse(&link.to_text()), Ok(link));
         }
     }
 
     #[test]
     fn any_text_is_read_or_refused(text in "#?v1\\.[pd]\\.[A-Za-z0-9_-]{0,80}|.{0,60}") {
-        if let Err(error) = Link::parse(&text) {
+        if let Err(error) = FileLink::parse(&text) {
             prop_assert!(!error.to_string().is_empty());
         }
     }
@@ -342,5 +336,4 @@ fn a_link_to_a_built_in_lesson_does_not_hold_its_takeaways() {
     let text = link.to_text();
     assert!(text.len() < 150 && !link.file.takeaways().is_empty(), "{text}");
     assert_eq!(FileLink::parse(&text), Ok(link));
-    assert!(Link::parse(&text).unwrap_err().to_string().contains("FileLink::parse"));
 }

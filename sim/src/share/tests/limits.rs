@@ -22,7 +22,7 @@ const LONG: Span = Span::from_micros(MAX_SPAN.as_micros() + 1);
 fn refused(spoil: impl FnOnce(&mut Scenario)) -> String {
     let mut scenario = story();
     spoil(&mut scenario);
-    ScenarioFile::from_encoded(&scenario.to_bytes()).unwrap_err().to_string()
+    ScenarioFile::from_encoded(&ScenarioFile::from(scenario.clone()).to_bytes()).unwrap_err().to_string()
 }
 
 #[test]

@@ -86,7 +86,7 @@ pub(super) fn Guarantees(props: &GuaranteesProps) -> Html {
                 </div>
             </div>
             if let Some(assumed) = assumed { <p class="explanation">{ assumed }</p> }
-            <Results question={(page.session().recording().file().cluster(setup), writers)} memory={Rc::clone(&props.memory)} {watch}/>
+            <Results question={(ScenarioFile::from(setup), writers)} memory={Rc::clone(&props.memory)} {watch}/>
         </section>
     }
 }

@@ -7,7 +7,7 @@ use ringside_core::{Counters, Span, Versions};
 use ringside_player::sites;
 use ringside_player::{Action, Restart};
 use ringside_sim::preset::Store;
-use ringside_sim::{Delay, Setup};
+use ringside_sim::{Delay, ScenarioFile, Setup};
 use yew::prelude::*;
 
 /// An offered value: its label, and the change that sets it.
@@ -30,7 +30,7 @@ pub(crate) fn ClusterSetup() -> Html {
         changed == *setup
     };
     let presets = {
-        let cluster = session.recording().file().cluster(setup.clone());
+        let cluster = ScenarioFile::from(setup.clone());
         let is_like = |store: Store| store.applied_to(&cluster) == cluster;
         let now = PRESETS.iter().position(|(_, store)| is_like(*store));
         let page = page.clone();

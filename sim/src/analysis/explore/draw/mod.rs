@@ -11,7 +11,7 @@ mod ring;
 mod setup;
 
 use crate::model::act::{Act, Carried, Matcher, Operation, OperationKind};
-use crate::model::scenario::{Extras, Scenario, ScenarioFile, Step, When};
+use crate::model::scenario::{Scenario, ScenarioFile, Step, When};
 use crate::model::workload::Workload;
 use crate::support::delay::{Delay, Preset};
 use crate::support::ratio::Ratio;
@@ -24,18 +24,18 @@ use ringside_core::{Config, Key, NodeId, Span, Time, Value};
 /// them to hours.
 #[must_use]
 pub fn scenario(seed: u64) -> Scenario {
-    drawn(seed, |_, _| Extras::default()).scenario().clone()
+    drawn(seed, |_, _| ()).scenario().clone()
 }
 
 /// As [`scenario`], but half of all files also have placed tokens and keys, token counts per node, a shape of Merkle trees or
 /// preloaded data. In some, episodes of late duplicate messages replace the steps. Random testing (the swarm) runs these files.
 #[must_use]
 pub fn file(seed: u64) -> ScenarioFile {
-    let file = drawn(seed, ring::extras);
+    let file = drawn(seed, ring::add_options);
     late_duplicates::instead_of(&file).unwrap_or(file)
 }
 
-fn drawn(seed: u64, extras: fn(u64, &Scenario) -> Extras) -> ScenarioFile {
+fn drawn(seed: u64, add_options: fn(u64, &mut Scenario)) -> ScenarioFile {
     let mut draw = Draw {
         rng: Rng::new(seed, Purpose::Scenario),
         nodes: 1,
@@ -72,8 +72,8 @@ fn drawn(seed: u64, extras: fn(u64, &Scenario) -> Extras) -> ScenarioFile {
     steps.extend(heal(draw.nodes, undo, Time::ZERO + times(HEALED, slower)));
     let mut scenario = Scenario { title: format!("seed {seed}"), setup, steps, ..Scenario::default() };
     draw.incident(&mut scenario, times(Span::from_secs(1), slower));
-    let extras = extras(seed, &scenario);
-    let file = ScenarioFile::new(scenario, extras);
+    add_options(seed, &mut scenario);
+    let file = ScenarioFile::from(scenario);
     let messages = draw.messages(&file, times(Span::from_secs(1), slower));
     file.edited(|scenario| scenario.steps.extend(messages))
 }

@@ -1,7 +1,7 @@
 //! Draws the random ring of a swarm scenario: placed tokens and keys, token counts, the shape of Merkle trees, preloaded data,
 //! and the routing of requests.
 
-use crate::model::scenario::{Extras, Scenario};
+use crate::model::scenario::Scenario;
 use crate::model::workload::ClientRouting;
 use crate::support::rng::Rng;
 use ringside_core::merkle::Shape;
@@ -12,10 +12,10 @@ use ringside_core::{Coordination, HintHolder, Key, ReadFanout, Value};
 const KEYS: u32 = 3;
 
 /// Draws the ring options and the preloaded data from their own random stream. Most kinds of setting appear in one run of six.
-pub(super) fn extras(seed: u64, scenario: &Scenario) -> Extras {
+pub(super) fn add_options(seed: u64, scenario: &mut Scenario) {
     let mut rng = Rng::named(seed, "ring options");
     let mut below = |bound: u64| u32::try_from(rng.below(bound)).expect("the bounds are small");
-    let (mut ring, mut data) = (RingOptions::default(), Vec::new());
+    let mut ring = RingOptions::default();
     let keys = || (0..KEYS).map(|number| Key::new(&format!("key{number}")));
     let within = "the bounds of these draws are those of the options";
     if below(6) == 0 {
@@ -45,9 +45,11 @@ pub(super) fn extras(seed: u64, scenario: &Scenario) -> Extras {
         ring = ring.with_merkle(Shape::new(2 + below(15), 1 + below(4)).expect(within));
     }
     if below(6) == 0 {
-        data.extend(keys().take(1 + below(KEYS.into()) as usize).map(|key| (key, Value::new("preloaded"))));
+        scenario
+            .data
+            .extend(keys().take(1 + below(KEYS.into()) as usize).map(|key| (key, Value::new("preloaded"))));
     }
-    let filler = if below(6) == 0 { 1 + below(20) } else { 0 };
+    scenario.filler = if below(6) == 0 { 1 + below(20) } else { 0 };
     if below(6) == 0 {
         ring = ring.with_salt(below(100).into());
     }
@@ -60,6 +62,6 @@ pub(super) fn extras(seed: u64, scenario: &Scenario) -> Extras {
     if below(3) == 0 {
         ring = ring.with_hint_holder(HintHolder::Coordinator);
     }
-    let client_routing = if below(2) == 0 { ClientRouting::Local } else { ClientRouting::Any };
-    Extras { ring, client_routing, data, filler, ..Extras::default() }
+    scenario.setup.client_routing = if below(2) == 0 { ClientRouting::Local } else { ClientRouting::Any };
+    scenario.setup.ring_options = ring;
 }

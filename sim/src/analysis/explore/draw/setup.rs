@@ -47,8 +47,6 @@ impl Draw {
             placement: self.placement(),
             vnodes: self.small(1, 16),
             zones: self.zones(),
-            centres: Vec::new(),
-            between: None,
             config: self.settings(&Config {
                 n,
                 r,
@@ -63,6 +61,7 @@ impl Draw {
             }),
             network: Network { delay, loss, duplicate },
             sync: (self.rng.below(8) == 0).then(|| Span::from_millis(u64::from(self.small(1, 400)))),
+            ..Setup::default()
         }
     }
 

@@ -22,7 +22,7 @@ const MOST_EVENTS: u64 = 20_000;
 #[derive(Debug)]
 pub(super) struct Lab {
     pub(super) setup: Setup,
-    /// The setup with the options of its ring.
+    /// The setup as a file.
     pub(super) cluster: ScenarioFile,
     /// The lengths of the waits on this cluster.
     pub(super) waits: Waits,

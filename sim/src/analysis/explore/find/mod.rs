@@ -50,7 +50,7 @@ const MOST_STEPS: usize = 8;
 #[derive(Clone, Debug)]
 pub struct Search {
     setup: Setup,
-    /// The file whose ring options apply.
+    /// The file whose cluster is searched, with its preloaded data.
     origin: ScenarioFile,
     /// Sorted, and never empty.
     faults: Vec<Fault>,
@@ -77,7 +77,7 @@ pub struct Counterexample {
     pub(crate) property: Claim,
     /// The most severe fault class that it needs.
     pub fault: Fault,
-    /// The run, narrated, on the configuration that was searched. To replay it, take the whole [`Counterexample::file`].
+    /// The run, narrated, on the configuration that was searched.
     pub scenario: Scenario,
     /// A sentence for each step, with its outcome.
     pub story: Vec<String>,
@@ -87,14 +87,13 @@ pub struct Counterexample {
     pub difference: Option<String>,
     plan: Vec<Move>,
     ops: Vec<Op>,
-    cluster: ScenarioFile,
 }
 
 impl Counterexample {
-    /// Its scenario, on the ring that was searched.
+    /// Its scenario as a file.
     #[must_use]
     pub fn file(&self) -> ScenarioFile {
-        self.cluster.with_scenario(self.scenario.clone())
+        self.scenario.clone().into()
     }
 }
 
@@ -265,24 +264,24 @@ impl Search {
     /// Replays a violating plan in a full run, with the real grace period and hint window. Returns the counterexample if the
     /// property is still violated. `column` is the index of the most severe fault class that was allowed.
     fn confirmed(&self, property: Claim, plan: Vec<Move>, column: usize) -> Option<Counterexample> {
-        self.confirmed_on(self.origin.cluster(self.setup.clone()), property, plan, column)
+        self.confirmed_on(&self.setup.clone().into(), property, plan, column)
     }
 
     /// As [`Search::confirmed`], on a cluster that may have preloaded data.
     fn confirmed_on(
         &self,
-        cluster: ScenarioFile,
+        cluster: &ScenarioFile,
         property: Claim,
         plan: Vec<Move>,
         column: usize,
     ) -> Option<Counterexample> {
         let steps = Waits::of(&self.setup).steps(&plan, &self.cast);
         let story::Narrated { scenario, ops, judgement, story, difference } =
-            story::narrate(&cluster, &plan, steps, property)
+            story::narrate(cluster, &plan, steps, property)
                 .filter(|narrated| narrated.judgement.verdict == Verdict::Broken)?;
         let fault = self.faults[self.mildest(property, &plan, column)];
         let why = judgement.why;
-        Some(Counterexample { property, fault, scenario, story, why, difference, plan, ops, cluster })
+        Some(Counterexample { property, fault, scenario, story, why, difference, plan, ops })
     }
 
     /// The index of the mildest fault class that allows a plan, at most `column`. It can be lower, since shrinking may have
@@ -298,7 +297,7 @@ impl Search {
     }
 
     fn lab(&self, setup: Setup) -> Lab {
-        Lab::new(self.origin.cluster(setup), self.cast.clone())
+        Lab::new(setup.into(), self.cast.clone())
     }
 
     const fn goal<'a>(&self, property: Claim, faults: &'a [Fault]) -> Goal<'a> {

@@ -158,7 +158,7 @@ impl Waits {
             }
             match &mut when {
                 When::At(at) => *at += wait,
-                When::After { plus, .. } => *plus = *plus + wait,
+                When::After { plus, .. } | When::AfterPrevious(plus) => *plus = *plus + wait,
             }
             Step { when: when.clone(), act, say: None }
         };

@@ -10,6 +10,7 @@ use crate::check::guarantee::Fault;
 use crate::check::guarantee::{Guarantee, Threat};
 use crate::history::trace::OpKind;
 use crate::model::claim::Claim;
+use crate::model::scenario::Scenario;
 use crate::recording::Recording;
 
 /// The batches that are searched for each class of faults.
@@ -112,8 +113,9 @@ impl Refutation {
         if found.ops.iter().any(|op| matches!(&op.kind, OpKind::Put(written) if written == value)) {
             return None;
         }
-        let cluster = found.cluster.with_data(vec![(key.clone(), value.clone())]);
-        let preloaded = self.search.confirmed_on(cluster, found.property, found.plan.clone(), column);
+        let setup = found.scenario.setup.clone();
+        let cluster = Scenario { setup, data: vec![(key.clone(), value.clone())], ..Scenario::default() };
+        let preloaded = self.search.confirmed_on(&cluster.into(), found.property, found.plan.clone(), column);
         preloaded.filter(|preloaded| self.has_no_further_exception(preloaded))
     }
 

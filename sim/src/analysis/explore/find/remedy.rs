@@ -27,16 +27,15 @@ pub struct Remedy {
     pub cost: String,
     /// If the settings resemble a preset: what an operator of its store does, as a sentence.
     pub advice: Option<String>,
-    /// The counterexample's steps with the new settings. To run them, take the whole [`Remedy::file`].
+    /// The counterexample's steps with the new settings.
     pub replay: Scenario,
-    cluster: ScenarioFile,
 }
 
 impl Remedy {
-    /// The replay as a whole scenario file, on the ring that was searched.
+    /// The replay as a file.
     #[must_use]
     pub fn file(&self) -> ScenarioFile {
-        self.cluster.with_scenario(self.replay.clone())
+        self.replay.clone().into()
     }
 }
 
@@ -140,14 +139,5 @@ fn described(
     let rules::Ruling { guarantee, assumptions, .. } = rules::ruling(&lab, goal);
     let mut replay = Scenario { title: format!("The same steps with {setting}"), ..replay.scenario };
     inherit_assumed_replication(&found.scenario, &mut replay);
-    Remedy {
-        setting,
-        guaranteed: guarantee.is_ok(),
-        assumptions,
-        runs,
-        cost: cost.join(" "),
-        advice,
-        replay,
-        cluster: lab.cluster,
-    }
+    Remedy { setting, guaranteed: guarantee.is_ok(), assumptions, runs, cost: cost.join(" "), advice, replay }
 }

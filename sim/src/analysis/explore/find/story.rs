@@ -32,8 +32,8 @@ pub(super) fn narrate(
     property: Claim,
 ) -> Option<Narrated> {
     let setup = cluster.setup();
-    let mut scenario = Scenario { setup: setup.clone(), steps, ..Scenario::default() };
-    let mut recording = Recording::open(cluster.with_scenario(scenario.clone()), Vec::new());
+    let mut scenario = Scenario { steps, ..cluster.scenario().clone() };
+    let mut recording = Recording::new(scenario.clone());
     if !recording.run(MOST_EVENTS) || recording.is_cut_short() {
         return None;
     }

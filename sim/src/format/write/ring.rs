@@ -1,17 +1,13 @@
-//! `data`, `[ring]`, and the ring's options in `[cluster]`.
+//! `[ring]`, and the ring's options in `[cluster]`.
 
-use crate::model::scenario::ScenarioFile;
-use crate::support::spelling::write::{Fields, key, list, quoted};
+use super::table;
+use crate::model::setup::Setup;
+use crate::support::spelling::write::{Fields, list};
 use ringside_core::ring::RingOptions;
 
-/// The value of `data`, if there is any.
-pub(super) fn data(file: &ScenarioFile) -> Option<String> {
-    table(file.data().iter().map(|(name, value)| (name.as_str(), quoted(value.as_str()))))
-}
-
 /// The value of `vnodes`, if it differs between nodes.
-pub(super) fn vnodes(file: &ScenarioFile) -> Option<String> {
-    table(file.ring_options().vnodes().map(|(node, count)| (node, count.to_string())))
+pub(super) fn vnodes(options: &RingOptions) -> Option<String> {
+    table(options.vnodes().map(|(node, count)| (node, count.to_string())))
 }
 
 /// The value of `merkle`, if a shape was chosen.
@@ -19,9 +15,9 @@ pub(super) fn merkle(options: &RingOptions) -> Option<String> {
     options.merkle().map(|shape| format!("{{ width = {}, depth = {} }}", shape.width(), shape.depth()))
 }
 
-pub(super) fn ring(file: &ScenarioFile) -> Fields {
-    let options = file.ring_options();
-    let tokens = file.setup().names.iter().filter_map(|node| {
+pub(super) fn fields(setup: &Setup) -> Fields {
+    let options = &setup.ring_options;
+    let tokens = setup.names.iter().filter_map(|node| {
         let own = options.tokens().filter(|(of, _)| of == node);
         let mut own: Vec<String> = own.map(|(_, position)| options.number(position)).collect();
         let written = if own.len() > 1 { list(own.into_iter()) } else { own.pop()? };
@@ -33,10 +29,4 @@ pub(super) fn ring(file: &ScenarioFile) -> Fields {
     fields.add_some("tokens", table(tokens), |table| table);
     fields.add_some("keys", table(keys), |table| table);
     fields
-}
-
-pub(super) fn table<'a>(entries: impl Iterator<Item = (&'a str, String)>) -> Option<String> {
-    let mut fields = Fields::default();
-    entries.for_each(|(name, value)| fields.add(&key(name), value));
-    (!fields.is_empty()).then(|| fields.inline())
 }
