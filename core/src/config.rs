@@ -1,24 +1,20 @@
 //! Cluster settings.
 
 pub(crate) mod level;
-mod read_fanout;
-mod roles;
+mod routing;
 #[cfg(feature = "serde")]
 mod wire;
 
 pub use level::Level;
-pub use read_fanout::ReadFanout;
-pub use roles::{Coordination, HintHolder};
+pub use routing::{Coordination, HintHolder, ReadFanout};
 
 use crate::mutant::Health;
 use crate::time::Span;
 use core::fmt;
 
-/// The settings shared by all nodes of a cluster. All except `versions` and `counters` can be changed at runtime, with
-/// [`Input::Configured`](crate::Input::Configured).
+/// The settings shared by all nodes of a cluster. `versions`, `counters`, `read_fanout`, `coordinator` and `hint_holder` are
+/// fixed. The others can be changed at runtime, with [`Input::Configured`](crate::Input::Configured).
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
-#[cfg_attr(feature = "serde", serde(remote = "Self"))]
 pub struct Config {
     /// The replication factor, 1 to [`Config::MAX_N`]. Default 3 (Dynamo §4.3).
     pub n: u32,
@@ -27,10 +23,8 @@ pub struct Config {
     /// Acknowledgements a put waits for, 1 to N. Default 2.
     pub w: u32,
     /// The consistency level of gets. Default `None`, which uses `r`.
-    #[cfg_attr(feature = "serde", serde(default))]
     pub read_level: Option<Level>,
     /// The consistency level of puts and deletes. Default `None`, which uses `w`.
-    #[cfg_attr(feature = "serde", serde(default))]
     pub write_level: Option<Level>,
     /// Whether fallback nodes count towards R and W. Default [`Quorum::Sloppy`].
     pub quorum: Quorum,
@@ -62,8 +56,13 @@ pub struct Config {
     pub stream_from: StreamFrom,
     /// The request timeout: how long a coordinator waits for responses. Default 250 ms.
     pub timeout: Span,
+    /// Which replicas a get asks. Default [`ReadFanout::All`].
+    pub read_fanout: ReadFanout,
+    /// Which node coordinates a request. Default [`Coordination::Replica`].
+    pub coordinator: Coordination,
+    /// Which node keeps the hint for a replica that misses a write. Default [`HintHolder::Fallback`].
+    pub hint_holder: HintHolder,
     /// [`Health::SOUND`], except in tests that inject bugs. Never serialised.
-    #[cfg_attr(feature = "serde", serde(skip))]
     pub health: Health,
 }
 
@@ -265,6 +264,9 @@ impl Default for Config {
             pending_acks: PendingAcks::Extra,
             stream_from: StreamFrom::Giver,
             timeout: Span::from_millis(250),
+            read_fanout: ReadFanout::All,
+            coordinator: Coordination::Replica,
+            hint_holder: HintHolder::Fallback,
             health: Health::SOUND,
         }
     }

@@ -264,10 +264,6 @@ fn a_ring_keeps_its_options_and_has_its_released_form_without_them() {
     let options = ring::RingOptions::default().with_merkle(merkle::Shape::new(2, 2).unwrap());
     let options =
         options.with_token("A", 10).unwrap().with_vnodes("B", 2).unwrap().with_key(key(0), 5).unwrap();
-    let options = options
-        .with_read_fanout(ReadFanout::Needed)
-        .with_coordinator(Coordination::Any)
-        .with_hint_holder(HintHolder::Coordinator);
     let placed = cluster().with_ring(&options).unwrap();
     assert_eq!(crossed(placed.ring()).options(), &options);
     let outside = serde_json::to_string(placed.ring()).unwrap().replace(r#"{"Size":100}"#, r#"{"Size":7}"#);
@@ -278,4 +274,21 @@ fn a_ring_keeps_its_options_and_has_its_released_form_without_them() {
         r#"{"placement":{"Partitions":4},"vnodes":8,"salt":0,"members":[],"tokens":[],"centres":[]}"#;
     assert_eq!(serde_json::to_string(&empty).unwrap(), released);
     assert_eq!(postcard::to_allocvec(&empty).unwrap(), [2, 4, 8, 0, 0, 0, 0]);
+}
+
+#[test]
+fn a_config_keeps_each_routing_under_either_quorum() {
+    for bits in 0..16 {
+        let has = |bit: u8| bits >> bit & 1 == 1;
+        let config = Config {
+            quorum: if has(0) { Quorum::Strict } else { Quorum::Sloppy },
+            read_fanout: if has(1) { ReadFanout::Needed } else { ReadFanout::All },
+            coordinator: if has(2) { Coordination::Any } else { Coordination::Replica },
+            hint_holder: if has(3) { HintHolder::Coordinator } else { HintHolder::Fallback },
+            ..Config::default()
+        };
+        assert_eq!(crossed(&config), config);
+        let json = serde_json::to_string(&config).unwrap();
+        assert_eq!(json.contains("With"), bits > 1, "the defaults add nothing: {json}");
+    }
 }

@@ -9,7 +9,7 @@ use super::statement::{Rule, Subject, parts};
 pub(crate) const RULES: &[Rule] = &[
     ("{} asks the coordinator, {}: any node can coordinate a {}", |s, said| {
         let op = s.op?;
-        let is_allowed = s.reading.run.ring().any_node_coordinates()
+        let is_allowed = s.reading.run.setup().config.any_node_coordinates()
             && (!op.kind.is_write() || s.reading.last_write_wins());
         Some(
             is_allowed

@@ -116,7 +116,7 @@ fn a_link_to_a_built_in_scenario_keeps_its_coordinator_and_its_run() {
         let [name, digest, link] = line.split(' ').collect::<Vec<_>>()[..] else { panic!("{line}") };
         let mut run = Recording::open(FileLink::parse(link).unwrap().file, Vec::new());
         run.run_to_end();
-        assert!(!run.ring().any_node_coordinates(), "{name}");
+        assert!(!run.setup().config.any_node_coordinates(), "{name}");
         assert_eq!(format!("{:016x}", run.digest()), digest, "{name}");
     }
 }

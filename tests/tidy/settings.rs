@@ -2,9 +2,9 @@
 
 use ringside_scene::compare::{Comparison, Progress};
 use ringside_scene::{Selection, StageView, Story, View};
-use ringside_sim::scenario::format;
+use ringside_sim::scenario::{builtin, format};
 use ringside_sim::share::link::FileLink;
-use ringside_sim::vocabulary::Shape;
+use ringside_sim::vocabulary::{FIXED_SETTINGS, Shape};
 use ringside_sim::{Recording, ScenarioFile};
 
 fn keywords(shape: Shape) -> Vec<&'static str> {
@@ -70,6 +70,20 @@ fn each_keyword_is_read_written_and_kept_by_a_link() {
             let link = FileLink::parse(&FileLink::to(file.clone()).to_text()).unwrap();
             assert_eq!(link.file, *file, "a link loses {key} = {word}");
         }
+    }
+}
+
+#[test]
+fn the_example_of_each_fixed_setting_is_kept_by_a_file_and_by_a_short_link() {
+    let mut short = FileLink::to(ScenarioFile::parse(builtin("five-nodes").unwrap()).unwrap());
+    for setting in FIXED_SETTINGS {
+        let (key, example) = (setting.key.name, setting.key.example);
+        let file = file_with(&format!("{key} = {example}"));
+        assert_eq!(setting.written(file.setup()), example, "{key} is not read");
+        assert_eq!(ScenarioFile::parse(&file.to_toml()).as_ref(), Ok(&file), "{key} is not written");
+
+        short.file = short.file.edited(|scenario| scenario.setup = file.setup().clone());
+        assert_eq!(FileLink::parse(&short.to_text()).as_ref(), Ok(&short), "a link loses {key}");
     }
 }
 

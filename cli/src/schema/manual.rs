@@ -4,7 +4,7 @@
 
 use ringside_sim::ScenarioFile;
 use ringside_sim::scenario::format;
-use ringside_sim::vocabulary::{Key, Shape, aliases};
+use ringside_sim::vocabulary::{FixedSetting, Key, Shape, aliases};
 
 const MANUAL: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../docs/reference/scenario-format.md");
 
@@ -32,12 +32,14 @@ fn table(name: &str) -> String {
 
 /// Settings of `[cluster]`, with their defaults.
 fn settings(keys: &[Key]) -> String {
-    let defaults = ScenarioFile::default().settings();
+    let defaults = ScenarioFile::parse("ringside = 2").unwrap();
+    let listed = defaults.settings();
     let row = |key: &Key| {
-        let default = defaults.iter().find(|(name, _)| name == key.name);
-        // A setup leaves out the settings that only a whole file has.
-        let default = default.map_or(key.default, |(_, value)| value);
-        let default = if default.is_empty() { String::new() } else { code(default) };
+        let default = match FixedSetting::named(key.name) {
+            Some(setting) => Some(setting.written(defaults.setup())),
+            None => listed.iter().find(|(name, _)| name == key.name).map(|(_, value)| value.clone()),
+        };
+        let default = default.as_deref().map(code).unwrap_or_default();
         let name =
             if key.see.is_empty() { code(key.name) } else { format!("[`{}`](#{})", key.name, key.see) };
         format!("| {name} | {default} | {} | {} |\n", values(&key.shape), key.about)

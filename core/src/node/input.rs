@@ -106,13 +106,13 @@ impl Turn<'_> {
 
     /// Whether a write is made from its timestamp alone, and so needs no copy of its key.
     pub(crate) fn writes_need_no_copy(&self) -> bool {
-        self.ring.any_node_coordinates() && self.config.versions == Versions::LastWriteWins
+        self.config.any_node_coordinates() && self.config.versions == Versions::LastWriteWins
     }
 
     /// Whether hints go to fallbacks, where there are any.
     pub(crate) fn asks_fallbacks(&self) -> bool {
         self.config.quorum == Quorum::Sloppy
-            || (self.config.hinted_handoff && !self.ring.coordinator_holds_hints())
+            || (self.config.hinted_handoff && !self.config.coordinator_holds_hints())
     }
 
     /// When half the timeout of a request that begins now has passed.

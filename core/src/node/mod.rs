@@ -109,7 +109,7 @@ impl Node {
     /// assert!(stored, "with W = 1 the response is immediate");
     /// ```
     #[must_use]
-    pub fn new(start: Start, config: Config, founders: Founders, mut disk: Disk) -> Self {
+    pub fn new(start: Start, mut config: Config, founders: Founders, mut disk: Disk) -> Self {
         let same = config.health.is(Mutant::StartsAsTheSameActor);
         let actor = Actor { node: start.id, boot: if same { 0 } else { start.boot } };
         if config.health.is(Mutant::ForgetsHints) {
@@ -117,6 +117,7 @@ impl Node {
         }
         let mut random = Random::new(start.seed);
         let membership = Membership::new(start.id, start.boot, founders, &mut disk.members);
+        membership.ring().apply_stored_routing(&mut config);
         let gossip = Gossip::new(start.at, &config, &mut random);
         let others = disk.members.ids().filter(|member| *member != start.id);
         let detector =
@@ -246,6 +247,7 @@ impl Node {
     }
 
     fn on_configured(&mut self, now: Now, config: Config, out: &mut Outbox) {
+        let config = config.with_routing_of(&self.config);
         let wanted = core::mem::replace(&mut self.wanted, Quorums::of(&config));
         let before = core::mem::replace(&mut self.config, config);
         self.disk.quorums = Some(Quorums::of(&before).until(wanted, self.wanted));

@@ -100,13 +100,13 @@ impl Need {
     /// within each datacenter that the level requires. A get that asks only R replicas can repair no more than those.
     pub(super) fn holders(
         &self,
-        ring: &Ring,
+        turn: &Turn<'_>,
         holders: impl Fn(&dyn Fn(NodeId) -> bool) -> u32,
     ) -> (u32, u32) {
         let parts = self.parts.iter().map(|part| {
             let (quota, slots) = (part.quota, u32::try_from(part.owners.len()).unwrap_or(u32::MAX));
-            let need = if ring.reads_only_needed() { quota.count } else { slots + 1 - quota.count };
-            (need.min(holders(&|node| part.accepts(ring, node))), need)
+            let need = if turn.config.reads_only_needed() { quota.count } else { slots + 1 - quota.count };
+            (need.min(holders(&|node| part.accepts(turn.ring, node))), need)
         });
         parts.fold((0, 0), |sum, part| (sum.0 + part.0, sum.1 + part.1))
     }

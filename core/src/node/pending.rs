@@ -149,7 +149,7 @@ impl Pending {
 
     /// How many nodes hold what a get returns, and how many must.
     pub(super) fn holders(&self, turn: &Turn<'_>) -> (u32, u32) {
-        self.need.holders(turn.ring, |counts| {
+        self.need.holders(turn, |counts| {
             if turn.rules().broken(Mutant::DoesNotWaitForRepair) {
                 return u32::MAX;
             }

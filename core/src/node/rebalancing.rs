@@ -153,6 +153,7 @@ impl Node {
         let plan = Arc::clone(self.membership.plan());
         let me = self.actor.node;
         out.set_epoch(plan.epoch());
+        plan.ring().apply_stored_routing(&mut self.config);
         self.apply_quorums();
         self.membership.update_own(me, &mut self.disk.members, |own| own.epoch = plan.epoch());
         parts!(self, now, out => turn, roles);

@@ -52,7 +52,7 @@ impl Node {
         let responsive = nearest(&slots);
         // An avoided replica still counts as up. It gets a write that no fallback takes in its place, and is asked rather than
         // refusing a request.
-        if request.ask.is_write() && ring.coordinator_holds_hints() && !turn.asks_fallbacks() {
+        if request.ask.is_write() && config.coordinator_holds_hints() && !turn.asks_fallbacks() {
             slots = slots.with_avoided(&turn);
         } else if need.refusal(ring, &slots).is_some() {
             let with_avoided = slots.with_avoided(&turn);
@@ -61,9 +61,9 @@ impl Node {
             }
         }
         let needs_no_slot =
-            if request.ask.is_write() { turn.writes_need_no_copy() } else { ring.any_node_coordinates() };
+            if request.ask.is_write() { turn.writes_need_no_copy() } else { config.any_node_coordinates() };
         let was_chosen = matches!(arrival, Arrival::ForwardedBy(_) | Arrival::Unanswered);
-        if ring.any_node_coordinates() && !needs_no_slot && was_chosen {
+        if config.any_node_coordinates() && !needs_no_slot && was_chosen {
             // This node was chosen since no replica replied, whatever it believes of them.
             slots.stand_in(&turn);
         }
@@ -85,7 +85,7 @@ impl Node {
             (Arrival::ForwardedBy(from), _) => {
                 turn.ignore(Kind::Forward, from, request.id, Ignored::ForwardedTwice);
             }
-            (Arrival::FromClient, Some(_)) if ring.any_node_coordinates() => {
+            (Arrival::FromClient, Some(_)) if config.any_node_coordinates() => {
                 let candidates = candidates(&turn, &request.key, slots, is_in_reach);
                 probes.begin(&mut turn, request, candidates, need.total());
             }
@@ -133,7 +133,7 @@ impl Node {
                 coordinator.on_declined(&mut turn, from, request);
                 // The decline of a probe says nothing about the write that followed it.
                 let awaits_reply = probes.request(request).is_some() || coordinator.is_get(request);
-                if turn.ring.any_node_coordinates() && read == awaits_reply {
+                if turn.config.any_node_coordinates() && read == awaits_reply {
                     declines.add(request, from, epoch, why);
                 }
             }

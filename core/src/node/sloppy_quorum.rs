@@ -99,7 +99,7 @@ impl Slots {
         let slots: Vec<Slot> = preference_list(turn, key).map(slot).collect();
         let broken = turn.config.health.is(Mutant::CountsPendingOwners);
         let extra_counts = broken || turn.config.pending_acks == PendingAcks::Count;
-        let own_hint_counts = any && turn.ring.coordinator_holds_hints();
+        let own_hint_counts = any && turn.config.coordinator_holds_hints();
         let mut slots = Self {
             slots,
             sloppy,

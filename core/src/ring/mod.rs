@@ -30,6 +30,7 @@ mod partitions;
 mod peers;
 mod placement;
 mod preference;
+mod stored_routing;
 mod token;
 #[cfg(feature = "serde")]
 mod wire;
@@ -48,6 +49,7 @@ use alloc::vec::Vec;
 use datacenters::Datacenters;
 use index::Index;
 use options::Optional;
+use stored_routing::StoredRouting;
 
 /// An immutable assignment of token ranges to nodes. A membership change produces a new ring: see [`Ring::after`].
 ///
@@ -77,6 +79,7 @@ pub struct Ring {
     index: Index,
     centres: Datacenters,
     options: Optional,
+    stored_routing: StoredRouting,
 }
 
 /// A node that is or becomes a member.
@@ -206,7 +209,9 @@ impl Ring {
             let moved = placement::Moved { gone: gone.map(|at| before[at]), new: new.map(|(_, new)| new) };
             layout.change(self.options(), (&before, &members), &moved, &mut tokens);
         }
-        Self::of(layout, self.options.clone(), (members, zones), tokens, self.centres.list.clone())
+        let ring =
+            Self::of(layout, self.options.clone(), (members, zones), tokens, self.centres.list.clone());
+        Self { stored_routing: self.stored_routing, ..ring }
     }
 
     pub(crate) const fn layout(&self) -> Layout {
@@ -257,6 +262,7 @@ impl Ring {
             index,
             centres: Datacenters::default(),
             options,
+            stored_routing: StoredRouting::default(),
         };
         ring.set_datacenters(centres);
         ring.make_lists();

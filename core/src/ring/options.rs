@@ -1,8 +1,6 @@
-//! Optional ring settings: explicit positions for tokens and keys, token counts per node, the shape of Merkle trees, and
-//! which nodes take part in a request.
+//! The optional geometry of a ring: explicit positions for tokens and keys, token counts per node, and the shape of Merkle trees.
 
 use super::{Centre, Member, Placement, Ring};
-use crate::config::{Coordination, HintHolder, ReadFanout};
 use crate::hash;
 use crate::id::Key;
 use crate::merkle::{self, Shape};
@@ -10,9 +8,8 @@ use alloc::string::String;
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 use core::fmt;
-use core::hash::{Hash, Hasher};
 
-/// Settings of a ring beyond its [`Layout`](crate::Layout). All are optional, and the default changes nothing.
+/// The geometry of a ring beyond its [`Layout`](crate::Layout). Each part is optional, and the default changes nothing.
 ///
 /// To *place* a token or key is to give it an explicit position. Such *whole positions* are integers from 0 to `size − 1`,
 /// scaled evenly to the 64-bit ring. Keys that are not placed are hashed to a whole position. Tokens that are not placed are
@@ -33,7 +30,7 @@ use core::hash::{Hash, Hasher};
 /// assert_eq!(cluster.ring().preference(&Key::new("cart"), 1).first().copied(), cluster.id("C"));
 /// # Ok::<(), Box<dyn std::error::Error>>(())
 /// ```
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct RingOptions {
     size: Option<u64>,
     /// Sorted by position.
@@ -47,9 +44,6 @@ pub struct RingOptions {
     salt: Option<u64>,
     /// Whether the size and the positions count thousandths.
     thousandths: bool,
-    read_fanout: ReadFanout,
-    coordinator: Coordination,
-    hint_holder: HintHolder,
 }
 
 /// Why a ring option was rejected.
@@ -160,31 +154,6 @@ impl RingOptions {
         Self { thousandths: true, ..self }
     }
 
-    /// Sets which replicas a get asks.
-    #[must_use]
-    pub fn with_read_fanout(self, read_fanout: ReadFanout) -> Self {
-        Self { read_fanout, ..self }
-    }
-
-    /// Sets which node coordinates a request.
-    #[must_use]
-    pub fn with_coordinator(self, coordinator: Coordination) -> Self {
-        Self { coordinator, ..self }
-    }
-
-    /// Sets which node keeps a hint.
-    #[must_use]
-    pub fn with_hint_holder(self, hint_holder: HintHolder) -> Self {
-        Self { hint_holder, ..self }
-    }
-
-    /// Takes the read fan-out, the coordinator and the hint holder from `other`.
-    #[must_use]
-    pub fn with_routing_of(self, other: &Self) -> Self {
-        let Self { read_fanout, coordinator, hint_holder, .. } = *other;
-        Self { read_fanout, coordinator, hint_holder, ..self }
-    }
-
     /// Retains only the placed tokens and token counts of nodes whose name satisfies `keeps`.
     #[must_use]
     pub fn for_nodes(mut self, keeps: &dyn Fn(&str) -> bool) -> Self {
@@ -259,24 +228,6 @@ impl RingOptions {
         self.salt
     }
 
-    /// Which replicas a get asks.
-    #[must_use]
-    pub const fn read_fanout(&self) -> ReadFanout {
-        self.read_fanout
-    }
-
-    /// Which node coordinates a request.
-    #[must_use]
-    pub const fn coordinator(&self) -> Coordination {
-        self.coordinator
-    }
-
-    /// Which node keeps a hint.
-    #[must_use]
-    pub const fn hint_holder(&self) -> HintHolder {
-        self.hint_holder
-    }
-
     /// The names of the nodes that have placed tokens or a token count. May contain duplicates.
     pub fn nodes(&self) -> impl Iterator<Item = &str> {
         self.tokens().map(|(name, _)| name).chain(self.vnodes().map(|(name, _)| name))
@@ -316,38 +267,6 @@ impl RingOptions {
     }
 }
 
-impl Hash for RingOptions {
-    /// Rings are part of trace digests, so any option added later must be hashed only when set.
-    fn hash<H: Hasher>(&self, state: &mut H) {
-        let Self {
-            size,
-            tokens,
-            vnodes,
-            keys,
-            merkle,
-            salt,
-            thousandths,
-            read_fanout,
-            coordinator,
-            hint_holder,
-        } = self;
-        (size, tokens, vnodes, keys, merkle).hash(state);
-        salt.iter().for_each(|salt| salt.hash(state));
-        if *thousandths {
-            self.unit().hash(state);
-        }
-        if *read_fanout == ReadFanout::Needed {
-            state.write_u8(b'r');
-        }
-        if *coordinator == Coordination::Any {
-            state.write_u8(b'c');
-        }
-        if *hint_holder == HintHolder::Coordinator {
-            state.write_u8(b'h');
-        }
-    }
-}
-
 /// Which of `slots` equal ranges of the ring holds a position.
 fn slot_of(position: u64, slots: u64) -> u64 {
     let slot = ((u128::from(position) + 1) * u128::from(slots) - 1) >> 64;
@@ -355,7 +274,7 @@ fn slot_of(position: u64, slots: u64) -> u64 {
 }
 
 /// The options of a ring; `None` if they are the default.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub(super) struct Optional(pub(super) Option<Arc<RingOptions>>);
 
 impl Optional {
@@ -372,20 +291,8 @@ impl Optional {
             merkle: None,
             salt: None,
             thousandths: false,
-            read_fanout: ReadFanout::All,
-            coordinator: Coordination::Replica,
-            hint_holder: HintHolder::Fallback,
         };
         self.0.as_deref().unwrap_or(&NONE)
-    }
-}
-
-impl Hash for Optional {
-    /// Absent options add nothing to a digest.
-    fn hash<H: Hasher>(&self, state: &mut H) {
-        if let Some(options) = &self.0 {
-            options.hash(state);
-        }
     }
 }
 
@@ -407,24 +314,6 @@ impl Ring {
     #[must_use]
     pub fn merkle(&self) -> Shape {
         self.options().merkle.unwrap_or_default()
-    }
-
-    /// Whether a get asks only the replicas that it needs ([`ReadFanout::Needed`]).
-    #[must_use]
-    pub fn reads_only_needed(&self) -> bool {
-        self.options().read_fanout == ReadFanout::Needed
-    }
-
-    /// Whether a node that is no replica coordinates requests, too ([`Coordination::Any`]).
-    #[must_use]
-    pub fn any_node_coordinates(&self) -> bool {
-        self.options().coordinator == Coordination::Any
-    }
-
-    /// Whether a coordinator keeps hints itself ([`HintHolder::Coordinator`]).
-    #[must_use]
-    pub fn coordinator_holds_hints(&self) -> bool {
-        self.options().hint_holder == HintHolder::Coordinator
     }
 
     /// The index of the Merkle tree leaf that contains `key`. If the options set a shape, this follows from the key's ring

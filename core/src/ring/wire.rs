@@ -1,6 +1,6 @@
 //! The serialised form of a ring: its layout, members and tokens. Lookup tables are rebuilt on deserialisation.
 
-use super::{Centre, Optional, Placement, Ring, RingOptions, Token};
+use super::{Centre, Optional, Placement, Ring, RingOptions, StoredRouting, Token};
 use crate::id::{Key, NodeId};
 use crate::merkle::Shape;
 use crate::{Coordination, HintHolder, Layout, ReadFanout};
@@ -31,7 +31,7 @@ enum Placed {
     With(Placement, Vec<Choice>),
 }
 
-/// One call to the [`RingOptions`] builder, which validates it.
+/// One call to the [`RingOptions`] builder, which validates it, or a part of a [`StoredRouting`].
 #[derive(Serialize, Deserialize)]
 enum Choice {
     Size(u64),
@@ -45,49 +45,54 @@ enum Choice {
     HintHolder(HintHolder),
 }
 
-fn choices(options: &RingOptions) -> Vec<Choice> {
+fn choices(options: &RingOptions, routing: StoredRouting) -> Vec<Choice> {
     let mut all = Vec::from_iter(options.size().map(Choice::Size));
     all.extend(options.tokens().map(|(node, position)| Choice::Token(node.into(), position)));
     all.extend(options.vnodes().map(|(node, count)| Choice::Vnodes(node.into(), count)));
     all.extend(options.keys().map(|(key, position)| Choice::Key(key.clone(), position)));
     all.extend(options.merkle().map(|shape| Choice::Merkle { width: shape.width(), depth: shape.depth() }));
     all.extend((options.unit() > 1).then_some(Choice::Thousandths));
-    if options.read_fanout() != ReadFanout::default() {
-        all.push(Choice::ReadFanout(options.read_fanout()));
-    }
-    if options.coordinator() != Coordination::default() {
-        all.push(Choice::Coordinator(options.coordinator()));
-    }
-    if options.hint_holder() != HintHolder::default() {
-        all.push(Choice::HintHolder(options.hint_holder()));
-    }
+    all.extend(routing.read_fanout.map(Choice::ReadFanout));
+    all.extend(routing.coordinator.map(Choice::Coordinator));
+    all.extend(routing.hint_holder.map(Choice::HintHolder));
     all
 }
 
-fn chosen(options: RingOptions, choice: Choice) -> Result<RingOptions, &'static str> {
-    let options = match choice {
-        Choice::Size(size) => options.with_size(size),
-        Choice::Token(node, position) => options.with_token(&node, position),
-        Choice::Vnodes(node, count) => options.with_vnodes(&node, count),
-        Choice::Key(key, position) => options.with_key(key, position),
-        Choice::Thousandths => Ok(options.in_thousandths()),
-        Choice::ReadFanout(fanout) => Ok(options.with_read_fanout(fanout)),
-        Choice::Coordinator(coordinator) => Ok(options.with_coordinator(coordinator)),
-        Choice::HintHolder(holder) => Ok(options.with_hint_holder(holder)),
-        Choice::Merkle { width, depth } => Ok(options
-            .with_merkle(Shape::new(width, depth).ok_or("a Merkle tree is 2 to 16 wide and 1 to 4 deep")?)),
-    };
-    options.map_err(|_| "the options of a ring keep their bounds, and give each token a position of its own")
+fn chosen(choices: Vec<Choice>) -> Result<(RingOptions, StoredRouting), &'static str> {
+    let invalid = |_| "the options of a ring keep their bounds, and give each token a position of its own";
+    let mut options = RingOptions::default();
+    let mut routing = StoredRouting::default();
+    for choice in choices {
+        match choice {
+            Choice::Size(size) => options = options.with_size(size).map_err(invalid)?,
+            Choice::Token(node, position) => {
+                options = options.with_token(&node, position).map_err(invalid)?
+            }
+            Choice::Vnodes(node, count) => options = options.with_vnodes(&node, count).map_err(invalid)?,
+            Choice::Key(key, position) => options = options.with_key(key, position).map_err(invalid)?,
+            Choice::Merkle { width, depth } => {
+                let shape =
+                    Shape::new(width, depth).ok_or("a Merkle tree is 2 to 16 wide and 1 to 4 deep")?;
+                options = options.with_merkle(shape);
+            }
+            Choice::Thousandths => options = options.in_thousandths(),
+            Choice::ReadFanout(fanout) => routing.read_fanout = Some(fanout),
+            Choice::Coordinator(coordinator) => routing.coordinator = Some(coordinator),
+            Choice::HintHolder(holder) => routing.hint_holder = Some(holder),
+        }
+    }
+    Ok((options, routing))
 }
 
 impl From<Ring> for Fields {
     fn from(ring: Ring) -> Self {
-        let Ring { placement, vnodes, salt, members, zones, tokens, centres, options, .. } = ring;
-        let placement = match (placement, options.0) {
-            (_, Some(options)) => Placed::With(placement, choices(&options)),
-            (Placement::Random, None) => Placed::Random,
-            (Placement::Even, None) => Placed::Even,
-            (Placement::Partitions(count), None) => Placed::Partitions(count),
+        let choices = choices(ring.options(), ring.stored_routing);
+        let Ring { placement, vnodes, salt, members, zones, tokens, centres, .. } = ring;
+        let placement = match placement {
+            _ if !choices.is_empty() => Placed::With(placement, choices),
+            Placement::Random => Placed::Random,
+            Placement::Even => Placed::Even,
+            Placement::Partitions(count) => Placed::Partitions(count),
         };
         let members = members.into_iter().zip(zones).collect();
         Self { placement, vnodes, salt, members, tokens, centres: centres.list }
@@ -105,7 +110,7 @@ impl TryFrom<Fields> for Ring {
             Placed::Partitions(count) => (Placement::Partitions(count), Vec::new()),
             Placed::With(placement, choices) => (placement, choices),
         };
-        let options = Optional::of(choices.into_iter().try_fold(RingOptions::default(), chosen)?);
+        let (options, stored_routing) = chosen(choices)?;
         // These bounds limit how many tokens a later join allocates.
         let too_many = matches!(placement, Placement::Partitions(count) if count > Placement::MAX_PARTITIONS);
         if too_many || vnodes > Placement::MAX_VNODES {
@@ -118,12 +123,8 @@ impl TryFrom<Fields> for Ring {
         if !tokens.is_sorted() || !tokens.iter().all(|token| is_member(token.node)) {
             return Err("the tokens of a ring stand in order, and each belongs to a member");
         }
-        Ok(Self::of(
-            Layout { placement, vnodes, salt },
-            options,
-            members.into_iter().unzip(),
-            tokens,
-            centres,
-        ))
+        let layout = Layout { placement, vnodes, salt };
+        let ring = Self::of(layout, Optional::of(options), members.into_iter().unzip(), tokens, centres);
+        Ok(Self { stored_routing, ..ring })
     }
 }

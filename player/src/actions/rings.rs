@@ -48,7 +48,7 @@ impl RingChange {
                 (format!("Salt {salt}"), file.with_ring_options(file.ring_options().clone().with_salt(salt)))
             }
             Self::TokensOf(other) => {
-                let placed = other.ring_options().clone().with_routing_of(file.ring_options());
+                let placed = other.ring_options().clone();
                 ("Placed tokens".to_owned(), file.with_vnodes(other.setup().vnodes).with_ring_options(placed))
             }
         })

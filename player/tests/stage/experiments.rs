@@ -307,7 +307,7 @@ fn the_cassandra_preset_reads_only_what_it_needs_and_another_preset_undoes_that(
         session.send(Action::Restart(ringside_player::Restart::Setup("Racks", "two".into(), |setup| {
             sites::racks(setup, 2);
         })));
-        assert_eq!(session.recording().ring().reads_only_needed(), expected);
+        assert_eq!(session.recording().setup().config.reads_only_needed(), expected);
     }
 }
 

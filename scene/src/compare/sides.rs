@@ -2,7 +2,7 @@
 
 use super::Extent;
 use crate::narration::text;
-use ringside_sim::vocabulary::{SETTINGS, Words};
+use ringside_sim::vocabulary::{FixedSetting, SETTINGS};
 use ringside_sim::{ConfigChange, Recording, Versus};
 use std::fmt;
 
@@ -66,19 +66,13 @@ impl Setting {
 
 /// The left side's value of a setting that is `other` on the right side.
 fn original(left: &Recording, extent: &Extent, key: &str, other: &str) -> Setting {
-    let Extent { config, configs, .. } = extent;
+    let Extent { configs, .. } = extent;
     let setup = left.setup();
     let ring = left.file().ring_options();
     let value = match key {
         "vnodes" if ring.tokens().next().is_some() => return Setting::named("placed tokens"),
         "vnodes" if ring.nodes().next().is_some() => return Setting::named("vnodes per node"),
         "vnodes" => setup.vnodes.to_string(),
-        "versions" => config.versions.word().name.to_owned(),
-        "counters" => config.counters.word().name.to_owned(),
-        "read_fanout" => ring.read_fanout().word().name.to_owned(),
-        "coordinator" => ring.coordinator().word().name.to_owned(),
-        "hint_holder" => ring.hint_holder().word().name.to_owned(),
-        "client_routing" => left.setup().client_routing.word().name.to_owned(),
         "salt" => ring.salt().unwrap_or(0).to_string(),
         // The default trees divide keys in another way than chosen ones of the same shape, so their shape would not identify them.
         "merkle" if ring.merkle().is_none() => return Setting::named("default Merkle trees"),
@@ -88,6 +82,7 @@ fn original(left: &Recording, extent: &Extent, key: &str, other: &str) -> Settin
             value
         }
         "sync" => setup.sync.map_or("every-write".to_owned(), |every| every.to_string()),
+        _ if let Some(setting) = FixedSetting::named(key) => setting.written(setup),
         _ => {
             let setting = SETTINGS.iter().find(|setting| setting.key.name == key);
             let mut values: Vec<String> =

@@ -148,7 +148,7 @@ impl<'a> Choice<'a> {
         let chosen = receivers(messages.filter(|message| message.sent_at == self.position));
         let listed = replicas.clone();
         let rank = |node: NodeId| (!self.is_near(view, node), place_in(&listed, node));
-        let probes = view.recording.ring().any_node_coordinates();
+        let probes = view.setup().config.any_node_coordinates();
         let is_preferred = |node: NodeId| probes || chosen.iter().all(|other| rank(node) < rank(*other));
         replicas.retain(|node| !chosen.contains(node) && self.may_use(view, *node) && is_preferred(*node));
         replicas

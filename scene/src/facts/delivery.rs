@@ -42,7 +42,7 @@ pub(crate) fn receivers<'a>(messages: impl Iterator<Item = &'a MessageRecord>) -
 
 /// Whether a request is a get that asks only as many replicas as it needs.
 pub(crate) fn asks_only_needed(view: &View<'_>, op: &Op) -> bool {
-    !op.kind.is_write() && view.recording.ring().reads_only_needed()
+    !op.kind.is_write() && view.setup().config.reads_only_needed()
 }
 
 /// The nodes to which an event sends a read message for `op`.

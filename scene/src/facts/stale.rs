@@ -42,8 +42,7 @@ fn cures(view: &View<'_>, key: &Key, replica: NodeId) -> Vec<Cure> {
         hint_for.is_none() && owners.contains(&node) && snapshot.reachable(node, replica)
     });
     // A get that asks only R replicas may never see the stale one.
-    let gets_repair =
-        snapshot.config.read_repair != ReadRepair::Off && !snapshot.plan.ring().reads_only_needed();
+    let gets_repair = snapshot.config.read_repair != ReadRepair::Off && !snapshot.config.reads_only_needed();
     let by_hint =
         newer().filter(|(_, hint_for, _)| *hint_for == Some(replica)).find_map(|(holder, ..)| {
             match (view.runs(holder), snapshot.side(holder) == snapshot.side(replica)) {

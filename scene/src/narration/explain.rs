@@ -1,7 +1,7 @@
 //! Explains the settings, in the sentences under the sliders. Each sentence is true of every run with those settings, and names
 //! its exceptions.
 
-use ringside_core::{Config, Detector, Level, Quorum, ReadRepair, Ring};
+use ringside_core::{Config, Detector, Level, Quorum, ReadRepair};
 use ringside_sim::guarantee::Settings;
 use ringside_sim::plural::count;
 use ringside_sim::{Claim, Recording, Snapshot};
@@ -11,8 +11,8 @@ use ringside_sim::{Claim, Recording, Snapshot};
 /// If gets ask only as many replicas as they need, blocking read repair waits for no further ones. It is then replaced by
 /// asynchronous repair, which has the same count.
 #[must_use]
-pub fn awaited_on(ring: &Ring, config: &Config) -> Config {
-    if ring.reads_only_needed() && config.read_repair == ReadRepair::Blocking {
+pub fn awaited(config: &Config) -> Config {
+    if config.reads_only_needed() && config.read_repair == ReadRepair::Blocking {
         return Config { read_repair: ReadRepair::Async, ..config.clone() };
     }
     config.clone()

@@ -1,6 +1,6 @@
 //! Sentences about the failures that a cluster with datacenters survives: how many nodes of each, and a whole datacenter.
 
-use crate::narration::explain::{awaited_on, gets_need, notices_failures};
+use crate::narration::explain::{awaited, gets_need, notices_failures};
 use crate::narration::text::capital;
 use ringside_core::{Config, Level, Quorum, Ring};
 use ringside_sim::setup::Centre;
@@ -22,7 +22,7 @@ pub fn survive(setup: &Setup, ring: &Ring, config: &Config) -> Vec<String> {
     if centres.is_empty() {
         return Vec::new();
     }
-    let config = &awaited_on(ring, config);
+    let config = &awaited(config);
     let datacenters: Vec<Datacenter<'_>> =
         centres.into_iter().map(|centre| Datacenter::new(ring, config, centre)).collect();
     // Fallbacks are not counted for gets, since a fallback answers a get without having the data.

@@ -153,7 +153,7 @@ fn coordination(view: &View<'_>, op: &Op) -> (NodeId, Vec<NodeId>, usize) {
 /// Why a request has its coordinator, as a colon and a clause: `: it is a replica`. Empty if there is no reason to give.
 fn why_coordinator(view: &View<'_>, op: &Op) -> String {
     let (node, replicas, _) = coordination(view, op);
-    let is_any = view.recording.ring().any_node_coordinates();
+    let is_any = view.setup().config.any_node_coordinates();
     let why = match (op.kind.is_write(), replicas.contains(&node)) {
         _ if replicas.is_empty() => return String::new(),
         (false, _) if node != op.via => return String::new(),
@@ -260,7 +260,7 @@ pub(crate) fn caption(view: &View<'_>, op: &Op, phase: Phase) -> Option<Sentence
                 why_coordinator(view, op)
             ),
         ),
-        Phase::Asks if view.recording.ring().any_node_coordinates() && replicas.contains(&node) => {
+        Phase::Asks if view.setup().config.any_node_coordinates() && replicas.contains(&node) => {
             Sentence::new(
                 asks,
                 format!(

@@ -99,7 +99,7 @@ impl Scene<'_> {
     fn does_every_node_serve_all(&self) -> bool {
         let now = self.view.snapshot;
         now.replicas() as usize >= now.plan.members().len()
-            && !now.plan.ring().reads_only_needed()
+            && !now.config.reads_only_needed()
             && Demand::of(&self.view).is_some_and(|demand| demand.requests > 0)
     }
 

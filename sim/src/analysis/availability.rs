@@ -145,7 +145,7 @@ impl Availability {
             };
             let puts = row(false);
             // A get that asks only the replicas that it needs waits for no others.
-            let gets = (config.read_repair == ReadRepair::Blocking && !ring.reads_only_needed())
+            let gets = (config.read_repair == ReadRepair::Blocking && !config.reads_only_needed())
                 .then(|| row(true))
                 .filter(|gets| (&gets.now, &gets.worst) != (&puts.now, &puts.worst));
             rows.extend([puts].into_iter().chain(gets));

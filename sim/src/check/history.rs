@@ -87,7 +87,7 @@ pub(super) struct Missed<'a> {
 
 impl<'a> History<'a> {
     pub(super) fn new(evidence: Evidence<'a>) -> Self {
-        let reads_only_needed = evidence.snapshot.plan.ring().reads_only_needed();
+        let reads_only_needed = evidence.snapshot.config.reads_only_needed();
         Self { reads_only_needed, ..Self::of(evidence.setup, evidence.trace, evidence.position) }
     }
 

@@ -9,7 +9,7 @@ use crate::model::scenario::{Scenario, Step, When};
 use crate::model::setup::{Centre, Setup};
 use crate::recording::Recording;
 use crate::support::delay::Delay;
-use ringside_core::{Config, Detector, Key, Level, NodeId, Ring, Span, Time, Value};
+use ringside_core::{Config, Detector, Key, Level, NodeId, Span, Time, Value};
 
 /// The race, run on a copy of a key's replicas.
 #[derive(Clone, Debug)]
@@ -55,16 +55,16 @@ impl Race {
         Some(if first.is_stale() { first } else { races.find(Self::is_stale).unwrap_or(first) })
     }
 
-    /// Runs the worst-case race on a preference list of `ring`: it ends in a stale read if one is possible while nothing fails.
-    /// If gets on that ring ask only as many replicas as they need, the write reaches the list in reverse order, so that the
+    /// Runs the worst-case race on a preference list: it ends in a stale read if one is possible while nothing fails.
+    /// If gets ask only as many replicas as they need, the write reaches the list in reverse order, so that the
     /// replies that count come from the replicas that a get asks first.
     ///
     /// With datacenters, the worst case may still count replies of other replicas. A get asks those once the nearer ones are
     /// silent.
     #[must_use]
-    pub fn worst_on(ring: &Ring, setup: &Setup, config: &Config, replicas: &[NodeId]) -> Option<Self> {
+    pub fn worst_on(setup: &Setup, config: &Config, replicas: &[NodeId]) -> Option<Self> {
         let mut replicas = replicas.to_vec();
-        if ring.reads_only_needed() {
+        if config.reads_only_needed() {
             replicas.reverse();
         }
         Self::worst(setup, config, &replicas)
@@ -225,7 +225,8 @@ fn order(
     order
 }
 
-/// A cluster of the replicas alone, in which nothing happens in the background.
+/// A cluster of the replicas alone, in which nothing happens in the background. It has the default routing, so that every
+/// replica is asked and the race alone decides whose replies count.
 fn copy(setup: &Setup, config: &Config, order: &[NodeId]) -> Setup {
     let centre = |centre: &Centre| {
         let nodes =
@@ -242,7 +243,7 @@ fn copy(setup: &Setup, config: &Config, order: &[NodeId]) -> Setup {
             anti_entropy: None,
             failure_detector: Detector::Off,
             timeout,
-            ..config.clone()
+            ..config.clone().with_routing_of(&Config::default())
         },
         ..Setup::default()
     }
@@ -288,7 +289,7 @@ mod tests {
             let text = format!("ringside = 1\ncluster = {{ n = 5, r = {r}, w = 2, read_fanout = 'needed' }}");
             let file = crate::model::scenario::ScenarioFile::parse(&text).unwrap();
             let (ring, setup, key) = (file.ring(), file.setup(), Key::new("cart"));
-            let race = Race::worst_on(&ring, setup, &setup.config, &ring.preference(&key, 5)).unwrap();
+            let race = Race::worst_on(setup, &setup.config, &ring.preference(&key, 5)).unwrap();
             assert_eq!(race.is_stale(), r + 2 <= 5);
             let (id, client, via) = ("get".to_owned(), Race::READER.to_owned(), race.order()[4]);
             let get = Act::Operation(Operation { id, client, via, key, kind: OperationKind::Get });

@@ -4,14 +4,12 @@ use super::edition::Edition;
 use super::{schema, topology};
 use crate::model::preset::Store;
 use crate::model::setup::Setup;
-use crate::model::vocabulary::{self, ConfigChange, names, read_word};
-use crate::model::workload::ClientRouting;
+use crate::model::vocabulary::{self, ConfigChange, FIXED_SETTINGS, names};
 use crate::support::spelling::ScenarioError;
 use crate::support::spelling::aliases::RING_SIZE;
 use crate::support::spelling::read::{Item, Read, Table};
-use crate::support::spelling::text::{listed, meant, quoted, same_word};
+use crate::support::spelling::text::{listed, meant, quoted};
 use crate::support::spelling::write::key;
-use ringside_core::Span;
 use ringside_core::config::{Config, ConfigError};
 use ringside_core::ring::{self, Placement};
 
@@ -29,10 +27,8 @@ pub(super) fn cluster(
     topology::read(table.as_ref(), &super::ring::placed(placed.as_ref())?, setup, joiners)?;
     let preset = table.as_ref().and_then(|table| table.get("preset"));
     let preset = preset.map(|item| item.choice(&Store::WORDS)).transpose()?;
-    let mut options = edition.options(preset);
-    if let Some(placed) = &placed {
-        options = super::ring::read(placed, setup, options)?;
-    }
+    setup.config = edition.defaults(preset);
+    let mut options = placed.map(|placed| super::ring::read(&placed, setup)).transpose()?.unwrap_or_default();
     if let Some(table) = &table {
         settings(table, preset, setup)?;
         options = super::ring::of_cluster(table, setup, options)?;
@@ -40,35 +36,29 @@ pub(super) fn cluster(
         if let Some(store) =
             preset.filter(|_| edition == Edition::Second && table.get("read_repair").is_none())
         {
-            setup.config.read_repair = store.read_repair(options.read_fanout());
+            setup.config.read_repair = store.read_repair(setup.config.read_fanout);
         }
     }
     setup.ring_options = options;
-    setup.client_routing = table.as_ref().map(client_routing).transpose()?.flatten().unwrap_or_default();
     Ok(())
-}
-
-/// Reads `client_routing`, if the table has it.
-pub(super) fn client_routing(table: &Table<'_>) -> Read<Option<ClientRouting>> {
-    table.get("client_routing").map(|item| read_word(&item)).transpose()
 }
 
 fn settings(table: &Table<'_>, preset: Option<Store>, setup: &mut Setup) -> Read<()> {
     if let Some(store) = preset {
         store.apply(setup);
     }
-    storage(table, setup)?;
+    fixed(table, setup)?;
     let mut change = ConfigChange::read(table)?;
     if preset == Some(Store::Cassandra) && !table.get("n").is_some_and(|item| item.is_table()) {
         change.n = Some(in_each_datacenter(table, change.n.unwrap_or(setup.config.n), setup)?);
     }
     check(table, &change, &setup.config)?;
-    setup.config = fixed(table, change.apply(&setup.config))?;
+    setup.config = change.apply(&setup.config);
     copies(table, setup)
 }
 
-/// Reads `vnodes` and `partitioning`, which place keys on the ring, and `sync`, which says when writes reach the disk.
-pub(super) fn storage(table: &Table<'_>, setup: &mut Setup) -> Read<()> {
+/// Reads `vnodes` and `partitioning`, which place keys on the ring, and the settings that are fixed for a whole run.
+pub(super) fn fixed(table: &Table<'_>, setup: &mut Setup) -> Read<()> {
     if let Some(item) = table.get("vnodes") {
         // An explicit `vnodes` overrides a preset's fixed partitions, under which it would have no effect.
         setup.placement = Placement::Random;
@@ -79,10 +69,7 @@ pub(super) fn storage(table: &Table<'_>, setup: &mut Setup) -> Read<()> {
     if let Some(item) = table.get("partitioning") {
         setup.placement = placement(&item, setup)?;
     }
-    if let Some(item) = table.get("sync") {
-        setup.sync = sync(&item)?;
-    }
-    Ok(())
+    FIXED_SETTINGS.iter().try_for_each(|setting| setting.read(table, setup))
 }
 
 /// The total N if every datacenter has the replication factor `factor`.
@@ -144,17 +131,6 @@ pub(super) fn check_copies(set: &Table<'_>, setup: &Setup) -> Read<()> {
     }
 }
 
-/// Reads the settings that no step can change into `config`.
-pub(super) fn fixed(table: &Table<'_>, mut config: Config) -> Read<Config> {
-    if let Some(item) = table.get("versions") {
-        config.versions = read_word(&item)?;
-    }
-    if let Some(item) = table.get("counters") {
-        config.counters = read_word(&item)?;
-    }
-    Ok(config)
-}
-
 /// Reads a `set`. [`check`] decides whether it fits the settings in force.
 pub(super) fn change(item: &Item<'_>) -> Read<ConfigChange> {
     let fixed = names(&schema::fixed());
@@ -202,17 +178,6 @@ pub(super) fn check(table: &Table<'_>, change: &ConfigChange, others: &Config) -
         ConfigError::N(_) => Err(at(&["n"], error.to_string())),
         ConfigError::Handoff => Err(at(&["hinted_handoff", "quorum"], error.to_string())),
         ConfigError::Timeout => Err(at(&["timeout"], error.to_string())),
-    }
-}
-
-/// The interval at which a node syncs its disk; `None` means at every write.
-fn sync(item: &Item<'_>) -> Read<Option<Span>> {
-    if same_word(item.string("\"every-write\", or an interval such as \"1s\"")?, "every-write") {
-        return Ok(None);
-    }
-    match item.period()? {
-        Span::ZERO => Err(item.error("\"sync\" must be more than 0; for every write, write \"every-write\"")),
-        every => Ok(Some(every)),
     }
 }
 

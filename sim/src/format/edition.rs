@@ -3,10 +3,10 @@
 
 use super::schema;
 use crate::model::preset::Store;
+use crate::model::setup::Setup;
 use crate::model::vocabulary::names;
 use crate::support::spelling::read::{Read, Table};
-use ringside_core::Coordination;
-use ringside_core::ring::RingOptions;
+use ringside_core::{Config, Coordination};
 
 /// The value of `ringside`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -34,18 +34,19 @@ impl Edition {
         }
     }
 
-    /// The version to write a file in: the one whose default `coordinator` matches `options`, so that the key can be left out. A
+    /// The version to write a file in: the one whose default `coordinator` matches `setup`, so that the key can be left out. A
     /// file that came from an earlier release thus stays readable by that release.
-    pub(super) fn for_writing(options: &RingOptions) -> Self {
-        if options.coordinator() == Coordination::Any { Self::Second } else { Self::First }
+    pub(super) fn for_writing(setup: &Setup) -> Self {
+        if setup.config.any_node_coordinates() { Self::Second } else { Self::First }
     }
 
-    /// The default ring options in this version of the format, for a file with this preset or with none.
-    pub(super) fn options(self, preset: Option<Store>) -> RingOptions {
+    /// The default settings in this version of the format, for a file with this preset or with none. They have the preset's
+    /// routing, and [`Store::apply`] adds the rest.
+    pub(super) fn defaults(self, preset: Option<Store>) -> Config {
         match (self, preset) {
-            (Self::First, _) => RingOptions::default(),
-            (Self::Second, None) => RingOptions::default().with_coordinator(Coordination::Any),
-            (Self::Second, Some(store)) => store.routing(),
+            (Self::First, _) => Config::default(),
+            (Self::Second, None) => Config { coordinator: Coordination::Any, ..Config::default() },
+            (Self::Second, Some(store)) => Config::default().with_routing_of(&store.config()),
         }
     }
 }

@@ -1,9 +1,9 @@
-//! `[ring]`, and the keys of `[cluster]` that are options of the ring, such as `salt` and `coordinator`.
+//! `[ring]`, and the keys of `[cluster]` that are options of the ring, such as `salt` and `merkle`.
 
 use super::{schema, topology};
 use crate::model::limits::check_key;
 use crate::model::setup::Setup;
-use crate::model::vocabulary::{names, read_word};
+use crate::model::vocabulary::names;
 use crate::support::spelling::read::{Item, Read, Table};
 use ringside_core::Key;
 use ringside_core::merkle::{Shape, Tree};
@@ -22,7 +22,8 @@ pub(super) fn placed<'t>(ring: Option<&Table<'t>>) -> Read<Vec<(usize, Item<'t>)
 }
 
 /// Reads `[ring]`, once the nodes are known.
-pub(super) fn read(ring: &Table<'_>, setup: &Setup, mut options: RingOptions) -> Read<RingOptions> {
+pub(super) fn read(ring: &Table<'_>, setup: &Setup) -> Read<RingOptions> {
+    let mut options = RingOptions::default();
     let mut tokens = Vec::new();
     for (start, entry) in placed(Some(ring))? {
         topology::check_known(&entry, start, "tokens", setup)?;
@@ -109,15 +110,6 @@ pub(super) fn of_cluster(cluster: &Table<'_>, setup: &Setup, mut options: RingOp
     }
     if let Some(item) = cluster.get("salt") {
         options = options.with_salt(item.number(0..=u32::MAX.into())?);
-    }
-    if let Some(item) = cluster.get("read_fanout") {
-        options = options.with_read_fanout(read_word(&item)?);
-    }
-    if let Some(item) = cluster.get("coordinator") {
-        options = options.with_coordinator(read_word(&item)?);
-    }
-    if let Some(item) = cluster.get("hint_holder") {
-        options = options.with_hint_holder(read_word(&item)?);
     }
     if let Some(item) = cluster.get("vnodes").filter(Item::is_table) {
         for (start, entry) in item.entries("")? {

@@ -13,11 +13,9 @@ use crate::model::references::OpOutcome;
 use crate::model::scenario::Scenario;
 use crate::model::setup::Setup;
 use crate::model::tune::Knob;
-use crate::model::vocabulary::{Key, SETTINGS, Shape, word_shape};
-use crate::model::workload::ClientRouting;
+use crate::model::vocabulary::{FIXED_SETTINGS, Key, SETTINGS, Shape};
 use ringside_core::merkle::Tree;
 use ringside_core::ring::RingOptions;
-use ringside_core::{Coordination, Counters, HintHolder, ReadFanout, Versions};
 
 const TIME: Shape = Shape::Form("a duration, such as \"250ms\"");
 /// A node's name that is a whole number needs no quotes.
@@ -153,68 +151,9 @@ pub fn fixed() -> Vec<Key> {
             "The nodes of each datacenter.",
         )
         .see("datacenters"),
-        Key::new(
-            "versions",
-            word_shape::<Versions>(),
-            "\"dotted\"",
-            "How versions are ordered, and conflicts detected.",
-        )
-        .see("versions"),
-        Key::new(
-            "counters",
-            word_shape::<Counters>(),
-            "\"per-actor\"",
-            "What the counter of a version counts.",
-        )
-        .see("versions"),
-        Key::new(
-            "sync",
-            Shape::Form("\"every-write\", or an interval such as \"1s\""),
-            "\"1s\"",
-            "When writes are durable.",
-        )
-        .see("durability"),
     ];
-    keys.extend(routing());
+    keys.extend(FIXED_SETTINGS.iter().map(|setting| setting.key));
     keys
-}
-
-/// The keys that decide which nodes take part in a request.
-fn routing() -> [Key; 4] {
-    [
-        Key::new(
-            "read_fanout",
-            word_shape::<ReadFanout>(),
-            "\"needed\"",
-            "Whether a get asks all replicas, or only as many as it needs.",
-        )
-        .or("\"all\"")
-        .see("read-fan-out"),
-        Key::new(
-            "coordinator",
-            word_shape::<Coordination>(),
-            "\"replica\"",
-            "Which node coordinates a request. In format 1, the default is a replica.",
-        )
-        .or("\"any\"")
-        .see("coordinators"),
-        Key::new(
-            "hint_holder",
-            word_shape::<HintHolder>(),
-            "\"coordinator\"",
-            "Which node keeps the hint for a replica that misses a write.",
-        )
-        .or("\"fallback\"")
-        .see("hint-holder"),
-        Key::new(
-            "client_routing",
-            word_shape::<ClientRouting>(),
-            "\"local\"",
-            "Whether a workload's clients ask any node, or only those of their own datacenter.",
-        )
-        .or("\"any\"")
-        .see("client-routing"),
-    ]
 }
 
 /// The keys of `merkle`.

@@ -4,7 +4,7 @@ use super::{cluster, ring, schema};
 use crate::model::act::Act;
 use crate::model::scenario::ScenarioFile;
 use crate::model::setup::Setup;
-use crate::model::vocabulary::{ConfigChange, SETTINGS, Setting, names};
+use crate::model::vocabulary::{ConfigChange, FIXED_SETTINGS, SETTINGS, Setting, names};
 use crate::support::spelling::read::{Read, Table, mistake};
 use crate::support::spelling::text::{listed, quoted};
 use ringside_core::Config;
@@ -14,19 +14,10 @@ use toml::de::DeTable;
 
 /// The keys that only `[cluster]` can set and in which the sides of a comparison may differ. Its other such keys must be equal on
 /// both sides, since they decide which nodes the steps refer to.
-const FIXED: [&str; 11] = [
-    "vnodes",
-    "salt",
-    "partitioning",
-    "merkle",
-    "versions",
-    "counters",
-    "read_fanout",
-    "coordinator",
-    "hint_holder",
-    "client_routing",
-    "sync",
-];
+fn fixed_keys() -> Vec<&'static str> {
+    let settings = FIXED_SETTINGS.iter().map(|setting| setting.key.name);
+    ["vnodes", "salt", "partitioning", "merkle"].into_iter().chain(settings).collect()
+}
 
 /// The settings of the other side of a comparison. [`Recording::twin`](crate::Recording::twin) repeats a run's steps under them.
 ///
@@ -129,8 +120,7 @@ impl Versus {
     /// The settings of the other side.
     #[must_use]
     pub fn config(&self) -> Config {
-        let Config { versions, counters, .. } = self.setup.config;
-        Config { versions, counters, ..self.change.apply(&self.base) }
+        ConfigChange::to(&self.change.apply(&self.base)).apply(&self.setup.config)
     }
 
     /// The names of the keys that differ.
@@ -189,10 +179,11 @@ impl Versus {
         let document = DeTable::parse(&text).map_err(|error| mistake(&text, 0, error.message()))?;
         let table = Table::document(&text, document.get_ref());
         table.check_keys(&names(&schema::cluster()))?;
+        let fixed = fixed_keys();
         let mut shared = names(&schema::fixed());
-        shared.retain(|key| !FIXED.contains(key));
+        shared.retain(|key| !fixed.contains(key));
         if let Some(item) = table.present(&shared).first() {
-            let may = listed([names(&schema::set()), FIXED.to_vec()].concat().into_iter());
+            let may = listed([names(&schema::set()), fixed].concat().into_iter());
             let name = quoted(item.spelt());
             return Err(
                 item.error(format_args!("{name} must stay as the file has it; what can differ is {may}"))
@@ -201,15 +192,13 @@ impl Versus {
         let change = ConfigChange::read(&table)?;
         cluster::check(&table, &change, &change.apply(config))?;
         let mut setup = base.clone();
-        cluster::storage(&table, &mut setup)?;
-        setup.config = cluster::fixed(&table, setup.config)?;
+        cluster::fixed(&table, &mut setup)?;
         let is_hashed =
             table.get("vnodes").is_some_and(|item| !item.is_table()) || table.get("partitioning").is_some();
         let options =
             ring::of_cluster(&table, &setup, file.ring_options().clone().for_nodes(&|_| !is_hashed))?;
         ring::check_placement(&table, &mut setup, &options)?;
         setup.ring_options = options;
-        setup.client_routing = cluster::client_routing(&table)?.unwrap_or(setup.client_routing);
         // With datacenters, N cannot change while a cluster runs, so `n` counts among the fixed keys.
         let copies = table.get("n").filter(|item| item.is_table() || !setup.centres.is_empty()).map(|_| "n");
         if copies.is_some() {
@@ -220,7 +209,7 @@ impl Versus {
             let item = table.get(key).filter(|_| setup != *base)?;
             pairs.iter().find(|(spelt, _)| *spelt == item.spelt()).map(|(_, value)| (key, value.clone()))
         };
-        let fixed = copies.into_iter().chain(FIXED).filter_map(written).collect();
+        let fixed = copies.into_iter().chain(fixed).filter_map(written).collect();
         Ok(Self { fixed, ..Self::of(&change, &setup, config) })
     }
 }

@@ -1,10 +1,10 @@
 //! Presets: the settings that come closest to Dynamo, Riak and Cassandra. `docs/reference/comparison.md` has their sources.
 
-use crate::model::scenario::ScenarioFile;
+use crate::model::scenario::{Scenario, ScenarioFile};
 use crate::model::setup::Setup;
 use crate::model::vocabulary::ConfigChange;
 use crate::support::spelling::value::MAX_SETTING;
-use ringside_core::ring::{Placement, RingOptions};
+use ringside_core::ring::Placement;
 use ringside_core::{
     Config, Coordination, HintHolder, Level, Quorum, ReadFanout, ReadRepair, Span, Tombstones, Versions,
 };
@@ -26,10 +26,11 @@ impl Store {
     pub(crate) const WORDS: [(&str, Self); 3] =
         [("dynamo", Self::Dynamo), ("riak", Self::Riak), ("cassandra", Self::Cassandra)];
 
-    /// The preset of format 1: replaces the settings and the token placement. Nodes, datacenters, racks, the number of replicas and the network stay.
+    /// The preset of format 1: replaces the settings and the token placement. Nodes, datacenters, racks, the number of replicas, the network
+    /// and the [routing](Config::with_routing_of) stay.
     pub fn apply(self, setup: &mut Setup) {
         let replicas = ConfigChange { n: Some(setup.config.n), ..ConfigChange::default() };
-        setup.config = replicas.apply(&self.config());
+        setup.config = replicas.apply(&self.config()).with_routing_of(&setup.config);
         setup.placement = Placement::Random;
         match self {
             Self::Dynamo => {}
@@ -46,24 +47,11 @@ impl Store {
     /// coordinator, hint holder, read fan-out and read repair.
     #[must_use]
     pub fn applied_to(self, file: &ScenarioFile) -> ScenarioFile {
-        file.with_ring_options(file.ring_options().clone().with_routing_of(&self.routing())).edited(
-            |scenario| {
-                self.apply(&mut scenario.setup);
-                scenario.setup.config.read_repair = self.read_repair(self.read_fanout());
-            },
-        )
-    }
-
-    /// The coordinator, hint holder and read fan-out of this store's preset, in version 2 of the file format.
-    pub(crate) fn routing(self) -> RingOptions {
-        let holder = match self {
-            Self::Dynamo | Self::Riak => HintHolder::Fallback,
-            Self::Cassandra => HintHolder::Coordinator,
-        };
-        RingOptions::default()
-            .with_coordinator(Coordination::Any)
-            .with_hint_holder(holder)
-            .with_read_fanout(self.read_fanout())
+        file.edited(|Scenario { setup, .. }| {
+            setup.config = setup.config.clone().with_routing_of(&self.config());
+            self.apply(setup);
+            setup.config.read_repair = self.read_repair(setup.config.read_fanout);
+        })
     }
 
     /// The read repair of this store's preset, in version 2 of the file format. Cassandra's is blocking only if a get asks just
@@ -73,15 +61,6 @@ impl Store {
             ReadRepair::Blocking
         } else {
             ReadRepair::Async
-        }
-    }
-
-    /// Which replicas its reads ask. This is a part of the preset only in format 2.
-    #[must_use]
-    pub(crate) const fn read_fanout(self) -> ReadFanout {
-        match self {
-            Self::Dynamo | Self::Riak => ReadFanout::All,
-            Self::Cassandra => ReadFanout::Needed,
         }
     }
 
@@ -125,8 +104,9 @@ impl Store {
         })
     }
 
+    /// The settings of its preset. Their routing is a part of the preset only in format 2.
     pub(crate) fn config(self) -> Config {
-        let defaults = Config::default();
+        let defaults = Config { coordinator: Coordination::Any, ..Config::default() };
         match self {
             Self::Dynamo => {
                 Config { versions: Versions::Plain, clock_limit: 10, hint_window: MAX_SETTING, ..defaults }
@@ -149,6 +129,8 @@ impl Store {
                 anti_entropy: None,
                 tombstones: Tombstones::Grace(Span::from_secs(864_000)),
                 timeout: Span::from_secs(2),
+                read_fanout: ReadFanout::Needed,
+                hint_holder: HintHolder::Coordinator,
                 ..defaults
             },
         }

@@ -6,6 +6,7 @@
 use super::Damaged;
 use super::code::{Code, Reader, fields, variants};
 use super::limits::UNFIT_CHALLENGE;
+use super::settings::{later_fixed, set_fixed};
 use crate::format::schema::VIEWS;
 use crate::model::challenge::{Challenge, Choice, Design, Need, Tunable};
 use crate::model::lesson::{Lesson, Stop};
@@ -47,6 +48,8 @@ enum Extra {
     CoordinatorHoldsHints,
     LessonTune(String),
     LocalClients,
+    /// A fixed setting that has no place of its own: its key, and its value as a file writes it.
+    Setting(String, String),
 }
 
 /// A part of a [`Look`].
@@ -82,6 +85,7 @@ variants! {
         16 => CoordinatorHoldsHints,
         17 => LessonTune(list),
         18 => LocalClients,
+        19 => Setting(key, value),
     }
     Tunable {
         0 => N,
@@ -171,11 +175,12 @@ impl Extras {
         all.extend((ring.unit() > 1).then_some(Extra::Thousandths));
         all.extend(look.additions().into_iter().map(Extra::Look));
         all.extend(challenge.clone().map(Extra::Challenge));
-        all.extend((ring.read_fanout() == ReadFanout::Needed).then_some(Extra::ReadsOnlyNeeded));
-        all.extend((ring.coordinator() == Coordination::Any).then_some(Extra::AnyNodeCoordinates));
-        all.extend((ring.hint_holder() == HintHolder::Coordinator).then_some(Extra::CoordinatorHoldsHints));
+        all.extend(setup.config.reads_only_needed().then_some(Extra::ReadsOnlyNeeded));
+        all.extend(setup.config.any_node_coordinates().then_some(Extra::AnyNodeCoordinates));
+        all.extend(setup.config.coordinator_holds_hints().then_some(Extra::CoordinatorHoldsHints));
         all.extend(tune.map(|tune| Extra::LessonTune(tune.to_string())));
         all.extend((setup.client_routing == ClientRouting::Local).then_some(Extra::LocalClients));
+        all.extend(later_fixed(setup).map(|(key, value)| Extra::Setting(key.to_owned(), value)));
         Self(all)
     }
 
@@ -199,16 +204,6 @@ impl Extras {
         self.0.into_iter().try_for_each(|extra| extra.add_to(&mut scenario)).map_err(Damaged)?;
         Ok(scenario)
     }
-}
-
-/// A scenario without the [extras that a short link has](Extras::of_short_link).
-pub(super) fn without_those_of_short_link(scenario: &Scenario) -> Scenario {
-    let setup = Setup {
-        ring_options: RingOptions::default(),
-        client_routing: ClientRouting::Any,
-        ..scenario.setup.clone()
-    };
-    Scenario { setup, data: Vec::new(), filler: 0, look: Look::default(), ..scenario.clone() }
 }
 
 impl Extra {
@@ -245,10 +240,11 @@ impl Extra {
                 return Err("a ring with decimals has a whole size".to_owned());
             }
             Self::Thousandths => *ring = take(ring).in_thousandths(),
-            Self::ReadsOnlyNeeded => *ring = take(ring).with_read_fanout(ReadFanout::Needed),
-            Self::AnyNodeCoordinates => *ring = take(ring).with_coordinator(Coordination::Any),
-            Self::CoordinatorHoldsHints => *ring = take(ring).with_hint_holder(HintHolder::Coordinator),
+            Self::ReadsOnlyNeeded => setup.config.read_fanout = ReadFanout::Needed,
+            Self::AnyNodeCoordinates => setup.config.coordinator = Coordination::Any,
+            Self::CoordinatorHoldsHints => setup.config.hint_holder = HintHolder::Coordinator,
             Self::LocalClients => setup.client_routing = ClientRouting::Local,
+            Self::Setting(key, value) => set_fixed(&key, &value, setup)?,
             Self::Look(addition) => scenario.look.add(addition)?,
             Self::Challenge(challenge) => scenario.challenge = Some(challenge),
             Self::Takeaway(text) => lesson.as_mut().ok_or(NO_LESSON)?.takeaways.push(text),

@@ -9,7 +9,7 @@
 mod changed;
 
 use super::code::{Code, Reader, fields, variants};
-use super::extras::{Extras, without_those_of_short_link};
+use super::extras::Extras;
 use super::{Damaged, MAX_BYTES, base64, copied, limits, read};
 use crate::format::builtin::{builtin, builtins, earlier};
 use crate::model::lesson::Lesson;
@@ -157,8 +157,7 @@ impl FileLink {
             }
             What::Changed(changed) => {
                 let extras = extras.of_short_link();
-                let base =
-                    edition(&changed, &extras).map(|file| without_those_of_short_link(file.scenario()));
+                let base = edition(&changed, &extras).map(|file| changed::without_extras(file.scenario()));
                 (Some(changed.name.clone()), changed.apply(base)?, extras)
             }
         };
@@ -179,7 +178,7 @@ fn built_in(name: &str) -> Option<ScenarioFile> {
 fn edition(changed: &Changed, extras: &Extras) -> Option<ScenarioFile> {
     let has_its_version = |file: &ScenarioFile| changed::version_of(file.scenario()) == changed.version;
     let has_its_extras = |file: &ScenarioFile| {
-        let with_them = extras.clone().added_to(without_those_of_short_link(file.scenario()));
+        let with_them = extras.clone().added_to(changed::without_extras(file.scenario()));
         with_them.is_ok_and(|scenario| scenario == *file.scenario())
     };
     let current = built_in(&changed.name)?;

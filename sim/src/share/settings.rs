@@ -1,14 +1,18 @@
 //! The binary form of settings.
 //!
-//! Version 1 of links encodes its original settings in a fixed order. Newer settings precede them, as a TOML table like that of a
-//! `set` step, and only if they differ from their defaults. So old links keep their meaning, and links without newer settings
-//! keep their bytes.
+//! Version 1 of links encodes its original settings in a fixed order. Newer live settings precede them, as a TOML table like that
+//! of a `set` step. Newer fixed settings are [extras](super::extras). Both are written only if they differ from their defaults. So
+//! old links keep their meaning, and links without newer settings keep their bytes.
 
 use super::Damaged;
 use super::code::{Code, Reader};
-use crate::model::vocabulary::{ConfigChange, SETTINGS, Setting, Words};
+use crate::model::setup::Setup;
+use crate::model::vocabulary::{ConfigChange, FIXED_SETTINGS, FixedSetting, SETTINGS, Setting, Words};
+use crate::support::spelling::read::Table;
+use crate::support::spelling::text::quoted;
 use crate::support::spelling::write::Fields;
 use ringside_core::{Config, Counters, PendingAcks, Quorum, ReadRepair, StreamFrom, Versions};
+use toml::de::DeTable;
 
 /// A word is encoded as its index in the list of its type.
 macro_rules! words {
@@ -112,9 +116,34 @@ fn read_later(mark: u8, from: &mut Reader<'_>) -> Result<ConfigChange, Damaged> 
     ConfigChange::from_toml(&String::read(from)?).map_err(|error| Damaged(error.message))
 }
 
+/// The fixed settings that links encode in a place or with a tag of their own. This list never changes.
+const FIRST_FIXED: [&str; 7] =
+    ["versions", "counters", "sync", "read_fanout", "coordinator", "hint_holder", "client_routing"];
+
+/// The other fixed settings that differ from their defaults: each key, with its value as a file writes it.
+pub(super) fn later_fixed(setup: &Setup) -> impl Iterator<Item = (&'static str, String)> {
+    let usual = Setup::default();
+    FIXED_SETTINGS
+        .iter()
+        .filter(|setting| !FIRST_FIXED.contains(&setting.key.name))
+        .filter(move |setting| setting.written(setup) != setting.written(&usual))
+        .map(|setting| (setting.key.name, setting.written(setup)))
+}
+
+/// Gives a fixed setting a value of [`later_fixed`], within the bounds of scenario files.
+pub(super) fn set_fixed(key: &str, value: &str, setup: &mut Setup) -> Result<(), String> {
+    let unknown =
+        || format!("this Ringside has no setting {}; open it with the one that made it", quoted(key));
+    let setting = FixedSetting::named(key).ok_or_else(unknown)?;
+    let text = format!("{key} = {value}");
+    let document = DeTable::parse(&text).map_err(|_| format!("the value of \"{key}\" is not TOML"))?;
+    setting.read(&Table::document(&text, document.get_ref()), setup).map_err(|error| error.message)
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::model::scenario::ScenarioFile;
     use crate::share::read;
 
     fn bytes(value: &impl Code) -> Vec<u8> {
@@ -132,6 +161,23 @@ mod tests {
             assert_eq!(read(&bytes(&config)), Ok(config), "{change:?}");
             assert_eq!(read(&bytes(&change)), Ok(change));
         }
+    }
+
+    #[test]
+    fn a_fixed_setting_is_read_from_its_key_and_value_within_its_bounds() {
+        let tail = |key: &str, value: &str| {
+            let mut bytes = ScenarioFile::default().to_bytes();
+            bytes.push(19);
+            (key.to_owned(), value.to_owned()).write(&mut bytes);
+            ScenarioFile::from_encoded(&bytes).map_err(|error| error.to_string())
+        };
+        for FixedSetting { key, .. } in FIXED_SETTINGS {
+            let file = ScenarioFile::parse(&format!("ringside = 1\ncluster.{} = {}", key.name, key.example));
+            assert_eq!(tail(key.name, key.example), Ok(file.unwrap()), "{}", key.name);
+        }
+        assert!(tail("sync", "'0s'").unwrap_err().contains("\"sync\" must be more than 0"));
+        assert!(tail("sync", "'1s").unwrap_err().contains("is not TOML"));
+        assert!(tail("colour", "1").unwrap_err().contains("has no setting \"colour\""));
     }
 
     #[test]

@@ -135,7 +135,7 @@ enum Timing {
 const DATACENTERS: [u8; 2] = [0x80, 0];
 
 /// Datacenters are encoded before the names of the nodes, after a marker, and only if there are any. So setups without them
-/// keep the bytes of version 1. The ring's options and the routing of clients are [extras](super::extras).
+/// keep the bytes of version 1. The ring's options and later fixed settings are [extras](super::extras).
 impl Code for Setup {
     fn write(&self, out: &mut Vec<u8>) {
         let Self {
@@ -150,8 +150,7 @@ impl Code for Setup {
             network,
             between,
             sync,
-            ring_options: _,
-            client_routing: _,
+            ..
         } = self;
         seed.write(out);
         if !centres.is_empty() || between.is_some() {

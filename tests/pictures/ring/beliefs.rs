@@ -72,7 +72,7 @@ pub(super) fn check(picture: &Picture<'_>, op: &Op, checked: &mut Checked) {
     };
     let has_datacenters = !reading.run.setup().centres.is_empty();
     let is_refused = op.end.as_ref().is_some_and(|end| end.refused().is_some());
-    let asks_all = op.kind.is_write() || !reading.run.ring().reads_only_needed();
+    let asks_all = op.kind.is_write() || !reading.run.setup().config.reads_only_needed();
     let replicas = reading.preference(op);
     if let Some(choice) = &coordinator {
         for (index, member) in

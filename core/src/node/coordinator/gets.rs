@@ -23,7 +23,7 @@ impl Coordinator {
         is_forwarded: bool,
     ) {
         let Opening { request, key, mut slots, need } = opening;
-        let reserve = turn.ring.reads_only_needed().then(|| Reserve::hold_back(&turn, &mut slots, &need));
+        let reserve = turn.config.reads_only_needed().then(|| Reserve::hold_back(&turn, &mut slots, &need));
         slots.note_fallbacks(&mut turn, request);
         let from = turn.me;
         let own = slots.is_asked(from).then(|| disk.held(turn.rules(), &key));

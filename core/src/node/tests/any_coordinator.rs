@@ -2,15 +2,14 @@
 
 use super::*;
 use crate::config::{Coordination, HintHolder, Level, Quorum, Versions};
-use crate::ring::RingOptions;
 use crate::{Cluster, Outcome};
 
 const HALF: Span = Span::from_millis(125);
 
 fn bench(config: &Config, holder: HintHolder) -> Bench {
-    let options = RingOptions::default().with_coordinator(Coordination::Any).with_hint_holder(holder);
+    let config = &Config { coordinator: Coordination::Any, hint_holder: holder, ..config.clone() };
     let names = ["A", "B", "C", "D", "E", "F", "G"];
-    let cluster = Cluster::new(config.clone(), &names).unwrap().with_ring(&options).unwrap();
+    let cluster = Cluster::new(config.clone(), &names).unwrap();
     let members: Vec<(NodeId, &str)> = (0..).map(NodeId).zip(names).collect();
     Bench::of(config, &Founders::named(Arc::new(Ring::clone(cluster.ring())), &members))
 }

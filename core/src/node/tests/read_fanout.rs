@@ -4,8 +4,8 @@ use super::super::message::Unserved;
 use super::super::outbox::Outcome;
 use super::*;
 use crate::config::{Detector, Quorum};
-use crate::ring::{Centre, Member, RingOptions};
-use crate::{Layout, Level, ReadFanout};
+use crate::ring::{Centre, Member};
+use crate::{Level, ReadFanout};
 
 const HALF_TIME: Span = Span::from_millis(125);
 
@@ -17,8 +17,8 @@ fn bench_in(copies: &[u32], config: &Config) -> Bench {
     let members: Vec<Member<'_>> = (0..).zip(names).map(member).collect();
     let centre = |(zone, copies): (u32, &u32)| Centre { copies: *copies, zones: Vec::from([zone]) };
     let centres: Vec<Centre> = (0..).zip(copies).map(centre).collect();
-    let layout = Layout { placement: Placement::Random, vnodes: 8, salt: 0 };
-    let ring = RingOptions::default().with_read_fanout(ReadFanout::Needed).ring(layout, &members, &centres);
+    let ring = Ring::in_centres(Placement::Random, 8, 0, &members, &centres);
+    let config = &Config { read_fanout: ReadFanout::Needed, ..config.clone() };
     Bench::of(config, &Founders::new(Arc::new(ring), &members, config.n))
 }
 

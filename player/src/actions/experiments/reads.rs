@@ -14,7 +14,7 @@ pub(super) fn race(rehearsal: &mut Rehearsal, key: &Key) -> Result<(), String> {
         return Err("This race needs a network without faults. Heal it first.".to_owned());
     }
     let replicas = running_replicas(&snapshot, key);
-    let race = Race::worst_on(snapshot.plan.ring(), rehearsal.setup(), &snapshot.config, &replicas);
+    let race = Race::worst_on(rehearsal.setup(), &snapshot.config, &replicas);
     let race = race.ok_or("No replica of this key is running. Restart one first.")?;
     let order = race.order();
     let timing = Timing::new(order, snapshot.config.timeout);
@@ -75,7 +75,7 @@ pub(super) fn read_repair(rehearsal: &mut Rehearsal, key: &Key) -> Result<(), St
         return Err("Read repair is off. Turn it on in the workbench.".to_owned());
     }
     let replicas = connected_replicas(&snapshot, key);
-    let reads_only_needed = snapshot.plan.ring().reads_only_needed();
+    let reads_only_needed = snapshot.config.reads_only_needed();
     if reads_only_needed && snapshot.config.reads().of(snapshot.config.n) == 1 {
         return Err("A get that reads a single replica repairs none. Raise R first.".to_owned());
     }

@@ -136,7 +136,8 @@ pub(crate) fn unpredictable(setup: &Setup) -> Option<&'static str> {
 /// they need. In the model a get asks all replicas and counts the fastest replies, which is quicker.
 #[must_use]
 pub(crate) fn unpredictable_run(recording: &Recording) -> Option<&'static str> {
-    let asks_fewer = recording.ring().reads_only_needed().then_some("the model’s gets ask all replicas");
+    let asks_fewer =
+        recording.setup().config.reads_only_needed().then_some("the model’s gets ask all replicas");
     unpredictable(recording.setup()).or(asks_fewer)
 }
 

@@ -148,7 +148,7 @@ impl Case {
         let ring = snapshot.plan.ring();
         let replicas = ring.preference(&key(&scene.view), ring.replicas(snapshot.config.n));
         scene.story.race.get((snapshot.config.clone(), replicas.clone()), || {
-            let race = Race::worst_on(ring, scene.view.setup(), &snapshot.config, &replicas);
+            let race = Race::worst_on(scene.view.setup(), &snapshot.config, &replicas);
             Self::from(&race.expect("a ring keeps its last member"))
         })
     }

@@ -140,11 +140,7 @@ fn first_failure(recording: &Recording, judgements: &[Judgement], thorough: bool
         .or_else(|| outside_the_exceptions(recording, judgements))
         .or_else(|| unrest(recording).map(Break::Unrest))
         .or_else(|| {
-            let why = needless_failure(
-                recording.setup(),
-                recording.trace(),
-                recording.ring().any_node_coordinates(),
-            )?;
+            let why = needless_failure(recording.setup(), recording.trace())?;
             Some(Break::Needless(why))
         })
         .or_else(|| contradiction(recording, judgements).map(|why| Break::Claim(Claim::NoLostWrites, why)))

@@ -23,12 +23,13 @@ struct Expired<'a> {
 }
 
 /// The first request that failed needlessly, as a clause. The check that a declined request is sent again to the new owner
-/// applies only if `any_node_coordinates`.
-pub(super) fn needless_failure(setup: &Setup, trace: &Trace, any_node_coordinates: bool) -> Option<String> {
+/// applies only if any node coordinates.
+pub(super) fn needless_failure(setup: &Setup, trace: &Trace) -> Option<String> {
     let mut expired = trace.requests().iter().filter_map(|op| Expired::of(setup, trace, op));
     expired.find_map(|request| {
         let why = request.shared_a_slot().or_else(|| request.gave_away_a_fallback());
-        let why = why.or_else(|| any_node_coordinates.then(|| request.ignored_the_new_ring())?)?;
+        let why =
+            why.or_else(|| setup.config.any_node_coordinates().then(|| request.ignored_the_new_ring())?)?;
         Some(format!("{} timed out, although {why}", request.op.id))
     })
 }

@@ -85,6 +85,7 @@ impl Search<'_> {
         self.offer_each(&[
             |scenario| scenario.data.clear(),
             |scenario| scenario.setup.client_routing = ClientRouting::Any,
+            |Scenario { setup, .. }| setup.config = setup.config.clone().with_routing_of(&Config::default()),
             |scenario| scenario.setup.ring_options = RingOptions::default(),
             |Scenario { setup, .. }| setup.ring_options = setup.ring_options.clone().for_nodes(&|_| false),
         ]);

@@ -131,7 +131,8 @@ impl<'a> Settings<'a> {
         self.ever(|config| {
             let is_any = config.writes() == Level::Any || self.own_writes.contains(&Level::Any);
             let has_holder = self.has_spare_nodes()
-                || (self.ring.coordinator_holds_hints() && (self.has_other_members() || self.has_outsiders));
+                || (self.config().coordinator_holds_hints()
+                    && (self.has_other_members() || self.has_outsiders));
             is_any && config.hinted_handoff && has_holder
         })
     }
@@ -149,7 +150,7 @@ impl<'a> Settings<'a> {
 
     /// Whether a write's coordinator needs a copy of the key to make the new version, rather than only a timestamp.
     pub(super) fn writes_need_a_replica(&self) -> bool {
-        !self.ring.any_node_coordinates() || self.config().versions != Versions::LastWriteWins
+        !self.config().any_node_coordinates() || self.config().versions != Versions::LastWriteWins
     }
 
     fn has_other_members(&self) -> bool {
@@ -210,7 +211,7 @@ impl<'a> Settings<'a> {
     /// Whether a get asks only the replicas that it needs, and so repairs no others.
     #[must_use]
     pub(crate) fn reads_only_needed(&self) -> bool {
-        self.ring.reads_only_needed()
+        self.config().reads_only_needed()
     }
 
     /// Whether every get counts a replica that counted for each earlier get: with one R, whether 2R > N.
@@ -235,7 +236,7 @@ impl<'a> Settings<'a> {
 
     /// The longest time until a node that must forward a write hears from a replica; zero if it does not wait for one.
     fn longest_probe(&self, delay: &Delays) -> Span {
-        let probes = self.ring.any_node_coordinates() && self.forwards();
+        let probes = self.config().any_node_coordinates() && self.forwards();
         if probes { self.longest(delay.read) + self.longest(delay.reply) } else { Span::ZERO }
     }
 

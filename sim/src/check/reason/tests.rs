@@ -215,7 +215,7 @@ impl Facts<'_> {
         let is_local = |get: &RequestId| trace.level(setup, self.op(*get)).is_local();
         let counted: usize = gets.iter().map(|get| self.end(*get).replies.len()).sum();
         let n = self.recording.snapshot(self.op(gets[0]).start_at).config.n as usize;
-        self.recording.ring().reads_only_needed() && (counted <= n || gets.iter().any(is_local))
+        self.recording.setup().config.reads_only_needed() && (counted <= n || gets.iter().any(is_local))
     }
 
     fn op(&self, request: RequestId) -> &Op {

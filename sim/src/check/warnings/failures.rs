@@ -280,7 +280,7 @@ impl<'r> Failed<'r> {
                 "{subject} met a ring change: {decliner} declined it, since it did not serve the range yet"
             ),
         };
-        let sequel = if !self.recording.ring().any_node_coordinates() {
+        let sequel = if !self.recording.setup().config.any_node_coordinates() {
             "With coordinator = \"replica\", a request is not sent again.".to_owned()
         } else if self.shortage(&owners).is_some() {
             "Too few members remained.".to_owned()

@@ -1,18 +1,21 @@
 //! `[cluster]`, and the `set` of a step.
 
 use super::ring;
+use crate::format::edition::Edition;
 use crate::model::scenario::ScenarioFile;
 use crate::model::setup::Setup;
-use crate::model::vocabulary::{ConfigChange, SETTINGS, Words};
-use crate::model::workload::ClientRouting;
+use crate::model::vocabulary::{ConfigChange, FIXED_SETTINGS, SETTINGS};
 use crate::support::names::node_name;
-use crate::support::spelling::write::{Fields, key, list, quoted, span};
+use crate::support::spelling::write::{Fields, key, list, quoted};
+use ringside_core::Config;
 use ringside_core::ring::Placement;
-use ringside_core::{Config, Coordination, HintHolder, ReadFanout};
+
+/// The fixed settings that [`ScenarioFile::settings`] lists even at their defaults.
+const ALWAYS_LISTED: [&str; 3] = ["versions", "counters", "sync"];
 
 impl ScenarioFile {
-    /// Every key of `[cluster]` with its value, as a scenario file writes it, defaults included. The ring's options, such as
-    /// `coordinator` or the `vnodes` of single nodes, are listed only if they differ from the defaults of format 1.
+    /// Every key of `[cluster]` with its value, as a scenario file writes it, defaults included. The ring's options and later fixed
+    /// settings, such as `coordinator`, are listed only if they differ from the defaults of format 1.
     #[must_use]
     pub fn settings(&self) -> Vec<(String, String)> {
         write(self, Fields::whole()).into_list()
@@ -26,21 +29,7 @@ pub(super) fn fields(file: &ScenarioFile) -> Fields {
 
 fn write(file: &ScenarioFile, mut fields: Fields) -> Fields {
     let setup = file.setup();
-    let Setup {
-        seed: _,
-        names,
-        joiners,
-        placement,
-        vnodes,
-        ring_options: options,
-        zones,
-        centres,
-        config,
-        network: _,
-        between: _,
-        sync,
-        client_routing,
-    } = setup;
+    let Setup { names, joiners, placement, vnodes, ring_options: options, zones, centres, .. } = setup;
     let usual = Setup::default();
     // Nodes that join later are named in the steps in which they join.
     let names = &names[..names.len().saturating_sub(*joiners as usize)];
@@ -71,27 +60,8 @@ fn write(file: &ScenarioFile, mut fields: Fields) -> Fields {
         }
         fields.add("centres", table.inline());
     }
-    fields.add_unless(config.versions == usual.config.versions, "versions", || {
-        quoted(config.versions.word().name)
-    });
-    fields.add_unless(config.counters == usual.config.counters, "counters", || {
-        quoted(config.counters.word().name)
-    });
-    settings(setup, &mut fields);
-    if options.read_fanout() != ReadFanout::All {
-        fields.add("read_fanout", quoted(options.read_fanout().word().name));
-    }
-    if options.coordinator() != Coordination::Replica {
-        // A file leaves `coordinator` out, since its format version implies it. Only the full list of settings has it.
-        fields.add_unless(true, "coordinator", || quoted(options.coordinator().word().name));
-    }
-    if options.hint_holder() != HintHolder::Fallback {
-        fields.add("hint_holder", quoted(options.hint_holder().word().name));
-    }
-    if *client_routing != ClientRouting::Any {
-        fields.add("client_routing", quoted(client_routing.word().name));
-    }
-    fields.add_unless(*sync == usual.sync, "sync", || sync.map_or_else(|| quoted("every-write"), span));
+    live_settings(setup, &mut fields);
+    fixed_settings(setup, &mut fields);
     fields
 }
 
@@ -102,8 +72,20 @@ fn nodes(names: &[String]) -> String {
     list(names.iter().map(|name| quoted(name)))
 }
 
-/// The settings that a step may change.
-fn settings(Setup { centres, config, .. }: &Setup, fields: &mut Fields) {
+/// A file leaves out the fixed settings that its format version implies.
+fn fixed_settings(setup: &Setup, fields: &mut Fields) {
+    let first = Setup::default();
+    let implied = Setup { config: Edition::for_writing(setup).defaults(None), ..Setup::default() };
+    for setting in FIXED_SETTINGS {
+        let value = setting.written(setup);
+        let is_implied = value == setting.written(&implied);
+        if !is_implied || value != setting.written(&first) || ALWAYS_LISTED.contains(&setting.key.name) {
+            fields.add_unless(is_implied, setting.key.name, || value);
+        }
+    }
+}
+
+fn live_settings(Setup { centres, config, .. }: &Setup, fields: &mut Fields) {
     let usual = Config::default();
     // N, R and W are checked against each other, so they are written together.
     let same = (config.n, config.r, config.w) == (usual.n, usual.r, usual.w)

@@ -55,7 +55,7 @@ impl ScenarioFile {
             challenge,
             look,
         } = self.scenario();
-        let mut out = format!("ringside = {}\n", Edition::for_writing(self.ring_options()) as u8);
+        let mut out = format!("ringside = {}\n", Edition::for_writing(setup) as u8);
         let mut head = Fields::default();
         head.add_unless(title.is_empty(), "title", || quoted(title));
         head.add_unless(about.is_empty(), "about", || text(about));

@@ -3,6 +3,7 @@ use crate::analysis::explore::draw;
 use crate::format::builtin::builtins;
 use crate::format::schema;
 use crate::model::act::Act;
+use crate::model::vocabulary::FIXED_SETTINGS;
 use proptest::prelude::*;
 use ringside_core::Time;
 use ringside_core::ring::{Placement, RingOptions};
@@ -43,7 +44,7 @@ fn every_random_file_comes_back_from_its_compact_form() {
         let mut names = drawn.setup().names.iter().zip(0..);
         let tokens = names.try_fold(RingOptions::default(), |ring, (name, at)| ring.with_token(name, at));
         let placed = drawn
-            .with_ring_options(tokens.unwrap().with_routing_of(drawn.ring_options()))
+            .with_ring_options(tokens.unwrap())
             .edited(|scenario| scenario.setup.placement = Placement::Random);
         let is_rejoin =
             |act: &Act| matches!(act, Act::Join(node) if drawn.setup().founding().any(|it| it == *node));
@@ -160,16 +161,9 @@ fn every_setting_is_written_and_read_again() {
     let setup = Setup { vnodes: 3, ..Setup::default() };
     let settings = ScenarioFile::from(setup.clone()).settings();
     // A preset is written as its settings, and the others only where they are set.
-    let optional = [
-        "preset",
-        "salt",
-        "merkle",
-        "centres",
-        "read_fanout",
-        "coordinator",
-        "hint_holder",
-        "client_routing",
-    ];
+    let later = FIXED_SETTINGS.iter().map(|setting| setting.key.name);
+    let later = later.filter(|key| !["versions", "counters", "sync"].contains(key));
+    let optional: Vec<&str> = ["preset", "salt", "merkle", "centres"].into_iter().chain(later).collect();
     let keys = schema::cluster().into_iter().map(|key| key.name);
     let missing: Vec<_> = keys.filter(|key| settings.iter().all(|(name, _)| name != key)).collect();
     assert_eq!(missing, optional, "the keys of [cluster] that a default setup does not write");

@@ -117,8 +117,8 @@ fn an_assumed_factor_stays_marked_until_the_user_states_it() {
 #[test]
 fn an_import_has_all_of_the_preset() {
     let import = read(STATUS);
-    let ring = import.file.ring();
-    assert!(ring.any_node_coordinates() && ring.coordinator_holds_hints() && ring.reads_only_needed());
+    let config = &import.file.setup().config;
+    assert!(config.any_node_coordinates() && config.coordinator_holds_hints() && config.reads_only_needed());
     assert_eq!(import.file.setup().config.read_repair, ringside_core::ReadRepair::Blocking);
     assert_eq!(import.file.setup().client_routing, crate::model::workload::ClientRouting::Local);
 }

@@ -3,6 +3,7 @@
 use super::{READS, Shape, WRITES, Words, lasting, words};
 use crate::support::plural;
 use crate::support::spelling::read::{Item, Read};
+use crate::support::spelling::text::same_word;
 use crate::support::spelling::write::{quoted, span, thousandths};
 use ringside_core::{Config, Detector, Span, Tombstones};
 
@@ -97,6 +98,24 @@ pub(super) const INTERVAL: Form<Option<Span>> = Form {
     label: |every| every.map_or_else(|| "off".to_owned(), |span| format!("every {}", lasting(span))),
 };
 
+/// The interval at which a node syncs its disk; `None` means at every write.
+pub(super) const SYNC: Form<Option<Span>> = Form {
+    shape: Shape::Form("\"every-write\", or an interval such as \"1s\""),
+    read: |item| {
+        if same_word(item.string("\"every-write\", or an interval such as \"1s\"")?, "every-write") {
+            return Ok(None);
+        }
+        match item.period()? {
+            Span::ZERO => {
+                Err(item.error("\"sync\" must be more than 0; for every write, write \"every-write\""))
+            }
+            every => Ok(Some(every)),
+        }
+    },
+    write: |every| every.map_or_else(|| quoted("every-write"), span),
+    label: |every| every.map_or_else(|| "every-write".to_owned(), lasting),
+};
+
 pub(super) const DETECTOR: Form<Detector> = Form {
     shape: Shape::Form("\"phi 8\", \"timeout 500ms\" or \"off\""),
     read: |item| item.detector(),
@@ -134,7 +153,7 @@ pub(super) const fn word<T: Words>() -> Form<T> {
 }
 
 /// Reads one of the words of a type.
-pub(crate) fn read_word<T: Words>(item: &Item<'_>) -> Read<T> {
+fn read_word<T: Words>(item: &Item<'_>) -> Read<T> {
     let words: Vec<(&str, T)> = T::WORDS.iter().map(|word| (word.name, word.value)).collect();
     item.choice(&words)
 }

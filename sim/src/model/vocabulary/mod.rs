@@ -1,19 +1,22 @@
 //! The keys of scenario files, each declared once with its meaning, values and default.
 //!
-//! A setting that may change while a cluster runs is one row in `settings`: files, links, the page, its sentences and the
-//! search for small scenarios follow from it. [`scenario::format`](crate::scenario::format) has the keys of all tables.
+//! Each setting is one row in `settings`. Files, links and comparisons follow from it, and for a live setting also the page, its
+//! sentences and the search for small scenarios. [`scenario::format`](crate::scenario::format) has the keys of all tables.
 
+mod change;
 mod forms;
 mod level;
-pub(crate) mod settings;
+mod row;
+mod settings;
 mod words;
 
 pub use crate::support::spelling::aliases::aliases;
 pub use level::{LEVELS, level_name, level_named};
 pub(crate) use level::{level, written as written_level};
-pub use settings::{ConfigChange, SETTINGS, Setting};
+pub use row::{FixedSetting, Setting};
+pub use settings::{ConfigChange, FIXED_SETTINGS, SETTINGS};
 pub use words::{Word, Words, lasting};
-pub(crate) use {forms::copies, forms::read_word, level::READS, level::WRITES, words::shape as word_shape};
+pub(crate) use {forms::copies, level::READS, level::WRITES};
 
 /// A key of a scenario file.
 #[derive(Clone, Copy, Debug)]

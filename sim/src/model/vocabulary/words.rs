@@ -121,7 +121,7 @@ impl Words for Counters {
 }
 
 /// The shape of a key that takes one of these words.
-pub(crate) const fn shape<T: Words>() -> Shape {
+pub(super) const fn shape<T: Words>() -> Shape {
     Shape::Words(|| T::WORDS.iter().map(|word| word.name).collect())
 }
 

@@ -3,8 +3,8 @@
 use super::{LinkError, damaged, digest};
 use crate::model::scenario::{Expectation, Scenario, Step};
 use crate::model::setup::Setup;
-use crate::share::Damaged;
 use crate::share::code::{Code, Reader, fields};
+use crate::share::{Damaged, read};
 use ringside_core::Span;
 use ringside_core::order::inserted;
 use std::collections::BTreeMap;
@@ -97,6 +97,12 @@ pub(super) fn version_of(scenario: &Scenario) -> u32 {
         ..Scenario::default()
     };
     digest(&encoded(&bare))
+}
+
+/// A built-in scenario without the [extras of a short link](crate::share::extras::Extras::of_short_link).
+pub(super) fn without_extras(scenario: &Scenario) -> Scenario {
+    let head: Scenario = read(&encoded(scenario)).expect("a built-in scenario is within the limits of links");
+    Scenario { lesson: scenario.lesson.clone(), challenge: scenario.challenge.clone(), ..head }
 }
 
 /// The bytes of a setup or a scenario, without its extras.

@@ -46,15 +46,14 @@ pub(crate) fn TradeOffs(&TradeOffsProps { folded }: &TradeOffsProps) -> Html {
         };
     }
     let (snapshot, config) = (page.session().snapshot(), page.session().shown_config());
-    let ring = snapshot.plan.ring();
-    let (config, reads_only_needed) = (explain::awaited_on(ring, &config), ring.reads_only_needed());
+    let config = explain::awaited(&config);
     let members = snapshot.plan.members().len() as u32;
     let has_slow_replicas =
         Settings::at(page.session().recording().setup(), &snapshot, &config).delays_bring_in_fallbacks();
     let reachable = reachable(&snapshot, &config, &Key::new(page.session().key()));
     let in_use = page.session().replicas_in_use();
     let mut failures = explain::failures(&config, in_use, members);
-    if !ring.any_node_coordinates() && members > config.n {
+    if !config.any_node_coordinates() && members > config.n {
         failures.push(
             "A request through a node that is not a replica times out if it is forwarded to one that is down."
                 .to_owned(),
@@ -64,7 +63,7 @@ pub(crate) fn TradeOffs(&TradeOffsProps { folded }: &TradeOffsProps) -> Html {
     let explained = help::explained(&failures.join(" "));
     html! {
         <div class="trade-offs" role="group" aria-label="Trade-offs" tabindex="0">
-            <QuorumTable handle={page.handle.clone()} {config} {members} {reachable} {reads_only_needed} {has_slow_replicas} {has_slow_node} {folded} delays={snapshot.network.delay}/>
+            <QuorumTable handle={page.handle.clone()} {config} {members} {reachable} {has_slow_replicas} {has_slow_node} {folded} delays={snapshot.network.delay}/>
             <Disclosure title="When nodes fail" class="failures"><Revealed>{ explained }</Revealed></Disclosure>
         </div>
     }
@@ -87,8 +86,6 @@ struct QuorumTableProps {
     members: u32,
     /// How many nodes can count for a request under the current faults.
     reachable: u32,
-    /// Whether gets ask fewer replicas than the model assumes.
-    reads_only_needed: bool,
     /// Whether a fallback can count in place of a replica that is only slow.
     has_slow_replicas: bool,
     /// Whether a node is slowed down. The model does not know that, so its latencies would be too short.
@@ -142,7 +139,7 @@ fn QuorumTable(props: &QuorumTableProps) -> Html {
             <p id={CONDITIONS} class="quiet">
                 { "Predicted for a get right after a put, each through a replica. " }{ conditions(&props.delays) }
                 if props.has_slow_replicas { { " The model has no fallbacks; here one can stand in for a slow replica." } }
-                if props.reads_only_needed { { " The model’s gets ask all replicas; here they ask only R, and can be slower." } }
+                if props.config.reads_only_needed() { { " The model’s gets ask all replicas; here they ask only R, and can be slower." } }
             </p>
         </>
     };

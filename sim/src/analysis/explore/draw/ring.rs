@@ -54,13 +54,13 @@ pub(super) fn add_options(seed: u64, scenario: &mut Scenario) {
         ring = ring.with_salt(below(100).into());
     }
     if below(6) == 0 {
-        ring = ring.with_read_fanout(ReadFanout::Needed);
+        scenario.setup.config.read_fanout = ReadFanout::Needed;
     }
     if below(2) == 0 {
-        ring = ring.with_coordinator(Coordination::Any);
+        scenario.setup.config.coordinator = Coordination::Any;
     }
     if below(3) == 0 {
-        ring = ring.with_hint_holder(HintHolder::Coordinator);
+        scenario.setup.config.hint_holder = HintHolder::Coordinator;
     }
     scenario.setup.client_routing = if below(2) == 0 { ClientRouting::Local } else { ClientRouting::Any };
     scenario.setup.ring_options = ring;

@@ -3,7 +3,7 @@
 use crate::model::preset::Store;
 use crate::model::setup::Setup;
 use crate::model::vocabulary::{ConfigChange, SETTINGS, level_name};
-use ringside_core::{Config, Counters, Level, Quorum, ReadRepair, Ring, Tombstones, Versions};
+use ringside_core::{Config, Counters, Level, Quorum, ReadRepair, Tombstones, Versions};
 
 /// One setting, changed towards safety. A larger N is not included: it only makes counterexamples longer than the search
 /// allows.
@@ -80,9 +80,9 @@ impl Change {
     }
 
     /// The cost of the change that a simulated run does not show, as a sentence.
-    pub(super) fn price(self, ring: &Ring) -> &'static str {
+    pub(super) fn price(self, config: &Config) -> &'static str {
         match self {
-            Self::Blocking if ring.reads_only_needed() => {
+            Self::Blocking if config.reads_only_needed() => {
                 "A get waits until the replicas that it read hold its result, and fails if they cannot."
             }
             Self::Dotted => "Clients must merge the siblings of concurrent writes.",

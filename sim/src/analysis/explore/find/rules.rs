@@ -9,7 +9,7 @@ use crate::check::guarantee::{Guarantee, Risk, Threat};
 use crate::model::claim::Claim;
 use crate::model::preset::Store;
 use crate::model::vocabulary::lasting;
-use ringside_core::{ReadFanout, ReadRepair, Tombstones};
+use ringside_core::{ReadRepair, Tombstones};
 
 /// What the rules say about one goal.
 pub(super) struct Ruling {
@@ -112,7 +112,7 @@ fn idealisations(lab: &Lab, goal: &Goal<'_>, guarantee: &Guarantee) -> impl Iter
     let synced = (needs_disks && goal.faults.contains(&Fault::Crash)).then_some(synced);
     let needs_repair = matches!(goal.property, Claim::MonotonicReads | Claim::Linearizable)
         && config.read_repair == ReadRepair::Blocking
-        && lab.cluster.ring_options().read_fanout() == ReadFanout::All;
+        && !lab.setup.config.reads_only_needed();
     let repaired = (needs_repair && is_cassandra && !super::changes::reads_a_quorum(config))
         .then_some("read repair also blocks a read of less than a quorum, unlike Cassandra's");
     synced.into_iter().chain(repaired)

@@ -19,7 +19,7 @@ fn run(text: &str) -> Recording {
 }
 
 fn checked(run: &Recording) -> Option<String> {
-    needless_failure(run.setup(), run.trace(), run.ring().any_node_coordinates())
+    needless_failure(run.setup(), run.trace())
 }
 
 fn outcome(run: &Recording) -> OpOutcome {
@@ -73,7 +73,7 @@ fn a_coordinator_and_one_replica_are_never_three_acks_and_a_shared_slot_is_notic
     for event in &mut trace.events {
         event.notes.retain(|note| !matches!(note, Note::StandsIn { owner, .. } if *owner != NodeId(0)));
     }
-    let why = needless_failure(run.setup(), &trace, true).unwrap();
+    let why = needless_failure(run.setup(), &trace).unwrap();
     assert!(why.contains("D and A had both stored it"), "{why}");
 }
 
@@ -88,7 +88,7 @@ fn hints_for_a_dead_datacenter_leave_the_fallbacks_to_the_live_one() {
     assert_eq!(checked(&strict), None);
     let mut sloppy = strict.setup().clone();
     sloppy.config.quorum = Quorum::Sloppy;
-    let why = needless_failure(&sloppy, strict.trace(), true).unwrap();
+    let why = needless_failure(&sloppy, strict.trace()).unwrap();
     assert!(why.contains("e4 could have stood in for e2"), "{why}");
 }
 
@@ -116,7 +116,7 @@ fn a_declined_request_goes_to_the_new_owner_and_one_that_does_not_is_noticed() {
         for event in trace.events.iter_mut().skip(usize::try_from(began).unwrap()) {
             event.notes.retain(|note| !matches!(note, Note::Coordinates { .. }));
         }
-        let why = needless_failure(run.setup(), &trace, true).unwrap();
+        let why = needless_failure(run.setup(), &trace).unwrap();
         assert!(why.contains("D knew the new ring after A had declined"), "{why}");
     }
 }

@@ -10,7 +10,7 @@ use ringside_core::{Kind, Level, Message, ReadRepair};
 pub(super) fn needless_read(request: &Request<'_>) -> Option<String> {
     let Request { recording, config, end, level, .. } = request;
     if request.op.kind.is_write()
-        || recording.ring().reads_only_needed()
+        || recording.setup().config.reads_only_needed()
         || config.read_repair == ReadRepair::Off
     {
         return None;

@@ -93,7 +93,7 @@ impl Request<'_> {
     fn without_forward(&self) -> &'static str {
         if !self.op.kind.is_write() || self.config.versions == Versions::LastWriteWins {
             "coordinator = \"any\""
-        } else if self.recording.ring().any_node_coordinates() {
+        } else if self.recording.setup().config.any_node_coordinates() {
             "versions = \"last-write-wins\""
         } else {
             "coordinator = \"any\" and versions = \"last-write-wins\""
@@ -128,7 +128,7 @@ fn blocking_repair(request: &Request<'_>) -> Option<String> {
     let Request { config, op, end, .. } = request;
     if config.read_repair != ReadRepair::Blocking
         || op.kind.is_write()
-        || request.recording.ring().reads_only_needed()
+        || request.recording.setup().config.reads_only_needed()
     {
         return None;
     }
@@ -185,7 +185,7 @@ fn free_reply(request: &Request<'_>) -> Option<String> {
 
 fn early_hint(request: &Request<'_>) -> Option<String> {
     // Under a strict quorum, a coordinator that holds the hints itself waits for the whole timeout, as Cassandra does.
-    if request.config.quorum == Quorum::Strict && request.recording.ring().coordinator_holds_hints() {
+    if request.config.quorum == Quorum::Strict && request.recording.setup().config.coordinator_holds_hints() {
         return None;
     }
     let acknowledged = |owner| {
