@@ -58,6 +58,6 @@ jobs:
       - uses: ./.github/actions/prepare
       - uses: taiki-e/install-action@v2
         with:
-          tool: trunk@0.21.14
+          tool: trunk@0.22.1
       - name: Plain trunk builds the page
         run: trunk build && test -s dist/release.json

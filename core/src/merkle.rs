@@ -114,18 +114,18 @@ pub fn bucket(key: &Key) -> u16 {
 /// depend on memory layout.
 #[must_use]
 pub fn entry(key: &Key, versions: &Siblings) -> u128 {
-    let mut bytes: SmallVec<[u8; 256]> = SmallVec::new();
+    let mut bytes: SmallVec<u8, 256> = SmallVec::new();
     // The two lengths mark where the clock ends and where the dots end.
-    bytes.extend_from_slice(&(versions.clock().len() as u64).to_le_bytes());
-    bytes.extend_from_slice(&(versions.versions().len() as u64).to_le_bytes());
+    bytes.extend_from_slice_copy(&(versions.clock().len() as u64).to_le_bytes());
+    bytes.extend_from_slice_copy(&(versions.versions().len() as u64).to_le_bytes());
     let mut dot = |dot: Dot| {
-        bytes.extend_from_slice(&dot.actor.node.0.to_le_bytes());
-        bytes.extend_from_slice(&dot.actor.boot.to_le_bytes());
-        bytes.extend_from_slice(&dot.counter.to_le_bytes());
+        bytes.extend_from_slice_copy(&dot.actor.node.0.to_le_bytes());
+        bytes.extend_from_slice_copy(&dot.actor.boot.to_le_bytes());
+        bytes.extend_from_slice_copy(&dot.counter.to_le_bytes());
     };
     versions.clock().iter().for_each(&mut dot);
     versions.versions().iter().map(|version| version.dot).for_each(&mut dot);
-    bytes.extend_from_slice(key.as_str().as_bytes());
+    bytes.extend_from_slice_copy(key.as_str().as_bytes());
     xxh3_128_with_seed(&bytes, ENTRY_SEED)
 }
 

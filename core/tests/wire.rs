@@ -125,7 +125,7 @@ fn key(client: u64) -> Key {
 /// Round-trips a value through two formats, one self-describing and one compact.
 fn crossed<T: Serialize + DeserializeOwned + PartialEq>(sent: &T) -> T {
     let text = serde_json::to_string(sent).expect("it can be written");
-    let bytes = postcard::to_allocvec(sent).expect("it can be written");
+    let bytes = postcard::to_vec(sent).expect("it can be written");
     let read: T = serde_json::from_str(&text).unwrap_or_else(|error| panic!("{error}: {text}"));
     let compact: T = postcard::from_bytes(&bytes).unwrap_or_else(|error| panic!("{error}: {text}"));
     assert!(read == *sent && compact == *sent, "{text}");
@@ -273,7 +273,7 @@ fn a_ring_keeps_its_options_and_has_its_released_form_without_them() {
     let released =
         r#"{"placement":{"Partitions":4},"vnodes":8,"salt":0,"members":[],"tokens":[],"centres":[]}"#;
     assert_eq!(serde_json::to_string(&empty).unwrap(), released);
-    assert_eq!(postcard::to_allocvec(&empty).unwrap(), [2, 4, 8, 0, 0, 0, 0]);
+    assert_eq!(postcard::to_vec(&empty).unwrap(), [2, 4, 8, 0, 0, 0, 0]);
 }
 
 #[test]

@@ -32,7 +32,7 @@ impl Refusal {
 
 impl fmt::Display for Refusal {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let reason = self.reason.strip_suffix('.').unwrap_or(&self.reason);
+        let reason = self.reason.trim_suffix('.');
         match self.lead {
             Some(lead) => write!(f, "{lead}: {reason}."),
             None => write!(f, "{}.", text::capital(reason)),

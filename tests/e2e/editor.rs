@@ -75,7 +75,7 @@ pub(super) fn copied(page: &Browser) -> String {
 /// The picture of a document that holds only this fence.
 #[track_caller]
 fn picture_of(fence: &str) -> String {
-    let code = fence.trim_end().strip_prefix("```ringside\n").and_then(|code| code.strip_suffix("```"));
+    let code = fence.trim_end().strip_circumfix("```ringside\n", "```");
     let document = format!(
         "<!doctype html><meta charset=\"utf-8\"><link rel=\"icon\" href=\"data:,\"><script type=\"module\" src=\"ringside.js\"></script>\
          <pre><code class=\"language-ringside\">{}</code></pre>",

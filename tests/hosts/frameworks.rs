@@ -6,7 +6,7 @@ use super::project::Project;
 use super::reader::{PLAYERS, Reader};
 use super::tools;
 
-const VITE: &str = "vite@8.4.5";
+const VITE: &str = "vite@8.4.6";
 
 #[test]
 #[ignore = "needs dist/, Chromium and npm: see docs/contributing/testing.md"]
@@ -17,7 +17,7 @@ fn react() {
 #[test]
 #[ignore = "needs dist/, Chromium and npm: see docs/contributing/testing.md"]
 fn vue() {
-    check_app("vue", "Vue", &[VITE, "vue@3.5.48", "@vitejs/plugin-vue@6.1.2"]);
+    check_app("vue", "Vue", &[VITE, "vue@3.5.49", "@vitejs/plugin-vue@6.1.2"]);
 }
 
 /// Each app has the manual's component, then a fence with buttons that edit and remove it.

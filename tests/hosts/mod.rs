@@ -22,7 +22,7 @@ pub(crate) use tools::reveal_js;
 #[test]
 #[ignore = "needs dist/, Chromium, npm and Python: see docs/contributing/testing.md"]
 fn mkdocs() {
-    let bin = tools::python("mkdocs", &["mkdocs==1.6.1", "mkdocs-material==9.8.2"]);
+    let bin = tools::python("mkdocs", &["mkdocs==1.6.1", "mkdocs-material==9.8.4"]);
     let book = Project::new("mkdocs", "MkDocs with Material").with_fence("docs/page.md").with_package();
     book.run(Command::new(bin.join("mkdocs")).args(["build", "--strict", "--site-dir"]).arg(&book.out));
     Reader::of(&book, "page.html").reads(&book, &["[for=__palette_1]"]);
@@ -66,7 +66,7 @@ fn docusaurus() {
 #[test]
 #[ignore = "needs dist/, Chromium and npm: see docs/contributing/testing.md"]
 fn starlight() {
-    let packages = ["astro@5.14.1", "@astrojs/starlight@0.36.0"];
+    let packages = ["astro@7.5.8", "@astrojs/starlight@0.43.3"];
     let program = tools::npm_program(&tools::npm("starlight", &packages), "astro");
     let book =
         Project::new("starlight", "Astro Starlight").with_fence("src/content/docs/page.md").with_package();

@@ -37,7 +37,7 @@ impl Consumer {
         run(Command::new("node").arg(script).current_dir(&self.0))
     }
 
-    /// Runs a script of a tool that `npm ci` installs in `web/package/`. Node.js 18.17 cannot run `bin/tsc`, which has no extension.
+    /// Runs a script of a tool that `npm ci` installs in `web/package/`.
     fn tool(&self, script: &str, arguments: &[&str]) {
         let script = root().join("web/package/node_modules").join(script);
         run(Command::new("node").arg(script).args(arguments).current_dir(&self.0));
@@ -69,7 +69,7 @@ fn the_tarball_works_in_node_typescript_and_vite() {
     );
 
     project.write("results.ts", &project.node("results.js"));
-    project.tool("typescript/lib/tsc.js", &["--strict"]);
+    project.tool("typescript/bin/tsc", &["--strict"]);
 
     project.tool("vite/bin/vite.js", &["build", "--base", "./"]);
     let site = Site::start(&project.0.join("dist"), &[]);

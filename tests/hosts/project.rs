@@ -127,7 +127,7 @@ pub(crate) fn snippets(doc: &str, heading: &str) -> Vec<(String, String)> {
     let mut found = Vec::new();
     let mut file = None;
     while let Some(line) = lines.next() {
-        if let Some(name) = line.strip_prefix('`').and_then(|rest| rest.strip_suffix("`:")) {
+        if let Some(name) = line.strip_circumfix('`', "`:") {
             file = Some(name.to_owned());
         } else if line.starts_with("```") {
             let fence: String = line.chars().take_while(|&c| c == '`').collect();
@@ -142,7 +142,7 @@ pub(crate) fn snippets(doc: &str, heading: &str) -> Vec<(String, String)> {
 /// Runs a command that has to succeed, and returns its standard output.
 pub(crate) fn run(command: &mut Command) -> String {
     let output = command.output().unwrap_or_else(|error| panic!("cannot run {command:?}: {error}"));
-    let said = [output.stdout, output.stderr].map(|said| String::from_utf8_lossy(&said).into_owned());
+    let said = [output.stdout, output.stderr].map(String::from_utf8_lossy_owned);
     assert!(output.status.success(), "{command:?}: {}\n{}", output.status, said.join("\n"));
     said[0].clone()
 }

@@ -30,7 +30,7 @@ pub(crate) fn parts<'s>(pattern: &str, sentence: &'s str) -> Option<Vec<&'s str>
     }
     let pieces: Vec<&str> = pattern.split("{}").collect();
     let [first, between @ .., last] = &pieces[..] else { return (pattern == sentence).then(Vec::new) };
-    let (mut rest, mut parts) = (sentence.strip_prefix(first)?.strip_suffix(last)?, Vec::new());
+    let (mut rest, mut parts) = (sentence.strip_circumfix(first, last)?, Vec::new());
     for piece in between {
         let is_unquoted = |at: &usize| rest[..*at].matches(['“', '”']).count().is_multiple_of(2);
         let at = rest.match_indices(piece).map(|(at, _)| at).find(is_unquoted)?;

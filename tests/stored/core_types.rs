@@ -20,7 +20,7 @@ fn assert_forms<T: Serialize + DeserializeOwned + PartialEq>(lines: &str) {
         let by_position: T = postcard::from_bytes(&bytes).unwrap_or_else(|error| panic!("{error}: {json}"));
         assert!(by_name == by_position, "postcard gives another value than {json}");
         assert_eq!(serde_json::to_string(&by_position).expect("it can be written"), json);
-        assert_eq!(postcard::to_allocvec(&by_name).expect("it can be written"), bytes, "{json}");
+        assert_eq!(postcard::to_vec(&by_name).expect("it can be written"), bytes, "{json}");
     }
 }
 

@@ -181,7 +181,7 @@ fn dependencies(manifest: &str) -> Vec<String> {
     let mut names = Vec::new();
     let mut inside = false;
     for line in manifest.lines().map(str::trim) {
-        if let Some(section) = line.strip_prefix('[').and_then(|rest| rest.strip_suffix(']')) {
+        if let Some(section) = line.strip_circumfix('[', ']') {
             inside = section.ends_with("dependencies");
             if let Some((table, name)) = section.rsplit_once('.')
                 && table.ends_with("dependencies")

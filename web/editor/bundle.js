@@ -2,13 +2,12 @@
 
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { fileURLToPath } from "node:url";
 import { build } from "esbuild";
 
 const [folder] = process.argv.slice(2);
 if (!folder) throw new Error("usage: node bundle.js FOLDER");
 
-const here = fileURLToPath(new URL(".", import.meta.url));
+const here = import.meta.dirname;
 const { metafile } = await build({
   absWorkingDir: here,
   entryPoints: ["codemirror.js"],

@@ -23,7 +23,7 @@ pub(crate) fn printed(command: &mut Command) -> Result<String, Failure> {
     let line = shown(command);
     let output = command.stderr(Stdio::inherit()).output();
     let output = output.map_err(|error| Failure::unusable(format!("cannot run {line}: {error}")))?;
-    let text = String::from_utf8_lossy(&output.stdout).into_owned();
+    let text = String::from_utf8_lossy_owned(output.stdout);
     if output.status.success() {
         return Ok(text);
     }
@@ -48,7 +48,7 @@ pub(crate) fn run(command: &mut Command) -> Result<Vec<String>, Failure> {
     let mut child = command.stdout(Stdio::piped()).spawn().map_err(unusable)?;
     let mut results = Results::default();
     for bytes in BufReader::new(child.stdout.take().expect("it is piped")).split(b'\n') {
-        let printed = String::from_utf8_lossy(&bytes.map_err(unusable)?).into_owned();
+        let printed = String::from_utf8_lossy_owned(bytes.map_err(unusable)?);
         println!("{printed}");
         results.read(&printed);
     }

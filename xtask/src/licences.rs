@@ -170,16 +170,14 @@ fn ask(command: &mut Command) -> Result<String, Failure> {
     let output =
         command.output().map_err(|error| Failure::unusable(format!("cannot run {program}: {error}")))?;
     if output.status.success() {
-        return Ok(String::from_utf8_lossy(&output.stdout).into_owned());
+        return Ok(String::from_utf8_lossy_owned(output.stdout));
     }
     let said = String::from_utf8_lossy(&output.stderr);
     Err(Failure::failed(format!("{program} does not tell the packages of the page: {}", said.trim())))
 }
 
 fn read(path: &Path) -> Result<String, Failure> {
-    fs::read(path)
-        .map(|bytes| String::from_utf8_lossy(&bytes).into_owned())
-        .map_err(|error| Failure::at(path, &error))
+    fs::read(path).map(String::from_utf8_lossy_owned).map_err(|error| Failure::at(path, &error))
 }
 
 fn save(path: &Path, bytes: &[u8]) -> Result<(), Failure> {

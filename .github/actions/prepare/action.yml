@@ -1,5 +1,5 @@
 name: Prepare
-description: The compiler that Cargo.toml names, and what earlier runs have downloaded or built.
+description: The compiler that Cargo.toml names, the Node.js of the npm package, and what earlier runs have downloaded or built.
 runs:
   using: composite
   steps:
@@ -10,6 +10,10 @@ runs:
         version=$(sed -n 's/^rust-version = "\(.*\)"/\1/p' Cargo.toml)
         rustup toolchain install "$version" --profile minimal --component rustfmt,clippy --target wasm32-unknown-unknown
         rustup default "$version"
+    - name: Node.js
+      uses: actions/setup-node@v6
+      with:
+        node-version-file: web/package/package.json
     - name: Cache
       uses: actions/cache@v6
       with:

@@ -29,7 +29,7 @@ pub(crate) fn scenario(rate: u32, seconds: u32) -> Scenario {
 pub(crate) fn run(rate: u32, seconds: u32) -> Rates {
     let scenario = scenario(rate, seconds);
     let began = ThreadTime::now();
-    let mut world = World::untraced(scenario.clone().into());
+    let mut world = World::untraced(&scenario.clone().into());
     while world.now().as_micros() < u64::from(seconds) * 1_000_000 && world.step(None) {}
     let untraced = began.elapsed().as_secs_f64();
     let began = ThreadTime::now();

@@ -21,7 +21,7 @@ fn ringside(folder: &PathBuf, arguments: &str) -> (Option<i32>, String) {
         .args(arguments.split(' '))
         .output()
         .expect("it starts");
-    (done.status.code(), String::from_utf8_lossy(&[done.stdout, done.stderr].concat()).into_owned())
+    (done.status.code(), String::from_utf8_lossy_owned([done.stdout, done.stderr].concat()))
 }
 
 #[test]

@@ -2,7 +2,7 @@
 
 use crate::id::NodeId;
 use crate::ring::Ring;
-use smallvec::{SmallVec, smallvec};
+use smallvec::SmallVec;
 
 /// A consistency level, as in Cassandra: how many replicas must respond to a request.
 ///
@@ -58,23 +58,23 @@ impl Level {
     }
 
     /// The responses required on this ring, for replication factor `n` and a coordinator in datacenter `home`.
-    pub(crate) fn quotas(self, ring: &Ring, n: u32, home: Option<u32>) -> SmallVec<[Quota; 2]> {
+    pub(crate) fn quotas(self, ring: &Ring, n: u32, home: Option<u32>) -> SmallVec<Quota, 2> {
         let centres = (0..).zip(ring.centres());
         let quota = |(at, copies)| Quota { datacenter: Some(at), count: self.of(copies) };
         if ring.centres().is_empty() {
-            return smallvec![Quota { datacenter: None, count: self.of(n) }];
+            return SmallVec::inline([Quota { datacenter: None, count: self.of(n) }]);
         }
         match self {
             Self::LocalOne | Self::LocalQuorum => {
                 let home = home.unwrap_or(u32::MAX);
-                smallvec![quota((home, ring.copies(home)))]
+                SmallVec::inline([quota((home, ring.copies(home)))])
             }
             Self::EachQuorum => {
                 let with_copies = centres.filter(|(_, centre)| centre.copies > 0);
                 with_copies.map(|(at, centre)| quota((at, centre.copies))).collect()
             }
             Self::Count(_) | Self::One | Self::Quorum | Self::All | Self::Any => {
-                smallvec![Quota { datacenter: None, count: self.of(n) }]
+                SmallVec::inline([Quota { datacenter: None, count: self.of(n) }])
             }
         }
     }

@@ -16,14 +16,14 @@ use smallvec::SmallVec;
 /// The answers that a request waits for.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(super) struct Need {
-    parts: SmallVec<[Tally; 2]>,
+    parts: SmallVec<Tally, 2>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 struct Tally {
     quota: Quota,
     /// The owners of the slots that can satisfy the quota, as the request began.
-    owners: SmallVec<[NodeId; 4]>,
+    owners: SmallVec<NodeId, 4>,
     /// How many answers have counted.
     have: u32,
 }

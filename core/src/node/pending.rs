@@ -28,9 +28,9 @@ pub struct Pending {
     pub(super) answered: bool,
     pub(super) read_repair: ReadRepair,
     /// The nodes whose responses counted before the client got its response.
-    pub(super) counted: SmallVec<[NodeId; 4]>,
+    pub(super) counted: SmallVec<NodeId, 4>,
     /// All nodes that have responded.
-    pub(super) heard: SmallVec<[NodeId; 4]>,
+    pub(super) heard: SmallVec<NodeId, 4>,
     pub(super) work: Work,
     /// `None` unless this is a get that asks only the replicas that it needs.
     pub(super) reserve: Option<Reserve>,

@@ -117,11 +117,11 @@ impl Ring {
     ///
     /// Walks the ring in rounds, taking at most one more node per rack in each, until every datacenter has its replicas. This
     /// spreads replicas evenly over a datacenter's racks, as far as they have nodes.
-    pub(super) fn owners_from(&self, start: usize, met: &mut [u64]) -> SmallVec<[u32; 4]> {
+    pub(super) fn owners_from(&self, start: usize, met: &mut [u64]) -> SmallVec<u32, 4> {
         let Datacenters { list, racks, owners } = &self.centres;
         let mut owners_left = *owners;
-        let mut room: SmallVec<[u32; 4]> = list.iter().map(|centre| centre.copies).collect();
-        let mut taken: SmallVec<[u32; 8]> = racks.iter().map(|_| 0).collect();
+        let mut room: SmallVec<u32, 4> = list.iter().map(|centre| centre.copies).collect();
+        let mut taken: SmallVec<u32, 8> = racks.iter().map(|_| 0).collect();
         let mut found = SmallVec::new();
         let mut round = 0;
         while owners_left > 0 {

@@ -3,7 +3,8 @@
 use super::{Ring, Token};
 use crate::id::{Key, NodeId};
 use alloc::vec::Vec;
-use smallvec::{SmallVec, smallvec};
+use core::iter::repeat_n;
+use smallvec::SmallVec;
 
 impl Ring {
     /// Walks clockwise from the first token at or after `position`, wrapping around, and yields each member once, at its first
@@ -23,7 +24,7 @@ impl Ring {
         let words = self.members.len().div_ceil(WORD);
         let zone_words = (self.zone_count as usize).div_ceil(WORD);
         if !self.centres().is_empty() {
-            return self.walk_datacenters(start, smallvec![0; words]);
+            return self.walk_datacenters(start, repeat_n(0, words).collect());
         }
         Walk {
             owners: SmallVec::new(),
@@ -31,13 +32,13 @@ impl Ring {
             start,
             next: start,
             left: self.holders as usize,
-            met: smallvec![0; words],
+            met: repeat_n(0, words).collect(),
             zones_left: if self.zone_count > 1 { self.zone_count } else { 0 },
-            zones_met: smallvec![0; zone_words],
+            zones_met: repeat_n(0, zone_words).collect(),
         }
     }
 
-    fn walk_datacenters(&self, start: usize, mut met: SmallVec<[u64; 2]>) -> Walk<'_> {
+    fn walk_datacenters(&self, start: usize, mut met: SmallVec<u64, 2>) -> Walk<'_> {
         let mut owners = self.owners_from(start, &mut met);
         owners.reverse();
         let left = self.holders as usize;
@@ -101,16 +102,16 @@ const WORD: usize = 64;
 pub struct Walk<'ring> {
     ring: &'ring Ring,
     /// With datacenters, the remaining tokens of the preference list, in reverse order.
-    owners: SmallVec<[u32; 4]>,
+    owners: SmallVec<u32, 4>,
     start: usize,
     next: usize,
     left: usize,
     /// The members already yielded, one bit per rank.
-    met: SmallVec<[u64; 2]>,
+    met: SmallVec<u64, 2>,
     /// How many zones must still yield a node before zones may repeat.
     zones_left: u32,
     /// The zones already visited, one bit each.
-    zones_met: SmallVec<[u64; 1]>,
+    zones_met: SmallVec<u64, 1>,
 }
 
 impl Iterator for Walk<'_> {

@@ -66,7 +66,7 @@ fn chosen(choices: Vec<Choice>) -> Result<(RingOptions, StoredRouting), &'static
         match choice {
             Choice::Size(size) => options = options.with_size(size).map_err(invalid)?,
             Choice::Token(node, position) => {
-                options = options.with_token(&node, position).map_err(invalid)?
+                options = options.with_token(&node, position).map_err(invalid)?;
             }
             Choice::Vnodes(node, count) => options = options.with_vnodes(&node, count).map_err(invalid)?,
             Choice::Key(key, position) => options = options.with_key(key, position).map_err(invalid)?,

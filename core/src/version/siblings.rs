@@ -99,7 +99,7 @@ pub struct Siblings(Option<Arc<VersionSet>>);
 pub(super) struct VersionSet {
     pub(super) clock: VersionVector,
     /// Sorted by dot. `clock` covers every dot, unless clocks are truncated.
-    pub(super) versions: SmallVec<[Arc<Version>; 2]>,
+    pub(super) versions: SmallVec<Arc<Version>, 2>,
 }
 
 /// The clock of a key that was never written.

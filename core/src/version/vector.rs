@@ -8,11 +8,11 @@ use smallvec::SmallVec;
 
 /// A version vector: the highest write counter seen for each actor. It *covers* that dot and all earlier dots of the actor *on
 /// the same key*. Entries are sorted by actor and never zero, so equal sets of dots are equal values.
-#[derive(Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Debug, Clone, Default, PartialEq, Eq, PartialOrd, Ord)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct VersionVector {
     #[cfg_attr(feature = "serde", serde(deserialize_with = "super::wire::entries"))]
-    entries: SmallVec<[(Actor, u64); 5]>,
+    entries: SmallVec<(Actor, u64), 5>,
     /// Empty unless clocks are truncated.
     pub(super) times: Times,
 }
@@ -27,18 +27,11 @@ impl Hash for VersionVector {
     }
 }
 
-impl Clone for VersionVector {
-    /// As derived, but the entries are copied as one block.
-    fn clone(&self) -> Self {
-        Self { entries: SmallVec::from_slice(&self.entries), times: self.times.clone() }
-    }
-}
-
 impl VersionVector {
     /// An empty vector.
     #[must_use]
     pub const fn new() -> Self {
-        Self { entries: SmallVec::new_const(), times: Times::new() }
+        Self { entries: SmallVec::new(), times: Times::new() }
     }
 
     /// The highest covered counter of `actor`, 0 if none.

@@ -53,8 +53,8 @@ impl From<Parts> for Siblings {
 /// Reads the entries of a version vector. They are searched by actor, so they must be sorted.
 pub(super) fn entries<'de, D: Deserializer<'de>>(
     deserializer: D,
-) -> Result<SmallVec<[(Actor, u64); 5]>, D::Error> {
-    let entries = SmallVec::<[(Actor, u64); 5]>::deserialize(deserializer)?;
+) -> Result<SmallVec<(Actor, u64), 5>, D::Error> {
+    let entries = SmallVec::<(Actor, u64), 5>::deserialize(deserializer)?;
     if entries.is_sorted_by(|(before, _), (after, _)| before < after) {
         Ok(entries)
     } else {

@@ -118,7 +118,7 @@ fn checked(page: &Session) -> Excerpt {
     let lacks = |remark| excerpt.remarks.contains(&remark);
     let is_block_whole =
         ![Remark::TextLacksStep, Remark::TextLacksKey, Remark::TextDiffers].into_iter().any(lacks);
-    let block = Some(player_of_block(&excerpt)).filter(|_| is_block_whole);
+    let block = is_block_whole.then(|| player_of_block(&excerpt));
     let players =
         block.into_iter().chain([player_of_link(&excerpt)]).filter(|_| excerpt.bookmark.versus.is_none());
     for player in players {

@@ -142,9 +142,8 @@ fn the_deeper_lessons_draw_what_their_texts_turn_on() {
     assert!(drawn("cart-item-returns", 1).contains("laptop"));
 
     let charts = drawn("latency-and-staleness", 2);
-    let counts = charts
-        .lines()
-        .filter_map(|text| text.strip_prefix("✕ ")?.strip_suffix(" gets stale")?.split_once(" of "));
+    let counts =
+        charts.lines().filter_map(|text| text.strip_circumfix("✕ ", " gets stale")?.split_once(" of "));
     let stale: Vec<u32> = counts.map(|(stale, _)| stale.parse().unwrap()).collect();
     assert!(stale[0] > 0 && stale[1] > 2 * stale[0], "{charts}");
 }

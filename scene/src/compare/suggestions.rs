@@ -57,8 +57,8 @@ fn levels(run: &Recording, extent: &Extent) -> Vec<Versus> {
     let has_only =
         |writes: bool| requests(run, extent).map(|op| op.kind.is_write() == writes).min() == Some(true);
     let at = |level| {
-        let read_level = Some(level).filter(|_| !has_only(true));
-        let write_level = Some(level).filter(|_| !has_only(false));
+        let read_level = (!has_only(true)).then_some(level);
+        let write_level = (!has_only(false)).then_some(level);
         let change = ConfigChange { read_level, write_level, ..ConfigChange::default() };
         Versus::of(&change, run.setup(), config)
     };

@@ -224,7 +224,7 @@ impl Harm {
     /// The result as a line of a picture, with and without the value.
     pub(crate) fn alarms(&self, view: &View<'_>) -> [String; 2] {
         let write = written(view, self.write);
-        let write = write.strip_prefix("the ").unwrap_or(&write);
+        let write = write.trim_prefix("the ");
         let (named, general) = match self.effect {
             Effect::Discarded { is_lost: true, .. } => {
                 (format!("The acknowledged {write} is lost"), "Lost write")

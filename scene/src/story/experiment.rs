@@ -97,9 +97,10 @@ impl Performed {
     pub fn latest(recording: &Recording, position: u64) -> Option<Self> {
         let acts = recording.acts();
         let notes: Vec<usize> = (0..acts.len()).filter(|at| acts[*at].act == Act::Note).collect();
-        notes.chunks_exact(2).rev().filter(|pair| acts[pair[0]].after < position).find_map(|pair| {
-            let kind = kind(&acts[pair[0] + 1..pair[1]])?;
-            Some(Self { kind, begins: acts[pair[0]].after + 1, ends: acts[pair[1]].after + 1 })
+        let (pairs, _) = notes.as_chunks();
+        pairs.iter().rev().filter(|&&[first, _]| acts[first].after < position).find_map(|&[first, last]| {
+            let kind = kind(&acts[first + 1..last])?;
+            Some(Self { kind, begins: acts[first].after + 1, ends: acts[last].after + 1 })
         })
     }
 

@@ -377,5 +377,5 @@ fn authored(said: &Styled) -> Sentence {
     // empty so that those words stand out.
     let (lead, rest) =
         said.split_at(if has_strong { 0 } else { said.find(". ").map_or(said.len(), |at| at + 1) });
-    Sentence::new(lead, rest.strip_prefix(' ').unwrap_or(rest))
+    Sentence::new(lead, rest.trim_prefix(' '))
 }

@@ -48,7 +48,7 @@ fn signed(text: &str) -> (bool, &str) {
     let text = text.trim_start();
     match text.strip_prefix(['-', '−']) {
         Some(size) => (true, size),
-        None => (false, text.strip_prefix('+').unwrap_or(text)),
+        None => (false, text.trim_prefix('+')),
     }
 }
 

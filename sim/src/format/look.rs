@@ -53,8 +53,7 @@ fn ground(item: &Item<'_>) -> Read<Ground> {
 /// `#rrggbb` or `#rgb`. Design tools often copy a colour without its `#`.
 fn colour(item: &Item<'_>, wanted: &str) -> Read<u32> {
     let text = item.string(wanted)?.trim();
-    let digits: Option<Vec<u32>> =
-        text.strip_prefix('#').unwrap_or(text).chars().map(|digit| digit.to_digit(16)).collect();
+    let digits: Option<Vec<u32>> = text.trim_prefix('#').chars().map(|digit| digit.to_digit(16)).collect();
     match digits {
         Some(digits) if digits.len() == 6 => Ok(digits.iter().fold(0, |code, digit| code << 4 | digit)),
         Some(digits) if digits.len() == 3 => {

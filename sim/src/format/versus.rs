@@ -170,7 +170,7 @@ impl Versus {
 
     /// The setup from which the other side must begin; `None` if it can branch off a running cluster.
     pub(crate) fn restarts_from(&self) -> Option<&Setup> {
-        Some(&self.setup).filter(|_| !self.fixed.is_empty())
+        (!self.fixed.is_empty()).then_some(&self.setup)
     }
 
     fn read(pairs: &[(&str, String)], file: &ScenarioFile, config: &Config) -> Read<Self> {

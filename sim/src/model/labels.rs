@@ -101,7 +101,7 @@ fn unlike_a_number(label: String, name: &str) -> String {
         return format!("{}{label}", if name.contains('.') { '.' } else { '#' });
     };
     // An abbreviation already begins with the name's first letter.
-    let number = label.strip_prefix(like_digits.get(..1).unwrap_or_default()).unwrap_or(&label);
+    let number = label.trim_prefix(like_digits.get(..1).unwrap_or_default());
     format!("{like_digits}{letter}{number}")
 }
 

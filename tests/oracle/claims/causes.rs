@@ -58,7 +58,7 @@ impl Quorum {
                 Note::StandsIn { request, fallback, owner, .. }
                     if (*request, *fallback) == (op.request, node) =>
                 {
-                    Some(*owner).filter(|_| at <= end.position && !replicas.contains(&node))
+                    (at <= end.position && !replicas.contains(&node)).then_some(*owner)
                 }
                 _ => None,
             });

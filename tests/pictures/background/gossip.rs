@@ -68,11 +68,9 @@ const CARDS: &[Rule] = &[
         let is_true = |fact: &str| match fact.split_once(' ') {
             None => Some(belief.up == (fact == "up")),
             Some(("phi", phi)) => is_phi(&belief, phi),
-            Some(_) => is_rounded_down(
-                fact.strip_prefix("last heartbeat ")?.strip_suffix(" ago")?,
-                belief.silence?.0,
-                100,
-            ),
+            Some(_) => {
+                is_rounded_down(fact.strip_circumfix("last heartbeat ", " ago")?, belief.silence?.0, 100)
+            }
         };
         Some(s.node(said[1]) == s.member && said[2].split(", ").all(|fact| is_true(fact) == Some(true)))
     }),

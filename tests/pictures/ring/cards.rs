@@ -61,7 +61,7 @@ pub(super) fn check(picture: &Picture<'_>, own: Option<&Op>, checked: &mut Check
             texts.windows(2).chain(texts.windows(3)).map(|lines| lines.join(" ")).collect();
         let mut shown = picture.texts().chain(joined.iter().map(String::as_str)).filter_map(|text| {
             match reading.last_write_wins() {
-                true => text.strip_prefix("ok, but ")?.strip_suffix(" wins"),
+                true => text.strip_circumfix("ok, but ", " wins"),
                 false => text.strip_prefix("ok, kept beside "),
             }
         });

@@ -164,7 +164,7 @@ fn moments(run: &Recording) -> [(Spot, Covered<'_>); 2] {
 fn crosses(marks: &[Mark], ring: (Point, f64)) -> Vec<Point> {
     let middle = |mark: &Mark| match &mark.shape {
         Shape::Path { points, .. } if mark.stroke?.ink == Ink::Alarm && points[0].x < points[1].x => {
-            Some(points[0].towards(points[1], 0.5)).filter(|_| points[0].y < points[1].y)
+            (points[0].y < points[1].y).then(|| points[0].towards(points[1], 0.5))
         }
         _ => None,
     };

@@ -4,7 +4,7 @@
 import { readFileSync } from "node:fs";
 import { check } from "./check.js";
 import { copy } from "./copy.js";
-import { messageOf } from "./input.js";
+import { codeOf, messageOf } from "./input.js";
 import { render } from "./render.js";
 
 const HELP = `Ringside's figures for documentation builds.
@@ -51,7 +51,7 @@ async function main(words) {
 
 // A reader such as `head` may close the pipe early.
 process.stdout.on("error", (error) => {
-  if (error.code !== "EPIPE") throw error;
+  if (codeOf(error) !== "EPIPE") throw error;
 });
 
 try {

@@ -2,11 +2,10 @@
 
 import { readdirSync, readFileSync, statSync } from "node:fs";
 import { join } from "node:path";
-import { fileURLToPath } from "node:url";
 import { asciiOf } from "./input.js";
 
 /** It may lie in one of Yarn's zip files, where `cpSync` does not work. */
-export const SITE = fileURLToPath(new URL("../site", import.meta.url));
+export const SITE = join(import.meta.dirname, "..", "site");
 export const RELEASE = "release.json";
 export const SCRIPT = "ringside.js";
 export const PAGE = "index.html";

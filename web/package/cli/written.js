@@ -5,13 +5,12 @@
 import { createHash } from "node:crypto";
 import { existsSync, readFileSync } from "node:fs";
 import { join, sep } from "node:path";
-import { fileURLToPath } from "node:url";
 import { setAside, update } from "./disk.js";
 import { PAGE, SITE, siteFiles, textAt } from "./site.js";
 
 export const LIST = "checksums.txt";
 /** The list that the copies of 0.1.3 lack. */
-const LIST_OF_0_1_3 = fileURLToPath(new URL("checksums-0.1.3.txt", import.meta.url));
+const LIST_OF_0_1_3 = join(import.meta.dirname, "checksums-0.1.3.txt");
 const HEADING = "# What `ringside-player copy` has written here. With this list, it recognises the files that you edit.";
 
 /** A hash in a name or a URL. */

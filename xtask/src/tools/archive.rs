@@ -38,7 +38,7 @@ fn download(url: &str, file: &Path) -> Result<Vec<u8>, Failure> {
 
 /// `published` is a checksum, with or without a file name.
 fn verify(archive: &[u8], published: &str) -> Result<(), Failure> {
-    let actual = format!("{:x}", Sha256::digest(archive));
+    let actual: String = Sha256::digest(archive).iter().map(|byte| format!("{byte:02x}")).collect();
     if published.split_whitespace().any(|word| word.eq_ignore_ascii_case(&actual)) {
         return Ok(());
     }

@@ -341,7 +341,7 @@ pub(crate) fn works(program: &Path) -> bool {
 /// The standard output of a successful call; its other output is dropped.
 pub(crate) fn output(program: impl AsRef<OsStr>, arguments: &[&str]) -> Option<String> {
     let output = Command::new(program).args(arguments).stdin(Stdio::null()).output().ok()?;
-    output.status.success().then(|| String::from_utf8_lossy(&output.stdout).into_owned())
+    output.status.success().then(|| String::from_utf8_lossy_owned(output.stdout))
 }
 
 /// Whether `program --version` has `version` as one of its words.

@@ -3,7 +3,7 @@
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 
-use super::{Toolbox, apt, is_version, on_path, output, works};
+use super::{Toolbox, is_version, on_path, output, works};
 use crate::failure::Failure;
 use crate::steps::run;
 
@@ -12,9 +12,9 @@ const BINARYEN: &str = "132";
 /// The same on the npm registry.
 const BINARYEN_PACKAGE: &str = "132.0.0";
 /// Version of the accessibility checker.
-const AXE: &str = "4.14.1";
-/// The oldest major and minor version of Node.js that runs these tools and the npm package.
-const NODE: [u32; 2] = [18, 17];
+const AXE: &str = "4.14.2";
+/// The oldest major version of Node.js that these tools and the npm package support.
+const NODE: u32 = 26;
 /// The npm program. On Windows it is a script, which is found only by its full name.
 pub(crate) const NPM: &str = if cfg!(windows) { "npm.cmd" } else { "npm" };
 
@@ -78,39 +78,40 @@ fn package(
     Err(Failure::missing(&wanted, why, &command))
 }
 
-/// Makes sure that npm and a recent enough Node.js are there.
+/// Makes sure that npm and a recent enough Node.js are there. They are not installed with apt-get, whose version is too old.
 pub(super) fn node(why: &str) -> Result<(), Failure> {
-    let there = || works(Path::new("node")) && works(Path::new(NPM));
-    if !there() {
-        apt::install(&["nodejs", "npm"]);
-    }
-    if !there() {
-        return Err(Failure::missing("npm (with Node.js)", why, "apt-get install nodejs npm"));
-    }
-    let version = output("node", &["--version"]).unwrap_or_default();
-    if is_too_old(&version) {
-        let [major, minor] = NODE;
-        return Err(Failure::unusable(format!(
-            "Node.js {} is too old; it {why}; get version {major}.{minor} or a later one from https://nodejs.org",
-            version.trim().trim_start_matches('v')
-        )));
-    }
-    Ok(())
+    let problem = match output("node", &["--version"]) {
+        None => "Node.js is missing".to_owned(),
+        Some(version) if is_too_old(&version) => {
+            format!("Node.js {} is too old", version.trim().trim_prefix('v'))
+        }
+        Some(_) if !works(Path::new(NPM)) => "npm is missing".to_owned(),
+        Some(_) => return Ok(()),
+    };
+    Err(Failure::unusable(format!(
+        "{problem}; it {why}; get Node.js {NODE} or later, with npm, from https://nodejs.org"
+    )))
 }
 
 /// Whether a version such as `v12.22.9` is before [`NODE`]. One that cannot be read is given a try.
 fn is_too_old(version: &str) -> bool {
-    let mut numbers = version.trim().trim_start_matches('v').split('.').map_while(|part| part.parse().ok());
-    numbers.next().zip(numbers.next()).is_some_and(|(major, minor)| [major, minor] < NODE)
+    let major = version.trim_prefix('v').split('.').next().and_then(|major| major.parse::<u32>().ok());
+    major.is_some_and(|major| major < NODE)
 }
 
 #[cfg(test)]
 mod tests {
-    use super::is_too_old;
+    use super::{NODE, is_too_old};
 
     #[test]
-    fn the_minor_version_of_node_counts_too() {
-        assert!(["v12.22.9\n", "v18.9.0", "v18.16.1"].into_iter().all(is_too_old));
-        assert!(!["v18.17.0\n", "v20.0.0", "unknown"].into_iter().any(is_too_old));
+    fn versions_of_node_are_compared_as_numbers() {
+        assert!(["v8.17.0\n", "v18.17.0", "v25.9.1"].into_iter().all(is_too_old));
+        assert!(!["v26.0.0\n", "v100.0.0", "unknown"].into_iter().any(is_too_old));
+    }
+
+    #[test]
+    fn the_package_requires_the_same_node() {
+        let manifest = include_str!("../../../web/package/package.json");
+        assert!(manifest.contains(&format!(r#""node": ">={NODE}""#)));
     }
 }

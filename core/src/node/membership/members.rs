@@ -112,7 +112,7 @@ impl Members {
             Want::Leave | Want::Remove => plan.has(node),
             Want::Replace { dead } => !plan.has(node) && plan.has(dead),
         };
-        Some(wish.want).filter(|_| waits && !over)
+        (waits && !over).then_some(wish.want)
     }
 
     /// The new owners of the pending change that have not reported that they have all their ranges.

@@ -21,7 +21,7 @@ impl Growth {
     /// The growth up to a change that has taken effect. `None` unless that and the change before it are joins, and there is data.
     pub(crate) fn until(recording: &Recording, last: &Movement) -> Option<Self> {
         let after = recording.snapshot(last.end?);
-        let log = Some(after.plan.log()).filter(|_| after.plan.epoch() == last.epoch)?;
+        let log = (after.plan.epoch() == last.epoch).then(|| after.plan.log())?;
         let joins = log.iter().rev().take_while(|change| matches!(change, Change::Join(_))).count();
         let first = last.epoch + 1 - u32::try_from(joins).ok().filter(|joins| *joins > 1)?;
         let begins = |note: &Note| matches!(note, Note::ChangeBegun { epoch, .. } if *epoch == first);

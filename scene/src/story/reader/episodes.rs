@@ -23,7 +23,7 @@ impl Reader {
                 || matches!(subject, Subject::Exchange(_)) && subject.follows(trace, id)
         };
         if arrived.is_some_and(continues) || breaks_off_same_repair(trace, event, subject) {
-            return Some(subject).filter(|_| !only_asks_for_keys(trace, event));
+            return (!only_asks_for_keys(trace, event)).then_some(subject);
         }
         if self.position <= self.busy_until
             || self.episodes >= MAX_EPISODES

@@ -16,7 +16,7 @@ impl Reader {
         self.open_exchanges.retain(|open| *open != root || !has_ended);
         let has_turn =
             !self.is_occupied(trace, event) || has_ended && matches!(self.last.subject, Subject::Request(_));
-        Some(Subject::Exchange(root)).filter(|_| has_turn && !only_asks_for_keys(trace, event))
+        (has_turn && !only_asks_for_keys(trace, event)).then_some(Subject::Exchange(root))
     }
 
     /// Whether the story's subject is still in flight, so that the picture would only flip back and forth between the two.

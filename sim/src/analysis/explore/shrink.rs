@@ -192,7 +192,7 @@ impl Search<'_> {
                 match &mut step.when {
                     When::At(at) => *at = Time::from_micros(at.as_micros() / unit * unit),
                     When::After { plus, .. } | When::AfterPrevious(plus) => {
-                        *plus = Span::from_micros(plus.as_micros() / unit * unit)
+                        *plus = Span::from_micros(plus.as_micros() / unit * unit);
                     }
                 }
             }

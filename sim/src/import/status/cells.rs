@@ -54,7 +54,7 @@ fn is_host_id(word: &str) -> bool {
 pub(super) fn after_load<'w, 't>(words: &'w [&'t str]) -> Option<&'w [&'t str]> {
     let is_unit = |word: &str| word.ends_with(['B', 'b']) || same_word(word, "bytes");
     // ScyllaDB can print a negative load.
-    let is_size = |word: &str| is_number(word.strip_prefix('-').unwrap_or(word));
+    let is_size = |word: &str| is_number(word.trim_prefix('-'));
     match words {
         ["?", rest @ ..] => Some(rest),
         [size, rest @ ..] if is_size(size) && is_unit(size) => Some(rest),

@@ -32,7 +32,7 @@ impl<'t> Markup<'t> {
         while let Some(start) = rest.find(['<', '[', '{']) {
             plain += &rest[..start];
             let inside = &rest[start + 1..];
-            let tag = name(inside.strip_prefix('/').unwrap_or(inside));
+            let tag = name(inside.trim_prefix('/'));
             let end = inside.bytes().take(LONGEST_TAG).position(|byte| b">]}".contains(&byte));
             let Some(end) = end.filter(|_| self.0.contains(tag)) else {
                 plain += &rest[start..=start];

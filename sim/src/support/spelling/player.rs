@@ -82,7 +82,7 @@ impl PlayerOption {
 fn after_prefix(line: &str) -> Option<&str> {
     let directive = line.trim_start().strip_prefix('#')?.trim_start().strip_prefix(':')?.trim_start();
     let (name, rest) = word(directive, |letter| !letter.is_ascii_alphanumeric() && letter != '_');
-    name.eq_ignore_ascii_case("player").then(|| rest.strip_prefix(':').unwrap_or(rest))
+    name.eq_ignore_ascii_case("player").then(|| rest.trim_prefix(':'))
 }
 
 fn ends_name(letter: char) -> bool {

@@ -60,7 +60,7 @@ pub fn decode(bytes: &[u8]) -> Result<String, ScenarioError> {
 
 /// The text in the form that TOML needs: no byte order mark, line feeds as line endings, and no code fence around it.
 pub(crate) fn plain(text: &str) -> Cow<'_, str> {
-    let plain = with_line_feeds(text.strip_prefix('\u{feff}').unwrap_or(text));
+    let plain = with_line_feeds(text.trim_prefix('\u{feff}'));
     match unfenced(&plain) {
         Some(unfenced) => Cow::Owned(unfenced),
         None => plain,

@@ -110,7 +110,7 @@ fn more(all: usize, one: &str) -> Html {
 fn suspicion(view: &View<'_>, node: NodeId) -> Html {
     /// The largest cluster that gets the chart. In a larger one, replaying the recent events takes longer than a frame.
     const MOST: usize = 64;
-    let found = Some(node).filter(|_| view.snapshot.nodes.len() <= MOST);
+    let found = (view.snapshot.nodes.len() <= MOST).then_some(node);
     let Some(suspicion) = found.and_then(|node| Suspicion::of(view, node)) else { return Html::default() };
     let size = Size { width: 320.0, height: 120.0 };
     html! {

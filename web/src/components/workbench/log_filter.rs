@@ -30,8 +30,7 @@ pub(crate) fn LogFilter() -> Html {
     let choose_node = choose(&page, |page, name, filter| {
         filter.node = page.session().recording().setup().node(name);
     });
-    let choose_key =
-        choose(&page, |_, name, filter| filter.key = Some(Key::new(name)).filter(|_| !name.is_empty()));
+    let choose_key = choose(&page, |_, name, filter| filter.key = (!name.is_empty()).then(|| Key::new(name)));
     let choose_topic = choose(&page, |_, name, filter| {
         filter.topic = Topic::ALL.into_iter().find(|topic| topic.name() == name);
     });

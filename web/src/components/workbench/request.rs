@@ -194,7 +194,7 @@ fn Coordinator() -> Html {
     let session = page.session();
     let (setup, snapshot) = (session.recording().setup(), session.snapshot());
     let key = page.key();
-    let offered = Some(Key::new(&key)).filter(|_| !key.is_empty()).and_then(|key| {
+    let offered = (!key.is_empty()).then(|| Key::new(&key)).and_then(|key| {
         let node = session.coordinator(Via::Replica, &key)?;
         Some((node, snapshot.owners(&key).iter().position(|owner| *owner == node)))
     });
