@@ -32,9 +32,9 @@
 //! # Ok::<(), ringside_sim::ScenarioError>(())
 //! ```
 //!
-//! A [`Scenario`] holds everything that a file says, in public fields. A [`ScenarioFile`] is a cheap handle to a valid one. A [`Recording`] is a
-//! scenario plus manual actions, and determines a run completely: same recording, same trace, natively and in wasm. A [`Trace`]
-//! is the history of the run. The checkers read only the trace and a [`Snapshot`].
+//! A [`Scenario`] holds everything that a file says, in public fields. A [`ScenarioFile`] is a cheap handle to one whose parts fit together.
+//! A [`Recording`] is a scenario plus manual actions, and determines a run completely: same recording, same trace, natively and in wasm.
+//! A [`Trace`] is the history of the run. The checkers read only the trace and a [`Snapshot`].
 
 #![deny(clippy::cast_possible_truncation, clippy::cast_sign_loss, clippy::cast_possible_wrap)]
 

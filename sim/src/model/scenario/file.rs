@@ -47,7 +47,7 @@ impl ScenarioFile {
         &self.scenario.setup
     }
 
-    /// The placed tokens and keys, the token counts of single nodes, the shape of Merkle trees, and the routing of requests.
+    /// The placed tokens and keys, the token counts of single nodes, and the shape of Merkle trees.
     #[must_use]
     pub fn ring_options(&self) -> &RingOptions {
         &self.setup().ring_options
