@@ -70,6 +70,9 @@ fn starlight() {
     let program = tools::npm_program(&tools::npm("starlight", &packages), "astro");
     let book =
         Project::new("starlight", "Astro Starlight").with_fence("src/content/docs/page.md").with_package();
+    // Astro compiles Starlight only if the project lists it. This comes after the offline install, which would look for it.
+    std::fs::write(book.source.join("package.json"), r#"{ "dependencies": { "@astrojs/starlight": "*" } }"#)
+        .expect("the project is writable");
     book.run(
         Command::new(program)
             .args(["build", "--base", "/some/where/", "--outDir"])
